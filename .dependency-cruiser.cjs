@@ -1,13 +1,27 @@
-// The import table of src/README.md, kept by a tool. Imports of types count. Tests may import anything.
+// The import table of src/README.md, kept by a tool. Imports of types count. Tests may import
+// anything.
 const tests = ['\\.test\\.tsx?$', '/testing/'];
 const programEvents = '^src/programs/(workloads|[^/]+/[^/]+)/events\\.ts$';
 const clientEvents = '^src/client/events\\.ts$';
 const kernelTypes = '^src/kernel/(host|world|task)\\.ts$';
 const assertions = '^src/kernel/assert\\.ts$';
 const protocol = '^src/session/(protocol|answers)\\.ts$';
-const engine = ['kernel', 'actions', 'raft', 'api', 'wire', 'client', 'images', 'programs', 'cluster'];
+const engine = [
+  'kernel',
+  'actions',
+  'raft',
+  'api',
+  'wire',
+  'client',
+  'images',
+  'programs',
+  'cluster',
+];
 
-/** For each room, from the bottom up: the rooms that it may import whole, and the single files that it may import besides. */
+/**
+ * For each room, from the bottom up: the rooms that it may import whole, and the single files that
+ * it may import besides.
+ */
 const rooms = {
   kernel: [[]],
   actions: [[], kernelTypes],
@@ -21,7 +35,11 @@ const rooms = {
   scene: [['actions', 'api', 'wire'], programEvents, clientEvents, kernelTypes, assertions],
   session: [['kernel', 'actions', 'api', 'wire', 'cluster', 'scene'], programEvents, clientEvents],
   lesson: [['actions', 'api', 'scene'], protocol, kernelTypes],
-  attach: [['actions', 'api', 'scene'], protocol, '^src/session/(told-story|opening|load-copy)\\.ts$'],
+  attach: [
+    ['actions', 'api', 'scene'],
+    protocol,
+    '^src/session/(told-story|opening|load-copy)\\.ts$',
+  ],
   drill: [['kernel', 'actions', 'api', 'scene', 'session']],
   worker: [['kernel', 'cluster', 'session', 'drill']],
   ui: [
@@ -53,7 +71,11 @@ module.exports = {
     ...floors
       .slice(0, -1)
       .map((floor, index) =>
-        rule(`floor-${floor}`, { path: `^src/ui/${floor}/`, pathNot: tests }, { path: `^src/ui/(${floors.slice(index + 1).join('|')})/` }),
+        rule(
+          `floor-${floor}`,
+          { path: `^src/ui/${floor}/`, pathNot: tests },
+          { path: `^src/ui/(${floors.slice(index + 1).join('|')})/` },
+        ),
       ),
     rule(
       'programs-meet-on-the-network',
@@ -80,14 +102,21 @@ module.exports = {
     rule(
       'the-autoscaler-simulates-the-scheduler',
       { path: '^src/programs/cloud/cluster-autoscaler/' },
-      { path: '^src/programs/', pathNot: '^src/programs/(cloud/cluster-autoscaler|control-plane/kube-scheduler)/' },
+      {
+        path: '^src/programs/',
+        pathNot: '^src/programs/(cloud/cluster-autoscaler|control-plane/kube-scheduler)/',
+      },
     ),
     rule(
       'only-the-dialog-changes-a-real-cluster',
       { pathNot: ['^src/ui/app/attach/ChangeDialog\\.tsx$', ...tests] },
       { path: '^src/attach/write\\.ts$' },
     ),
-    rule('no-react-outside-ui', { path: '^src/(?!ui/)' }, { path: 'node_modules/(react|react-dom|@xyflow|motion|zustand)/' }),
+    rule(
+      'no-react-outside-ui',
+      { path: '^src/(?!ui/)' },
+      { path: 'node_modules/(react|react-dom|@xyflow|motion|zustand)/' },
+    ),
   ],
   options: {
     doNotFollow: { path: 'node_modules' },

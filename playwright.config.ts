@@ -1,4 +1,5 @@
-// The tests of the built page. test/README.md says which command runs which, and what the tags mean.
+// The tests of the built page. test/README.md says which command runs which, and what the tags
+// mean.
 import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/chromium.ts';
 
@@ -25,12 +26,19 @@ export default defineConfig({
   reporter: 'list',
   use: {
     baseURL: `http://127.0.0.1:${port}`,
-    // Recording a trace doubles the work of every test. To get one, run the failed test again with `--trace on`.
+    // Recording a trace doubles the work of every test. To get one, run the failed test again with
+    // `--trace on`.
     screenshot: 'only-on-failure',
-    // Most tests bring their own applications, so they begin as a person who has chosen "Start empty". apps.spec.ts makes a first visit.
+    // Most tests bring their own applications, so they begin as a person who has chosen "Start
+    // empty". apps.spec.ts makes a first visit.
     storageState: {
       cookies: [],
-      origins: [{ origin: `http://127.0.0.1:${port}`, localStorage: [{ name: 'terrarium.starts-empty', value: 'yes' }] }],
+      origins: [
+        {
+          origin: `http://127.0.0.1:${port}`,
+          localStorage: [{ name: 'terrarium.starts-empty', value: 'yes' }],
+        },
+      ],
     },
     // Precaching the whole build in every test would only cost time. classroom.spec.ts allows it.
     serviceWorkers: 'block',
@@ -50,10 +58,20 @@ export default defineConfig({
   projects: [
     { name: 'desktop-en', use: { ...desktop, locale: 'en-US' }, ...without(/@phone-turn/) },
     // It has the longest file, which should not start last.
-    { name: 'phone-ko', use: { ...phone, locale: 'ko-KR' }, ...only(/@everywhere|@lessons/), ...without(/@desktop-turn/) },
+    {
+      name: 'phone-ko',
+      use: { ...phone, locale: 'ko-KR' },
+      ...only(/@everywhere|@lessons/),
+      ...without(/@desktop-turn/),
+    },
     { name: 'phone-en', use: { ...phone, locale: 'en-US' }, ...only(/@looks/) },
     { name: 'desktop-ko', use: { ...desktop, locale: 'ko-KR' }, ...only(/@looks/) },
-    ...(isLong ? ['firefox', 'webkit'] : []).map((name) => ({ name, testMatch: 'engines.spec.ts', testIgnore: [], timeout: 300_000 })),
+    ...(isLong ? ['firefox', 'webkit'] : []).map((name) => ({
+      name,
+      testMatch: 'engines.spec.ts',
+      testIgnore: [],
+      timeout: 300_000,
+    })),
   ],
   webServer: {
     command: `node scripts/run.mjs scripts/serve-static.ts --port ${port}`,

@@ -1,11 +1,15 @@
-// How the page is built: one static folder that works from any path, with the simulation in a module worker.
+// How the page is built: one static folder that works from any path, with the simulation in a
+// module worker.
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { contentPolicy } from './scripts/content-policy.ts';
 import { offlinePlugin } from './scripts/offline-plugin.ts';
 import { standaloneScripts } from './scripts/standalone-scripts.ts';
 
-/** With this first line, Chromium compiles the page's script while it downloads, not function by function on the main thread. */
+/**
+ * With this first line, Chromium compiles the page's script while it downloads, not function by
+ * function on the main thread.
+ */
 const compileHint: Plugin = {
   name: 'compile-hint',
   generateBundle: {
@@ -13,7 +17,8 @@ const compileHint: Plugin = {
     order: 'post',
     handler(_options, bundle) {
       for (const file of Object.values(bundle))
-        if (file.type === 'chunk' && file.isEntry) file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+        if (file.type === 'chunk' && file.isEntry)
+          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
     },
   },
 };
@@ -27,8 +32,17 @@ export default defineConfig({
       checks: { pluginTimings: false },
       output: {
         comments: { annotation: false },
-        // WebKit runs a worker's entry a second time if another chunk imports it, so the entry must hold no shared code (decision 211).
-        codeSplitting: { groups: [{ name: 'simulation', tags: ['$initial'], test: (id) => !id.endsWith('worker.main.ts') }] },
+        // WebKit runs a worker's entry a second time if another chunk imports it, so the entry must
+        // hold no shared code (decision 211).
+        codeSplitting: {
+          groups: [
+            {
+              name: 'simulation',
+              tags: ['$initial'],
+              test: (id) => !id.endsWith('worker.main.ts'),
+            },
+          ],
+        },
       },
     },
   },

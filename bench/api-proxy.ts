@@ -1,4 +1,5 @@
-// The measurements of api.ts through the API proxy: HTTPS and JSON, against a cluster that runs in real time, as `npm run serve` does it.
+// The measurements of api.ts through the API proxy: HTTPS and JSON, against a cluster that runs in
+// real time, as `npm run serve` does it.
 import { readFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
@@ -26,16 +27,30 @@ export async function measureProxy(): Promise<Record<string, number>> {
   const agent = new Agent({ keepAlive: true, maxSockets: underWay, ...identity });
   const watchAgent = new Agent({ keepAlive: true, ...identity });
 
-  const open = (method: string, path: string, body: object | undefined, type: string, via: Agent): Promise<IncomingMessage> =>
+  const open = (
+    method: string,
+    path: string,
+    body: object | undefined,
+    type: string,
+    via: Agent,
+  ): Promise<IncomingMessage> =>
     new Promise((resolve, reject) => {
-      const headers = { accept: 'application/json', ...(body === undefined ? {} : { 'content-type': type }) };
+      const headers = {
+        accept: 'application/json',
+        ...(body === undefined ? {} : { 'content-type': type }),
+      };
       const call = request(`${server}${path}`, { method, headers, agent: via }, (response) => {
         if ((response.statusCode as number) < 300) resolve(response);
         else reject(new Error(`${method} ${path}: ${response.statusCode}`));
       });
       call.on('error', reject).end(body === undefined ? undefined : JSON.stringify(body));
     });
-  const whole = async (method: string, path: string, body?: object, type = 'application/json'): Promise<string> => {
+  const whole = async (
+    method: string,
+    path: string,
+    body?: object,
+    type = 'application/json',
+  ): Promise<string> => {
     const response = await open(method, path, body, type, agent);
     let text = '';
     response.setEncoding('utf8');
@@ -47,35 +62,49 @@ export async function measureProxy(): Promise<Record<string, number>> {
     await job();
     return (performance.now() - began) / 1000;
   };
-  const each = (count: number, call: (number: number) => Promise<unknown>) => async (): Promise<void> => {
-    let next = 0;
-    await Promise.all(
-      Array.from({ length: underWay }, async () => {
-        while (next < count) await call(next++);
-      }),
-    );
-  };
+  const each =
+    (count: number, call: (number: number) => Promise<unknown>) => async (): Promise<void> => {
+      let next = 0;
+      await Promise.all(
+        Array.from({ length: underWay }, async () => {
+          while (next < count) await call(next++);
+        }),
+      );
+    };
 
   try {
     const creates = await secondsOf(each(podCount, (n) => whole('POST', podPath, pod(n))));
     const gets = await secondsOf(each(podCount, (n) => whole('GET', `${podPath}/bench-${n}`)));
     const updates = await secondsOf(
       each(podCount, (n) =>
-        whole('PATCH', `${podPath}/bench-${n}`, { metadata: { labels: { round: '1' } } }, 'application/merge-patch+json'),
+        whole(
+          'PATCH',
+          `${podPath}/bench-${n}`,
+          { metadata: { labels: { round: '1' } } },
+          'application/merge-patch+json',
+        ),
       ),
     );
     const listing = await secondsOf(each(lists, () => whole('GET', podPath)));
     await whole('POST', configMapPath, configMap(1, 0));
-    // The watchers first, then the rounds: making a thousand TLS connections is not what is measured.
+    // The watchers first, then the rounds: making a thousand TLS connections is not what is
+    // measured.
     let seen = 0;
     const streams = await Promise.all(
       Array.from({ length: watcherCount }, () =>
-        open('GET', `${configMapPath}?watch=true&resourceVersion=0&fieldSelector=metadata.name%3Dbench-1`, undefined, '', watchAgent),
+        open(
+          'GET',
+          `${configMapPath}?watch=true&resourceVersion=0&fieldSelector=metadata.name%3Dbench-1`,
+          undefined,
+          '',
+          watchAgent,
+        ),
       ),
     );
     const counted = streams.map((stream) => countLines(stream, rounds + 1, () => (seen += 1)));
     const watching = await secondsOf(async () => {
-      for (let round = 1; round <= rounds; round++) await whole('PUT', `${configMapPath}/bench-1`, configMap(1, round));
+      for (let round = 1; round <= rounds; round++)
+        await whole('PUT', `${configMapPath}/bench-1`, configMap(1, round));
       await Promise.all(counted);
     });
     for (const stream of streams) stream.destroy();
@@ -94,7 +123,12 @@ export async function measureProxy(): Promise<Record<string, number>> {
 }
 
 /** Reads the proxy's address, its CA and the client certificate from a kubeconfig. */
-function readProxyConfig(path: string): { readonly server: string; readonly ca: Buffer; readonly cert: Buffer; readonly key: Buffer } {
+function readProxyConfig(path: string): {
+  readonly server: string;
+  readonly ca: Buffer;
+  readonly cert: Buffer;
+  readonly key: Buffer;
+} {
   const { clusters, users } = parseYaml(readFileSync(path, 'utf8')) as KubeconfigDocument;
   const cluster = clusters?.[0]?.cluster ?? {};
   const user = users?.[0]?.user ?? {};

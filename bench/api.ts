@@ -1,4 +1,5 @@
-// The API inside the simulation: a client on the laptop with 32 requests under way, real etcd, all of admission.
+// The API inside the simulation: a client on the laptop with 32 requests under way, real etcd, all
+// of admission.
 import { createApiClient, type ClosableApiClient } from '#client/rest-client.ts';
 import { loadKubeconfig } from '#client/kubeconfig.ts';
 import { createCluster } from '#cluster/create-cluster.ts';
@@ -35,20 +36,28 @@ export function measureApi(): Record<string, number> {
     const process_ = world.spawn('laptop', { program: 'bench-client' });
     const began = performance.now();
     world.run(world.nowMs + 600_000, () => process_.exit !== undefined);
-    if (process_.exit?.code !== 0) throw new Error(process_.exit?.error ?? 'the client did not come to an end');
+    if (process_.exit?.code !== 0)
+      throw new Error(process_.exit?.error ?? 'the client did not come to an end');
     return (performance.now() - began) / 1000;
   };
-  const each = (count: number, call: (client: ClosableApiClient, number: number) => Task<unknown>): Job =>
+  const each = (
+    count: number,
+    call: (client: ClosableApiClient, number: number) => Task<unknown>,
+  ): Job =>
     function* (host, client) {
       let next = 0;
       const worker = function* (): Task<void> {
         while (next < count) yield* call(client, next++);
       };
-      const workers = Array.from({ length: underWay }, (_, n) => host.tasks.spawn(`worker ${n}`, worker()));
+      const workers = Array.from({ length: underWay }, (_, n) =>
+        host.tasks.spawn(`worker ${n}`, worker()),
+      );
       for (const one of workers) yield* one.join();
     };
 
-  const creates = secondsOf(each(podCount, (client, n) => client.raw('POST', podPath, { body: pod(n) })));
+  const creates = secondsOf(
+    each(podCount, (client, n) => client.raw('POST', podPath, { body: pod(n) })),
+  );
   const gets = secondsOf(each(podCount, (client, n) => client.raw('GET', `${podPath}/bench-${n}`)));
   const updates = secondsOf(
     each(podCount, (client, n) =>
@@ -63,7 +72,10 @@ export function measureApi(): Record<string, number> {
   const watching = secondsOf(function* (host, client) {
     yield* client.raw('POST', configMapPath, { body: configMap(1, 0) });
     const watch = function* (): Task<void> {
-      const stream = yield* client.stream('GET', `${configMapPath}?watch=true&resourceVersion=0&fieldSelector=metadata.name%3Dbench-1`);
+      const stream = yield* client.stream(
+        'GET',
+        `${configMapPath}?watch=true&resourceVersion=0&fieldSelector=metadata.name%3Dbench-1`,
+      );
       // The object as it is, then each round.
       for (let n = 0; n <= rounds; n++) {
         if ((yield* stream.receive()) === undefined) throw new Error('a watch ended early');
@@ -71,9 +83,12 @@ export function measureApi(): Record<string, number> {
       }
       stream.close();
     };
-    const watchers = Array.from({ length: watcherCount }, (_, n) => host.tasks.spawn(`watch ${n}`, watch()));
+    const watchers = Array.from({ length: watcherCount }, (_, n) =>
+      host.tasks.spawn(`watch ${n}`, watch()),
+    );
     yield* host.clock.sleep(1000);
-    for (let round = 1; round <= rounds; round++) yield* client.raw('PUT', `${configMapPath}/bench-1`, { body: configMap(1, round) });
+    for (let round = 1; round <= rounds; round++)
+      yield* client.raw('PUT', `${configMapPath}/bench-1`, { body: configMap(1, round) });
     for (const one of watchers) yield* one.join();
   });
   return {

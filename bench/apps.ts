@@ -14,7 +14,10 @@ export async function measureApps(): Promise<Record<string, number>> {
   const browser = await launch();
   const { server, url } = await serve();
   try {
-    return { ...(existsSync(boutique) ? await underTraffic(browser, url) : {}), ...(await manyWorkloads(browser, url)) };
+    return {
+      ...(existsSync(boutique) ? await underTraffic(browser, url) : {}),
+      ...(await manyWorkloads(browser, url)),
+    };
   } finally {
     await browser.close();
     server.kill();
@@ -22,7 +25,10 @@ export async function measureApps(): Promise<Record<string, number>> {
 }
 
 const applying = (stdin: string) =>
-  ({ atMs: 40_000, command: { do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin } }) as const;
+  ({
+    atMs: 40_000,
+    command: { do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin },
+  }) as const;
 
 async function watch(page: Page, during: () => Promise<unknown>) {
   await watchBlocks(page);
@@ -32,16 +38,34 @@ async function watch(page: Page, during: () => Promise<unknown>) {
     blocks: (window as unknown as Seen).blocks,
     paints: (window as unknown as Seen).paints,
   }));
-  return { paintsPerSecond: (1000 * paints) / (performance.now() - began), blockMs: Math.max(0, ...blocks) };
+  return {
+    paintsPerSecond: (1000 * paints) / (performance.now() - began),
+    blockMs: Math.max(0, ...blocks),
+  };
 }
 
 async function underTraffic(browser: Browser, url: string): Promise<Record<string, number>> {
-  const visitors = { do: 'traffic', name: 'bench', target: 'frontend.default:80', ratePerSecond: 50 } as const;
-  const run: Run = { ...newRun('default'), inputs: [applying(readFileSync(boutique, 'utf8')), { atMs: 100_000, command: visitors }] };
-  const page = await open(browser, `${url}#run=${encodeLink({ run, momentMs: 104_000, view: 'apps' })}`, 1);
+  const visitors = {
+    do: 'traffic',
+    name: 'bench',
+    target: 'frontend.default:80',
+    ratePerSecond: 50,
+  } as const;
+  const run: Run = {
+    ...newRun('default'),
+    inputs: [applying(readFileSync(boutique, 'utf8')), { atMs: 100_000, command: visitors }],
+  };
+  const page = await open(
+    browser,
+    `${url}#run=${encodeLink({ run, momentMs: 104_000, view: 'apps' })}`,
+    1,
+  );
   await page.locator('[data-dot]').first().waitFor({ state: 'attached' });
   await page.keyboard.press('Space');
-  const seconds = async () => (await page.locator('[data-clock]').innerText()).split(':').reduce((sum, part) => 60 * sum + Number(part), 0);
+  const seconds = async () =>
+    (await page.locator('[data-clock]').innerText())
+      .split(':')
+      .reduce((sum, part) => 60 * sum + Number(part), 0);
   const before = await seconds();
   const { paintsPerSecond, blockMs } = await watch(page, () => page.waitForTimeout(10_000));
   const boutiqueSpeed = ((await seconds()) - before) / 10.5;
@@ -50,18 +74,37 @@ async function underTraffic(browser: Browser, url: string): Promise<Record<strin
   return { boutiquePaintsPerSecond: paintsPerSecond, boutiqueBlockMs: blockMs, boutiqueSpeed };
 }
 
-/** In each of 20 namespaces, ten Deployments of 15 pods behind Services, each calling the one whose number is half its own. */
+/**
+ * In each of 20 namespaces, ten Deployments of 15 pods behind Services, each calling the one whose
+ * number is half its own.
+ */
 function manyObjects(): object[] {
   return Array.from({ length: 20 }, (_, team) => `team-${team}`).flatMap((namespace) => [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
     ...Array.from({ length: 10 }, (_, at) => {
       const metadata = { name: `app-${at}`, namespace };
       const labels = { app: metadata.name };
-      const containers = [{ name: 'app', image: 'nginx:1.27', env: [{ name: 'NEXT_URL', value: `http://app-${at >> 1}` }] }];
+      const containers = [
+        {
+          name: 'app',
+          image: 'nginx:1.27',
+          env: [{ name: 'NEXT_URL', value: `http://app-${at >> 1}` }],
+        },
+      ];
       const template = { metadata: { labels }, spec: { containers } };
       return [
-        { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas: 15, selector: { matchLabels: labels }, template } },
-        { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80 }] } },
+        {
+          apiVersion: 'apps/v1',
+          kind: 'Deployment',
+          metadata,
+          spec: { replicas: 15, selector: { matchLabels: labels }, template },
+        },
+        {
+          apiVersion: 'v1',
+          kind: 'Service',
+          metadata,
+          spec: { selector: labels, ports: [{ port: 80 }] },
+        },
       ];
     }).flat(),
   ]);
@@ -75,12 +118,14 @@ async function manyWorkloads(browser: Browser, url: string): Promise<Record<stri
   const page = await open(browser, `${url}#run=${encodeLink({ run, momentMs: 240_000 })}`, 1);
   await page.locator('[data-workload]').first().getByText('15 of 15').waitFor({ timeout: 120_000 });
   // From the press to the end of the second frame after it.
-  const layout200WorkloadsMs = await page.locator('[data-picture="apps"]').evaluate(async (button: HTMLElement) => {
-    const began = performance.now();
-    button.click();
-    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-    return performance.now() - began;
-  });
+  const layout200WorkloadsMs = await page
+    .locator('[data-picture="apps"]')
+    .evaluate(async (button: HTMLElement) => {
+      const began = performance.now();
+      button.click();
+      await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+      return performance.now() - began;
+    });
   await page.locator('[data-object="Deployment/team-0/app-0"]').waitFor();
   await page.waitForTimeout(1000);
   await page.mouse.move(900, 400);

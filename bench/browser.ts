@@ -4,11 +4,14 @@ import { existsSync } from 'node:fs';
 import { chromium, type Browser } from '@playwright/test';
 
 export function buildOnce(): void {
-  if (!existsSync('dist/index.html')) execFileSync('npm', ['run', '-s', 'build'], { stdio: ['ignore', 'ignore', 'inherit'] });
+  if (!existsSync('dist/index.html'))
+    execFileSync('npm', ['run', '-s', 'build'], { stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
 export async function launch(): Promise<Browser> {
-  const path = process.env['CHROMIUM_PATH'] ?? (existsSync('/usr/bin/chromium') ? '/usr/bin/chromium' : undefined);
+  const path =
+    process.env['CHROMIUM_PATH'] ??
+    (existsSync('/usr/bin/chromium') ? '/usr/bin/chromium' : undefined);
   try {
     return await chromium.launch({
       ...(path === undefined ? {} : { executablePath: path }),
@@ -33,9 +36,13 @@ export async function launch(): Promise<Browser> {
 /** On a port of its own, so that no other server of a page is measured by mistake. */
 export function serve(): Promise<{ readonly server: ChildProcess; readonly url: string }> {
   return new Promise((resolve, reject) => {
-    const server = spawn(process.execPath, ['scripts/run.mjs', 'scripts/serve-static.ts', '--port', '0'], {
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
+    const server = spawn(
+      process.execPath,
+      ['scripts/run.mjs', 'scripts/serve-static.ts', '--port', '0'],
+      {
+        stdio: ['ignore', 'pipe', 'inherit'],
+      },
+    );
     server.stdout.once('data', (text: Buffer) => {
       const port = /:(\d+)\//.exec(text.toString())?.[1];
       if (port === undefined) reject(new Error(`the page's server says ${text.toString()}`));

@@ -32,7 +32,10 @@ function seconds(checked: boolean): number {
       : {}),
   });
   world.run(60_000);
-  world.spawn('laptop', { program: 'kubectl', args: ['create', 'deployment', 'web', '--image=nginx:1.27', '--replicas=30'] });
+  world.spawn('laptop', {
+    program: 'kubectl',
+    args: ['create', 'deployment', 'web', '--image=nginx:1.27', '--replicas=30'],
+  });
   world.run(virtualMs);
   return (process.cpuUsage().user - began) / 1e6;
 }

@@ -21,12 +21,21 @@ export async function measureLargeTab(): Promise<Record<string, number>> {
     await page.locator('[data-run="live"]').waitFor({ state: 'attached' });
     const tab1000NodesUsableMs = performance.now() - began;
     await page.locator(`[aria-label="w${nodes}-k8s: Ready"]`).waitFor();
-    const up = { tab1000NodesUsableMs, tab1000NodesUpMs: performance.now() - began, tab1000NodesUpCpuMs: (await tabUsage(browser)).cpuMs };
+    const up = {
+      tab1000NodesUsableMs,
+      tab1000NodesUpMs: performance.now() - began,
+      tab1000NodesUpCpuMs: (await tabUsage(browser)).cpuMs,
+    };
     await page.locator('[data-choice="play"]').click();
     const pods = nodes * podsPerNode;
     if (pods > 0) await rollOut(page, pods);
     const panning = await pan(page);
-    return { ...up, ...panning, tab1000NodesPods: pods, tab1000NodesMegabytes: (await tabUsage(browser)).megabytes };
+    return {
+      ...up,
+      ...panning,
+      tab1000NodesPods: pods,
+      tab1000NodesMegabytes: (await tabUsage(browser)).megabytes,
+    };
   } finally {
     await browser.close();
     server.kill();
@@ -38,30 +47,43 @@ async function rollOut(page: Page, pods: number): Promise<void> {
   const line = page.locator('#terminal-line');
   await line.fill(`kubectl create deployment web --image=nginx:1.27 --replicas=${pods} `);
   await line.press('Enter');
-  await page.locator('[data-workload="Deployment/default/web"]', { hasText: `${pods} of ${pods}` }).waitFor();
+  await page
+    .locator('[data-workload="Deployment/default/web"]', { hasText: `${pods} of ${pods}` })
+    .waitFor();
 }
 
-/** Drags the picture a little in every frame. The main thread's processor time per frame is also meaningful on a busy machine. */
+/**
+ * Drags the picture a little in every frame. The main thread's processor time per frame is also
+ * meaningful on a busy machine.
+ */
 async function pan(page: Page): Promise<Record<string, number>> {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
   const threadMs = async (): Promise<number> =>
-    1000 * ((await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ThreadTime')?.value ?? NaN);
+    1000 *
+    ((await devtools.send('Performance.getMetrics')).metrics.find(
+      ({ name }) => name === 'ThreadTime',
+    )?.value ?? NaN);
   const beforeMs = await threadMs();
-  const tookMs = await page.locator('[data-thing="machine:w1-k8s"]').evaluate(async (cell, frames) => {
-    const { x, y } = cell.getBoundingClientRect();
-    const mouse = (type: string, moved: number) =>
-      cell.dispatchEvent(new MouseEvent(type, { bubbles: true, view: window, clientX: x + moved, clientY: y }));
-    const began = performance.now();
-    mouse('mousedown', 0);
-    for (let frame = 0; frame < frames; frame++) {
-      mouse('mousemove', frame % 100);
-      await new Promise(requestAnimationFrame);
-    }
-    if (cell.getBoundingClientRect().x < x + 50) throw new Error('the picture did not follow the mouse');
-    mouse('mouseup', 0);
-    return performance.now() - began;
-  }, panFrames);
+  const tookMs = await page
+    .locator('[data-thing="machine:w1-k8s"]')
+    .evaluate(async (cell, frames) => {
+      const { x, y } = cell.getBoundingClientRect();
+      const mouse = (type: string, moved: number) =>
+        cell.dispatchEvent(
+          new MouseEvent(type, { bubbles: true, view: window, clientX: x + moved, clientY: y }),
+        );
+      const began = performance.now();
+      mouse('mousedown', 0);
+      for (let frame = 0; frame < frames; frame++) {
+        mouse('mousemove', frame % 100);
+        await new Promise(requestAnimationFrame);
+      }
+      if (cell.getBoundingClientRect().x < x + 50)
+        throw new Error('the picture did not follow the mouse');
+      mouse('mouseup', 0);
+      return performance.now() - began;
+    }, panFrames);
   return {
     tab1000NodesFramesPerSecond: (1000 * panFrames) / tookMs,
     tab1000NodesCpuMsPerFrame: ((await threadMs()) - beforeMs) / panFrames,
@@ -69,9 +91,18 @@ async function pan(page: Page): Promise<Record<string, number>> {
 }
 
 /** Processor time and resident memory of the tab's process, which includes the worker. */
-async function tabUsage(browser: Browser): Promise<{ readonly cpuMs: number; readonly megabytes: number }> {
-  const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
-  const [tab] = processInfo.filter(({ type }) => type === 'renderer').sort((a, b) => b.cpuTime - a.cpuTime);
+async function tabUsage(
+  browser: Browser,
+): Promise<{ readonly cpuMs: number; readonly megabytes: number }> {
+  const { processInfo } = await (
+    await browser.newBrowserCDPSession()
+  ).send('SystemInfo.getProcessInfo');
+  const [tab] = processInfo
+    .filter(({ type }) => type === 'renderer')
+    .sort((a, b) => b.cpuTime - a.cpuTime);
   if (tab === undefined) throw new Error('the browser has no tab');
-  return { cpuMs: tab.cpuTime * 1000, megabytes: Number(execFileSync('ps', ['-o', 'rss=', '-p', String(tab.id)])) / 1024 };
+  return {
+    cpuMs: tab.cpuTime * 1000,
+    megabytes: Number(execFileSync('ps', ['-o', 'rss=', '-p', String(tab.id)])) / 1024,
+  };
 }

@@ -1,11 +1,16 @@
-// How long a learner waits after the click on each lesson, incident and task. They take one after the other in the same page.
+// How long a learner waits after the click on each lesson, incident and task. They take one after
+// the other in the same page.
 import { buildOnce, launch, serve } from './browser.ts';
 
 /** Runs in the page, so that the time of the driver does not count. */
 async function timeClick(id: string): Promise<number> {
   const began = performance.now();
   document.querySelector<HTMLElement>(`[data-lesson="${id}"]`)?.click();
-  while (document.querySelector(`[data-lesson-taken="${id}"][data-lesson-phase="running"] [data-step]`) === null)
+  while (
+    document.querySelector(
+      `[data-lesson-taken="${id}"][data-lesson-phase="running"] [data-step]`,
+    ) === null
+  )
     await new Promise(requestAnimationFrame);
   return performance.now() - began;
 }
@@ -22,7 +27,9 @@ export async function measureLessons(): Promise<Record<string, number>> {
     const times: { readonly id: string; readonly ms: number }[] = [];
     for (const shelf of ['course', 'tasks', 'onCall']) {
       await page.locator(`[data-shelf="${shelf}"]`).click();
-      const ids = await page.locator('[data-lesson]').evaluateAll((all) => all.map((each) => each.getAttribute('data-lesson') ?? ''));
+      const ids = await page
+        .locator('[data-lesson]')
+        .evaluateAll((all) => all.map((each) => each.getAttribute('data-lesson') ?? ''));
       for (const id of ids) {
         times.push({ id, ms: await page.evaluate(timeClick, id) });
         await page.locator('[data-lessons]').click();
@@ -32,7 +39,10 @@ export async function measureLessons(): Promise<Record<string, number>> {
     times.sort((a, b) => b.ms - a.ms);
     const slowest = times.slice(0, 5).map(({ id, ms }) => `${id} ${Math.round(ms)}`);
     console.error(`  the slowest: ${slowest.join(', ')}`);
-    return { lessonReadyMs: times[times.length >> 1]?.ms ?? NaN, lessonReadyWorstMs: times[0]?.ms ?? NaN };
+    return {
+      lessonReadyMs: times[times.length >> 1]?.ms ?? NaN,
+      lessonReadyWorstMs: times[0]?.ms ?? NaN,
+    };
   } finally {
     await browser.close();
     server.kill();

@@ -22,13 +22,22 @@ export interface Measurement {
   readonly name: string;
   readonly what: string;
   readonly figures: readonly string[];
-  /** Number of runs, each in a fresh process (default 1). All are printed; the one with the lowest first figure counts. */
+  /**
+   * Number of runs, each in a fresh process (default 1). All are printed; the one with the lowest
+   * first figure counts.
+   */
   readonly runs?: number;
   /** Runs alone in its process, with `gc` exposed. */
   measure(): Record<string, number> | Promise<Record<string, number>>;
 }
 
-const apiFigures = ['CreatesPerSecond', 'GetsPerSecond', 'UpdatesPerSecond', 'List5000PodsMs', 'WatchEventsPerSecond'];
+const apiFigures = [
+  'CreatesPerSecond',
+  'GetsPerSecond',
+  'UpdatesPerSecond',
+  'List5000PodsMs',
+  'WatchEventsPerSecond',
+];
 
 export const measurements: readonly Measurement[] = [
   {
@@ -46,7 +55,12 @@ export const measurements: readonly Measurement[] = [
   {
     name: 'rollout',
     what: 'a Deployment of 1,000 replicas on 20 nodes, from the command to all Ready, best of three',
-    figures: ['deployment1000ReadyMs', 'deployment1000CpuMs', 'deployment1000VirtualMs', 'heapKilobytesPerPod'],
+    figures: [
+      'deployment1000ReadyMs',
+      'deployment1000CpuMs',
+      'deployment1000VirtualMs',
+      'heapKilobytesPerPod',
+    ],
     runs: 3,
     measure: measureRollout,
   },
@@ -89,19 +103,34 @@ export const measurements: readonly Measurement[] = [
   {
     name: 'nodes',
     what: '1,000 nodes, from power-on until all nodes and system pods are Ready',
-    figures: ['nodes1000UpMs', 'nodes1000UpCpuMs', 'kilobytesPerIdleNode', 'nodes1000IdleCpuMsPerSecond'],
+    figures: [
+      'nodes1000UpMs',
+      'nodes1000UpCpuMs',
+      'kilobytesPerIdleNode',
+      'nodes1000IdleCpuMsPerSecond',
+    ],
     measure: measureNodes,
   },
   {
     name: 'headless',
     what: '5,000 nodes and a rollout on them (BENCH_PODS_PER_NODE, default 1); takes minutes',
-    figures: ['UpCpuMs', 'RolloutCpuMs', 'Pods', 'Megabytes', 'VirtualMs'].map((each) => `headless5000Nodes${each}`),
+    figures: ['UpCpuMs', 'RolloutCpuMs', 'Pods', 'Megabytes', 'VirtualMs'].map(
+      (each) => `headless5000Nodes${each}`,
+    ),
     measure: measureHeadless,
   },
   {
     name: 'tab',
     what: '1,000 nodes in Chromium, a rollout on them (BENCH_PODS_PER_NODE, default 1), then panning',
-    figures: ['UsableMs', 'UpMs', 'UpCpuMs', 'FramesPerSecond', 'CpuMsPerFrame', 'Pods', 'Megabytes'].map((each) => `tab1000Nodes${each}`),
+    figures: [
+      'UsableMs',
+      'UpMs',
+      'UpCpuMs',
+      'FramesPerSecond',
+      'CpuMsPerFrame',
+      'Pods',
+      'Megabytes',
+    ].map((each) => `tab1000Nodes${each}`),
     measure: measureLargeTab,
   },
   {
@@ -125,13 +154,22 @@ export const measurements: readonly Measurement[] = [
   {
     name: 'raft',
     what: 'Raft and etcd: commits of groups of 3 and 5',
-    figures: ['raftCommitsPerSecond3', 'raftCommitsPerSecond5', 'etcdPutsPerSecond3', 'etcdPutsPerSecond5'],
+    figures: [
+      'raftCommitsPerSecond3',
+      'raftCommitsPerSecond5',
+      'etcdPutsPerSecond3',
+      'etcdPutsPerSecond5',
+    ],
     measure: measureRaft,
   },
   {
     name: 'recovery',
     what: "virtual time without writes after the death of etcd's leader, 1,000 seeds",
-    figures: ['leaderRecoveryVirtualMsMedian', 'leaderRecoveryVirtualMs99', 'leaderRecoveryVirtualMsMost'],
+    figures: [
+      'leaderRecoveryVirtualMsMedian',
+      'leaderRecoveryVirtualMs99',
+      'leaderRecoveryVirtualMsMost',
+    ],
     measure: measureRecovery,
   },
   {
@@ -151,7 +189,11 @@ export const measurements: readonly Measurement[] = [
     what:
       'from opening the built page in Chromium to its first picture, a running cluster, an answered command; ' +
       '`Slow`: at 1.6 Mbit/s; `Weak`: the processor slowed four times',
-    figures: ['firstPicture', 'runningCluster', 'firstCommandAnswered'].flatMap((each) => [`${each}Ms`, `${each}SlowMs`, `${each}WeakMs`]),
+    figures: ['firstPicture', 'runningCluster', 'firstCommandAnswered'].flatMap((each) => [
+      `${each}Ms`,
+      `${each}SlowMs`,
+      `${each}WeakMs`,
+    ]),
     measure: measureStart,
   },
   {
@@ -168,7 +210,13 @@ export const measurements: readonly Measurement[] = [
   {
     name: 'apps',
     what: 'Apps in Chromium: Online Boutique under 50 requests a second (needs ../shared), then 200 workloads with 3,000 pods',
-    figures: ['boutiquePaintsPerSecond', 'boutiqueBlockMs', 'boutiqueSpeed', 'layout200WorkloadsMs', 'panning200WorkloadsPaintsPerSecond'],
+    figures: [
+      'boutiquePaintsPerSecond',
+      'boutiqueBlockMs',
+      'boutiqueSpeed',
+      'layout200WorkloadsMs',
+      'panning200WorkloadsPaintsPerSecond',
+    ],
     measure: measureApps,
   },
 ];

@@ -18,11 +18,16 @@ export async function measurePage(): Promise<Record<string, number>> {
       [weakProcessor, 'Weak'],
     ] as const) {
       const storyBlockMs = await firstMinute(await open(browser, url, slowdown));
-      // The time is the best of three, as in Node, with which it is compared. Blocks and paints are the worst of the three.
+      // The time is the best of three, as in Node, with which it is compared. Blocks and paints are
+      // the worst of the three.
       const runs = [];
-      while (runs.length < (slowdown === 1 ? 3 : 1)) runs.push(await rollout(await open(browser, `${url}?nodes=${nodes}`, slowdown)));
+      while (runs.length < (slowdown === 1 ? 3 : 1))
+        runs.push(await rollout(await open(browser, `${url}?nodes=${nodes}`, slowdown)));
       figures[`firstMinuteBlock${ending}Ms`] = storyBlockMs;
-      figures[`longestMainThreadBlock${ending}Ms`] = Math.max(storyBlockMs, ...runs.map((run) => run.blockMs));
+      figures[`longestMainThreadBlock${ending}Ms`] = Math.max(
+        storyBlockMs,
+        ...runs.map((run) => run.blockMs),
+      );
       figures[`page1000Ready${ending}Ms`] = Math.min(...runs.map((run) => run.readyMs));
       figures[`paintsPerSecond${ending}`] = Math.min(...runs.map((run) => run.paintsPerSecond));
     }
@@ -38,7 +43,10 @@ export async function open(browser: Browser, url: string, slowdown: number): Pro
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   await page.goto(url);
   await page.locator('[data-run="live"]').waitFor({ state: 'attached', timeout: limitMs });
-  if (slowdown > 1) await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: slowdown });
+  if (slowdown > 1)
+    await (
+      await page.context().newCDPSession(page)
+    ).send('Emulation.setCPUThrottlingRate', { rate: slowdown });
   return page;
 }
 
@@ -69,7 +77,10 @@ async function rollout(page: Page) {
   await line.blur();
   for (let faster = 0; faster < 5; faster++) await page.keyboard.press('BracketRight');
   await page.waitForFunction(
-    (all) => document.querySelector('[data-workload="Deployment/default/web"]')?.textContent.includes(all) === true,
+    (all) =>
+      document
+        .querySelector('[data-workload="Deployment/default/web"]')
+        ?.textContent.includes(all) === true,
     `${replicas} of ${replicas}`,
     { polling: 100, timeout: limitMs },
   );
@@ -79,7 +90,8 @@ async function rollout(page: Page) {
     paints: (window as unknown as Seen).paints,
   }));
   const drawn = await page.evaluate(() => document.querySelector('canvas') !== null);
-  if (!drawn || paints < 10) throw new Error(`the page was not drawn during the rollout: ${paints} paints`);
+  if (!drawn || paints < 10)
+    throw new Error(`the page was not drawn during the rollout: ${paints} paints`);
   // The browser reports tasks of 50 ms and more; none means that none was that long.
   await page.close();
   return { blockMs: Math.max(0, ...blocks), readyMs, paintsPerSecond: (paints / readyMs) * 1000 };
@@ -90,7 +102,10 @@ export interface Seen {
   paints: number;
 }
 
-/** Starts recording long tasks and paints. A deliberate 100 ms block first proves that detection works. */
+/**
+ * Starts recording long tasks and paints. A deliberate 100 ms block first proves that detection
+ * works.
+ */
 export async function watchBlocks(page: Page): Promise<void> {
   await page.evaluate(() => {
     const seen = window as unknown as Seen;

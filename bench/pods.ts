@@ -1,4 +1,5 @@
-// The pods that both API measurements write. No scheduler handles them, so only the API is measured.
+// The pods that both API measurements write. No scheduler handles them, so only the API is
+// measured.
 export const podCount = 5000;
 export const watcherCount = 1000;
 export const namespace = 'default';
@@ -11,10 +12,19 @@ export function pod(number: number): object {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name: `bench-${number}`, namespace, labels: { app: 'bench' } },
-    spec: { schedulerName: 'nobody', automountServiceAccountToken: false, containers: [{ name: 'main', image: 'nginx:1.27' }] },
+    spec: {
+      schedulerName: 'nobody',
+      automountServiceAccountToken: false,
+      containers: [{ name: 'main', image: 'nginx:1.27' }],
+    },
   };
 }
 
 export function configMap(number: number, round: number): object {
-  return { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: `bench-${number}`, namespace }, data: { round: String(round) } };
+  return {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: `bench-${number}`, namespace },
+    data: { round: String(round) },
+  };
 }

@@ -22,9 +22,16 @@ function commits(members: number): number {
   const voters = Array.from({ length: members }, (_, n) => `m${n + 1}`);
   const conf = { voters, learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
   let dice = 1;
-  const random = (below: number): number => (dice = (Math.imul(dice, 1_103_515_245) + 12_345) >>> 0) % below;
+  const random = (below: number): number =>
+    (dice = (Math.imul(dice, 1_103_515_245) + 12_345) >>> 0) % below;
   const nodes = new Map(
-    voters.map((id) => [id, new RaftNode({ id, electionTicks: 10, heartbeatTicks: 1, random, snapshot: () => undefined }, { conf })]),
+    voters.map((id) => [
+      id,
+      new RaftNode(
+        { id, electionTicks: 10, heartbeatTicks: 1, random, snapshot: () => undefined },
+        { conf },
+      ),
+    ]),
   );
   const applied = new Map(voters.map((id) => [id, 0]));
   /** Delivers messages until none are left. */
@@ -36,7 +43,10 @@ function commits(members: number): number {
       for (const [id, node] of nodes) {
         for (let ready = node.ready(); ready !== undefined; ready = node.ready()) {
           wire.push(...ready.messages, ...ready.responses);
-          applied.set(id, (applied.get(id) as number) + ready.committedEntries.filter(hasData).length);
+          applied.set(
+            id,
+            (applied.get(id) as number) + ready.committedEntries.filter(hasData).length,
+          );
           node.advance(ready);
         }
       }
@@ -52,7 +62,8 @@ function commits(members: number): number {
     settle();
   }
   const seconds = (performance.now() - began) / 1000;
-  for (const [id, count] of applied) if (count !== proposals) throw new Error(`${id} applied ${count} of ${proposals}`);
+  for (const [id, count] of applied)
+    if (count !== proposals) throw new Error(`${id} applied ${count} of ${proposals}`);
   return proposals / seconds;
 }
 
@@ -67,9 +78,12 @@ function etcdPuts(members: number): number {
   cluster.run(function* (host, etcd) {
     let next = 0;
     const worker = function* (member: number): Task<void> {
-      while (next < puts) yield* etcd.call(member, 'KV/Put', { key: `/bench/${next++}`, value: 'x' });
+      while (next < puts)
+        yield* etcd.call(member, 'KV/Put', { key: `/bench/${next++}`, value: 'x' });
     };
-    const workers = Array.from({ length: underWay }, (_, n) => host.tasks.spawn(`worker ${n}`, worker(n % members)));
+    const workers = Array.from({ length: underWay }, (_, n) =>
+      host.tasks.spawn(`worker ${n}`, worker(n % members)),
+    );
     for (const one of workers) yield* one.join();
   }, 600_000);
   return puts / ((performance.now() - began) / 1000);

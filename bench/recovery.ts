@@ -1,5 +1,5 @@
-// How long writes are refused when the machine of etcd's leader dies: in virtual time, so it says something about the algorithm, not about
-// this computer.
+// How long writes are refused when the machine of etcd's leader dies: in virtual time, so it says
+// something about the algorithm, not about this computer.
 import { createTestCluster, RefusedByEtcd } from '#programs/control-plane/etcd/testing/cluster.ts';
 import { isNetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -9,8 +9,13 @@ const timeoutMs = 100;
 
 export function measureRecovery(): Record<string, number> {
   const times = Array.from({ length: seeds }, (_, n) => recoveryMs(n + 1)).sort((a, b) => a - b);
-  const at = (share: number): number => times[Math.min(seeds - 1, Math.floor(seeds * share))] as number;
-  return { leaderRecoveryVirtualMsMedian: at(0.5), leaderRecoveryVirtualMs99: at(0.99), leaderRecoveryVirtualMsMost: at(1) };
+  const at = (share: number): number =>
+    times[Math.min(seeds - 1, Math.floor(seeds * share))] as number;
+  return {
+    leaderRecoveryVirtualMsMedian: at(0.5),
+    leaderRecoveryVirtualMs99: at(0.99),
+    leaderRecoveryVirtualMsMost: at(1),
+  };
 }
 
 /** From the leader's power loss until a write through a surviving member is acknowledged. */
@@ -25,7 +30,12 @@ function recoveryMs(seed: number): number {
   const endedMs = cluster.run(function* (host, etcd): Task<number> {
     for (let attempt = 0; ; attempt++) {
       try {
-        yield* etcd.call(survivor, 'KV/Put', { key: '/bench/recovery', value: String(attempt) }, timeoutMs);
+        yield* etcd.call(
+          survivor,
+          'KV/Put',
+          { key: '/bench/recovery', value: String(attempt) },
+          timeoutMs,
+        );
         return host.clock.nowMs();
       } catch (error) {
         if (!(error instanceof RefusedByEtcd) && !isNetworkError(error)) throw error;

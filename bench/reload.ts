@@ -1,5 +1,6 @@
-// How long a person waits after reloading a run of eight hours: for its last picture, its files, and the choice of replay or copy.
-// The run gets its age in the database. Nothing that is measured here waits for the replay.
+// How long a person waits after reloading a run of eight hours: for its last picture, its files,
+// and the choice of replay or copy. The run gets its age in the database. Nothing that is measured
+// here waits for the replay.
 import { changeSavedClusters, waitForSnapshot } from '../e2e/saved-work.ts';
 import { buildOnce, launch, serve } from './browser.ts';
 
@@ -16,7 +17,9 @@ export async function measureReload(): Promise<Record<string, number>> {
     page.setDefaultTimeout(120_000);
     await page.goto(url);
     await open('Terminal');
-    await page.locator('#terminal-line').fill('kubectl create deployment clock --image=nginx --replicas=3; echo kept-text >my.yaml');
+    await page
+      .locator('#terminal-line')
+      .fill('kubectl create deployment clock --image=nginx --replicas=3; echo kept-text >my.yaml');
     await page.keyboard.press('Enter');
     await waitForSnapshot(page, 'kept-text');
     await changeSavedClusters(page, { atMs: 8 * 3_600_000 });

@@ -1,4 +1,5 @@
-// A Deployment of 1,000 replicas on 20 nodes: every pod is scheduled, pulled, started, probed, reported, as any pod is.
+// A Deployment of 1,000 replicas on 20 nodes: every pod is scheduled, pulled, started, probed,
+// reported, as any pod is.
 import { createCluster } from '#cluster/create-cluster.ts';
 import type { EtcdEvent } from '#programs/control-plane/etcd/events.ts';
 import type { World } from '#kernel/world.ts';
@@ -16,7 +17,10 @@ export function measureRollout(): Record<string, number> {
   const beganMs = world.nowMs;
   const beganCpu = process.cpuUsage();
   const began = performance.now();
-  world.spawn('laptop', { program: 'kubectl', args: ['create', 'deployment', 'web', '--image=nginx:1.27', `--replicas=${replicas}`] });
+  world.spawn('laptop', {
+    program: 'kubectl',
+    args: ['create', 'deployment', 'web', '--image=nginx:1.27', `--replicas=${replicas}`],
+  });
   while (ready() < replicas && world.nowMs < beganMs + limitMs) world.run(world.nowMs + 1000);
   const wallMs = performance.now() - began;
   const cpu = process.cpuUsage(beganCpu);
@@ -38,7 +42,9 @@ export function watchReady(world: World, key: string): () => number {
     if (event.data.type !== 'etcd.revision') return;
     for (const change of (event.data as EtcdEvent & { readonly type: 'etcd.revision' }).changes)
       if (change.key === key)
-        ready = (change.value as { readonly status?: { readonly readyReplicas?: number } } | null)?.status?.readyReplicas ?? 0;
+        ready =
+          (change.value as { readonly status?: { readonly readyReplicas?: number } } | null)?.status
+            ?.readyReplicas ?? 0;
   });
   return () => ready;
 }

@@ -1,4 +1,5 @@
-// Large clusters: the start of 1,000 and 5,000 whole nodes, and the scheduler's decisions among 5,000.
+// Large clusters: the start of 1,000 and 5,000 whole nodes, and the scheduler's decisions among
+// 5,000.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { nodesOf } from '#cluster/topology.ts';
@@ -12,7 +13,10 @@ import { heapUsed, watchReady } from './rollout.ts';
 
 const cpuMs = (): number => (process.cpuUsage().user + process.cpuUsage().system) / 1000;
 
-/** Pods that the largest measurements add to each node's two system pods. 30 is Kubernetes' own limit at 5,000 nodes. */
+/**
+ * Pods that the largest measurements add to each node's two system pods. 30 is Kubernetes' own
+ * limit at 5,000 nodes.
+ */
 export const podsPerNode = Number(process.env['BENCH_PODS_PER_NODE'] ?? 1);
 
 /** Returns when all nodes and system pods are Ready. */
@@ -35,7 +39,10 @@ export function measureHeadless(): Record<string, number> {
   const upCpuMs = cpuMs();
   const pods = nodes * podsPerNode;
   const ready = watchReady(world, '/registry/deployments/default/web');
-  world.spawn('laptop', { program: 'kubectl', args: ['create', 'deployment', 'web', '--image=nginx:1.27', `--replicas=${pods}`] });
+  world.spawn('laptop', {
+    program: 'kubectl',
+    args: ['create', 'deployment', 'web', '--image=nginx:1.27', `--replicas=${pods}`],
+  });
   while (ready() < pods && world.nowMs < 3_600_000) world.run(world.nowMs + 1000);
   if (ready() < pods) throw new Error(`only ${ready()} of ${pods} replicas became ready`);
   return {
@@ -53,14 +60,20 @@ export function measureNodes(): Record<string, number> {
   const heapBefore = heapUsed();
   const began = { wallMs: performance.now(), cpuMs: cpuMs() };
   const world = startNodes(nodes);
-  const up = { nodes1000UpMs: performance.now() - began.wallMs, nodes1000UpCpuMs: cpuMs() - began.cpuMs };
+  const up = {
+    nodes1000UpMs: performance.now() - began.wallMs,
+    nodes1000UpCpuMs: cpuMs() - began.cpuMs,
+  };
   const kilobytesPerIdleNode = (heapUsed() - heapBefore) / 1024 / nodes;
   const idleFromMs = cpuMs();
   world.run(world.nowMs + 30_000);
   return { ...up, kilobytesPerIdleNode, nodes1000IdleCpuMsPerSecond: (cpuMs() - idleFromMs) / 30 };
 }
 
-/** Filters, scores and assumes, per second of processor time. The binding through the API server is not included. */
+/**
+ * Filters, scores and assumes, per second of processor time. The binding through the API server is
+ * not included.
+ */
 export function measureScheduler(): Record<string, number> {
   const [nodes, pods] = [5000, 5000];
   const cache = new SchedulerCache();
@@ -77,9 +90,24 @@ export function measureScheduler(): Record<string, number> {
   const volumes = { needs: () => undefined, plan: () => 'these pods have no claims' };
   // As in a Deployment, the pods have an owner, so the scheduler also spreads them.
   const labels = { app: 'web' };
-  const owner = { apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata: { name: 'web' }, spec: { selector: { matchLabels: labels } } };
-  const view: ClusterView = { cache, volumes, namespaceLabels: () => ({}), services: () => [], controllerOf: () => owner };
-  const spec: Pod['spec'] = { containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '100m', memory: '500Mi' } } }] };
+  const owner = {
+    apiVersion: 'apps/v1',
+    kind: 'ReplicaSet',
+    metadata: { name: 'web' },
+    spec: { selector: { matchLabels: labels } },
+  };
+  const view: ClusterView = {
+    cache,
+    volumes,
+    namespaceLabels: () => ({}),
+    services: () => [],
+    controllerOf: () => owner,
+  };
+  const spec: Pod['spec'] = {
+    containers: [
+      { name: 'c', image: 'nginx', resources: { requests: { cpu: '100m', memory: '500Mi' } } },
+    ],
+  };
   const beganMs = cpuMs();
   for (let index = 0, start = 0; index < pods; index++) {
     const info = podInfo({

@@ -34,7 +34,13 @@ export async function slowLine(origin: string): Promise<SlowLine> {
     }
     outgoing.end();
   };
-  const server = createServer((incoming, outgoing) => void pass(incoming.url ?? '/', outgoing).catch(() => outgoing.destroy()));
+  const server = createServer(
+    (incoming, outgoing) =>
+      void pass(incoming.url ?? '/', outgoing).catch(() => outgoing.destroy()),
+  );
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, close: () => server.close() };
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    close: () => server.close(),
+  };
 }

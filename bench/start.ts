@@ -1,4 +1,5 @@
-// How long a visitor of the built page waits: for the first picture, the running cluster, the answer to a first command.
+// How long a visitor of the built page waits: for the first picture, the running cluster, the
+// answer to a first command.
 import type { Browser, Page } from '@playwright/test';
 import { buildOnce, launch, serve } from './browser.ts';
 import { slowLine } from './slow-line.ts';
@@ -15,7 +16,9 @@ export async function measureStart(): Promise<Record<string, number>> {
   const slow = await slowLine(url);
   try {
     const named = (times: Record<string, number>, ending: string) =>
-      Object.fromEntries(Object.entries(times).map(([name, value]) => [name.replace(/Ms$/, `${ending}Ms`), value]));
+      Object.fromEntries(
+        Object.entries(times).map(([name, value]) => [name.replace(/Ms$/, `${ending}Ms`), value]),
+      );
     return {
       ...(await start(browser, url)),
       ...named(await start(browser, slow.url), 'Slow'),
@@ -31,7 +34,10 @@ export async function measureStart(): Promise<Record<string, number>> {
 /** Times from the moment at which the page is asked for. Each visit begins with empty caches. */
 async function start(browser: Browser, url: string, slowdown = 1): Promise<Record<string, number>> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
-  if (slowdown > 1) await (await page.context().newCDPSession(page)).send('Emulation.setCPUThrottlingRate', { rate: slowdown });
+  if (slowdown > 1)
+    await (
+      await page.context().newCDPSession(page)
+    ).send('Emulation.setCPUThrottlingRate', { rate: slowdown });
   page.setDefaultTimeout(limitMs);
   // A visitor's browser is already open: its own start is not part of the figure.
   await page.waitForTimeout(2000);
@@ -61,7 +67,10 @@ async function firstAnswer(page: Page): Promise<void> {
   await page.getByRole('log').getByText('control-plane').first().waitFor();
 }
 
-/** By the page's own clock, and without locators: Playwright's scripts for them would compete with the first render. */
+/**
+ * By the page's own clock, and without locators: Playwright's scripts for them would compete with
+ * the first render.
+ */
 function firstPicture(page: Page): Promise<number> {
   return page.evaluate(
     () =>

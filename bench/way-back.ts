@@ -1,4 +1,5 @@
-// What the way back costs in a long run: three pods, ten requests a second, and a CronJob each minute.
+// What the way back costs in a long run: three pods, ten requests a second, and a CronJob each
+// minute.
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import { LiveRun } from '#session/live-run.ts';
@@ -16,9 +17,20 @@ const line = (text: string): Command => ({ do: 'run', machine: 'laptop', line: t
 const busyRun: Run = {
   ...newRun('default'),
   inputs: [
-    { atMs: 60_000, command: line('kubectl create deployment web --image=nginx --replicas=3 && kubectl expose deployment web --port=80') },
-    { atMs: 65_000, command: line('kubectl create cronjob tick --image=busybox --schedule="* * * * *" -- date') },
-    { atMs: 75_000, command: { do: 'traffic', name: 'client', target: 'web.default', ratePerSecond: 10 } },
+    {
+      atMs: 60_000,
+      command: line(
+        'kubectl create deployment web --image=nginx --replicas=3 && kubectl expose deployment web --port=80',
+      ),
+    },
+    {
+      atMs: 65_000,
+      command: line('kubectl create cronjob tick --image=busybox --schedule="* * * * *" -- date'),
+    },
+    {
+      atMs: 75_000,
+      command: { do: 'traffic', name: 'client', target: 'web.default', ratePerSecond: 10 },
+    },
   ],
 };
 
@@ -32,10 +44,21 @@ function cpuMsOf(work: () => void): number {
 /** The second Undo follows the first at once, so it has no spare. */
 export function measureUndo(): Record<string, number> {
   const figures: Record<string, number> = {};
-  for (const [name, afterMs] of Object.entries({ '1Minute': 60_000, '1Hour': hourMs, '8Hours': 8 * hourMs })) {
+  for (const [name, afterMs] of Object.entries({
+    '1Minute': 60_000,
+    '1Hour': hourMs,
+    '8Hours': 8 * hourMs,
+  })) {
     if (afterMs > mostHours * hourMs) break;
     const driver = new Driver(openCluster);
-    driver.control({ control: 'start', run: busyRun, untilMs: 75_000 + afterMs, playing: false, speed: 1, keepsSpare: true });
+    driver.control({
+      control: 'start',
+      run: busyRun,
+      untilMs: 75_000 + afterMs,
+      playing: false,
+      speed: 1,
+      keepsSpare: true,
+    });
     driver.command(line('kubectl get pods'));
     driver.command(line('kubectl delete deployment web'));
     driver.pass(Infinity, () => !driver.session.running);
@@ -58,7 +81,10 @@ function megabytes(): number {
   return (heapUsed + arrayBuffers) / 2 ** 20;
 }
 
-/** The figures leave out the bench's own code and source map. The scene drops its past in large pieces, so each day has its lowest and highest hour. */
+/**
+ * The figures leave out the bench's own code and source map. The scene drops its past in large
+ * pieces, so each day has its lowest and highest hour.
+ */
 function measureMemory(Kind: typeof RecordedRun, name: string): Record<string, number> {
   const figures: Record<string, number> = {};
   const ofCode = megabytes();

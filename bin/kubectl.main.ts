@@ -1,4 +1,5 @@
-// kubectl as a program of this computer: the same code as in the page's terminal, over real sockets. Bundled to dist/kubectl.mjs.
+// kubectl as a program of this computer: the same code as in the page's terminal, over real
+// sockets. Bundled to dist/kubectl.mjs.
 import { runKubectl } from '#programs/tools/kubectl/run.ts';
 import { createNodeApiClient, withToken } from '#server/node-api-client.ts';
 import { nodeCapabilities } from '#server/node-outside.ts';
@@ -9,9 +10,16 @@ process.on('SIGINT', () => process.exit(130));
 process.stdout.on('error', () => process.exit(0));
 
 const code = await runTask(
-  runKubectl(host, process.argv.slice(2), (_host, target) => createNodeApiClient(withToken(target)), nodeCapabilities),
+  runKubectl(
+    host,
+    process.argv.slice(2),
+    (_host, target) => createNodeApiClient(withToken(target)),
+    nodeCapabilities,
+  ),
 ).catch((error: unknown) => {
-  process.stderr.write(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
+  process.stderr.write(
+    `${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
+  );
   return 1;
 });
 // What was written goes out before the end; open sockets do not hold it up.

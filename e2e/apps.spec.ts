@@ -7,7 +7,10 @@ test.use({ storageState: { cookies: [], origins: [] } });
 
 const shop = readFileSync('src/ui/panels/editor/examples/shop.yaml', 'utf8');
 
-test('a first visit shows a shop that serves visitors, in both pictures @everywhere @walk', async ({ terrarium, page }) => {
+test('a first visit shows a shop that serves visitors, in both pictures @everywhere @walk', async ({
+  terrarium,
+  page,
+}) => {
   await terrarium.open();
   await expect(page.locator('[data-view="apps"]')).toBeVisible();
   await expect(terrarium.object('Deployment/shop/web')).toBeVisible();
@@ -21,7 +24,10 @@ test('a first visit shows a shop that serves visitors, in both pictures @everywh
   await expect(terrarium.pods('ready', 'shop/')).toHaveCount(0);
 });
 
-test('a request is followed to its answer, and the picture rewinds', async ({ terrarium, page }) => {
+test('a request is followed to its answer, and the picture rewinds', async ({
+  terrarium,
+  page,
+}) => {
   await terrarium.open();
   await page.locator('[data-choice="play"]').click();
   await page.locator('[data-follow-request]').click();
@@ -39,7 +45,10 @@ test('a request is followed to its answer, and the picture rewinds', async ({ te
   await expect(terrarium.object('Service/shop/cart')).toBeVisible();
 });
 
-test('the picture is read by keyboard, opens a pod, and is saved and embedded', async ({ terrarium, page }) => {
+test('the picture is read by keyboard, opens a pod, and is saved and embedded', async ({
+  terrarium,
+  page,
+}) => {
   await terrarium.open();
   await expect(page.locator('[data-run="live"]')).toBeAttached();
   const inspector = page.locator('[data-inspector]');
@@ -47,13 +56,20 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded', 
   await page.getByRole('button', { name: /^web NodePort/ }).press('ArrowDown');
   await expect(page.locator('[data-object="Deployment/shop/web"] :focus')).toBeAttached();
   const web = page.getByRole('button', { name: /^Deployment web,/ });
-  await expect(web).toHaveAccessibleDescription('behind Service web calls Service cart calls Service catalog');
+  await expect(web).toHaveAccessibleDescription(
+    'behind Service web calls Service cart calls Service catalog',
+  );
   await web.press('Enter');
-  await expect(inspector.locator('[data-links]')).toContainText(/calls Service cart · [\d.]+ req\/s/);
+  await expect(inspector.locator('[data-links]')).toContainText(
+    /calls Service cart · [\d.]+ req\/s/,
+  );
 
   await page.locator('[data-share]').click();
   await page.getByRole('tab', { name: terrarium.t('panels:share.picture') }).click();
-  const [download] = await Promise.all([page.waitForEvent('download'), page.locator('[data-save="svg"]').click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.locator('[data-save="svg"]').click(),
+  ]);
   expect(readFileSync(await download.path(), 'utf8')).toMatch(/>Visitors<.*>catalog<.*>2 of 2</);
   await page.keyboard.press('Escape');
 
@@ -65,7 +81,10 @@ test('the picture is read by keyboard, opens a pod, and is saved and embedded', 
   await expect(terrarium.object('Deployment/default/web')).toBeVisible();
 });
 
-test('a mistyped selector fails its story, is explained, and leads to its line', async ({ terrarium, page }) => {
+test('a mistyped selector fails its story, is explained, and leads to its line', async ({
+  terrarium,
+  page,
+}) => {
   await terrarium.open('?preset=default');
   await terrarium.applyText(shop.replace('selector: {app: catalog}', 'selector: {app: catalgo}'));
   expect((await terrarium.readStory()).join(' ')).toContain('app=catalgo');

@@ -1,4 +1,5 @@
-// `terrarium attach` through the real `kubectl proxy`. Our own server plays the cluster; only its kubeconfig is passed on.
+// `terrarium attach` through the real `kubectl proxy`. Our own server plays the cluster; only its
+// kubeconfig is passed on.
 import { execFile, execFileSync, spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
@@ -21,15 +22,24 @@ test.afterEach(() => children.splice(0).forEach((child) => child.kill()));
 
 /** Starts a command of server/cli and returns the kubeconfig or page address that it prints. */
 async function start(entry: string, ...args: string[]): Promise<string> {
-  const child = spawn('node', ['scripts/run.mjs', `src/server/cli/${entry}.ts`, ...args], { stdio: ['ignore', 'pipe', 'ignore'] });
+  const child = spawn('node', ['scripts/run.mjs', `src/server/cli/${entry}.ts`, ...args], {
+    stdio: ['ignore', 'pipe', 'ignore'],
+  });
   children.push(child);
   for await (const line of createInterface(child.stdout)) return line.replace(/^\w+=/, '');
   throw new Error(`${entry} ${args.join(' ')} has ended`);
 }
-const attach = (...args: string[]) => start('terrarium', 'attach', '--kubectl', program, '--kubeconfig', kubeconfig, ...args);
-const kubectl = async (line: string) => (await promisify(execFile)(program, ['--kubeconfig', kubeconfig, ...line.split(' ')])).stdout;
+const attach = (...args: string[]) =>
+  start('terrarium', 'attach', '--kubectl', program, '--kubeconfig', kubeconfig, ...args);
+const kubectl = async (line: string) =>
+  (await promisify(execFile)(program, ['--kubeconfig', kubeconfig, ...line.split(' ')])).stdout;
 
-test('a real cluster is followed, changed only on request, and copied', async ({ terrarium, page, request, context }) => {
+test('a real cluster is followed, changed only on request, and copied', async ({
+  terrarium,
+  page,
+  request,
+  context,
+}) => {
   test.slow();
   kubeconfig = await start('serve', '--speed', '5');
   const [readOnly, writable] = await Promise.all([attach(), attach('--write')]);
@@ -39,9 +49,14 @@ test('a real cluster is followed, changed only on request, and copied', async ({
     let socketEvents = 0;
     page.on('websocket', (socket) => socket.on('framereceived', () => socketEvents++));
     await page.goto(readOnly);
-    await expect(page.locator('[data-thing^="process:m-k8s/kube-scheduler"]')).toHaveAttribute('data-look', 'leads');
+    await expect(page.locator('[data-thing^="process:m-k8s/kube-scheduler"]')).toHaveAttribute(
+      'data-look',
+      'leads',
+    );
     await expect(page.locator('[data-connection]')).toHaveCount(0);
-    await kubectl('create deployment hello --image=nginx --replicas=2 --save-config -- env PASSWORD=hunter2 sleep 9999');
+    await kubectl(
+      'create deployment hello --image=nginx --replicas=2 --save-config -- env PASSWORD=hunter2 sleep 9999',
+    );
     await page.getByRole('button', { name: /Deployment hello was created/ }).click();
     expect((await terrarium.readStory()).join(' ')).toMatch(
       /^kubectl-create created.*inside etcd.*ReplicaSet hello-.*node w\d-k8s.*is ready/,
@@ -59,10 +74,12 @@ test('a real cluster is followed, changed only on request, and copied', async ({
   });
 
   await test.step('the proxy itself refuses writes, Secrets, exec and callers without the prefix', async () => {
-    const status = async (url: string, method = 'GET') => (await request.fetch(url, { method })).status();
+    const status = async (url: string, method = 'GET') =>
+      (await request.fetch(url, { method })).status();
     const hello = `${readOnly}cluster/apis/apps/v1/namespaces/default/deployments/hello`;
     expect(await status(hello)).toBe(200);
-    for (const method of ['DELETE', 'PATCH', 'PUT', 'POST']) expect(await status(hello, method), method).toBe(403);
+    for (const method of ['DELETE', 'PATCH', 'PUT', 'POST'])
+      expect(await status(hello, method), method).toBe(403);
     for (const path of [
       'secrets',
       'namespaces/default/secrets',
@@ -80,10 +97,15 @@ test('a real cluster is followed, changed only on request, and copied', async ({
     const line = 'kubectl delete deployment hello';
     await page.goto(`${writable}?embed=v1&start=now&command=${line}`);
     await workload.click();
-    await page.evaluate((text) => postMessage({ terrarium: 1, command: 'run', line: text }, '*'), line);
+    await page.evaluate(
+      (text) => postMessage({ terrarium: 1, command: 'run', line: text }, '*'),
+      line,
+    );
     await page.getByLabel('Replicas', { exact: true }).fill('3');
     await page.getByRole('button', { name: 'Scale…' }).click();
-    await expect(page.getByRole('dialog')).toContainText('kubectl scale deployment/hello -n default --replicas=3');
+    await expect(page.getByRole('dialog')).toContainText(
+      'kubectl scale deployment/hello -n default --replicas=3',
+    );
     await expect(page.locator('[data-diff] [data-sign="+"]')).toHaveText('+ replicas: 3');
     expect(await kubectl('get deployment hello -o jsonpath={.spec.replicas}')).toBe('2');
     expect(writes).toEqual([expect.stringContaining('dryRun=All')]);
@@ -94,9 +116,14 @@ test('a real cluster is followed, changed only on request, and copied', async ({
 
   await test.step('the copy opens on another origin, without the password', async () => {
     await page.getByRole('button', { name: 'Take it into the glass' }).click();
-    await expect(page.getByRole('dialog')).toContainText(/role bindings \(often e-mail addresses\), Ingress hosts and external names/);
+    await expect(page.getByRole('dialog')).toContainText(
+      /role bindings \(often e-mail addresses\), Ingress hosts and external names/,
+    );
     await page.getByRole('button', { name: 'Prepare the copy' }).click();
-    const [copy] = await Promise.all([context.waitForEvent('page'), page.getByRole('button', { name: 'Open the copy' }).click()]);
+    const [copy] = await Promise.all([
+      context.waitForEvent('page'),
+      page.getByRole('button', { name: 'Open the copy' }).click(),
+    ]);
     // src/attach/copy.test.ts checks that a copy runs.
     await expect(copy).toHaveTitle(/Terrarium/);
     const { origin, hash } = new URL(copy.url());
@@ -115,9 +142,15 @@ test('the same page on 1,000 nodes @long', async ({ terrarium, page }) => {
   test.slow();
   kubeconfig = await start('serve', '--preset', 'conformance');
   // Three nodes have kubelets. The others are only Node objects, which is all that the page reads.
-  const items = Array.from({ length: 997 }, (_, n) => ({ apiVersion: 'v1', kind: 'Node', metadata: { name: `idle-${n}` } }));
+  const items = Array.from({ length: 997 }, (_, n) => ({
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: { name: `idle-${n}` },
+  }));
   const input = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
-  execFileSync(program, ['--kubeconfig', kubeconfig, 'create', '--validate=false', '-f', '-'], { input });
+  execFileSync(program, ['--kubeconfig', kubeconfig, 'create', '--validate=false', '-f', '-'], {
+    input,
+  });
   await page.goto(await attach());
   await expect(page.locator('[data-counts]')).toContainText('1,000', { timeout: 120_000 });
   await expect(page.locator('[data-connection]')).toHaveCount(0, { timeout: 120_000 });

@@ -1,4 +1,5 @@
-// A class without a network: a copy of the build below a path, its own server, a teacher's link, a hand-in, and an update.
+// A class without a network: a copy of the build below a path, its own server, a teacher's link, a
+// hand-in, and an update.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, cpSync, mkdtempSync, rmSync } from 'node:fs';
@@ -9,14 +10,17 @@ import { expect, onlyOn, Terrarium, test } from './page.ts';
 onlyOn('desktop-en');
 test.use({ serviceWorkers: 'allow' });
 
-const addressOf = async ({ stdout }: { stdout: NodeJS.ReadableStream }) => /http\S+/.exec(String(await once(stdout, 'data')))?.[0];
+const addressOf = async ({ stdout }: { stdout: NodeJS.ReadableStream }) =>
+  /http\S+/.exec(String(await once(stdout, 'data')))?.[0];
 
 async function openDialog(terrarium: Terrarium): Promise<void> {
   await terrarium.page.locator('[data-more]').click();
   await terrarium.page.getByRole('menuitem', { name: terrarium.t('panels:class.title') }).click();
 }
 
-test("after one visit a teacher's link opens offline, and a handed-in file is listed", async ({ terrarium }) => {
+test("after one visit a teacher's link opens offline, and a handed-in file is listed", async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   const server = spawn('node', ['dist/serve.mjs', '--port', '0', '--host', '127.0.0.1']);
   const url = await addressOf(server);
@@ -36,14 +40,21 @@ test("after one visit a teacher's link opens offline, and a handed-in file is li
 
   await openDialog(terrarium);
   await page.getByRole('textbox', { name: 'Name' }).fill('민지 <b>');
-  const [download] = await Promise.all([page.waitForEvent('download'), terrarium.press('panels:class.save')]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    terrarium.press('panels:class.save'),
+  ]);
   await page.getByRole('tab', { name: terrarium.t('panels:class.collect') }).click();
-  await page.getByLabel(terrarium.t('panels:class.open')).setInputFiles([await download.path(), 'public/icon.png']);
+  await page
+    .getByLabel(terrarium.t('panels:class.open'))
+    .setInputFiles([await download.path(), 'public/icon.png']);
   await expect(page.getByRole('row', { name: '민지 <b>' })).toBeVisible();
   await expect(page.getByText(terrarium.t('panels:class.damaged', { links: 1 }))).toBeVisible();
 });
 
-test('an update that is accepted in another tab loses no typed text @long', async ({ terrarium }) => {
+test('an update that is accepted in another tab loses no typed text @long', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   const copy = mkdtempSync(join(tmpdir(), 'terrarium-'));
   cpSync('dist', copy, { recursive: true });
@@ -60,7 +71,9 @@ test('an update that is accepted in another tab loses no typed text @long', asyn
     const other = new Terrarium(await page.context().newPage(), 'desktop-en');
     await other.page.goto(url);
     appendFileSync(join(copy, 'sw.js'), '\n// a newer build');
-    await other.page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+    await other.page.evaluate(
+      async () => void (await (await navigator.serviceWorker.ready).update()),
+    );
     await Promise.all([page.waitForEvent('load'), other.press('panels:offline.reload')]);
     await terrarium.panel('files');
     await expect(page.locator('[data-files]')).toContainText('typed-text');
@@ -70,7 +83,9 @@ test('an update that is accepted in another tab loses no typed text @long', asyn
   }
 });
 
-test("a teacher's link works offline, and progress can be handed in @long", async ({ terrarium }) => {
+test("a teacher's link works offline, and progress can be handed in @long", async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   const stick = mkdtempSync(join(tmpdir(), 'stick-'));
   cpSync('dist', join(stick, 'course'), { recursive: true });
@@ -92,7 +107,9 @@ test("a teacher's link works offline, and progress can be handed in @long", asyn
   // From the first step to the last, after a reload without a server.
   await page.evaluate(() => history.replaceState(null, '', '?lesson=declare'));
   await page.reload();
-  await expect(page.locator('[data-lesson-phase] i:nth-child(1)[data-current="true"]')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('[data-lesson-phase] i:nth-child(1)[data-current="true"]')).toBeVisible(
+    { timeout: 60_000 },
+  );
   const card = page.locator('[data-lesson-phase]');
   await expect(async () => {
     for (const name of ['next', 'show-me', 'option']) {
@@ -108,7 +125,9 @@ test("a teacher's link works offline, and progress can be handed in @long", asyn
   await page.getByRole('combobox', { name: terrarium.t('panels:class.step') }).selectOption('3');
   await page.getByLabel(terrarium.t('panels:class.hide.course')).check();
   await page.goto(await page.locator('[data-share-text="class"]').inputValue());
-  await expect(page.locator('[data-lesson-phase] i:nth-child(3)[data-current="true"]')).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator('[data-lesson-phase] i:nth-child(3)[data-current="true"]')).toBeVisible(
+    { timeout: 60_000 },
+  );
   await expect(page.locator('[data-lessons]')).toHaveCSS('display', 'none');
   await terrarium.panel('files');
   await expect(page.locator('.monaco-editor').first()).toBeVisible({ timeout: 60_000 });

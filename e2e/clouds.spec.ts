@@ -5,9 +5,12 @@ onlyOn('desktop-en');
 
 const service = `{apiVersion: v1, kind: Service, metadata: {name: web},
   spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 80}]}}`;
-const policy = '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}';
+const policy =
+  '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}';
 
-test('a cloud hides its masters, builds a load balancer, and says that it ignores policies', async ({ terrarium }) => {
+test('a cloud hides its masters, builds a load balancer, and says that it ignores policies', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await terrarium.open('?preset=aks');
   await page.locator('[data-choice="play"]').click();
@@ -30,14 +33,20 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await expect(terrarium.object('Service/default/web')).toContainText('203.0.113.10');
   await terrarium.view('machines');
   await terrarium.machine('cloud-lb').click();
-  await expect(page.locator('[data-inspector]')).toContainText('public addresses of Services and Ingresses stop answering');
-  await expect(page.locator('[data-inspector]').getByRole('row', { name: /:10256\/healthz passes/ })).toHaveCount(3);
+  await expect(page.locator('[data-inspector]')).toContainText(
+    'public addresses of Services and Ingresses stop answering',
+  );
+  await expect(
+    page.locator('[data-inspector]').getByRole('row', { name: /:10256\/healthz passes/ }),
+  ).toHaveCount(3);
 
   await expect(page.locator('[data-inspector] h2')).toHaveText('load balancer');
   await expect(page.locator('[data-inspector]')).not.toContainText('GKE');
 
   await terrarium.type(`echo '${policy}' | kubectl apply -f -`);
-  await expect(page.locator('[data-problem="NetworkPolicy/default/deny"][data-rule="policy-not-enforced"]')).toBeAttached();
+  await expect(
+    page.locator('[data-problem="NetworkPolicy/default/deny"][data-rule="policy-not-enforced"]'),
+  ).toBeAttached();
   await page.getByTitle('Tell it again').filter({ hasText: 'echo' }).click();
   await expect(page.locator('[data-story] details[open]')).toContainText('A NetworkPolicy says');
   await terrarium.leaveStory();
@@ -52,7 +61,9 @@ test('a cloud hides its masters, builds a load balancer, and says that it ignore
   await expect(page.locator('[data-reason]')).toContainText('their requests');
 });
 
-test("kube-proxy's card starts a cluster with another mode, and the old cluster is kept", async ({ terrarium }) => {
+test("kube-proxy's card starts a cluster with another mode, and the old cluster is kept", async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await terrarium.open();
   await page.locator('[data-choice="play"]').click();
@@ -63,14 +74,20 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   await expect(page.locator('[data-inspector]')).toContainText('Its mode is iptables.');
   await terrarium.type('kubectl describe node m-k8s | grep -i taint');
   await expect(terrarium.terminal).toContainText('NoSchedule');
-  expect(await page.locator('[data-watch-story]').count(), 'a line that only reads has no story').toBe(0);
+  expect(
+    await page.locator('[data-watch-story]').count(),
+    'a line that only reads has no story',
+  ).toBe(0);
   await terrarium.type('kubectl create deployment web --image=nginx');
   await expect(page.locator('[data-workload="Deployment/default/web"]')).toBeVisible();
   await expect(page.locator('[data-watch-story]')).toBeVisible();
   await terrarium.press('software.proxyMode');
   await page.getByText(terrarium.t('software.ipvs')).click();
   await expect(page.locator('[data-workload="Deployment/default/web"]')).toHaveCount(0);
-  expect(await page.locator('[data-watch-story]').count(), 'the offer belongs to the old cluster').toBe(0);
+  expect(
+    await page.locator('[data-watch-story]').count(),
+    'the offer belongs to the old cluster',
+  ).toBe(0);
   await terrarium.type('ssh w1-k8s ipvsadm -Ln');
   await expect(terrarium.terminal).toContainText('10.96.0.1:443 rr');
 
@@ -79,7 +96,9 @@ test("kube-proxy's card starts a cluster with another mode, and the old cluster 
   await expect(page.locator('[data-workload="Deployment/default/web"]')).toBeVisible();
 });
 
-test("a phone counts a cloud's system pods, and names the machines that it leaves out", async ({ terrarium }) => {
+test("a phone counts a cloud's system pods, and names the machines that it leaves out", async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await page.setViewportSize({ width: 390, height: 844 });
   await terrarium.open('?preset=gke');

@@ -1,4 +1,5 @@
-// The desk on the built page: files come in and go out, a second terminal, the Browser, addresses on the internet, Ctrl-K and Share.
+// The desk on the built page: files come in and go out, a second terminal, the Browser, addresses
+// on the internet, Ctrl-K and Share.
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -38,7 +39,11 @@ test('a dropped folder is edited, applied, served and found again @walk', async 
   await terrarium.up();
 
   await test.step('a zip file lands in the home folder, without its secrets', async () => {
-    const bytes = [...zipSync(Object.fromEntries(Object.entries(folder).map(([name, text]) => [name, strToU8(text)])))];
+    const bytes = [
+      ...zipSync(
+        Object.fromEntries(Object.entries(folder).map(([name, text]) => [name, strToU8(text)])),
+      ),
+    ];
     await page.evaluate((content) => {
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(new File([new Uint8Array(content)], 'shop.zip'));
@@ -56,7 +61,9 @@ test('a dropped folder is edited, applied, served and found again @walk', async 
     await page.keyboard.press('End');
     await page.keyboard.type('a-');
     await terrarium.press('panels:editor.apply');
-    await expect(terrarium.terminal).toContainText(/kubectl apply -k shop\/prod\s*deployment.apps\/prod-a-web created/);
+    await expect(terrarium.terminal).toContainText(
+      /kubectl apply -k shop\/prod\s*deployment.apps\/prod-a-web created/,
+    );
     await terrarium.type('echo "# from the shell" >> shop/prod/kustomization.yaml');
     await expect(editor).toContainText('# from the shell');
   });
@@ -70,7 +77,8 @@ test('a dropped folder is edited, applied, served and found again @walk', async 
     await expect(editor).toContainText('looks for app=wbe');
     await editor.getByText('wbe', { exact: true }).click();
     await page.keyboard.press('End');
-    for (const key of ['Backspace', 'Backspace', 'e', 'b', 'Control+Enter']) await page.keyboard.press(key);
+    for (const key of ['Backspace', 'Backspace', 'e', 'b', 'Control+Enter'])
+      await page.keyboard.press(key);
     await expect(editor).not.toContainText('looks for');
     await page.keyboard.type('x');
     await expect(page.getByRole('button', { name: '1 line differs' })).toBeVisible();
@@ -86,15 +94,21 @@ test('a dropped folder is edited, applied, served and found again @walk', async 
 
   await test.step('a forwarded port answers a second terminal and the Browser, until Stop', async () => {
     await terrarium.speed(10);
-    await terrarium.type('k rollout status deploy/prod-a-web && k port-forward deploy/prod-a-web 8080:80');
+    await terrarium.type(
+      'k rollout status deploy/prod-a-web && k port-forward deploy/prod-a-web 8080:80',
+    );
     await page.getByRole('button', { name: 'Open localhost:8080 in the Browser' }).click();
-    await expect(page.frameLocator('[data-browser-page] iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
+    await expect(page.frameLocator('[data-browser-page] iframe').getByRole('heading')).toHaveText(
+      'Welcome to nginx!',
+    );
     await terrarium.press('desk:terminal.split');
     await terrarium.type('curl -sI localhost:8080');
     await expect(page.locator('[data-pane="laptop#2"]')).toContainText('200 OK');
     await terrarium.press('terminal.interrupt');
     await terrarium.press('desk:browser.open');
-    await expect(page.locator('[data-browser-page]')).toContainText('Failed to connect to localhost port 8080');
+    await expect(page.locator('[data-browser-page]')).toContainText(
+      'Failed to connect to localhost port 8080',
+    );
     await terrarium.speed(1);
   });
 
@@ -126,14 +140,21 @@ test('a dropped folder is edited, applied, served and found again @walk', async 
 async function drop(page: Page, ...files: string[]): Promise<void> {
   const devtools = await page.context().newCDPSession(page);
   for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await devtools.send('Input.dispatchDragEvent', { type, x: 800, y: 400, data: { items: [], files, dragOperationsMask: 1 } });
+    await devtools.send('Input.dispatchDragEvent', {
+      type,
+      x: 800,
+      y: 400,
+      data: { items: [], files, dragOperationsMask: 1 },
+    });
 }
 
 const projects = {
   ...folder,
   'store/Chart.yaml': 'apiVersion: v2\nname: store\nversion: 0.1.0\n',
   'store/values.yaml': 'replicas: 1\nhost: store.example\n',
-  'store/templates/web.yaml': web.replace('replicas: 1', 'replicas: {{ .Values.replicas }}').replaceAll('web', 'store'),
+  'store/templates/web.yaml': web
+    .replace('replicas: 1', 'replicas: {{ .Values.replicas }}')
+    .replaceAll('web', 'store'),
   'store/templates/entrance.yaml': `apiVersion: v1
 kind: Service
 metadata: {name: store}
@@ -164,7 +185,9 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
     await terrarium.press('panels:editor.apply');
   };
   const expectAll = async () => {
-    await expect(terrarium.object('Deployment/default/store')).toContainText('2 of 2', { timeout: 60_000 });
+    await expect(terrarium.object('Deployment/default/store')).toContainText('2 of 2', {
+      timeout: 60_000,
+    });
     await expect(terrarium.object('Deployment/default/prod-a-web')).toBeVisible();
     await terrarium.type('cat store/values.yaml shop/prod/kustomization.yaml');
     await expect(terrarium.output('stdout').last()).toContainText(/replicas: 2[^]*prod-a-/);
@@ -186,8 +209,14 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
   await test.step('a line lights its object, which is dashed until it is applied', async () => {
     await terrarium.openFile('later.yaml', web.replaceAll('web', 'later'));
     await editor.getByText('replicas').click();
-    await expect(terrarium.object('Deployment/default/later')).toHaveAttribute('data-planned', 'new');
-    await expect(terrarium.object('Deployment/default/later')).toHaveAttribute('data-chosen', 'true');
+    await expect(terrarium.object('Deployment/default/later')).toHaveAttribute(
+      'data-planned',
+      'new',
+    );
+    await expect(terrarium.object('Deployment/default/later')).toHaveAttribute(
+      'data-chosen',
+      'true',
+    );
   });
 
   await test.step('the terminal is resized and maximised', async () => {
@@ -209,7 +238,9 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
     await terrarium.speed(1);
     await terrarium.panel('browser');
     await page.getByRole('button', { name: /^store\.example:\d+$/ }).click();
-    await expect(page.frameLocator('[data-browser-page] iframe').getByRole('heading')).toHaveText('Welcome to nginx!');
+    await expect(page.frameLocator('[data-browser-page] iframe').getByRole('heading')).toHaveText(
+      'Welcome to nginx!',
+    );
     await terrarium.press('page:time.pause');
     await terrarium.type('read line');
     await terrarium.press('desk:browser.follow');
@@ -228,7 +259,10 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
   await test.step('what no link can hold becomes a file, which can be dropped on the page', async () => {
     await terrarium.openFile('large.txt', randomBytes(200_000).toString('hex'));
     await page.locator('[data-share]').click();
-    const [download] = await Promise.all([page.waitForEvent('download'), terrarium.press('desk:carried.download')]);
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      terrarium.press('desk:carried.download'),
+    ]);
     await download.saveAs(info.outputPath(download.suggestedFilename()));
     await page.keyboard.press('Escape');
     await drop(page, info.outputPath(download.suggestedFilename()));
@@ -242,11 +276,15 @@ test('a chart and an overlay are dropped, edited, applied and drawn, and a reloa
   });
 });
 
-test('the page fetches only an address that was typed and allowed, and a link carries the file', async ({ terrarium }) => {
+test('the page fetches only an address that was typed and allowed, and a link carries the file', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   const raw = 'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/';
   const body = 'apiVersion: v1\nkind: Secret\nmetadata: {name: fetched}\n';
-  await page.route(`${raw}a.yaml`, (route) => route.fulfill({ body, headers: { 'access-control-allow-origin': '*' } }));
+  await page.route(`${raw}a.yaml`, (route) =>
+    route.fulfill({ body, headers: { 'access-control-allow-origin': '*' } }),
+  );
   await page.route(`${raw}closed.yaml`, (route) => route.abort());
   await terrarium.open();
   await terrarium.up();
@@ -261,12 +299,16 @@ test('the page fetches only an address that was typed and allowed, and a link ca
   await expect(terrarium.output('stderr').last()).toContainText('no internet');
   await terrarium.type(`echo 'curl https://k8s.io/examples/b.yaml' > s.sh; sh s.sh`);
   await expect(terrarium.terminal).toContainText('Could not resolve host');
-  await terrarium.type('curl https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml | grep image:');
+  await terrarium.type(
+    'curl https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml | grep image:',
+  );
   await expect(page.getByText(terrarium.t('desk:fetch.standsIn')).first()).toBeVisible();
   await expect(terrarium.output('stdout').last()).toContainText('registry.k8s.io/metrics-server');
 
   await page.locator('[data-share]').click();
-  await expect(page.locator('[data-carried]')).toContainText(/1 Secret.*fetched.*examples\/a\.yaml, s\.sh/);
+  await expect(page.locator('[data-carried]')).toContainText(
+    /1 Secret.*fetched.*examples\/a\.yaml, s\.sh/,
+  );
   const link = await page.locator('[data-share-text="link"]').inputValue();
   await page.goto('about:blank');
   await page.goto(link);

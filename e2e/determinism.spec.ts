@@ -1,4 +1,5 @@
-// The same seed and inputs give the same history, byte for byte, in Node and in a browser: ten minutes of a cluster that loses a worker.
+// The same seed and inputs give the same history, byte for byte, in Node and in a browser: ten
+// minutes of a cluster that loses a worker.
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { Terrarium } from './page.ts';
@@ -16,10 +17,17 @@ test('a ten-minute run has the same hash in Node and in Chromium @walk', async (
 
 test("no chunk imports the worker's entry, which WebKit would run twice", () => {
   const scripts = readdirSync('dist/assets').filter((name) => name.endsWith('.js'));
-  expect(scripts.filter((name) => /(from|import)\W+worker\.main-/.test(readFileSync(`dist/assets/${name}`, 'utf8')))).toEqual([]);
+  expect(
+    scripts.filter((name) =>
+      /(from|import)\W+worker\.main-/.test(readFileSync(`dist/assets/${name}`, 'utf8')),
+    ),
+  ).toEqual([]);
 });
 
-test('a cluster boots without the lazily loaded code, and refuses commands until it arrives', async ({ page, context }, info) => {
+test('a cluster boots without the lazily loaded code, and refuses commands until it arrives', async ({
+  page,
+  context,
+}, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
   await context.route('**/assets/tools-*.js', (route) => route.abort());
   const terrarium = new Terrarium(page, info.project.name);
@@ -30,7 +38,9 @@ test('a cluster boots without the lazily loaded code, and refuses commands until
 
 test('the first paint shows what the worker shows a little later', async ({ page }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
-  const opening = JSON.parse(readFileSync('src/ui/generated/openings/default.json', 'utf8')) as Opening;
+  const opening = JSON.parse(
+    readFileSync('src/ui/generated/openings/default.json', 'utf8'),
+  ) as Opening;
   await page.goto('/favicon.svg');
   const scene = await page.evaluate(
     ({ url, run, until }) =>
@@ -38,7 +48,10 @@ test('the first paint shows what the worker shows a little later', async ({ page
         const session = new Worker(url, { type: 'module' });
         session.onmessage = ({ data }) => {
           if (data.kind === 'ready')
-            session.postMessage({ kind: 'control', control: { control: 'start', run, untilMs: until, playing: false, speed: 1 } });
+            session.postMessage({
+              kind: 'control',
+              control: { control: 'start', run, untilMs: until, playing: false, speed: 1 },
+            });
           if (data.kind === 'restart') resolve(JSON.parse(JSON.stringify(data.scene)));
         };
       }),

@@ -1,4 +1,5 @@
-// Faults as a reader meets them: each ready disaster from its click to its last sentence, and a fault chosen in the picture.
+// Faults as a reader meets them: each ready disaster from its click to its last sentence, and a
+// fault chosen in the picture.
 import { disasters } from '#scene/story/disasters.ts';
 import { expect, test } from './page.ts';
 
@@ -15,7 +16,9 @@ test('every ready disaster is told to its end @everywhere', async ({ terrarium }
     });
 });
 
-test('a reload keeps the step of a disaster, and the cluster that waits behind it', async ({ terrarium }) => {
+test('a reload keeps the step of a disaster, and the cluster that waits behind it', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await terrarium.open();
   await terrarium.type('kubectl create deployment mine --image=nginx');
@@ -30,12 +33,16 @@ test('a reload keeps the step of a disaster, and the cluster that waits behind i
   await expect(terrarium.pods('ready', 'default/mine-')).toHaveCount(1);
 });
 
-test('a Service lights its pods, the menu forecasts a fault, and a killed etcd is explained @walk', async ({ terrarium }, info) => {
+test('a Service lights its pods, the menu forecasts a fault, and a killed etcd is explained @walk', async ({
+  terrarium,
+}, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
   const { page } = terrarium;
   await terrarium.open();
   await page.locator('[data-choice="play"]').click();
-  await terrarium.type('kubectl create deployment web --image=nginx --replicas=3 && kubectl expose deployment web --port=80');
+  await terrarium.type(
+    'kubectl create deployment web --image=nginx --replicas=3 && kubectl expose deployment web --port=80',
+  );
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(3);
   await expect(page.locator('[data-workload="Deployment/default/web"]')).toContainText('3 of 3');
   await terrarium.choose('Service/default/web');
@@ -46,7 +53,9 @@ test('a Service lights its pods, the menu forecasts a fault, and a killed etcd i
   await terrarium.machine('laptop').click();
   await expect(page.locator('[data-inspector]')).toContainText('You type kubectl here');
   await terrarium.machine('w2-k8s').click({ button: 'right' });
-  await expect(page.getByRole('menu')).toContainText('Without it, Service web keeps 2 of 3 endpoints.');
+  await expect(page.getByRole('menu')).toContainText(
+    'Without it, Service web keeps 2 of 3 endpoints.',
+  );
   await page.keyboard.press('Escape');
   await terrarium.actAndGoOn('machine:w3-k8s', 'menu.isolate');
   await terrarium.actAndGoOn('machine:w3-k8s', 'menu.plugIn');

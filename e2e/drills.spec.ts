@@ -1,4 +1,5 @@
-// The drills of a careless application: a result, its run, its repair, and the forecast of that repair.
+// The drills of a careless application: a result, its run, its repair, and the forecast of that
+// repair.
 import { expect, onlyOn, test } from './page.ts';
 
 onlyOn('desktop-en');
@@ -22,7 +23,10 @@ metadata: {name: web}
 spec: {selector: {app: web}, ports: [{port: 80}]}
 `;
 
-test('a drill names its cause, is watched, and its repair reaches the file @walk', async ({ terrarium, page }) => {
+test('a drill names its cause, is watched, and its repair reaches the file @walk', async ({
+  terrarium,
+  page,
+}) => {
   const slow = { timeout: 90_000 };
   await terrarium.open();
   await terrarium.up();

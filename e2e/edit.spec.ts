@@ -1,4 +1,5 @@
-// vi, nano and kubectl edit open in the terminal's own place, and the shell goes on when they close.
+// vi, nano and kubectl edit open in the terminal's own place, and the shell goes on when they
+// close.
 import { expect, onlyOn, test, type Terrarium } from './page.ts';
 
 onlyOn('desktop-en', 'phone-ko');
@@ -9,8 +10,12 @@ async function edit(terrarium: Terrarium, line: string, ...keys: readonly string
   await terrarium.type(line);
   await expect(page.locator('[data-edit] .cm-content')).toBeFocused();
   for (const key of keys) {
-    if (key === 'Escape' && terrarium.phone) await page.getByRole('button', { name: 'Esc', exact: true }).tap();
-    else await (/^(Escape|Control\+.)$/.test(key) ? page.keyboard.press(key) : page.keyboard.type(key));
+    if (key === 'Escape' && terrarium.phone)
+      await page.getByRole('button', { name: 'Esc', exact: true }).tap();
+    else
+      await (/^(Escape|Control\+.)$/.test(key)
+        ? page.keyboard.press(key)
+        : page.keyboard.type(key));
   }
 }
 
@@ -23,7 +28,15 @@ test('vi, kubectl edit, and nano on a node @walk', async ({ terrarium }) => {
 
   await test.step('vi changes a file, and does not leave it unsaved', async () => {
     const create = 'k create deployment web --image=nginx --dry-run=client -o yaml > a.yaml';
-    await edit(terrarium, `${create}; vi a.yaml; k apply -f a.yaml`, ':set ts=2\n', '/replicas\n', 'Creplicas: 2', 'Escape', ':q\n');
+    await edit(
+      terrarium,
+      `${create}; vi a.yaml; k apply -f a.yaml`,
+      ':set ts=2\n',
+      '/replicas\n',
+      'Creplicas: 2',
+      'Escape',
+      ':q\n',
+    );
     await expect(status).toContainText('E37');
     await page.keyboard.type(':wq\n');
     await expect(said).toContainText('deployment.apps/web created');
@@ -31,13 +44,22 @@ test('vi, kubectl edit, and nano on a node @walk', async ({ terrarium }) => {
   });
 
   await test.step('kubectl edit opens a refused text again, and applies a good one', async () => {
-    await edit(terrarium, 'kubectl edit deployment web', '/^  replicas\n', 'C  replicas: -3', 'Escape', ':wq\n');
+    await edit(
+      terrarium,
+      'kubectl edit deployment web',
+      '/^  replicas\n',
+      'C  replicas: -3',
+      'Escape',
+      ':wq\n',
+    );
     await expect(page.locator('[data-edit]')).toContainText('# * spec.replicas: Invalid value: -3');
     await page.keyboard.type(':%s/replicas: -3/replicas: 3/\nZZ');
     await expect(said).toContainText('deployment.apps/web edited');
     await edit(terrarium, 'kubectl edit deployment web', 'Gdd');
     await terrarium.press('desk:editor.discard');
-    await expect(terrarium.output('stderr').last()).toContainText('Edit cancelled, no changes made.');
+    await expect(terrarium.output('stderr').last()).toContainText(
+      'Edit cancelled, no changes made.',
+    );
   });
 
   await test.step('vi tells capitals apart unless it is told not to, and does not indent', async () => {
@@ -83,6 +105,8 @@ test('vi, kubectl edit, and nano on a node @walk', async ({ terrarium }) => {
   if (!terrarium.phone) return;
   await page.locator('#terminal-line').fill('ls ');
   for (const key of ['a', '|', '←', 'Tab'])
-    await (key === 'a' ? page.keyboard.type(key) : page.getByRole('button', { name: key, exact: true }).tap());
+    await (key === 'a'
+      ? page.keyboard.type(key)
+      : page.getByRole('button', { name: key, exact: true }).tap());
   await expect(page.locator('#terminal-line')).toHaveValue('ls a.yaml |');
 });

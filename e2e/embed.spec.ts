@@ -1,4 +1,5 @@
-// The example article, copied to a file outside the repository, so that its scenes come from another origin.
+// The example article, copied to a file outside the repository, so that its scenes come from
+// another origin.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,23 +16,32 @@ test('three scenes in an article play, obey its script, and leave its focus, scr
 }) => {
   const { page } = terrarium;
   const folder = mkdtempSync(join(tmpdir(), 'article-'));
-  writeFileSync(join(folder, 'index.html'), readFileSync('public/article.html', 'utf8').replace('./embed.js', `${baseURL}/embed.js`));
+  writeFileSync(
+    join(folder, 'index.html'),
+    readFileSync('public/article.html', 'utf8').replace('./embed.js', `${baseURL}/embed.js`),
+  );
   await page.goto(pathToFileURL(join(folder, 'index.html')).href);
   rmSync(folder, { recursive: true });
   const frame = (id: string) => page.frameLocator(`#${id} iframe`);
   const stateOf = (id: string) =>
     page.locator(`#${id}`).evaluate((scene: TerrariumScene) => {
       scene.state();
-      return new Promise((resolve) => scene.addEventListener('state', (event) => resolve((event as CustomEvent).detail)));
+      return new Promise((resolve) =>
+        scene.addEventListener('state', (event) => resolve((event as CustomEvent).detail)),
+      );
     });
   const output = page.locator('output');
 
   await test.step('a story starts in view and pauses off-screen', async () => {
     await page.locator('#next').evaluate((button) => button.focus({ preventScroll: true }));
-    await expect(frame('story').locator('[data-subtitle]')).toHaveAttribute('data-at', '1', { timeout: 60_000 });
+    await expect(frame('story').locator('[data-subtitle]')).toHaveAttribute('data-at', '1', {
+      timeout: 60_000,
+    });
     await expect(page.locator('#next')).toBeFocused();
     expect(await page.evaluate(() => scrollY)).toBe(0);
-    await page.locator('#story').evaluate((scene: TerrariumScene) => [scene.next(), scene.next(), scene.back()]);
+    await page
+      .locator('#story')
+      .evaluate((scene: TerrariumScene) => [scene.next(), scene.next(), scene.back()]);
     await expect.poll(() => stateOf('story')).toMatchObject({ step: 2, requested: true });
     await page.locator('#story').evaluate((scene: TerrariumScene) => scene.play());
     await expect.poll(() => stateOf('story')).toMatchObject({ playing: true });
@@ -60,11 +70,17 @@ test('three scenes in an article play, obey its script, and leave its focus, scr
   await test.step('a lesson starts on a tap and stores nothing', async () => {
     await page.locator('#lesson').scrollIntoViewIfNeeded();
     await frame('lesson').getByRole('button', { name: '클러스터 시작' }).click();
-    await expect(frame('lesson').locator('[data-lesson-phase="running"]')).toBeVisible({ timeout: 60_000 });
+    await expect(frame('lesson').locator('[data-lesson-phase="running"]')).toBeVisible({
+      timeout: 60_000,
+    });
     // A third-party frame may be denied storage anyway. Here it would be allowed.
     await terrarium.open('?embed=v1&lesson=declare');
     const card = page.locator('[data-lesson-phase="running"]');
     await expect(card).toBeVisible({ timeout: 60_000 });
-    expect(await card.evaluate(() => localStorage.length + sessionStorage.length + document.cookie.length)).toBe(0);
+    expect(
+      await card.evaluate(
+        () => localStorage.length + sessionStorage.length + document.cookie.length,
+      ),
+    ).toBe(0);
   });
 });

@@ -1,4 +1,5 @@
-// The build in the system's Firefox and WebKitGTK. Playwright needs its own patched builds of both, so this file speaks W3C WebDriver.
+// The build in the system's Firefox and WebKitGTK. Playwright needs its own patched builds of both,
+// so this file speaks W3C WebDriver.
 import { spawn, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
@@ -16,8 +17,16 @@ const prefs = {
   'network.proxy.allow_bypass': false,
 };
 const engines = {
-  firefox: { needs: ['firefox', 'geckodriver'], driver: 'geckodriver', options: { 'moz:firefoxOptions': { args: ['-headless'], prefs } } },
-  webkit: { needs: ['WebKitWebDriver', 'xvfb-run'], driver: 'xvfb-run -a -s "-screen 0 1440x1000x24" WebKitWebDriver', options: {} },
+  firefox: {
+    needs: ['firefox', 'geckodriver'],
+    driver: 'geckodriver',
+    options: { 'moz:firefoxOptions': { args: ['-headless'], prefs } },
+  },
+  webkit: {
+    needs: ['WebKitWebDriver', 'xvfb-run'],
+    driver: 'xvfb-run -a -s "-screen 0 1440x1000x24" WebKitWebDriver',
+    options: {},
+  },
 };
 let url = '';
 let driverPid: number | undefined;
@@ -25,24 +34,39 @@ let driverPid: number | undefined;
 async function call<T>(path: string, body?: object): Promise<T> {
   const response = await fetch(
     url + path,
-    body === undefined ? {} : { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) },
+    body === undefined
+      ? {}
+      : {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify(body),
+        },
   );
   const { value } = await response.json();
   if (!response.ok) throw new Error(`${path}: ${JSON.stringify(value)}`);
   return value;
 }
-const evaluate = (expression: string) => call('/execute/sync', { script: `return ${expression}`, args: [] });
+const evaluate = (expression: string) =>
+  call('/execute/sync', { script: `return ${expression}`, args: [] });
 const eventually = (expression: string) => expect.poll(() => evaluate(expression), expression);
-const find = async (value: string) => `/element/${Object.values(await call<object>('/element', { using: 'css selector', value }))[0]}`;
+const find = async (value: string) =>
+  `/element/${Object.values(await call<object>('/element', { using: 'css selector', value }))[0]}`;
 const click = async (selector: string) => call(`${await find(selector)}/click`, {});
 
 test.beforeEach(async () => {
   url = `http://127.0.0.1:${port}`;
   const { needs, driver, options } = engines[test.info().project.name as keyof typeof engines];
-  for (const program of needs) test.skip(spawnSync('which', [program]).status !== 0, `${program} is not installed`);
-  driverPid = spawn(`${driver} --port=${port}`, { shell: true, detached: true, stdio: 'ignore' }).pid;
+  for (const program of needs)
+    test.skip(spawnSync('which', [program]).status !== 0, `${program} is not installed`);
+  driverPid = spawn(`${driver} --port=${port}`, {
+    shell: true,
+    detached: true,
+    stdio: 'ignore',
+  }).pid;
   await expect(() => call('/status')).toPass();
-  const capabilities = { alwaysMatch: { ...options, timeouts: { script: 280_000, implicit: 90_000 } } };
+  const capabilities = {
+    alwaysMatch: { ...options, timeouts: { script: 280_000, implicit: 90_000 } },
+  };
   url += `/session/${(await call<{ sessionId: string }>('/session', { capabilities })).sessionId}`;
   await call('/window/rect', { width: 1440, height: 940 });
 });
@@ -59,7 +83,9 @@ test.afterEach(async () => {
 test('a ten-minute run has the same hash in Node and in this engine', async ({ baseURL }) => {
   const history = historyOf('ha');
   await call('/url', { url: `${baseURL}/?embed=v1&start=tap` });
-  expect(await evaluate(`(${hashInBrowser})(${JSON.stringify(history)})`)).toBe(hashInNode(history));
+  expect(await evaluate(`(${hashInBrowser})(${JSON.stringify(history)})`)).toBe(
+    hashInNode(history),
+  );
 });
 
 test('the terminal answers', async ({ baseURL }) => {
@@ -68,10 +94,16 @@ test('the terminal answers', async ({ baseURL }) => {
   await eventually('document.querySelector("[data-terminal]").innerText').toMatch(/w3-k8s +Ready/);
 });
 
-test('three scenes in an article play, pause off-screen, and leave its focus and scroll alone', async ({ baseURL }, info) => {
+test('three scenes in an article play, pause off-screen, and leave its focus and scroll alone', async ({
+  baseURL,
+}, info) => {
   const file = info.outputPath('article.html');
   const listen = `<script>var states = {}; addEventListener('state', (event) => (states[event.target.id] = event.detail), true)</script>`;
-  writeFileSync(file, readFileSync('public/article.html', 'utf8').replace('./embed.js', `${baseURL}/embed.js`) + listen);
+  writeFileSync(
+    file,
+    readFileSync('public/article.html', 'utf8').replace('./embed.js', `${baseURL}/embed.js`) +
+      listen,
+  );
   await call('/url', { url: pathToFileURL(file).href });
   const place = '[document.activeElement.id, scrollY]';
   // An element's id is a global variable.

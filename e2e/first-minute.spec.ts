@@ -1,4 +1,5 @@
-// A newcomer's first minute: three choices that work at once, one command followed to its end by Next alone, and every way out of a story.
+// A newcomer's first minute: three choices that work at once, one command followed to its end by
+// Next alone, and every way out of a story.
 import { expect, test } from './page.ts';
 
 /** If a sentence names one of these, in either language, the picture must light it. */
@@ -15,7 +16,9 @@ const actors = [
 const lit = ':is([data-light="lit"], [data-light="holds"])';
 
 for (const choice of ['apply', 'lessons', 'play'] as const)
-  test(`a press on "${choice}" right after the first paint works @everywhere`, async ({ terrarium }) => {
+  test(`a press on "${choice}" right after the first paint works @everywhere`, async ({
+    terrarium,
+  }) => {
     const { page } = terrarium;
     // The page itself presses the button, in the frame in which it appears: no person is faster.
     await page.addInitScript((selector) => {
@@ -28,7 +31,8 @@ for (const choice of ['apply', 'lessons', 'play'] as const)
     }, `[data-choice="${choice}"]`);
     await terrarium.open();
     if (choice === 'apply') await expect(terrarium.next).toBeEnabled({ timeout: 30_000 });
-    else if (choice === 'lessons') await expect(page.locator('[data-lesson]').first()).toBeVisible();
+    else if (choice === 'lessons')
+      await expect(page.locator('[data-lesson]').first()).toBeVisible();
     else await expect(page.locator('[data-play]')).toBeVisible();
     await expect(page.getByRole('alert')).toBeEmpty();
   });
@@ -106,7 +110,9 @@ test('back, reload in the middle, and out @everywhere', async ({ terrarium }) =>
   await expect(terrarium.pods('ready', 'default/nginx-')).toHaveCount(3, { timeout: 60_000 });
 });
 
-test('the past is seen on the line of time, acting there discards what came later; undo brings it back @walk', async ({ terrarium }) => {
+test('the past is seen on the line of time, acting there discards what came later; undo brings it back @walk', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await terrarium.open();
   await terrarium.up();
@@ -129,7 +135,9 @@ test('the past is seen on the line of time, acting there discards what came late
   await expect(terrarium.pods('ready', 'default/early-')).toHaveCount(2);
 });
 
-test('Hangul can be typed in the terminal, and stays what it was @everywhere', async ({ terrarium }) => {
+test('Hangul can be typed in the terminal, and stays what it was @everywhere', async ({
+  terrarium,
+}) => {
   await terrarium.open();
   await terrarium.up();
   await terrarium.type('echo 안녕하세요 파드');

@@ -1,16 +1,28 @@
-// The hash of one history, ten minutes of a cluster that loses a worker, as Node and as a browser compute it.
+// The hash of one history, ten minutes of a cluster that loses a worker, as Node and as a browser
+// compute it.
 import { execFileSync } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { sampleRun } from '#chaos/cli/sample-run.ts';
 import type { PresetName } from '#actions/run.ts';
 
-export const workerUrl = (): string => `/assets/${readdirSync('dist/assets').find((name) => /^worker\.main-.*\.js$/.test(name))}`;
+export const workerUrl = (): string =>
+  `/assets/${readdirSync('dist/assets').find((name) => /^worker\.main-.*\.js$/.test(name))}`;
 
-export const historyOf = (preset: PresetName) => ({ url: workerUrl(), run: sampleRun(preset, 7), untilMs: 600_000 });
+export const historyOf = (preset: PresetName) => ({
+  url: workerUrl(),
+  run: sampleRun(preset, 7),
+  untilMs: 600_000,
+});
 type History = ReturnType<typeof historyOf>;
 
 export function hashInNode({ run, untilMs }: History): string {
-  const args = ['scripts/run.mjs', 'src/chaos/cli/hash.ts', run.preset, String(run.seed), String(untilMs)];
+  const args = [
+    'scripts/run.mjs',
+    'src/chaos/cli/hash.ts',
+    run.preset,
+    String(run.seed),
+    String(untilMs),
+  ];
   return execFileSync('node', args, { encoding: 'utf8' }).trim();
 }
 
@@ -21,8 +33,12 @@ export function hashInBrowser({ url, run, untilMs }: History): Promise<string> {
     session.onerror = ({ message }) => reject(new Error(message));
     session.onmessage = ({ data }) => {
       if (data.kind === 'ready')
-        session.postMessage({ kind: 'control', control: { control: 'start', run, untilMs, playing: false, speed: 1 } });
-      if (data.kind === 'restart') session.postMessage({ kind: 'query', id: 1, query: { query: 'hash' } });
+        session.postMessage({
+          kind: 'control',
+          control: { control: 'start', run, untilMs, playing: false, speed: 1 },
+        });
+      if (data.kind === 'restart')
+        session.postMessage({ kind: 'query', id: 1, query: { query: 'hash' } });
       if (data.kind === 'answer') resolve(data.answer);
       if (data.kind === 'crashed') reject(new Error(data.message));
     };

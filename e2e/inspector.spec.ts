@@ -15,12 +15,23 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await terrarium.actAndGoOn('process:m-k8s/kube-controller-manager', 'menu.freeze');
   await terrarium.type('kubectl scale deployment web --replicas=3');
   await terrarium.thing('process:m-k8s/kube-controller-manager').click();
-  await expect(page.locator('[data-gaps] [data-open="true"] td')).toHaveText(['Deployment web', '3', '1', 'add 2']);
+  await expect(page.locator('[data-gaps] [data-open="true"] td')).toHaveText([
+    'Deployment web',
+    '3',
+    '1',
+    'add 2',
+  ]);
 
   await terrarium.pods('ready', 'default/web-').click();
   await page.getByRole('tab', { name: 'Route' }).click();
-  await expect(terrarium.thing('process:m-k8s/kube-apiserver'), 'the packet ends there').toHaveAttribute('data-light', 'lit');
-  await expect(page.getByRole('button', { name: terrarium.t('canvas.fit') }), 'making room is no move by the reader').toHaveCount(0);
+  await expect(
+    terrarium.thing('process:m-k8s/kube-apiserver'),
+    'the packet ends there',
+  ).toHaveAttribute('data-light', 'lit');
+  await expect(
+    page.getByRole('button', { name: terrarium.t('canvas.fit') }),
+    'making room is no move by the reader',
+  ).toHaveCount(0);
   await page.getByRole('button', { name: 'Kill the container redis' }).click();
   await expect(page.locator('[data-story] h2')).toContainText('redis');
   await page.keyboard.press('Escape');
@@ -50,7 +61,9 @@ test('the inspector shows the work of a frozen controller and acts on workloads,
   await expect(page.locator('[data-health] caption')).toContainText('elb.amazonaws.com');
 });
 
-test('a node of a large cluster is a cell that can be inspected and powered off @long', async ({ terrarium }, info) => {
+test('a node of a large cluster is a cell that can be inspected and powered off @long', async ({
+  terrarium,
+}, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
   await terrarium.open('?nodes=70');
   await terrarium.machine('w66-k8s').click();
@@ -58,10 +71,13 @@ test('a node of a large cluster is a cell that can be inspected and powered off 
   await expect(terrarium.page.locator('[data-story] h2')).toContainText('w66');
 });
 
-test('a policy lights its pods, and a packet that it drops is marked on the node for a while', async ({ terrarium }, info) => {
+test('a policy lights its pods, and a packet that it drops is marked on the node for a while', async ({
+  terrarium,
+}, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
   const { page } = terrarium;
-  const policy = '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny-all}, spec: {podSelector: {}}}';
+  const policy =
+    '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny-all}, spec: {podSelector: {}}}';
   await terrarium.open();
   await page.locator('[data-choice="play"]').click();
   await terrarium.type(`echo '${policy}' | kubectl apply -f -; kubectl run web --image=nginx`);
@@ -70,7 +86,9 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
   await terrarium.choose('NetworkPolicy/default/deny-all');
   await expect(page.locator('[data-thing^="pod:"][data-chosen="true"]')).toHaveCount(1);
   const card = page.locator('[data-inspector]');
-  await expect(card).toContainText('It selects all pods in namespace default. It allows no incoming connections.');
+  await expect(card).toContainText(
+    'It selects all pods in namespace default. It allows no incoming connections.',
+  );
   await expect(card.locator('pre:visible')).toContainText('policyTypes');
   await expect(card.locator('pre:visible')).not.toContainText('last-applied');
   await expect(card.locator('pre:visible')).toHaveCSS('white-space', 'pre');
@@ -82,7 +100,9 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
   expect(await page.locator('[data-drop]').count(), 'the next command clears the mark').toBe(0);
 
   await terrarium.choose('Service/default/web');
-  await expect(card).toContainText(/Its address is 10\..* 1 endpoint is ready\. Port 80\/TCP leads to pod port 80\.The line/);
+  await expect(card).toContainText(
+    /Its address is 10\..* 1 endpoint is ready\. Port 80\/TCP leads to pod port 80\.The line/,
+  );
   await terrarium.type('kubectl label pod web run-');
   await expect(card).toContainText('It has no ready endpoints. It needs a ready pod with run=web.');
   await expect(card).not.toContainText('The line');
@@ -91,10 +111,15 @@ test('a policy lights its pods, and a packet that it drops is marked on the node
   await page.getByRole('tab', { name: 'Rules' }).click();
   await expect(card.getByText('default/web').first()).toBeVisible();
   await page.getByRole('slider', { name: terrarium.t('timeline.scrub') }).press('ArrowLeft');
-  await expect(card.locator('[data-present-only]'), 'the rules of today are folded away in the past').toBeVisible();
+  await expect(
+    card.locator('[data-present-only]'),
+    'the rules of today are folded away in the past',
+  ).toBeVisible();
 });
 
-test('a stand-in is told to fail, and a registry shows its missing images', async ({ terrarium }, info) => {
+test('a stand-in is told to fail, and a registry shows its missing images', async ({
+  terrarium,
+}, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');
   const { page } = terrarium;
   const card = page.locator('[data-inspector]');
@@ -115,5 +140,7 @@ test('a stand-in is told to fail, and a registry shows its missing images', asyn
   await expect(card.getByRole('button', { name: 'Apply' })).toBeDisabled();
   await card.getByLabel('Failing requests').fill('50%');
   await card.getByRole('button', { name: 'Apply' }).click();
-  await expect(page.locator('[data-terminal]')).toContainText(/kubectl patch deployment billing .*fails":"50%"/);
+  await expect(page.locator('[data-terminal]')).toContainText(
+    /kubectl patch deployment billing .*fails":"50%"/,
+  );
 });

@@ -1,4 +1,5 @@
-// Everyday life loses no work, and one bad run locks nobody out. src/ui/store/kept/keeper.test.ts tries the same in random order.
+// Everyday life loses no work, and one bad run locks nobody out. src/ui/store/kept/keeper.test.ts
+// tries the same in random order.
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
@@ -13,7 +14,10 @@ import { changeSavedClusters, waitForSnapshot } from './saved-work.ts';
 onlyOn('desktop-en');
 
 const line = (text: string): Command => ({ do: 'run', machine: 'laptop', line: text });
-const runWith = (...commands: Command[]): Run => ({ ...newRun('single'), inputs: commands.map((command) => ({ atMs: 35_000, command })) });
+const runWith = (...commands: Command[]): Run => ({
+  ...newRun('single'),
+  inputs: commands.map((command) => ({ atMs: 35_000, command })),
+});
 const memoryBomb = `for i in $(seq 3000); do awk 'BEGIN{s="x";for(i=0;i<22;i++)s=s s;print toupper(s)}' >/tmp/f$i; done`;
 
 async function make(terrarium: Terrarium, name: string): Promise<void> {
@@ -36,7 +40,9 @@ async function newTab({ page }: Terrarium): Promise<Terrarium> {
   return tab;
 }
 
-test('no address, link, story, lesson or second tab takes work away, and My clusters lists it @walk', async ({ terrarium }) => {
+test('no address, link, story, lesson or second tab takes work away, and My clusters lists it @walk', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await terrarium.open('?preset=single');
   await make(terrarium, 'mine');
@@ -65,13 +71,19 @@ test('no address, link, story, lesson or second tab takes work away, and My clus
 
   const rows = await myClusters(terrarium);
   await expect(rows).toHaveCount(3);
-  const button = (row: Locator, key: string) => row.getByRole('button', { name: terrarium.t(`clusters:${key}`), exact: true });
-  const first = rows.filter({ hasText: '1 action' }).filter({ hasNotText: terrarium.t('clusters:shown') });
+  const button = (row: Locator, key: string) =>
+    row.getByRole('button', { name: terrarium.t(`clusters:${key}`), exact: true });
+  const first = rows
+    .filter({ hasText: '1 action' })
+    .filter({ hasNotText: terrarium.t('clusters:shown') });
   await button(first, 'rename').click();
   await page.keyboard.press('Control+A');
   await page.keyboard.type('shop\n');
   const shop = rows.filter({ hasText: 'shop' });
-  const [download] = await Promise.all([page.waitForEvent('download'), button(shop, 'export').click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    button(shop, 'export').click(),
+  ]);
   await button(shop, 'delete').click();
   await button(shop, 'deleteForGood').click();
   await expect(rows).toHaveCount(2);
@@ -91,7 +103,10 @@ test('damaged progress, a large Secret, full storage, a crashed worker and a dea
 }) => {
   const { page } = terrarium;
   await page.addInitScript(() => {
-    const left = { gone: { stepId: 'x', place: { step: 0, answers: {} }, attempt: {} }, declare: null };
+    const left = {
+      gone: { stepId: 'x', place: { step: 0, answers: {} }, attempt: {} },
+      declare: null,
+    };
     localStorage.setItem('terrarium.lessons', JSON.stringify({ current: 'gone', left }));
   });
   await terrarium.open();
@@ -109,7 +124,10 @@ test('damaged progress, a large Secret, full storage, a crashed worker and a dea
     return () => void (IDBObjectStore.prototype.put = put);
   });
   await make(terrarium, 'unsaved');
-  const [download] = await Promise.all([page.waitForEvent('download'), terrarium.press('clusters:download')]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    terrarium.press('clusters:download'),
+  ]);
   expect(readFileSync(await download.path(), 'utf8')).toContain('kubectl create ns unsaved');
   await freeStorage.evaluate((free) => free());
   await expect(page.locator('[data-kept="unsaved"]')).toHaveCount(0);
@@ -122,9 +140,14 @@ test('damaged progress, a large Secret, full storage, a crashed worker and a dea
   terrarium.errors.length = 0;
 
   const devtools = await page.context().newCDPSession(page);
-  await Promise.all([page.waitForEvent('crash'), void devtools.send('Page.crash').catch(() => undefined)]);
+  await Promise.all([
+    page.waitForEvent('crash'),
+    void devtools.send('Page.crash').catch(() => undefined),
+  ]);
   const next = await newTab(terrarium);
-  await expect(next.page.locator('[data-stopped="unfinished"]')).toContainText('kubectl create ns after');
+  await expect(next.page.locator('[data-stopped="unfinished"]')).toContainText(
+    'kubectl create ns after',
+  );
   await next.press('clusters:stopped.replay');
   await expectWork(next, 'unsaved');
   await expect(next.terminal).toContainText('secret/large created');
@@ -155,7 +178,10 @@ test('typed text outlives an example and a reload; a different replay, or one of
   await changeSavedClusters(page, { landmark: { digest: 'other' } });
   await terrarium.open();
   await expect(page.locator('[data-kept="differs"]')).toBeVisible();
-  const [download] = await Promise.all([page.waitForEvent('download'), terrarium.press('clusters:offer.objects')]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    terrarium.press('clusters:offer.objects'),
+  ]);
   expect(readFileSync(await download.path(), 'utf8')).toMatch(/kind: Deployment[^]*name: shop/);
 
   await changeSavedClusters(page, { atMs: 8 * 86_400_000 });
@@ -173,7 +199,9 @@ test('typed text outlives an example and a reload; a different replay, or one of
   await expect(await myClusters(terrarium)).toHaveCount(2);
 });
 
-test('a line that wants all memory ends in an error, and a worker that falls silent is replaced', async ({ terrarium }) => {
+test('a line that wants all memory ends in an error, and a worker that falls silent is replaced', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await page.clock.install();
   await terrarium.open('?preset=single');
@@ -193,13 +221,20 @@ test('a line that wants all memory ends in an error, and a worker that falls sil
   await expect(terrarium.terminal).toContainText('no space left on device');
 });
 
-test('the old slot is carried over, and no second tab or hostile input loses work or hangs the page @long', async ({ terrarium }) => {
+test('the old slot is carried over, and no second tab or hostile input loses work or hangs the page @long', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await test.step('the old slot, beside progress that holds null', async () => {
     await terrarium.open('favicon.svg');
     const link = encodeLink({ run: runWith(line('kubectl create ns old')), momentMs: 40_000 });
-    await page.evaluate((slot) => localStorage.setItem('terrarium.place', slot), JSON.stringify({ link }));
-    await page.evaluate(() => localStorage.setItem('terrarium.lessons', '{"current":"declare","left":null}'));
+    await page.evaluate(
+      (slot) => localStorage.setItem('terrarium.place', slot),
+      JSON.stringify({ link }),
+    );
+    await page.evaluate(() =>
+      localStorage.setItem('terrarium.lessons', '{"current":"declare","left":null}'),
+    );
     await terrarium.open();
     await expectWork(terrarium, 'old');
   });
@@ -218,8 +253,15 @@ test('the old slot is carried over, and no second tab or hostile input loses wor
   });
 
   await test.step('the policy refuses a script that is not ours', async () => {
-    await expect(page.locator('meta[http-equiv="Content-Security-Policy"]')).toHaveAttribute('content', /default-src 'self'/);
-    await page.evaluate(() => document.head.append(Object.assign(document.createElement('script'), { text: 'document.title = "run"' })));
+    await expect(page.locator('meta[http-equiv="Content-Security-Policy"]')).toHaveAttribute(
+      'content',
+      /default-src 'self'/,
+    );
+    await page.evaluate(() =>
+      document.head.append(
+        Object.assign(document.createElement('script'), { text: 'document.title = "run"' }),
+      ),
+    );
     await expect.poll(() => terrarium.errors.length).toBe(1);
     await expect(page).not.toHaveTitle('run');
     terrarium.errors.length = 0;
@@ -228,19 +270,33 @@ test('the old slot is carried over, and no second tab or hostile input loses wor
   await test.step('greedy objects, and the names that every JavaScript object has', async () => {
     const answers = async (text: string, answer: string) => {
       await terrarium.type(text);
-      await expect(terrarium.terminal.locator('pre[data-kind^="std"]').last()).toContainText(answer);
+      await expect(terrarium.terminal.locator('pre[data-kind^="std"]').last()).toContainText(
+        answer,
+      );
     };
     const createPod = (name: string, containers: readonly object[]) =>
       `echo '${JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers } })}' | kubectl create -f -`;
     await answers('kubectl label node minikube constructor=x', 'node/minikube labeled');
-    await answers('kubectl create secret generic odd --from-literal=__proto__=x; kubectl get secret odd -o yaml', '__proto__: eA==');
+    await answers(
+      'kubectl create secret generic odd --from-literal=__proto__=x; kubectl get secret odd -o yaml',
+      '__proto__: eA==',
+    );
     const many = Array.from({ length: 1000 }, (_, at) => ({ name: `c${at}`, image: 'nginx' }));
     await answers(createPod('many', many), 'does not simulate a pod of more than 100 containers');
-    const env = Array.from({ length: 40 }, (_, at) => ({ name: `V${at}`, value: at === 0 ? 'x' : `$(V${at - 1})$(V${at - 1})` }));
-    await answers(createPod('doubles', [{ name: 'c', image: 'nginx', env }]), 'pod/doubles created');
+    const env = Array.from({ length: 40 }, (_, at) => ({
+      name: `V${at}`,
+      value: at === 0 ? 'x' : `$(V${at - 1})$(V${at - 1})`,
+    }));
+    await answers(
+      createPod('doubles', [{ name: 'c', image: 'nginx', env }]),
+      'pod/doubles created',
+    );
     await terrarium.goOn();
     await terrarium.speed(10);
-    await answers('until kubectl describe pod doubles | grep "too long"; do sleep 2; done', 'argument list too long');
+    await answers(
+      'until kubectl describe pod doubles | grep "too long"; do sleep 2; done',
+      'argument list too long',
+    );
 
     const ingress = `kubectl create ingress slow --class=nginx --rule='slow.example/(a+)+$*=none:80' --annotation=nginx.ingress.kubernetes.io/use-regex=true`;
     const ask = (path: string) => `curl -s -H 'Host: slow.example' $(minikube ip)/${path}`;
@@ -248,12 +304,16 @@ test('the old slot is carried over, and no second tab or hostile input loses wor
     // The path matches, and its Service does not exist.
     await answers(`until ${ask('aaa')} | grep 503; do sleep 2; done`, '503');
     await answers(ask(`${'a'.repeat(100)}!`), '404');
-    await answers('s=x; for i in $(seq 20); do s=$s$s; done; for i in $(seq 50); do echo $s; done; echo flood-$((6 * 7))', 'flood-42');
+    await answers(
+      's=x; for i in $(seq 20); do s=$s$s; done; for i in $(seq 50); do echo $s; done; echo flood-$((6 * 7))',
+      'flood-42',
+    );
   });
 
   await test.step('a lesson whose Markdown is slow to parse', async () => {
     const files = {
-      'lesson.yaml': 'format: 1\nid: slow\nminutes: 1\nsetup: {cluster: single}\nsteps: [{id: only, ask: {options: [a, b], answer: a}}]',
+      'lesson.yaml':
+        'format: 1\nid: slow\nminutes: 1\nsetup: {cluster: single}\nsteps: [{id: only, ask: {options: [a, b], answer: a}}]',
       'en.md': `---\ntitle: x\n---\n${'*a **b '.repeat(6000)}${'c* '.repeat(6000)}`,
     };
     await terrarium.open(`#lesson-files=${packLesson(files)}`);
@@ -261,7 +321,9 @@ test('the old slot is carried over, and no second tab or hostile input loses wor
   });
 });
 
-test('a link that plants the memory bomb locks nobody out, and a long run says how far back it goes @long', async ({ terrarium }) => {
+test('a link that plants the memory bomb locks nobody out, and a long run says how far back it goes @long', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   test.slow();
   const slow = { timeout: 400_000 };
@@ -274,7 +336,8 @@ test('a link that plants the memory bomb locks nobody out, and a long run says h
   await terrarium.panel('terminal');
   await expect(terrarium.terminal).toContainText('alive-42', slow);
 
-  // Visitors change the scene once a second, and its log has room for 32,000 changes. Without its node the run replays quickly.
+  // Visitors change the scene once a second, and its log has room for 32,000 changes. Without its
+  // node the run replays quickly.
   const visited = runWith(
     { do: 'traffic', name: 'client', target: 'web.default', ratePerSecond: 1 },
     { do: 'power', machine: 'minikube', on: false },
@@ -286,13 +349,20 @@ test('a link that plants the memory bomb locks nobody out, and a long run says h
   await expect(terrarium.clock).toContainText(/2:\d\d:\d\d/);
 });
 
-test('a pinned release runs from its folder, opens no saved cluster and registers no service worker', async ({ terrarium }) => {
+test('a pinned release runs from its folder, opens no saved cluster and registers no service worker', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
-  await page.context().route('**/v1.2.3/**', (route) => route.continue({ url: route.request().url().replace('/v1.2.3', '') }));
+  await page
+    .context()
+    .route('**/v1.2.3/**', (route) =>
+      route.continue({ url: route.request().url().replace('/v1.2.3', '') }),
+    );
   await page.addInitScript(() => {
     // A page that has a controller registers at once.
     Object.defineProperty(navigator.serviceWorker, 'controller', { value: new EventTarget() });
-    navigator.serviceWorker.register = () => new Promise(() => document.documentElement.setAttribute('data-registered', ''));
+    navigator.serviceWorker.register = () =>
+      new Promise(() => document.documentElement.setAttribute('data-registered', ''));
   });
   const registered = page.locator('[data-registered]');
   await terrarium.open('?preset=single');

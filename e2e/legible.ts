@@ -7,12 +7,28 @@ export function smallTexts(least: number): string[] {
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
     const element = node.parentElement;
     const text = (node.textContent ?? '').trim();
-    if (element === null || text === '' || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
-    if (element.closest('.visually-hidden, script, style, .monaco-editor, [aria-hidden="true"]') !== null) continue;
+    if (
+      element === null ||
+      text === '' ||
+      !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
+    )
+      continue;
+    if (
+      element.closest('.visually-hidden, script, style, .monaco-editor, [aria-hidden="true"]') !==
+      null
+    )
+      continue;
     const range = document.createRange();
     range.selectNodeContents(node);
     const box = range.getBoundingClientRect();
-    if (box.width < 2 || box.bottom < 0 || box.top > innerHeight || box.right < 0 || box.left > innerWidth) continue;
+    if (
+      box.width < 2 ||
+      box.bottom < 0 ||
+      box.top > innerHeight ||
+      box.right < 0 ||
+      box.left > innerWidth
+    )
+      continue;
     // Only the picture is zoomed.
     const zoomed = element.closest('.react-flow__viewport');
     const scale = zoomed === null ? 1 : new DOMMatrix(getComputedStyle(zoomed).transform).a;
@@ -25,11 +41,19 @@ export function smallTexts(least: number): string[] {
 /** Pairs of labels of the picture of which one covers the other. */
 export function overlappingLabels(): string[] {
   const labels: { readonly text: string; readonly box: DOMRect }[] = [];
-  const walker = document.createTreeWalker(document.querySelector('#cluster') ?? document.body, NodeFilter.SHOW_TEXT);
+  const walker = document.createTreeWalker(
+    document.querySelector('#cluster') ?? document.body,
+    NodeFilter.SHOW_TEXT,
+  );
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
     const element = node.parentElement;
     const text = (node.textContent ?? '').trim();
-    if (element === null || text === '' || !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
+    if (
+      element === null ||
+      text === '' ||
+      !element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
+    )
+      continue;
     if (element.closest('.visually-hidden') !== null) continue;
     const range = document.createRange();
     range.selectNodeContents(node);
@@ -39,7 +63,11 @@ export function overlappingLabels(): string[] {
     // Another part of the page may float over it: then nothing of it is seen there.
     if (top === null || !(element.contains(top) || top.contains(element))) continue;
     // Apps is cut off at the edge of its room.
-    if (element.closest('.react-flow__renderer') !== null && top.closest('.react-flow__renderer') === null) continue;
+    if (
+      element.closest('.react-flow__renderer') !== null &&
+      top.closest('.react-flow__renderer') === null
+    )
+      continue;
     labels.push({ text, box });
   }
   const found: string[] = [];
@@ -56,7 +84,10 @@ export function overlappingLabels(): string[] {
 /** Texts of the picture that a box cuts off, or that break inside a word. */
 export function cutWords(): string[] {
   const found = new Set<string>();
-  const walker = document.createTreeWalker(document.querySelector('#cluster .react-flow__viewport') ?? document.body, NodeFilter.SHOW_TEXT);
+  const walker = document.createTreeWalker(
+    document.querySelector('#cluster .react-flow__viewport') ?? document.body,
+    NodeFilter.SHOW_TEXT,
+  );
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
     const range = document.createRange();
     const holder = node.parentElement?.closest('button, [data-object]');
@@ -66,39 +97,59 @@ export function cutWords(): string[] {
       range.setEnd(node, index + word.length);
       const { left, right } = range.getBoundingClientRect();
       const clips = [holder, node.parentElement].flatMap((each) =>
-        each === holder || (each && getComputedStyle(each).overflowX !== 'visible') ? each.getBoundingClientRect() : [],
+        each === holder || (each && getComputedStyle(each).overflowX !== 'visible')
+          ? each.getBoundingClientRect()
+          : [],
       );
-      if (range.getClientRects().length > 1 || clips.some((box) => left < box.left - 5 || right > box.right + 5)) found.add(word);
+      if (
+        range.getClientRects().length > 1 ||
+        clips.some((box) => left < box.left - 5 || right > box.right + 5)
+      )
+        found.add(word);
     }
   }
   return [...found];
 }
 
-/** In Apps: the cards and pills that cover each other, and the wires that run through one that is not at their end. */
+/**
+ * In Apps: the cards and pills that cover each other, and the wires that run through one that is
+ * not at their end.
+ */
 export function collisions(): string[] {
-  const shapes = [...document.querySelectorAll('#cluster .react-flow__node-shape')].map((shape) => ({
-    name: shape.getAttribute('data-id') ?? '',
-    refs: [...shape.querySelectorAll('[data-object]')].flatMap((each) => [
-      each.getAttribute('data-object'),
-      each.getAttribute('data-thing'),
-    ]),
-    box: shape.getBoundingClientRect(),
-  }));
+  const shapes = [...document.querySelectorAll('#cluster .react-flow__node-shape')].map(
+    (shape) => ({
+      name: shape.getAttribute('data-id') ?? '',
+      refs: [...shape.querySelectorAll('[data-object]')].flatMap((each) => [
+        each.getAttribute('data-object'),
+        each.getAttribute('data-thing'),
+      ]),
+      box: shape.getBoundingClientRect(),
+    }),
+  );
   const covered = shapes.flatMap(({ name, box: a }, at) =>
     shapes
       .slice(at + 1)
       .flatMap(({ name: other, box: b }) =>
-        a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom ? `${name} covers ${other}` : [],
+        a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+          ? `${name} covers ${other}`
+          : [],
       ),
   );
-  const crossed = [...document.querySelectorAll<SVGPathElement>('#cluster [data-wire] > path:first-child')].flatMap((path) => {
+  const crossed = [
+    ...document.querySelectorAll<SVGPathElement>('#cluster [data-wire] > path:first-child'),
+  ].flatMap((path) => {
     const wire = path.parentElement?.getAttribute('data-wire') ?? '';
     const points = Array.from({ length: Math.ceil(path.getTotalLength() / 6) }, (_, at) =>
       path.getPointAtLength(6 * at).matrixTransform(path.getScreenCTM() ?? undefined),
     );
     return shapes
       .filter(({ refs }) => !wire.split(' > ').some((end) => refs.includes(end)))
-      .filter(({ box }) => points.some(({ x, y }) => x > box.left + 1 && x < box.right - 1 && y > box.top + 1 && y < box.bottom - 1))
+      .filter(({ box }) =>
+        points.some(
+          ({ x, y }) =>
+            x > box.left + 1 && x < box.right - 1 && y > box.top + 1 && y < box.bottom - 1,
+        ),
+      )
       .map(({ name }) => `${wire} runs through ${name}`);
   });
   return [...covered, ...crossed];

@@ -1,4 +1,5 @@
-// Every lesson and incident from its first to its last screen in the built page, by mouse or by touch, with "Show me" for each task.
+// Every lesson and incident from its first to its last screen in the built page, by mouse or by
+// touch, with "Show me" for each task.
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
@@ -19,17 +20,31 @@ interface Target {
   readonly y: number;
 }
 
-/** Runs in the page. Waits for the button that leads on, uncovered. Only a question's options may need scrolling. */
+/**
+ * Runs in the page. Waits for the button that leads on, uncovered. Only a question's options may
+ * need scrolling.
+ */
 async function findTarget(pressed: readonly string[]): Promise<Target | 'finished'> {
   for (const began = performance.now(); ; await new Promise((next) => setTimeout(next, 8))) {
     const card = document.querySelector<HTMLElement>('[data-lesson-phase]');
     if (card?.dataset['lessonPhase'] === 'finished') return 'finished';
-    if (performance.now() - began > 60_000) throw new Error(`stuck after ${pressed.at(-1)}:\n${card?.innerText}`);
+    if (performance.now() - began > 60_000)
+      throw new Error(`stuck after ${pressed.at(-1)}:\n${card?.innerText}`);
     const step = card?.querySelector<HTMLElement>('[data-step]')?.dataset['step'];
-    for (const selector of ['[data-next]', '[data-check-order]', '[data-option]', '[data-show-me]']) {
+    for (const selector of [
+      '[data-next]',
+      '[data-check-order]',
+      '[data-option]',
+      '[data-show-me]',
+    ]) {
       const button = card?.querySelector(`button${selector}:enabled`);
       const key = `${step} ${selector}`;
-      if (button === undefined || button === null || (selector !== '[data-next]' && pressed.includes(key))) continue;
+      if (
+        button === undefined ||
+        button === null ||
+        (selector !== '[data-next]' && pressed.includes(key))
+      )
+        continue;
       if (button.closest('footer') === null) button.scrollIntoView({ block: 'nearest' });
       const box = button.getBoundingClientRect();
       const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
@@ -50,11 +65,16 @@ async function playToEnd({ page, phone }: Terrarium): Promise<void> {
 
 const taken = (page: Page, id: string) => page.locator(`[data-lesson-taken="${id}"]`);
 
-/** The desktop and the phone take turns with the lessons of the course. `test:long` plays each on every screen. */
-const screenOf = (place: number): string => (place < 0 ? '' : ` ${['@desktop-turn', '@phone-turn'][place % 2]}`);
+/**
+ * The desktop and the phone take turns with the lessons of the course. `test:long` plays each on
+ * every screen.
+ */
+const screenOf = (place: number): string =>
+  place < 0 ? '' : ` ${['@desktop-turn', '@phone-turn'][place % 2]}`;
 
 test.describe('played', { tag: '@lessons' }, () => {
-  // One page for all, as for a learner who takes one lesson after the other. A failure starts a new one.
+  // One page for all, as for a learner who takes one lesson after the other. A failure starts a new
+  // one.
   let shared: Terrarium;
   test.beforeAll(async ({ browser }, info) => {
     shared = new Terrarium(await browser.newPage({ reducedMotion: 'reduce' }), info.project.name);
@@ -69,10 +89,14 @@ test.describe('played', { tag: '@lessons' }, () => {
       await shared.open(`#lesson=${id}`);
       await taken(shared.page, id).waitFor();
       await playToEnd(shared);
-      if (!course.includes(id)) await expect(shared.page.locator('[data-result]')).toContainText(/\d/);
+      if (!course.includes(id))
+        await expect(shared.page.locator('[data-result]')).toContainText(/\d/);
       if (id === course[0]) {
         await shared.disaster('worker-dies');
-        await expect(taken(shared.page, id), "a story takes the place of a finished lesson's card").toHaveCount(0);
+        await expect(
+          taken(shared.page, id),
+          "a story takes the place of a finished lesson's card",
+        ).toHaveCount(0);
       }
       expect([...shared.errors, ...shared.foreign]).toEqual([]);
     });
@@ -81,13 +105,16 @@ test.describe('played', { tag: '@lessons' }, () => {
 test.describe('by hand', () => {
   test.beforeEach(({ page }) => page.addInitScript(paintFlat, true));
 
-  test('a goal is met in a tool or by a command, and a reload keeps the step @walk', async ({ terrarium }) => {
+  test('a goal is met in a tool or by a command, and a reload keeps the step @walk', async ({
+    terrarium,
+  }) => {
     const { page } = terrarium;
     await terrarium.open('#lesson=inside-etcd');
     await expect(page.locator('[data-check="found"]')).toHaveAttribute('data-state', 'red');
     await terrarium.panel('etcd');
     await page.getByRole('tab', { name: terrarium.t('etcd:page.keys') }).click();
-    for (const name of ['/registry/deployments/', '/registry/deployments/default/']) await page.getByRole('button', { name }).click();
+    for (const name of ['/registry/deployments/', '/registry/deployments/default/'])
+      await page.getByRole('button', { name }).click();
     await expect(page.locator('[data-etcd-keys]')).toContainText('default/web');
     await terrarium.picture();
     await expect(page.locator('[data-seen]')).toBeVisible();
@@ -96,17 +123,27 @@ test.describe('by hand', () => {
     await expect(terrarium.terminal).toContainText('/registry/deployments/default/web');
     await terrarium.picture();
     await taken(page, 'inside-etcd').locator('[data-next]').click();
-    await page.waitForFunction(() => localStorage.getItem('terrarium.lessons')?.includes('"stepId":"predict"'));
+    await page.waitForFunction(() =>
+      localStorage.getItem('terrarium.lessons')?.includes('"stepId":"predict"'),
+    );
     await page.reload();
     await expect(page.locator('[data-step="predict"]')).toBeVisible();
   });
 
-  test('a step shows its picture, its subject and its manifest, and a line is completed in the card @walk', async ({ terrarium }) => {
+  test('a step shows its picture, its subject and its manifest, and a line is completed in the card @walk', async ({
+    terrarium,
+  }) => {
     const { page } = terrarium;
     await terrarium.open('?lesson=expose&step=5');
     await expect(page.locator('[data-step="endpoints"]')).toBeVisible();
-    await expect(page.locator('[data-object="Service/default/api"]').first()).toHaveAttribute('data-light', 'lit');
-    await expect(page.locator('[data-object="Deployment/default/web"]').first()).toHaveAttribute('data-light', 'dim');
+    await expect(page.locator('[data-object="Service/default/api"]').first()).toHaveAttribute(
+      'data-light',
+      'lit',
+    );
+    await expect(page.locator('[data-object="Deployment/default/web"]').first()).toHaveAttribute(
+      'data-light',
+      'dim',
+    );
     await page.locator('[data-earlier] summary').click();
     await page.locator('[data-earlier] [data-fill] input').fill('web');
     await page.locator('[data-earlier] [data-fill] button').click();
@@ -117,7 +154,9 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-manifest] mark')).toHaveText(/^ +targetPort: 80$/);
   });
 
-  test('a reload keeps the work inside a step, and the step can still start again', async ({ terrarium }) => {
+  test('a reload keeps the work inside a step, and the step can still start again', async ({
+    terrarium,
+  }) => {
     const { page } = terrarium;
     await terrarium.open('#lesson=declare');
     await page.locator('[data-option]').first().click();
@@ -125,7 +164,10 @@ test.describe('by hand', () => {
     const deleteAndReload = async (count: number) => {
       await page.locator('[data-step="delete"]').waitFor();
       await terrarium.type(`kubectl delete $(kubectl get pods -o name | head -${count})`);
-      await page.waitForFunction((text) => localStorage.getItem('terrarium.lessons')?.includes(text), `head -${count}`);
+      await page.waitForFunction(
+        (text) => localStorage.getItem('terrarium.lessons')?.includes(text),
+        `head -${count}`,
+      );
       await page.reload();
       await terrarium.panel('terminal');
       await expect(terrarium.terminal).toContainText('deleted', { timeout: 30_000 });
@@ -133,16 +175,22 @@ test.describe('by hand', () => {
     };
     await deleteAndReload(1);
     await page.locator('[data-restart-step]').click();
-    await page.waitForFunction(() => localStorage.getItem('terrarium.lessons')?.includes('head -1') === false);
+    await page.waitForFunction(
+      () => localStorage.getItem('terrarium.lessons')?.includes('head -1') === false,
+    );
     await deleteAndReload(2);
     await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 30_000 });
     // The new pods are there at once now. Only the judge's memory says that they are new.
-    await page.waitForFunction(() => localStorage.getItem('terrarium.lessons')?.includes('"green"'));
+    await page.waitForFunction(() =>
+      localStorage.getItem('terrarium.lessons')?.includes('"green"'),
+    );
     await page.reload();
     await expect(page.locator('[data-seen]')).toBeVisible({ timeout: 30_000 });
   });
 
-  test('a cluster that was wrecked in an earlier step is put back, and the last screen has a live cluster', async ({ terrarium }) => {
+  test('a cluster that was wrecked in an earlier step is put back, and the last screen has a live cluster', async ({
+    terrarium,
+  }) => {
     const { page } = terrarium;
     await terrarium.open('?lesson=rollout&step=2');
     await page.locator('[data-step="predict"] [data-option]').first().click();
@@ -156,7 +204,9 @@ test.describe('by hand', () => {
     await playToEnd(terrarium);
     await expect(page.locator('iframe')).toHaveCount(0);
     await page.locator('[data-scene] button').click();
-    await expect(page.frameLocator('[data-scene] iframe').locator('[data-subtitle][data-at="1"]')).toBeVisible({ timeout: 60_000 });
+    await expect(
+      page.frameLocator('[data-scene] iframe').locator('[data-subtitle][data-at="1"]'),
+    ).toBeVisible({ timeout: 60_000 });
   });
 
   test('a link carries progress, and adds to what the device has', async ({ terrarium }) => {
@@ -166,20 +216,29 @@ test.describe('by hand', () => {
     await terrarium.open('#progress=dns,declare:less');
     await expect(page.locator('[data-lesson="dns"]')).toHaveAttribute('data-done', 'true');
     await terrarium.press('lesson:course.carry');
-    await expect(page.getByRole('textbox', { name: terrarium.t('lesson:course.carry') })).toHaveValue(
-      /#progress=one-computer,dns,declare:less$/,
-    );
+    await expect(
+      page.getByRole('textbox', { name: terrarium.t('lesson:course.carry') }),
+    ).toHaveValue(/#progress=one-computer,dns,declare:less$/);
     await page.locator('[data-lesson="declare"]').click();
-    await expect(page.locator('[data-step="less"] [data-goal-picture] [data-kind="surplus"]')).toHaveCount(3);
+    await expect(
+      page.locator('[data-step="less"] [data-goal-picture] [data-kind="surplus"]'),
+    ).toHaveCount(3);
   });
 
-  test('today’s incident, solved by hand, gives a result, a streak and a replay link', async ({ terrarium }) => {
+  test('today’s incident, solved by hand, gives a result, a streak and a replay link', async ({
+    terrarium,
+  }) => {
     const { page } = terrarium;
-    const incidents = [...folders].flatMap(([id, folder]) => (folder.includes('_incidents') ? [id] : [])).toSorted();
+    const incidents = [...folders]
+      .flatMap(([id, folder]) => (folder.includes('_incidents') ? [id] : []))
+      .toSorted();
     const day = 1000 * incidents.length + incidents.indexOf('all-green');
     await page.addInitScript((ms) => void (Date.now = () => ms), day * 86_400_000);
     await terrarium.open('#lesson=today');
-    await expect(taken(page, 'all-green').locator('[data-check="well"]')).toHaveAttribute('data-state', 'red');
+    await expect(taken(page, 'all-green').locator('[data-check="well"]')).toHaveAttribute(
+      'data-state',
+      'red',
+    );
     await expect(page.locator('[data-thing]')).toHaveCount(0);
     await terrarium.type('kubectl get networkpolicies -A');
     await expect(terrarium.terminal).toContainText('internal-only');
@@ -194,9 +253,13 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-milestone="mended"]')).toContainText('delete networkpolicy');
     const night = await milestones.allTextContents();
     await terrarium.press('lesson:onCall.copyReplay');
-    const link = await page.getByRole('textbox', { name: terrarium.t('lesson:onCall.copyReplay') }).inputValue();
+    const link = await page
+      .getByRole('textbox', { name: terrarium.t('lesson:onCall.copyReplay') })
+      .inputValue();
     await terrarium.press('lesson:onCall.copyResult');
-    await expect(page.getByRole('textbox', { name: terrarium.t('lesson:onCall.copyResult') })).toHaveValue(/^Terrarium .+, \D*[1-9]/);
+    await expect(
+      page.getByRole('textbox', { name: terrarium.t('lesson:onCall.copyResult') }),
+    ).toHaveValue(/^Terrarium .+, \D*[1-9]/);
     await page.locator('[data-all-lessons]').click();
     await page.locator('[data-shelf="onCall"]').click();
     await expect(page.getByText(terrarium.t('lesson:onCall.streak', { count: 1 }))).toBeVisible();
@@ -211,7 +274,9 @@ test.describe('by hand', () => {
     await expect(terrarium.machine('w1-k8s')).toBeAttached();
   });
 
-  test('a teacher records a lesson, and its link plays it with HTML as text', async ({ terrarium }) => {
+  test('a teacher records a lesson, and its link plays it with HTML as text', async ({
+    terrarium,
+  }) => {
     const { page } = terrarium;
     await terrarium.open('#progress=');
     await terrarium.up();
@@ -223,21 +288,34 @@ test.describe('by hand', () => {
     await terrarium.press('lesson:write.finish');
     const text = page.getByRole('textbox', { name: `${terrarium.language}.md` });
     const html = '<img src=x onerror=alert(1)>';
-    await text.fill((await text.inputValue()).replace(terrarium.t('lesson:write.draft.intro'), html));
+    await text.fill(
+      (await text.inputValue()).replace(terrarium.t('lesson:write.draft.intro'), html),
+    );
     await expect(page.locator('[data-preview]')).toContainText(html);
-    const [download] = await Promise.all([page.waitForEvent('download'), terrarium.press('lesson:write.download')]);
-    const folder = Object.entries(unzipSync(readFileSync(await download.path()))).filter(([path]) => !path.endsWith('/'));
-    const files = Object.fromEntries(folder.map(([path, bytes]) => [path.replace('my-lesson/', ''), strFromU8(bytes)]));
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      terrarium.press('lesson:write.download'),
+    ]);
+    const folder = Object.entries(unzipSync(readFileSync(await download.path()))).filter(
+      ([path]) => !path.endsWith('/'),
+    );
+    const files = Object.fromEntries(
+      folder.map(([path, bytes]) => [path.replace('my-lesson/', ''), strFromU8(bytes)]),
+    );
     expect(JSON.stringify(parseLesson(files).value)).toContain(html);
     await terrarium.press('lesson:write.copy');
-    const link = await page.getByRole('textbox', { name: terrarium.t('lesson:write.copy') }).inputValue();
+    const link = await page
+      .getByRole('textbox', { name: terrarium.t('lesson:write.copy') })
+      .inputValue();
     await page.keyboard.press('Escape');
     await terrarium.press('lesson:write.record');
     await terrarium.type('kubectl create configmap second; sleep 1; echo $((6 * 8))');
     await expect(terrarium.output('stdout').last()).toContainText('48');
     await terrarium.picture();
     await terrarium.press('lesson:write.replaceByTask');
-    await expect(page.locator('[data-preview]')).toContainText(terrarium.t('lesson:write.draft.situation'));
+    await expect(page.locator('[data-preview]')).toContainText(
+      terrarium.t('lesson:write.draft.situation'),
+    );
     await expect(text).toHaveValue(/ConfigMap second/);
     await page.goto('about:blank');
     await page.goto(link);

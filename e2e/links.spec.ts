@@ -7,7 +7,11 @@ import { decodeLink, type LinkedRun } from '#session/link.ts';
 import { newRun } from '#session/opening.ts';
 import { release } from '#session/release.ts';
 
-test('a shared link opens the same run at the same moment @walk', async ({ terrarium, browser, baseURL }) => {
+test('a shared link opens the same run at the same moment @walk', async ({
+  terrarium,
+  browser,
+  baseURL,
+}) => {
   const { page } = terrarium;
   await terrarium.open();
   await terrarium.up();
@@ -27,7 +31,9 @@ test('a shared link opens the same run at the same moment @walk', async ({ terra
   const link = await page.locator('[data-share-text="link"]').inputValue();
   expect(link.startsWith(`${baseURL}/#run=`)).toBe(true);
   await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
-  await expect(page.locator('[data-share-text="embed"]')).toHaveValue(/<iframe src="[^"]*\?embed=v1#run=/);
+  await expect(page.locator('[data-share-text="embed"]')).toHaveValue(
+    /<iframe src="[^"]*\?embed=v1#run=/,
+  );
   await page.keyboard.press('Escape');
   await terrarium.picture();
   await expect(terrarium.pods('ready', 'default/shared-')).toHaveCount(2);
@@ -38,7 +44,9 @@ test('a shared link opens the same run at the same moment @walk', async ({ terra
 
   const other = await browser.newPage({ baseURL: baseURL ?? '', serviceWorkers: 'block' });
   await other.goto(link);
-  await expect(other.locator('[data-thing^="pod:"][data-mark="ready"][aria-label*="default/shared-"]')).toHaveCount(2, { timeout: 60_000 });
+  await expect(
+    other.locator('[data-thing^="pod:"][data-mark="ready"][aria-label*="default/shared-"]'),
+  ).toHaveCount(2, { timeout: 60_000 });
   expect(
     await other
       .locator('[data-thing^="pod:"][aria-label*="default/shared-"]')
@@ -48,11 +56,22 @@ test('a shared link opens the same run at the same moment @walk', async ({ terra
   await other.close();
 });
 
-test('a simulated seed opens at the moment that its link names, with everything that was done to it', async ({ terrarium }, info) => {
+test('a simulated seed opens at the moment that its link names, with everything that was done to it', async ({
+  terrarium,
+}, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
   const told = execFileSync(
     'node',
-    ['scripts/run.mjs', 'src/chaos/cli/simulate.ts', '--seed', '3', '--preset', 'default', '--minutes', '0.5'],
+    [
+      'scripts/run.mjs',
+      'src/chaos/cli/simulate.ts',
+      '--seed',
+      '3',
+      '--preset',
+      'default',
+      '--minutes',
+      '0.5',
+    ],
     { encoding: 'utf8' },
   );
   const link = /#run=[\w-]+/.exec(told)?.[0] ?? '';
@@ -61,17 +80,26 @@ test('a simulated seed opens at the moment that its link names, with everything 
   await terrarium.open(link);
   // It stands at the end of a run without a violation, all healed again.
   await terrarium.up();
-  const [, minutes, seconds] = /(\d+):([\d.]+)$/.exec((await terrarium.clock.textContent()) ?? '') ?? [];
+  const [, minutes, seconds] =
+    /(\d+):([\d.]+)$/.exec((await terrarium.clock.textContent()) ?? '') ?? [];
   // The clock shows whole seconds that have passed, the line rounds.
-  expect(Math.abs(Number(minutes) * 60 + Number(seconds) - Number(/, (\d+) virtual s/.exec(told)?.[1]))).toBeLessThanOrEqual(1);
-  await expect(terrarium.page.getByRole('button', { name: terrarium.t('page:time.play'), exact: true })).toBeVisible();
+  expect(
+    Math.abs(Number(minutes) * 60 + Number(seconds) - Number(/, (\d+) virtual s/.exec(told)?.[1])),
+  ).toBeLessThanOrEqual(1);
+  await expect(
+    terrarium.page.getByRole('button', { name: terrarium.t('page:time.play'), exact: true }),
+  ).toBeVisible();
   // The simulator has no scene, so its link has no digest.
   await expect(terrarium.page.getByRole('alert')).toHaveText(terrarium.t('notice.link.unchecked'));
 });
 
 test('a link that cannot be read says so, and a cluster starts', async ({ terrarium }) => {
   await terrarium.open('#run=AAAA');
-  await expect(terrarium.page.getByRole('alert').filter({ hasText: terrarium.t('panels:share.problem.damaged') })).toBeVisible();
+  await expect(
+    terrarium.page
+      .getByRole('alert')
+      .filter({ hasText: terrarium.t('panels:share.problem.damaged') }),
+  ).toBeVisible();
   await terrarium.up();
 });
 
@@ -81,7 +109,8 @@ test('a link in the address of the open page opens there; one that cannot be ope
   const { page } = terrarium;
   await terrarium.open();
   await terrarium.up();
-  const follow = (linked: LinkedRun) => page.evaluate((hash) => void (location.hash = hash), `#run=${encodeLink(linked)}`);
+  const follow = (linked: LinkedRun) =>
+    page.evaluate((hash) => void (location.hash = hash), `#run=${encodeLink(linked)}`);
   const run = newRun('single');
   const told = (key: string, params: Readonly<Record<string, string | number>>) =>
     page.getByRole('alert').filter({ hasText: terrarium.t(`panels:share.problem.${key}`, params) });
@@ -90,7 +119,9 @@ test('a link in the address of the open page opens there; one that cannot be ope
   await expect(told('too-late', { days: 11_574, most: 7 })).toBeVisible();
   await follow({ run: { ...run, nodes: 5000 } });
   await expect(told('too-many-nodes', { nodes: 5000, most: 1000 })).toBeVisible();
-  await follow({ run: { ...run, inputs: [{ atMs: 1, command: { do: 'power', machine: 'nowhere', on: false } }] } });
+  await follow({
+    run: { ...run, inputs: [{ atMs: 1, command: { do: 'power', machine: 'nowhere', on: false } }] },
+  });
   await expect(told('no-machine', { machine: 'nowhere' })).toBeVisible();
   await terrarium.up();
 
@@ -99,17 +130,26 @@ test('a link in the address of the open page opens there; one that cannot be ope
   await expect(terrarium.machine('m-k8s')).toHaveCount(0);
 });
 
-const createWeb = { do: 'run', machine: 'laptop', line: 'kubectl create deployment web --image=nginx' } as const;
+const createWeb = {
+  do: 'run',
+  machine: 'laptop',
+  line: 'kubectl create deployment web --image=nginx',
+} as const;
 const webRun = { ...newRun('single'), inputs: [{ atMs: 35_000, command: createWeb }] };
 
-test('a link opens its step even with punctuation stuck to it, and one that differs offers its release', async ({ terrarium }, info) => {
+test('a link opens its step even with punctuation stuck to it, and one that differs offers its release', async ({
+  terrarium,
+}, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
   const { page } = terrarium;
   const notice = page.locator('[data-link-notice]');
   const subtitle = page.locator('[data-subtitle]');
   for (const hosted of [release, '0.0.9'])
-    await page.route(`**/v${hosted}/embed.js`, (route) => route.fulfill({ contentType: 'text/javascript' }));
-  const follow = (text: string) => page.evaluate((hash) => void (location.hash = hash), `#run=${text}`);
+    await page.route(`**/v${hosted}/embed.js`, (route) =>
+      route.fulfill({ contentType: 'text/javascript' }),
+    );
+  const follow = (text: string) =>
+    page.evaluate((hash) => void (location.hash = hash), `#run=${text}`);
 
   await terrarium.open('?preset=single&story=apply&step=3');
   await terrarium.up(['minikube']);
@@ -117,19 +157,31 @@ test('a link opens its step even with punctuation stuck to it, and one that diff
   await terrarium.press('header.share');
   const link = await page.locator('[data-share-text="link"]').inputValue();
   await page.getByRole('tab', { name: terrarium.t('panels:share.embed') }).click();
-  await expect(page.locator('[data-share-text="embed"]')).toHaveValue(new RegExp(`/v${release}/\\?embed=v1#run=`));
+  await expect(page.locator('[data-share-text="embed"]')).toHaveValue(
+    new RegExp(`/v${release}/\\?embed=v1#run=`),
+  );
   await page.goto(`${link}).`);
   await expect(subtitle).toHaveAttribute('data-at', '3', { timeout: 60_000 });
   await expect(notice).toHaveCount(0);
 
-  const older = encodeLink({ run: webRun, momentMs: 36_000, release: '0.0.9', landmark: { digest: '00000000' } });
+  const older = encodeLink({
+    run: webRun,
+    momentMs: 36_000,
+    release: '0.0.9',
+    landmark: { digest: '00000000' },
+  });
   await follow(older);
   await expect(notice).toContainText(terrarium.t('notice.link.differs'));
-  await expect(notice.getByRole('link')).toHaveAttribute('href', new URL(`/v0.0.9/#run=${older}`, link).href);
+  await expect(notice.getByRole('link')).toHaveAttribute(
+    'href',
+    new URL(`/v0.0.9/#run=${older}`, link).href,
+  );
   await follow(encodeLink({ run: webRun, momentMs: 36_000, release: undefined }));
   await expect(notice).toHaveText(terrarium.t('notice.link.unchecked'));
 
-  const committedEmbed = /\?embed=v1#run=[\w-]+/.exec(readFileSync('test/links/links.json', 'utf8'))?.[0];
+  const committedEmbed = /\?embed=v1#run=[\w-]+/.exec(
+    readFileSync('test/links/links.json', 'utf8'),
+  )?.[0];
   await terrarium.open(committedEmbed);
   await expect(subtitle).toHaveAttribute('data-at', /^[1-9]/, { timeout: 60_000 });
   await expect(notice).toHaveCount(0);
@@ -137,15 +189,22 @@ test('a link opens its step even with punctuation stuck to it, and one that diff
 
   await terrarium.open(incident);
   await expect(notice).toContainText(terrarium.t('notice.link.differs'), { timeout: 60_000 });
-  await expect(notice.getByRole('link')).toHaveAttribute('href', new URL(`/v0.0.9/${incident}`, link).href);
+  await expect(notice.getByRole('link')).toHaveAttribute(
+    'href',
+    new URL(`/v0.0.9/${incident}`, link).href,
+  );
 });
 
-test('a long replay can be cancelled, an unattended page pauses, and a copy has the objects', async ({ terrarium }, info) => {
+test('a long replay can be cancelled, an unattended page pauses, and a copy has the objects', async ({
+  terrarium,
+}, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
   const { page } = terrarium;
   await page.clock.install();
   await terrarium.open(`#run=${encodeLink({ run: webRun, momentMs: 6 * 86_400_000 })}`);
-  await expect(page.locator('[data-progress]')).toContainText(/about \d+ min left/, { timeout: 60_000 });
+  await expect(page.locator('[data-progress]')).toContainText(/about \d+ min left/, {
+    timeout: 60_000,
+  });
   await page.locator('[data-cancel-replay]').click();
   await expect(page.locator('[data-progress]')).toHaveCount(0);
   await terrarium.speed(10);
@@ -159,14 +218,20 @@ test('a long replay can be cancelled, an unattended page pauses, and a copy has 
     await page.waitForTimeout(100);
   }
   await expect(page.locator('[data-unattended]')).toBeVisible();
-  await expect(page.getByRole('button', { name: terrarium.t('page:time.play'), exact: true })).toBeVisible();
+  await expect(
+    page.getByRole('button', { name: terrarium.t('page:time.play'), exact: true }),
+  ).toBeVisible();
   await page.mouse.move(300, 300);
-  await expect(page.getByRole('button', { name: terrarium.t('page:time.pause'), exact: true })).toBeVisible();
+  await expect(
+    page.getByRole('button', { name: terrarium.t('page:time.pause'), exact: true }),
+  ).toBeVisible();
 
   await terrarium.press('page:top.more');
   await page.getByRole('menuitem', { name: terrarium.t('page:copy.menu') }).click();
   await terrarium.panel('terminal');
-  await expect(terrarium.terminal).toContainText('deployment.apps/web serverside-applied', { timeout: 60_000 });
+  await expect(terrarium.terminal).toContainText('deployment.apps/web serverside-applied', {
+    timeout: 60_000,
+  });
   await expect(terrarium.pods('ready', 'default/web-')).toHaveCount(1);
 });
 
@@ -174,7 +239,10 @@ test('Share waits for a cluster that is still loading', async ({ terrarium, page
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
   await terrarium.open();
   await terrarium.up();
-  await page.evaluate((link) => (location.hash = `run=${link}`), encodeLink({ run: newRun('ha'), momentMs: 600_000 }));
+  await page.evaluate(
+    (link) => (location.hash = `run=${link}`),
+    encodeLink({ run: newRun('ha'), momentMs: 600_000 }),
+  );
   await expect(page.locator('[data-progress]')).toBeVisible();
   await page.locator('[data-share]').click();
   const link = await page.locator('[data-share-text="link"]').inputValue();

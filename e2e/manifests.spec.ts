@@ -1,5 +1,6 @@
-// Other people's applications in Apps, at three sizes, in both languages and themes, with and without panels; and in Machines.
-// `LONG_TESTS=1 SCREENSHOTS=1 npx playwright test manifests --project desktop-en` saves each screen in .cache/screenshots.
+// Other people's applications in Apps, at three sizes, in both languages and themes, with and
+// without panels; and in Machines. `LONG_TESTS=1 SCREENSHOTS=1 npx playwright test manifests
+// --project desktop-en` saves each screen in .cache/screenshots.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { encodeLink } from '#session/encode-link.ts';
 import { newRun } from '#session/opening.ts';
@@ -7,7 +8,9 @@ import { collisions, cutWords, overlappingLabels, smallTexts } from './legible.t
 import { expect, test } from './page.ts';
 
 const folder = '../shared/manifests';
-const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.yaml')) : [];
+const names = existsSync(folder)
+  ? readdirSync(folder).filter((name) => name.endsWith('.yaml'))
+  : [];
 const sizes = [
   { width: 1440, height: 900 },
   { width: 1280, height: 720 },
@@ -24,9 +27,16 @@ function linkTo(name: string): string {
   const stdin = name.startsWith('sock-shop-') ? read('sock-shop.yaml') : '';
   const inputs = [
     { atMs: 40_000, command: { do: 'run', machine: 'laptop', line: needs[name] ?? 'true', stdin } },
-    { atMs: 42_000, command: { do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin: read(name) } },
+    {
+      atMs: 42_000,
+      command: { do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin: read(name) },
+    },
   ] as const;
-  return encodeLink({ run: { ...newRun('default'), equipped: true, inputs }, momentMs: 100_000, view: 'apps' });
+  return encodeLink({
+    run: { ...newRun('default'), equipped: true, inputs },
+    momentMs: 100_000,
+    view: 'apps',
+  });
 }
 
 for (const name of names)
@@ -43,11 +53,18 @@ for (const name of names)
     const look = async (screen: string): Promise<void> => {
       await page.waitForTimeout(500);
       for (const theme of process.env['SCREENSHOTS'] === '1' ? ['dark', 'light'] : []) {
-        await page.evaluate((chosen) => (document.documentElement.dataset['theme'] = chosen), theme);
-        await page.screenshot({ path: `.cache/screenshots/${name.slice(0, -5)}-${screen}-${theme}.png`, animations: 'disabled' });
+        await page.evaluate(
+          (chosen) => (document.documentElement.dataset['theme'] = chosen),
+          theme,
+        );
+        await page.screenshot({
+          path: `.cache/screenshots/${name.slice(0, -5)}-${screen}-${theme}.png`,
+          animations: 'disabled',
+        });
       }
       const found = [await page.evaluate(smallTexts, 12.5)];
-      for (const find of [overlappingLabels, cutWords, collisions]) found.push(await page.evaluate(find));
+      for (const find of [overlappingLabels, cutWords, collisions])
+        found.push(await page.evaluate(find));
       expect.soft(found.flat(), screen).toEqual([]);
     };
 

@@ -5,10 +5,13 @@ import { expect, test as base, type Locator, type Page } from '@playwright/test'
 
 type Words = { readonly [key: string]: string | Words };
 const words = (language: string, file: string): Words =>
-  JSON.parse(readFileSync(new URL(`../src/ui/i18n/${language}/${file}.json`, import.meta.url), 'utf8')) as Words;
+  JSON.parse(
+    readFileSync(new URL(`../src/ui/i18n/${language}/${file}.json`, import.meta.url), 'utf8'),
+  ) as Words;
 const names = ['ui', 'page', 'panels', 'etcd', 'lesson', 'clusters', 'desk'] as const;
 type File = (typeof names)[number];
-const files = (language: string) => Object.fromEntries(names.map((name) => [name, words(language, name)])) as Record<File, Words>;
+const files = (language: string) =>
+  Object.fromEntries(names.map((name) => [name, words(language, name)])) as Record<File, Words>;
 const texts = { en: files('en'), ko: files('ko') };
 
 export class Terrarium {
@@ -45,7 +48,10 @@ export class Terrarium {
   async open(address = ''): Promise<void> {
     await this.page.goto(`/${address}`);
   }
-  /** Reloads as a person does, who is slower than the page: the worker has answered what the page has asked so far. */
+  /**
+   * Reloads as a person does, who is slower than the page: the worker has answered what the page
+   * has asked so far.
+   */
   async reload(): Promise<void> {
     const takeTurn = () => new Promise((done) => setTimeout(done));
     // A spare worker may end meanwhile.
@@ -65,15 +71,20 @@ export class Terrarium {
       `${node === undefined ? '' : `[data-node="${node}"]`}[data-thing^="pod:"][data-mark="${mark}"][aria-label*="${named}"]`,
     );
   }
-  /** All nodes are Ready, and the worker has taken over from the recorded first picture: commands now run at once. */
+  /**
+   * All nodes are Ready, and the worker has taken over from the recorded first picture: commands
+   * now run at once.
+   */
   async up(nodes: readonly string[] = ['m-k8s', 'w1-k8s', 'w2-k8s', 'w3-k8s']): Promise<void> {
-    for (const node of nodes) await expect(this.machine(node)).toHaveAttribute('data-state', 'ready', { timeout: 60_000 });
+    for (const node of nodes)
+      await expect(this.machine(node)).toHaveAttribute('data-state', 'ready', { timeout: 60_000 });
     await expect(this.page.locator('[data-run="live"]')).toBeAttached({ timeout: 60_000 });
   }
   /** Virtual seconds a second: 1, 5, 30, 100 or 500, by the keys that change it. */
   async speed(times: 1 | 5 | 10 | 50 | 100 | 500): Promise<void> {
     await this.page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-    const shown = async () => Number(await this.page.locator('[data-run]').getAttribute('data-speed'));
+    const shown = async () =>
+      Number(await this.page.locator('[data-run]').getAttribute('data-speed'));
     for (let at = await shown(); at !== times; at = await shown()) {
       await this.page.keyboard.press(at < times ? 'BracketRight' : 'BracketLeft');
       await expect.poll(shown).not.toBe(at);
@@ -93,7 +104,10 @@ export class Terrarium {
   async panel(name: 'terminal' | 'files' | 'browser' | 'etcd'): Promise<void> {
     if (this.phone && (name === 'terminal' || name === 'files')) return this.tab(name);
     if (this.phone) await this.tab('more');
-    const button = this.page.getByRole('button', { name: this.t(`page:dock.${name}`), exact: true });
+    const button = this.page.getByRole('button', {
+      name: this.t(`page:dock.${name}`),
+      exact: true,
+    });
     if ((await button.getAttribute('aria-pressed')) !== 'true') await button.click();
   }
   /** One of the five tabs at the foot of a phone. */
@@ -117,7 +131,10 @@ export class Terrarium {
   async picture(): Promise<void> {
     if (this.phone) await this.tab('story');
   }
-  /** Chooses an item of a thing's menu by right click, or on a phone by a tap and the inspector's actions. */
+  /**
+   * Chooses an item of a thing's menu by right click, or on a phone by a tap and the inspector's
+   * actions.
+   */
   async act(thing: string, item: string): Promise<void> {
     await this.picture();
     const target = this.thing(thing);
@@ -144,7 +161,9 @@ export class Terrarium {
   /** The terminal is this machine's from now on. */
   async on(machine: string): Promise<void> {
     await this.panel('terminal');
-    const tab = this.page.getByRole('group', { name: this.t('desk:terminal.tabs') }).getByRole('button', { name: machine, exact: true });
+    const tab = this.page
+      .getByRole('group', { name: this.t('desk:terminal.tabs') })
+      .getByRole('button', { name: machine, exact: true });
     await this.terminal.waitFor();
     if (await tab.isVisible()) return tab.click();
     await this.press('desk:terminal.add');
@@ -165,13 +184,17 @@ export class Terrarium {
     await expect(this.page.locator('[data-files] [data-shown="true"]')).toBeVisible();
     await this.press('desk:files.open');
     await this.press('panels:editor.examples');
-    await this.page.getByRole('menuitem', { name: this.t(`panels:editor.example.${example}`) }).click();
+    await this.page
+      .getByRole('menuitem', { name: this.t(`panels:editor.example.${example}`) })
+      .click();
     await this.press('desk:files.stepByStep');
   }
   /** Opens a file from outside in Files. */
   async openFile(name: string, text: string): Promise<void> {
     await this.panel('files');
-    await this.page.locator('input[type=file][data-open]').setInputFiles({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) });
+    await this.page
+      .locator('input[type=file][data-open]')
+      .setInputFiles({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) });
     await expect(this.page.locator('[data-files] [data-shown="true"]')).toHaveText(name);
   }
   /** Applies a text of one's own, by Files; the story of it begins. */
@@ -188,7 +211,9 @@ export class Terrarium {
     const { violations } = await new AxeBuilder({ page: this.page }).analyze();
     return violations
       .filter((one) => one.impact === 'serious' || one.impact === 'critical')
-      .flatMap((one) => one.nodes.map((node) => `${one.id}: ${node.target.join(' ')} ${node.failureSummary ?? ''}`));
+      .flatMap((one) =>
+        one.nodes.map((node) => `${one.id}: ${node.target.join(' ')} ${node.failureSummary ?? ''}`),
+      );
   }
   /** Leaves the story that an action began: the cluster goes on by itself. */
   async leaveStory(): Promise<void> {
@@ -206,7 +231,10 @@ export class Terrarium {
     await (this.phone ? this.next.tap() : this.next.click());
     await expect(subtitle).not.toHaveAttribute('data-at', before, { timeout: 60_000 });
   }
-  /** Follows the story to its end by Next alone, and returns its sentences. `check` runs at each step. */
+  /**
+   * Follows the story to its end by Next alone, and returns its sentences. `check` runs at each
+   * step.
+   */
   async readStory(check?: (sentence: string) => Promise<void>): Promise<readonly string[]> {
     const sentences: string[] = [];
     await expect(this.next).toBeEnabled({ timeout: 60_000 });
@@ -222,7 +250,9 @@ export class Terrarium {
   async disaster(id: string): Promise<void> {
     await (this.phone ? this.tab('break') : this.page.locator('[data-break]').click());
     await this.page.locator(`[data-disaster="${id}"]`).click();
-    await expect(this.page.locator('[data-subtitle][data-at="1"]:not([data-coming])')).toBeVisible({ timeout: 60_000 });
+    await expect(this.page.locator('[data-subtitle][data-at="1"]:not([data-coming])')).toBeVisible({
+      timeout: 60_000,
+    });
   }
   /** The button that goes on in the story. */
   get next(): Locator {
@@ -231,12 +261,14 @@ export class Terrarium {
 }
 
 /**
- * Runs in the page. Without a GPU, painting takes a large part of a test's time. This leaves out what affects no layout, or the whole
- * picture; its components still run.
+ * Runs in the page. Without a GPU, painting takes a large part of a test's time. This leaves out
+ * what affects no layout, or the whole picture; its components still run.
  */
 export function paintFlat(hidesPicture = false): void {
   const sheet = new CSSStyleSheet();
-  sheet.replaceSync('* { box-shadow: none !important; background-image: none !important; transition: none !important }');
+  sheet.replaceSync(
+    '* { box-shadow: none !important; background-image: none !important; transition: none !important }',
+  );
   if (hidesPicture) sheet.insertRule('#cluster { content-visibility: hidden }');
   document.adoptedStyleSheets.push(sheet);
 }
@@ -255,6 +287,8 @@ export const test = base.extend<{ terrarium: Terrarium }>({
 /** Heavy walks run where it tells most: once wide in English, once narrow in Korean. */
 export function onlyOn(...projects: readonly string[]): void {
   // eslint-disable-next-line no-empty-pattern -- Playwright wants the fixtures destructured
-  test.beforeEach(({}, info) => test.skip(!projects.includes(info.project.name), 'runs on other sizes'));
+  test.beforeEach(({}, info) =>
+    test.skip(!projects.includes(info.project.name), 'runs on other sizes'),
+  );
 }
 export { expect };

@@ -6,11 +6,15 @@ onlyOn('desktop-en');
 
 const types = { png: 'png', svg: 'svg+xml', animated: 'svg+xml', gif: 'gif' };
 
-test('a moment is saved as PNG, and reopens from it @walk', ({ terrarium }) => saveAndReopen(terrarium, ['png']));
+test('a moment is saved as PNG, and reopens from it @walk', ({ terrarium }) =>
+  saveAndReopen(terrarium, ['png']));
 test('a story is saved in every format, and reopens from each @long', ({ terrarium }) =>
   saveAndReopen(terrarium, ['png', 'svg', 'animated', 'gif']));
 
-async function saveAndReopen(terrarium: Terrarium, formats: readonly (keyof typeof types)[]): Promise<void> {
+async function saveAndReopen(
+  terrarium: Terrarium,
+  formats: readonly (keyof typeof types)[],
+): Promise<void> {
   const { page } = terrarium;
   await terrarium.open('?story=worker-dies&step=2');
   const subtitle = page.locator('[data-subtitle]');
@@ -18,7 +22,10 @@ async function saveAndReopen(terrarium: Terrarium, formats: readonly (keyof type
   await page.locator('[data-share]').click();
   await page.getByRole('tab', { name: terrarium.t('panels:share.picture') }).click();
   const save = async (format: string) => {
-    const [download] = await Promise.all([page.waitForEvent('download'), page.locator(`[data-save="${format}"]`).click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      page.locator(`[data-save="${format}"]`).click(),
+    ]);
     const path = test.info().outputPath(`${format}-${download.suggestedFilename()}`);
     await download.saveAs(path);
     return readFileSync(path);

@@ -1,4 +1,5 @@
-// A teacher sets a task and an exam by one link. A learner does both and hands in, and the teacher reads the result.
+// A teacher sets a task and an exam by one link. A learner does both and hands in, and the teacher
+// reads the result.
 import { drawQuestions } from '#lesson/exam.ts';
 import type { Curriculum, Lesson } from '#lesson/lesson.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
@@ -13,10 +14,16 @@ const id = 'nobody-answers';
 
 /** An exam that begins with our task. */
 function findExam(): { readonly seed: number; readonly taskSeed: number } {
-  const heads = [...taskFolders.keys()].flatMap((each) => headOf(parseLesson(filesOf(each)).value as Lesson) ?? []);
+  const heads = [...taskFolders.keys()].flatMap(
+    (each) => headOf(parseLesson(filesOf(each)).value as Lesson) ?? [],
+  );
   const [cka] = readCurricula();
   for (let seed = 0; ; seed++) {
-    const [first] = drawQuestions({ curriculum: 'cka', size: 'short', seed }, cka as Curriculum, heads);
+    const [first] = drawQuestions(
+      { curriculum: 'cka', size: 'short', seed },
+      cka as Curriculum,
+      heads,
+    );
     if (first?.id === id) return { seed, taskSeed: first.seed };
   }
 }
@@ -34,71 +41,87 @@ function repairOf(seed: number): string {
 
 /** The `app.namespace` that a variant's text names. */
 const addressOf = (seed: number): string =>
-  /http:\/\/([\w.]+)/.exec(JSON.stringify(parseLesson(filesOf(id), seed).value?.prose['en']))?.[1] ?? '';
+  /http:\/\/([\w.]+)/.exec(
+    JSON.stringify(parseLesson(filesOf(id), seed).value?.prose['en']),
+  )?.[1] ?? '';
 
-test('a task and an exam, from the teacher’s link to the teacher’s table', { tag: '@lessons' }, async ({ terrarium }) => {
-  const { page } = terrarium;
-  const exam = findExam();
-  await page.addInitScript(paintFlat, true);
-  await terrarium.open(`#task=${id}:5,cka-short:${exam.seed}`);
+test(
+  'a task and an exam, from the teacher’s link to the teacher’s table',
+  { tag: '@lessons' },
+  async ({ terrarium }) => {
+    const { page } = terrarium;
+    const exam = findExam();
+    await page.addInitScript(paintFlat, true);
+    await terrarium.open(`#task=${id}:5,cka-short:${exam.seed}`);
 
-  await page.locator(`[data-assigned] [data-lesson="${id}"]`).click();
-  await page.locator('[data-check-goals]').click();
-  await expect(page.locator('[data-check="answers"][data-state="red"]')).toContainText('curl: (');
-  await page.locator('[data-hint]').click();
-  await typeAndReturn(terrarium, repairOf(5));
-  await page.locator('[data-check-goals]').click();
-  await expect(page.locator('[data-result="helped"]')).toBeVisible();
-  await page.locator('[data-another]').click();
-  await expect(page.locator('[data-step]')).toContainText(addressOf(6));
-  expect(addressOf(6)).not.toBe(addressOf(5));
-  await page.locator('[data-all-lessons]').click();
+    await page.locator(`[data-assigned] [data-lesson="${id}"]`).click();
+    await page.locator('[data-check-goals]').click();
+    await expect(page.locator('[data-check="answers"][data-state="red"]')).toContainText('curl: (');
+    await page.locator('[data-hint]').click();
+    await typeAndReturn(terrarium, repairOf(5));
+    await page.locator('[data-check-goals]').click();
+    await expect(page.locator('[data-result="helped"]')).toBeVisible();
+    await page.locator('[data-another]').click();
+    await expect(page.locator('[data-step]')).toContainText(addressOf(6));
+    expect(addressOf(6)).not.toBe(addressOf(5));
+    await page.locator('[data-all-lessons]').click();
 
-  await page.locator('[data-assigned] [data-lesson="cka-short"]').click();
-  await page.locator('[data-step]').waitFor();
-  await expect(page.locator('[data-thing], [data-object], [data-picture], [data-hint], [data-lessons]')).toHaveCount(0);
-  await typeAndReturn(terrarium, repairOf(exam.taskSeed));
-  await page.locator('[data-flag]').click();
-  await page.locator('[data-next]').click();
-  await page.locator('[data-step] [data-question="2"][aria-current="true"]').waitFor();
-  await typeAndReturn(terrarium, 'kubectl create deployment guess --image=nginx');
-  await page.reload();
-  await expect(page.locator('[data-step] [data-question="1"][data-touched="true"] i')).toBeVisible();
-  await page.locator('[data-hand-in="ask"]').click();
-  await page.locator('[data-hand-in="now"]').click();
-  const percent = await page.locator('[data-score]').getAttribute('data-score', { timeout: 60_000 });
-  const results = page.locator('[data-score] + ul [data-lesson]');
-  await expect(results.first()).toHaveAttribute('data-done', 'true');
-  expect(Number(percent)).toBe(Math.floor(100 / (await results.count())));
+    await page.locator('[data-assigned] [data-lesson="cka-short"]').click();
+    await page.locator('[data-step]').waitFor();
+    await expect(
+      page.locator('[data-thing], [data-object], [data-picture], [data-hint], [data-lessons]'),
+    ).toHaveCount(0);
+    await typeAndReturn(terrarium, repairOf(exam.taskSeed));
+    await page.locator('[data-flag]').click();
+    await page.locator('[data-next]').click();
+    await page.locator('[data-step] [data-question="2"][aria-current="true"]').waitFor();
+    await typeAndReturn(terrarium, 'kubectl create deployment guess --image=nginx');
+    await page.reload();
+    await expect(
+      page.locator('[data-step] [data-question="1"][data-touched="true"] i'),
+    ).toBeVisible();
+    await page.locator('[data-hand-in="ask"]').click();
+    await page.locator('[data-hand-in="now"]').click();
+    const percent = await page
+      .locator('[data-score]')
+      .getAttribute('data-score', { timeout: 60_000 });
+    const results = page.locator('[data-score] + ul [data-lesson]');
+    await expect(results.first()).toHaveAttribute('data-done', 'true');
+    expect(Number(percent)).toBe(Math.floor(100 / (await results.count())));
 
-  await results.nth(1).click();
-  await page.locator('[data-milestone]', { hasText: 'create deployment guess' }).click();
-  await terrarium.view('machines');
-  await expect(page.locator('#cluster')).toHaveAttribute('data-past', 'true');
-  await expect(page.locator('[data-solution]')).toContainText('$ ');
+    await results.nth(1).click();
+    await page.locator('[data-milestone]', { hasText: 'create deployment guess' }).click();
+    await terrarium.view('machines');
+    await expect(page.locator('#cluster')).toHaveAttribute('data-past', 'true');
+    await expect(page.locator('[data-solution]')).toContainText('$ ');
 
-  await page.locator('[data-more]').click();
-  await page.getByRole('menuitem', { name: terrarium.t('panels:class.title') }).click();
-  await page.getByRole('tab', { name: terrarium.t('panels:class.handIn') }).click();
-  await page.getByRole('textbox', { name: terrarium.t('panels:class.name') }).fill('Mina');
-  const report = await page.locator('[data-share-text="report"]').inputValue();
-  await page.getByRole('tab', { name: terrarium.t('panels:class.collect') }).click();
-  await page.getByRole('textbox', { name: terrarium.t('panels:class.paste') }).fill(report);
-  await expect(page.getByRole('row', { name: `Mina ${terrarium.t('panels:class.doneAlone')} ${percent} %` })).toBeVisible();
-  await page.keyboard.press('Escape');
+    await page.locator('[data-more]').click();
+    await page.getByRole('menuitem', { name: terrarium.t('panels:class.title') }).click();
+    await page.getByRole('tab', { name: terrarium.t('panels:class.handIn') }).click();
+    await page.getByRole('textbox', { name: terrarium.t('panels:class.name') }).fill('Mina');
+    const report = await page.locator('[data-share-text="report"]').inputValue();
+    await page.getByRole('tab', { name: terrarium.t('panels:class.collect') }).click();
+    await page.getByRole('textbox', { name: terrarium.t('panels:class.paste') }).fill(report);
+    await expect(
+      page.getByRole('row', { name: `Mina ${terrarium.t('panels:class.doneAlone')} ${percent} %` }),
+    ).toBeVisible();
+    await page.keyboard.press('Escape');
 
-  // A day passes in a second exam. It hands itself in, and the misses of the first are due.
-  await terrarium.open('#task=ckad-short:1');
-  await page.locator('[data-assigned] [data-lesson="ckad-short"]').click();
-  await page.getByRole('timer').waitFor();
-  await page.evaluate(() => {
-    const { now } = Date;
-    Date.now = () => now() + 86_400_000;
-  });
-  await expect(page.locator('[data-score]')).toHaveAttribute('data-score', '0');
-  await page.locator('[data-shelf="course"]').click();
-  await expect(page.locator('[data-standing] tbody tr', { hasText: /1\/\d+1$/ }).first()).toBeVisible();
-  await expect(page.locator('[data-due] [data-lesson]').first()).toBeVisible();
-  await expect(page.locator(`[data-due] [data-lesson="${id}"]`)).toHaveCount(0);
-  expect(terrarium.errors).toEqual([]);
-});
+    // A day passes in a second exam. It hands itself in, and the misses of the first are due.
+    await terrarium.open('#task=ckad-short:1');
+    await page.locator('[data-assigned] [data-lesson="ckad-short"]').click();
+    await page.getByRole('timer').waitFor();
+    await page.evaluate(() => {
+      const { now } = Date;
+      Date.now = () => now() + 86_400_000;
+    });
+    await expect(page.locator('[data-score]')).toHaveAttribute('data-score', '0');
+    await page.locator('[data-shelf="course"]').click();
+    await expect(
+      page.locator('[data-standing] tbody tr', { hasText: /1\/\d+1$/ }).first(),
+    ).toBeVisible();
+    await expect(page.locator('[data-due] [data-lesson]').first()).toBeVisible();
+    await expect(page.locator(`[data-due] [data-lesson="${id}"]`)).toHaveCount(0);
+    expect(terrarium.errors).toEqual([]);
+  },
+);

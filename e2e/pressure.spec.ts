@@ -3,7 +3,9 @@ import { expect, onlyOn, test } from './page.ts';
 
 onlyOn('desktop-en');
 
-test('the menu exhausts memory and disk, and the page says why pods were evicted or wait', async ({ terrarium }) => {
+test('the menu exhausts memory and disk, and the page says why pods were evicted or wait', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   const item = (name: string) => page.getByRole('menuitem', { name }).first();
   await terrarium.open();
@@ -17,7 +19,9 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
   await expect(page.locator('[data-reason]')).toContainText('The kubelet on w2-k8s evicted it');
   await expect(page.getByText(/^Evicted The node was low on resource: memory/)).toBeVisible();
 
-  await terrarium.type('kubectl create deployment big --image=nginx --replicas=0; kubectl set resources deployment big --requests=cpu=64');
+  await terrarium.type(
+    'kubectl create deployment big --image=nginx --replicas=0; kubectl set resources deployment big --requests=cpu=64',
+  );
   await terrarium.type('kubectl scale deployment big --replicas=30');
   await page.getByRole('button', { name: /^30 (pods )?wait/ }).click();
   await expect(page.getByText(/^FailedScheduling .*Insufficient cpu/)).toBeVisible();
@@ -25,6 +29,8 @@ test('the menu exhausts memory and disk, and the page says why pods were evicted
   await terrarium.machine('w1-k8s').click({ button: 'right' });
   await item('Disk').click();
   await item('Nearly fill it').click();
-  expect(await terrarium.readStory()).toContain('w1-k8s reports DiskPressure. Its kubelet evicts pods to make room.');
+  expect(await terrarium.readStory()).toContain(
+    'w1-k8s reports DiskPressure. Its kubelet evicts pods to make room.',
+  );
   await expect(terrarium.machine('w1-k8s')).toContainText('low disk');
 });

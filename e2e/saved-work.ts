@@ -1,8 +1,13 @@
 // Changes the saved cluster behind the page's back, as hours of running or another version would.
 import type { Page } from '@playwright/test';
 
-/** Runs in the page. Resolves with the records of one of the two databases, after merging `change` into each. */
-function mergeIntoRecords([name, change]: readonly ['clusters' | 'snapshots', object]): Promise<unknown[]> {
+/**
+ * Runs in the page. Resolves with the records of one of the two databases, after merging `change`
+ * into each.
+ */
+function mergeIntoRecords([name, change]: readonly ['clusters' | 'snapshots', object]): Promise<
+  unknown[]
+> {
   return new Promise((resolve) => {
     const opening = indexedDB.open(`terrarium.${name}`);
     opening.onupgradeneeded = () => opening.result.createObjectStore(name);
@@ -22,7 +27,11 @@ function mergeIntoRecords([name, change]: readonly ['clusters' | 'snapshots', ob
 }
 
 export async function waitForSnapshot(page: Page, holding: string): Promise<void> {
-  while (!JSON.stringify(await page.evaluate(mergeIntoRecords, ['snapshots', {}] as const)).includes(holding))
+  while (
+    !JSON.stringify(await page.evaluate(mergeIntoRecords, ['snapshots', {}] as const)).includes(
+      holding,
+    )
+  )
     await page.waitForTimeout(1000);
 }
 

@@ -1,5 +1,6 @@
-// The screens that a person meets, each looked at by rules: axe finds nothing serious, no text is too small, no label covers another.
-// `SCREENSHOTS=1 npx playwright test screens` saves them in .cache/screenshots. Copy those that a document uses to docs/screenshots.
+// The screens that a person meets, each looked at by rules: axe finds nothing serious, no text is
+// too small, no label covers another. `SCREENSHOTS=1 npx playwright test screens` saves them in
+// .cache/screenshots. Copy those that a document uses to docs/screenshots.
 import { expect, test, type Terrarium } from './page.ts';
 import { overlappingLabels, smallTexts } from './legible.ts';
 
@@ -10,9 +11,14 @@ async function look(terrarium: Terrarium, name: string): Promise<void> {
   await test.step(name, async () => {
     // Colours and places change over a moment.
     await page.waitForTimeout(700);
-    if (process.env['SCREENSHOTS'] === '1') await page.screenshot({ path: `.cache/screenshots/${name}.png` });
-    expect.soft(await page.evaluate(smallTexts, leastPx), `${name}: text is large enough`).toEqual([]);
-    expect.soft(await page.evaluate(overlappingLabels), `${name}: no label covers another`).toEqual([]);
+    if (process.env['SCREENSHOTS'] === '1')
+      await page.screenshot({ path: `.cache/screenshots/${name}.png` });
+    expect
+      .soft(await page.evaluate(smallTexts, leastPx), `${name}: text is large enough`)
+      .toEqual([]);
+    expect
+      .soft(await page.evaluate(overlappingLabels), `${name}: no label covers another`)
+      .toEqual([]);
     expect.soft(await terrarium.axe(), `${name}: axe`).toEqual([]);
   });
 }
@@ -41,13 +47,16 @@ test('light and dark, one cluster and another @everywhere @looks', async ({ terr
     await expect(terrarium.terminal).toContainText('nginx-');
   }
   await look(terrarium, named(terrarium.phone ? 'end' : 'drawer'));
-  if (!terrarium.phone) for (const tool of ['files', 'terminal']) await terrarium.press(`page:dock.${tool}`);
+  if (!terrarium.phone)
+    for (const tool of ['files', 'terminal']) await terrarium.press(`page:dock.${tool}`);
   await terrarium.disaster('worker-dies');
   await steps(terrarium, 2);
   await look(terrarium, named('broken'));
   await terrarium.disaster('master-cut-off');
   await steps(terrarium, 3);
-  await expect(terrarium.thing('process:m3-k8s/etcd')).toContainText(language === 'ko' ? '이전 리더' : 'old leader');
+  await expect(terrarium.thing('process:m3-k8s/etcd')).toContainText(
+    language === 'ko' ? '이전 리더' : 'old leader',
+  );
   await look(terrarium, named('cut'));
 });
 
@@ -60,14 +69,19 @@ test('a projector, and a thousand pods', async ({ terrarium }, info) => {
   await terrarium.type('kubectl create deployment many --image=nginx --replicas=1000');
   await terrarium.press('page:dock.terminal');
   await terrarium.speed(50);
-  await expect(page.locator('[data-workload="Deployment/default/many"]')).toContainText('1000 of 1000', { timeout: 180_000 });
+  await expect(page.locator('[data-workload="Deployment/default/many"]')).toContainText(
+    '1000 of 1000',
+    { timeout: 180_000 },
+  );
   await terrarium.press('page:time.pause');
   await look(terrarium, 'many-desktop-en');
   // The accent is the only colour of these marks with more red than green.
   const hasAccent = () =>
     page.locator('#cluster canvas').evaluate((canvas: HTMLCanvasElement) => {
       const bytes = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data;
-      return bytes?.some((red, at) => at % 4 === 0 && red > Number(bytes[at + 1]) && Number(bytes[at + 3]) > 150);
+      return bytes?.some(
+        (red, at) => at % 4 === 0 && red > Number(bytes[at + 1]) && Number(bytes[at + 3]) > 150,
+      );
     });
   expect(await hasAccent()).toBe(false);
   await page.locator('[data-workload="Deployment/default/many"]').click();

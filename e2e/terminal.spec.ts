@@ -1,5 +1,5 @@
-// The page as built answers what is typed into its terminal, merge patches first: an earlier build broke them while every unit test was
-// green.
+// The page as built answers what is typed into its terminal, merge patches first: an earlier build
+// broke them while every unit test was green.
 import { expect, test } from './page.ts';
 
 test('scale, label, annotate and patch change a Deployment @walk', async ({ terrarium }) => {
@@ -10,8 +10,14 @@ test('scale, label, annotate and patch change a Deployment @walk', async ({ terr
     ['kubectl scale deployment web --replicas=3', 'deployment.apps/web scaled'],
     ['kubectl label deployment web tier=front', 'deployment.apps/web labeled'],
     ['kubectl annotate deployment web note=hello', 'deployment.apps/web annotated'],
-    [`kubectl patch deployment web --type=merge -p '{"spec":{"replicas":2}}'`, 'deployment.apps/web patched'],
-    ['kubectl get deployment web -o jsonpath={.spec.replicas}/{.metadata.labels.tier}/{.metadata.annotations.note}', '2/front/hello'],
+    [
+      `kubectl patch deployment web --type=merge -p '{"spec":{"replicas":2}}'`,
+      'deployment.apps/web patched',
+    ],
+    [
+      'kubectl get deployment web -o jsonpath={.spec.replicas}/{.metadata.labels.tier}/{.metadata.annotations.note}',
+      '2/front/hello',
+    ],
   ] as const;
   for (const [line, said] of lines) {
     await terrarium.type(line);

@@ -1,5 +1,6 @@
-// The transcripts of v1.36 in the terminal of the page as built. Node types the commands (test/transcripts/terminal.test.ts compares its
-// output with the recordings). The page opens that run by its link and plays it again, and its terminal must show the same text.
+// The transcripts of v1.36 in the terminal of the page as built. Node types the commands
+// (test/transcripts/terminal.test.ts compares its output with the recordings). The page opens that
+// run by its link and plays it again, and its terminal must show the same text.
 import { execFileSync } from 'node:child_process';
 import { expect, test, type Page } from '@playwright/test';
 import { transcriptsOf } from '#test/transcripts/transcript.ts';
@@ -11,7 +12,9 @@ let played: readonly TypedTranscript[] | undefined;
 
 function typeAll(): readonly TypedTranscript[] {
   const args = ['scripts/run.mjs', 'test/transcripts/print-typed.ts', ...files];
-  return JSON.parse(execFileSync('node', args, { encoding: 'utf8', maxBuffer: Infinity })) as readonly TypedTranscript[];
+  return JSON.parse(
+    execFileSync('node', args, { encoding: 'utf8', maxBuffer: Infinity }),
+  ) as readonly TypedTranscript[];
 }
 
 /** The page may wrap, colour and indent; the letters and their order are the terminal's. */
@@ -28,7 +31,8 @@ function firstDifference({ commands }: TypedTranscript, shown: string): string |
     // A terminal may show a prompt before each line of a text that is typed in.
     for (const text of [...typed.split('\n'), output].map(letters)) {
       const found = shown.indexOf(text, at);
-      if (found < 0) return `line ${line}: ${typed}\nshould print\n${output}\nand here the page goes on with\n${shown.slice(at, at + 500)}`;
+      if (found < 0)
+        return `line ${line}: ${typed}\nshould print\n${output}\nand here the page goes on with\n${shown.slice(at, at + 500)}`;
       at = found + text.length;
     }
   return undefined;
@@ -54,6 +58,9 @@ for (const [index, file] of files.entries())
     await line.or(button).first().waitFor();
     if (!(await line.isVisible())) await button.click();
     await expect
-      .poll(async () => firstDifference(transcript, await terminalText(page)), { timeout: 60_000, intervals: [200] })
+      .poll(async () => firstDifference(transcript, await terminalText(page)), {
+        timeout: 60_000,
+        intervals: [200],
+      })
       .toBeUndefined();
   });

@@ -1,5 +1,6 @@
-// The first three things that must be seen, walked in both languages, wide and narrow, each walk on one page: a cluster comes up and
-// manifests are applied; a worker dies under traffic; masters die. At the end axe looks at what is shown.
+// The first three things that must be seen, walked in both languages, wide and narrow, each walk on
+// one page: a cluster comes up and manifests are applied; a worker dies under traffic; masters die.
+// At the end axe looks at what is shown.
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test, type Terrarium } from './page.ts';
 
@@ -7,7 +8,9 @@ const boutique = '../shared/manifests/online-boutique.yaml';
 
 /** Light is looked at in English, dark in Korean. */
 async function axe(terrarium: Terrarium): Promise<void> {
-  await terrarium.page.emulateMedia({ colorScheme: terrarium.language === 'ko' ? 'dark' : 'light' });
+  await terrarium.page.emulateMedia({
+    colorScheme: terrarium.language === 'ko' ? 'dark' : 'light',
+  });
   // Colours change over a moment.
   await terrarium.page.waitForTimeout(400);
   expect(await terrarium.axe()).toEqual([]);
@@ -25,7 +28,9 @@ test('one master: it is up, and a worker dies under traffic', async ({ terrarium
       ['kube-scheduler', /leads/],
       ['kube-controller-manager', /leads/],
     ] as const)
-      await expect(page.locator(`[data-machine="m-k8s"] [data-thing^="process:m-k8s/${part}"]`)).toHaveAttribute('data-look', look);
+      await expect(
+        page.locator(`[data-machine="m-k8s"] [data-thing^="process:m-k8s/${part}"]`),
+      ).toHaveAttribute('data-look', look);
     await expect(terrarium.thing('process:w1-k8s/kubelet')).toHaveAttribute('data-look', 'ready');
     // A phone draws only the control plane on a master.
     if (!terrarium.phone) await expect(terrarium.pods('ready', 'coredns')).toHaveCount(2);
@@ -47,32 +52,48 @@ test('one master: it is up, and a worker dies under traffic', async ({ terrarium
     await expect(terrarium.machine('w2-k8s')).toHaveAttribute('data-state', 'off');
     await terrarium.speed(500);
     await terrarium.picture();
-    await expect(terrarium.pods('ready', 'default/', 'w1-k8s').or(terrarium.pods('ready', 'default/', 'w3-k8s'))).toHaveCount(6, {
+    await expect(
+      terrarium
+        .pods('ready', 'default/', 'w1-k8s')
+        .or(terrarium.pods('ready', 'default/', 'w3-k8s')),
+    ).toHaveCount(6, {
       timeout: 90_000,
     });
     await terrarium.panel('browser');
     await expect(outcome).toHaveAttribute('data-traffic-outcome', 'answered', { timeout: 60_000 });
     await terrarium.actAndGoOn('machine:w2-k8s', 'menu.powerOn');
-    await expect(terrarium.machine('w2-k8s')).toHaveAttribute('data-state', 'ready', { timeout: 60_000 });
+    await expect(terrarium.machine('w2-k8s')).toHaveAttribute('data-state', 'ready', {
+      timeout: 60_000,
+    });
   });
   await test.step('axe', () => axe(terrarium));
 });
 
-test('Online Boutique is accepted whole, becomes available, and the card counts what it does not list', async ({ terrarium }) => {
+test('Online Boutique is accepted whole, becomes available, and the card counts what it does not list', async ({
+  terrarium,
+}) => {
   test.skip(!existsSync(boutique), '../shared/manifests is not here');
   await terrarium.open();
-  await terrarium.type('for name in one two three four; do kubectl create deployment $name --image=nginx; done');
+  await terrarium.type(
+    'for name in one two three four; do kubectl create deployment $name --image=nginx; done',
+  );
   await terrarium.applyText(readFileSync(boutique, 'utf8'));
   await terrarium.leaveStory();
-  await terrarium.type('clear; kubectl wait --for=condition=Available deployment --all --timeout=600s');
-  await expect(terrarium.terminal).toContainText(/(deployment.apps\/\S+ condition met\s*){16}/, { timeout: 90_000 });
+  await terrarium.type(
+    'clear; kubectl wait --for=condition=Available deployment --all --timeout=600s',
+  );
+  await expect(terrarium.terminal).toContainText(/(deployment.apps\/\S+ condition met\s*){16}/, {
+    timeout: 90_000,
+  });
   await expect(terrarium.output('stderr')).toHaveCount(0);
   await expect(terrarium.page.locator('[data-files]')).toHaveCount(0);
   await expect(terrarium.page.getByText('2 more workloads')).toBeVisible();
 });
 
 const masters = ['m1-k8s', 'm2-k8s', 'm3-k8s'];
-test('three masters: the one that leads dies, then a second, then all; traffic by name never stops', async ({ terrarium }) => {
+test('three masters: the one that leads dies, then a second, then all; traffic by name never stops', async ({
+  terrarium,
+}) => {
   const { page } = terrarium;
   await terrarium.open('?preset=ha');
   await terrarium.up([...masters, 'w1-k8s', 'w2-k8s', 'w3-k8s']);
@@ -89,7 +110,8 @@ test('three masters: the one that leads dies, then a second, then all; traffic b
   await terrarium.picture();
   const leader = page.locator('[data-thing*="/etcd"][data-look="leads"]');
   await expect(leader).toHaveCount(1);
-  const first = /process:(m\d-k8s)/.exec((await leader.getAttribute('data-thing')) ?? '')?.[1] ?? '';
+  const first =
+    /process:(m\d-k8s)/.exec((await leader.getAttribute('data-thing')) ?? '')?.[1] ?? '';
   const [second = '', third = ''] = masters.filter((name) => name !== first);
   await test.step('the master that leads dies: another leads, an apply completes', async () => {
     await terrarium.actAndGoOn(`machine:${first}`, 'menu.powerOff');
@@ -102,12 +124,17 @@ test('three masters: the one that leads dies, then a second, then all; traffic b
   await test.step('with two off writes are refused, with all off nothing is asked; pods serve on', async () => {
     await terrarium.actAndGoOn(`machine:${second}`, 'menu.powerOff');
     await terrarium.type('kubectl create deployment refused --image=nginx --request-timeout=10s');
-    await expect(terrarium.output('stderr').last()).toContainText(/^(error|Error from server|Unable to connect)/, { timeout: 90_000 });
+    await expect(terrarium.output('stderr').last()).toContainText(
+      /^(error|Error from server|Unable to connect)/,
+      { timeout: 90_000 },
+    );
     await terrarium.actAndGoOn(`machine:${third}`, 'menu.powerOff');
     await terrarium.speed(500);
     const minute = (text: string | null): string => /\d+:\d+/.exec(text ?? '')?.[0] ?? '';
     const before = minute(await terrarium.clock.textContent());
-    await expect.poll(async () => minute(await terrarium.clock.textContent()), { timeout: 60_000 }).not.toBe(before);
+    await expect
+      .poll(async () => minute(await terrarium.clock.textContent()), { timeout: 60_000 })
+      .not.toBe(before);
     await expect(terrarium.pods('ready', 'default/')).toHaveCount(7);
     await terrarium.panel('browser');
     await expect(outcome).toHaveAttribute('data-traffic-outcome', 'answered');
@@ -115,8 +142,12 @@ test('three masters: the one that leads dies, then a second, then all; traffic b
   await test.step('power heals', async () => {
     await terrarium.speed(100);
     for (const name of masters) await terrarium.actAndGoOn(`machine:${name}`, 'menu.powerOn');
-    for (const name of masters) await expect(terrarium.machine(name)).toHaveAttribute('data-state', 'ready', { timeout: 60_000 });
-    // The nodes still show their last known state, and the load balancer needs some health checks before it uses a master again.
+    for (const name of masters)
+      await expect(terrarium.machine(name)).toHaveAttribute('data-state', 'ready', {
+        timeout: 60_000,
+      });
+    // The nodes still show their last known state, and the load balancer needs some health checks
+    // before it uses a master again.
     await terrarium.type('until kubectl create deployment healed --image=nginx; do sleep 5; done');
     await terrarium.picture();
     await expect(terrarium.pods('ready', 'default/healed-')).toHaveCount(1, { timeout: 60_000 });

@@ -1,4 +1,5 @@
-// Bundles our command lines for Node, each to one file that is quick to start: dist/kubectl.mjs, dist/etcdutl.mjs.
+// Bundles our command lines for Node, each to one file that is quick to start: dist/kubectl.mjs,
+// dist/etcdutl.mjs.
 import { build } from 'esbuild';
 import { fileURLToPath } from 'node:url';
 
@@ -13,5 +14,7 @@ for (const name of ['kubectl', 'etcdutl'])
     minify: true,
     external: ['ws'],
     logLevel: 'error',
-    banner: { js: 'import { createRequire as __require } from "node:module"; const require = __require(import.meta.url);' },
+    banner: {
+      js: 'import { createRequire as __require } from "node:module"; const require = __require(import.meta.url);',
+    },
   });

@@ -1,12 +1,23 @@
-// Compiles lessons/ into src/lesson/generated/, which the page loads lazily. Any problem in any lesson stops the build.
+// Compiles lessons/ into src/lesson/generated/, which the page loads lazily. Any problem in any
+// lesson stops the build.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { Lesson } from '#lesson/lesson.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
-import { filesOf, folders, headOf, readCurricula, readGlossary, readOrder, taskFolders } from '#lesson/testing/folders.ts';
+import {
+  filesOf,
+  folders,
+  headOf,
+  readCurricula,
+  readGlossary,
+  readOrder,
+  taskFolders,
+} from '#lesson/testing/folders.ts';
 
 const tracks = readOrder();
 const course = tracks.flatMap((track) => track.lessons);
-const errors = course.filter((id) => !folders.has(id)).map((id) => `lessons/_order.yaml names ${id}, which is no lesson`);
+const errors = course
+  .filter((id) => !folders.has(id))
+  .map((id) => `lessons/_order.yaml names ${id}, which is no lesson`);
 
 function parse([id, folder]: readonly [string, string]): readonly Lesson[] {
   const { value, problems } = parseLesson(filesOf(id));
@@ -17,16 +28,27 @@ function parse([id, folder]: readonly [string, string]): readonly Lesson[] {
 const lessons = [...folders].flatMap(parse);
 const tasks = [...taskFolders].flatMap(parse).flatMap((task) => headOf(task) ?? []);
 for (const { id, incident } of lessons)
-  if (incident === undefined && !course.includes(id)) errors.push(`lessons/_order.yaml does not name ${id}`);
-for (const id of taskFolders.keys()) if (folders.has(id)) errors.push(`${id} is both a lesson and a task`);
+  if (incident === undefined && !course.includes(id))
+    errors.push(`lessons/_order.yaml does not name ${id}`);
+for (const id of taskFolders.keys())
+  if (folders.has(id)) errors.push(`${id} is both a lesson and a task`);
 if (errors.length > 0) {
   console.error(errors.join('\n'));
   process.exit(1);
 }
-const write = (name: string, value: unknown) => writeFileSync(`src/lesson/generated/${name}.json`, JSON.stringify(value));
+const write = (name: string, value: unknown) =>
+  writeFileSync(`src/lesson/generated/${name}.json`, JSON.stringify(value));
 mkdirSync('src/lesson/generated', { recursive: true });
 const byId = Object.fromEntries(lessons.map((lesson) => [lesson.id, lesson]));
-write('lessons', { tracks, lessons: byId, tasks, curricula: readCurricula(), terms: readGlossary() });
+write('lessons', {
+  tracks,
+  lessons: byId,
+  tasks,
+  curricula: readCurricula(),
+  terms: readGlossary(),
+});
 // The page draws a variant and then parses it, so it gets a task's files as they are.
 write('tasks', Object.fromEntries(tasks.map(({ id }) => [id, filesOf(id)])));
-console.log(`${course.length} lessons, ${folders.size - course.length} incidents, ${tasks.length} tasks`);
+console.log(
+  `${course.length} lessons, ${folders.size - course.length} incidents, ${tasks.length} tasks`,
+);

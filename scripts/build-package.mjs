@@ -1,5 +1,5 @@
-// Bundles the npm package's command, library and declarations into build/node/. Dependencies are bundled too, so installing needs nothing
-// else.
+// Bundles the npm package's command, library and declarations into build/node/. Dependencies are
+// bundled too, so installing needs nothing else.
 import { spawn } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { build } from 'esbuild';
@@ -12,11 +12,17 @@ const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'er
 rmSync(outdir, { recursive: true, force: true });
 await build({
   ...common,
-  entryPoints: { index: library, worker: 'src/server/cli/load-cluster.ts', terrarium: 'src/server/cli/terrarium.ts' },
+  entryPoints: {
+    index: library,
+    worker: 'src/server/cli/load-cluster.ts',
+    terrarium: 'src/server/cli/terrarium.ts',
+  },
   outdir,
   format: 'esm',
   splitting: true,
-  banner: { js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);' },
+  banner: {
+    js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
+  },
 });
 // Jest loads CommonJS, and Node 20 has no code cache for modules.
 await build({
@@ -36,5 +42,6 @@ for (const name of ['index.d.ts', 'index.d.cts']) writeFileSync(`${outdir}/${nam
 const cluster = spawn(process.execPath, [`${outdir}/terrarium.js`]);
 cluster.stdout.once('data', () => cluster.kill());
 cluster.on('exit', (status) => {
-  if (status !== 0 && !cluster.killed) throw new Error(`the packed command does not start: ${cluster.stderr.read()}`);
+  if (status !== 0 && !cluster.killed)
+    throw new Error(`the packed command does not start: ${cluster.stderr.read()}`);
 });

@@ -1,4 +1,5 @@
-// Finds the Chromium that Playwright drives. As Playwright's global setup, it installs one where there is none.
+// Finds the Chromium that Playwright drives. As Playwright's global setup, it installs one where
+// there is none.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from '@playwright/test';
@@ -20,6 +21,10 @@ export default function installChromium(): void {
   if (findChromium() !== undefined || existsSync(chromium.executablePath())) return;
   const apt = `${process.getuid?.() === 0 ? '' : 'sudo -n '}apt-get -o DPkg::Lock::Timeout=300`;
   if (existsSync('/usr/bin/apt-get'))
-    spawnSync(`${apt} update; ${apt} install -y --no-install-recommends chromium fonts-noto-cjk`, { shell: true, stdio: 'inherit' });
-  if (findChromium() === undefined) execFileSync('npx', ['playwright', 'install', '--with-deps', 'chromium'], { stdio: 'inherit' });
+    spawnSync(`${apt} update; ${apt} install -y --no-install-recommends chromium fonts-noto-cjk`, {
+      shell: true,
+      stdio: 'inherit',
+    });
+  if (findChromium() === undefined)
+    execFileSync('npx', ['playwright', 'install', '--with-deps', 'chromium'], { stdio: 'inherit' });
 }

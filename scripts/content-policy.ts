@@ -1,4 +1,5 @@
-// A Vite plugin that gives the built page its Content-Security-Policy. It is a <meta> tag, because a static host sends no headers of ours.
+// A Vite plugin that gives the built page its Content-Security-Policy. It is a <meta> tag, because
+// a static host sends no headers of ours.
 import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
@@ -15,7 +16,8 @@ function policyFor(html: string): string {
     "img-src 'self' data: blob:",
     "font-src 'self' data:",
     "media-src 'self' blob:",
-    // `kubectl apply -f https://...`, and the API proxy, for browsers whose 'self' leaves out WebSockets.
+    // `kubectl apply -f https://...`, and the API proxy, for browsers whose 'self' leaves out
+    // WebSockets.
     "connect-src 'self' https: ws://127.0.0.1:* ws://localhost:*",
     "object-src 'none'",
     "base-uri 'none'",
@@ -29,6 +31,10 @@ export const contentPolicy = (): Plugin => ({
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
-    handler: (html) => html.replace('<title>', `<meta http-equiv="Content-Security-Policy" content="${policyFor(html)}" />\n    <title>`),
+    handler: (html) =>
+      html.replace(
+        '<title>',
+        `<meta http-equiv="Content-Security-Policy" content="${policyFor(html)}" />\n    <title>`,
+      ),
   },
 });

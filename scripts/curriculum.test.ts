@@ -1,4 +1,5 @@
-// Keeps docs/curriculum.md equal to what lessons/_curriculum.yaml and the tasks say. `npm run curriculum` writes it.
+// Keeps docs/curriculum.md equal to what lessons/_curriculum.yaml and the tasks say.
+// `npm run curriculum` writes it.
 import { expect, it } from 'vitest';
 import type { CurriculumItem, Lesson } from '#lesson/lesson.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
@@ -7,16 +8,23 @@ import { filesOf, folders, readCurricula, taskFolders } from '#lesson/testing/fo
 const curricula = readCurricula();
 const items = curricula.flatMap(({ domains }) => domains.flatMap((domain) => domain.items));
 const tasks = [...taskFolders.keys()].map((id) => parseLesson(filesOf(id)).value as Lesson);
-const tasksOf = ({ id }: CurriculumItem) => tasks.filter(({ task }) => task?.items.includes(id)).map((task) => task.id);
+const tasksOf = ({ id }: CurriculumItem) =>
+  tasks.filter(({ task }) => task?.items.includes(id)).map((task) => task.id);
 
 it('names only items and lessons that exist, with weights that add up', () => {
-  expect(tasks.flatMap(({ task }) => task?.items ?? []).filter((id) => !items.some((item) => item.id === id))).toEqual([]);
+  expect(
+    tasks
+      .flatMap(({ task }) => task?.items ?? [])
+      .filter((id) => !items.some((item) => item.id === id)),
+  ).toEqual([]);
   expect(items.flatMap(({ lessons }) => lessons).filter((id) => !folders.has(id))).toEqual([]);
-  for (const { domains } of curricula) expect(domains.reduce((sum, { weight }) => sum + weight, 0)).toBe(100);
+  for (const { domains } of curricula)
+    expect(domains.reduce((sum, { weight }) => sum + weight, 0)).toBe(100);
 });
 
 it('docs/curriculum.md is up to date (npm run curriculum)', async () => {
-  const links = (ids: readonly string[], folder: string) => ids.map((id) => `[${id}](../lessons/${folder}${id})`).join(', ') || '**none**';
+  const links = (ids: readonly string[], folder: string) =>
+    ids.map((id) => `[${id}](../lessons/${folder}${id})`).join(', ') || '**none**';
   const row = (item: CurriculumItem) =>
     `| ${item.title} | ${links(item.lessons, '')} | ${links(tasksOf(item), '_tasks/')} | ${item.lacking ?? ''} |`;
   const sections = curricula.flatMap(({ id, domains }) =>
@@ -35,5 +43,7 @@ it('docs/curriculum.md is up to date (npm run curriculum)', async () => {
 
 The items of both curricula (v1.35) in our own words. ${covered.length} of ${items.length} have a lesson and a task.
 Terrarium is practice. It is not affiliated with the CNCF, the Linux Foundation or their exams, and uses none of their questions.`;
-  await expect(`${[head, ...sections].join('\n\n')}\n`).toMatchFileSnapshot('../docs/curriculum.md');
+  await expect(`${[head, ...sections].join('\n\n')}\n`).toMatchFileSnapshot(
+    '../docs/curriculum.md',
+  );
 });

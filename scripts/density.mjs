@@ -1,11 +1,17 @@
-// The rule that tidy.mjs applies to all hand-written code: a literal holds at most one conditional spread.
+// The rule that tidy.mjs applies to all hand-written code: a literal holds at most one conditional
+// spread.
 import ts from 'typescript';
 
 /** `...(test ? a : b)` or `...(test && a)`. */
 function isConditionalSpread(node) {
   if (!ts.isSpreadAssignment(node) && !ts.isSpreadElement(node)) return false;
-  const value = ts.isParenthesizedExpression(node.expression) ? node.expression.expression : node.expression;
-  return ts.isConditionalExpression(value) || value.operatorToken?.kind === ts.SyntaxKind.AmpersandAmpersandToken;
+  const value = ts.isParenthesizedExpression(node.expression)
+    ? node.expression.expression
+    : node.expression;
+  return (
+    ts.isConditionalExpression(value) ||
+    value.operatorToken?.kind === ts.SyntaxKind.AmpersandAmpersandToken
+  );
 }
 
 /** Returns one `path:line message` for each violation in a file's text. */
@@ -15,10 +21,14 @@ export function findDensityProblems(path, text) {
 
   const file = ts.createSourceFile(path, text, ts.ScriptTarget.Latest);
   function visit(node) {
-    const second = (node.properties ?? node.elements ?? node.arguments)?.filter(isConditionalSpread)[1];
+    const second = (node.properties ?? node.elements ?? node.arguments)?.filter(
+      isConditionalSpread,
+    )[1];
     if (second !== undefined) {
       const { line } = file.getLineAndCharacterOfPosition(second.getStart(file));
-      problems.push(`${path}:${line + 1} a second conditional spread: use definedFields, omitEmpty, or if statements`);
+      problems.push(
+        `${path}:${line + 1} a second conditional spread: use definedFields, omitEmpty, or if statements`,
+      );
     }
     ts.forEachChild(node, visit);
   }

@@ -1,21 +1,32 @@
-// Rewrites src/api/vendor/*.ts from the Go types and .proto files of Kubernetes. Run it by hand for a new version: see the README there.
+// Rewrites src/api/vendor/*.ts from the Go types and .proto files of Kubernetes. Run it by hand for
+// a new version: see the README there.
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 const [root, version] = process.argv.slice(2);
 if (version === undefined) {
-  console.error('usage: node scripts/extract-api-facts.mjs <folder with api, apimachinery and apiextensions-apiserver> <their version>');
+  console.error(
+    'usage: node scripts/extract-api-facts.mjs <folder with api, apimachinery and apiextensions-apiserver> <their version>',
+  );
   process.exit(2);
 }
 
-const structureText = JSON.parse(/".*"/.exec(readFileSync('src/api/generated/structure-text.ts', 'utf8'))[0]);
-/** `core.v1.Pod` -> field name -> `{ isRequired, code }`; src/api/meta/structure.ts explains the codes. */
+const structureText = JSON.parse(
+  /".*"/.exec(readFileSync('src/api/generated/structure-text.ts', 'utf8'))[0],
+);
+/**
+ * `core.v1.Pod` -> field name -> `{ isRequired, code }`; src/api/meta/structure.ts explains the
+ * codes.
+ */
 const definitions = new Map();
 for (const line of structureText.split('\n')) {
   const [name, ...words] = line.split(' ');
   const fields = words.map((word) => /^(.*?)(!?):(.*)$/.exec(word));
   if (name.startsWith('apiregistration.')) continue;
-  definitions.set(name, new Map(fields.map(([, field, mark, code]) => [field, { isRequired: mark === '!', code }])));
+  definitions.set(
+    name,
+    new Map(fields.map(([, field, mark, code]) => [field, { isRequired: mark === '!', code }])),
+  );
 }
 
 const packageOf = (name) => name.slice(0, name.lastIndexOf('.'));
@@ -32,14 +43,18 @@ function qualify(home, goType) {
 }
 
 /** The values of the comment lines `// +name=value`. */
-const markers = (comments, name) => [...comments.matchAll(new RegExp(`// ?\\+${name}=(\\S+)`, 'g'))].map((match) => match[1]);
+const markers = (comments, name) =>
+  [...comments.matchAll(new RegExp(`// ?\\+${name}=(\\S+)`, 'g'))].map((match) => match[1]);
 const tag = (tags, name) => new RegExp(`${name}:"([^"]*)"`).exec(tags)?.[1];
 
 /** `core.v1.Pod` -> `{ comments, fields }` */
 const types = new Map();
 /** `core.v1.Protocol` -> the values of its constants */
 const constants = new Map();
-/** `core.v1.Pod` -> lower-case Go name of a field -> its number. The numbers in Go's struct tags are sometimes wrong. */
+/**
+ * `core.v1.Pod` -> lower-case Go name of a field -> its number. The numbers in Go's struct tags are
+ * sometimes wrong.
+ */
 const messages = new Map();
 
 const constantsByName = new Map();
@@ -47,11 +62,23 @@ const constantsByName = new Map();
 const constantPattern = /^(?:\t|const )(\w+) +(?:(\w+) += |= (\w+)\()(?:"(.*?)"|([\w.]+))/gm;
 
 function readGo(home, source) {
-  for (const [, comments, name, body = ''] of source.matchAll(/^((?:\/\/.*\n+)*)type (\w+) (?:struct \{\n([^]*?)^\}|.*)/gm)) {
-    const fields = [...body.matchAll(/^((?:\t\/\/.*\n)*)\t(?:(\w+) +)?([^\s/]+) +`(.*)`/gm)].map(([, comments, goName, goType, tags]) => {
-      const [json, ...options] = (tag(tags, 'json') ?? '-').split(',');
-      return { comments, goName: goName ?? goType.split('.').at(-1), goType, type: qualify(home, goType), tags, json, options };
-    });
+  for (const [, comments, name, body = ''] of source.matchAll(
+    /^((?:\/\/.*\n+)*)type (\w+) (?:struct \{\n([^]*?)^\}|.*)/gm,
+  )) {
+    const fields = [...body.matchAll(/^((?:\t\/\/.*\n)*)\t(?:(\w+) +)?([^\s/]+) +`(.*)`/gm)].map(
+      ([, comments, goName, goType, tags]) => {
+        const [json, ...options] = (tag(tags, 'json') ?? '-').split(',');
+        return {
+          comments,
+          goName: goName ?? goType.split('.').at(-1),
+          goType,
+          type: qualify(home, goType),
+          tags,
+          json,
+          options,
+        };
+      },
+    );
     types.set(`${home}.${name}`, { comments, fields });
   }
   for (const [, name, declared, converted, literal, other] of source.matchAll(constantPattern)) {
@@ -66,19 +93,25 @@ function readGo(home, source) {
 function readProto(home, source) {
   for (const [, name, body] of source.matchAll(/^message (\w+) \{\n([^]*?)^\}/gm)) {
     const fields = [...body.matchAll(/^ {2}\w.* (\w+) = (\d+);$/gm)];
-    messages.set(`${home}.${name}`, new Map(fields.map(([, field, number]) => [field.toLowerCase(), Number(number)])));
+    messages.set(
+      `${home}.${name}`,
+      new Map(fields.map(([, field, number]) => [field.toLowerCase(), Number(number)])),
+    );
   }
 }
 
 for (const home of new Set([...definitions.keys()].map(packageOf))) {
   const folder = path.join(root, otherFolders[home] ?? `api/${home.replace('.', '/')}`);
-  for (const file of readdirSync(folder).filter((each) => /^(types|types_jsonschema|watch)\.go$/.test(each)))
+  for (const file of readdirSync(folder).filter((each) =>
+    /^(types|types_jsonschema|watch)\.go$/.test(each),
+  ))
     readGo(home, readFileSync(path.join(folder, file), 'utf8'));
   readProto(home, readFileSync(path.join(folder, 'generated.proto'), 'utf8'));
 }
 
 /** The fields that JSON shows: those of embedded structs stand beside the others. */
-const jsonFields = (name) => types.get(name).fields.flatMap((field) => (field.json === '' ? jsonFields(field.type) : [field]));
+const jsonFields = (name) =>
+  types.get(name).fields.flatMap((field) => (field.json === '' ? jsonFields(field.type) : [field]));
 
 function factsOf({ comments, goType, type, tags, options }, { isRequired, code }) {
   const [listType] = markers(comments, 'listType');
@@ -91,7 +124,9 @@ function factsOf({ comments, goType, type, tags, options }, { isRequired, code }
     patchStrategy: tag(tags, 'patchStrategy'),
     patchMergeKey: tag(tags, 'patchMergeKey'),
     pointer: (isScalar && goType.startsWith('*')) || undefined,
-    alwaysWritten: (isScalar && !isRequired && !goType.startsWith('*') && !options.includes('omitempty')) || undefined,
+    alwaysWritten:
+      (isScalar && !isRequired && !goType.startsWith('*') && !options.includes('omitempty')) ||
+      undefined,
     enumType: isEnum ? type : undefined,
   };
 }
@@ -106,28 +141,37 @@ function addMessage(name) {
   const numbers = messages.get(name);
   for (const { goName, json, type, tags } of types.get(name).fields) {
     const protoName = /name=(\w+)/.exec(tags)?.[1] ?? goName;
-    const number = numbers.get(goName.toLowerCase()) ?? numbers.get(json.toLowerCase()) ?? numbers.get(protoName.toLowerCase());
+    const number =
+      numbers.get(goName.toLowerCase()) ??
+      numbers.get(json.toLowerCase()) ??
+      numbers.get(protoName.toLowerCase());
     if (number === undefined) continue;
     fields[number] = json === '' ? `+${type}` : json;
     if (json === '') addMessage(type);
   }
-  if (Object.keys(fields).length !== numbers.size) throw new Error(`${name}: the Go type and the protobuf message differ`);
+  if (Object.keys(fields).length !== numbers.size)
+    throw new Error(`${name}: the Go type and the protobuf message differ`);
 }
 
 for (const [name, fields] of definitions) {
-  if (!types.has(name)) throw new Error(`${name} is not in ${root}: is it the version of @kubernetes/client-node?`);
+  if (!types.has(name))
+    throw new Error(`${name} is not in ${root}: is it the version of @kubernetes/client-node?`);
   if (markers(types.get(name).comments, 'structType')[0] === 'atomic') structTypes[name] = 'atomic';
   // No client sends a list.
   if (!(name.endsWith('List') && fields.has('items'))) addMessage(name);
   for (const field of jsonFields(name).filter(({ json }) => fields.has(json))) {
     const facts = factsOf(field, fields.get(field.json));
-    if (Object.values(facts).some((value) => value !== undefined)) fieldFacts[`${name}.${field.json}`] = facts;
-    if (facts.enumType !== undefined) enumValues[field.type] = [...new Set(constants.get(field.type))].sort();
+    if (Object.values(facts).some((value) => value !== undefined))
+      fieldFacts[`${name}.${field.json}`] = facts;
+    if (facts.enumType !== undefined)
+      enumValues[field.type] = [...new Set(constants.get(field.type))].sort();
   }
 }
 
 function table(name, valueType, rows) {
-  const lines = Object.entries(rows).map(([key, value]) => `  "${key}": ${JSON.stringify(value)},\n`);
+  const lines = Object.entries(rows).map(
+    ([key, value]) => `  "${key}": ${JSON.stringify(value)},\n`,
+  );
   return `\nexport const ${name}: Readonly<Record<string, ${valueType}>> = {\n${lines.sort().join('')}};\n`;
 }
 
@@ -141,4 +185,7 @@ writeFileSync(
     table('structTypes', "'atomic'", structTypes) +
     table('enumValues', 'readonly string[]', enumValues),
 );
-writeFileSync('src/api/vendor/protobuf-fields.ts', header + table('protobufFields', 'Readonly<Record<number, string>>', protobufFields));
+writeFileSync(
+  'src/api/vendor/protobuf-fields.ts',
+  header + table('protobufFields', 'Readonly<Record<number, string>>', protobufFields),
+);

@@ -1,13 +1,16 @@
-// Writes src/api/vendor/time-zones.ts from a compiled IANA database: `node scripts/extract-time-zones.mjs /usr/share/zoneinfo`.
+// Writes src/api/vendor/time-zones.ts from a compiled IANA database: `node
+// scripts/extract-time-zones.mjs /usr/share/zoneinfo`.
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const folder = process.argv[2] ?? '/usr/share/zoneinfo';
 const index = readFileSync(`${folder}/tzdata.zi`, 'utf8');
 const zonesByRule = new Map();
 for (const [, zone] of index.matchAll(/^(?:Z|L \S+) (\S+)/gm)) {
-  // The last line of a TZif file is the rule for all times after its table (RFC 8536). The abbreviations are left out.
+  // The last line of a TZif file is the rule for all times after its table (RFC 8536). The
+  // abbreviations are left out.
   const rule = readFileSync(`${folder}/${zone}`, 'latin1').split('\n').at(-2);
-  const [, standard, summer, changes] = /^(?:<.*?>|[A-Z]+)([-\d:]+)(?:(?:<.*?>|[A-Z]+)([-\d:]*)(,.*))?$/i.exec(rule);
+  const [, standard, summer, changes] =
+    /^(?:<.*?>|[A-Z]+)([-\d:]+)(?:(?:<.*?>|[A-Z]+)([-\d:]*)(,.*))?$/i.exec(rule);
   const key = changes === undefined ? standard : `${standard},${summer}${changes}`;
   zonesByRule.set(key, [...(zonesByRule.get(key) ?? []), zone]);
 }

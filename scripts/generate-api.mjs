@@ -1,5 +1,6 @@
-// Writes src/api/generated/ from the models of @kubernetes/client-node: the TypeScript types of all API objects, their structure
-// (compact, for the worker) and their descriptions (loaded on demand). Merge keys and enums come from src/api/vendor.
+// Writes src/api/generated/ from the models of @kubernetes/client-node: the TypeScript types of all
+// API objects, their structure (compact, for the worker) and their descriptions (loaded on demand).
+// Merge keys and enums come from src/api/vendor.
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import path from 'node:path';
@@ -10,7 +11,10 @@ const gen = path.join(root, 'node_modules/@kubernetes/client-node/dist/gen');
 const models = path.join(gen, 'models');
 const output = path.join(root, 'src/api/generated');
 
-/** [API class, package of the definitions], in the order in which packages claim the models they share. */
+/**
+ * [API class, package of the definitions], in the order in which packages claim the models they
+ * share.
+ */
 const packages = [
   ['CoreV1Api', 'core.v1'],
   ['AppsV1Api', 'apps.v1'],
@@ -92,7 +96,10 @@ const available = new Set(
 function parseModel(name) {
   const source = read(path.join(models, `${name}.js`));
   const start = source.indexOf('.attributeTypeMap = [');
-  const attributes = start < 0 ? [] : JSON.parse(source.slice(source.indexOf('[', start), source.indexOf('];', start) + 1));
+  const attributes =
+    start < 0
+      ? []
+      : JSON.parse(source.slice(source.indexOf('[', start), source.indexOf('];', start) + 1));
   const declarations = read(path.join(models, `${name}.d.ts`));
   const classStart = declarations.indexOf('export declare class');
   const before = declarations.slice(0, classStart);
@@ -100,7 +107,8 @@ function parseModel(name) {
   const fields = new Map();
   const pattern = /(?:\/\*\*\n((?:(?!\*\/)[\s\S])*?)\s*\*\/\s*)?'([^']+)'(\?)?: /g;
   const body = declarations.slice(classStart);
-  for (const match of body.matchAll(pattern)) fields.set(match[2], { description: clean(match[1]), required: match[3] !== '?' });
+  for (const match of body.matchAll(pattern))
+    fields.set(match[2], { description: clean(match[1]), required: match[3] !== '?' });
   return {
     description: clean(comment?.[1]),
     fields: attributes.map((attribute) => ({
@@ -135,7 +143,9 @@ const short = (name) =>
     )
     .replace(/^V\d+((alpha|beta)\d+)?(?=[A-Z])/, '');
 const referenced = (type) =>
-  [...type.matchAll(/[A-Za-z][A-Za-z0-9]*/g)].map((match) => match[0]).filter((name) => available.has(name) && name !== 'V1MicroTime');
+  [...type.matchAll(/[A-Za-z][A-Za-z0-9]*/g)]
+    .map((match) => match[0])
+    .filter((name) => available.has(name) && name !== 'V1MicroTime');
 
 /** model name -> `core.v1.Pod` */
 const definitions = new Map();
@@ -144,14 +154,27 @@ function claim(name, owner) {
   const plain = short(name);
   const own = owners[name] ?? (name.startsWith('V1') && meta.has(plain) ? 'meta.v1' : owner);
   definitions.set(name, `${own}.${plain}`);
-  for (const field of model(name).fields) for (const next of referenced(field.type)) claim(next, owner);
+  for (const field of model(name).fields)
+    for (const next of referenced(field.type)) claim(next, owner);
 }
 for (const [api, owner] of packages) {
   const version = owner.endsWith('.v2') ? 'V2' : 'V1';
-  const names = new Set([...read(path.join(gen, `apis/${api}.d.ts`)).matchAll(/models\/([A-Za-z0-9]+)\.js/g)].map((match) => match[1]));
-  for (const name of names) if (available.has(name) && (name.includes(version) || owner === 'core.v1')) claim(name, owner);
+  const names = new Set(
+    [...read(path.join(gen, `apis/${api}.d.ts`)).matchAll(/models\/([A-Za-z0-9]+)\.js/g)].map(
+      (match) => match[1],
+    ),
+  );
+  for (const name of names)
+    if (available.has(name) && (name.includes(version) || owner === 'core.v1')) claim(name, owner);
 }
-for (const name of ['V1WatchEvent', 'V1APIGroup', 'V1APIGroupList', 'V1APIResourceList', 'V1APIVersions', 'V1Condition'])
+for (const name of [
+  'V1WatchEvent',
+  'V1APIGroup',
+  'V1APIGroupList',
+  'V1APIResourceList',
+  'V1APIVersions',
+  'V1Condition',
+])
   if (available.has(name)) claim(name, 'meta.v1');
 
 function code(field, modelName) {
@@ -174,7 +197,9 @@ function code(field, modelName) {
   const map = /^\{ \[key: string\]: (.*); \}$/.exec(field.type);
   if (map) {
     const inner = /^Array<(.*)>$/.exec(map[1]);
-    return inner ? `{[${scalar(inner[1], '')}` : `{${scalar(map[1], map[1] === 'Date' ? '' : field.format)}`;
+    return inner
+      ? `{[${scalar(inner[1], '')}`
+      : `{${scalar(map[1], map[1] === 'Date' ? '' : field.format)}`;
   }
   return scalar(field.type, field.format);
 }
@@ -192,13 +217,20 @@ for (const [name, definition] of sorted) {
     return `${field.json}${field.required ? '!' : ''}:${text}`;
   });
   lines.push(`${definition} ${codes.join(' ')}`.trimEnd());
-  descriptions[definition] = Object.fromEntries([['', description], ...fields.map((field) => [field.json, field.description])]);
+  descriptions[definition] = Object.fromEntries([
+    ['', description],
+    ...fields.map((field) => [field.json, field.description]),
+  ]);
 }
 
 mkdirSync(output, { recursive: true });
 const typed = sorted.map(([name, definition]) => {
   const { description, fields } = model(name);
-  return { name: definition, description, fields: fields.map((field) => ({ ...field, code: code(field, name) })) };
+  return {
+    name: definition,
+    description,
+    fields: fields.map((field) => ({ ...field, code: code(field, name) })),
+  };
 });
 for (const [file, source] of printTypes(typed)) writeFileSync(path.join(output, file), source);
 const literal = (text) => JSON.stringify(text);

@@ -11,7 +11,10 @@ import { pluginNames } from '#programs/control-plane/kube-apiserver/admission/pl
 import { apiserverFlags } from '#programs/control-plane/kube-apiserver/known-settings.ts';
 import { missingControllers } from '#programs/control-plane/kube-controller-manager/controllers.ts';
 import { controllerManagerFlags } from '#programs/control-plane/kube-controller-manager/known-settings.ts';
-import { schedulerFile, schedulerFlags } from '#programs/control-plane/kube-scheduler/known-settings.ts';
+import {
+  schedulerFile,
+  schedulerFlags,
+} from '#programs/control-plane/kube-scheduler/known-settings.ts';
 import { proxyFile, proxyFlags } from '#programs/node/kube-proxy/known-settings.ts';
 import { kubeletFile, kubeletFlags } from '#programs/node/kubelet/known-settings.ts';
 import { clusterFile, initFile, kubeadmFlags } from '#programs/tools/kubeadm/known-settings.ts';
@@ -20,7 +23,12 @@ const marker = '<!-- `npm run limits` writes everything below this line. -->';
 
 const code = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 const table = (...rows: (readonly (string | number)[])[]): string =>
-  rows.flatMap((row, index) => [`| ${row.join(' | ')} |`, ...(index === 0 ? [`|${'---|'.repeat(row.length)}`] : [])]).join('\n');
+  rows
+    .flatMap((row, index) => [
+      `| ${row.join(' | ')} |`,
+      ...(index === 0 ? [`|${'---|'.repeat(row.length)}`] : []),
+    ])
+    .join('\n');
 
 /** One row for the fields of a definition that share their cells. */
 function fieldRows<Entry>(
@@ -38,7 +46,9 @@ function fieldRows<Entry>(
 
 function fieldSection(): readonly string[] {
   const all = [...settableFields().values()].flat().length;
-  const [gated = 0, warned = 0] = [gatedFields, unsimulatedFields].map((entries) => Object.values(entries).flatMap(Object.keys).length);
+  const [gated = 0, warned = 0] = [gatedFields, unsimulatedFields].map(
+    (entries) => Object.values(entries).flatMap(Object.keys).length,
+  );
   return [
     '## Fields',
     `The built-in kinds have ${all} fields that a client can set. ${all - gated - warned} are simulated, ${gated} are dropped, and ${warned} get a warning.`,
@@ -59,13 +69,19 @@ const settings: Readonly<Record<string, KnownNames>> = {
   kubelet: kubeletFlags,
   'kube-proxy': proxyFlags,
   'metrics-server': metricsServerFlags,
-  ...Object.fromEntries(Object.entries(kubeadmFlags).map(([command, flags]) => [`kubeadm ${command}`, flags])),
-  ...Object.fromEntries([schedulerFile, kubeletFile, proxyFile, clusterFile, initFile].map((file) => [file.kind, file])),
+  ...Object.fromEntries(
+    Object.entries(kubeadmFlags).map(([command, flags]) => [`kubeadm ${command}`, flags]),
+  ),
+  ...Object.fromEntries(
+    [schedulerFile, kubeletFile, proxyFile, clusterFile, initFile].map((file) => [file.kind, file]),
+  ),
 };
 
 function settingSection(): readonly string[] {
   const rows = Object.entries(settings).map(([name, known]) => {
-    const simulated = [...settingsOf(known)].filter(([, { isSimulated }]) => isSimulated).map(([key]) => key);
+    const simulated = [...settingsOf(known)]
+      .filter(([, { isSimulated }]) => isSimulated)
+      .map(([key]) => key);
     return [name, settingsOf(known).size - simulated.length, simulated.length, code(simulated)];
   });
   const { on, off, locked } = featureGates;
@@ -81,5 +97,7 @@ function settingSection(): readonly string[] {
 
 test('docs/limits.md is current', async () => {
   const [byHand] = readFileSync('docs/limits.md', 'utf8').split(marker);
-  await expect(`${[`${byHand}${marker}`, ...fieldSection(), ...settingSection()].join('\n\n')}\n`).toMatchFileSnapshot('../docs/limits.md');
+  await expect(
+    `${[`${byHand}${marker}`, ...fieldSection(), ...settingSection()].join('\n\n')}\n`,
+  ).toMatchFileSnapshot('../docs/limits.md');
 });

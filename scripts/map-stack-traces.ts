@@ -1,9 +1,12 @@
-// Vitest formats stack traces itself, and knows only the source maps of the files that it loads. This adds those of load-typescript.mjs.
+// Vitest formats stack traces itself, and knows only the source maps of the files that it loads.
+// This adds those of load-typescript.mjs.
 import { findSourceMap } from 'node:module';
 
 function originOf(place: string, url: string, line: string, column: string): string {
   const origin = findSourceMap(url)?.findOrigin(Number(line), Number(column)) ?? {};
-  return 'lineNumber' in origin && 'columnNumber' in origin ? `${url}:${origin.lineNumber}:${origin.columnNumber}` : place;
+  return 'lineNumber' in origin && 'columnNumber' in origin
+    ? `${url}:${origin.lineNumber}:${origin.columnNumber}`
+    : place;
 }
 
 const format = Error.prepareStackTrace;

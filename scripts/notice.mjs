@@ -1,4 +1,5 @@
-// Writes NOTICE: the shipped packages and their licences. `--check` fails when the file is out of date.
+// Writes NOTICE: the shipped packages and their licences. `--check` fails when the file is out of
+// date.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 
 const own = JSON.parse(readFileSync('package.json', 'utf8'));
@@ -9,17 +10,24 @@ function visit(name) {
   const path = `node_modules/${name}/package.json`;
   if (!existsSync(path)) return;
   const { version, license, licenses, dependencies = {} } = JSON.parse(readFileSync(path, 'utf8'));
-  found.set(name, { version, license: license ?? licenses?.map((each) => each.type).join(' OR ') ?? 'see package' });
+  found.set(name, {
+    version,
+    license: license ?? licenses?.map((each) => each.type).join(' OR ') ?? 'see package',
+  });
   for (const each of Object.keys(dependencies)) visit(each);
 }
-// Everything is bundled, so all packages are devDependencies. A package ships if the sources import it outside of tests.
+// Everything is bundled, so all packages are devDependencies. A package ships if the sources import
+// it outside of tests.
 const sources = readdirSync('src', { recursive: true })
   .filter((path) => /\.tsx?$/.test(path) && !/\.test\.|testing|generated/.test(path))
   .map((path) => readFileSync(`src/${path}`, 'utf8'))
   .join('\n');
-for (const name of Object.keys(own.devDependencies)) if (new RegExp(`(from |import[ (])'${name}['/]`).test(sources)) visit(name);
+for (const name of Object.keys(own.devDependencies))
+  if (new RegExp(`(from |import[ (])'${name}['/]`).test(sources)) visit(name);
 
-const lines = [...found].sort(([a], [b]) => (a < b ? -1 : 1)).map(([name, { version, license }]) => `${name} ${version}: ${license}`);
+const lines = [...found]
+  .sort(([a], [b]) => (a < b ? -1 : 1))
+  .map(([name, { version, license }]) => `${name} ${version}: ${license}`);
 const text = `Terrarium
 Copyright the Terrarium authors. Licensed under the Apache License, Version 2.0 (see LICENSE).
 

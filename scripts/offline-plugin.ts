@@ -1,4 +1,5 @@
-// The web app manifest, and a service worker that precaches the whole build. `src/ui/store/offline.ts` registers it.
+// The web app manifest, and a service worker that precaches the whole build.
+// `src/ui/store/offline.ts` registers it.
 import { VitePWA } from 'vite-plugin-pwa';
 
 export const offlinePlugin = () =>

@@ -1,7 +1,17 @@
-// The package as its users get it: packed, installed from the tarball into an empty folder, and used from there.
+// The package as its users get it: packed, installed from the tarball into an empty folder, and
+// used from there.
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
@@ -19,7 +29,8 @@ import type * as Library from '#server/library/index.ts';
 import { decodeLink } from '#session/link.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'terrarium-user-'));
-const exec = (command: string, ...args: string[]) => execFileSync(command, args, { cwd, encoding: 'utf8' });
+const exec = (command: string, ...args: string[]) =>
+  execFileSync(command, args, { cwd, encoding: 'utf8' });
 const bin = join(cwd, 'node_modules/.bin/terrarium');
 
 let tarball = '';
@@ -33,16 +44,23 @@ beforeAll(() => {
 afterAll(() => rmSync(cwd, { recursive: true }));
 
 it('passes publint, and tells its version', async () => {
-  const { messages } = await publint({ pack: { tarball: new Uint8Array(readFileSync(join(cwd, tarball))).buffer }, level: 'warning' });
+  const { messages } = await publint({
+    pack: { tarball: new Uint8Array(readFileSync(join(cwd, tarball))).buffer },
+    level: 'warning',
+  });
   expect(messages).toEqual([]);
   expect(tarball).toBe(`kube-terrarium-${exec(bin, '--version').trim()}.tgz`);
 });
 
 it('has no dead link in its documents', () => {
   const root = join(cwd, 'node_modules/kube-terrarium/docs');
-  const documents = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.md'));
+  const documents = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    path.endsWith('.md'),
+  );
   const targets = documents.flatMap((path) =>
-    (readFileSync(join(root, path), 'utf8').match(/(?<=\]\()(?!\w+:)[^)#]+/g) ?? []).map((target) => join(root, dirname(path), target)),
+    (readFileSync(join(root, path), 'utf8').match(/(?<=\]\()(?!\w+:)[^)#]+/g) ?? []).map((target) =>
+      join(root, dirname(path), target),
+    ),
   );
   expect(targets.length).toBeGreaterThan(5);
   expect(targets.filter((target) => !existsSync(target))).toEqual([]);
@@ -69,11 +87,16 @@ describe('the library', () => {
   it('shows a cut and its healing to an informer', async () => {
     const config = new KubeConfig();
     config.loadFromFile(cluster.kubeconfig);
-    const nodes = makeInformer(config, '/api/v1/nodes', () => config.makeApiClient(CoreV1Api).listNode());
+    const nodes = makeInformer(config, '/api/v1/nodes', () =>
+      config.makeApiClient(CoreV1Api).listNode(),
+    );
     await nodes.start();
-    const ready = () => nodes.get('w1-k8s')?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+    const ready = () =>
+      nodes.get('w1-k8s')?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
     await cluster.cut('w1-k8s');
-    await expect(cluster.until(() => ready() !== 'True', { timeout: '5s', realTimeout: '0s' })).rejects.toThrow('still false after 5s');
+    await expect(
+      cluster.until(() => ready() !== 'True', { timeout: '5s', realTimeout: '0s' }),
+    ).rejects.toThrow('still false after 5s');
     await cluster.until(() => ready() === 'Unknown', { step: '10s' });
     await cluster.heal();
     await cluster.until(() => ready() === 'True');
@@ -81,52 +104,88 @@ describe('the library', () => {
   });
 
   it('replays the same history with the same seed, and another with another', async () => {
-    await cluster.run('kubectl create deployment web --image=nginx && kubectl rollout status deployment web');
+    await cluster.run(
+      'kubectl create deployment web --image=nginx && kubectl rollout status deployment web',
+    );
     const pods = async (of: Library.Cluster) => (await of.run('kubectl get pods -o yaml')).stdout;
     const [same, other] = [await cluster.replay(), await cluster.replay(2)];
     onTestFinished(() => other.stop());
     expect(await pods(same)).toBe(await pods(cluster));
     expect(await pods(other)).toContain('name: web-');
     expect(await pods(other)).not.toBe(await pods(cluster));
-    expect(JSON.stringify(decodeLink((await same.link()).split('#run=')[1] ?? '').value)).toContain('create deployment web');
+    expect(JSON.stringify(decodeLink((await same.link()).split('#run=')[1] ?? '').value)).toContain(
+      'create deployment web',
+    );
     await same.stop();
     expect(existsSync(same.kubeconfig)).toBe(false);
     await expect(same.heal()).rejects.toThrow('has been stopped');
   });
 
   const metallb = '../shared/manifests/metallb.yaml';
-  it.skipIf(!existsSync(metallb))("installs MetalLB's manifest and serves its custom resources (skipped without ../shared)", async () => {
-    await cluster.apply(readFileSync(metallb, 'utf8'));
-    await cluster.run('kubectl -n metallb-system rollout status daemonset speaker');
-    const config = new KubeConfig();
-    config.loadFromFile(cluster.kubeconfig);
-    const objects = KubernetesObjectApi.makeApiClient(config);
-    const create = (kind: string, spec: object) =>
-      objects.create({ apiVersion: 'metallb.io/v1beta1', kind, metadata: { name: 'lan', namespace: 'metallb-system' }, spec });
-    await expect(create('IPAddressPool', {})).rejects.toThrow('spec.addresses: Required value');
-    await expect(create('IPAddressPool', { addresses: ['nonsense'] })).rejects.toThrow('denied the request');
-    expect((await create('IPAddressPool', { addresses: ['192.168.1.240/30'] })).spec).toMatchObject({ autoAssign: true });
-    await create('L2Advertisement', {});
-    await cluster.run('kubectl run front --image=nginx && kubectl expose pod front --port=80 --type=LoadBalancer && sleep 30');
-    expect((await cluster.run('curl -s 192.168.1.240')).stdout).toContain('Welcome to nginx');
-  });
+  it.skipIf(!existsSync(metallb))(
+    "installs MetalLB's manifest and serves its custom resources (skipped without ../shared)",
+    async () => {
+      await cluster.apply(readFileSync(metallb, 'utf8'));
+      await cluster.run('kubectl -n metallb-system rollout status daemonset speaker');
+      const config = new KubeConfig();
+      config.loadFromFile(cluster.kubeconfig);
+      const objects = KubernetesObjectApi.makeApiClient(config);
+      const create = (kind: string, spec: object) =>
+        objects.create({
+          apiVersion: 'metallb.io/v1beta1',
+          kind,
+          metadata: { name: 'lan', namespace: 'metallb-system' },
+          spec,
+        });
+      await expect(create('IPAddressPool', {})).rejects.toThrow('spec.addresses: Required value');
+      await expect(create('IPAddressPool', { addresses: ['nonsense'] })).rejects.toThrow(
+        'denied the request',
+      );
+      expect(
+        (await create('IPAddressPool', { addresses: ['192.168.1.240/30'] })).spec,
+      ).toMatchObject({ autoAssign: true });
+      await create('L2Advertisement', {});
+      await cluster.run(
+        'kubectl run front --image=nginx && kubectl expose pod front --port=80 --type=LoadBalancer && sleep 30',
+      );
+      expect((await cluster.run('curl -s 192.168.1.240')).stdout).toContain('Welcome to nginx');
+    },
+  );
 
   it('explains wrong calls and keeps working', async () => {
     await expect(start({ preset: 'huge' })).rejects.toThrow('no preset "huge"');
     await expect(cluster.advance('5 minutes')).rejects.toThrow('expected a duration');
     await expect(cluster.kill('w9')).rejects.toThrow(/no machine "w9".*w1-k8s/);
-    await expect(cluster.kill('m-k8s', 'sched')).rejects.toThrow(/no process "sched".*kube-scheduler/);
-    await expect(cluster.apply('{apiVersion: v1, kind: Pod, metadata: {name: a}}')).rejects.toThrow('spec.containers');
+    await expect(cluster.kill('m-k8s', 'sched')).rejects.toThrow(
+      /no process "sched".*kube-scheduler/,
+    );
+    await expect(cluster.apply('{apiVersion: v1, kind: Pod, metadata: {name: a}}')).rejects.toThrow(
+      'spec.containers',
+    );
     await expect(cluster.run('echo "open')).rejects.toThrow('is incomplete');
-    await expect(cluster.run('kubectl get pods -w', { timeout: '3s' })).rejects.toThrow('did not finish within 3s');
-    await expect(start({ apply: ['missing'] })).rejects.toThrow('the path "missing" does not exist');
+    await expect(cluster.run('kubectl get pods -w', { timeout: '3s' })).rejects.toThrow(
+      'did not finish within 3s',
+    );
+    await expect(start({ apply: ['missing'] })).rejects.toThrow(
+      'the path "missing" does not exist',
+    );
     await expect(cluster.addNode({ name: 'w1-k8s' })).rejects.toThrow('already a machine');
-    await expect(cluster.addNode({ taints: [{ key: 'a', effect: 'Never' }] })).rejects.toThrow('Unsupported value: "Never"');
+    await expect(cluster.addNode({ taints: [{ key: 'a', effect: 'Never' }] })).rejects.toThrow(
+      'Unsupported value: "Never"',
+    );
     await expect(cluster.removeNode('m-k8s')).rejects.toThrow('is no worker');
-    await expect(cluster.behave({}, { 'exit-code': 300 })).rejects.toThrow('must be a number from 0 to 255');
+    await expect(cluster.behave({}, { 'exit-code': 300 })).rejects.toThrow(
+      'must be a number from 0 to 255',
+    );
     await expect(cluster.endContainer('nobody', 0)).rejects.toThrow('pods "nobody" not found');
-    await expect(cluster.failNextWrite('Depoyment', 'conflict')).rejects.toThrow('no kind "Depoyment"');
-    expect(await cluster.run('echo out; echo err >&2; false')).toEqual({ stdout: 'out\n', stderr: 'err\n', exitCode: 1 });
+    await expect(cluster.failNextWrite('Depoyment', 'conflict')).rejects.toThrow(
+      'no kind "Depoyment"',
+    );
+    expect(await cluster.run('echo out; echo err >&2; false')).toEqual({
+      stdout: 'out\n',
+      stderr: 'err\n',
+      exitCode: 1,
+    });
   });
 });
 
@@ -136,10 +195,16 @@ describe("a controller's test", () => {
     readonly spec: { readonly size?: number; readonly replicas?: number };
   }
   const authority = makeAuthority();
-  const { certificatePem: cert, keyPem: key } = issue(authority, { commonName: 'hook', usage: 'server auth', names: ['127.0.0.1'] });
+  const { certificatePem: cert, keyPem: key } = issue(authority, {
+    commonName: 'hook',
+    usage: 'server auth',
+    names: ['127.0.0.1'],
+  });
   const calls: string[] = [];
   const server = createServer({ cert, key }, async (incoming, outgoing) => {
-    const { request, ...review } = (await json(incoming)) as { request: { uid: string; desiredAPIVersion: string; objects?: Widget[] } };
+    const { request, ...review } = (await json(incoming)) as {
+      request: { uid: string; desiredAPIVersion: string; objects?: Widget[] };
+    };
     const { uid, desiredAPIVersion: apiVersion, objects } = request;
     calls.push(incoming.url ?? '');
     // Longer than the cluster needs to skip the webhook's timeout.
@@ -149,7 +214,9 @@ describe("a controller's test", () => {
       apiVersion,
       spec: apiVersion.endsWith('v1') ? { size: spec.replicas } : { replicas: spec.size },
     });
-    const patch = btoa(JSON.stringify([{ op: 'add', path: '/metadata/labels', value: { mutated: 'yes' } }]));
+    const patch = btoa(
+      JSON.stringify([{ op: 'add', path: '/metadata/labels', value: { mutated: 'yes' } }]),
+    );
     const response =
       objects === undefined
         ? { uid, allowed: true, patchType: 'JSONPatch', patch }
@@ -158,7 +225,10 @@ describe("a controller's test", () => {
   });
   let port = 0;
   let cluster: Library.Cluster;
-  const clientConfig = (path: string) => ({ url: `https://127.0.0.1:${port}${path}`, caBundle: btoa(authority.certificatePem) });
+  const clientConfig = (path: string) => ({
+    url: `https://127.0.0.1:${port}${path}`,
+    caBundle: btoa(authority.certificatePem),
+  });
   const output = async (line: string) => Object.values(await cluster.run(line)).join('');
   const mutate = (changes: object) =>
     cluster.apply(
@@ -170,7 +240,14 @@ describe("a controller's test", () => {
           {
             name: 'hook.example.com',
             clientConfig: { ...clientConfig('/mutate'), ...changes },
-            rules: [{ apiGroups: [''], apiVersions: ['v1'], resources: ['secrets'], operations: ['CREATE'] }],
+            rules: [
+              {
+                apiGroups: [''],
+                apiVersions: ['v1'],
+                resources: ['secrets'],
+                operations: ['CREATE'],
+              },
+            ],
             admissionReviewVersions: ['v1'],
             sideEffects: 'None',
             timeoutSeconds: 5,
@@ -182,7 +259,9 @@ describe("a controller's test", () => {
   beforeAll(async () => {
     await once(server.listen(0, '127.0.0.1'), 'listening');
     ({ port } = server.address() as AddressInfo);
-    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+    const schema = {
+      openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+    };
     write('config/crd/bases/widgets.yaml', {
       apiVersion: 'apiextensions.k8s.io/v1',
       kind: 'CustomResourceDefinition',
@@ -191,19 +270,39 @@ describe("a controller's test", () => {
         group: 'example.com',
         scope: 'Namespaced',
         names: { kind: 'Widget', plural: 'widgets' },
-        versions: ['v1', 'v2'].map((name) => ({ name, served: true, storage: name === 'v1', schema })),
-        conversion: { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig: clientConfig('/convert') } },
+        versions: ['v1', 'v2'].map((name) => ({
+          name,
+          served: true,
+          storage: name === 'v1',
+          schema,
+        })),
+        conversion: {
+          strategy: 'Webhook',
+          webhook: { conversionReviewVersions: ['v1'], clientConfig: clientConfig('/convert') },
+        },
       },
     });
     write('config/crd/kustomization.yaml', { resources: ['bases/widgets.yaml'] });
-    write('config/samples/v2/a.json', { apiVersion: 'example.com/v2', kind: 'Widget', metadata: { name: 'a' }, spec: { replicas: 3 } });
+    write('config/samples/v2/a.json', {
+      apiVersion: 'example.com/v2',
+      kind: 'Widget',
+      metadata: { name: 'a' },
+      spec: { replicas: 3 },
+    });
     const apply = [join(cwd, 'config/crd'), join(cwd, 'config/samples')];
-    cluster = await start({ nodes: 1, webhookPorts: [port], startsAgo: '30m', missingImages: ['shop:2'], apply });
+    cluster = await start({
+      nodes: 1,
+      webhookPorts: [port],
+      startsAgo: '30m',
+      missingImages: ['shop:2'],
+      apply,
+    });
   });
   afterAll(() => Promise.all([cluster.stop(), once(server.close(), 'close')]));
 
   it('calls a real conversion and a real mutating webhook, and replays their answers without them', async () => {
-    const look = 'kubectl get widgets.v1.example.com/a secret/s -o jsonpath={.items[0].spec}{.items[1].metadata.labels}';
+    const look =
+      'kubectl get widgets.v1.example.com/a secret/s -o jsonpath={.items[0].spec}{.items[1].metadata.labels}';
     await mutate({});
     await cluster.run('kubectl create secret generic s');
     expect(await output(look)).toContain('{"size":3}{"mutated":"yes"}');
@@ -213,13 +312,18 @@ describe("a controller's test", () => {
     const replayed = await start({ from: await cluster.snapshot() });
     onTestFinished(() => replayed.stop());
     expect((await replayed.run(look)).stdout).toBe('{"size":3}{"mutated":"yes"}');
-    expect((await replayed.run('kubectl create secret generic t')).stderr).toContain('connection refused');
+    expect((await replayed.run('kubectl create secret generic t')).stderr).toContain(
+      'connection refused',
+    );
     expect(calls).toEqual([]);
   });
 
   it('checks the certificate of a webhook, and calls no other port', async () => {
     for (const [changes, error] of [
-      [{ caBundle: btoa(makeAuthority().certificatePem) }, 'x509: certificate signed by unknown authority'],
+      [
+        { caBundle: btoa(makeAuthority().certificatePem) },
+        'x509: certificate signed by unknown authority',
+      ],
       [{ url: `https://localhost:${port}/mutate` }, 'x509: certificate is not valid for localhost'],
       [{ url: `${cluster.url}/mutate` }, 'connection refused'],
     ] as const) {
@@ -229,11 +333,32 @@ describe("a controller's test", () => {
   });
 
   it('adds and removes a node with GPUs', async () => {
-    const gpu = { cpu: 16, memory: '64Gi', resources: { 'nvidia.com/gpu': 1 }, labels: { pool: 'gpu' } };
-    const containers = [{ name: 'c', image: 'trainer', resources: { limits: { 'nvidia.com/gpu': 1, cpu: 12, memory: '50Gi' } } }];
-    const template = { metadata: { labels: { app: 'train' } }, spec: { containers, nodeSelector: gpu.labels } };
+    const gpu = {
+      cpu: 16,
+      memory: '64Gi',
+      resources: { 'nvidia.com/gpu': 1 },
+      labels: { pool: 'gpu' },
+    };
+    const containers = [
+      {
+        name: 'c',
+        image: 'trainer',
+        resources: { limits: { 'nvidia.com/gpu': 1, cpu: 12, memory: '50Gi' } },
+      },
+    ];
+    const template = {
+      metadata: { labels: { app: 'train' } },
+      spec: { containers, nodeSelector: gpu.labels },
+    };
     const spec = { selector: { matchLabels: template.metadata.labels }, template };
-    await cluster.apply(write('train.json', { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'train' }, spec }));
+    await cluster.apply(
+      write('train.json', {
+        apiVersion: 'apps/v1',
+        kind: 'Deployment',
+        metadata: { name: 'train' },
+        spec,
+      }),
+    );
     const pods = () => output('kubectl get pods -l app=train -o wide');
     await cluster.addNode({ ...gpu, name: 'gpu' });
     await cluster.until(async () => /Running .* gpu /.test(await pods()));
@@ -247,12 +372,19 @@ describe("a controller's test", () => {
 
   it('has pods that do what it says', async () => {
     await cluster.behave({ image: 'shop/job' }, { 'ends-after': '5s', 'exit-code': 3 });
-    for (const pod of ['told --image=shop/job:1', 'other --image=shop/job-b', 'web --image=nginx', 'missing --image=shop:2'])
+    for (const pod of [
+      'told --image=shop/job:1',
+      'other --image=shop/job-b',
+      'web --image=nginx',
+      'missing --image=shop:2',
+    ])
       await cluster.run(`kubectl run --restart=Never ${pod}`);
     await cluster.run('kubectl wait pod/web --for=condition=Ready --timeout=2m');
     await cluster.endContainer('web', 7);
     await cluster.advance('30s');
-    expect(await output('kubectl get pod told other web -o jsonpath={..exitCode}')).toContain('3 0 7');
+    expect(await output('kubectl get pod told other web -o jsonpath={..exitCode}')).toContain(
+      '3 0 7',
+    );
     expect(await output('kubectl get pod missing')).toMatch(/ErrImagePull|ImagePullBackOff/);
   });
 
@@ -290,20 +422,34 @@ describe("a controller's test", () => {
 it('drills standard input, writes its reports, and exits by the budget', () => {
   const input = printFile('', workload('web', { container: { lifecycle: undefined } })).text;
   const drill = (...flags: string[]) =>
-    spawnSync(bin, ['drill', '-', '--only=rollout', '--seeds=1', '--jobs=1', '--no-repairs', ...flags], { cwd, input, encoding: 'utf8' });
+    spawnSync(
+      bin,
+      ['drill', '-', '--only=rollout', '--seeds=1', '--jobs=1', '--no-repairs', ...flags],
+      { cwd, input, encoding: 'utf8' },
+    );
   const { status, stdout } = drill('--json=-', '--junit=out/junit.xml', '--html=out/index.html');
   expect(status).toBe(1);
-  expect(JSON.parse(stdout)).toMatchObject({ holds: false, results: [{ drill: 'rollout', causes: [{ name: 'stops-early' }] }] });
+  expect(JSON.parse(stdout)).toMatchObject({
+    holds: false,
+    results: [{ drill: 'rollout', causes: [{ name: 'stops-early' }] }],
+  });
   expect(readFileSync(join(cwd, 'out/junit.xml'), 'utf8')).toMatch(/<failure [^>]*stop at SIGTERM/);
-  expect(readFileSync(join(cwd, 'out/index.html'), 'utf8')).toContain('href="http://localhost:5173/#run=');
-  expect(drill('--max-lost=100')).toMatchObject({ status: 0, stdout: expect.stringContaining('warn  A rolling update of web') });
+  expect(readFileSync(join(cwd, 'out/index.html'), 'utf8')).toContain(
+    'href="http://localhost:5173/#run=',
+  );
+  expect(drill('--max-lost=100')).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining('warn  A rolling update of web'),
+  });
 });
 
 describe('the command', () => {
   let url = '';
   let kubeconfig = '';
   beforeAll(async () => {
-    const server = spawn(bin, ['--http', '--apply', 'web.yaml', '--missing-image', 'shop'], { cwd });
+    const server = spawn(bin, ['--http', '--apply', 'web.yaml', '--missing-image', 'shop'], {
+      cwd,
+    });
     kubeconfig = String(await once(server.stdout, 'data'))
       .replace('KUBECONFIG=', '')
       .trim();
@@ -318,12 +464,18 @@ describe('the command', () => {
   });
 
   it('has applied its manifests when it prints KUBECONFIG', async () => {
-    expect((await fetch(`${url}/apis/apps/v1/namespaces/default/deployments/web`)).status).toBe(200);
+    expect((await fetch(`${url}/apis/apps/v1/namespaces/default/deployments/web`)).status).toBe(
+      200,
+    );
   });
 
   it('cannot pull what --missing-image names', async () => {
-    const body = JSON.stringify({ line: 'kubectl run shop --image=shop:2; sleep 10; kubectl describe pod shop' });
-    expect(await (await fetch(`${url}/terrarium/v1/run`, { method: 'POST', body })).text()).toContain('repository does not exist');
+    const body = JSON.stringify({
+      line: 'kubectl run shop --image=shop:2; sleep 10; kubectl describe pod shop',
+    });
+    expect(
+      await (await fetch(`${url}/terrarium/v1/run`, { method: 'POST', body })).text(),
+    ).toContain('repository does not exist');
   });
 
   it.each([
@@ -334,22 +486,35 @@ describe('the command', () => {
     [400, 'constructor', {}],
     [400, 'snapshot', {}],
   ])('answers %i to %s %j', async (status, operation, init) => {
-    expect((await fetch(`${url}/terrarium/v1/${operation}`, { method: 'POST', ...init })).status).toBe(status);
+    expect(
+      (await fetch(`${url}/terrarium/v1/${operation}`, { method: 'POST', ...init })).status,
+    ).toBe(status);
   });
 
-  it.skipIf(spawnSync('openssl', ['version']).status !== 0)('has certificates that strict clients accept (skipped without openssl)', () => {
-    const config = new KubeConfig();
-    config.loadFromFile(kubeconfig);
-    const { server = '', caData = '' } = config.getCurrentCluster() ?? {};
-    writeFileSync(join(cwd, 'ca.pem'), caData, 'base64');
-    expect(exec('sh', '-c', `openssl s_client -x509_strict -CAfile ca.pem -connect ${new URL(server).host} 2>&1`)).toContain(
-      'Verification: OK',
-    );
-  });
+  it.skipIf(spawnSync('openssl', ['version']).status !== 0)(
+    'has certificates that strict clients accept (skipped without openssl)',
+    () => {
+      const config = new KubeConfig();
+      config.loadFromFile(kubeconfig);
+      const { server = '', caData = '' } = config.getCurrentCluster() ?? {};
+      writeFileSync(join(cwd, 'ca.pem'), caData, 'base64');
+      expect(
+        exec(
+          'sh',
+          '-c',
+          `openssl s_client -x509_strict -CAfile ca.pem -connect ${new URL(server).host} 2>&1`,
+        ),
+      ).toContain('Verification: OK');
+    },
+  );
 
-  const python = ['python3', '/usr/bin/python3'].find((path) => spawnSync(path, ['-c', 'import kubernetes']).status === 0);
+  const python = ['python3', '/usr/bin/python3'].find(
+    (path) => spawnSync(path, ['-c', 'import kubernetes']).status === 0,
+  );
   it.skipIf(python === undefined)('serves the official Python client (skipped without it)', () => {
-    expect(exec('env', `KUBECONFIG=${kubeconfig}`, python ?? '', 'python_client.py')).toContain('was collected');
+    expect(exec('env', `KUBECONFIG=${kubeconfig}`, python ?? '', 'python_client.py')).toContain(
+      'was collected',
+    );
   });
 
   for (const [probe, example] of [
@@ -357,7 +522,10 @@ describe('the command', () => {
     ['javac --version', 'java NodeFailure.java'],
     ['go version', 'go run node_failure.go'],
   ] as const)
-    it.skipIf(spawnSync(probe, { shell: true }).status !== 0)(`passes ${example} (skipped without that language)`, () => {
-      expect(exec('sh', '-c', `${example} ${url}`)).toContain('is unreachable');
-    });
+    it.skipIf(spawnSync(probe, { shell: true }).status !== 0)(
+      `passes ${example} (skipped without that language)`,
+      () => {
+        expect(exec('sh', '-c', `${example} ${url}`)).toContain('is unreachable');
+      },
+    );
 });

@@ -1,4 +1,5 @@
-// `npm run lessons -- [ids]` is the gate: each lesson is solved by its solution and by nothing less. See docs/writing-lessons.md.
+// `npm run lessons -- [ids]` is the gate: each lesson is solved by its solution and by nothing
+// less. See docs/writing-lessons.md.
 //   --verbose   prints what the learner's terminal shows
 //   --once      plays the solutions once and tries nothing else: the quick check while you write
 //   --thorough  also plays more seeds and a slow learner
@@ -15,16 +16,26 @@ import { commandsIn, play, type Played } from '#lesson/testing/play.ts';
 import { watchLit } from '#lesson/testing/unlit.ts';
 
 const flag = { type: 'boolean', default: false } as const;
-const { values, positionals } = parseArgs({ allowPositionals: true, options: { verbose: flag, once: flag, thorough: flag, stamp: flag } });
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { verbose: flag, once: flag, thorough: flag, stamp: flag },
+});
 
 /** What somebody types who has not looked for the cause. It must win no incident. */
 const blindRepair: readonly Action[] = [
-  { do: 'run', machine: 'laptop', line: 'kubectl delete deploy web; kubectl create deploy web --image=nginx --replicas=3' },
+  {
+    do: 'run',
+    machine: 'laptop',
+    line: 'kubectl delete deploy web; kubectl create deploy web --image=nginx --replicas=3',
+  },
   { do: 'wait', ms: 90_000 },
 ];
 
 function failuresOf(how: string, { isFinished, stuckAt, tooEasy }: Played): readonly string[] {
-  return [...(isFinished ? [] : [`stuck at ${stuckAt}`]), ...tooEasy.map((each) => `too easy: ${each}`)].map((each) => `${how}: ${each}`);
+  return [
+    ...(isFinished ? [] : [`stuck at ${stuckAt}`]),
+    ...tooEasy.map((each) => `too easy: ${each}`),
+  ].map((each) => `${how}: ${each}`);
 }
 
 function playAloud(lesson: Lesson): Played {
@@ -41,8 +52,16 @@ function playAloud(lesson: Lesson): Played {
       print(line, page);
     }
   };
-  const played = play(lesson, { probes: !values.once, onStep: (step, page) => step.ask ?? print(step.id, page) });
-  runAll(played.page, played.isFinished ? commandsIn(lesson.prose['en']?.end) : [`cat ${setupLog}`, 'kubectl get pods -o wide']);
+  const played = play(lesson, {
+    probes: !values.once,
+    onStep: (step, page) => step.ask ?? print(step.id, page),
+  });
+  runAll(
+    played.page,
+    played.isFinished
+      ? commandsIn(lesson.prose['en']?.end)
+      : [`cat ${setupLog}`, 'kubectl get pods -o wide'],
+  );
   return played;
 }
 
@@ -51,21 +70,33 @@ function* findFailures(lesson: Lesson): Iterable<string> {
   if (values.verbose) return yield* failuresOf(`seed ${own}`, playAloud(lesson));
   // The browser test plays the lesson's own seed.
   const isVaried = lesson.setup.actions.some((action) => action.do === 'one-of');
-  for (const seed of !values.once && (values.thorough || isVaried) ? provenSeeds(lesson) : [second]) {
+  for (const seed of !values.once && (values.thorough || isVaried)
+    ? provenSeeds(lesson)
+    : [second]) {
     const { onStep, unlit } = watchLit(lesson);
     yield* failuresOf(`seed ${seed}`, play(lesson, { seed, probes: !values.once, onStep }));
     yield* unlit;
   }
   if (values.once) return;
   if (lesson.steps.some((step) => step.also.length > 0))
-    yield* failuresOf('other ways', play(lesson, { actionsFor: (step) => step.also[0] ?? step.solution }));
-  if (lesson.incident !== undefined && play(lesson, { actionsFor: () => blindRepair }).isFinished) yield 'is solved by a new Deployment';
-  if (values.thorough) yield* failuresOf('slow learner', play(lesson, { readingMs: lesson.incident === undefined ? 45_000 : 400_000 }));
+    yield* failuresOf(
+      'other ways',
+      play(lesson, { actionsFor: (step) => step.also[0] ?? step.solution }),
+    );
+  if (lesson.incident !== undefined && play(lesson, { actionsFor: () => blindRepair }).isFinished)
+    yield 'is solved by a new Deployment';
+  if (values.thorough)
+    yield* failuresOf(
+      'slow learner',
+      play(lesson, { readingMs: lesson.incident === undefined ? 45_000 : 400_000 }),
+    );
   for (const [index, step] of lesson.steps.entries()) {
     // The probes have left out the last action already.
     for (const action of step.solution.filter((each) => each.do !== 'wait').slice(0, -1)) {
       const upToHere = { ...lesson, steps: lesson.steps.slice(0, index + 1) };
-      const played = play(upToHere, { actionsFor: ({ solution }) => solution.filter((each) => each !== action) });
+      const played = play(upToHere, {
+        actionsFor: ({ solution }) => solution.filter((each) => each !== action),
+      });
       if (played.isFinished) yield `${step.id} is solved without ${JSON.stringify(action)}`;
     }
   }
@@ -73,14 +104,19 @@ function* findFailures(lesson: Lesson): Iterable<string> {
 
 function check(id: string): readonly string[] {
   const { value: lesson, problems } = parseLesson(filesOf(id));
-  return lesson === undefined ? problems.map(({ file, line, message }) => `${file}:${line} ${message}`) : [...findFailures(lesson)];
+  return lesson === undefined
+    ? problems.map(({ file, line, message }) => `${file}:${line} ${message}`)
+    : [...findFailures(lesson)];
 }
 
 const counts = { passed: 0, failed: 0 };
 for (const id of positionals.length > 0 ? positionals : folders.keys()) {
   if (values.stamp) {
     const korean = (filesOf(id)['ko.md'] ?? '').replace(/^based_on: .*\n/m, '');
-    writeFileSync(`${folderOf(id)}/ko.md`, korean.replace('\n---\n', `\nbased_on: '${fingerprintOf(id)}'\n---\n`));
+    writeFileSync(
+      `${folderOf(id)}/ko.md`,
+      korean.replace('\n---\n', `\nbased_on: '${fingerprintOf(id)}'\n---\n`),
+    );
     continue;
   }
   const failures = check(id);

@@ -23,18 +23,28 @@ const [firstSeed = 1, lastSeed = firstSeed] = values.seeds.split('..').map(Numbe
 function printVerdict(how: string, verdict: Verdict, { run, sinceMs, untilMs }: Trial): void {
   const replay = new LiveRun(openCluster, run);
   replay.advance(sinceMs - removalMs);
-  const log = how === 'solution 1' ? String(replay.world.machine('laptop').readFile(setupLog) ?? '') : '';
+  const log =
+    how === 'solution 1' ? String(replay.world.machine('laptop').readFile(setupLog) ?? '') : '';
   replay.advance(untilMs + settleMs);
-  const printed = replay.terminals.outputs.filter(({ kind }) => kind === 'stdout' || kind === 'stderr').map(({ text }) => text);
+  const printed = replay.terminals.outputs
+    .filter(({ kind }) => kind === 'stdout' || kind === 'stderr')
+    .map(({ text }) => text);
   console.log(`-- ${how}\n${log}${printed.join('')}`.trimEnd());
-  for (const [id, { met, now }] of Object.entries(verdict)) console.log(`   ${met ? 'green' : 'red'} ${id} ${JSON.stringify(now) ?? ''}`);
+  for (const [id, { met, now }] of Object.entries(verdict))
+    console.log(`   ${met ? 'green' : 'red'} ${id} ${JSON.stringify(now) ?? ''}`);
 }
 
 function* findFailures(id: string): Iterable<string> {
   for (let seed = firstSeed; seed <= lastSeed; seed++) {
     const { value: task, problems } = parseLesson(filesOf(id), seed);
-    if (task === undefined) return yield* problems.map(({ file, line, message }) => `seed ${seed}: ${file}:${line} ${message}`);
-    for (const failure of proveTask(task, { isThorough: values.thorough, ...(values.verbose ? { onVerdict: printVerdict } : {}) }))
+    if (task === undefined)
+      return yield* problems.map(
+        ({ file, line, message }) => `seed ${seed}: ${file}:${line} ${message}`,
+      );
+    for (const failure of proveTask(task, {
+      isThorough: values.thorough,
+      ...(values.verbose ? { onVerdict: printVerdict } : {}),
+    }))
       yield `seed ${seed}: ${failure}`;
   }
 }

@@ -1,4 +1,5 @@
-// Makes the README's moving picture with the built page's own export: `node scripts/run.mjs scripts/readme-picture.ts`.
+// Makes the README's moving picture with the built page's own export: `node scripts/run.mjs
+// scripts/readme-picture.ts`.
 import { readFileSync } from 'node:fs';
 import { buildOnce, launch, serve } from '../bench/browser.ts';
 
@@ -8,12 +9,17 @@ const { server, url } = await serve();
 try {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: 'en-US' });
   page.setDefaultTimeout(900_000);
-  await page.goto(`${url}#yaml=${encodeURIComponent(readFileSync('src/ui/panels/editor/examples/shop.yaml', 'utf8'))}`);
+  await page.goto(
+    `${url}#yaml=${encodeURIComponent(readFileSync('src/ui/panels/editor/examples/shop.yaml', 'utf8'))}`,
+  );
   await page.locator('[data-subtitle]').waitFor();
   await page.locator('[data-share]').click();
   await page.getByRole('tab', { name: 'Picture' }).click();
   await page.getByLabel('Width').selectOption({ label: '1200 px' });
-  const [download] = await Promise.all([page.waitForEvent('download'), page.locator('[data-save="animated"]').click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.locator('[data-save="animated"]').click(),
+  ]);
   await download.saveAs('docs/screenshots/shop-story.svg');
 } finally {
   await browser.close();

@@ -1,4 +1,5 @@
-// Records the scenes that the page paints first: clusters a minute after their start, as the worker will have them too.
+// Records the scenes that the page paints first: clusters a minute after their start, as the worker
+// will have them too.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Run } from '#actions/run.ts';
 import { LiveRun } from '#session/live-run.ts';
@@ -6,12 +7,21 @@ import { openCluster } from '#session/open-cluster.ts';
 import { newRun, openingMs, type Opening } from '#session/opening.ts';
 import { answer } from '#session/queries.ts';
 
-const file = { name: 'shop.yaml', text: readFileSync('src/ui/panels/editor/examples/shop.yaml', 'utf8') };
+const file = {
+  name: 'shop.yaml',
+  text: readFileSync('src/ui/panels/editor/examples/shop.yaml', 'utf8'),
+};
 const shop: Run = {
   ...newRun('default'),
   inputs: [
-    { atMs: 40_000, command: { do: 'run', machine: 'laptop', line: `kubectl apply -f ${file.name}`, file } },
-    { atMs: 55_000, command: { do: 'traffic', name: 'web.shop', target: 'web.shop:80', ratePerSecond: 5 } },
+    {
+      atMs: 40_000,
+      command: { do: 'run', machine: 'laptop', line: `kubectl apply -f ${file.name}`, file },
+    },
+    {
+      atMs: 55_000,
+      command: { do: 'traffic', name: 'web.shop', target: 'web.shop:80', ratePerSecond: 5 },
+    },
   ],
 };
 
@@ -25,7 +35,13 @@ for (const [name, run] of Object.entries(recorded)) {
   live.advance(nowMs);
   const { store, moments } = live.scene;
   store.moveToEnd();
-  const opening: Opening = { run, scene: store.shownRecords(), apps: answer(live, { query: 'apps' }, nowMs), moments: moments.all, nowMs };
+  const opening: Opening = {
+    run,
+    scene: store.shownRecords(),
+    apps: answer(live, { query: 'apps' }, nowMs),
+    moments: moments.all,
+    nowMs,
+  };
   writeFileSync(`${folder}/${name}.json`, JSON.stringify(opening));
 }
 console.log(`${Object.keys(recorded).length} openings`);

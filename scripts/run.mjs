@@ -1,5 +1,5 @@
-// Runs a TypeScript entry in Node: bundles it to .cache/ first (Node 20 cannot strip types), packages stay outside the bundle.
-// `node scripts/run.mjs src/server/cli/serve.ts --preset ha`
+// Runs a TypeScript entry in Node: bundles it to .cache/ first (Node 20 cannot strip types),
+// packages stay outside the bundle. `node scripts/run.mjs src/server/cli/serve.ts --preset ha`
 import { build } from 'esbuild';
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -13,7 +13,8 @@ if (entry === undefined) {
   process.exit(2);
 }
 // A fresh clone has no generated sources yet.
-if (!existsSync('src/api/generated/core-v1.ts')) execFileSync(process.execPath, ['scripts/generate-api.mjs'], { stdio: 'ignore' });
+if (!existsSync('src/api/generated/core-v1.ts'))
+  execFileSync(process.execPath, ['scripts/generate-api.mjs'], { stdio: 'ignore' });
 // One output per entry and process, so that several may run at once while the sources change.
 const name = createHash('sha1').update(resolve(entry)).digest('hex').slice(0, 8);
 const outfile = resolve(`.cache/run/${name}-${process.pid}.mjs`);

@@ -1,4 +1,5 @@
-// A Vite plugin for the scripts that ship beside the page under fixed names and share no chunk with it.
+// A Vite plugin for the scripts that ship beside the page under fixed names and share no chunk with
+// it.
 import { build, type BuildOptions } from 'esbuild';
 import type { Plugin } from 'vite';
 
@@ -12,8 +13,14 @@ export function standaloneScripts(): Plugin {
     name: 'standalone-scripts',
     async generateBundle() {
       for (const [fileName, options] of Object.entries(scripts)) {
-        const { outputFiles } = await build({ ...options, bundle: true, target: 'es2022', write: false });
-        for (const { text } of outputFiles) this.emitFile({ type: 'asset', fileName, source: text });
+        const { outputFiles } = await build({
+          ...options,
+          bundle: true,
+          target: 'es2022',
+          write: false,
+        });
+        for (const { text } of outputFiles)
+          this.emitFile({ type: 'asset', fileName, source: text });
       }
     },
   };

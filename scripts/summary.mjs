@@ -1,17 +1,22 @@
-// Ends a run of tests: `summary.mjs unit walks` reads those reports of .cache/reports/, repeats what failed (a CI service may keep only
-// the end of a log), and counts everything in its last line. A report that is missing or empty is a failure.
+// Ends a run of tests: `summary.mjs unit walks` reads those reports of .cache/reports/, repeats
+// what failed (a CI service may keep only the end of a log), and counts everything in its last
+// line. A report that is missing or empty is a failure.
 import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 
 const maxLinesOfFailure = 30;
 
-/** Each reader yields `{ name, outcome, errors }`, where the outcome is `passed`, `failed` or `skipped`. */
+/**
+ * Each reader yields `{ name, outcome, errors }`, where the outcome is `passed`, `failed` or
+ * `skipped`.
+ */
 function* readVitest({ testResults }) {
   for (const { name, status, message, assertionResults } of testResults) {
     const file = relative('.', name);
     for (const test of assertionResults) {
-      const outcome = test.status === 'passed' || test.status === 'failed' ? test.status : 'skipped';
+      const outcome =
+        test.status === 'passed' || test.status === 'failed' ? test.status : 'skipped';
       yield { name: `${file}: ${test.fullName}`, outcome, errors: test.failureMessages };
     }
     // The file could not be loaded, or one of its hooks has failed.
@@ -21,7 +26,8 @@ function* readVitest({ testResults }) {
 }
 
 function* readPlaywright({ errors = [], specs = [], suites = [] }) {
-  for (const { message } of errors) yield { name: 'Playwright', outcome: 'failed', errors: [message] };
+  for (const { message } of errors)
+    yield { name: 'Playwright', outcome: 'failed', errors: [message] };
   for (const { file, line, title, tests } of specs)
     for (const { projectName, status, results } of tests) {
       const outcome = { expected: 'passed', skipped: 'skipped' }[status] ?? 'failed';
@@ -42,8 +48,14 @@ const tests = process.argv.slice(2).flatMap(readReport);
 const having = (outcome) => tests.filter((test) => test.outcome === outcome);
 for (const { name, errors } of having('failed')) {
   const lines = stripVTControlCharacters(errors.join('\n')).split('\n');
-  const shown = lines.filter((line) => line.trim() !== '' && !/^\s+at .*(node_modules|node:)/.test(line)).slice(0, maxLinesOfFailure);
+  const shown = lines
+    .filter((line) => line.trim() !== '' && !/^\s+at .*(node_modules|node:)/.test(line))
+    .slice(0, maxLinesOfFailure);
   console.log([`\nFAILED ${name}`, ...shown].join('\n    '));
 }
-console.log(['passed', 'failed', 'skipped'].map((outcome) => `${having(outcome).length} ${outcome}`).join(', '));
+console.log(
+  ['passed', 'failed', 'skipped']
+    .map((outcome) => `${having(outcome).length} ${outcome}`)
+    .join(', '),
+);
 process.exitCode = having('failed').length === 0 ? 0 : 1;

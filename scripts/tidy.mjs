@@ -1,5 +1,6 @@
-// Project rules that no linter checks: no floating tasks, and nothing asynchronous or engine-dependent in simulated code. A store of the page
-// changes only in its own file. A floating task is a generator that is never run: `host.clock.sleep(5)` without `yield*`.
+// Project rules that no linter checks: no floating tasks, and nothing asynchronous or
+// engine-dependent in simulated code. A store of the page changes only in its own file. A floating
+// task is a generator that is never run: `host.clock.sleep(5)` without `yield*`.
 import ts from 'typescript';
 import { readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
@@ -29,33 +30,59 @@ function isTask(type) {
   return type.symbol?.name === 'Generator';
 }
 
-/** Whether this is `a < b ? -1 : 1` in a comparator. It never says "equal", so each engine orders ties in its own way. */
+/**
+ * Whether this is `a < b ? -1 : 1` in a comparator. It never says "equal", so each engine orders
+ * ties in its own way.
+ */
 function ignoresTies(node) {
-  if (!ts.isConditionalExpression(node) || ![node.whenTrue, node.whenFalse].every((side) => /^-?1$/.test(side.getText()))) return false;
+  if (
+    !ts.isConditionalExpression(node) ||
+    ![node.whenTrue, node.whenFalse].every((side) => /^-?1$/.test(side.getText()))
+  )
+    return false;
   const method = ts.findAncestor(node, ts.isFunctionLike)?.parent.expression?.name?.text;
   return / [<>]=? /.test(node.condition.getText()) && (method === 'sort' || method === 'toSorted');
 }
 
 function visit(file, node) {
-  if (ignoresTies(node)) report(file, node, 'the order of ties depends on the engine: use ascending() of api/meta/order.ts');
+  if (ignoresTies(node))
+    report(
+      file,
+      node,
+      'the order of ties depends on the engine: use ascending() of api/meta/order.ts',
+    );
   if (ts.isExpressionStatement(node)) {
     let expression = node.expression;
     if (ts.isVoidExpression(expression)) expression = expression.expression;
-    if (!ts.isYieldExpression(expression) && !ts.isBinaryExpression(expression) && isTask(checker.getTypeAtLocation(expression)))
+    if (
+      !ts.isYieldExpression(expression) &&
+      !ts.isBinaryExpression(expression) &&
+      isTask(checker.getTypeAtLocation(expression))
+    )
       report(file, node, 'floating task: a generator that nobody runs');
   }
   if (ts.isAwaitExpression(node)) report(file, node, 'await in a simulated room');
-  if (node.modifiers?.some((each) => each.kind === ts.SyntaxKind.AsyncKeyword)) report(file, node, 'async in a simulated room');
+  if (node.modifiers?.some((each) => each.kind === ts.SyntaxKind.AsyncKeyword))
+    report(file, node, 'async in a simulated room');
   if (ts.isPropertyAccessExpression(node) && /^(localeCompare|toLocale\w+)$/.test(node.name.text))
     report(file, node, `${node.name.text} depends on the engine`);
-  if (ts.isIdentifier(node) && node.text === 'Promise' && !ts.isPropertyAccessExpression(node.parent))
+  if (
+    ts.isIdentifier(node) &&
+    node.text === 'Promise' &&
+    !ts.isPropertyAccessExpression(node.parent)
+  )
     report(file, node, 'Promise in a simulated room');
   ts.forEachChild(node, (child) => visit(file, child));
 }
 
 let files = 0;
 for (const file of program.getSourceFiles()) {
-  if (file.isDeclarationFile || file.fileName.includes('node_modules') || file.fileName.includes('/generated/')) continue;
+  if (
+    file.isDeclarationFile ||
+    file.fileName.includes('node_modules') ||
+    file.fileName.includes('/generated/')
+  )
+    continue;
   if (!file.fileName.includes('/src/')) continue;
   files++;
   visit(file, file);
@@ -63,7 +90,9 @@ for (const file of program.getSourceFiles()) {
     !readFileSync(file.fileName, 'utf8').trimStart().startsWith('//') &&
     !readFileSync(file.fileName, 'utf8').trimStart().startsWith('/*')
   )
-    problems.push(`${relative('.', file.fileName)}:1:1 the first line tells a newcomer what the file is for`);
+    problems.push(
+      `${relative('.', file.fileName)}:1:1 the first line tells a newcomer what the file is for`,
+    );
 }
 for (const folder of ['src', 'scripts', 'bench', 'test', 'e2e', 'bin']) {
   for (const name of readdirSync(folder, { recursive: true })) {
@@ -73,10 +102,13 @@ for (const folder of ['src', 'scripts', 'bench', 'test', 'e2e', 'bin']) {
       problems.push(...findDensityProblems(path, readFileSync(path, 'utf8')));
   }
 }
-for (const name of readdirSync('src/ui', { recursive: true }).filter((each) => /(?<!\.test)\.tsx?$/.test(each))) {
+for (const name of readdirSync('src/ui', { recursive: true }).filter((each) =>
+  /(?<!\.test)\.tsx?$/.test(each),
+)) {
   const text = readFileSync(`src/ui/${name}`, 'utf8');
   for (const [, store] of text.matchAll(/(\w+Store)\.setState\(/g))
-    if (!text.includes(`const ${store} =`)) problems.push(`src/ui/${name} writes to ${store}: call an action of the store's own file`);
+    if (!text.includes(`const ${store} =`))
+      problems.push(`src/ui/${name} writes to ${store}: call an action of the store's own file`);
 }
 if (files === 0) problems.push('no files were looked at');
 for (const problem of problems) console.log(problem);

@@ -2,7 +2,8 @@
 import { expect, it } from 'vitest';
 import { runCommand } from './testing/run-command.ts';
 
-// TypeScript 7 checks six times faster. tidy.mjs and the import rules still need the JavaScript API of version 6.
+// TypeScript 7 checks six times faster. tidy.mjs and the import rules still need the JavaScript API
+// of version 6.
 const tsc = 'node node_modules/typescript-7/bin/tsc';
 
 it.each([

@@ -1,8 +1,10 @@
-// Random clusters under random faults, watched by all checkers. A failure prints the command that replays its seed.
-// `npm run test:long` plays 10,000 seeds.
+// Random clusters under random faults, watched by all checkers. A failure prints the command that
+// replays its seed. `npm run test:long` plays 10,000 seeds.
 import { expect, it } from 'vitest';
 import { runCommand } from './testing/run-command.ts';
 
 it('60 seeds', async () => {
-  expect(await runCommand('npm run -s simulate -- --seeds 1..60 --mixed --minutes 0.75 --jobs 1')).toMatch(/^60 seeds/m);
+  expect(
+    await runCommand('npm run -s simulate -- --seeds 1..60 --mixed --minutes 0.75 --jobs 1'),
+  ).toMatch(/^60 seeds/m);
 });

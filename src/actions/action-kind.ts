@@ -3,7 +3,10 @@ import type * as v from 'valibot';
 import type { World } from '#kernel/world.ts';
 import type { Refusal } from './refusal.ts';
 
-/** An i18next template in both languages: `{{machine}}` is a parameter, `{{machine, 을}}` adds the Korean particle that fits. */
+/**
+ * An i18next template in both languages: `{{machine}}` is a parameter, `{{machine, 을}}` adds the
+ * Korean particle that fits.
+ */
 export interface Text {
   readonly en: string;
   readonly ko: string;
@@ -37,14 +40,22 @@ export interface MenuEntry<Action, Key = string> {
   readonly actions: readonly Action[];
 }
 
-export type ActionOf<Kind extends { readonly schema: v.GenericSchema }> = v.InferOutput<Kind['schema']>;
+export type ActionOf<Kind extends { readonly schema: v.GenericSchema }> = v.InferOutput<
+  Kind['schema']
+>;
 
 /** `Other` is the action of another kind that `undo` or `menu` returns. */
 export interface ActionKind<Schema extends v.GenericSchema, Texts, Other = never> {
-  /** The action as plain data; its field `do` names the kind. Links and saved runs hold this form, so it must stay compatible. */
+  /**
+   * The action as plain data; its field `do` names the kind. Links and saved runs hold this form,
+   * so it must stay compatible.
+   */
   readonly schema: Schema;
   readonly texts: Texts;
-  /** Says why the action is impossible now. If the action has a field `machine`, that machine is known to exist. */
+  /**
+   * Says why the action is impossible now. If the action has a field `machine`, that machine is
+   * known to exist.
+   */
   validate?(world: World, action: v.InferOutput<Schema>): Refusal | undefined;
   apply(world: World, action: v.InferOutput<Schema>): void;
   /** The action that ends this fault. */

@@ -25,18 +25,28 @@ const sleeper: Program = {
   },
 };
 
-const spares = { nextName: () => 'm2', take: () => ({ name: 'm2', address: '10.0.0.2' }), isRemovable: () => false };
+const spares = {
+  nextName: () => 'm2',
+  take: () => ({ name: 'm2', address: '10.0.0.2' }),
+  isRemovable: () => false,
+};
 
 function start(): World {
   const world = createWorld({ seed: 1, programs: [sleeper, { ...sleeper, name: 'sh' }], spares });
   world
-    .addMachine({ name: machine, address: '10.0.0.1', units: [{ program: 'etcd' }], files: { '/var/lib/etcd/member/wal/0.wal': 'log' } })
+    .addMachine({
+      name: machine,
+      address: '10.0.0.1',
+      units: [{ program: 'etcd' }],
+      files: { '/var/lib/etcd/member/wal/0.wal': 'log' },
+    })
     .powerOn();
   world.run(5000);
   return world;
 }
 
-const parametersOf = (text = '') => [...text.matchAll(/\{\{(\w+)/g)].map((match) => match[1]).sort();
+const parametersOf = (text = '') =>
+  [...text.matchAll(/\{\{(\w+)/g)].map((match) => match[1]).sort();
 
 function perform(world: World, action: Action): void {
   v.parse(v.variant('do', actionSchemas), action);
@@ -47,7 +57,9 @@ function perform(world: World, action: Action): void {
 }
 
 it('kinds.ts lists every file of kinds/', () => {
-  expect(Object.keys(kinds)).toHaveLength(readdirSync('src/actions/kinds').filter((file) => !file.endsWith('.test.ts')).length);
+  expect(Object.keys(kinds)).toHaveLength(
+    readdirSync('src/actions/kinds').filter((file) => !file.endsWith('.test.ts')).length,
+  );
 });
 
 it('texts have unique keys and the same parameters in both languages', () => {

@@ -6,7 +6,10 @@ import type { ActionKind, Mark, MenuEntry, MenuTarget, Text } from './action-kin
 import { requireMachine } from './checks.ts';
 import * as kinds from './kinds.ts';
 
-/** One thing that a person or a fault schedule does to a world. It is plain data, so a run can record and replay it. */
+/**
+ * One thing that a person or a fault schedule does to a world. It is plain data, so a run can
+ * record and replay it.
+ */
 export type Action = Readonly<v.InferOutput<(typeof kinds)[keyof typeof kinds]['schema']>>;
 
 type AnyKind = ActionKind<v.GenericSchema<unknown, Action>, Readonly<Record<string, Text>>>;
@@ -40,9 +43,13 @@ export function applyAction(world: World, action: Action): void {
   kindOf(action).apply(world, action);
 }
 
-/** The actions that end these faults now. Skips faults that cannot be undone or have already ended. */
+/**
+ * The actions that end these faults now. Skips faults that cannot be undone or have already ended.
+ */
 export function undoActions(world: World, actions: readonly Action[]): readonly Action[] {
-  return actions.flatMap((action) => kindOf(action).undo?.(action) ?? []).filter((undo) => validateAction(world, undo) === undefined);
+  return actions
+    .flatMap((action) => kindOf(action).undo?.(action) ?? [])
+    .filter((undo) => validateAction(world, undo) === undefined);
 }
 
 /** Call this before `applyAction`: it may read state that the action destroys. */

@@ -20,12 +20,14 @@ export interface Download {
 }
 
 /**
- * Everything a person can do to the cluster. Each one is recorded. Those with a shell line are run there, so the line is what is recorded.
+ * Everything a person can do to the cluster. Each one is recorded. Those with a shell line are run
+ * there, so the line is what is recorded.
  */
 export type Command =
   /**
-   * A line typed (or a button's equivalent) in a machine's shell. `stdin` feeds it (`kubectl apply -f -`); `file` is saved first, as an
-   * editor would (`kubectl apply -f web.yaml`); `downloads` answer the addresses in it.
+   * A line typed (or a button's equivalent) in a machine's shell. `stdin` feeds it
+   * (`kubectl apply -f -`); `file` is saved first, as an editor would
+   * (`kubectl apply -f web.yaml`); `downloads` answer the addresses in it.
    */
   | (TerminalPlace & {
       readonly do: 'run';
@@ -36,21 +38,37 @@ export type Command =
     })
   /** Keyboard input for the foreground process of that shell. */
   | (TerminalPlace & { readonly do: 'input'; readonly text: string })
-  /** Ctrl-C, which a program may catch or pass on. With `isForced` the foreground process is killed. */
+  /**
+   * Ctrl-C, which a program may catch or pass on. With `isForced` the foreground process is killed.
+   */
   | (TerminalPlace & { readonly do: 'interrupt'; readonly isForced?: true })
-  /** The user writes `text` in the editor that a program opened (`edit` of TerminalOutput), and closes it unless it `staysOpen`. */
-  | { readonly do: 'edit'; readonly machine: string; readonly editor: number; readonly text?: string; readonly staysOpen?: true }
+  /**
+   * The user writes `text` in the editor that a program opened (`edit` of TerminalOutput), and
+   * closes it unless it `staysOpen`.
+   */
+  | {
+      readonly do: 'edit';
+      readonly machine: string;
+      readonly editor: number;
+      readonly text?: string;
+      readonly staysOpen?: true;
+    }
   | { readonly do: 'save'; readonly machine: string; readonly files: readonly HomeFile[] }
   /** What a real webhook answered to the relay's call number `id`. */
   | {
       readonly do: 'webhook-answer';
       readonly id: number;
-      readonly answer: { readonly status: number; readonly body: string } | { readonly error: string };
+      readonly answer:
+        | { readonly status: number; readonly body: string }
+        | { readonly error: string };
     }
   | Action
   | ExternalCommand;
 
-/** Commands of external clients, sent through the API proxy. `id` is unique within the run and identifies the request's stream. */
+/**
+ * Commands of external clients, sent through the API proxy. `id` is unique within the run and
+ * identifies the request's stream.
+ */
 export type ExternalCommand =
   | { readonly do: 'request'; readonly id: number; readonly request: ExternalRequestHead }
   /** The client sends data on an open stream. */
@@ -71,15 +89,24 @@ export interface ExternalRequestHead {
   readonly query: readonly (readonly [string, string])[];
   /** Names in lower case. */
   readonly headers: Readonly<Record<string, string>>;
-  /** The body as received; see `content-type`. Protobuf is converted to JSON. An undecodable body is in `bytes`, as base64. */
+  /**
+   * The body as received; see `content-type`. Protobuf is converted to JSON. An undecodable body is
+   * in `bytes`, as base64.
+   */
   readonly body?: string;
   readonly bytes?: string;
   readonly unread?: UnreadBody;
-  /** The certificate that the client showed and whose key it holds: the one in the laptop's kubeconfig, or PEM text. */
+  /**
+   * The certificate that the client showed and whose key it holds: the one in the laptop's
+   * kubeconfig, or PEM text.
+   */
   readonly certificate?: string;
 }
 
-/** A terminal's text and its end, a window's size, or for a forwarded port a part of a TLS handshake, an HTTP request or other text. */
+/**
+ * A terminal's text and its end, a window's size, or for a forwarded port a part of a TLS
+ * handshake, an HTTP request or other text.
+ */
 export interface ExternalData {
   readonly stdin?: string;
   readonly eof?: true;

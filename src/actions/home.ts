@@ -3,4 +3,5 @@
 export const home = '/root';
 
 /** Whether the name is a plain path that stays below the home folder. */
-export const isHomeName = (name: string): boolean => !/[\0-\x1f]/.test(name) && name.split('/').every((part) => !/^\.{0,2}$/.test(part));
+export const isHomeName = (name: string): boolean =>
+  !/[\0-\x1f]/.test(name) && name.split('/').every((part) => !/^\.{0,2}$/.test(part));

@@ -1,4 +1,5 @@
-// The definition of a run: a cluster's settings, a seed, and the commands that a person gave. Plain data; links and saved work hold it.
+// The definition of a run: a cluster's settings, a seed, and the commands that a person gave. Plain
+// data; links and saved work hold it.
 import type { Command } from './command.ts';
 
 export const protocolVersion = 1;
@@ -37,7 +38,9 @@ export interface Run {
   readonly equipped?: boolean;
   readonly proxyMode?: (typeof proxyModes)[number];
   readonly runtime?: (typeof runtimeNames)[number];
-  /** The control plane machines relay these loopback ports to the user's own machine (decision 530). */
+  /**
+   * The control plane machines relay these loopback ports to the user's own machine (decision 530).
+   */
   readonly webhookPorts?: readonly number[];
   /** Overrides the preset. `simulate` uses it in links to a seed. */
   readonly shape?: ClusterShape;
@@ -56,7 +59,11 @@ export interface ClusterShape {
   readonly etcdMachines?: number;
   readonly workers: number;
   /** Names and sizes of the first workers, for the copy of a real cluster. */
-  readonly workerPlans?: readonly { readonly name: string; readonly cores: number; readonly memoryBytes: number }[];
+  readonly workerPlans?: readonly {
+    readonly name: string;
+    readonly cores: number;
+    readonly memoryBytes: number;
+  }[];
   /** Masters, etcd machines and workers are spread over so many zones, in turn. Default 1. */
   readonly zones?: number;
   /** One way, between zones. Default 2. */

@@ -1,9 +1,13 @@
-// The declaration of a kind: everything that the API server, kubectl and the editor need to know about it.
+// The declaration of a kind: everything that the API server, kubectl and the editor need to know
+// about it.
 import type { Decoded } from './meta/decode.ts';
 import type { ApiObject, Json } from './meta/object.ts';
 import type { PatchSchema } from './meta/patch/schema.ts';
 
-/** A field problem, printed as `spec.replicas: Invalid value: -1: must be greater than or equal to 0`. */
+/**
+ * A field problem, printed as `spec.replicas: Invalid value: -1: must be greater than or equal to
+ * 0`.
+ */
 export interface FieldError {
   readonly type:
     | 'Required'
@@ -19,7 +23,10 @@ export interface FieldError {
   /** `spec.template.spec.containers[0].name` */
   readonly field: string;
   readonly value?: Json | undefined;
-  /** How the value is printed, where that is not its JSON (Go's own dump of an internal struct); '' leaves it out. */
+  /**
+   * How the value is printed, where that is not its JSON (Go's own dump of an internal struct); ''
+   * leaves it out.
+   */
   readonly valueText?: string;
   readonly detail: string;
   /** For NotSupported: the allowed values. */
@@ -47,7 +54,11 @@ export interface CustomKind {
   readonly listKind: string;
   /** The schema as OpenAPI shows it, of the whole object. */
   readonly openApi: (dialect: 'v2' | 'v3') => Readonly<Record<string, unknown>>;
-  readonly scale?: { readonly specReplicasPath: string; readonly statusReplicasPath: string; readonly labelSelectorPath?: string };
+  readonly scale?: {
+    readonly specReplicasPath: string;
+    readonly statusReplicasPath: string;
+    readonly labelSelectorPath?: string;
+  };
   /** A warning that is sent with every response. */
   readonly deprecation?: string;
 }
@@ -71,10 +82,22 @@ export interface KindDeclaration<T extends ApiObject = ApiObject> {
   readonly defaults: (object: T) => T;
   /** `warn` receives non-fatal problems: unchanged invalid values, and advice. */
   readonly validate: (object: T, warn?: (text: string) => void) => readonly FieldError[];
-  readonly validateUpdate?: (object: T, old: T, warn?: (text: string) => void) => readonly FieldError[];
+  readonly validateUpdate?: (
+    object: T,
+    old: T,
+    warn?: (text: string) => void,
+  ) => readonly FieldError[];
   /** Checks of an update through a subresource (`status`, `approval`...). */
-  readonly validateSubresourceUpdate?: (subresource: string, object: T, old: T, warn?: (text: string) => void) => readonly FieldError[];
-  /** Resets the fields that a client may not set through the main resource, such as status and generation. Pure. */
+  readonly validateSubresourceUpdate?: (
+    subresource: string,
+    object: T,
+    old: T,
+    warn?: (text: string) => void,
+  ) => readonly FieldError[];
+  /**
+   * Resets the fields that a client may not set through the main resource, such as status and
+   * generation. Pure.
+   */
   readonly prepareForCreate?: (object: T, warn?: (text: string) => void) => T;
   readonly prepareForUpdate?: (object: T, old: T) => T;
   readonly prepareForStatusUpdate?: (object: T, old: T) => T;

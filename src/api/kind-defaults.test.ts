@@ -12,15 +12,24 @@ describe('defaults', () => {
         replicas: 1,
         revisionHistoryLimit: 10,
         progressDeadlineSeconds: 600,
-        strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: '25%', maxUnavailable: '25%' } },
-        template: { spec: { restartPolicy: 'Always', containers: [{ imagePullPolicy: 'IfNotPresent' }] } },
+        strategy: {
+          type: 'RollingUpdate',
+          rollingUpdate: { maxSurge: '25%', maxUnavailable: '25%' },
+        },
+        template: {
+          spec: { restartPolicy: 'Always', containers: [{ imagePullPolicy: 'IfNotPresent' }] },
+        },
       },
       status: {},
     });
-    expect(make('apps/v1', 'Deployment', { spec: workload })).not.toHaveProperty('spec.template.spec.enableServiceLinks');
+    expect(make('apps/v1', 'Deployment', { spec: workload })).not.toHaveProperty(
+      'spec.template.spec.enableServiceLinks',
+    );
   });
   it('of a service', () => {
-    expect(make('v1', 'Service', { spec: { type: 'LoadBalancer', ports: [{ port: 80 }] } })).toMatchObject({
+    expect(
+      make('v1', 'Service', { spec: { type: 'LoadBalancer', ports: [{ port: 80 }] } }),
+    ).toMatchObject({
       spec: {
         sessionAffinity: 'None',
         internalTrafficPolicy: 'Cluster',
@@ -32,7 +41,9 @@ describe('defaults', () => {
     });
   });
   it('of a job: its pods carry its uid', () => {
-    expect(make('batch/v1', 'Job', { spec: { template: template({}, { restartPolicy: 'Never' }) } })).toMatchObject({
+    expect(
+      make('batch/v1', 'Job', { spec: { template: template({}, { restartPolicy: 'Never' }) } }),
+    ).toMatchObject({
       spec: {
         completions: 1,
         parallelism: 1,
@@ -40,7 +51,15 @@ describe('defaults', () => {
         completionMode: 'NonIndexed',
         suspend: false,
         selector: { matchLabels: { 'batch.kubernetes.io/controller-uid': 'u' } },
-        template: { metadata: { labels: { 'job-name': 'web', 'batch.kubernetes.io/job-name': 'web', 'controller-uid': 'u' } } },
+        template: {
+          metadata: {
+            labels: {
+              'job-name': 'web',
+              'batch.kubernetes.io/job-name': 'web',
+              'controller-uid': 'u',
+            },
+          },
+        },
       },
     });
   });
@@ -53,14 +72,20 @@ describe('defaults', () => {
       'batch.kubernetes.io/controller-uid': 'u',
       'batch.kubernetes.io/job-name': 'web',
     });
-    expect(make('batch/v1', 'Job', { metadata: { labels: { app: 'a' } }, spec }).metadata.labels).toEqual({ app: 'a' });
+    expect(
+      make('batch/v1', 'Job', { metadata: { labels: { app: 'a' } }, spec }).metadata.labels,
+    ).toEqual({ app: 'a' });
   });
   it('of a daemon set: how often its template changed is counted in an annotation', () => {
     const name = 'deprecated.daemonset.template.generation';
     const set = make('apps/v1', 'DaemonSet', { spec: workload });
     const next = (spec: object): unknown =>
       findKind('apps/v1', 'DaemonSet')?.prepareForUpdate?.(
-        { ...set, metadata: { name: 'web' }, spec: { ...(set as unknown as { spec: object }).spec, ...spec } } as unknown as ApiObject,
+        {
+          ...set,
+          metadata: { name: 'web' },
+          spec: { ...(set as unknown as { spec: object }).spec, ...spec },
+        } as unknown as ApiObject,
         set,
       ).metadata.annotations?.[name];
     expect([
@@ -70,7 +95,10 @@ describe('defaults', () => {
     ]).toEqual(['1', '1', '2']);
   });
   it('of secrets: stringData becomes data', () => {
-    expect(make('v1', 'Secret', { stringData: { a: 'b' } })).toMatchObject({ type: 'Opaque', data: { a: 'Yg==' } });
+    expect(make('v1', 'Secret', { stringData: { a: 'b' } })).toMatchObject({
+      type: 'Opaque',
+      data: { a: 'Yg==' },
+    });
   });
   it('are idempotent', () => {
     for (const [apiVersion, kind, spec] of [
@@ -91,7 +119,10 @@ describe('lines of kubectl get', () => {
   const row = (apiVersion: string, kind: string, parts: Parts): unknown =>
     findKind(apiVersion, kind)?.row(
       {
-        ...make(apiVersion, kind, { ...parts, metadata: { creationTimestamp: '2023-11-14T22:13:20Z', ...parts.metadata } }),
+        ...make(apiVersion, kind, {
+          ...parts,
+          metadata: { creationTimestamp: '2023-11-14T22:13:20Z', ...parts.metadata },
+        }),
         ...(parts['status'] === undefined ? {} : { status: parts['status'] }),
       } as ApiObject,
       now,
@@ -100,7 +131,10 @@ describe('lines of kubectl get', () => {
     [
       'apps/v1',
       'Deployment',
-      { spec: { ...workload, replicas: 3 }, status: { readyReplicas: 2, updatedReplicas: 3, availableReplicas: 2 } },
+      {
+        spec: { ...workload, replicas: 3 },
+        status: { readyReplicas: 2, updatedReplicas: 3, availableReplicas: 2 },
+      },
       ['web', '2/3', 3, 2, '10m', 'a', 'nginx:1.27', 'app=web'],
     ],
     [
@@ -135,15 +169,36 @@ describe('lines of kubectl get', () => {
           nodeInfo: { kubeletVersion: 'v1.36.2' },
         },
       },
-      ['web', 'Ready,SchedulingDisabled', 'control-plane', '10m', 'v1.36.2', '1.2.3.4', '<none>', '<unknown>', '<unknown>', '<unknown>'],
+      [
+        'web',
+        'Ready,SchedulingDisabled',
+        'control-plane',
+        '10m',
+        'v1.36.2',
+        '1.2.3.4',
+        '<none>',
+        '<unknown>',
+        '<unknown>',
+        '<unknown>',
+      ],
     ],
     [
       'batch/v1',
       'CronJob',
-      { spec: { schedule: '*/5 * * * *', jobTemplate: { spec: { template: template({}, { restartPolicy: 'Never' }) } } } },
+      {
+        spec: {
+          schedule: '*/5 * * * *',
+          jobTemplate: { spec: { template: template({}, { restartPolicy: 'Never' }) } },
+        },
+      },
       ['web', '*/5 * * * *', '<none>', 'False', 0, '<none>', '10m', 'a', 'nginx:1.27', '<none>'],
     ],
-    ['networking.k8s.io/v1', 'Ingress', { spec: { rules: [{ host: 'example.com' }] } }, ['web', '<none>', 'example.com', '', '80', '10m']],
+    [
+      'networking.k8s.io/v1',
+      'Ingress',
+      { spec: { rules: [{ host: 'example.com' }] } },
+      ['web', '<none>', 'example.com', '', '80', '10m'],
+    ],
     [
       'v1',
       'Event',
@@ -162,7 +217,14 @@ describe('lines of kubectl get', () => {
     [
       'v1',
       'Endpoints',
-      { subsets: [{ addresses: [{ ip: '1' }, { ip: '2' }, { ip: '3' }, { ip: '4' }], ports: [{ port: 80 }] }] },
+      {
+        subsets: [
+          {
+            addresses: [{ ip: '1' }, { ip: '2' }, { ip: '3' }, { ip: '4' }],
+            ports: [{ port: 80 }],
+          },
+        ],
+      },
       ['web', '1:80,2:80,3:80 + 1 more...', '10m'],
     ],
     [
@@ -172,5 +234,7 @@ describe('lines of kubectl get', () => {
       ['web', 'pods: 1/2', 'limits.cpu: 0/1', '10m'],
     ],
   ];
-  it.each(rows)('%s %s', (apiVersion, kind, parts, expected) => expect(row(apiVersion, kind, parts)).toEqual(expected));
+  it.each(rows)('%s %s', (apiVersion, kind, parts, expected) =>
+    expect(row(apiVersion, kind, parts)).toEqual(expected),
+  );
 });

@@ -1,4 +1,5 @@
-// Declares a kind, adding the behaviour that most kinds share: metadata checks, a separate status, generation and columns.
+// Declares a kind, adding the behaviour that most kinds share: metadata checks, a separate status,
+// generation and columns.
 import { merged } from './meta/merged.ts';
 import type { Column, FieldError, KindDeclaration } from './contract.ts';
 import { definedFields } from './meta/defined-fields.ts';
@@ -8,9 +9,23 @@ import { findDefinition } from './meta/structure.ts';
 import type { ApiObject, Json } from './meta/object.ts';
 import { validateMetadata, validateMetadataUpdate } from './validation/metadata.ts';
 
-const allVerbs = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'] as const;
+const allVerbs = [
+  'create',
+  'delete',
+  'deletecollection',
+  'get',
+  'list',
+  'patch',
+  'update',
+  'watch',
+] as const;
 
-export const column = (name: string, type: Column['type'] = 'string', priority: 0 | 1 = 0, format?: string): Column => ({
+export const column = (
+  name: string,
+  type: Column['type'] = 'string',
+  priority: 0 | 1 = 0,
+  format?: string,
+): Column => ({
   name,
   type,
   ...(format === undefined ? {} : { format }),
@@ -19,16 +34,20 @@ export const column = (name: string, type: Column['type'] = 'string', priority: 
 });
 
 /**
- * `columns('Name Status Age', 'Selector')`: texts shown always, and with -o wide; underscores are spaces; `Data#` is an integer,
- * `Suspend?` a boolean, `Created_At@` a date.
+ * `columns('Name Status Age', 'Selector')`: texts shown always, and with -o wide; underscores are
+ * spaces; `Data#` is an integer, `Suspend?` a boolean, `Created_At@` a date.
  */
 export function columns(always: string, wide = ''): readonly Column[] {
   const read = (word: string, priority: 0 | 1): Column => {
-    const type = ({ '#': 'integer', '?': 'boolean', '@': 'date' } as const)[word.slice(-1)] ?? 'string';
+    const type =
+      ({ '#': 'integer', '?': 'boolean', '@': 'date' } as const)[word.slice(-1)] ?? 'string';
     const name = (type === 'string' ? word : word.slice(0, -1)).replace(/_/g, ' ');
     return column(name, type, priority, name === 'Name' ? 'name' : undefined);
   };
-  return [...always.split(' ').map((word) => read(word, 0)), ...(wide === '' ? [] : wide.split(' ').map((word) => read(word, 1)))];
+  return [
+    ...always.split(' ').map((word) => read(word, 0)),
+    ...(wide === '' ? [] : wide.split(' ').map((word) => read(word, 1))),
+  ];
 }
 
 export interface KindParts<T extends ApiObject> {
@@ -50,7 +69,11 @@ export interface KindParts<T extends ApiObject> {
   readonly validate?: (object: T) => readonly FieldError[];
   /** Given the next and the old object; `validate` of the next is not called for it. */
   readonly validateUpdate?: (object: T, old: T) => readonly FieldError[];
-  readonly validateSubresourceUpdate?: (subresource: string, object: T, old: T) => readonly FieldError[];
+  readonly validateSubresourceUpdate?: (
+    subresource: string,
+    object: T,
+    old: T,
+  ) => readonly FieldError[];
   /** Validates a status update. Those are frequent, so keep the valid case fast. */
   readonly validateStatus?: (object: T, old: T) => readonly FieldError[];
   /** metadata.generation counts changes of everything but metadata and status. */
@@ -79,7 +102,9 @@ function sameContent(a: ApiObject, b: ApiObject): boolean {
 }
 
 function withGeneration<T extends ApiObject>(object: T, generation: number): T {
-  return object.metadata.generation === generation ? object : { ...object, metadata: { ...object.metadata, generation } };
+  return object.metadata.generation === generation
+    ? object
+    : { ...object, metadata: { ...object.metadata, generation } };
 }
 
 const defaultColumns = columns('Name Created_At@');
@@ -91,7 +116,11 @@ function hasSpec(definition: string): boolean {
 }
 
 /** Groups whose objects' metadata the real server checks without the core API's additions. */
-const genericMetadata: ReadonlySet<string> = new Set(['admissionregistration.k8s.io', 'apiextensions.k8s.io', 'apiregistration.k8s.io']);
+const genericMetadata: ReadonlySet<string> = new Set([
+  'admissionregistration.k8s.io',
+  'apiextensions.k8s.io',
+  'apiregistration.k8s.io',
+]);
 
 export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDeclaration<T> {
   const namespaced = parts.namespaced ?? true;
@@ -102,7 +131,11 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
   const counted = parts.generation ?? false;
   const ownDefaults = parts.defaults ?? ((object: T) => object);
   const defaults = (object: T): T =>
-    ownDefaults((object as AnyObject).spec === undefined && hasSpec(parts.definition) ? { ...object, spec: {} } : object);
+    ownDefaults(
+      (object as AnyObject).spec === undefined && hasSpec(parts.definition)
+        ? { ...object, spec: {} }
+        : object,
+    );
   const finalizers = genericMetadata.has(parts.group ?? '') ? 'any-name' : 'standard';
   const validate = (object: T): readonly FieldError[] => [
     ...validateMetadata(object.metadata, nameRule, namespaced, 'metadata', finalizers),
@@ -139,7 +172,9 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     if (counted === false) return next;
     const before = old.metadata.generation ?? 0;
     const changed =
-      !sameContent(next, old) || (counted === 'and-annotations' && !sameJson(next.metadata.annotations, old.metadata.annotations));
+      !sameContent(next, old) ||
+      (counted === 'and-annotations' &&
+        !sameJson(next.metadata.annotations, old.metadata.annotations));
     return withGeneration(next, changed ? before + 1 : before);
   };
   const prepareForStatusUpdate = (object: T, old: T): T => {
@@ -147,7 +182,9 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     const next = {
       ...old,
       metadata: object.metadata,
-      ...((object as AnyObject).status === undefined ? {} : { status: (object as AnyObject).status }),
+      ...((object as AnyObject).status === undefined
+        ? {}
+        : { status: (object as AnyObject).status }),
     };
     return parts.prepareForStatusUpdate?.(next, old) ?? next;
   };
@@ -173,7 +210,8 @@ export function declareKind<T extends ApiObject>(parts: KindParts<T>): KindDecla
     prepareForUpdate,
     ...definedFields({ prepareForStatusUpdate: hasStatus ? prepareForStatusUpdate : undefined }),
     columns: parts.columns ?? defaultColumns,
-    row: parts.row ?? ((object) => [object.metadata.name, object.metadata.creationTimestamp ?? null]),
+    row:
+      parts.row ?? ((object) => [object.metadata.name, object.metadata.creationTimestamp ?? null]),
     ...definedFields({ selectableFields: parts.selectableFields }),
     nameRule,
   };
@@ -213,5 +251,7 @@ export function mapField<T extends object, K extends keyof T>(
 /** The object without these fields; the same object when it has none of them. */
 export function withoutFields<T extends object>(object: T, ...keys: readonly (keyof T)[]): T {
   if (keys.every((key) => object[key] === undefined)) return object;
-  return Object.fromEntries(Object.entries(object).filter(([key]) => !keys.includes(key as keyof T))) as T;
+  return Object.fromEntries(
+    Object.entries(object).filter(([key]) => !keys.includes(key as keyof T)),
+  ) as T;
 }

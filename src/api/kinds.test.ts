@@ -17,7 +17,9 @@ const updates = (
 ): readonly string[] => {
   const declaration = findKind(apiVersion, kind);
   const before = make(apiVersion, kind, old);
-  let after = declaration?.defaults(next(before as ApiObject & { readonly spec: Record<string, unknown> }) as ApiObject) as ApiObject;
+  let after = declaration?.defaults(
+    next(before as ApiObject & { readonly spec: Record<string, unknown> }) as ApiObject,
+  ) as ApiObject;
   after = declaration?.prepareForUpdate?.(after, before) ?? after;
   return declaration?.validateUpdate?.(after, before).map(formatFieldError) ?? [];
 };
@@ -30,7 +32,9 @@ describe('refusals in Kubernetes’ words', () => {
       'apps/v1',
       'Deployment',
       { spec: { ...workload, template: template({ app: 'b' }) } },
-      ['spec.template.metadata.labels: Invalid value: {"app":"b"}: `selector` does not match template `labels`'],
+      [
+        'spec.template.metadata.labels: Invalid value: {"app":"b"}: `selector` does not match template `labels`',
+      ],
     ],
     [
       'no selector',
@@ -47,7 +51,9 @@ describe('refusals in Kubernetes’ words', () => {
       'apps/v1',
       'Deployment',
       { spec: { ...workload, strategy: { rollingUpdate: { maxSurge: 0, maxUnavailable: 0 } } } },
-      ['spec.strategy.rollingUpdate.maxUnavailable: Invalid value: 0: may not be 0 when `maxSurge` is 0'],
+      [
+        'spec.strategy.rollingUpdate.maxUnavailable: Invalid value: 0: may not be 0 when `maxSurge` is 0',
+      ],
     ],
     [
       'fewer than none',
@@ -70,7 +76,8 @@ describe('refusals in Kubernetes’ words', () => {
       { spec: { ports: [{ port: 99_999 }] } },
       Array.from(
         { length: 2 },
-        (_, at) => `spec.ports[0].${at === 0 ? 'port' : 'targetPort'}: Invalid value: 99999: must be between 1 and 65535, inclusive`,
+        (_, at) =>
+          `spec.ports[0].${at === 0 ? 'port' : 'targetPort'}: Invalid value: 99999: must be between 1 and 65535, inclusive`,
       ),
     ],
     [
@@ -100,14 +107,24 @@ describe('refusals in Kubernetes’ words', () => {
       'a bad minute',
       'batch/v1',
       'CronJob',
-      { spec: { schedule: '61 * * * *', jobTemplate: { spec: { template: template({}, { restartPolicy: 'Never' }) } } } },
+      {
+        spec: {
+          schedule: '61 * * * *',
+          jobTemplate: { spec: { template: template({}, { restartPolicy: 'Never' }) } },
+        },
+      },
       ['spec.schedule: Invalid value: "61 * * * *": end of range (61) above maximum (59): 61'],
     ],
     [
       'three fields of five',
       'batch/v1',
       'CronJob',
-      { spec: { schedule: '* * *', jobTemplate: { spec: { template: template({}, { restartPolicy: 'Never' }) } } } },
+      {
+        spec: {
+          schedule: '* * *',
+          jobTemplate: { spec: { template: template({}, { restartPolicy: 'Never' }) } },
+        },
+      },
       ['spec.schedule: Invalid value: "* * *": expected exactly 5 fields, found 3: [* * *]'],
     ],
     [
@@ -128,7 +145,17 @@ describe('refusals in Kubernetes’ words', () => {
       'an ingress without a path type',
       'networking.k8s.io/v1',
       'Ingress',
-      { spec: { rules: [{ http: { paths: [{ path: '/', backend: { service: { name: 'web', port: { number: 80 } } } }] } }] } },
+      {
+        spec: {
+          rules: [
+            {
+              http: {
+                paths: [{ path: '/', backend: { service: { name: 'web', port: { number: 80 } } } }],
+              },
+            },
+          ],
+        },
+      },
       ['spec.rules[0].http.paths[0].pathType: Required value: pathType must be specified'],
     ],
     [
@@ -157,7 +184,9 @@ describe('refusals in Kubernetes’ words', () => {
       ],
     ],
   ];
-  it.each(rows)('%s', (_, apiVersion, kind, parts, expected) => expect(refusals(apiVersion, kind, parts)).toEqual(expected));
+  it.each(rows)('%s', (_, apiVersion, kind, parts, expected) =>
+    expect(refusals(apiVersion, kind, parts)).toEqual(expected),
+  );
 });
 
 describe('counters that the server maintains', () => {
@@ -171,7 +200,8 @@ describe('counters that the server maintains', () => {
         metadata: { name: 'web' },
         spec: {
           ...workload,
-          template: (first as unknown as { readonly spec: { readonly template: object } }).spec.template,
+          template: (first as unknown as { readonly spec: { readonly template: object } }).spec
+            .template,
           minReadySeconds: 5,
         },
       } as ApiObject,
@@ -181,7 +211,11 @@ describe('counters that the server maintains', () => {
       { ...first, spec: { ...workload, template: template({ app: 'web', b: 'c' }) } } as ApiObject,
       first,
     );
-    expect([first, scaled, rolled].map((set) => set?.metadata.annotations?.[annotation])).toEqual(['1', '1', '2']);
+    expect([first, scaled, rolled].map((set) => set?.metadata.annotations?.[annotation])).toEqual([
+      '1',
+      '1',
+      '2',
+    ]);
   });
 });
 
@@ -210,23 +244,48 @@ describe('immutable fields', () => {
   it('the role of a binding', () => {
     const ref = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'a' };
     expect(
-      updates('rbac.authorization.k8s.io/v1', 'RoleBinding', { roleRef: ref }, (old) => ({ ...old, roleRef: { ...ref, name: 'b' } })),
-    ).toEqual(['roleRef: Invalid value: {"APIGroup":"rbac.authorization.k8s.io","Kind":"Role","Name":"b"}: cannot change roleRef']);
+      updates('rbac.authorization.k8s.io/v1', 'RoleBinding', { roleRef: ref }, (old) => ({
+        ...old,
+        roleRef: { ...ref, name: 'b' },
+      })),
+    ).toEqual([
+      'roleRef: Invalid value: {"APIGroup":"rbac.authorization.k8s.io","Kind":"Role","Name":"b"}: cannot change roleRef',
+    ]);
   });
   it('a job’s mode', () => {
-    const spec = { completions: 5, completionMode: 'Indexed', template: template({}, { restartPolicy: 'Never' }) };
-    expect(updates('batch/v1', 'Job', { spec }, (old) => ({ ...old, spec: { ...old.spec, completionMode: 'NonIndexed' } }))).toEqual([
-      'spec.completionMode: Invalid value: "NonIndexed": field is immutable',
-    ]);
+    const spec = {
+      completions: 5,
+      completionMode: 'Indexed',
+      template: template({}, { restartPolicy: 'Never' }),
+    };
+    expect(
+      updates('batch/v1', 'Job', { spec }, (old) => ({
+        ...old,
+        spec: { ...old.spec, completionMode: 'NonIndexed' },
+      })),
+    ).toEqual(['spec.completionMode: Invalid value: "NonIndexed": field is immutable']);
   });
   it('a frozen config map', () => {
-    expect(updates('v1', 'ConfigMap', { immutable: true, data: { a: 'b' } }, (old) => ({ ...old, data: { a: 'c' } }))).toEqual([
-      'data: Forbidden: field is immutable when `immutable` is set',
-    ]);
+    expect(
+      updates('v1', 'ConfigMap', { immutable: true, data: { a: 'b' } }, (old) => ({
+        ...old,
+        data: { a: 'c' },
+      })),
+    ).toEqual(['data: Forbidden: field is immutable when `immutable` is set']);
   });
   it('a service may change its type, which drops the fields of the old type', () => {
-    const spec = { type: 'NodePort', ports: [{ port: 80, nodePort: 30_080 }], clusterIP: '10.96.0.5', clusterIPs: ['10.96.0.5'] };
-    expect(updates('v1', 'Service', { spec }, (old) => ({ ...old, spec: { ...old.spec, type: 'ClusterIP' } }))).toEqual([]);
+    const spec = {
+      type: 'NodePort',
+      ports: [{ port: 80, nodePort: 30_080 }],
+      clusterIP: '10.96.0.5',
+      clusterIPs: ['10.96.0.5'],
+    };
+    expect(
+      updates('v1', 'Service', { spec }, (old) => ({
+        ...old,
+        spec: { ...old.spec, type: 'ClusterIP' },
+      })),
+    ).toEqual([]);
     expect(
       updates('v1', 'Service', { spec }, (old) => ({
         ...old,
@@ -236,17 +295,30 @@ describe('immutable fields', () => {
   });
   it('an update may omit allocated values', () => {
     const spec = { ports: [{ port: 80 }], clusterIP: 'None', clusterIPs: ['None'] };
-    expect(updates('v1', 'Service', { spec }, (old) => ({ ...old, spec: { ports: [{ port: 81 }], clusterIP: 'None' } }))).toEqual([]);
-    expect(updates('v1', 'Service', { spec }, (old) => ({ ...old, spec: { ports: [{ port: 81 }] } }))).toEqual([]);
-    expect(updates('v1', 'Service', { spec }, (old) => ({ ...old, spec: { ports: [{ port: 81 }], clusterIP: '10.96.0.5' } }))).toEqual([
-      'spec.clusterIPs[0]: Invalid value: ["10.96.0.5"]: may not change once set',
-    ]);
+    expect(
+      updates('v1', 'Service', { spec }, (old) => ({
+        ...old,
+        spec: { ports: [{ port: 81 }], clusterIP: 'None' },
+      })),
+    ).toEqual([]);
+    expect(
+      updates('v1', 'Service', { spec }, (old) => ({ ...old, spec: { ports: [{ port: 81 }] } })),
+    ).toEqual([]);
+    expect(
+      updates('v1', 'Service', { spec }, (old) => ({
+        ...old,
+        spec: { ports: [{ port: 81 }], clusterIP: '10.96.0.5' },
+      })),
+    ).toEqual(['spec.clusterIPs[0]: Invalid value: ["10.96.0.5"]: may not change once set']);
   });
   it('an address', () => {
     const spec = { ports: [{ port: 80 }], clusterIP: '10.96.0.5', clusterIPs: ['10.96.0.5'] };
-    expect(updates('v1', 'Service', { spec }, (old) => ({ ...old, spec: { ...old.spec, clusterIP: '10.96.77.77' } }))).toEqual([
-      'spec.clusterIPs[0]: Invalid value: ["10.96.77.77"]: may not change once set',
-    ]);
+    expect(
+      updates('v1', 'Service', { spec }, (old) => ({
+        ...old,
+        spec: { ...old.spec, clusterIP: '10.96.77.77' },
+      })),
+    ).toEqual(['spec.clusterIPs[0]: Invalid value: ["10.96.77.77"]: may not change once set']);
   });
   it('finalizers of a terminating object', () => {
     const metadata = { deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['example.com/one'] };

@@ -1,5 +1,5 @@
-// /openapi/v2 as the protobuf message that clients of the second version ask for (openapi.v2.Document of google/gnostic-models): field
-// numbers are that format's.
+// /openapi/v2 as the protobuf message that clients of the second version ask for
+// (openapi.v2.Document of google/gnostic-models): field numbers are that format's.
 import { encodeUtf8 } from './meta/base64.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -20,7 +20,8 @@ class Message {
   }
   private varint(value: number): void {
     this.ensureCapacity(5);
-    for (; value >= 0x80; value = Math.floor(value / 128)) this.bytes[this.length++] = (value % 128) + 128;
+    for (; value >= 0x80; value = Math.floor(value / 128))
+      this.bytes[this.length++] = (value % 128) + 128;
     this.bytes[this.length++] = value;
   }
   private block(field: number, content: ArrayLike<number>): void {
@@ -34,7 +35,8 @@ class Message {
     if (typeof value === 'string' && value !== '') this.block(field, encodeUtf8(value));
   }
   texts(field: number, values: unknown): void {
-    if (Array.isArray(values)) for (const value of values) this.block(field, encodeUtf8(String(value)));
+    if (Array.isArray(values))
+      for (const value of values) this.block(field, encodeUtf8(String(value)));
   }
   nested(field: number, write: (inner: Message) => void): void {
     const inner = new Message();
@@ -64,7 +66,8 @@ const schema =
     message.text(4, node['description']);
     if (node['default'] !== undefined) message.nested(5, free(node['default']));
     message.texts(19, node['required']);
-    if (Array.isArray(node['enum'])) for (const value of node['enum']) message.nested(20, free(value));
+    if (Array.isArray(node['enum']))
+      for (const value of node['enum']) message.nested(20, free(value));
     const additional = node['additionalProperties'] as Json | undefined;
     if (additional !== undefined) message.nested(21, (item) => item.nested(1, schema(additional)));
     if (typeof node['type'] === 'string') message.nested(22, (item) => item.text(1, node['type']));
@@ -72,8 +75,11 @@ const schema =
     if (items !== undefined) message.nested(23, (item) => item.nested(1, schema(items)));
     const properties = node['properties'] as Readonly<Record<string, Json>> | undefined;
     if (properties !== undefined)
-      message.nested(25, (map) => Object.entries(properties).forEach(([name, each]) => map.named(1, name, schema(each))));
-    for (const [name, value] of Object.entries(node)) if (name.startsWith('x-')) message.named(31, name, free(value));
+      message.nested(25, (map) =>
+        Object.entries(properties).forEach(([name, each]) => map.named(1, name, schema(each))),
+      );
+    for (const [name, value] of Object.entries(node))
+      if (name.startsWith('x-')) message.named(31, name, free(value));
   };
 
 /** `document` is what `openApiV2Document` makes. */
@@ -87,7 +93,9 @@ export function openApiV2Protobuf(document: Json): Uint8Array {
   });
   message.nested(8, () => {});
   message.nested(9, (map) =>
-    Object.entries(document['definitions'] as Readonly<Record<string, Json>>).forEach(([name, each]) => map.named(1, name, schema(each))),
+    Object.entries(document['definitions'] as Readonly<Record<string, Json>>).forEach(
+      ([name, each]) => map.named(1, name, schema(each)),
+    ),
   );
   return message.written;
 }

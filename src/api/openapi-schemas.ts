@@ -6,16 +6,31 @@ import { enumOf, unionFacts, factsOf } from './meta/structure-facts.ts';
 import { definitionOf, fullDefinitionName, patchStrategiesOf } from './meta/structure.ts';
 import type { Definition, Field, Shape } from './meta/definition.ts';
 
-/** Schemas that are no struct of the structure: the parts of a custom resource's schema that may be anything, and the server's version. */
+/**
+ * Schemas that are no struct of the structure: the parts of a custom resource's schema that may be
+ * anything, and the server's version.
+ */
 const looseSchemas: Readonly<Record<string, Node>> = {
-  'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceStatus': { type: 'object' },
+  'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceStatus': {
+    type: 'object',
+  },
   'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON': {},
   'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrArray': {},
   'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool': {},
   'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray': {},
   'io.k8s.apimachinery.pkg.version.Info': {
     type: 'object',
-    required: ['major', 'minor', 'gitVersion', 'gitCommit', 'gitTreeState', 'buildDate', 'goVersion', 'compiler', 'platform'],
+    required: [
+      'major',
+      'minor',
+      'gitVersion',
+      'gitCommit',
+      'gitTreeState',
+      'buildDate',
+      'goVersion',
+      'compiler',
+      'platform',
+    ],
     properties: Object.fromEntries(
       'buildDate compiler emulationMajor emulationMinor gitCommit gitTreeState gitVersion goVersion major minCompatibilityMajor minCompatibilityMinor minor platform'
         .split(' ')
@@ -35,7 +50,10 @@ const looseFields: Readonly<Record<string, string>> = {
   'apiextensions.v1.JSONSchemaProps.items': 'JSONSchemaPropsOrArray',
 };
 
-/** Every group version that kube-apiserver has ever known takes DeleteOptions and sends WatchEvents of its own. */
+/**
+ * Every group version that kube-apiserver has ever known takes DeleteOptions and sends WatchEvents
+ * of its own.
+ */
 const optionVersions =
   ' v1;admission.k8s.io v1,v1beta1;admissionregistration.k8s.io v1,v1alpha1,v1beta1;apiextensions.k8s.io ' +
   'v1,v1beta1;apiregistration.k8s.io v1,v1beta1;apps v1,v1beta1,v1beta2;authentication.k8s.io v1,v1alpha1,v1beta1;' +
@@ -51,13 +69,17 @@ function kindsOf(definition: Definition): readonly Node[] {
   if (name === 'meta.v1.DeleteOptions' || name === 'meta.v1.WatchEvent') {
     return optionVersions.split(';').flatMap((entry) => {
       const [group = '', versions = ''] = entry.split(' ');
-      return versions.split(',').map((version) => ({ group, kind: name.slice('meta.v1.'.length), version }));
+      return versions
+        .split(',')
+        .map((version) => ({ group, kind: name.slice('meta.v1.'.length), version }));
     });
   }
   const isServed =
     object !== undefined &&
     (name.startsWith('meta.v1.')
-      ? ['APIGroup', 'APIGroupList', 'APIResourceList', 'APIVersions', 'Status'].includes(object.kind)
+      ? ['APIGroup', 'APIGroupList', 'APIResourceList', 'APIVersions', 'Status'].includes(
+          object.kind,
+        )
       : fields.has('metadata'));
   return isServed ? [{ group: object.group, kind: object.kind, version: object.version }] : [];
 }
@@ -82,7 +104,9 @@ export const quantitySchemas = (dialect: OpenApiDialect): Readonly<Record<string
 function specialSchema(kind: string, dialect: OpenApiDialect): Node {
   switch (kind) {
     case 'quantity':
-      return dialect === 'v2' ? { type: 'string' } : { oneOf: [{ type: 'string' }, { type: 'number' }] };
+      return dialect === 'v2'
+        ? { type: 'string' }
+        : { oneOf: [{ type: 'string' }, { type: 'number' }] };
     case 'time':
     case 'micro-time':
       return { type: 'string', format: 'date-time' };
@@ -128,7 +152,10 @@ function shapeSchema(shape: Shape, dialect: OpenApiDialect, used: Set<string>): 
   }
 }
 
-/** OpenAPI v3 allows nothing beside a $ref, so a ref with a default or description is wrapped in allOf. */
+/**
+ * OpenAPI v3 allows nothing beside a $ref, so a ref with a default or description is wrapped in
+ * allOf.
+ */
 function inner(shape: Shape, dialect: OpenApiDialect, used: Set<string>): Node {
   const schema = shapeSchema(shape, dialect, used);
   if (dialect === 'v2') return schema;
@@ -136,50 +163,91 @@ function inner(shape: Shape, dialect: OpenApiDialect, used: Set<string>): Node {
   return shape.kind === 'string' ? { ...schema, default: '' } : schema;
 }
 
-function fieldSchema(definition: Definition, field: Field, dialect: OpenApiDialect, used: Set<string>): Node {
-  const schema = within(shapeSchema(field.shape, dialect, used), innerOf(definition, field, dialect, used));
+function fieldSchema(
+  definition: Definition,
+  field: Field,
+  dialect: OpenApiDialect,
+  used: Set<string>,
+): Node {
+  const schema = within(
+    shapeSchema(field.shape, dialect, used),
+    innerOf(definition, field, dialect, used),
+  );
   const description = describe(definition.name, field.name);
   const extensions: Record<string, unknown> = {};
-  const isListOfObjects = field.name === 'items' && definition.name.endsWith('List') && definition.object !== undefined;
-  if (`${definition.name}.${field.name}` === 'apiregistration.v1.APIServiceSpec.caBundle') extensions['x-kubernetes-list-type'] = 'atomic';
-  const isPlain = isListOfObjects || (definition.name === 'meta.v1.APIResource' && field.name === 'verbs');
+  const isListOfObjects =
+    field.name === 'items' && definition.name.endsWith('List') && definition.object !== undefined;
+  if (`${definition.name}.${field.name}` === 'apiregistration.v1.APIServiceSpec.caBundle')
+    extensions['x-kubernetes-list-type'] = 'atomic';
+  const isPlain =
+    isListOfObjects || (definition.name === 'meta.v1.APIResource' && field.name === 'verbs');
   if (field.shape.kind === 'list' && !isPlain) {
     extensions['x-kubernetes-list-type'] = field.merge;
     if (field.keys.length > 0) extensions['x-kubernetes-list-map-keys'] = field.keys;
-  } else if (field.shape.kind === 'map' && field.merge === 'atomic') extensions['x-kubernetes-map-type'] = 'atomic';
-  if (factsOf(definition.name, field.name).mapType === 'granular') extensions['x-kubernetes-map-type'] = 'granular';
+  } else if (field.shape.kind === 'map' && field.merge === 'atomic')
+    extensions['x-kubernetes-map-type'] = 'atomic';
+  if (factsOf(definition.name, field.name).mapType === 'granular')
+    extensions['x-kubernetes-map-type'] = 'granular';
   if (field.patchKey) extensions['x-kubernetes-patch-merge-key'] = field.patchKey;
   const strategy = patchStrategiesOf(field).join(',');
   if (strategy !== '') extensions['x-kubernetes-patch-strategy'] = strategy;
   const allowed = enumOf(definition, field);
-  const values = allowed === undefined || field.shape.kind === 'list' || field.shape.kind === 'map' ? {} : { enum: allowed };
+  const values =
+    allowed === undefined || field.shape.kind === 'list' || field.shape.kind === 'map'
+      ? {}
+      : { enum: allowed };
   const about = description === '' ? {} : { description };
-  if (dialect === 'v3' && '$ref' in schema && (description !== '' || Object.keys(extensions).length > 0))
-    return { ...about, allOf: [schema], ...(field.shape.kind === 'struct' ? { default: {} } : {}), ...extensions };
+  if (
+    dialect === 'v3' &&
+    '$ref' in schema &&
+    (description !== '' || Object.keys(extensions).length > 0)
+  )
+    return {
+      ...about,
+      allOf: [schema],
+      ...(field.shape.kind === 'struct' ? { default: {} } : {}),
+      ...extensions,
+    };
   return { ...about, ...schema, ...values, ...extensions };
 }
 
 /** Additions to a field's innermost schema: an enum, or one of the loose schemas. */
-function innerOf(definition: Definition, field: Field, dialect: OpenApiDialect, used: Set<string>): Node {
+function innerOf(
+  definition: Definition,
+  field: Field,
+  dialect: OpenApiDialect,
+  used: Set<string>,
+): Node {
   const loose = looseFields[`${definition.name}.${field.name}`];
   if (loose !== undefined) {
     const name = `io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.${loose}`;
     used.add(`loose:${name}`);
     return { $ref: refTo(name, dialect) };
   }
-  const allowed = field.shape.kind === 'list' || field.shape.kind === 'map' ? enumOf(definition, field) : undefined;
+  const allowed =
+    field.shape.kind === 'list' || field.shape.kind === 'map'
+      ? enumOf(definition, field)
+      : undefined;
   return allowed === undefined ? {} : { enum: allowed };
 }
 
 function within(schema: Node, inner: Node): Node {
   if (Object.keys(inner).length === 0) return schema;
-  if (schema['items'] !== undefined) return { ...schema, items: within(schema['items'] as Node, inner) };
+  if (schema['items'] !== undefined)
+    return { ...schema, items: within(schema['items'] as Node, inner) };
   if (schema['additionalProperties'] !== undefined)
-    return { ...schema, additionalProperties: within(schema['additionalProperties'] as Node, inner) };
+    return {
+      ...schema,
+      additionalProperties: within(schema['additionalProperties'] as Node, inner),
+    };
   return '$ref' in inner ? inner : { ...schema, ...inner };
 }
 
-function definitionSchema(definition: Definition, dialect: OpenApiDialect, used: Set<string>): Node {
+function definitionSchema(
+  definition: Definition,
+  dialect: OpenApiDialect,
+  used: Set<string>,
+): Node {
   const properties: Record<string, Node> = {};
   const required: string[] = [];
   for (const field of definition.fields.values()) {
@@ -200,7 +268,9 @@ function definitionSchema(definition: Definition, dialect: OpenApiDialect, used:
           ? undefined
           : [
               {
-                ...(union.discriminator === undefined ? {} : { discriminator: union.discriminator }),
+                ...(union.discriminator === undefined
+                  ? {}
+                  : { discriminator: union.discriminator }),
                 'fields-to-discriminateBy': union.fields,
               },
             ],
@@ -217,12 +287,17 @@ function described(name: string, schema: Node, field = ''): Node {
     ...schema,
     ...definedFields({
       properties:
-        properties.length === 0 ? undefined : Object.fromEntries(properties.map(([key, each]) => [key, described(name, each, key)])),
+        properties.length === 0
+          ? undefined
+          : Object.fromEntries(properties.map(([key, each]) => [key, described(name, each, key)])),
     }),
   };
 }
 
-export function schemasOf(roots: Iterable<string>, dialect: OpenApiDialect): Readonly<Record<string, Node>> {
+export function schemasOf(
+  roots: Iterable<string>,
+  dialect: OpenApiDialect,
+): Readonly<Record<string, Node>> {
   const schemas: Record<string, Node> = {};
   const wanted = new Set(roots);
   for (const name of wanted) {
@@ -234,7 +309,8 @@ export function schemasOf(roots: Iterable<string>, dialect: OpenApiDialect): Rea
     } else if (name.startsWith('loose:')) {
       const full = name.slice('loose:'.length);
       schemas[full] = described(full, looseSchemas[full] ?? {});
-    } else schemas[fullDefinitionName(name)] = definitionSchema(definitionOf(name), dialect, wanted);
+    } else
+      schemas[fullDefinitionName(name)] = definitionSchema(definitionOf(name), dialect, wanted);
   }
   return Object.fromEntries(Object.entries(schemas).sort(([a], [b]) => ascending(a, b)));
 }

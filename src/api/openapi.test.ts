@@ -6,7 +6,10 @@ import { hasDefinitions, readDefinitions } from './testing/reference.ts';
 
 type Node = { readonly [key: string]: unknown };
 
-/** Descriptions, defaults and the order of `required` aside; v3's `allOf: [{$ref}]` is v2's `$ref`, and Quantity's oneOf a string. */
+/**
+ * Descriptions, defaults and the order of `required` aside; v3's `allOf: [{$ref}]` is v2's `$ref`,
+ * and Quantity's oneOf a string.
+ */
 function bare(node: unknown): unknown {
   if (Array.isArray(node)) return node.map(bare);
   if (node === null || typeof node !== 'object') return node;
@@ -23,60 +26,79 @@ function bare(node: unknown): unknown {
       );
     else if (key === 'required') result[key] = [...(value as string[])].sort();
     else if (key === 'allOf') Object.assign(result, bare((value as Node[])[0]));
-    else if (key === '$ref') result[key] = String(value).replace('#/components/schemas/', '#/definitions/');
+    else if (key === '$ref')
+      result[key] = String(value).replace('#/components/schemas/', '#/definitions/');
     else result[key] = bare(value);
   }
   return result;
 }
 
-function differences(reference: Readonly<Record<string, Node>>, served: Readonly<Record<string, Node>>, isV3: boolean): string[] {
+function differences(
+  reference: Readonly<Record<string, Node>>,
+  served: Readonly<Record<string, Node>>,
+  isV3: boolean,
+): string[] {
   const found: string[] = [];
-  for (const name of Object.keys(reference)) if (served[name] === undefined) found.push(`${name}: not served`);
+  for (const name of Object.keys(reference))
+    if (served[name] === undefined) found.push(`${name}: not served`);
   for (const name of Object.keys(served)) {
     const wanted = reference[name];
     if (wanted === undefined) found.push(`${name}: not in v1.36`);
     else if (isV3 && /\.(Quantity|IntOrString)$/.test(name)) continue;
     else if (JSON.stringify(bare(wanted)) !== JSON.stringify(bare(served[name])))
-      found.push(`${name}: ${JSON.stringify(bare(served[name]))} is not ${JSON.stringify(bare(wanted))}`);
+      found.push(
+        `${name}: ${JSON.stringify(bare(served[name]))} is not ${JSON.stringify(bare(wanted))}`,
+      );
   }
   return found;
 }
 
 describe('OpenAPI', () => {
   test('a document in protobuf begins with its version and names its definitions', () => {
-    const bytes = openApiV2Protobuf(openApiV2Document(kinds.slice(0, 3), { title: 'Kubernetes', version: 'v1.36.2' }));
+    const bytes = openApiV2Protobuf(
+      openApiV2Document(kinds.slice(0, 3), { title: 'Kubernetes', version: 'v1.36.2' }),
+    );
     expect([...bytes.subarray(0, 5)]).toEqual([10, 3, 50, 46, 48]);
     expect(new TextDecoder().decode(bytes)).toContain('io.k8s.api.core.v1.ConfigMap');
   });
 
-  describe.skipIf(!hasDefinitions)('equals that of v1.36 in structure (skipped without ../shared)', () => {
-    const reference = readDefinitions<Node>();
+  describe.skipIf(!hasDefinitions)(
+    'equals that of v1.36 in structure (skipped without ../shared)',
+    () => {
+      const reference = readDefinitions<Node>();
 
-    test('/openapi/v2', () => {
-      expect(
-        differences(
-          reference,
-          (openApiV2Document(kinds, { title: 'Kubernetes', version: 'v1.36.2' }) as { definitions: Readonly<Record<string, Node>> })
-            .definitions,
-          false,
-        ),
-      ).toEqual([]);
-    });
-
-    test('/openapi/v3, all documents together', () => {
-      const schemas: Record<string, Node> = {};
-      const add = (document: unknown): void =>
-        void Object.assign(schemas, (document as { components: { schemas: Record<string, Node> } }).components.schemas);
-      for (const groupVersion of new Set(kinds.map((kind) => `${kind.group}/${kind.version}`)))
-        add(
-          openApiV3Document(
-            kinds.filter((kind) => `${kind.group}/${kind.version}` === groupVersion),
-            { title: 'Kubernetes', version: 'v1.36.2' },
+      test('/openapi/v2', () => {
+        expect(
+          differences(
+            reference,
+            (
+              openApiV2Document(kinds, { title: 'Kubernetes', version: 'v1.36.2' }) as {
+                definitions: Readonly<Record<string, Node>>;
+              }
+            ).definitions,
+            false,
           ),
-        );
-      for (const path of ['api', 'apis', 'version', 'apis/apps'])
-        add(openApiV3RootDocument(path, { title: 'Kubernetes', version: 'v1.36.2' }));
-      expect(differences(reference, schemas, true)).toEqual([]);
-    });
-  });
+        ).toEqual([]);
+      });
+
+      test('/openapi/v3, all documents together', () => {
+        const schemas: Record<string, Node> = {};
+        const add = (document: unknown): void =>
+          void Object.assign(
+            schemas,
+            (document as { components: { schemas: Record<string, Node> } }).components.schemas,
+          );
+        for (const groupVersion of new Set(kinds.map((kind) => `${kind.group}/${kind.version}`)))
+          add(
+            openApiV3Document(
+              kinds.filter((kind) => `${kind.group}/${kind.version}` === groupVersion),
+              { title: 'Kubernetes', version: 'v1.36.2' },
+            ),
+          );
+        for (const path of ['api', 'apis', 'version', 'apis/apps'])
+          add(openApiV3RootDocument(path, { title: 'Kubernetes', version: 'v1.36.2' }));
+        expect(differences(reference, schemas, true)).toEqual([]);
+      });
+    },
+  );
 });

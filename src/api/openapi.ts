@@ -1,4 +1,5 @@
-// The OpenAPI documents that the server serves, made from the structure. Real kubectl needs them for validation, explain and apply.
+// The OpenAPI documents that the server serves, made from the structure. Real kubectl needs them
+// for validation, explain and apply.
 import type { CustomKind, KindDeclaration } from './contract.ts';
 import { definedFields, nonEmpty, omitEmpty } from './meta/defined-fields.ts';
 import { findDefinition, fullDefinitionName, shortDefinitionName } from './meta/structure.ts';
@@ -11,11 +12,19 @@ export type DescribedKind = Pick<
 > & { readonly custom?: Pick<CustomKind, 'openApi' | 'listKind'> };
 
 /** `api/v1`, `apis/apps/v1` */
-export const openApiPathOf = (group: string, version: string): string => (group === '' ? `api/${version}` : `apis/${group}/${version}`);
+export const openApiPathOf = (group: string, version: string): string =>
+  group === '' ? `api/${version}` : `apis/${group}/${version}`;
 
-const parameter = (name: string): Node => ({ name, in: 'query', schema: { type: 'string', uniqueItems: true } });
+const parameter = (name: string): Node => ({
+  name,
+  in: 'query',
+  schema: { type: 'string', uniqueItems: true },
+});
 const writeParameters = ['dryRun', 'fieldManager', 'fieldValidation'].map(parameter);
-const patchParameters = [...writeParameters, { name: 'force', in: 'query', schema: { type: 'boolean', uniqueItems: true } }];
+const patchParameters = [
+  ...writeParameters,
+  { name: 'force', in: 'query', schema: { type: 'boolean', uniqueItems: true } },
+];
 /** Clients read from these whether a kind can be merged strategically; custom ones cannot. */
 const patchTypes = [
   'application/apply-patch+yaml',
@@ -42,24 +51,43 @@ function operation(
         body.length === 0
           ? undefined
           : {
-              content: content(body, body.length > 1 ? 'io.k8s.apimachinery.pkg.apis.meta.v1.Patch' : definition),
+              content: content(
+                body,
+                body.length > 1 ? 'io.k8s.apimachinery.pkg.apis.meta.v1.Patch' : definition,
+              ),
               required: true,
             },
     }),
     responses: { '200': { description: 'OK', content: content(['application/json'], definition) } },
     'x-kubernetes-action': action,
-    'x-kubernetes-group-version-kind': { group: kind.group, version: kind.version, kind: kind.kind },
+    'x-kubernetes-group-version-kind': {
+      group: kind.group,
+      version: kind.version,
+      kind: kind.kind,
+    },
   };
 }
 
 function pathsOf(kind: DescribedKind, definition: string): Readonly<Record<string, Node>> {
   const root = `/${openApiPathOf(kind.group, kind.version)}`;
-  const collection = kind.namespaced ? `${root}/namespaces/{namespace}/${kind.resource}` : `${root}/${kind.resource}`;
+  const collection = kind.namespaced
+    ? `${root}/namespaces/{namespace}/${kind.resource}`
+    : `${root}/${kind.resource}`;
   const can = (verb: string): boolean => kind.verbs.includes(verb);
   const list =
-    kind.custom === undefined && findDefinition(`${shortDefinitionName(definition)}List`) === undefined ? definition : `${definition}List`;
+    kind.custom === undefined &&
+    findDefinition(`${shortDefinitionName(definition)}List`) === undefined
+      ? definition
+      : `${definition}List`;
   const namespace = kind.namespaced
-    ? [{ name: 'namespace', in: 'path', required: true, schema: { type: 'string', uniqueItems: true } }]
+    ? [
+        {
+          name: 'namespace',
+          in: 'path',
+          required: true,
+          schema: { type: 'string', uniqueItems: true },
+        },
+      ]
     : [];
   const paths: Record<string, Node> = {
     [collection]: {
@@ -69,11 +97,20 @@ function pathsOf(kind: DescribedKind, definition: string): Readonly<Record<strin
           ? operation(
               kind,
               'list',
-              ['continue', 'fieldSelector', 'labelSelector', 'limit', 'resourceVersion', 'watch'].map(parameter),
+              [
+                'continue',
+                'fieldSelector',
+                'labelSelector',
+                'limit',
+                'resourceVersion',
+                'watch',
+              ].map(parameter),
               list,
             )
           : undefined,
-        post: can('create') ? operation(kind, 'post', writeParameters, definition, ['*/*']) : undefined,
+        post: can('create')
+          ? operation(kind, 'post', writeParameters, definition, ['*/*'])
+          : undefined,
         delete: can('deletecollection')
           ? operation(kind, 'deletecollection', [], 'io.k8s.apimachinery.pkg.apis.meta.v1.Status')
           : undefined,
@@ -82,13 +119,26 @@ function pathsOf(kind: DescribedKind, definition: string): Readonly<Record<strin
   };
   if (can('get') || can('delete')) {
     paths[`${collection}/{name}`] = {
-      parameters: [{ name: 'name', in: 'path', required: true, schema: { type: 'string', uniqueItems: true } }, ...namespace],
+      parameters: [
+        { name: 'name', in: 'path', required: true, schema: { type: 'string', uniqueItems: true } },
+        ...namespace,
+      ],
       ...definedFields({
         get: can('get') ? operation(kind, 'get', [], definition) : undefined,
-        put: can('update') ? operation(kind, 'put', writeParameters, definition, ['*/*']) : undefined,
-        delete: can('delete') ? operation(kind, 'delete', [], 'io.k8s.apimachinery.pkg.apis.meta.v1.Status') : undefined,
+        put: can('update')
+          ? operation(kind, 'put', writeParameters, definition, ['*/*'])
+          : undefined,
+        delete: can('delete')
+          ? operation(kind, 'delete', [], 'io.k8s.apimachinery.pkg.apis.meta.v1.Status')
+          : undefined,
         patch: can('patch')
-          ? operation(kind, 'patch', patchParameters, definition, kind.custom === undefined ? patchTypes : customPatchTypes)
+          ? operation(
+              kind,
+              'patch',
+              patchParameters,
+              definition,
+              kind.custom === undefined ? patchTypes : customPatchTypes,
+            )
           : undefined,
       }),
     };
@@ -96,21 +146,37 @@ function pathsOf(kind: DescribedKind, definition: string): Readonly<Record<strin
   return paths;
 }
 
-/** /openapi/v3: where the document of each group version is. `hashOf` names its content, so that clients can keep it. */
+/**
+ * /openapi/v3: where the document of each group version is. `hashOf` names its content, so that
+ * clients can keep it.
+ */
 export function openApiV3Index(
   groupVersions: readonly { readonly group: string; readonly version: string }[],
   hashOf: (path: string) => string,
 ): Node {
   const paths: Record<string, Node> = {};
-  const groups = new Set(groupVersions.filter(({ group }) => group !== '').map(({ group }) => `apis/${group}`));
-  const roots = Object.keys(rootSchemas).filter((path) => path !== 'api' || groupVersions.some(({ group }) => group === ''));
-  for (const path of [...roots, ...groups, ...groupVersions.map(({ group, version }) => openApiPathOf(group, version))].sort()) {
+  const groups = new Set(
+    groupVersions.filter(({ group }) => group !== '').map(({ group }) => `apis/${group}`),
+  );
+  const roots = Object.keys(rootSchemas).filter(
+    (path) => path !== 'api' || groupVersions.some(({ group }) => group === ''),
+  );
+  for (const path of [
+    ...roots,
+    ...groups,
+    ...groupVersions.map(({ group, version }) => openApiPathOf(group, version)),
+  ].sort()) {
     paths[path] = { serverRelativeURL: `/openapi/v3/${path}?hash=${hashOf(path)}` };
   }
   return { paths };
 }
 
-const commonDefinitions = ['meta.v1.DeleteOptions', 'meta.v1.Status', 'meta.v1.WatchEvent', 'meta.v1.APIResourceList'];
+const commonDefinitions = [
+  'meta.v1.DeleteOptions',
+  'meta.v1.Status',
+  'meta.v1.WatchEvent',
+  'meta.v1.APIResourceList',
+];
 /** The response schemas of the root paths. */
 const rootSchemas: Readonly<Record<string, string>> = {
   api: 'meta.v1.APIVersions',
@@ -142,7 +208,10 @@ function rootsOf(kinds: readonly DescribedKind[]): string[] {
 }
 
 /** Kinds of custom resources bring their schemas with them. */
-function customSchemas(kinds: readonly DescribedKind[], dialect: OpenApiDialect): Readonly<Record<string, Node>> {
+function customSchemas(
+  kinds: readonly DescribedKind[],
+  dialect: OpenApiDialect,
+): Readonly<Record<string, Node>> {
   const schemas: Record<string, Node> = {};
   for (const { custom, definition, group, version } of kinds) {
     if (custom === undefined) continue;
@@ -179,7 +248,14 @@ export function openApiV3RootDocument(path: string, info: ApiInfo): Node | undef
   if (root === undefined) return undefined;
   const schemas = schemasOf([root], 'v3');
   const name = root.startsWith('loose:') ? root.slice('loose:'.length) : fullDefinitionName(root);
-  const get = { responses: { '200': { description: 'OK', content: { 'application/json': { schema: { $ref: refTo(name, 'v3') } } } } } };
+  const get = {
+    responses: {
+      '200': {
+        description: 'OK',
+        content: { 'application/json': { schema: { $ref: refTo(name, 'v3') } } },
+      },
+    },
+  };
   return { openapi: '3.0.0', info, paths: { [`/${path}/`]: { get } }, components: { schemas } };
 }
 

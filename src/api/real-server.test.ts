@@ -1,4 +1,5 @@
-// Requests that the simulator once answered differently from a real kube-apiserver. The expected texts are that server's (v1.34.3).
+// Requests that the simulator once answered differently from a real kube-apiserver. The expected
+// texts are that server's (v1.34.3).
 import { describe, expect, it } from 'vitest';
 import { encodeBase64 } from './meta/base64.ts';
 import type { ApiObject } from './meta/object.ts';
@@ -9,15 +10,23 @@ import { computeWarnings } from './warnings/warnings.ts';
 import { dropGatedFields } from './limits/find-fields.ts';
 import { saysNotSimulated } from './limits/not-simulated.ts';
 
-const create = (type: string, parts: Parts): ApiObject => dropGatedFields(make(...(type.split(' ') as [string, string]), parts));
+const create = (type: string, parts: Parts): ApiObject =>
+  dropGatedFields(make(...(type.split(' ') as [string, string]), parts));
 const kindOf = (type: string) => findKind(...(type.split(' ') as [string, string]));
-const pod = (container: object, spec: object = {}): Parts => ({ spec: { containers: [{ name: 'a', image: 'x', ...container }], ...spec } });
-const job = (spec: object): Parts => ({ spec: { template: template({ a: 'b' }, { restartPolicy: 'Never' }), ...spec } });
+const pod = (container: object, spec: object = {}): Parts => ({
+  spec: { containers: [{ name: 'a', image: 'x', ...container }], ...spec },
+});
+const job = (spec: object): Parts => ({
+  spec: { template: template({ a: 'b' }, { restartPolicy: 'Never' }), ...spec },
+});
 const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
 const mounting = (name: string): Parts => ({
   spec: {
     ...workload,
-    template: template({ app: 'web' }, pod({ volumeMounts: [{ name, mountPath: '/d' }] }).spec as object),
+    template: template(
+      { app: 'web' },
+      pod({ volumeMounts: [{ name, mountPath: '/d' }] }).spec as object,
+    ),
     volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
   },
 });
@@ -35,16 +44,30 @@ const windowsField = 'spec.containers[0].securityContext.windowsOptions';
 const flow = (serviceAccount: object): Parts => ({
   spec: {
     priorityLevelConfiguration: { name: 'a' },
-    rules: [{ subjects: [{ kind: 'ServiceAccount', serviceAccount }], nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }] }],
+    rules: [
+      {
+        subjects: [{ kind: 'ServiceAccount', serviceAccount }],
+        nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }],
+      },
+    ],
   },
 });
-const pem = (type: string): string => encodeBase64(`-----BEGIN ${type}-----\nYQ==\n-----END ${type}-----\n`);
+const pem = (type: string): string =>
+  encodeBase64(`-----BEGIN ${type}-----\nYQ==\n-----END ${type}-----\n`);
 
 describe('a new object', () => {
   it.each<[string, Parts, string]>([
     ['apps/v1 StatefulSet', mounting('data'), ''],
-    ['apps/v1 StatefulSet', mounting('date'), 'spec.template.spec.containers[0].volumeMounts[0].name: Not found: "date"'],
-    ['apps/v1 StatefulSet', { spec: { ...workload, serviceName: 'a.b' } }, 'spec.serviceName: Invalid value: "a.b": must not contain dots'],
+    [
+      'apps/v1 StatefulSet',
+      mounting('date'),
+      'spec.template.spec.containers[0].volumeMounts[0].name: Not found: "date"',
+    ],
+    [
+      'apps/v1 StatefulSet',
+      { spec: { ...workload, serviceName: 'a.b' } },
+      'spec.serviceName: Invalid value: "a.b": must not contain dots',
+    ],
     [
       'batch/v1 Job',
       job({ selector: { matchLabels: { a: 'b' } } }),
@@ -52,17 +75,28 @@ describe('a new object', () => {
     ],
     [
       'batch/v1 Job',
-      job({ podFailurePolicy: { rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [2, 1] } }] } }),
+      job({
+        podFailurePolicy: {
+          rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [2, 1] } }],
+        },
+      }),
       'spec.podFailurePolicy.rules[0].onExitCodes.values: Invalid value: [2,1]: must be ordered',
     ],
     [
       'batch/v1 Job',
-      job({ completionMode: 'Indexed', completions: 5, successPolicy: { rules: [{ succeededIndexes: '0,2-3', succeededCount: 4 }] } }),
+      job({
+        completionMode: 'Indexed',
+        completions: 5,
+        successPolicy: { rules: [{ succeededIndexes: '0,2-3', succeededCount: 4 }] },
+      }),
       'spec.successPolicy.rules[0].succeededCount: Invalid value: 4: must be less than or equal to 3 (the number of indexes in the specified succeededIndexes field)',
     ],
     [
       'v1 Pod',
-      { ...pod({}), metadata: { annotations: { 'controller.kubernetes.io/pod-deletion-cost': 'x' } } },
+      {
+        ...pod({}),
+        metadata: { annotations: { 'controller.kubernetes.io/pod-deletion-cost': 'x' } },
+      },
       'metadata.annotations[controller.kubernetes.io/pod-deletion-cost]: Invalid value: "x": must be a 32bit integer',
     ],
     [
@@ -83,7 +117,11 @@ describe('a new object', () => {
       { driverName: 'a' },
       'parameters: Required value: must contain at least one key/value pair',
     ],
-    ['storage.k8s.io/v1 CSINode', { spec: { drivers: [{ name: 'a' }] } }, 'spec.drivers[0].nodeID: Required value'],
+    [
+      'storage.k8s.io/v1 CSINode',
+      { spec: { drivers: [{ name: 'a' }] } },
+      'spec.drivers[0].nodeID: Required value',
+    ],
     [
       'node.k8s.io/v1 RuntimeClass',
       { handler: 'a', overhead: { podFixed: { cpu: '-1' } } },
@@ -94,7 +132,11 @@ describe('a new object', () => {
       { metadata: { name: '10.0.0.1' }, spec: { parentRef: { resource: 'services' } } },
       'spec.parentRef.name: Required value',
     ],
-    ['v1 Pod', windows({ runAsUserName: 'NT AUTHORITY\\NETWORK SERVICE', gmsaCredentialSpecName: 'a' }), ''],
+    [
+      'v1 Pod',
+      windows({ runAsUserName: 'NT AUTHORITY\\NETWORK SERVICE', gmsaCredentialSpecName: 'a' }),
+      '',
+    ],
     [
       'v1 Pod',
       windows({ runAsUserName: 'a\\' }),
@@ -107,12 +149,21 @@ describe('a new object', () => {
     ],
     [
       'batch/v1 Job',
-      { ...job({ template: template({}, { restartPolicy: 'Never' }) }), metadata: { name: 'a'.repeat(64) } },
+      {
+        ...job({ template: template({}, { restartPolicy: 'Never' }) }),
+        metadata: { name: 'a'.repeat(64) },
+      },
       Array(2)
-        .fill(`spec.template.labels: Invalid value: "${'a'.repeat(64)}": must be no more than 63 bytes`)
+        .fill(
+          `spec.template.labels: Invalid value: "${'a'.repeat(64)}": must be no more than 63 bytes`,
+        )
         .join('\n'),
     ],
-    ['v1 ConfigMap', { metadata: { generation: -1 } }, 'metadata.generation: Invalid value: -1: must be greater than or equal to 0'],
+    [
+      'v1 ConfigMap',
+      { metadata: { generation: -1 } },
+      'metadata.generation: Invalid value: -1: must be greater than or equal to 0',
+    ],
     ['v1 LimitRange', { metadata: { name: '' } }, ''],
     [
       'node.k8s.io/v1 RuntimeClass',
@@ -135,7 +186,9 @@ describe('a new object', () => {
       'spec.resourceAttributes.labelSelector.requirements: Required value: when spec.resourceAttributes.labelSelector is specified, requirements or rawSelector is required',
     ],
   ])('%# is validated: %s', (type, parts, expected) => {
-    expect(kindOf(type)?.validate(create(type, parts)).map(formatFieldError).join('\n')).toBe(expected);
+    expect(kindOf(type)?.validate(create(type, parts)).map(formatFieldError).join('\n')).toBe(
+      expected,
+    );
   });
 
   it.each<[string, Parts, string]>([
@@ -146,10 +199,30 @@ describe('a new object', () => {
     ],
     [
       'v1 Pod',
-      pod({}, { volumes: [{ name: 'v', secret: { secretName: 's', items: ['a', 'ab', 'a/b'].map((path) => ({ key: 'k', path })) } }] }),
+      pod(
+        {},
+        {
+          volumes: [
+            {
+              name: 'v',
+              secret: {
+                secretName: 's',
+                items: ['a', 'ab', 'a/b'].map((path) => ({ key: 'k', path })),
+              },
+            },
+          ],
+        },
+      ),
       'volume "v" (Secret "s"): overlapping paths: "a/b" with "a"',
     ],
-    ['v1 Secret', { type: 'kubernetes.io/tls', data: { 'tls.crt': pem('CERTIFICATE'), 'tls.key': pem('EC PRIVATE KEY') } }, ''],
+    [
+      'v1 Secret',
+      {
+        type: 'kubernetes.io/tls',
+        data: { 'tls.crt': pem('CERTIFICATE'), 'tls.key': pem('EC PRIVATE KEY') },
+      },
+      '',
+    ],
     [
       'v1 Secret',
       { type: 'kubernetes.io/tls', data: { 'tls.crt': pem('CERTIFICATE'), 'tls.key': '' } },
@@ -160,13 +233,31 @@ describe('a new object', () => {
       { subsets: [{ addresses: [{ ip: 'fd00:0::A' }] }] },
       'subsets[0].addresses[0].ip: IPv6 address "fd00:0::A" should be in RFC 5952 canonical format ("fd00::a")',
     ],
-    ['discovery.k8s.io/v1 EndpointSlice', { addressType: 'FQDN' }, 'spec.addressType: FQDN endpoints are deprecated'],
+    [
+      'discovery.k8s.io/v1 EndpointSlice',
+      { addressType: 'FQDN' },
+      'spec.addressType: FQDN endpoints are deprecated',
+    ],
     [
       'apiextensions.k8s.io/v1 CustomResourceDefinition',
-      { spec: { versions: [{ schema: { openAPIV3Schema: { properties: { a: { type: 'string', format: 'colour' } } } } }] } },
+      {
+        spec: {
+          versions: [
+            {
+              schema: {
+                openAPIV3Schema: { properties: { a: { type: 'string', format: 'colour' } } },
+              },
+            },
+          ],
+        },
+      },
       'unrecognized format "colour"',
     ],
-    ['storage.k8s.io/v1 CSIDriver', { spec: { tokenRequests: [{ audience: 'a' }], serviceAccountTokenInSecrets: false } }, ''],
+    [
+      'storage.k8s.io/v1 CSIDriver',
+      { spec: { tokenRequests: [{ audience: 'a' }], serviceAccountTokenInSecrets: false } },
+      '',
+    ],
     [
       'storage.k8s.io/v1 CSIDriver',
       { spec: { tokenRequests: [{ audience: 'a' }] } },
@@ -174,22 +265,52 @@ describe('a new object', () => {
     ],
   ])('%# gets its warnings: %s', (type, parts, expected) => {
     const object = create(type, parts);
-    const upstreams = computeWarnings(object.kind ?? '', object, undefined).filter((text) => !saysNotSimulated(text));
+    const upstreams = computeWarnings(object.kind ?? '', object, undefined).filter(
+      (text) => !saysNotSimulated(text),
+    );
     expect(upstreams.join('\n')).toBe(expected);
   });
 
   it('requests what its containers request, and gets its class from the resources of the whole pod', () => {
     const limits = { cpu: '2', memory: '1Gi' };
-    expect(create('v1 Pod', pod({}, { resources: { limits } }))).toMatchObject({ status: { qosClass: 'Guaranteed' } });
-    const sharing = create('v1 Pod', pod({ resources: { requests: { cpu: '1' } } }, { resources: { limits } }));
-    expect(sharing).toMatchObject({ spec: { resources: { requests: { cpu: '1', memory: '1Gi' } } } });
+    expect(create('v1 Pod', pod({}, { resources: { limits } }))).toMatchObject({
+      status: { qosClass: 'Guaranteed' },
+    });
+    const sharing = create(
+      'v1 Pod',
+      pod({ resources: { requests: { cpu: '1' } } }, { resources: { limits } }),
+    );
+    expect(sharing).toMatchObject({
+      spec: { resources: { requests: { cpu: '1', memory: '1Gi' } } },
+    });
   });
 
   it.each<[string, Parts, string]>([
-    ['apps/v1 DaemonSet', { spec: { ...workload, template: pod({ ports: [{ containerPort: 80 }] }, { hostNetwork: true }) } }, 'hostPort'],
-    ['apps/v1 StatefulSet', { spec: { ...workload, updateStrategy: { type: 'RollingUpdate' } } }, 'partition'],
-    ['v1 PersistentVolumeClaim', { spec: { ...claim, dataSource: { kind: 'Backup', name: 'a' } } }, 'dataSource'],
-    ['rbac.authorization.k8s.io/v1 RoleBinding', { subjects: [{ kind: 'ServiceAccount', name: 'a' }] }, 'namespace'],
+    [
+      'apps/v1 DaemonSet',
+      {
+        spec: {
+          ...workload,
+          template: pod({ ports: [{ containerPort: 80 }] }, { hostNetwork: true }),
+        },
+      },
+      'hostPort',
+    ],
+    [
+      'apps/v1 StatefulSet',
+      { spec: { ...workload, updateStrategy: { type: 'RollingUpdate' } } },
+      'partition',
+    ],
+    [
+      'v1 PersistentVolumeClaim',
+      { spec: { ...claim, dataSource: { kind: 'Backup', name: 'a' } } },
+      'dataSource',
+    ],
+    [
+      'rbac.authorization.k8s.io/v1 RoleBinding',
+      { subjects: [{ kind: 'ServiceAccount', name: 'a' }] },
+      'namespace',
+    ],
     ['coordination.k8s.io/v1 Lease', { spec: { strategy: 'OldestEmulationVersion' } }, 'strategy'],
     ['v1 Node', { spec: { configSource: {} } }, 'configSource'],
   ])('%# %s is stored without a field', (type, parts, field) => {
@@ -198,11 +319,22 @@ describe('a new object', () => {
 
   it.each<[string, Parts, object]>([
     ['rbac.authorization.k8s.io/v1 Role', {}, { rules: null }],
-    ['apiregistration.k8s.io/v1 APIService', { spec: {} }, { status: { conditions: [{ status: 'True', reason: 'Local' }] } }],
+    [
+      'apiregistration.k8s.io/v1 APIService',
+      { spec: {} },
+      { status: { conditions: [{ status: 'True', reason: 'Local' }] } },
+    ],
     [
       'v1 Pod',
-      pod({ resources: { limits: { 'hugepages-2Mi': '2Mi' } } }, { resources: { limits: { cpu: '1' } } }),
-      { spec: { resources: { limits: { 'hugepages-2Mi': '2Mi' }, requests: { 'hugepages-2Mi': '2Mi' } } } },
+      pod(
+        { resources: { limits: { 'hugepages-2Mi': '2Mi' } } },
+        { resources: { limits: { cpu: '1' } } },
+      ),
+      {
+        spec: {
+          resources: { limits: { 'hugepages-2Mi': '2Mi' }, requests: { 'hugepages-2Mi': '2Mi' } },
+        },
+      },
     ],
   ])('%# %s is stored with more', (type, parts, more) => {
     expect(create(type, parts)).toMatchObject(more);
@@ -210,9 +342,13 @@ describe('a new object', () => {
 });
 
 describe('an update', () => {
-  const gated = (nodeSelector: object): Parts => pod({}, { schedulingGates: [{ name: 'a' }], nodeSelector });
-  const indexed = (completions: number): Parts => job({ completionMode: 'Indexed', completions, parallelism: 2 });
-  const driver = (more: object): Parts => ({ spec: { drivers: [{ name: 'a', nodeID: 'a', ...more }] } });
+  const gated = (nodeSelector: object): Parts =>
+    pod({}, { schedulingGates: [{ name: 'a' }], nodeSelector });
+  const indexed = (completions: number): Parts =>
+    job({ completionMode: 'Indexed', completions, parallelism: 2 });
+  const driver = (more: object): Parts => ({
+    spec: { drivers: [{ name: 'a', nodeID: 'a', ...more }] },
+  });
   const ranges = (...cidrs: string[]): Parts => ({ spec: { cidrs } });
   it.each<[string, Parts, Parts, string]>([
     ['storage.k8s.io/v1 CSINode', driver({}), driver({ allocatable: { count: 2 } }), ''],
@@ -222,14 +358,24 @@ describe('an update', () => {
       driver({ nodeID: 'b' }),
       'spec.drivers: Invalid value: {"Name":"a","NodeID":"b","TopologyKeys":null,"Allocatable":null}: field is immutable',
     ],
-    ['networking.k8s.io/v1 ServiceCIDR', ranges('10.0.0.0/24'), ranges('10.0.0.0/24', 'fd00::/112'), ''],
+    [
+      'networking.k8s.io/v1 ServiceCIDR',
+      ranges('10.0.0.0/24'),
+      ranges('10.0.0.0/24', 'fd00::/112'),
+      '',
+    ],
     [
       'networking.k8s.io/v1 ServiceCIDR',
       ranges('10.0.0.0/24'),
       ranges('10.0.0.0/23'),
       'spec.cidrs[0]: Invalid value: "10.0.0.0/23": field is immutable',
     ],
-    ['v1 Node', {}, { spec: { externalID: 'a' } }, 'spec.externalID: Forbidden: may not be updated'],
+    [
+      'v1 Node',
+      {},
+      { spec: { externalID: 'a' } },
+      'spec.externalID: Forbidden: may not be updated',
+    ],
     ['v1 Pod', gated({ a: 'b' }), gated({ a: 'b', c: 'd' }), ''],
     [
       'v1 Pod',
@@ -237,8 +383,18 @@ describe('an update', () => {
       gated({ a: 'c' }),
       'spec.nodeSelector: Invalid value: {"a":"c"}: only additions to spec.nodeSelector are allowed (no mutations or deletions)',
     ],
-    ['batch/v1 Job', indexed(3), indexed(4), 'spec.completions: Invalid value: 4: can only be modified in tandem with spec.parallelism'],
-    ['events.k8s.io/v1 Event', event, { ...event, note: 'new' }, 'message: Invalid value: "new": field is immutable'],
+    [
+      'batch/v1 Job',
+      indexed(3),
+      indexed(4),
+      'spec.completions: Invalid value: 4: can only be modified in tandem with spec.parallelism',
+    ],
+    [
+      'events.k8s.io/v1 Event',
+      event,
+      { ...event, note: 'new' },
+      'message: Invalid value: "new": field is immutable',
+    ],
     [
       'storage.k8s.io/v1 CSIDriver',
       {},
@@ -254,6 +410,8 @@ describe('an update', () => {
   ])('%# is validated: %s', (type, before, after, expected) => {
     const old = create(type, before);
     const next = kindOf(type)?.prepareForUpdate?.(create(type, after), old) ?? old;
-    expect(kindOf(type)?.validateUpdate?.(next, old).map(formatFieldError).join('\n')).toBe(expected);
+    expect(kindOf(type)?.validateUpdate?.(next, old).map(formatFieldError).join('\n')).toBe(
+      expected,
+    );
   });
 });

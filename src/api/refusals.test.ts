@@ -6,17 +6,25 @@ import { formatFieldError } from './validation/field-error.ts';
 
 function refusals(apiVersion: string, kind: string, parts: object): readonly string[] {
   const declaration = findKind(apiVersion, kind);
-  const metadata = { name: 'web', ...(declaration?.namespaced === true ? { namespace: 'default' } : {}) };
+  const metadata = {
+    name: 'web',
+    ...(declaration?.namespaced === true ? { namespace: 'default' } : {}),
+  };
   return (
-    declaration?.validate(declaration.defaults({ apiVersion, kind, ...parts, metadata } as unknown as ApiObject)).map(formatFieldError) ??
-    []
+    declaration
+      ?.validate(
+        declaration.defaults({ apiVersion, kind, ...parts, metadata } as unknown as ApiObject),
+      )
+      .map(formatFieldError) ?? []
   );
 }
 const workload = {
   selector: { matchLabels: { a: 'b' } },
   template: { metadata: { labels: { a: 'b' } }, spec: { containers: [{ name: 'a', image: 'x' }] } },
 };
-const only = (container: object): object => ({ containers: [{ name: 'a', image: 'x', ...container }] });
+const only = (container: object): object => ({
+  containers: [{ name: 'a', image: 'x', ...container }],
+});
 
 describe('a pod', () => {
   it.each<[string, object, readonly string[]]>([
@@ -29,7 +37,9 @@ describe('a pod', () => {
     ],
     [
       'a variable from two places',
-      only({ env: [{ name: 'A', value: 'b', valueFrom: { fieldRef: { fieldPath: 'status.phase' } } }] }),
+      only({
+        env: [{ name: 'A', value: 'b', valueFrom: { fieldRef: { fieldPath: 'status.phase' } } }],
+      }),
       [
         'spec.containers[0].env[0].valueFrom.fieldRef.fieldPath: Unsupported value: "status.phase": supported values: "metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName", "spec.serviceAccountName", "status.hostIP", "status.hostIPs", "status.podIP", "status.podIPs"',
         'spec.containers[0].env[0].valueFrom: Invalid value: "": may not be specified when `value` is not empty',
@@ -38,11 +48,16 @@ describe('a pod', () => {
     [
       'variables of no source',
       only({ envFrom: [{ prefix: 'A' }] }),
-      ['spec.containers[0].envFrom: Invalid value: "": must specify one of: `configMapRef` or `secretRef`'],
+      [
+        'spec.containers[0].envFrom: Invalid value: "": must specify one of: `configMapRef` or `secretRef`',
+      ],
     ],
     [
       'a part of a volume from outside',
-      { ...only({ volumeMounts: [{ name: 'v', mountPath: '/d', subPath: '../etc' }] }), volumes: [{ name: 'v', emptyDir: {} }] },
+      {
+        ...only({ volumeMounts: [{ name: 'v', mountPath: '/d', subPath: '../etc' }] }),
+        volumes: [{ name: 'v', emptyDir: {} }],
+      },
       ['spec.containers[0].volumeMounts.subPath: Invalid value: "../etc": must not contain \'..\''],
     ],
     [
@@ -61,7 +76,9 @@ describe('a pod', () => {
     [
       'devices without a limit',
       only({ resources: { requests: { 'example.com/gpu': '1' } } }),
-      ['spec.containers[0].resources.limits: Required value: Limit must be set for non overcommitable resources'],
+      [
+        'spec.containers[0].resources.limits: Required value: Limit must be set for non overcommitable resources',
+      ],
     ],
     [
       'half a device',
@@ -82,7 +99,13 @@ describe('a pod', () => {
     ],
     [
       'two probes in one',
-      only({ livenessProbe: { httpGet: { path: '/', port: 80 }, tcpSocket: { port: 80 }, successThreshold: 2 } }),
+      only({
+        livenessProbe: {
+          httpGet: { path: '/', port: 80 },
+          tcpSocket: { port: 80 },
+          successThreshold: 2,
+        },
+      }),
       [
         'spec.containers[0].livenessProbe.tcpSocket: Forbidden: may not specify more than 1 handler type',
         'spec.containers[0].livenessProbe.successThreshold: Invalid value: 2: must be 1',
@@ -103,7 +126,9 @@ describe('a pod', () => {
     [
       'a profile of nowhere',
       only({ securityContext: { seccompProfile: { type: 'Localhost' } } }),
-      ['spec.containers[0].securityContext.seccompProfile.localhostProfile: Required value: must be set when seccomp type is Localhost'],
+      [
+        'spec.containers[0].securityContext.seccompProfile.localhostProfile: Required value: must be set when seccomp type is Localhost',
+      ],
     ],
     [
       'one port of the machine twice',
@@ -117,7 +142,10 @@ describe('a pod', () => {
     ],
     [
       'a volume of two sorts',
-      { ...only({}), volumes: [{ name: 'v', emptyDir: {}, hostPath: { path: '/d', type: 'Dir' } }] },
+      {
+        ...only({}),
+        volumes: [{ name: 'v', emptyDir: {}, hostPath: { path: '/d', type: 'Dir' } }],
+      },
       ['spec.volumes[0].hostPath: Forbidden: may not specify more than 1 volume type'],
     ],
     [
@@ -129,7 +157,10 @@ describe('a pod', () => {
           { name: 'v', secret: {} },
         ],
       },
-      ['spec.volumes[0].nfs.path: Invalid value: "d": must be an absolute path', 'spec.volumes[1].secret.secretName: Required value'],
+      [
+        'spec.volumes[0].nfs.path: Invalid value: "d": must be an absolute path',
+        'spec.volumes[1].secret.secretName: Required value',
+      ],
     ],
     [
       'two files of one name',
@@ -175,7 +206,10 @@ describe('a pod', () => {
         affinity: {
           podAffinity: {
             preferredDuringSchedulingIgnoredDuringExecution: [
-              { weight: 0, podAffinityTerm: { topologyKey: 'zone', namespaces: ['a'], matchLabelKeys: ['a'] } },
+              {
+                weight: 0,
+                podAffinityTerm: { topologyKey: 'zone', namespaces: ['a'], matchLabelKeys: ['a'] },
+              },
             ],
           },
         },
@@ -187,7 +221,12 @@ describe('a pod', () => {
     ],
     [
       'a spread',
-      { ...only({}), topologySpreadConstraints: [{ maxSkew: 0, topologyKey: 'zone', whenUnsatisfiable: 'Never' }] },
+      {
+        ...only({}),
+        topologySpreadConstraints: [
+          { maxSkew: 0, topologyKey: 'zone', whenUnsatisfiable: 'Never' },
+        ],
+      },
       [
         'spec.topologySpreadConstraints[0].maxSkew: Invalid value: 0: must be greater than zero',
         'spec.topologySpreadConstraints[0].whenUnsatisfiable: Unsupported value: "Never": supported values: "DoNotSchedule", "ScheduleAnyway"',
@@ -203,7 +242,12 @@ describe('a pod', () => {
     ],
     [
       'a container that begins with a probe',
-      { ...only({}), initContainers: [{ name: 'a', image: 'x', livenessProbe: { httpGet: { path: '/', port: 80 } } }] },
+      {
+        ...only({}),
+        initContainers: [
+          { name: 'a', image: 'x', livenessProbe: { httpGet: { path: '/', port: 80 } } },
+        ],
+      },
       [
         'spec.initContainers[0].name: Duplicate value: "a"',
         'spec.initContainers[0].livenessProbe: Forbidden: may not be set for init containers without restartPolicy=Always',
@@ -219,7 +263,9 @@ describe('others', () => {
       'apps/v1',
       'Deployment',
       { spec: { ...workload, strategy: { type: 'Slow' } } },
-      ['spec.strategy: Unsupported value: {"Type":"Slow","RollingUpdate":null}: supported values: "Recreate", "RollingUpdate"'],
+      [
+        'spec.strategy: Unsupported value: {"Type":"Slow","RollingUpdate":null}: supported values: "Recreate", "RollingUpdate"',
+      ],
     ],
     [
       'a selector that selects nothing',
@@ -235,7 +281,10 @@ describe('others', () => {
       'a role somewhere else',
       'rbac.authorization.k8s.io/v1',
       'RoleBinding',
-      { roleRef: { kind: 'Role', name: '../a' }, subjects: [{ kind: 'User', name: 'a', namespace: 'b' }] },
+      {
+        roleRef: { kind: 'Role', name: '../a' },
+        subjects: [{ kind: 'User', name: 'a', namespace: 'b' }],
+      },
       ['roleRef.name: Invalid value: "../a": may not contain \'/\''],
     ],
     [
@@ -243,14 +292,18 @@ describe('others', () => {
       'v1',
       'Service',
       { spec: { ports: [{ port: 80 }], clusterIP: '1.2.3' } },
-      ['spec.clusterIPs[0]: Invalid value: "1.2.3": must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'],
+      [
+        'spec.clusterIPs[0]: Invalid value: "1.2.3": must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)',
+      ],
     ],
     [
       'the machine itself',
       'v1',
       'Service',
       { spec: { ports: [{ port: 80 }], externalIPs: ['127.0.0.1'] } },
-      ['spec.externalIPs[0]: Invalid value: "127.0.0.1": may not be in the loopback range (127.0.0.0/8, ::1/128)'],
+      [
+        'spec.externalIPs[0]: Invalid value: "127.0.0.1": may not be in the loopback range (127.0.0.0/8, ::1/128)',
+      ],
     ],
     [
       'an alias with an address',
@@ -291,7 +344,9 @@ describe('others', () => {
       'v1',
       'Service',
       { spec: { ports: [{ port: 80 }], ipFamilyPolicy: 'RequireDualStack' } },
-      ['spec.ipFamilyPolicy: Invalid value: "RequireDualStack": this cluster is not configured for dual-stack services'],
+      [
+        'spec.ipFamilyPolicy: Invalid value: "RequireDualStack": this cluster is not configured for dual-stack services',
+      ],
     ],
     [
       'endpoints',
@@ -323,7 +378,12 @@ describe('others', () => {
       {
         spec: {
           podSelector: {},
-          ingress: [{ from: [{}, { ipBlock: { cidr: '10.0.0.1/8' }, podSelector: {} }], ports: [{ port: 80, endPort: 79 }] }],
+          ingress: [
+            {
+              from: [{}, { ipBlock: { cidr: '10.0.0.1/8' }, podSelector: {} }],
+              ports: [{ port: 80, endPort: 79 }],
+            },
+          ],
         },
       },
       [
@@ -342,7 +402,9 @@ describe('others', () => {
           minReplicas: 3,
           maxReplicas: 2,
           scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' },
-          metrics: [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization' } } }],
+          metrics: [
+            { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization' } } },
+          ],
         },
       },
       [
@@ -383,5 +445,7 @@ describe('others', () => {
         'spec.limits[0].default[cpu]: Invalid value: "2": min value 2 is greater than default value 1',
       ],
     ],
-  ])('%s', (_, apiVersion, kind, parts, expected) => expect(refusals(apiVersion, kind, parts)).toEqual(expected));
+  ])('%s', (_, apiVersion, kind, parts, expected) =>
+    expect(refusals(apiVersion, kind, parts)).toEqual(expected),
+  );
 });

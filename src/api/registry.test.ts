@@ -16,19 +16,30 @@ interface Resource {
 describe('kinds', () => {
   it('have a definition in the structure, and cells for every column', () => {
     for (const kind of kinds) {
-      expect(findDefinition(kind.definition)?.object, kind.kind).toEqual({ group: kind.group, version: kind.version, kind: kind.kind });
+      expect(findDefinition(kind.definition)?.object, kind.kind).toEqual({
+        group: kind.group,
+        version: kind.version,
+        kind: kind.kind,
+      });
       expect(kind.columns[0]?.name).toBeDefined();
     }
   });
 
   it('have distinct storage prefixes, except the two versions of events and autoscalers', () => {
-    const places = kinds.filter((kind) => kind.verbs.includes('watch')).map((kind) => kind.storagePrefix);
-    expect(places.filter((place, index) => places.indexOf(place) !== index)).toEqual(['horizontalpodautoscalers', 'events']);
+    const places = kinds
+      .filter((kind) => kind.verbs.includes('watch'))
+      .map((kind) => kind.storagePrefix);
+    expect(places.filter((place, index) => places.indexOf(place) !== index)).toEqual([
+      'horizontalpodautoscalers',
+      'events',
+    ]);
   });
 
   it('are those of discovery', () => {
     for (const file of discoveryRecordings(/^(api_v1|apis_.*)\.json$/)) {
-      const list = readRecording<{ groupVersion: string; resources: readonly Resource[] }>(`discovery/${file}`);
+      const list = readRecording<{ groupVersion: string; resources: readonly Resource[] }>(
+        `discovery/${file}`,
+      );
       const expected = list.resources
         .filter((resource) => !resource.name.includes('/'))
         .map((resource) => ({
@@ -45,7 +56,11 @@ describe('kinds', () => {
             .sort(),
         }));
       const ours = kinds
-        .filter((kind) => (kind.group === '' ? kind.version : `${kind.group}/${kind.version}`) === list.groupVersion)
+        .filter(
+          (kind) =>
+            (kind.group === '' ? kind.version : `${kind.group}/${kind.version}`) ===
+            list.groupVersion,
+        )
         .map((kind) => ({
           name: kind.resource,
           singular: kind.singular,
@@ -57,7 +72,9 @@ describe('kinds', () => {
           subresources: [...kind.subresources].sort(),
         }))
         .sort((a, b) => (a.name < b.name ? -1 : 1));
-      expect(ours, list.groupVersion).toEqual([...expected].sort((a, b) => (a.name < b.name ? -1 : 1)));
+      expect(ours, list.groupVersion).toEqual(
+        [...expected].sort((a, b) => (a.name < b.name ? -1 : 1)),
+      );
     }
   });
 });

@@ -6,7 +6,10 @@ import { deploymentKind } from './apps/deployment.ts';
 import { replicaSetKind } from './apps/replica-set.ts';
 import { statefulSetKind } from './apps/stateful-set.ts';
 import { reviewKinds } from './authorization/reviews.ts';
-import { horizontalPodAutoscalerKind, horizontalPodAutoscalerV1Kind } from './autoscaling/horizontal-pod-autoscaler.ts';
+import {
+  horizontalPodAutoscalerKind,
+  horizontalPodAutoscalerV1Kind,
+} from './autoscaling/horizontal-pod-autoscaler.ts';
 import { cronJobKind } from './batch/cron-job.ts';
 import { jobKind } from './batch/job.ts';
 import { certificateSigningRequestKind } from './certificates/certificate-signing-request.ts';
@@ -33,7 +36,12 @@ import { ingressClassKind, ingressKind } from './networking/ingress.ts';
 import { networkPolicyKind } from './networking/network-policy.ts';
 import { runtimeClassKind } from './node/runtime-class.ts';
 import { podDisruptionBudgetKind } from './policy/pod-disruption-budget.ts';
-import { clusterRoleBindingKind, clusterRoleKind, roleBindingKind, roleKind } from './rbac/roles.ts';
+import {
+  clusterRoleBindingKind,
+  clusterRoleKind,
+  roleBindingKind,
+  roleKind,
+} from './rbac/roles.ts';
 import { resourceKinds } from './resource/resource-kinds.ts';
 import { priorityClassKind } from './scheduling/priority-class.ts';
 import {
@@ -45,8 +53,12 @@ import {
   volumeAttributesClassKind,
 } from './storage/storage-kinds.ts';
 
-/** A declaration only ever meets objects of its own kind: the decoder looks it up by group, version and kind. */
-const any = <T extends ApiObject>(declaration: KindDeclaration<T>): KindDeclaration => declaration as unknown as KindDeclaration;
+/**
+ * A declaration only ever meets objects of its own kind: the decoder looks it up by group, version
+ * and kind.
+ */
+const any = <T extends ApiObject>(declaration: KindDeclaration<T>): KindDeclaration =>
+  declaration as unknown as KindDeclaration;
 
 export const kinds: readonly KindDeclaration[] = [
   any(bindingKind),
@@ -102,7 +114,8 @@ export const kinds: readonly KindDeclaration[] = [
   any(volumeAttributesClassKind),
 ];
 
-const groupVersion = (kind: KindDeclaration): string => (kind.group === '' ? kind.version : `${kind.group}/${kind.version}`);
+const groupVersion = (kind: KindDeclaration): string =>
+  kind.group === '' ? kind.version : `${kind.group}/${kind.version}`;
 const byKind = new Map(kinds.map((kind) => [`${groupVersion(kind)} ${kind.kind}`, kind]));
 const byResource = new Map(kinds.map((kind) => [`${groupVersion(kind)} ${kind.resource}`, kind]));
 

@@ -10,8 +10,17 @@ type Loose = Readonly<Record<string, unknown>>;
 function problems(kind: string, next: Loose, old: Loose = {}, rest: Loose = {}): readonly string[] {
   const declaration = kinds.find((each) => each.kind === kind);
   const object = (status: Loose): ApiObject =>
-    ({ kind, apiVersion: 'v1', metadata: { name: 'x', namespace: 'default' }, spec: {}, ...rest, status }) as unknown as ApiObject;
-  return (declaration?.validateSubresourceUpdate?.('status', object(next), object(old)) ?? []).map(formatFieldError);
+    ({
+      kind,
+      apiVersion: 'v1',
+      metadata: { name: 'x', namespace: 'default' },
+      spec: {},
+      ...rest,
+      status,
+    }) as unknown as ApiObject;
+  return (declaration?.validateSubresourceUpdate?.('status', object(next), object(old)) ?? []).map(
+    formatFieldError,
+  );
 }
 
 const parts = 'Invalid value: 2: cannot be greater than status.replicas';
@@ -20,7 +29,13 @@ describe('counts', () => {
   it.each<[string, Loose, Loose, readonly string[]]>([
     [
       'Deployment',
-      { replicas: 1, updatedReplicas: 2, readyReplicas: 1, availableReplicas: 2, unavailableReplicas: -1 },
+      {
+        replicas: 1,
+        updatedReplicas: 2,
+        readyReplicas: 1,
+        availableReplicas: 2,
+        unavailableReplicas: -1,
+      },
       { collisionCount: 1 },
       [
         'status.unavailableReplicas: Invalid value: -1: must be greater than or equal to 0',
@@ -34,12 +49,26 @@ describe('counts', () => {
       'ReplicaSet',
       { replicas: 1, fullyLabeledReplicas: 2, observedGeneration: -1 },
       {},
-      ['status.observedGeneration: Invalid value: -1: must be greater than or equal to 0', `status.fullyLabeledReplicas: ${parts}`],
+      [
+        'status.observedGeneration: Invalid value: -1: must be greater than or equal to 0',
+        `status.fullyLabeledReplicas: ${parts}`,
+      ],
     ],
-    ['ReplicationController', { replicas: 1, readyReplicas: 2 }, {}, [`status.readyReplicas: ${parts}`]],
+    [
+      'ReplicationController',
+      { replicas: 1, readyReplicas: 2 },
+      {},
+      [`status.readyReplicas: ${parts}`],
+    ],
     [
       'StatefulSet',
-      { replicas: 3, currentReplicas: -1, readyReplicas: 1, availableReplicas: 2, collisionCount: 1 },
+      {
+        replicas: 3,
+        currentReplicas: -1,
+        readyReplicas: 1,
+        availableReplicas: 2,
+        collisionCount: 1,
+      },
       { collisionCount: 2 },
       [
         'status.currentReplicas: Invalid value: -1: must be greater than or equal to 0',
@@ -62,7 +91,12 @@ describe('counts', () => {
         'status.desiredReplicas: Invalid value: -2: must be greater than or equal to 0',
       ],
     ],
-    ['PodDisruptionBudget', { expectedPods: -1 }, {}, ['status.expectedPods: Invalid value: -1: must be greater than or equal to 0']],
+    [
+      'PodDisruptionBudget',
+      { expectedPods: -1 },
+      {},
+      ['status.expectedPods: Invalid value: -1: must be greater than or equal to 0'],
+    ],
     [
       'ResourceQuota',
       { hard: { pods: '1500m' }, used: { cpu: '-1', nonsense: '1' } },
@@ -93,31 +127,57 @@ describe('a pod', () => {
       { qosClass: 'BestEffort', ...next },
       { qosClass: 'BestEffort', ...old },
       {
-        spec: { restartPolicy, containers: [{ name: 'c' }], initContainers: [{ name: 'i' }, { name: 'sidecar', restartPolicy: 'Always' }] },
+        spec: {
+          restartPolicy,
+          containers: [{ name: 'c' }],
+          initContainers: [{ name: 'i' }, { name: 'sidecar', restartPolicy: 'Always' }],
+        },
       },
     );
-  const ended = (name: string, exitCode = 0): Loose => ({ name, state: { terminated: { exitCode } } });
+  const ended = (name: string, exitCode = 0): Loose => ({
+    name,
+    state: { terminated: { exitCode } },
+  });
   const running = (name: string): Loose => ({ name, state: { running: {} } });
 
   it('cannot restart a container that has terminated for good', () => {
     const stays = (part: string, index = 0): string =>
       `status.${part}[${index}].state: Forbidden: may not be transitioned to non-terminated state`;
-    expect(of({ containerStatuses: [running('c')] }, { containerStatuses: [ended('c')] })).toEqual([]);
-    expect(of({ containerStatuses: [running('c')] }, { containerStatuses: [ended('c')] }, 'Never')).toEqual([stays('containerStatuses')]);
-    expect(of({ containerStatuses: [running('c')] }, { containerStatuses: [ended('c', 1)] }, 'OnFailure')).toEqual([]);
-    expect(of({ containerStatuses: [running('c')] }, { containerStatuses: [ended('c')] }, 'OnFailure')).toEqual([
-      stays('containerStatuses'),
-    ]);
+    expect(of({ containerStatuses: [running('c')] }, { containerStatuses: [ended('c')] })).toEqual(
+      [],
+    );
     expect(
-      of({ initContainerStatuses: [running('i'), running('sidecar')] }, { initContainerStatuses: [ended('i'), ended('sidecar')] }, 'Never'),
+      of({ containerStatuses: [running('c')] }, { containerStatuses: [ended('c')] }, 'Never'),
+    ).toEqual([stays('containerStatuses')]);
+    expect(
+      of(
+        { containerStatuses: [running('c')] },
+        { containerStatuses: [ended('c', 1)] },
+        'OnFailure',
+      ),
+    ).toEqual([]);
+    expect(
+      of({ containerStatuses: [running('c')] }, { containerStatuses: [ended('c')] }, 'OnFailure'),
+    ).toEqual([stays('containerStatuses')]);
+    expect(
+      of(
+        { initContainerStatuses: [running('i'), running('sidecar')] },
+        { initContainerStatuses: [ended('i'), ended('sidecar')] },
+        'Never',
+      ),
     ).toEqual([stays('initContainerStatuses')]);
-    expect(of({ ephemeralContainerStatuses: [running('e')] }, { ephemeralContainerStatuses: [ended('e', 1)] })).toEqual([
-      stays('ephemeralContainerStatuses'),
-    ]);
+    expect(
+      of(
+        { ephemeralContainerStatuses: [running('e')] },
+        { ephemeralContainerStatuses: [ended('e', 1)] },
+      ),
+    ).toEqual([stays('ephemeralContainerStatuses')]);
   });
 
   it('keeps its QoS class, and needs a valid nominated node name', () => {
-    expect(of({ qosClass: 'Guaranteed' })).toEqual(['status.qosClass: Invalid value: "Guaranteed": field is immutable']);
+    expect(of({ qosClass: 'Guaranteed' })).toEqual([
+      'status.qosClass: Invalid value: "Guaranteed": field is immutable',
+    ]);
     expect(of({ nominatedNodeName: 'Node_1' })[0]).toMatch(
       /^status\.nominatedNodeName: Invalid value: "Node_1": a lowercase RFC 1123 subdomain/,
     );
@@ -150,17 +210,29 @@ describe('a Job', () => {
   const spec = { completions: 4, parallelism: 2, completionMode: 'NonIndexed' };
   const of = (next: Loose, old: Loose = {}, more: Loose = {}): readonly string[] =>
     problems('Job', next, old, { spec: { ...spec, ...more } });
-  const conditions = (...types: string[]): readonly Loose[] => types.map((type) => ({ type, status: 'True' }));
+  const conditions = (...types: string[]): readonly Loose[] =>
+    types.map((type) => ({ type, status: 'True' }));
   const [noon, one] = ['2026-01-01T12:00:00Z', '2026-01-01T13:00:00Z'];
 
   it('finishes once, with a completion time and no pods left', () => {
     expect(
       of(
-        { conditions: conditions('SuccessCriteriaMet', 'Complete'), startTime: noon, completionTime: one, succeeded: 4 },
+        {
+          conditions: conditions('SuccessCriteriaMet', 'Complete'),
+          startTime: noon,
+          completionTime: one,
+          succeeded: 4,
+        },
         { startTime: noon },
       ),
     ).toEqual([]);
-    expect(of({ conditions: conditions('Complete', 'Failed'), active: 1, uncountedTerminatedPods: { succeeded: ['a'] } })).toEqual([
+    expect(
+      of({
+        conditions: conditions('Complete', 'Failed'),
+        active: 1,
+        uncountedTerminatedPods: { succeeded: ['a'] },
+      }),
+    ).toEqual([
       'status.conditions: Invalid value: cannot set Complete=True and Failed=true conditions',
       'status.completionTime: Required value: completionTime is required for Complete jobs',
       'status.active: Invalid value: 1: active>0 is invalid for finished job',
@@ -185,8 +257,12 @@ describe('a Job', () => {
       'status.failed: Invalid value: 0: cannot decrease the failed counter',
       'status.succeeded: Invalid value: 1: cannot decrease the succeeded counter',
     ]);
-    expect(of({ succeeded: 1 }, { succeeded: 2 }, { completionMode: 'Indexed', completions: 2 })).toEqual([]);
-    expect(of({}, { startTime: noon })).toEqual(['status.startTime: Required value: startTime cannot be removed for unsuspended job']);
+    expect(
+      of({ succeeded: 1 }, { succeeded: 2 }, { completionMode: 'Indexed', completions: 2 }),
+    ).toEqual([]);
+    expect(of({}, { startTime: noon })).toEqual([
+      'status.startTime: Required value: startTime cannot be removed for unsuspended job',
+    ]);
     expect(of({}, { startTime: noon }, { suspend: true })).toEqual([]);
     expect(of({ uncountedTerminatedPods: { succeeded: ['a', ''], failed: ['a'] } })).toEqual([
       'status.uncountedTerminatedPods.succeeded[1]: Invalid value: "": must not be empty',
@@ -204,7 +280,10 @@ describe('a Job', () => {
       ['1,1', 'non-increasing order, previous: 1, current: 1'],
       ['4', 'too large index: "4"'],
       ['a', 'cannot convert string to integer for index: "a"'],
-      ['0-1-2', `the fragment "0-1-2" violates the requirement that an index interval can have at most two parts separated by '-'`],
+      [
+        '0-1-2',
+        `the fragment "0-1-2" violates the requirement that an index interval can have at most two parts separated by '-'`,
+      ],
     ] as const)
       expect(of({ completedIndexes: text }, {}, indexed)).toEqual([
         `status.completedIndexes: Invalid value: ${JSON.stringify(text)}: error parsing completedIndexes: ${problem}`,
@@ -222,12 +301,23 @@ describe('a load balancer status', () => {
   const balancer = (...ingress: Loose[]): Loose => ({ loadBalancer: { ingress } });
 
   it('of a Service requires the type LoadBalancer', () => {
-    const of = (status: Loose, type = 'LoadBalancer'): readonly string[] => problems('Service', status, {}, { spec: { type } });
-    expect(of(balancer({ ip: '1.2.3.4', ipMode: 'VIP' }, { hostname: 'a.example.com' }))).toEqual([]);
+    const of = (status: Loose, type = 'LoadBalancer'): readonly string[] =>
+      problems('Service', status, {}, { spec: { type } });
+    expect(of(balancer({ ip: '1.2.3.4', ipMode: 'VIP' }, { hostname: 'a.example.com' }))).toEqual(
+      [],
+    );
     expect(of(balancer({ ip: '1.2.3.4' }), 'NodePort')).toEqual([
       "status.loadBalancer.ingress: Forbidden: may only be used when `spec.type` is 'LoadBalancer'",
     ]);
-    expect(of(balancer({ ip: '1.2.3' }, { hostname: '1.2.3.4', ipMode: 'VIP' }, { ip: '1.2.3.4', ipMode: 'Both' }))).toEqual([
+    expect(
+      of(
+        balancer(
+          { ip: '1.2.3' },
+          { hostname: '1.2.3.4', ipMode: 'VIP' },
+          { ip: '1.2.3.4', ipMode: 'Both' },
+        ),
+      ),
+    ).toEqual([
       'status.loadBalancer.ingress[0].ip: Invalid value: "1.2.3": must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)',
       'status.loadBalancer.ingress[0].ipMode: Required value: must be specified when `ip` is set',
       'status.loadBalancer.ingress[1].ipMode: Forbidden: may not be specified when `ip` is not set',
@@ -284,7 +374,12 @@ describe('others', () => {
   });
 
   it('conditions must be well-formed', () => {
-    const good = { type: 'Ready', status: 'True', reason: 'Fine', lastTransitionTime: '2026-01-01T00:00:00Z' };
+    const good = {
+      type: 'Ready',
+      status: 'True',
+      reason: 'Fine',
+      lastTransitionTime: '2026-01-01T00:00:00Z',
+    };
     expect(problems('PodDisruptionBudget', { conditions: [good] })).toEqual([]);
     const told = problems('ValidatingAdmissionPolicy', {
       conditions: [good, { ...good, status: 'Maybe', reason: '1', lastTransitionTime: undefined }],
@@ -297,24 +392,36 @@ describe('others', () => {
     expect(told[3]).toMatch(
       /^status\.conditions\[1\]\.reason: Invalid value: "1": a condition reason must start with alphabetic character/,
     );
-    expect(problems('APIService', { conditions: [{ type: 'Available', status: 'Maybe' }] })).toEqual([
+    expect(
+      problems('APIService', { conditions: [{ type: 'Available', status: 'Maybe' }] }),
+    ).toEqual([
       'status.conditions[0].status: Unsupported value: "Maybe": supported values: "True", "False", "Unknown"',
     ]);
-    expect(problems('FlowSchema', { conditions: [{ type: 'Dangling' }, { type: 'Dangling' }, {}] })).toEqual([
+    expect(
+      problems('FlowSchema', { conditions: [{ type: 'Dangling' }, { type: 'Dangling' }, {}] }),
+    ).toEqual([
       'status.conditions[1].type: Duplicate value: "Dangling"',
       'status.conditions[2].type: Required value: must not be empty',
     ]);
-    expect(problems('CustomResourceDefinition', { acceptedNames: { plural: 'A_B', kind: 'X' } })[0]).toMatch(
-      /^status\.acceptedNames\.plural: Invalid value: "A_B"/,
-    );
+    expect(
+      problems('CustomResourceDefinition', { acceptedNames: { plural: 'A_B', kind: 'X' } })[0],
+    ).toMatch(/^status\.acceptedNames\.plural: Invalid value: "A_B"/);
   });
 
   it('metadata in a status update is validated', () => {
     const declaration = kinds.find(({ kind }) => kind === 'PersistentVolume');
     const volume = (labels: Loose): ApiObject =>
-      ({ kind: 'PersistentVolume', apiVersion: 'v1', metadata: { name: 'x', labels }, spec: {}, status: {} }) as unknown as ApiObject;
-    expect((declaration?.validateSubresourceUpdate?.('status', volume({ 'a b': 'c' }), volume({})) ?? []).map(formatFieldError)[0]).toMatch(
-      /^metadata\.labels: Invalid value: "a b"/,
-    );
+      ({
+        kind: 'PersistentVolume',
+        apiVersion: 'v1',
+        metadata: { name: 'x', labels },
+        spec: {},
+        status: {},
+      }) as unknown as ApiObject;
+    expect(
+      (
+        declaration?.validateSubresourceUpdate?.('status', volume({ 'a b': 'c' }), volume({})) ?? []
+      ).map(formatFieldError)[0],
+    ).toMatch(/^metadata\.labels: Invalid value: "a b"/);
   });
 });

@@ -1,5 +1,13 @@
-// Reads a Kubernetes API from a browser. `base` is the URL below which `/api` and `/apis` are served, without a trailing slash.
-import { collectionPath, objectPath, resources, type ApiObject, type Kind, type Target } from './resources.ts';
+// Reads a Kubernetes API from a browser. `base` is the URL below which `/api` and `/apis` are
+// served, without a trailing slash.
+import {
+  collectionPath,
+  objectPath,
+  resources,
+  type ApiObject,
+  type Kind,
+  type Target,
+} from './resources.ts';
 
 type Query = Readonly<Record<string, string>>;
 
@@ -12,14 +20,22 @@ export class ApiError extends Error {
     this.code = code;
   }
 }
-export const hasCode = (error: unknown, code: number): boolean => error instanceof ApiError && error.code === code;
+export const hasCode = (error: unknown, code: number): boolean =>
+  error instanceof ApiError && error.code === code;
 
 /** The API server's own limit is 60 s. */
 const requestTimeoutMs = 70_000;
 const pageSize = 500;
 
-/** Returns the response's body. Rejects with ApiError for a status outside 2xx, and with fetch's error if there is no response. */
-export async function request(url: string, query: Query = {}, init: RequestInit = {}): Promise<string> {
+/**
+ * Returns the response's body. Rejects with ApiError for a status outside 2xx, and with fetch's
+ * error if there is no response.
+ */
+export async function request(
+  url: string,
+  query: Query = {},
+  init: RequestInit = {},
+): Promise<string> {
   // The API server indents JSON for browsers unless told not to.
   const search = new URLSearchParams({ ...query, pretty: 'false' });
   const response = await fetch(`${url}?${search}`, {
@@ -31,14 +47,19 @@ export async function request(url: string, query: Query = {}, init: RequestInit 
   const body = await response.text();
   if (response.ok) return body;
   const isStatus = response.headers.get('content-type')?.includes('json') === true;
-  const message = isStatus ? (JSON.parse(body) as { message?: string }).message : body.trim().slice(0, 300);
+  const message = isStatus
+    ? (JSON.parse(body) as { message?: string }).message
+    : body.trim().slice(0, 300);
   throw new ApiError(response.status, message || `HTTP ${response.status}`);
 }
 
 export const getObject = async (base: string, target: Target): Promise<ApiObject> =>
   JSON.parse(await request(base + objectPath(target))) as ApiObject;
 
-/** Passes every object to `take`, page by page, and returns the list's resourceVersion. Rejects with 410 if the list expires midway. */
+/**
+ * Passes every object to `take`, page by page, and returns the list's resourceVersion. Rejects with
+ * 410 if the list expires midway.
+ */
 export async function list(
   base: string,
   kind: Kind,
@@ -47,8 +68,15 @@ export async function list(
   query: Query = {},
 ): Promise<string> {
   for (let next = ''; ;) {
-    const body = await request(base + collectionPath(kind, namespace), { ...query, limit: String(pageSize), continue: next });
-    const page = JSON.parse(body) as { items: ApiObject[] | null; metadata: { resourceVersion: string; continue?: string } };
+    const body = await request(base + collectionPath(kind, namespace), {
+      ...query,
+      limit: String(pageSize),
+      continue: next,
+    });
+    const page = JSON.parse(body) as {
+      items: ApiObject[] | null;
+      metadata: { resourceVersion: string; continue?: string };
+    };
     for (const item of page.items ?? []) take({ apiVersion: resources[kind][0], kind, ...item });
     next = page.metadata.continue ?? '';
     if (next === '') return page.metadata.resourceVersion;
@@ -58,10 +86,16 @@ export async function list(
 const watchSeconds = 60;
 
 /**
- * Watches over a WebSocket, because a browser opens only six HTTP connections to a host. `take` gets each event as JSON.
- * Resolves when the watch ends, with false if it never opened. Rejects if `take` throws or the server has gone silent.
+ * Watches over a WebSocket, because a browser opens only six HTTP connections to a host. `take`
+ * gets each event as JSON. Resolves when the watch ends, with false if it never opened. Rejects if
+ * `take` throws or the server has gone silent.
  */
-export function watchBySocket(url: string, query: Query, onOpen: () => void, take: (event: string) => void): Promise<boolean> {
+export function watchBySocket(
+  url: string,
+  query: Query,
+  onOpen: () => void,
+  take: (event: string) => void,
+): Promise<boolean> {
   const search = new URLSearchParams({ ...query, timeoutSeconds: String(watchSeconds) });
   const socket = new WebSocket(`${url.replace(/^http/, 'ws')}?${search}`);
   return new Promise((resolve, reject) => {
@@ -71,7 +105,10 @@ export function watchBySocket(url: string, query: Query, onOpen: () => void, tak
       socket.close();
       reject(error);
     };
-    const deadline = setTimeout(() => fail(new Error('the watch did not end on time')), (watchSeconds + 20) * 1000);
+    const deadline = setTimeout(
+      () => fail(new Error('the watch did not end on time')),
+      (watchSeconds + 20) * 1000,
+    );
     socket.onopen = () => {
       wasOpen = true;
       onOpen();
@@ -90,7 +127,12 @@ export function watchBySocket(url: string, query: Query, onOpen: () => void, tak
   });
 }
 
-/** Watches over HTTP for one second, so that many watches can share few connections. Returns the events as JSON. */
+/**
+ * Watches over HTTP for one second, so that many watches can share few connections. Returns the
+ * events as JSON.
+ */
 export async function watchBriefly(url: string, query: Query): Promise<readonly string[]> {
-  return (await request(url, { ...query, timeoutSeconds: '1' })).split('\n').filter((line) => line !== '');
+  return (await request(url, { ...query, timeoutSeconds: '1' }))
+    .split('\n')
+    .filter((line) => line !== '');
 }

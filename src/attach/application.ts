@@ -1,4 +1,5 @@
-// A real cluster's objects as an Application, from which the same code as in the simulation draws the picture and finds the problems.
+// A real cluster's objects as an Application, from which the same code as in the simulation draws
+// the picture and finds the problems.
 import type { ApiObject } from '#api/meta/object.ts';
 import { Application } from '#scene/apps/application.ts';
 import { Catalog } from '#scene/apps/catalog.ts';
@@ -6,17 +7,24 @@ import { nothingObserved } from '#scene/apps/observations.ts';
 import type { ClusterCache } from './cache.ts';
 import type { Kind } from './resources.ts';
 
-/** `dateMs` is the date now. The application is empty while a list is still loading, and in a cluster with too many pods. */
+/**
+ * `dateMs` is the date now. The application is empty while a list is still loading, and in a
+ * cluster with too many pods.
+ */
 export function applicationOf(cache: ClusterCache, dateMs: number): Application {
   const isLoading = [...cache.connections.values()].some(({ state }) => state === 'loading');
-  const isRead = (kind: string) => ![undefined, 'forbidden'].includes(cache.connections.get(kind as Kind)?.state);
+  const isRead = (kind: string) =>
+    ![undefined, 'forbidden'].includes(cache.connections.get(kind as Kind)?.state);
   const objects = [
-    ...[...cache.nodes.items.values()].map((node) => [`node:${node.metadata?.name}`, node as ApiObject] as const),
+    ...[...cache.nodes.items.values()].map(
+      (node) => [`node:${node.metadata?.name}`, node as ApiObject] as const,
+    ),
     ...[...cache.objects.items.values(), ...cache.pods.items.values()].map(
       ({ record, object }) => [record.id, object as ApiObject] as const,
     ),
   ];
   const catalog = new Catalog(isLoading || !cache.hasWholePods ? [] : objects, isRead);
-  for (const { isWarning, about, ...warning } of cache.events.items.values()) if (isWarning) catalog.warn(about.uid, warning);
+  for (const { isWarning, about, ...warning } of cache.events.items.values())
+    if (isWarning) catalog.warn(about.uid, warning);
   return new Application(catalog, nothingObserved, dateMs);
 }

@@ -1,4 +1,5 @@
-// The picture and the stories that a cache gives, for clusters that our own server does not resemble.
+// The picture and the stories that a cache gives, for clusters that our own server does not
+// resemble.
 import { expect, test } from 'vitest';
 import { applyDiff } from '#scene/diff.ts';
 import type { SceneRecord } from '#scene/records.ts';
@@ -14,15 +15,27 @@ function attach() {
   const session = new AttachedSession(cache);
   const scene = new Map<string, SceneRecord>();
   const messages: FromSession[] = [];
-  session.listen((message) => (message.kind === 'frame' ? applyDiff(scene, message.frame.diff) : messages.push(message)));
-  const put = (kind: Kind, name: string, fields: object = {}, metadata: object = {}, isWatched = true) =>
-    cache.sink(kind).put({ kind, metadata: { name, uid: name, ...metadata }, ...fields }, isWatched);
+  session.listen((message) =>
+    message.kind === 'frame' ? applyDiff(scene, message.frame.diff) : messages.push(message),
+  );
+  const put = (
+    kind: Kind,
+    name: string,
+    fields: object = {},
+    metadata: object = {},
+    isWatched = true,
+  ) =>
+    cache
+      .sink(kind)
+      .put({ kind, metadata: { name, uid: name, ...metadata }, ...fields }, isWatched);
   /** Lets time pass, and returns the sentence keys of a story. */
   const told = (afterMs = 100, index = 0) => {
     nowMs += afterMs;
     session.tick();
     const story = session.stories[index]?.story;
-    return [...(story?.steps ?? []), story?.end].flatMap((step) => step?.sentence.key.replace('real.', '') ?? []).join(' ');
+    return [...(story?.steps ?? []), story?.end]
+      .flatMap((step) => step?.sentence.key.replace('real.', '') ?? [])
+      .join(' ');
   };
   return { cache, session, scene, messages, put, told };
 }
@@ -35,14 +48,19 @@ const rolledOut = (replicas: number) => ({
 
 test('refuses commands', () => {
   const { session, messages } = attach();
-  session.post({ kind: 'command', id: 7, command: { do: 'run', machine: 'laptop', line: 'kubectl delete ns prod' } });
+  session.post({
+    kind: 'command',
+    id: 7,
+    command: { do: 'run', machine: 'laptop', line: 'kubectl delete ns prod' },
+  });
   expect(messages.at(-1)).toMatchObject({ kind: 'refused', id: 7 });
 });
 
 test('draws 1,000 nodes and 30,000 pods', () => {
   const { session, scene, put } = attach();
   for (let n = 0; n < 1000; n++) put('Node', `n${n}`, { status: ready });
-  for (let n = 0; n < 30_000; n++) put('Pod', `p${n}`, { spec: { nodeName: `n${n % 1000}` } }, {}, false);
+  for (let n = 0; n < 30_000; n++)
+    put('Pod', `p${n}`, { spec: { nodeName: `n${n % 1000}` } }, {}, false);
   session.tick();
   expect(scene.get('node:n777')).toMatchObject({ requested: { pods: 30 } });
   expect([...scene.values()].filter(({ table }) => table === 'pod')).toHaveLength(30_000);
@@ -50,13 +68,22 @@ test('draws 1,000 nodes and 30,000 pods', () => {
 
 test('a stuck rollout counts the old pod that is the available one', () => {
   const status = { replicas: 2, updatedReplicas: 1, availableReplicas: 1 };
-  expect(rolloutOf({ kind: 'Deployment', spec: { replicas: 1 }, status })).toMatchObject({ state: 'rolling', updated: 1, old: 1 });
+  expect(rolloutOf({ kind: 'Deployment', spec: { replicas: 1 }, status })).toMatchObject({
+    state: 'rolling',
+    updated: 1,
+    old: 1,
+  });
 });
 
 test('the Lease decides which scheduler leads, until it expires', () => {
   const { session, scene, put, told } = attach();
   for (const name of ['cp1', 'cp10']) {
-    put('Node', `${name}.internal`, {}, { labels: { 'node-role.kubernetes.io/control-plane': '' } });
+    put(
+      'Node',
+      `${name}.internal`,
+      {},
+      { labels: { 'node-role.kubernetes.io/control-plane': '' } },
+    );
     put(
       'Pod',
       name,
@@ -64,7 +91,12 @@ test('the Lease decides which scheduler leads, until it expires', () => {
       { namespace: 'kube-system', labels: { component: 'kube-scheduler' } },
     );
   }
-  put('Lease', 'kube-scheduler', { spec: { holderIdentity: 'cp10_3f2a', leaseDurationSeconds: 15 } }, { namespace: 'kube-system' });
+  put(
+    'Lease',
+    'kube-scheduler',
+    { spec: { holderIdentity: 'cp10_3f2a', leaseDurationSeconds: 15 } },
+    { namespace: 'kube-system' },
+  );
   session.tick();
   expect([...scene.values()].filter(({ table }) => table === 'process')).toMatchObject([
     { name: 'cp1', standby: true },
@@ -94,7 +126,11 @@ test('a story quotes why a pod waits, and ends when its object changes again or 
   const { cache, put, told } = attach();
   put('StatefulSet', 'db', { spec: { replicas: 1 } });
   put('Pod', 'db-0', {}, ownedBy('db'));
-  put('Event', 'e', { type: 'Warning', reason: 'FailedScheduling', involvedObject: { uid: 'db-0' } });
+  put('Event', 'e', {
+    type: 'Warning',
+    reason: 'FailedScheduling',
+    involvedObject: { uid: 'db-0' },
+  });
   told();
   expect(told(60_000)).toBe('created-by-unknown stored pod event');
   put('StatefulSet', 'db', { spec: { replicas: 2 } });
@@ -112,10 +148,16 @@ test('a story survives a background tab, whose timer fires once a minute', () =>
 
 test('scaling down names the manager of the changed field and follows no pod', () => {
   const { session, put, told } = attach();
-  const entry = (manager: string, field: string, time?: string) => ({ manager, time, fieldsV1: { 'f:spec': { [`f:${field}`]: {} } } });
+  const entry = (manager: string, field: string, time?: string) => ({
+    manager,
+    time,
+    fieldsV1: { 'f:spec': { [`f:${field}`]: {} } },
+  });
   put('StatefulSet', 'db', rolledOut(2), {}, false);
   put('Pod', 'db-0', {}, ownedBy('db'), false);
-  put('StatefulSet', 'db', rolledOut(1), { managedFields: [entry('helm', 'template', 'then'), entry('kubectl', 'replicas')] });
+  put('StatefulSet', 'db', rolledOut(1), {
+    managedFields: [entry('helm', 'template', 'then'), entry('kubectl', 'replicas')],
+  });
   expect(told(3000)).toBe('changed stored progress end.done');
   expect(session.stories[0]?.manager).toBe('kubectl');
 });

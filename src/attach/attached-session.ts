@@ -1,4 +1,5 @@
-// Speaks session/protocol.ts for a real cluster. It only reads the cache, and it refuses every command.
+// Speaks session/protocol.ts for a real cluster. It only reads the cache, and it refuses every
+// command.
 import { answerApps, type Apps } from '#scene/apps/apps.ts';
 import { noHistory } from '#scene/apps/pod-interior.ts';
 import { sameData, toDiff, type Change } from '#scene/diff.ts';
@@ -38,8 +39,10 @@ export class AttachedSession {
   }
 
   post(message: ToSession): void {
-    if (message.kind === 'command') this.send?.({ kind: 'refused', id: message.id, refusal: { key: 'no-run', params: {} } });
-    else if (message.kind === 'query') this.send?.({ kind: 'answer', id: message.id, answer: this.answer(message.query) });
+    if (message.kind === 'command')
+      this.send?.({ kind: 'refused', id: message.id, refusal: { key: 'no-run', params: {} } });
+    else if (message.kind === 'query')
+      this.send?.({ kind: 'answer', id: message.id, answer: this.answer(message.query) });
     else this.control(message.control);
   }
 
@@ -53,7 +56,9 @@ export class AttachedSession {
     this.drawnVersion = -1;
   }
 
-  /** Advances the stories, and sends a frame if anything has changed. Call it a few times a second. */
+  /**
+   * Advances the stories, and sends a frame if anything has changed. Call it a few times a second.
+   */
   tick(): void {
     const { cache, told } = this;
     for (const story of this.stories) story.advance();
@@ -68,10 +73,13 @@ export class AttachedSession {
   }
 
   private answer(query: Query): Apps | undefined {
-    return query.query === 'apps' ? answerApps(applicationOf(this.cache, Date.now()), query, () => noHistory) : undefined;
+    return query.query === 'apps'
+      ? answerApps(applicationOf(this.cache, Date.now()), query, () => noHistory)
+      : undefined;
   }
 
-  private readonly find = (root: number) => this.stories.find(({ story }) => story.root === root)?.story;
+  private readonly find = (root: number) =>
+    this.stories.find(({ story }) => story.root === root)?.story;
 
   private control(control: Control): void {
     if (control.control === 'tell') this.told.begin(control.root);
@@ -92,14 +100,29 @@ export class AttachedSession {
 
   private beginStory(after: Workload, before: Workload | undefined): void {
     const isOwnedPod = after.kind === 'Pod' && after.metadata?.ownerReferences !== undefined;
-    if (isOwnedPod || after.kind === 'Lease' || after.kind === 'ReplicaSet' || changedFields(after, before).length === 0) return;
-    const begun = new ChangeStory(this.cache, (this.stories[0]?.story.root ?? 0) + 1, after, before);
-    this.stories = [begun, ...this.stories].filter(({ story }, at) => at < maxStories || story.root === this.told.root);
+    if (
+      isOwnedPod ||
+      after.kind === 'Lease' ||
+      after.kind === 'ReplicaSet' ||
+      changedFields(after, before).length === 0
+    )
+      return;
+    const begun = new ChangeStory(
+      this.cache,
+      (this.stories[0]?.story.root ?? 0) + 1,
+      after,
+      before,
+    );
+    this.stories = [begun, ...this.stories].filter(
+      ({ story }, at) => at < maxStories || story.root === this.told.root,
+    );
   }
 
   private draw(): SceneDiff {
     const { cache, workers } = this;
-    const records = drawCluster(cache, workers).concat(cache.objects.items.get(this.selected)?.record ?? []);
+    const records = drawCluster(cache, workers).concat(
+      cache.objects.items.get(this.selected)?.record ?? [],
+    );
     const next = new Map(records.map((record) => [record.id, record]));
     const changes = new Map<string, Change>();
     for (const id of [...this.drawn.keys(), ...next.keys()]) {

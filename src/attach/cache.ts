@@ -1,5 +1,11 @@
-// Everything that the page knows of a real cluster. Pods and events are kept in a short form, because there may be tens of thousands.
-import type { DaemonSetStatus, DeploymentSpec, DeploymentStatus, StatefulSetSpec } from '#api/generated/apps-v1.ts';
+// Everything that the page knows of a real cluster. Pods and events are kept in a short form,
+// because there may be tens of thousands.
+import type {
+  DaemonSetStatus,
+  DeploymentSpec,
+  DeploymentStatus,
+  StatefulSetSpec,
+} from '#api/generated/apps-v1.ts';
 import type { Event, Node, Pod } from '#api/generated/core-v1.ts';
 import type { LeaseSpec } from '#api/generated/coordination-v1.ts';
 import { objectRecord } from '#scene/folds/objects.ts';
@@ -77,7 +83,8 @@ class Table<T> {
   put(uid: string, item: T): void {
     this.remove(uid);
     this.items.set(uid, item);
-    for (const key of this.groupsOf(item)) this.groups.set(key, (this.groups.get(key) ?? new Map<string, T>()).set(uid, item));
+    for (const key of this.groupsOf(item))
+      this.groups.set(key, (this.groups.get(key) ?? new Map<string, T>()).set(uid, item));
   }
   remove(uid: string): void {
     const item = this.items.get(uid);
@@ -97,9 +104,15 @@ export class ClusterCache {
   /** Grouped by name. */
   readonly nodes = new Table<Node>((node) => [node.metadata?.name ?? '']);
   /** Grouped by `node:<name>` and by the owner's uid. */
-  readonly pods = new Table<CachedPod>(({ record }) => [`node:${record.node}`, record.owner?.uid ?? '']);
+  readonly pods = new Table<CachedPod>(({ record }) => [
+    `node:${record.node}`,
+    record.owner?.uid ?? '',
+  ]);
   /** Grouped by kind and by the owner's uid. */
-  readonly objects = new Table<CachedObject>(({ record }) => [record.kind, record.owner?.uid ?? '']);
+  readonly objects = new Table<CachedObject>(({ record }) => [
+    record.kind,
+    record.owner?.uid ?? '',
+  ]);
   /** Grouped by the uid of the object that they are about. */
   readonly events = new Table<CachedEvent>((event) => [event.about.uid]);
   readonly connections = new Map<Kind, Connection>();
@@ -119,12 +132,16 @@ export class ClusterCache {
 
   /** The pods that an object owns, directly or through ReplicaSets. */
   podsOf(uid: string): CachedPod[] {
-    return [uid, ...this.objects.group(uid).map(({ record }) => record.uid)].flatMap((owner) => this.pods.group(owner));
+    return [uid, ...this.objects.group(uid).map(({ record }) => record.uid)].flatMap((owner) =>
+      this.pods.group(owner),
+    );
   }
 
   sink(kind: Kind): Sink {
     const own =
-      kind === 'Node' || kind === 'Pod' || kind === 'Event' ? { Node: this.nodes, Pod: this.pods, Event: this.events }[kind] : undefined;
+      kind === 'Node' || kind === 'Pod' || kind === 'Event'
+        ? { Node: this.nodes, Pod: this.pods, Event: this.events }[kind]
+        : undefined;
     const remove = (uid: string): void => {
       (own ?? this.objects).remove(uid);
       this.version++;
@@ -133,7 +150,9 @@ export class ClusterCache {
       put: (object, isWatched) => this.put(kind, object, isWatched),
       remove,
       keepOnly: (uids) => {
-        for (const uid of own?.items.keys() ?? this.objects.group(kind).map(({ record }) => record.uid)) if (!uids.has(uid)) remove(uid);
+        for (const uid of own?.items.keys() ??
+          this.objects.group(kind).map(({ record }) => record.uid))
+          if (!uids.has(uid)) remove(uid);
       },
       report: (connection) => {
         this.connections.set(kind, connection);
@@ -160,7 +179,12 @@ export class ClusterCache {
       return;
     }
     const before = this.objects.items.get(uid);
-    const record = objectRecord(`object:${uid}`, { resource: resources[kind][1], namespace, name }, object as Stored, 0);
+    const record = objectRecord(
+      `object:${uid}`,
+      { resource: resources[kind][1], namespace, name },
+      object as Stored,
+      0,
+    );
     this.objects.put(uid, { record, object, seenMs: this.nowMs() });
     if (isWatched && !surroundingKinds.includes(kind)) this.onWatched?.(object, before?.object);
   }
@@ -175,7 +199,13 @@ function shortEvent(uid: string, event: Event, receivedMs: number): CachedEvent 
     reason: event.reason ?? '',
     message: event.message ?? '',
     reporter: event.reportingComponent || event.source?.component || '?',
-    atMs: Date.parse(event.series?.lastObservedTime ?? event.lastTimestamp ?? event.eventTime ?? event.metadata?.creationTimestamp ?? ''),
+    atMs: Date.parse(
+      event.series?.lastObservedTime ??
+        event.lastTimestamp ??
+        event.eventTime ??
+        event.metadata?.creationTimestamp ??
+        '',
+    ),
     receivedMs,
   };
 }

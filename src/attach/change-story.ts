@@ -1,5 +1,6 @@
-// Follows one change of a real cluster through managed fields, owner references, status and events. Separate watches have no common
-// order, so the story waits for states in the cache, not for a sequence of watch events.
+// Follows one change of a real cluster through managed fields, owner references, status and events.
+// Separate watches have no common order, so the story waits for states in the cache, not for a
+// sequence of watch events.
 import { sameData } from '#scene/diff.ts';
 import type { PodRecord } from '#scene/records.ts';
 import { shortPod } from '#scene/story/names.ts';
@@ -12,7 +13,8 @@ import { rolloutOf } from './rollout.ts';
 /** One watch may be this far ahead of another. */
 const watchSkewMs = 2000;
 const maxQuote = 220;
-const revisionOf = (object: Workload) => object.metadata?.annotations?.['deployment.kubernetes.io/revision'];
+const revisionOf = (object: Workload) =>
+  object.metadata?.annotations?.['deployment.kubernetes.io/revision'];
 
 /** The names of the fields of `spec` that differ. */
 export function changedFields(after: Workload, before: Workload | undefined): readonly string[] {
@@ -21,14 +23,22 @@ export function changedFields(after: Workload, before: Workload | undefined): re
   return Object.keys({ ...then, ...now }).filter((field) => !sameData(now[field], then[field]));
 }
 
-/** The field manager that made a change: it owns a changed field, and its entry is new or has a new time. */
+/**
+ * The field manager that made a change: it owns a changed field, and its entry is new or has a new
+ * time.
+ */
 function managerOf(after: Workload, before: Workload | undefined): string | undefined {
   const fields = changedFields(after, before);
   return after.metadata?.managedFields?.find(({ manager, time, fieldsV1 }) => {
     const owned = (fieldsV1 as { 'f:spec'?: object } | undefined)?.['f:spec'] ?? {};
     if (!fields.some((field) => `f:${field}` in owned)) return false;
     // Entries of the scale subresource have no time.
-    return !time || before?.metadata?.managedFields?.some((old) => old.manager === manager && old.time === time) !== true;
+    return (
+      !time ||
+      before?.metadata?.managedFields?.some(
+        (old) => old.manager === manager && old.time === time,
+      ) !== true
+    );
   })?.manager;
 }
 
@@ -51,10 +61,26 @@ export class ChangeStory {
     this.uid = after.metadata?.uid ?? '';
     this.manager = managerOf(after, before);
     this.beganMs = cache.nowMs();
-    const later = { Service: [], Pod: ['choose', 'run'] }[after.kind ?? ''] ?? ['create', 'choose', 'run', 'report'];
+    const later = { Service: [], Pod: ['choose', 'run'] }[after.kind ?? ''] ?? [
+      'create',
+      'choose',
+      'run',
+      'report',
+    ];
     const beats = ['ask', 'record', ...later].map((beat) => `real-${beat}`);
     const title = this.sentence(before === undefined ? 'title.created' : 'title.changed');
-    this.story = { root, title, line: '', beats, steps: [], isOver: false, hasFailed: false, end: undefined, remedy: undefined, rest: [] };
+    this.story = {
+      root,
+      title,
+      line: '',
+      beats,
+      steps: [],
+      isOver: false,
+      hasFailed: false,
+      end: undefined,
+      remedy: undefined,
+      rest: [],
+    };
     this.script = this.tell(before);
     this.advance();
   }
@@ -64,7 +90,8 @@ export class ChangeStory {
     if (this.story.isOver) return;
     const cached = this.cache.objects.items.get(this.uid);
     if (cached === undefined && !this.cache.pods.items.has(this.uid)) return this.end('deleted');
-    if (cached !== undefined && changedFields(cached.object, this.object).length > 0) return this.end('superseded');
+    if (cached !== undefined && changedFields(cached.object, this.object).length > 0)
+      return this.end('superseded');
     this.object = cached?.object ?? this.object;
     this.script.next();
   }
@@ -76,7 +103,11 @@ export class ChangeStory {
       .map((field) => `spec.${field}`)
       .join(', ');
     const verb = before === undefined ? 'created' : 'changed';
-    this.say(manager === undefined ? `${verb}-by-unknown` : verb, { manager: manager ?? '', fields }, partsOf(cache, 'kube-apiserver'));
+    this.say(
+      manager === undefined ? `${verb}-by-unknown` : verb,
+      { manager: manager ?? '', fields },
+      partsOf(cache, 'kube-apiserver'),
+    );
     this.beat = 'record';
     this.say('stored', { version: metadata?.resourceVersion ?? '' }, partsOf(cache, 'etcd'));
     if (kind === 'Service') return this.end('stored');
@@ -99,23 +130,39 @@ export class ChangeStory {
     let owner = uid;
     if (this.object.kind === 'Deployment') {
       const replicaSet = yield* this.waitFor([uid], () =>
-        cache.objects.group(uid).find(({ object }) => revisionOf(object) === revisionOf(this.object)),
+        cache.objects
+          .group(uid)
+          .find(({ object }) => revisionOf(object) === revisionOf(this.object)),
       );
       if (replicaSet === undefined) return undefined;
       owner = replicaSet.record.uid;
-      this.say('replica-set', { replicaSet: replicaSet.record.name, revision: revisionOf(this.object) ?? '' }, controllers);
+      this.say(
+        'replica-set',
+        { replicaSet: replicaSet.record.name, revision: revisionOf(this.object) ?? '' },
+        controllers,
+      );
     }
     const found = yield* this.waitFor([uid, owner], () =>
       cache.pods.group(owner).find(({ appearedMs }) => appearedMs >= this.beganMs - watchSkewMs),
     );
     const pod = found?.record;
     if (pod?.owner)
-      this.say('pod', { pod: shortPod(pod.name), ownerKind: pod.owner.kind, owner: pod.owner.name }, [...controllers, thingOf(pod)]);
+      this.say(
+        'pod',
+        { pod: shortPod(pod.name), ownerKind: pod.owner.kind, owner: pod.owner.name },
+        [...controllers, thingOf(pod)],
+      );
     return pod;
   }
 
-  /** Waits for `find`, and meanwhile quotes the warnings about `uids`. Gives up when the rollout has ended without it. */
-  private *waitFor<T>(uids: readonly string[], find: () => T | undefined): Generator<void, T | undefined> {
+  /**
+   * Waits for `find`, and meanwhile quotes the warnings about `uids`. Gives up when the rollout has
+   * ended without it.
+   */
+  private *waitFor<T>(
+    uids: readonly string[],
+    find: () => T | undefined,
+  ): Generator<void, T | undefined> {
     const controllers = partsOf(this.cache, 'kube-controller-manager');
     for (let rollingMs = this.cache.nowMs(); ; yield) {
       const found = find();
@@ -143,7 +190,8 @@ export class ChangeStory {
       this.beat = 'run';
       this.quoteEvents(uid, isAboutStart, lit);
       if (pod.mark === 'ready') return this.say('ready', params, lit);
-      if (pod.phase === 'Succeeded' || pod.phase === 'Failed') return this.say('ended', params, lit);
+      if (pod.phase === 'Succeeded' || pod.phase === 'Failed')
+        return this.say('ended', params, lit);
     }
   }
 
@@ -153,25 +201,52 @@ export class ChangeStory {
     const { wanted, updated, available, old } = rolloutOf(this.object);
     if (!isJob) this.say('progress', { wanted, updated, available, old }, controllers);
     for (; ['rolling', 'unseen'].includes(rolloutOf(this.object).state); yield)
-      for (const { record } of [...this.cache.objects.group(this.uid), ...this.cache.podsOf(this.uid)])
-        this.quoteEvents(record.uid, isWarning, record.table === 'pod' ? [thingOf(record)] : controllers);
+      for (const { record } of [
+        ...this.cache.objects.group(this.uid),
+        ...this.cache.podsOf(this.uid),
+      ])
+        this.quoteEvents(
+          record.uid,
+          isWarning,
+          record.table === 'pod' ? [thingOf(record)] : controllers,
+        );
     const rollout = rolloutOf(this.object);
-    this.end(isJob && rollout.state === 'done' ? 'job' : rollout.state, { ...rollout }, rollout.state === 'failed');
+    this.end(
+      isJob && rollout.state === 'done' ? 'job' : rollout.state,
+      { ...rollout },
+      rollout.state === 'failed',
+    );
   }
 
   /** Quotes recent events about an object, once for each reason. */
-  private quoteEvents(uid: string, isWanted: (event: CachedEvent) => boolean, lit: readonly Thing[]): void {
+  private quoteEvents(
+    uid: string,
+    isWanted: (event: CachedEvent) => boolean,
+    lit: readonly Thing[],
+  ): void {
     for (const event of this.cache.events.group(uid)) {
       const { reporter, reason, message, receivedMs } = event;
-      if (!isWanted(event) || this.quoted.has(reason) || receivedMs < this.beganMs - watchSkewMs) continue;
+      if (!isWanted(event) || this.quoted.has(reason) || receivedMs < this.beganMs - watchSkewMs)
+        continue;
       this.quoted.add(reason);
-      this.say('event', { reporter, reason, message: message.length > maxQuote ? `${message.slice(0, maxQuote)}…` : message }, lit);
+      this.say(
+        'event',
+        {
+          reporter,
+          reason,
+          message: message.length > maxQuote ? `${message.slice(0, maxQuote)}…` : message,
+        },
+        lit,
+      );
     }
   }
 
   private sentence(key: string, params: Sentence['params'] = {}): Sentence {
     const { kind = '', metadata } = this.object;
-    return { key: `real.${key}`, params: { kind, name: metadata?.name ?? '', namespace: metadata?.namespace ?? '', ...params } };
+    return {
+      key: `real.${key}`,
+      params: { kind, name: metadata?.name ?? '', namespace: metadata?.namespace ?? '', ...params },
+    };
   }
 
   private say(key: string, params: Sentence['params'], lit: readonly Thing[]): void {
@@ -190,10 +265,17 @@ export class ChangeStory {
 
   private end(key: string, params: Sentence['params'] = {}, hasFailed = false): void {
     const beats = [...new Set(this.story.steps.map(({ beat }) => beat))];
-    this.story = { ...this.story, beats, isOver: true, hasFailed, end: { sentence: this.sentence(`end.${key}`, params), next: undefined } };
+    this.story = {
+      ...this.story,
+      beats,
+      isOver: true,
+      hasFailed,
+      end: { sentence: this.sentence(`end.${key}`, params), next: undefined },
+    };
   }
 }
 
 const thingOf = (pod: PodRecord): Thing => podThing(`${pod.namespace}/${pod.name}`);
 const isWarning = (event: CachedEvent): boolean => event.isWarning;
-const isAboutStart = (event: CachedEvent): boolean => (event.isWarning ? event.reason !== 'FailedScheduling' : event.reason === 'Pulled');
+const isAboutStart = (event: CachedEvent): boolean =>
+  event.isWarning ? event.reason !== 'FailedScheduling' : event.reason === 'Pulled';

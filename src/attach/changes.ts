@@ -1,4 +1,5 @@
-// The changes that an attached page offers, as data: the requests, and the kubectl arguments that do the same. write.ts sends them.
+// The changes that an attached page offers, as data: the requests, and the kubectl arguments that
+// do the same. write.ts sends them.
 import * as v from 'valibot';
 import { parseYamlNodes, toValue } from '#api/yaml/parse-yaml.ts';
 import { kinds, resources, type Target } from './resources.ts';
@@ -13,14 +14,23 @@ export interface Change {
 }
 
 export const fieldManager = 'terrarium';
-const named = ({ kind, namespace, name }: Target) => [`${kind.toLowerCase()}/${name}`, '-n', namespace];
+const named = ({ kind, namespace, name }: Target) => [
+  `${kind.toLowerCase()}/${name}`,
+  '-n',
+  namespace,
+];
 
 export function kubectlLine(args: readonly string[]): string {
-  return ['kubectl', ...args].map((word) => (/^[\w@:=./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ');
+  return ['kubectl', ...args]
+    .map((word) => (/^[\w@:=./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
+    .join(' ');
 }
 
 export function scale(target: Target, replicas: number): Change {
-  return { args: ['scale', ...named(target), `--replicas=${replicas}`], writes: [{ verb: 'scale', target, body: { spec: { replicas } } }] };
+  return {
+    args: ['scale', ...named(target), `--replicas=${replicas}`],
+    writes: [{ verb: 'scale', target, body: { spec: { replicas } } }],
+  };
 }
 
 export function restart(target: Target, now: Date): Change {
@@ -32,12 +42,18 @@ export function restart(target: Target, now: Date): Change {
 }
 
 export function cordon(target: Target, on: boolean): Change {
-  return { args: [on ? 'cordon' : 'uncordon', target.name], writes: [{ verb: 'patch', target, body: { spec: { unschedulable: on } } }] };
+  return {
+    args: [on ? 'cordon' : 'uncordon', target.name],
+    writes: [{ verb: 'patch', target, body: { spec: { unschedulable: on } } }],
+  };
 }
 
 /** The uid protects a newer pod of the same name. */
 export function deletePod(target: Target, uid: string): Change {
-  return { args: ['delete', ...named(target), '--wait=false'], writes: [{ verb: 'delete', target, uid }] };
+  return {
+    args: ['delete', ...named(target), '--wait=false'],
+    writes: [{ verb: 'delete', target, uid }],
+  };
 }
 
 const manifestSchema = v.looseObject({
@@ -46,18 +62,33 @@ const manifestSchema = v.looseObject({
   metadata: v.looseObject({ name: v.string(), namespace: v.optional(v.string()) }),
 });
 
-/** A server-side apply that never forces conflicts. Throws if the text is empty, is not YAML, or has a kind outside `resources`. */
+/**
+ * A server-side apply that never forces conflicts. Throws if the text is empty, is not YAML, or has
+ * a kind outside `resources`.
+ */
 export function apply(yaml: string, defaultNamespace: string): Change {
   const writes = parseYamlNodes(yaml).flatMap((node): Write[] => {
     const value = toValue(node);
     if (value === null) return [];
     const body = v.parse(manifestSchema, value);
     const { kind, apiVersion, metadata } = body;
-    if (apiVersion !== resources[kind][0]) throw new Error(`this page applies a ${kind} only as ${resources[kind][0]}; use kubectl`);
-    return [{ verb: 'apply', target: { kind, namespace: metadata.namespace || defaultNamespace, name: metadata.name }, body }];
+    if (apiVersion !== resources[kind][0])
+      throw new Error(`this page applies a ${kind} only as ${resources[kind][0]}; use kubectl`);
+    return [
+      {
+        verb: 'apply',
+        target: { kind, namespace: metadata.namespace || defaultNamespace, name: metadata.name },
+        body,
+      },
+    ];
   });
   if (writes.length === 0) throw new Error('no objects passed to apply');
   // kubectl refuses -n if a manifest names another namespace.
-  const scope = writes.every(({ target }) => target.namespace === defaultNamespace) ? ['-n', defaultNamespace] : [];
-  return { args: ['apply', '--server-side', `--field-manager=${fieldManager}`, ...scope, '-f', '-'], writes };
+  const scope = writes.every(({ target }) => target.namespace === defaultNamespace)
+    ? ['-n', defaultNamespace]
+    : [];
+  return {
+    args: ['apply', '--server-side', `--field-manager=${fieldManager}`, ...scope, '-f', '-'],
+    writes,
+  };
 }

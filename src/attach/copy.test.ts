@@ -20,20 +20,36 @@ test('a namespace of a cloud cluster runs in the simulation, without its passwor
     return Response.json({ items, metadata: {} }, { status: url.includes('/roles?') ? 403 : 200 });
   });
   const cache = new ClusterCache(() => 0);
-  for (const node of objects.filter(({ kind }) => kind === 'Node')) cache.sink('Node').put(node, false);
+  for (const node of objects.filter(({ kind }) => kind === 'Node'))
+    cache.sink('Node').put(node, false);
   const copy = await copyCluster('', cache, ['shop'], metrics);
   expect(JSON.stringify(copy)).not.toContain('hunter2');
   expect(copy.forbidden).toEqual(['Role']);
-  for (const kept of ['stand-in.terrarium/calls: db.shop:5432', 'periodSeconds: 3', 'tcpSocket', '- sleep\n', '- "7"'])
+  for (const kept of [
+    'stand-in.terrarium/calls: db.shop:5432',
+    'periodSeconds: 3',
+    'tcpSocket',
+    '- sleep\n',
+    '- "7"',
+  ])
     expect(copy.manifest).toContain(kept);
-  for (const told of ['stand-in.terrarium/deep-checks: /deep', 'path: /deep']) expect(copy.manifest).toContain(told);
+  for (const told of ['stand-in.terrarium/deep-checks: /deep', 'path: /deep'])
+    expect(copy.manifest).toContain(told);
   expect(decodeLink(encodeLink({ run: copy.run })).value?.run).toEqual(copy.run);
 
   const driver = new Driver(openCluster);
-  driver.control({ control: 'start', run: copy.run, untilMs: copy.momentMs, playing: true, speed: 50 });
+  driver.control({
+    control: 'start',
+    run: copy.run,
+    untilMs: copy.momentMs,
+    playing: true,
+    speed: 50,
+  });
   expect(driver.terminal.filter(({ kind }) => kind === 'stderr')).toEqual([]);
   const pods = [...driver.scene.values()].flatMap((pod) =>
-    pod.table === 'pod' && pod.namespace === 'shop' ? `${pod.name.split('-')[0]} ${pod.status} ${pod.node}` : [],
+    pod.table === 'pod' && pod.namespace === 'shop'
+      ? `${pod.name.split('-')[0]} ${pod.status} ${pod.node}`
+      : [],
   );
   const web = 'web Running ip-10-0-1-7.ec2.internal';
   expect(pods.sort()).toEqual(['db Running laptop-copy', 'report Completed laptop-copy', web, web]);

@@ -1,4 +1,5 @@
-// Turns the cache into scene records: the control plane and the workers. A program is drawn only if the API gives evidence of it.
+// Turns the cache into scene records: the control plane and the workers. A program is drawn only if
+// the API gives evidence of it.
 import type { Node } from '#api/generated/core-v1.ts';
 import { nodeRecord } from '#scene/folds/objects.ts';
 import type {} from '#scene/folds/stored-object.ts';
@@ -6,7 +7,10 @@ import type { MachineRecord, PodRecord, ProcessRecord, SceneRecord } from '#scen
 import { machineThing, partThing, type Thing } from '#scene/story/story.ts';
 import type { ClusterCache } from './cache.ts';
 
-/** Stands for a control plane whose machines are not among the visible nodes. Node names have no capitals, so none can clash. */
+/**
+ * Stands for a control plane whose machines are not among the visible nodes. Node names have no
+ * capitals, so none can clash.
+ */
 export const hiddenControlPlane = 'Kubernetes';
 const elected = ['kube-scheduler', 'kube-controller-manager'];
 const programs = ['kube-apiserver', 'etcd', 'kube-proxy', 'calico-node', ...elected];
@@ -14,16 +18,24 @@ const programs = ['kube-apiserver', 'etcd', 'kube-proxy', 'calico-node', ...elec
 const maxUnscheduled = 300;
 
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
-export const isControlPlaneKey = (key: string): boolean => /^node-role\.kubernetes\.io\/(control-plane|master)$/.test(key);
-export const isControlPlane = (node: Node): boolean => Object.keys(node.metadata?.labels ?? {}).some(isControlPlaneKey);
-const readiness = (node: Node | undefined) => node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
+export const isControlPlaneKey = (key: string): boolean =>
+  /^node-role\.kubernetes\.io\/(control-plane|master)$/.test(key);
+export const isControlPlane = (node: Node): boolean =>
+  Object.keys(node.metadata?.labels ?? {}).some(isControlPlaneKey);
+const readiness = (node: Node | undefined) =>
+  node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
 
 function controlPlaneNames(cache: ClusterCache): readonly string[] {
-  const names = [...cache.nodes.items.values()].filter(isControlPlane).map((node) => node.metadata?.name ?? '');
+  const names = [...cache.nodes.items.values()]
+    .filter(isControlPlane)
+    .map((node) => node.metadata?.name ?? '');
   return names.length === 0 ? [hiddenControlPlane] : names.sort(compareNames);
 }
 
-/** All workers by name. This includes nodes that only a pod names, because the account may be unable to list nodes. */
+/**
+ * All workers by name. This includes nodes that only a pod names, because the account may be unable
+ * to list nodes.
+ */
 export function workerNames(cache: ClusterCache): readonly string[] {
   const names = new Set([...cache.nodes.items.values()].map((node) => node.metadata?.name ?? ''));
   for (const { record } of cache.pods.items.values()) names.add(record.node);
@@ -32,26 +44,46 @@ export function workerNames(cache: ClusterCache): readonly string[] {
 }
 
 /** The machine that holds a program's Lease, if the holder (`<host name>_<uuid>`) names one. */
-function leaderOf(cache: ClusterCache, program: string, machines: readonly string[]): string | undefined {
-  const lease = cache.objects.group('Lease').find(({ record }) => record.namespace === 'kube-system' && record.name === program);
+function leaderOf(
+  cache: ClusterCache,
+  program: string,
+  machines: readonly string[],
+): string | undefined {
+  const lease = cache.objects
+    .group('Lease')
+    .find(({ record }) => record.namespace === 'kube-system' && record.name === program);
   const { holderIdentity, leaseDurationSeconds = 0 } = lease?.object.spec ?? {};
   // Like client-go, measure expiry on the local clock: the holder's clock may differ.
-  if (!lease || !holderIdentity || cache.nowMs() - lease.seenMs > leaseDurationSeconds * 1000) return undefined;
+  if (!lease || !holderIdentity || cache.nowMs() - lease.seenMs > leaseDurationSeconds * 1000)
+    return undefined;
   const [host = ''] = holderIdentity.toLowerCase().split('_');
   return machines.find(
-    (name) => name === hiddenControlPlane || name === host || name.startsWith(`${host}.`) || host.startsWith(`${name}.`),
+    (name) =>
+      name === hiddenControlPlane ||
+      name === host ||
+      name.startsWith(`${host}.`) ||
+      host.startsWith(`${name}.`),
   );
 }
 
-/** The things to highlight for a control plane program: its leader, or every instance if the cluster does not say which one acts. */
+/**
+ * The things to highlight for a control plane program: its leader, or every instance if the cluster
+ * does not say which one acts.
+ */
 export function partsOf(cache: ClusterCache, program: string): readonly Thing[] {
   const machines = controlPlaneNames(cache);
   const leader = leaderOf(cache, program, machines);
   return (leader === undefined ? machines : [leader]).map((machine) => partThing(machine, program));
 }
-export const kubeletOf = (node: string): readonly Thing[] => [machineThing(node), partThing(node, 'kubelet')];
+export const kubeletOf = (node: string): readonly Thing[] => [
+  machineThing(node),
+  partThing(node, 'kubelet'),
+];
 
-export function drawCluster(cache: ClusterCache, workers: readonly string[]): readonly SceneRecord[] {
+export function drawCluster(
+  cache: ClusterCache,
+  workers: readonly string[],
+): readonly SceneRecord[] {
   const masters = controlPlaneNames(cache);
   const leaders = new Map(elected.map((program) => [program, leaderOf(cache, program, masters)]));
   return [
@@ -65,7 +97,9 @@ export function drawCluster(cache: ClusterCache, workers: readonly string[]): re
 }
 
 function programOf({ namespace, labels }: PodRecord): string | undefined {
-  return namespace === 'kube-system' ? programs.find((name) => name === labels['component'] || name === labels['k8s-app']) : undefined;
+  return namespace === 'kube-system'
+    ? programs.find((name) => name === labels['component'] || name === labels['k8s-app'])
+    : undefined;
 }
 
 function drawMachine(
@@ -77,15 +111,25 @@ function drawMachine(
   const [node] = cache.nodes.group(machine);
   const address = node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
   const zone = node?.metadata?.labels?.['topology.kubernetes.io/zone'] ?? '';
-  const records: SceneRecord[] = [{ table: 'machine', id: `machine:${machine}`, ...place, address, zone, on: true, images: [] }];
+  const records: SceneRecord[] = [
+    { table: 'machine', id: `machine:${machine}`, ...place, address, zone, on: true, images: [] },
+  ];
 
   const processes = new Map<string, ProcessRecord>();
   const addProcess = (program: string, pod?: PodRecord): void => {
     const name = pod?.name ?? program;
     const ready = pod === undefined || pod.mark === 'ready';
     const leader = ready ? leaders.get(program) : undefined;
-    const election = { lease: leader === machine ? `kube-system/${program}` : '', standby: leader !== undefined && leader !== machine };
-    const life = { state: 'running', ready, incarnation: 1 + (pod?.restarts ?? 0), exitCode: null } as const;
+    const election = {
+      lease: leader === machine ? `kube-system/${program}` : '',
+      standby: leader !== undefined && leader !== machine,
+    };
+    const life = {
+      state: 'running',
+      ready,
+      incarnation: 1 + (pod?.restarts ?? 0),
+      exitCode: null,
+    } as const;
     processes.set(program, {
       table: 'process',
       id: `process:${machine}/${name}`,
@@ -99,15 +143,25 @@ function drawMachine(
     });
   };
   for (const [program, leader] of leaders) if (leader === machine) addProcess(program);
-  if (machine === hiddenControlPlane && [...cache.connections.values()].some(({ state }) => state === 'live')) addProcess('kube-apiserver');
+  if (
+    machine === hiddenControlPlane &&
+    [...cache.connections.values()].some(({ state }) => state === 'live')
+  )
+    addProcess('kube-apiserver');
   if (readiness(node) === 'True' || readiness(node) === 'False') addProcess('kubelet');
-  if (readiness(node) === 'True' && node?.status?.nodeInfo?.containerRuntimeVersion?.startsWith('containerd:')) addProcess('containerd');
+  if (
+    readiness(node) === 'True' &&
+    node?.status?.nodeInfo?.containerRuntimeVersion?.startsWith('containerd:')
+  )
+    addProcess('containerd');
 
   const requested = { cpuMilli: 0, memoryBytes: 0, pods: 0 };
   for (const { record, requests } of cache.pods.group(`node:${machine}`)) {
     const program = programOf(record);
-    // The canvas hides static pods, because it expects a tile for each. Others, such as kube-vip, must stay visible.
-    if (program === undefined) records.push(record.isStatic ? { ...record, isStatic: false } : record);
+    // The canvas hides static pods, because it expects a tile for each. Others, such as kube-vip,
+    // must stay visible.
+    if (program === undefined)
+      records.push(record.isStatic ? { ...record, isStatic: false } : record);
     else addProcess(program, record);
     if (record.phase === 'Succeeded' || record.phase === 'Failed') continue;
     requested.cpuMilli += requests.cpuMilli;

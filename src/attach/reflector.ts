@@ -1,5 +1,6 @@
-// Keeps one kind up to date: lists it, watches from the list's version, and lists again only if that version has expired.
-// Source: kubernetes.io/docs/reference/using-api/api-concepts, "Efficient detection of changes".
+// Keeps one kind up to date: lists it, watches from the list's version, and lists again only if
+// that version has expired. Source: kubernetes.io/docs/reference/using-api/api-concepts, "Efficient
+// detection of changes".
 import { ApiError, hasCode, list, watchBriefly, watchBySocket } from './api-client.ts';
 import { collectionPath, type ApiObject, type Kind } from './resources.ts';
 
@@ -33,10 +34,15 @@ const briefWatches = 30;
 const realSleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 /** Never rejects: it reports each failure to `sink` and tries again. */
-export async function reflect(kind: Kind, sink: Sink, { base, namespace, signal, sleep = realSleep }: ReflectOptions): Promise<void> {
+export async function reflect(
+  kind: Kind,
+  sink: Sink,
+  { base, namespace, signal, sleep = realSleep }: ReflectOptions,
+): Promise<void> {
   const url = base + collectionPath(kind, namespace);
   // The heartbeats of 1,000 nodes would be 100 events a second.
-  const selector: Record<string, string> = kind === 'Lease' ? { fieldSelector: 'metadata.namespace!=kube-node-lease' } : {};
+  const selector: Record<string, string> =
+    kind === 'Lease' ? { fieldSelector: 'metadata.namespace!=kube-node-lease' } : {};
   let version = '';
   let failures = 0;
   let briefLeft = 0;
@@ -52,7 +58,10 @@ export async function reflect(kind: Kind, sink: Sink, { base, namespace, signal,
   }
 
   function take(json: string): void {
-    const { type, object } = JSON.parse(json) as { type: string; object: ApiObject & { code: number; message: string } };
+    const { type, object } = JSON.parse(json) as {
+      type: string;
+      object: ApiObject & { code: number; message: string };
+    };
     if (type === 'ERROR') throw new ApiError(object.code, object.message);
     if (type === 'DELETED') sink.remove(object.metadata?.uid ?? '');
     else if (type !== 'BOOKMARK') sink.put(object, true);
@@ -60,9 +69,19 @@ export async function reflect(kind: Kind, sink: Sink, { base, namespace, signal,
   }
 
   async function watch(): Promise<void> {
-    const query = { ...selector, watch: 'true', allowWatchBookmarks: 'true', resourceVersion: version };
-    if (briefLeft === 0 && (await watchBySocket(url, query, () => sink.report({ state: 'live' }), take))) return;
-    // A browser hides why an upgrade failed. HTTP either gives the reason or works where WebSockets are blocked.
+    const query = {
+      ...selector,
+      watch: 'true',
+      allowWatchBookmarks: 'true',
+      resourceVersion: version,
+    };
+    if (
+      briefLeft === 0 &&
+      (await watchBySocket(url, query, () => sink.report({ state: 'live' }), take))
+    )
+      return;
+    // A browser hides why an upgrade failed. HTTP either gives the reason or works where WebSockets
+    // are blocked.
     (await watchBriefly(url, query)).forEach(take);
     briefLeft = (briefLeft || briefWatches) - 1;
     sink.report({ state: 'live' });

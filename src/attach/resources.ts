@@ -1,4 +1,5 @@
-// The resources that an attached page may reach. The proxy rejects every other path, such as Secrets, logs, exec and service proxies.
+// The resources that an attached page may reach. The proxy rejects every other path, such as
+// Secrets, logs, exec and service proxies.
 import type { ObjectMeta } from '#api/meta/object.ts';
 
 export interface ApiObject {
@@ -45,8 +46,10 @@ export interface Target {
   readonly name: string;
 }
 
-export const isNamespaced = (kind: Kind): boolean => kind !== 'Node' && kind !== 'Namespace' && kind !== 'PriorityClass';
-const groupPath = (kind: Kind): string => (resources[kind][0] === 'v1' ? '/api/v1' : `/apis/${resources[kind][0]}`);
+export const isNamespaced = (kind: Kind): boolean =>
+  kind !== 'Node' && kind !== 'Namespace' && kind !== 'PriorityClass';
+const groupPath = (kind: Kind): string =>
+  resources[kind][0] === 'v1' ? '/api/v1' : `/apis/${resources[kind][0]}`;
 
 function segment(name: string): string {
   if (/^\.{0,2}$|[/%]/.test(name)) throw new Error(`invalid name ${JSON.stringify(name)}`);
@@ -59,7 +62,8 @@ export function collectionPath(kind: Kind, namespace: string): string {
 }
 
 /** Throws if a name is empty or would lead to another path. */
-export const objectPath = ({ kind, namespace, name }: Target): string => `${collectionPath(kind, namespace)}/${segment(name)}`;
+export const objectPath = ({ kind, namespace, name }: Target): string =>
+  `${collectionPath(kind, namespace)}/${segment(name)}`;
 
 /** Patterns for `kubectl proxy --accept-paths`. `namespace` must be a DNS label, or '' for all. */
 export function acceptedPaths(namespace: string): readonly string[] {

@@ -2,7 +2,10 @@
 import type { Workload } from './cache.ts';
 
 export interface Rollout {
-  /** `paused` also covers the OnDelete strategy, under which old pods stay until somebody deletes them. */
+  /**
+   * `paused` also covers the OnDelete strategy, under which old pods stay until somebody deletes
+   * them.
+   */
   readonly state: 'unseen' | 'rolling' | 'paused' | 'failed' | 'done';
   readonly wanted: number;
   readonly updated: number;
@@ -19,15 +22,20 @@ export function rolloutOf({ kind, metadata, spec = {}, status = {} }: Workload):
   const updated = status.updatedNumberScheduled ?? status.updatedReplicas ?? 0;
   const available = status.numberAvailable ?? status.availableReplicas ?? 0;
   const old = Math.max(0, (status.currentNumberScheduled ?? status.replicas ?? 0) - updated);
-  const holds = (type: string) => status.conditions?.find((each) => each.type === type && each.status === 'True');
-  const failure = holds('Failed') ?? status.conditions?.find(({ reason }) => reason === 'ProgressDeadlineExceeded');
+  const holds = (type: string) =>
+    status.conditions?.find((each) => each.type === type && each.status === 'True');
+  const failure =
+    holds('Failed') ??
+    status.conditions?.find(({ reason }) => reason === 'ProgressDeadlineExceeded');
   const judge = (): Rollout['state'] => {
-    if (kind !== 'Job' && (status.observedGeneration ?? 0) < (metadata?.generation ?? 0)) return 'unseen';
+    if (kind !== 'Job' && (status.observedGeneration ?? 0) < (metadata?.generation ?? 0))
+      return 'unseen';
     if (failure !== undefined) return 'failed';
     if (kind === 'Job') return holds('Complete') === undefined ? 'rolling' : 'done';
     const isUpdated = updated >= wanted - (spec.updateStrategy?.rollingUpdate?.partition ?? 0);
     if (isUpdated && available >= wanted && (status.replicas ?? 0) <= wanted) return 'done';
-    const keepsOldPods = spec.updateStrategy?.type === 'OnDelete' && !isUpdated && available >= wanted;
+    const keepsOldPods =
+      spec.updateStrategy?.type === 'OnDelete' && !isUpdated && available >= wanted;
     return spec.paused === true || keepsOldPods ? 'paused' : 'rolling';
   };
   return { state: judge(), wanted, updated, available, old, message: failure?.message ?? '' };

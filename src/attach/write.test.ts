@@ -29,10 +29,15 @@ test.each([
 });
 
 test('reads scalars as kubectl does', () => {
-  const { writes } = apply('{apiVersion: v1, kind: Pod, metadata: {name: a}, x: [0644, 2026-01-01, 12:30, yes, ., e1]}', 'default');
+  const { writes } = apply(
+    '{apiVersion: v1, kind: Pod, metadata: {name: a}, x: [0644, 2026-01-01, 12:30, yes, ., e1]}',
+    'default',
+  );
   expect(writes).toMatchObject([{ body: { x: [420, '2026-01-01', '12:30', true, '.', 'e1'] } }]);
 });
 
 test('quotes the kubectl line for a shell', () => {
-  expect(kubectlLine(['cordon', "--context=it's $(x)"])).toBe("kubectl cordon '--context=it'\\''s $(x)'");
+  expect(kubectlLine(['cordon', "--context=it's $(x)"])).toBe(
+    "kubectl cordon '--context=it'\\''s $(x)'",
+  );
 });

@@ -12,13 +12,18 @@ const members = ['m1-k8s', 'm2-k8s', 'm3-k8s'];
 
 function start(): { readonly world: World; readonly events: TraceEvent[] } {
   const events: TraceEvent[] = [];
-  const { world } = createCluster({ masters: 3, workers: 0, hardWay: true }, { seed: 5, onTrace: (event) => events.push(event) });
+  const { world } = createCluster(
+    { masters: 3, workers: 0, hardWay: true },
+    { seed: 5, onTrace: (event) => events.push(event) },
+  );
   world.run(20_000);
   return { world, events };
 }
 
-const raft = (world: World, machine: string): RaftView | undefined => world.view(machine, 'etcd', 'raft') as RaftView | undefined;
-const leader = (world: World): string => members.find((each) => raft(world, each)?.role === 'leader') ?? '';
+const raft = (world: World, machine: string): RaftView | undefined =>
+  world.view(machine, 'etcd', 'raft') as RaftView | undefined;
+const leader = (world: World): string =>
+  members.find((each) => raft(world, each)?.role === 'leader') ?? '';
 
 function inject(world: World, fault: Fault): () => void {
   const actions = faultActions(world, fault, members);
@@ -47,9 +52,12 @@ describe('a member whose data is gone', () => {
           ?.members.map((each) => each.name)
           .sort(),
       ).toEqual(members);
-      for (let tries = 0; tries < 100 && describeDivergence(world, 3) !== undefined; tries++) world.run(world.nowMs + 77);
+      for (let tries = 0; tries < 100 && describeDivergence(world, 3) !== undefined; tries++)
+        world.run(world.nowMs + 77);
       expect(describeDivergence(world, 3)).toBeUndefined();
-      const changes = events.map(({ data }) => data as EtcdEvent).filter((data) => data.type === 'etcd.member' && data.member === 'm1-k8s');
+      const changes = events
+        .map(({ data }) => data as EtcdEvent)
+        .filter((data) => data.type === 'etcd.member' && data.member === 'm1-k8s');
       expect(changes).toMatchObject([{ change: 'remove', peer: 'm2-k8s' }, { change: 'add' }]);
     });
   }

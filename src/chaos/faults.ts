@@ -1,4 +1,5 @@
-// The simulator's faults as plain data, and the actions that apply and undo each one. plan-faults.ts generates the schedules.
+// The simulator's faults as plain data, and the actions that apply and undo each one.
+// plan-faults.ts generates the schedules.
 import { etcdDataFolder } from '#actions/etcd-member.ts';
 import type { RaftView } from '#programs/control-plane/etcd/views.ts';
 import type { FaultRule, World } from '#kernel/world.ts';
@@ -9,18 +10,43 @@ export const atLeader = '@leader';
 
 export type Fault =
   | { readonly kind: 'kill'; readonly machine: string; readonly program: string }
-  | { readonly kind: 'freeze'; readonly machine: string; readonly program: string; readonly forMs: number }
+  | {
+      readonly kind: 'freeze';
+      readonly machine: string;
+      readonly program: string;
+      readonly forMs: number;
+    }
   | { readonly kind: 'power'; readonly machine: string; readonly forMs: number }
-  | { readonly kind: 'wire'; readonly name: string; readonly rule: FaultRule; readonly forMs: number }
-  | { readonly kind: 'slow-disk'; readonly machine: string; readonly ms: number; readonly forMs: number }
+  | {
+      readonly kind: 'wire';
+      readonly name: string;
+      readonly rule: FaultRule;
+      readonly forMs: number;
+    }
+  | {
+      readonly kind: 'slow-disk';
+      readonly machine: string;
+      readonly ms: number;
+      readonly forMs: number;
+    }
   | { readonly kind: 'full-disk'; readonly machine: string; readonly forMs: number }
   /**
-   * A member of etcd loses what it has, or (`rot`) finds a record of it rotten when it is started again; an operator puts a new one in its
-   * place.
+   * A member of etcd loses what it has, or (`rot`) finds a record of it rotten when it is started
+   * again; an operator puts a new one in its place.
    */
   | { readonly kind: 'lost-disk'; readonly machine: string }
-  | { readonly kind: 'rot'; readonly machine: string; readonly record: number; readonly forMs: number }
-  | { readonly kind: 'skew'; readonly machine: string; readonly ms: number; readonly forMs: number };
+  | {
+      readonly kind: 'rot';
+      readonly machine: string;
+      readonly record: number;
+      readonly forMs: number;
+    }
+  | {
+      readonly kind: 'skew';
+      readonly machine: string;
+      readonly ms: number;
+      readonly forMs: number;
+    };
 
 export interface PlannedFault {
   /** Since the beginning of the trouble. */
@@ -48,8 +74,15 @@ export function kindOf(fault: Fault): string {
   }
 }
 
-/** The actions that cause the fault in the world as it is now. None if its target is missing or is a member that is being replaced. */
-export function faultActions(world: World, fault: Fault, members: readonly string[]): readonly Action[] {
+/**
+ * The actions that cause the fault in the world as it is now. None if its target is missing or is a
+ * member that is being replaced.
+ */
+export function faultActions(
+  world: World,
+  fault: Fault,
+  members: readonly string[],
+): readonly Action[] {
   const aimed = resolveLeader(world, fault, members);
   if (aimed === undefined) return [];
   if (aimed.kind === 'wire') return [{ do: 'fault', name: aimed.name, rule: aimed.rule }];
@@ -57,9 +90,17 @@ export function faultActions(world: World, fault: Fault, members: readonly strin
   if (isBeingReplaced(world, machine)) return [];
   switch (aimed.kind) {
     case 'kill':
-      return find(world, machine, aimed.program).map((process) => ({ do: 'kill', machine, process }));
+      return find(world, machine, aimed.program).map((process) => ({
+        do: 'kill',
+        machine,
+        process,
+      }));
     case 'freeze':
-      return find(world, machine, aimed.program, 'running').map((process) => ({ do: 'freeze', machine, process }));
+      return find(world, machine, aimed.program, 'running').map((process) => ({
+        do: 'freeze',
+        machine,
+        process,
+      }));
     case 'power':
       return world.machine(machine).on ? [{ do: 'power', machine, on: false }] : [];
     case 'slow-disk':
@@ -74,11 +115,23 @@ export function faultActions(world: World, fault: Fault, members: readonly strin
   }
 }
 
-/** One member at a time, and only while nothing else is the matter with another one's disk: a second loss could be that of a majority. */
-function breakMember(world: World, fault: Fault & { readonly kind: 'rot' | 'lost-disk' }, members: readonly string[]): readonly Action[] {
+/**
+ * One member at a time, and only while nothing else is the matter with another one's disk: a second
+ * loss could be that of a majority.
+ */
+function breakMember(
+  world: World,
+  fault: Fault & { readonly kind: 'rot' | 'lost-disk' },
+  members: readonly string[],
+): readonly Action[] {
   const { machine } = fault;
   const [process] = find(world, machine, 'etcd');
-  if (members.length < 3 || process === undefined || members.some((each) => isBeingReplaced(world, each))) return [];
+  if (
+    members.length < 3 ||
+    process === undefined ||
+    members.some((each) => isBeingReplaced(world, each))
+  )
+    return [];
   const flags =
     world
       .machine(machine)
@@ -91,12 +144,20 @@ function breakMember(world: World, fault: Fault & { readonly kind: 'rot' | 'lost
     args: [`--after-ms=${afterMs}`, '--', ...flags],
   });
   if (fault.kind === 'lost-disk')
-    return [{ do: 'wipe-disk', machine, folder: etcdDataFolder }, { do: 'kill', machine, process }, replace(0)];
+    return [
+      { do: 'wipe-disk', machine, folder: etcdDataFolder },
+      { do: 'kill', machine, process },
+      replace(0),
+    ];
   const logs = world.machine(machine).listFiles(`${etcdDataFolder}/member/wal`);
   const path = logs.at(fault.record % 2 === 0 ? 0 : -1);
   return path === undefined
     ? []
-    : [{ do: 'rot-file', machine, path, record: fault.record >> 1 }, { do: 'kill', machine, process }, replace(fault.forMs)];
+    : [
+        { do: 'rot-file', machine, path, record: fault.record >> 1 },
+        { do: 'kill', machine, process },
+        replace(fault.forMs),
+      ];
 }
 
 function isBeingReplaced(world: World, machine: string): boolean {
@@ -105,12 +166,16 @@ function isBeingReplaced(world: World, machine: string): boolean {
 
 /** Replaces `@leader` with a machine name. Returns undefined if there is no leader. */
 function resolveLeader(world: World, fault: Fault, members: readonly string[]): Fault | undefined {
-  const isAimed = fault.kind === 'wire' ? fault.rule.from.includes(atLeader) : fault.machine === atLeader;
+  const isAimed =
+    fault.kind === 'wire' ? fault.rule.from.includes(atLeader) : fault.machine === atLeader;
   if (!isAimed) return fault;
   const leader = leaderOf(world, members);
   if (leader === undefined) return undefined;
   if (fault.kind !== 'wire') return { ...fault, machine: leader };
-  return { ...fault, rule: { ...fault.rule, from: [leader], to: fault.rule.to.filter((each) => each !== leader) } };
+  return {
+    ...fault,
+    rule: { ...fault.rule, from: [leader], to: fault.rule.to.filter((each) => each !== leader) },
+  };
 }
 
 /** Of two that think so, the one of the newer term. */
@@ -119,7 +184,8 @@ function leaderOf(world: World, members: readonly string[]): string | undefined 
   for (const machine of members)
     for (const process of find(world, machine, 'etcd')) {
       const view = world.view(machine, process, 'raft') as RaftView | undefined;
-      if (view?.role === 'leader' && view.term > (best?.term ?? -1)) best = { machine, term: view.term };
+      if (view?.role === 'leader' && view.term > (best?.term ?? -1))
+        best = { machine, term: view.term };
     }
   return best?.machine;
 }
@@ -128,7 +194,9 @@ function find(world: World, machine: string, program: string, state?: 'running')
   return world
     .machine(machine)
     .processes()
-    .filter((process) => process.program === program && (state === undefined || process.state === state))
+    .filter(
+      (process) => process.program === program && (state === undefined || process.state === state),
+    )
     .map((process) => process.name);
 }
 

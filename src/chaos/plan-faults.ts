@@ -1,11 +1,20 @@
-// Generates a random fault schedule: kinds, frequency, duration and targets. Swarm testing: each seed omits some kinds, so that it tests
-// the others more deeply.
+// Generates a random fault schedule: kinds, frequency, duration and targets. Swarm testing: each
+// seed omits some kinds, so that it tests the others more deeply.
 import type { TrafficClass, Random } from '#kernel/host.ts';
 import type { FaultRule } from '#kernel/world.ts';
 import { atLeader, pastExpiryMs, type Fault, type PlannedFault } from './faults.ts';
-import { etcdMachinesOf, controlPlaneMachines, workersOf, type Topology } from '#cluster/topology.ts';
+import {
+  etcdMachinesOf,
+  controlPlaneMachines,
+  workersOf,
+  type Topology,
+} from '#cluster/topology.ts';
 
-const controlPlanePrograms = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
+const controlPlanePrograms = [
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+] as const;
 const cloudPrograms = ['cloud-controller-manager', 'cluster-autoscaler'] as const;
 const nodePrograms = ['kubelet', 'containerd'] as const;
 const workerPrograms = ['kubelet', 'containerd', 'kube-proxy', 'calico-node', 'coredns'] as const;
@@ -37,7 +46,11 @@ function pick<T>(random: Random, list: readonly T[]): T {
 }
 
 /** Plans faults for `forMs`, sorted by time. */
-export function planFaults(random: Random, topology: Topology, forMs: number): readonly PlannedFault[] {
+export function planFaults(
+  random: Random,
+  topology: Topology,
+  forMs: number,
+): readonly PlannedFault[] {
   // Half of the seeds target the etcd leader.
   const site = new FaultTargets(topology, random.next() < 0.5);
   const kinds = faultKinds.filter((kind) => random.next() < 0.35 && site.allows(kind));
@@ -56,25 +69,47 @@ export function planFaults(random: Random, topology: Topology, forMs: number): r
 }
 
 /** Takes down one leader after another, so that elections happen faster than the logs converge. */
-function drawStorm(random: Random, site: FaultTargets, fromMs: number, number: number): readonly PlannedFault[] {
+function drawStorm(
+  random: Random,
+  site: FaultTargets,
+  fromMs: number,
+  number: number,
+): readonly PlannedFault[] {
   const storm: PlannedFault[] = [];
   const gapMs = 300 + random.below(2500);
-  for (let atMs = fromMs; storm.length < 3 + random.below(5); atMs += 100 + random.below(2 * gapMs)) {
+  for (
+    let atMs = fromMs;
+    storm.length < 3 + random.below(5);
+    atMs += 100 + random.below(2 * gapMs)
+  ) {
     const roll = random.next();
     const forMs = 50 + random.below(2 * gapMs);
-    if (roll < 0.5) storm.push({ atMs, fault: isolation(random, site, number + storm.length, 400 + random.below(6000)) });
+    if (roll < 0.5)
+      storm.push({
+        atMs,
+        fault: isolation(random, site, number + storm.length, 400 + random.below(6000)),
+      });
     else if (roll < 0.7) storm.push({ atMs, fault: { kind: 'power', machine: atLeader, forMs } });
-    else if (roll < 0.85) storm.push({ atMs, fault: { kind: 'freeze', machine: atLeader, program: 'etcd', forMs } });
+    else if (roll < 0.85)
+      storm.push({ atMs, fault: { kind: 'freeze', machine: atLeader, program: 'etcd', forMs } });
     else storm.push({ atMs, fault: { kind: 'kill', machine: atLeader, program: 'etcd' } });
   }
   return storm;
 }
 
-/** Cuts the leader off from the other members, for Raft messages only or for all traffic. Other machines still reach both sides. */
+/**
+ * Cuts the leader off from the other members, for Raft messages only or for all traffic. Other
+ * machines still reach both sides.
+ */
 function isolation(random: Random, site: FaultTargets, number: number, forMs: number): Fault {
   const family: { family?: TrafficClass } = random.next() < 0.7 ? { family: 'raft' } : {};
   const oneWay = random.next() < 0.2 ? { oneWay: true } : {};
-  return { kind: 'wire', name: `f${number}`, rule: { kind: 'cut', from: [atLeader], to: site.members, ...family, ...oneWay }, forMs };
+  return {
+    kind: 'wire',
+    name: `f${number}`,
+    rule: { kind: 'cut', from: [atLeader], to: site.members, ...family, ...oneWay },
+    forMs,
+  };
 }
 
 /** The machines that faults can target. */
@@ -92,7 +127,8 @@ class FaultTargets {
   constructor(topology: Topology, aims: boolean) {
     this.aims = aims;
     this.isCloud = topology.cloud !== undefined;
-    const names = (list: readonly { readonly name: string }[]): string[] => list.map((each) => each.name);
+    const names = (list: readonly { readonly name: string }[]): string[] =>
+      list.map((each) => each.name);
     this.masters = names(controlPlaneMachines(topology));
     this.workers = names(workersOf(topology));
     this.members = names(etcdMachinesOf(topology));
@@ -105,9 +141,14 @@ class FaultTargets {
     if (kind === 'load-balancer') return this.balancers.length > 0;
     if (kind === 'isolate' || kind === 'storm') return this.members.length > 1;
     if (kind === 'lost-disk' || kind === 'rot') return this.hardWay && this.members.length > 2;
-    // A kubelet that renews its certificate by a clock that is a year ahead has one that is not valid yet when the clock is right again.
+    // A kubelet that renews its certificate by a clock that is a year ahead has one that is not
+    // valid yet when the clock is right again.
     if (kind === 'expiry') return this.hardWay;
-    return kind === 'partition' || kind === 'one-way' || kind === 'pair' || kind === 'delay' || kind === 'lossy'
+    return kind === 'partition' ||
+      kind === 'one-way' ||
+      kind === 'pair' ||
+      kind === 'delay' ||
+      kind === 'lossy'
       ? this.all.length > 1
       : true;
   }
@@ -115,7 +156,9 @@ class FaultTargets {
   /** Picks a machine, preferring control plane and etcd machines over workers. */
   machine(random: Random): string {
     if (this.aims && this.members.length > 1 && random.next() < 0.4) return atLeader;
-    return random.next() < 0.7 || this.workers.length === 0 ? pick(random, [...this.masters, ...this.members]) : pick(random, this.workers);
+    return random.next() < 0.7 || this.workers.length === 0
+      ? pick(random, [...this.masters, ...this.members])
+      : pick(random, this.workers);
   }
 
   program(random: Random, machine: string): string {
@@ -130,7 +173,12 @@ class FaultTargets {
   }
 }
 
-function drawFault(random: Random, site: FaultTargets, kind: Exclude<Kind, 'storm'>, number: number): Fault {
+function drawFault(
+  random: Random,
+  site: FaultTargets,
+  kind: Exclude<Kind, 'storm'>,
+  number: number,
+): Fault {
   const machine = site.machine(random);
   const forMs = 500 + random.below(25_000);
   switch (kind) {
@@ -165,7 +213,11 @@ function drawFault(random: Random, site: FaultTargets, kind: Exclude<Kind, 'stor
   }
 }
 
-function drawRule(random: Random, kind: 'partition' | 'delay' | 'lossy' | 'one-way' | 'pair', site: FaultTargets): FaultRule {
+function drawRule(
+  random: Random,
+  kind: 'partition' | 'delay' | 'lossy' | 'one-way' | 'pair',
+  site: FaultTargets,
+): FaultRule {
   const { all } = site;
   const core = [...new Set([...site.masters, ...site.members])];
   if (kind === 'pair') {
@@ -175,7 +227,12 @@ function drawRule(random: Random, kind: 'partition' | 'delay' | 'lossy' | 'one-w
       random,
       all.filter((each) => each !== from),
     );
-    return { kind: 'cut', from: [from], to: [to], ...(random.next() < 0.5 ? { oneWay: true } : {}) };
+    return {
+      kind: 'cut',
+      from: [from],
+      to: [to],
+      ...(random.next() < 0.5 ? { oneWay: true } : {}),
+    };
   }
   const side = all.filter(() => random.next() < 0.4);
   const from = side.length === 0 ? [pick(random, core)] : side;
@@ -183,7 +240,9 @@ function drawRule(random: Random, kind: 'partition' | 'delay' | 'lossy' | 'one-w
   const to = rest.length === 0 ? ['*'] : rest;
   // Sometimes only Raft's own messages are concerned: the member's clients do not notice.
   const family: { family?: TrafficClass } = random.next() < 0.25 ? { family: 'raft' } : {};
-  if (kind === 'delay') return { kind: 'slow', from, to, delayMs: 5 + random.below(800), ...family };
-  if (kind === 'lossy') return { kind: 'lossy', from, to, probability: 0.05 + random.next() * 0.5, ...family };
+  if (kind === 'delay')
+    return { kind: 'slow', from, to, delayMs: 5 + random.below(800), ...family };
+  if (kind === 'lossy')
+    return { kind: 'lossy', from, to, probability: 0.05 + random.next() * 0.5, ...family };
   return { kind: 'cut', from, to, ...(kind === 'one-way' ? { oneWay: true } : {}), ...family };
 }

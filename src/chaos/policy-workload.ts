@@ -1,15 +1,25 @@
-// The NetworkPolicy of a simulated seed, as scripts for the laptop. It admits the client `old` to `web` first, and then only `new`.
+// The NetworkPolicy of a simulated seed, as scripts for the laptop. It admits the client `old` to
+// `web` first, and then only `new`.
 
 function applyPolicy(app: string): string {
-  const spec = { podSelector: { matchLabels: { app: 'web' } }, ingress: [{ from: [{ podSelector: { matchLabels: { app } } }] }] };
-  const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'web' }, spec };
+  const spec = {
+    podSelector: { matchLabels: { app: 'web' } },
+    ingress: [{ from: [{ podSelector: { matchLabels: { app } } }] }],
+  };
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'web' },
+    spec,
+  };
   return `until echo '${JSON.stringify(policy)}' | kubectl apply --validate=false --request-timeout=5s -f -; do sleep 3; done`;
 }
 
 export const setUpPolicy = `for name in old new; do kubectl create deployment $name --image=nginx:1.27; done; ${applyPolicy('old')}`;
 
 /** Keeps trying until the API server has taken the change. */
-export const changePolicy = (afterMs: number): string => `sleep ${afterMs / 1000}; ${applyPolicy('new')}`;
+export const changePolicy = (afterMs: number): string =>
+  `sleep ${afterMs / 1000}; ${applyPolicy('new')}`;
 
 /** Exits with 0 if `new` reaches every pod of `web`, and `old` times out at each. */
 export const probePolicy = `

@@ -16,11 +16,15 @@ export interface Scenario {
   readonly workload: Workload;
 }
 
-/** Most seeds get a small, fast cluster without nodes. One in five gets kubelets, pods and networking, and a few of those a cloud. */
+/**
+ * Most seeds get a small, fast cluster without nodes. One in five gets kubelets, pods and
+ * networking, and a few of those a cloud.
+ */
 export function drawScenario(seed: number): Scenario {
   const random = createRandom(seed, 'scenario');
   const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T;
-  const zones = random.next() < 0.25 ? { zones: 2 + random.below(2), zoneLatencyMs: 1 + random.below(30) } : {};
+  const zones =
+    random.next() < 0.25 ? { zones: 2 + random.below(2), zoneLatencyMs: 1 + random.below(30) } : {};
   if (random.next() < 0.2) {
     const workload = { workers: 3, watchers: 2, paceMs: 1500 };
     const extra = createRandom(seed, 'extras').next();
@@ -37,7 +41,14 @@ export function drawScenario(seed: number): Scenario {
   const masters = stacked ? pick([1, 3, 3, 3, 3, 3, 3, 5]) : pick([1, 1, 2]);
   const etcdMachines = stacked ? 0 : pick([1, 3, 3, 5]);
   return {
-    shape: { masters, etcdMachines, workers: 0, hardWay: true, etcdArgs: drawEtcdArgs(random), ...zones },
+    shape: {
+      masters,
+      etcdMachines,
+      workers: 0,
+      hardWay: true,
+      etcdArgs: drawEtcdArgs(random),
+      ...zones,
+    },
     workload: {
       workers: 3 + random.below(2),
       watchers: 2 + random.below(2),
@@ -63,7 +74,9 @@ function drawEtcdArgs(random: Random): readonly string[] {
   }
   if (random.next() < 0.25) args.push('--pre-vote=false');
   if (random.next() < 0.25) {
-    const [heartbeatMs, electionMs] = timings[random.below(timings.length)] as (typeof timings)[number];
+    const [heartbeatMs, electionMs] = timings[
+      random.below(timings.length)
+    ] as (typeof timings)[number];
     args.push(`--heartbeat-interval=${heartbeatMs}`, `--election-timeout=${electionMs}`);
   }
   return args;

@@ -4,8 +4,12 @@ import type { PlannedFault } from './faults.ts';
 import { shrinkFaults } from './shrink.ts';
 
 const plan = (machines: readonly string[]): PlannedFault[] =>
-  machines.map((machine, n) => ({ atMs: n * 1000, fault: { kind: 'power', machine, forMs: 8000 } }));
-const machinesOf = (faults: readonly PlannedFault[]): string[] => faults.map(({ fault }) => ('machine' in fault ? fault.machine : ''));
+  machines.map((machine, n) => ({
+    atMs: n * 1000,
+    fault: { kind: 'power', machine, forMs: 8000 },
+  }));
+const machinesOf = (faults: readonly PlannedFault[]): string[] =>
+  faults.map(({ fault }) => ('machine' in fault ? fault.machine : ''));
 
 it('keeps only the faults that a failure needs, in order and as short as possible', () => {
   const faults = plan(['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']);

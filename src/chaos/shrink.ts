@@ -1,5 +1,6 @@
-// Cuts a failing schedule of faults down to a short one that still fails the same way: delta debugging (Zeller's ddmin) over the list,
-// then over how long each fault lasts. Pure: `fails` runs the simulation.
+// Cuts a failing schedule of faults down to a short one that still fails the same way: delta
+// debugging (Zeller's ddmin) over the list, then over how long each fault lasts. Pure: `fails` runs
+// the simulation.
 import type { PlannedFault } from './faults.ts';
 
 export interface Shrunk {
@@ -8,16 +9,27 @@ export interface Shrunk {
   readonly runs: number;
 }
 
-/** `fails(faults)` must be true initially. Returns the shortest failing schedule found within `maxRuns` runs. */
-export function shrinkFaults(faults: readonly PlannedFault[], fails: (faults: readonly PlannedFault[]) => boolean, maxRuns = 80): Shrunk {
+/**
+ * `fails(faults)` must be true initially. Returns the shortest failing schedule found within
+ * `maxRuns` runs.
+ */
+export function shrinkFaults(
+  faults: readonly PlannedFault[],
+  fails: (faults: readonly PlannedFault[]) => boolean,
+  maxRuns = 80,
+): Shrunk {
   let runs = 0;
-  const still = (candidate: readonly PlannedFault[]): boolean => runs < maxRuns && (runs++, fails(candidate));
+  const still = (candidate: readonly PlannedFault[]): boolean =>
+    runs < maxRuns && (runs++, fails(candidate));
   let current = shortenList(faults, still);
   current = shortenTimes(current, still);
   return { faults: current, runs };
 }
 
-function shortenList(faults: readonly PlannedFault[], still: (candidate: readonly PlannedFault[]) => boolean): readonly PlannedFault[] {
+function shortenList(
+  faults: readonly PlannedFault[],
+  still: (candidate: readonly PlannedFault[]) => boolean,
+): readonly PlannedFault[] {
   let current = faults;
   if (current.length > 0 && still([])) return [];
   for (let parts = 2; current.length > 1;) {
@@ -36,13 +48,18 @@ function shortenList(faults: readonly PlannedFault[], still: (candidate: readonl
   return current;
 }
 
-function shortenTimes(faults: readonly PlannedFault[], still: (candidate: readonly PlannedFault[]) => boolean): readonly PlannedFault[] {
+function shortenTimes(
+  faults: readonly PlannedFault[],
+  still: (candidate: readonly PlannedFault[]) => boolean,
+): readonly PlannedFault[] {
   let current = faults;
   for (let at = 0; at < current.length; at++) {
     for (;;) {
       const { atMs, fault } = current[at] as PlannedFault;
       if (!('forMs' in fault) || fault.forMs < 400) break;
-      const shorter = current.map((each, n) => (n === at ? { atMs, fault: { ...fault, forMs: Math.floor(fault.forMs / 2) } } : each));
+      const shorter = current.map((each, n) =>
+        n === at ? { atMs, fault: { ...fault, forMs: Math.floor(fault.forMs / 2) } } : each,
+      );
       if (!still(shorter)) break;
       current = shorter;
     }

@@ -34,10 +34,13 @@ describe('a seeded run with faults', () => {
 });
 
 it('the scenarios of many seeds hold every size of store, stacked and external, with nodes and without', () => {
-  const shapes = Array.from({ length: 400 }, (_, seed) => drawScenario(seed).shape).filter((each) => typeof each !== 'string');
+  const shapes = Array.from({ length: 400 }, (_, seed) => drawScenario(seed).shape).filter(
+    (each) => typeof each !== 'string',
+  );
   const members = new Set(shapes.map(({ masters, etcdMachines = 0 }) => etcdMachines || masters));
   expect([...members].sort()).toEqual([1, 2, 3, 5]);
-  const count = (test: (shape: (typeof shapes)[number]) => boolean): number => shapes.filter(test).length;
+  const count = (test: (shape: (typeof shapes)[number]) => boolean): number =>
+    shapes.filter(test).length;
   expect(count((each) => each.hardWay === true)).toBeGreaterThan(200);
   expect(count((each) => each.hardWay !== true)).toBeGreaterThan(60);
   expect(count((each) => (each.etcdMachines ?? 0) > 0)).toBeGreaterThan(60);
@@ -46,6 +49,8 @@ it('the scenarios of many seeds hold every size of store, stacked and external, 
 
 it("CI's 300 seeds include clouds and network policies", () => {
   const scenarios = Array.from({ length: 300 }, (_, at) => drawScenario(at + 1));
-  expect(scenarios.filter(({ shape }) => typeof shape === 'string').length).toBeGreaterThanOrEqual(3);
+  expect(scenarios.filter(({ shape }) => typeof shape === 'string').length).toBeGreaterThanOrEqual(
+    3,
+  );
   expect(scenarios.filter(({ hasPolicy }) => hasPolicy).length).toBeGreaterThan(10);
 });

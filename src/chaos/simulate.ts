@@ -1,5 +1,5 @@
-// Simulates one seed under all checkers: boot, workload, faults, healing, convergence. The same options give the same history. Prints
-// nothing.
+// Simulates one seed under all checkers: boot, workload, faults, healing, convergence. The same
+// options give the same history. Prints nothing.
 import { undoActions, applyAction, type Action } from '#actions/actions.ts';
 import type { Program } from '#kernel/host.ts';
 import { createRandom } from '#kernel/random.ts';
@@ -58,7 +58,9 @@ const bootLimitMs = 180_000;
 const convergeLimitMs = 900_000;
 /** The checker client's workload on a preset. Its workers are tasks, not nodes. */
 const presetWorkload = { workers: 3, watchers: 2, paceMs: 1500 };
-/** Not a divisor of the components' periods, so that some check falls between two periodic writes. */
+/**
+ * Not a divisor of the components' periods, so that some check falls between two periodic writes.
+ */
 const divergenceCheckMs = 77;
 
 /** Ends early, at the first violation. */
@@ -86,11 +88,20 @@ class Simulation {
 
   constructor(options: SimulationOptions) {
     this.options = options;
-    const drawn = options.preset === undefined ? drawScenario(options.seed) : { shape: options.preset, workload: presetWorkload };
+    const drawn =
+      options.preset === undefined
+        ? drawScenario(options.seed)
+        : { shape: options.preset, workload: presetWorkload };
     this.scenario =
       typeof drawn.shape === 'string' || options.etcdArgs === undefined
         ? drawn
-        : { ...drawn, shape: { ...drawn.shape, etcdArgs: [...(drawn.shape.etcdArgs ?? []), ...options.etcdArgs] } };
+        : {
+            ...drawn,
+            shape: {
+              ...drawn.shape,
+              etcdArgs: [...(drawn.shape.etcdArgs ?? []), ...options.etcdArgs],
+            },
+          };
     this.cluster = createCluster(this.scenario.shape, {
       seed: options.seed,
       ...(options.programs === undefined ? {} : { extraPrograms: options.programs }),
@@ -107,10 +118,14 @@ class Simulation {
     this.store.see(event);
     this.checkerSet.see(event);
     const data = event.data as KernelEvent;
-    if (data.type === 'process.exited' && event.machine === 'laptop' && data.name === 'bash') this.scriptCode = data.code;
+    if (data.type === 'process.exited' && event.machine === 'laptop' && data.name === 'bash')
+      this.scriptCode = data.code;
     if (event.data.type !== 'checker.operation') return;
-    const { operation, outcome } = event.data as CheckerClientEvent & { readonly type: 'checker.operation' };
-    this.operations[`${operation} ${outcome}`] = (this.operations[`${operation} ${outcome}`] ?? 0) + 1;
+    const { operation, outcome } = event.data as CheckerClientEvent & {
+      readonly type: 'checker.operation';
+    };
+    this.operations[`${operation} ${outcome}`] =
+      (this.operations[`${operation} ${outcome}`] ?? 0) + 1;
   }
 
   run(): SimulationResult {
@@ -163,7 +178,8 @@ class Simulation {
   private waitFor(limitMs: number, stepMs: number, done: () => boolean): boolean {
     const { world } = this;
     const untilMs = world.nowMs + limitMs;
-    while (world.nowMs < untilMs && !this.isBroken && !done()) this.runUntil(Math.min(untilMs, world.nowMs + stepMs));
+    while (world.nowMs < untilMs && !this.isBroken && !done())
+      this.runUntil(Math.min(untilMs, world.nowMs + stepMs));
     return done();
   }
 
@@ -178,14 +194,25 @@ class Simulation {
     const isUp = (): boolean =>
       this.hasKubelets
         ? store.readyNodes() >= workers
-        : ['kube-scheduler', 'kube-controller-manager'].every((each) => store.has(`/registry/leases/kube-system/${each}`));
+        : ['kube-scheduler', 'kube-controller-manager'].every((each) =>
+            store.has(`/registry/leases/kube-system/${each}`),
+          );
     const up = this.waitFor(bootLimitMs, 500, isUp);
     if (this.isBroken) return false;
-    if (!up) return this.fail('the cluster comes up', `not within ${bootLimitMs / 1000} s: ${store.describe()}`);
+    if (!up)
+      return this.fail(
+        'the cluster comes up',
+        `not within ${bootLimitMs / 1000} s: ${store.describe()}`,
+      );
     // Retry: the load balancer needs two successful health checks of a backend.
     for (let tries = 0; tries < 30 && !store.has('/registry/deployments/default/web'); tries++) {
       this.act([
-        { do: 'spawn', machine: 'laptop', program: 'kubectl', args: ['create', 'deployment', 'web', '--image=nginx:1.27', '--replicas=3'] },
+        {
+          do: 'spawn',
+          machine: 'laptop',
+          program: 'kubectl',
+          args: ['create', 'deployment', 'web', '--image=nginx:1.27', '--replicas=3'],
+        },
       ]);
       this.waitFor(2000, 500, () => store.has('/registry/deployments/default/web'));
     }
@@ -206,17 +233,22 @@ class Simulation {
   private checkPolicy(): void {
     const untilMs = this.world.nowMs + 120_000;
     while (!this.runScript(probePolicy)) {
-      if (this.world.nowMs > untilMs) this.fail('network policies hold after healing', `the probe exits with ${this.scriptCode}`);
+      if (this.world.nowMs > untilMs)
+        this.fail('network policies hold after healing', `the probe exits with ${this.scriptCode}`);
       if (!this.runUntil(this.world.nowMs + 5000)) return;
     }
     this.operations['policy-probe ok'] = 1;
   }
 
-  /** On a cloud, asks for a load balancer and for one more node, so that both are on their way during the faults. */
+  /**
+   * On a cloud, asks for a load balancer and for one more node, so that both are on their way
+   * during the faults.
+   */
   private addCloudWorkload(): void {
     const { topology } = this.cluster;
     if (topology.cloud === undefined) return;
-    // Each pod requests 47 % of a node's memory, so two never fit beside the node's reserve and system pods.
+    // Each pod requests 47 % of a node's memory, so two never fit beside the node's reserve and
+    // system pods.
     const memory = `${topology.cloud.memoryGiB * 480}Mi`;
     for (const line of [
       'create deployment large --image=nginx:1.27 --replicas=0',
@@ -233,14 +265,20 @@ class Simulation {
     if (this.cluster.topology.cloud === undefined) return true;
     const account = this.world.view('cloud-api', 'cloud-api', 'account') as CloudState | undefined;
     const targets = account?.loadBalancers.map(({ instances }) => instances.length);
-    return this.store.deploymentDone('default/large', true) && targets?.length === 1 && targets[0] === account?.instances.length;
+    return (
+      this.store.deploymentDone('default/large', true) &&
+      targets?.length === 1 &&
+      targets[0] === account?.instances.length
+    );
   }
 
   /** Plays the fault schedule, then heals everything. False at the first violation. */
   private runFaults(): boolean {
     const { world, options } = this;
     this.faultsFromMs = Math.ceil(world.nowMs) + 1000;
-    this.faults = options.faults ?? planFaults(createRandom(options.seed, 'faults'), this.cluster.topology, options.faultMs);
+    this.faults =
+      options.faults ??
+      planFaults(createRandom(options.seed, 'faults'), this.cluster.topology, options.faultMs);
     const untilMs = this.faultsFromMs + options.faultMs;
     this.startClient(untilMs);
     // Do not wait for this script: it runs during the faults.
@@ -255,10 +293,19 @@ class Simulation {
   }
 
   private startClient(untilMs: number): void {
-    const direct = controlPlaneMachines(this.cluster.topology).map((each) => `https://${each.address}:6443`);
+    const direct = controlPlaneMachines(this.cluster.topology).map(
+      (each) => `https://${each.address}:6443`,
+    );
     // '' is the server of the kubeconfig, which may be a load balancer.
-    const client: CheckerClientOptions = { ...this.scenario.workload, servers: ['', ...direct], untilMs, deployment: 'web' };
-    this.act([{ do: 'spawn', machine: 'laptop', program: 'checker-client', args: [JSON.stringify(client)] }]);
+    const client: CheckerClientOptions = {
+      ...this.scenario.workload,
+      servers: ['', ...direct],
+      untilMs,
+      deployment: 'web',
+    };
+    this.act([
+      { do: 'spawn', machine: 'laptop', program: 'checker-client', args: [JSON.stringify(client)] },
+    ]);
   }
 
   private inject({ atMs, fault }: PlannedFault): void {
@@ -282,13 +329,18 @@ class Simulation {
     return this.runUntil(untilMs);
   }
 
-  /** After healing, checks that the client succeeds, the workload reaches its desired state, and all copies agree. */
+  /**
+   * After healing, checks that the client succeeds, the workload reaches its desired state, and all
+   * copies agree.
+   */
   private settle(): void {
     const { world, store, hasKubelets } = this;
     const workers = workersOf(this.cluster.topology).length;
     const clientPrograms = new Set(['checker-client', 'member-replacer', 'bash']);
     const haveClientsExited = (): boolean =>
-      world.machines.every((machine) => machine.processes().every((each) => !clientPrograms.has(each.program)));
+      world.machines.every((machine) =>
+        machine.processes().every((each) => !clientPrograms.has(each.program)),
+      );
     const isDone = (): boolean =>
       haveClientsExited() &&
       store.readyNodes() >= workers &&
@@ -305,7 +357,14 @@ class Simulation {
     }
     const members = etcdMachinesOf(this.cluster.topology).length;
     let divergence: string | undefined;
-    if (!this.waitFor(60_000, divergenceCheckMs, () => (divergence = describeDivergence(world, members)) === undefined) && !this.isBroken)
+    if (
+      !this.waitFor(
+        60_000,
+        divergenceCheckMs,
+        () => (divergence = describeDivergence(world, members)) === undefined,
+      ) &&
+      !this.isBroken
+    )
       this.fail('all replicas and caches converge after healing', divergence ?? '');
     if (this.scenario.hasPolicy === true && !this.isBroken) this.checkPolicy();
   }

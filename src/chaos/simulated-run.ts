@@ -6,7 +6,17 @@ import { protocolVersion, type Run } from '#actions/run.ts';
 const epochMs = 1_767_225_600_000;
 
 /** The run replays with the correct programs, so a planted bug does not show. */
-export function simulatedRun({ seed, shape, actions }: Pick<SimulationResult, 'seed' | 'shape' | 'actions'>): Run {
+export function simulatedRun({
+  seed,
+  shape,
+  actions,
+}: Pick<SimulationResult, 'seed' | 'shape' | 'actions'>): Run {
   const cluster = typeof shape === 'string' ? { preset: shape } : { preset: 'ha' as const, shape };
-  return { version: protocolVersion, ...cluster, seed, epochMs, inputs: actions.map(({ atMs, action }) => ({ atMs, command: action })) };
+  return {
+    version: protocolVersion,
+    ...cluster,
+    seed,
+    epochMs,
+    inputs: actions.map(({ atMs, action }) => ({ atMs, command: action })),
+  };
 }

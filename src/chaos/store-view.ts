@@ -12,7 +12,8 @@ interface StoredObject extends ApiObject {
 }
 
 const isReady = (object: StoredObject): boolean =>
-  object.status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true;
+  object.status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') ===
+  true;
 
 export class StoreView {
   private revision = 0;
@@ -59,7 +60,9 @@ export class StoreView {
   /** Whether no pod is terminating or, with nodes, still starting. */
   podsSettled(withNodes: boolean): boolean {
     return this.under('/registry/pods/').every(
-      (pod) => pod.metadata.deletionTimestamp === undefined && (!withNodes || (pod.status?.phase === 'Running' && isReady(pod))),
+      (pod) =>
+        pod.metadata.deletionTimestamp === undefined &&
+        (!withNodes || (pod.status?.phase === 'Running' && isReady(pod))),
     );
   }
 
@@ -68,7 +71,8 @@ export class StoreView {
     const unsettled = this.under('/registry/pods/')
       .filter((pod) => pod.metadata.deletionTimestamp !== undefined || !isReady(pod))
       .map(
-        (pod) => `${pod.metadata.name} ${pod.status?.phase ?? '?'}${pod.metadata.deletionTimestamp === undefined ? '' : ' terminating'}`,
+        (pod) =>
+          `${pod.metadata.name} ${pod.status?.phase ?? '?'}${pod.metadata.deletionTimestamp === undefined ? '' : ' terminating'}`,
       );
     return `${this.readyNodes()} nodes Ready, web wants ${web?.spec?.replicas ?? 'nothing'}, has ${web?.status?.replicas ?? 0} of which ${web?.status?.readyReplicas ?? 0} ready, unsettled pods: ${unsettled.join(', ') || 'none'}`;
   }

@@ -21,7 +21,8 @@ export class ApiError extends PlainError {
 }
 
 const hasReason = (error: unknown, reason: string, code?: number): boolean =>
-  error instanceof ApiError && (error.reason === reason || (error.reason === '' && error.code === code));
+  error instanceof ApiError &&
+  (error.reason === reason || (error.reason === '' && error.code === code));
 
 export const isApiError = (error: unknown): error is ApiError => error instanceof ApiError;
 export const isNotFound = (error: unknown): boolean => hasReason(error, 'NotFound', 404);
@@ -29,21 +30,32 @@ export const isAlreadyExists = (error: unknown): boolean => hasReason(error, 'Al
 export const isConflict = (error: unknown): boolean => hasReason(error, 'Conflict', 409);
 export const isUnauthorized = (error: unknown): boolean => hasReason(error, 'Unauthorized', 401);
 export const isInvalid = (error: unknown): boolean => hasReason(error, 'Invalid', 422);
-export const isTooManyRequests = (error: unknown): boolean => hasReason(error, 'TooManyRequests', 429);
+export const isTooManyRequests = (error: unknown): boolean =>
+  hasReason(error, 'TooManyRequests', 429);
 /** The resource version asked for was compacted away, or the continue token is too old. */
-export const isExpired = (error: unknown): boolean => hasReason(error, 'Expired', 410) || hasReason(error, 'Gone', 410);
+export const isExpired = (error: unknown): boolean =>
+  hasReason(error, 'Expired', 410) || hasReason(error, 'Gone', 410);
 /** The namespace is being deleted and takes nothing new. */
 export const isNamespaceTerminating = (error: unknown): boolean =>
   error instanceof ApiError &&
   error.code === 403 &&
   (error.status.details?.causes ?? []).some((cause) => cause.reason === 'NamespaceTerminating');
 
-/** Whether a request failed in an expected way: with an error response, or on the network. Any other error is a bug. */
+/**
+ * Whether a request failed in an expected way: with an error response, or on the network. Any other
+ * error is a bug.
+ */
 export const isRequestError = (error: unknown): error is ApiError | NetworkError =>
   error instanceof ApiError || error instanceof NetworkError;
 
-/** Runs a request, and returns undefined if it fails in the expected way: `yield* ignoring(isNotFound, client.delete(...))`. */
-export function* ignoring<T>(isExpected: (error: unknown) => boolean, request: Task<T>): Task<T | undefined> {
+/**
+ * Runs a request, and returns undefined if it fails in the expected way: `yield*
+ * ignoring(isNotFound, client.delete(...))`.
+ */
+export function* ignoring<T>(
+  isExpected: (error: unknown) => boolean,
+  request: Task<T>,
+): Task<T | undefined> {
   try {
     return yield* request;
   } catch (error) {

@@ -1,4 +1,5 @@
-// Lets a tool hand its terminal to another program, as `minikube ssh`, `docker exec` and `chroot` do.
+// Lets a tool hand its terminal to another program, as `minikube ssh`, `docker exec` and `chroot`
+// do.
 import type { ChildOptions, ExitCode, Host, ProcessHandle } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 
@@ -10,10 +11,15 @@ export function* runAttached(
 ): Task<ExitCode> {
   const input = host.tasks.mailbox<string>();
   function* feed(): Task<void> {
-    for (let text = yield* host.input.read(); text !== undefined; text = yield* host.input.read()) input.put(text);
+    for (let text = yield* host.input.read(); text !== undefined; text = yield* host.input.read())
+      input.put(text);
     input.close();
   }
-  const child = spawn({ ...options, input, onOutput: (stream, text) => host.output[stream === 'stdout' ? 'write' : 'error'](text) });
+  const child = spawn({
+    ...options,
+    input,
+    onOutput: (stream, text) => host.output[stream === 'stdout' ? 'write' : 'error'](text),
+  });
   const feeder = host.tasks.spawn('input', feed());
   try {
     return (yield* child.wait()).code;

@@ -1,4 +1,5 @@
-// The frame of every controller that talks to both the API server and the cloud: credentials, leader election, retries.
+// The frame of every controller that talks to both the API server and the cloud: credentials,
+// leader election, retries.
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -22,10 +23,14 @@ export interface CloudContext {
   readonly cloud: CloudClient;
 }
 
-/** Connects with `--kubeconfig`, or else with the pod's service account. `--server` overrides the address. */
+/**
+ * Connects with `--kubeconfig`, or else with the pod's service account. `--server` overrides the
+ * address.
+ */
 export function connect(host: Host, flags: Flags, userAgent: string): ApiClient {
   const path = flags.get('kubeconfig');
-  const { server, tls, tokenFile } = path === undefined ? loadInClusterConfig(host) : loadKubeconfig(host, path);
+  const { server, tls, tokenFile } =
+    path === undefined ? loadInClusterConfig(host) : loadKubeconfig(host, path);
   return createApiClient(host, {
     server: flags.get('server') ?? server,
     tls,
@@ -34,8 +39,14 @@ export function connect(host: Host, flags: Flags, userAgent: string): ApiClient 
   });
 }
 
-/** A program that calls `start` once it holds the lease of its name, and exits when it loses the lease. */
-export function cloudController(name: string, start: (context: CloudContext) => Task<void>): Program {
+/**
+ * A program that calls `start` once it holds the lease of its name, and exits when it loses the
+ * lease.
+ */
+export function cloudController(
+  name: string,
+  start: (context: CloudContext) => Task<void>,
+): Program {
   return {
     name,
     *main(host, args) {
@@ -55,7 +66,10 @@ export function cloudController(name: string, start: (context: CloudContext) => 
   };
 }
 
-/** Runs `task`. Returns the message of a refusal by the API server, the cloud or the network, and undefined on success. */
+/**
+ * Runs `task`. Returns the message of a refusal by the API server, the cloud or the network, and
+ * undefined on success.
+ */
 export function* attempt(task: Task<unknown>): Task<string | undefined> {
   try {
     yield* task;
@@ -72,7 +86,10 @@ export function* logRefusal(host: Host, task: Task<void>): Task<void> {
   if (problem !== undefined) host.output.error(`${problem}\n`);
 }
 
-/** Reconciles every object of the one watched informer, now and after each change. Retries after `retryMs`, doubling up to 5 minutes. */
+/**
+ * Reconciles every object of the one watched informer, now and after each change. Retries after
+ * `retryMs`, doubling up to 5 minutes.
+ */
 export function reconcileEach<T extends ApiObject>(
   host: Host,
   options: {
@@ -84,7 +101,10 @@ export function reconcileEach<T extends ApiObject>(
   },
 ): WorkQueue {
   const [informer] = options.watches;
-  const queue = createWorkQueue(host, options.name, { baseDelayMs: options.retryMs, maxDelayMs: 300_000 });
+  const queue = createWorkQueue(host, options.name, {
+    baseDelayMs: options.retryMs,
+    maxDelayMs: 300_000,
+  });
   for (const object of informer.list()) queue.add(keyOf(object));
   informer.onChange(({ object }) => queue.add(keyOf(object)));
   startWorkers(host, {
@@ -113,17 +133,31 @@ export function* setFinalizer(
   isWanted: boolean,
 ): Task<void> {
   if ((metadata.finalizers ?? []).includes(finalizer) === isWanted) return;
-  const patch = { metadata: { [isWanted ? 'finalizers' : '$deleteFromPrimitiveList/finalizers']: [finalizer] } };
+  const patch = {
+    metadata: { [isWanted ? 'finalizers' : '$deleteFromPrimitiveList/finalizers']: [finalizer] },
+  };
   yield* client.patch(ref, metadata.namespace ?? '', metadata.name, strategicPatch, patch);
 }
 
-export const hasTaint = (node: Node, key: string): boolean => node.spec?.taints?.some((taint) => taint.key === key) === true;
+export const hasTaint = (node: Node, key: string): boolean =>
+  node.spec?.taints?.some((taint) => taint.key === key) === true;
 
-/** Adds or removes one taint, unless the node is already as wanted. Throws a conflict if `node` is stale. */
-export function* setTaint(client: ApiClient, node: Node, taint: Taint, isWanted: boolean): Task<void> {
+/**
+ * Adds or removes one taint, unless the node is already as wanted. Throws a conflict if `node` is
+ * stale.
+ */
+export function* setTaint(
+  client: ApiClient,
+  node: Node,
+  taint: Taint,
+  isWanted: boolean,
+): Task<void> {
   if (hasTaint(node, taint.key) === isWanted) return;
   const others = (node.spec?.taints ?? []).filter(({ key }) => key !== taint.key);
   const { name, resourceVersion } = node.metadata;
-  const patch = { metadata: { resourceVersion }, spec: { taints: isWanted ? [...others, taint] : others } };
+  const patch = {
+    metadata: { resourceVersion },
+    spec: { taints: isWanted ? [...others, taint] : others },
+  };
   yield* client.patch(refs.nodes, '', name, mergePatch, patch);
 }

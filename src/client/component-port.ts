@@ -1,5 +1,6 @@
-// A component's HTTPS port for health checks and metrics. It generates a certificate at startup, as the real components do without
-// --tls-cert-file. Only the health checks work without authentication.
+// A component's HTTPS port for health checks and metrics. It generates a certificate at startup, as
+// the real components do without --tls-cert-file. Only the health checks work without
+// authentication.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
@@ -29,7 +30,10 @@ export interface ComponentPages {
 export function startComponentPort(host: Host, flags: Flags, pages: ComponentPages): void {
   const address = flags.get('bind-address') ?? '0.0.0.0';
   const port = flags.number('secure-port', pages.port);
-  const listener = host.network.listen(address === '' || address === '0.0.0.0' ? `:${port}` : `${address}:${port}`, { family: 'probe' });
+  const listener = host.network.listen(
+    address === '' || address === '0.0.0.0' ? `:${port}` : `${address}:${port}`,
+    { family: 'probe' },
+  );
   const now = host.clock.wallMs();
   const certificate = issueCertificate(host.random, {
     commonName: `${host.hostname}@${Math.floor(now / 1000)}`,
@@ -45,23 +49,37 @@ export function startComponentPort(host: Host, flags: Flags, pages: ComponentPag
       host,
       listener,
       function* (request, peer) {
-        return healthy.has(request.path) ? text(200, 'ok') : yield* answerAuthorized(request, peer, host, pages);
+        return healthy.has(request.path)
+          ? text(200, 'ok')
+          : yield* answerAuthorized(request, peer, host, pages);
       },
       { tls: { own: certificate, clientAuth: 'request' } },
     ),
   );
 }
 
-const text = (status: number, body: string): HttpResponse => ({ status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body });
+const text = (status: number, body: string): HttpResponse => ({
+  status,
+  headers: { 'content-type': 'text/plain; charset=utf-8' },
+  body,
+});
 
-function* answerAuthorized(request: HttpRequest, peer: Peer, host: Host, pages: ComponentPages): Task<HttpResponse> {
+function* answerAuthorized(
+  request: HttpRequest,
+  peer: Peer,
+  host: Host,
+  pages: ComponentPages,
+): Task<HttpResponse> {
   const { path } = request;
   const access = (pages.access ??= new DelegatedAccess(host, pages.client));
   try {
     yield* access.learn();
     const user = yield* access.user(request, peer);
     if (user === undefined) return failure(401, 'Unauthorized', 'Unauthorized');
-    const refusal = yield* access.refusal(user, { verb: request.method === 'HEAD' ? 'get' : request.method.toLowerCase(), path });
+    const refusal = yield* access.refusal(user, {
+      verb: request.method === 'HEAD' ? 'get' : request.method.toLowerCase(),
+      path,
+    });
     if (refusal !== undefined) return failure(403, 'Forbidden', `forbidden: ${refusal}`, {});
   } catch (error) {
     if (!isRequestError(error)) throw error;

@@ -1,4 +1,5 @@
-// The interfaces for clients of the API server; rest-client.ts, informer.ts, work-queue.ts, leader-election.ts implement them.
+// The interfaces for clients of the API server; rest-client.ts, informer.ts, work-queue.ts,
+// leader-election.ts implement them.
 import type { Task } from '#kernel/task.ts';
 import type { ApiObject, ListOf, Status } from '#api/meta/object.ts';
 
@@ -7,7 +8,10 @@ export interface ResourceRef<T extends ApiObject = ApiObject> {
   readonly group: string;
   readonly version: string;
   readonly resource: string;
-  /** Never set. It carries the type of the resource's objects, so that an informer gets its type from its reference. */
+  /**
+   * Never set. It carries the type of the resource's objects, so that an informer gets its type
+   * from its reference.
+   */
   readonly objectType?: T;
 }
 
@@ -19,15 +23,39 @@ export interface RequestOptions {
 }
 
 /**
- * Throws ApiError (with the server's Status) for an error response, NetworkError for a broken connection, and NetworkError ETIMEDOUT on
- * timeout.
+ * Throws ApiError (with the server's Status) for an error response, NetworkError for a broken
+ * connection, and NetworkError ETIMEDOUT on timeout.
  */
 export interface ApiClient {
-  get<T extends ApiObject>(ref: ResourceRef, namespace: string, name: string, options?: RequestOptions): Task<T>;
-  list<T extends ApiObject>(ref: ResourceRef, namespace: string, options?: RequestOptions): Task<ListOf<T>>;
-  create<T extends ApiObject>(ref: ResourceRef, namespace: string, object: T, options?: RequestOptions): Task<T>;
-  update<T extends ApiObject>(ref: ResourceRef, namespace: string, object: T, options?: RequestOptions): Task<T>;
-  updateStatus<T extends ApiObject>(ref: ResourceRef, namespace: string, object: T, options?: RequestOptions): Task<T>;
+  get<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    name: string,
+    options?: RequestOptions,
+  ): Task<T>;
+  list<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    options?: RequestOptions,
+  ): Task<ListOf<T>>;
+  create<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    object: T,
+    options?: RequestOptions,
+  ): Task<T>;
+  update<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    object: T,
+    options?: RequestOptions,
+  ): Task<T>;
+  updateStatus<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    object: T,
+    options?: RequestOptions,
+  ): Task<T>;
   patch<T extends ApiObject>(
     ref: ResourceRef,
     namespace: string,
@@ -36,7 +64,13 @@ export interface ApiClient {
     patch: unknown,
     options?: RequestOptions & { readonly subresource?: string },
   ): Task<T>;
-  delete(ref: ResourceRef, namespace: string, name: string, deleteOptions?: object, options?: RequestOptions): Task<ApiObject | Status>;
+  delete(
+    ref: ResourceRef,
+    namespace: string,
+    name: string,
+    deleteOptions?: object,
+    options?: RequestOptions,
+  ): Task<ApiObject | Status>;
   /** POST to a subresource (binding, eviction, token) or GET of one (scale). */
   subresource<T>(
     method: 'GET' | 'POST' | 'PUT',
@@ -48,9 +82,17 @@ export interface ApiClient {
     options?: RequestOptions,
   ): Task<T>;
   /** Anything else, by path; throws ApiError for status >= 400. */
-  raw(method: string, path: string, options?: RequestOptions & { readonly body?: unknown }): Task<RawResponse>;
+  raw(
+    method: string,
+    path: string,
+    options?: RequestOptions & { readonly body?: unknown },
+  ): Task<RawResponse>;
   /** A stream: watch, logs with follow, exec. Ends with undefined from receive(). */
-  stream(method: string, path: string, options?: RequestOptions & { readonly body?: unknown }): Task<ApiStream>;
+  stream(
+    method: string,
+    path: string,
+    options?: RequestOptions & { readonly body?: unknown },
+  ): Task<ApiStream>;
 }
 
 export type PatchType =
@@ -83,8 +125,8 @@ export interface WatchEvent<T extends ApiObject = ApiObject> {
 }
 
 /**
- * A local copy of a collection, kept by list and watch (a reflector with its store). Objects in it are frozen by contract: never change
- * them.
+ * A local copy of a collection, kept by list and watch (a reflector with its store). Objects in it
+ * are frozen by contract: never change them.
  */
 export interface Informer<T extends ApiObject = ApiObject> {
   readonly synced: boolean;
@@ -95,15 +137,24 @@ export interface Informer<T extends ApiObject = ApiObject> {
   byIndex(index: string, value: string): readonly T[];
   /** Called inside the informer's task, in order; the trace cause is the change. */
   onChange(
-    handler: (change: { readonly type: 'add' | 'update' | 'delete'; readonly object: T; readonly old: T | undefined }) => void,
+    handler: (change: {
+      readonly type: 'add' | 'update' | 'delete';
+      readonly object: T;
+      readonly old: T | undefined;
+    }) => void,
   ): void;
 }
 
-/** client-go's rate-limited, de-duplicating queue: a key is never handled by two workers at once. */
+/**
+ * client-go's rate-limited, de-duplicating queue: a key is never handled by two workers at once.
+ */
 export interface WorkQueue {
   add(key: string): void;
   addAfter(key: string, delayMs: number): void;
-  /** Exponential per key: 5 ms doubling to 1000 s, and an overall bucket of 10/s with burst 100, as the default controller rate limiter. */
+  /**
+   * Exponential per key: 5 ms doubling to 1000 s, and an overall bucket of 10/s with burst 100, as
+   * the default controller rate limiter.
+   */
   addRateLimited(key: string): void;
   forget(key: string): void;
   retries(key: string): number;

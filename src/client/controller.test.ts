@@ -43,14 +43,24 @@ it('reconciles different keys side by side, but never one key twice at a time', 
 it('without a queue: waits for its informer, handles a burst of changes in one pass, and retries when asked to', () =>
   runTask(function* (host) {
     let notify = (): void => undefined;
-    const informer = { waitForSync: () => host.clock.sleep(100), onChange: (handler: () => void) => (notify = handler) };
+    const informer = {
+      waitForSync: () => host.clock.sleep(100),
+      onChange: (handler: () => void) => (notify = handler),
+    };
     const startMs = host.clock.nowMs();
     const times: number[] = [];
     function* reconcile(): Task<number | undefined> {
       times.push(Math.round(host.clock.nowMs() - startMs));
       return times.length === 2 ? 50 : undefined;
     }
-    host.tasks.spawn('test', runController(host, { name: 'test', watches: [informer as unknown as RunningInformer], reconcile }));
+    host.tasks.spawn(
+      'test',
+      runController(host, {
+        name: 'test',
+        watches: [informer as unknown as RunningInformer],
+        reconcile,
+      }),
+    );
     yield* host.clock.sleep(1000);
     for (let i = 0; i < 3; i++) notify();
     yield* host.clock.sleep(60_000);

@@ -6,7 +6,10 @@ import { isRequestError } from './api-error.ts';
 import type { WorkQueue } from './contract.ts';
 import { waitForSync, type RunningInformer } from './informer.ts';
 
-/** A controller is driven by a queue of keys, by a timer, or by any change of the objects that it watches. */
+/**
+ * A controller is driven by a queue of keys, by a timer, or by any change of the objects that it
+ * watches.
+ */
 export type Controller = QueueController | PeriodicController | ChangeController;
 
 interface ControllerBase {
@@ -21,7 +24,10 @@ export interface QueueController extends ControllerBase {
   readonly workers?: number;
   /** Retries before a key is dropped. Default: no limit. */
   readonly maxRetries?: number;
-  /** An ApiError, NetworkError or RetryError requeues the key with backoff. Any other error crashes the process. */
+  /**
+   * An ApiError, NetworkError or RetryError requeues the key with backoff. Any other error crashes
+   * the process.
+   */
   readonly reconcile: (key: string) => Task<void>;
   /** Called once, just before the workers start. */
   readonly onStart?: () => void;
@@ -37,14 +43,20 @@ export interface PeriodicController extends ControllerBase {
 }
 
 interface ChangeController extends ControllerBase {
-  /** Handles all objects at once, and must catch its own errors. It may return the milliseconds after which to try again. */
+  /**
+   * Handles all objects at once, and must catch its own errors. It may return the milliseconds
+   * after which to try again.
+   */
   readonly reconcile: () => Task<number | void>;
 }
 
 /** Thrown by a reconcile that wants to be tried again later with a growing delay. */
 export class RetryError extends PlainError {}
 
-/** Waits for the informers, then runs the controller. With a queue it returns once the workers have started; otherwise never. */
+/**
+ * Waits for the informers, then runs the controller. With a queue it returns once the workers have
+ * started; otherwise never.
+ */
 export function* runController(host: Host, controller: Controller): Task<void> {
   yield* waitForSync(...controller.watches);
   if ('queue' in controller) startWorkers(host, controller);
@@ -73,10 +85,14 @@ function* runOnChange(host: Host, { watches, reconcile }: ChangeController): Tas
 /** Starts the workers without waiting for the informers. They end when the queue is shut down. */
 export function startWorkers(host: Host, controller: QueueController): void {
   controller.onStart?.();
-  for (let i = 0; i < (controller.workers ?? 1); i++) host.tasks.spawn(`${controller.name} worker`, work(host, controller));
+  for (let i = 0; i < (controller.workers ?? 1); i++)
+    host.tasks.spawn(`${controller.name} worker`, work(host, controller));
 }
 
-function* work(host: Host, { name, queue, reconcile, onError, maxRetries = Infinity }: QueueController): Task<void> {
+function* work(
+  host: Host,
+  { name, queue, reconcile, onError, maxRetries = Infinity }: QueueController,
+): Task<void> {
   for (;;) {
     const key = yield* queue.take();
     if (key === undefined) return;
@@ -85,7 +101,10 @@ function* work(host: Host, { name, queue, reconcile, onError, maxRetries = Infin
       queue.forget(key);
     } catch (error) {
       if (!(isRequestError(error) || error instanceof RetryError)) throw error;
-      if (onError === undefined) host.output.error(`"Unhandled Error" controller="${name}" key="${key}" err="${error.message}"\n`);
+      if (onError === undefined)
+        host.output.error(
+          `"Unhandled Error" controller="${name}" key="${key}" err="${error.message}"\n`,
+        );
       else onError(key, error);
       if (queue.retries(key) < maxRetries) queue.addRateLimited(key);
       else queue.forget(key);

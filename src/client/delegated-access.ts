@@ -1,5 +1,6 @@
-// Delegated authentication and authorization, as in k8s.io/apiserver. The user comes from the front proxy's headers, else from a client
-// certificate signed by the cluster CA, else from a TokenReview. The API server decides authorization; results are cached for 10 s.
+// Delegated authentication and authorization, as in k8s.io/apiserver. The user comes from the front
+// proxy's headers, else from a client certificate signed by the cluster CA, else from a
+// TokenReview. The API server decides authorization; results are cached for 10 s.
 import type { TokenReview } from '#api/generated/authentication-v1.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -40,7 +41,8 @@ export type Attributes =
 
 const rememberedMs = 10_000;
 const extraPrefix = 'x-remote-extra-';
-const listOf = (header: string | undefined): readonly string[] => (header ?? '').split(', ').filter((each) => each !== '');
+const listOf = (header: string | undefined): readonly string[] =>
+  (header ?? '').split(', ').filter((each) => each !== '');
 
 export class DelegatedAccess {
   private readonly host: Host;
@@ -57,12 +59,19 @@ export class DelegatedAccess {
   /** Loads the cluster's trusted CAs unless they are cached. Throws ApiError or NetworkError. */
   *learn(): Task<void> {
     if (this.learnedMs + rememberedMs > this.host.clock.nowMs()) return;
-    const found = yield* this.client.get(refs.configMaps, 'kube-system', 'extension-apiserver-authentication');
+    const found = yield* this.client.get(
+      refs.configMaps,
+      'kube-system',
+      'extension-apiserver-authentication',
+    );
     this.learnedMs = this.host.clock.nowMs();
     this.data = (found as { readonly data?: Readonly<Record<string, string>> }).data ?? {};
   }
 
-  /** Returns the authenticated user, or undefined. Throws ApiError or NetworkError when a token cannot be reviewed. */
+  /**
+   * Returns the authenticated user, or undefined. Throws ApiError or NetworkError when a token
+   * cannot be reviewed.
+   */
   *user(request: HttpRequest, peer: Peer): Task<User | undefined> {
     const isSignedBy = (field: string): boolean =>
       peer.certificate !== undefined &&
@@ -88,21 +97,43 @@ export class DelegatedAccess {
       };
     const token = /^bearer (.+)$/i.exec(request.headers['authorization'] ?? '')?.[1];
     return token === undefined
-      ? { name: 'system:anonymous', groups: ['system:unauthenticated'], extra: {}, method: 'anonymous' }
+      ? {
+          name: 'system:anonymous',
+          groups: ['system:unauthenticated'],
+          extra: {},
+          method: 'anonymous',
+        }
       : yield* this.review(token.trim());
   }
 
   private mayProxy(name: string): boolean {
-    const allowed = JSON.parse(this.data['requestheader-allowed-names'] ?? '[]') as readonly string[];
+    const allowed = JSON.parse(
+      this.data['requestheader-allowed-names'] ?? '[]',
+    ) as readonly string[];
     return allowed.length === 0 || allowed.includes(name);
   }
 
   private *review(token: string): Task<User | undefined> {
-    const body = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', metadata: {}, spec: { token } };
-    const { status } = (yield* this.client.raw('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { body })).body as TokenReview;
+    const body = {
+      apiVersion: 'authentication.k8s.io/v1',
+      kind: 'TokenReview',
+      metadata: {},
+      spec: { token },
+    };
+    const { status } = (yield* this.client.raw(
+      'POST',
+      '/apis/authentication.k8s.io/v1/tokenreviews',
+      { body },
+    )).body as TokenReview;
     if (status?.authenticated !== true) return undefined;
     const { username = '', uid, groups = [], extra = {} } = status.user ?? {};
-    return { name: username, ...(uid === undefined ? {} : { uid }), groups, extra, method: 'token' };
+    return {
+      name: username,
+      ...(uid === undefined ? {} : { uid }),
+      groups,
+      extra,
+      method: 'token',
+    };
   }
 
   /** Denies access if the API server cannot be asked. */
@@ -112,7 +143,10 @@ export class DelegatedAccess {
     const known = this.verdicts.get(key);
     if (known !== undefined && known.untilMs >= this.host.clock.nowMs()) return known;
     if (this.verdicts.size > 1000) this.verdicts.clear();
-    const verdict = { ...(yield* this.ask(user, attributes)), untilMs: this.host.clock.nowMs() + rememberedMs };
+    const verdict = {
+      ...(yield* this.ask(user, attributes)),
+      untilMs: this.host.clock.nowMs() + rememberedMs,
+    };
     this.verdicts.set(key, verdict);
     return verdict;
   }
@@ -129,7 +163,11 @@ export class DelegatedAccess {
     const about =
       'path' in attributes
         ? { nonResourceAttributes: attributes }
-        : { resourceAttributes: Object.fromEntries(Object.entries(attributes).filter(([, value]) => value !== '')) };
+        : {
+            resourceAttributes: Object.fromEntries(
+              Object.entries(attributes).filter(([, value]) => value !== ''),
+            ),
+          };
     const body = {
       apiVersion: 'authorization.k8s.io/v1',
       kind: 'SubjectAccessReview',
@@ -137,7 +175,11 @@ export class DelegatedAccess {
       spec: { user: name, ...(uid === undefined ? {} : { uid }), groups, extra, ...about },
     };
     try {
-      const answer = (yield* this.client.raw('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', { body })).body as {
+      const answer = (yield* this.client.raw(
+        'POST',
+        '/apis/authorization.k8s.io/v1/subjectaccessreviews',
+        { body },
+      )).body as {
         readonly status?: { readonly allowed?: boolean; readonly reason?: string };
       };
       return { allowed: answer.status?.allowed === true, reason: answer.status?.reason ?? '' };
@@ -168,6 +210,7 @@ function userOfHeaders({ headers }: HttpRequest): User | undefined {
 function describeAccess(attributes: Attributes): string {
   if ('path' in attributes) return `${attributes.verb} path ${JSON.stringify(attributes.path)}`;
   const { verb, resource, group, namespace } = attributes;
-  const scopeText = namespace === '' ? 'at the cluster scope' : `in the namespace ${JSON.stringify(namespace)}`;
+  const scopeText =
+    namespace === '' ? 'at the cluster scope' : `in the namespace ${JSON.stringify(namespace)}`;
   return `${verb} resource ${JSON.stringify(resource)} in API group ${JSON.stringify(group)} ${scopeText}`;
 }

@@ -23,7 +23,11 @@ export interface Mapping {
 }
 
 interface DiscoveredKind {
-  readonly responseKind?: { readonly group?: string; readonly version?: string; readonly kind?: string };
+  readonly responseKind?: {
+    readonly group?: string;
+    readonly version?: string;
+    readonly kind?: string;
+  };
   readonly verbs?: readonly string[];
 }
 
@@ -39,7 +43,10 @@ interface DiscoveredResource extends DiscoveredKind {
 export interface GroupDiscoveryList {
   readonly items?: readonly {
     readonly metadata?: { readonly name?: string };
-    readonly versions?: readonly { readonly version: string; readonly resources?: readonly DiscoveredResource[] }[];
+    readonly versions?: readonly {
+      readonly version: string;
+      readonly resources?: readonly DiscoveredResource[];
+    }[];
   }[];
 }
 
@@ -52,7 +59,8 @@ export function readAggregated(document: GroupDiscoveryList): Mapping[] {
   for (const group of document.items ?? []) {
     for (const version of group.versions ?? []) {
       for (const resource of version.resources ?? []) {
-        if (resource.responseKind?.kind === undefined || resource.responseKind.kind === '') continue;
+        if (resource.responseKind?.kind === undefined || resource.responseKind.kind === '')
+          continue;
         found.push({
           group: group.metadata?.name ?? '',
           version: version.version,

@@ -1,4 +1,5 @@
-// Records Kubernetes Events in the background. Like client-go, it counts repeated events and drops floods.
+// Records Kubernetes Events in the background. Like client-go, it counts repeated events and drops
+// floods.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { formatMicroTime, formatTime } from '#api/meta/time.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -11,7 +12,13 @@ import { refs, strategicPatch } from './resources.ts';
 
 export interface EventRecorder {
   /** `object` needs apiVersion, kind and metadata (name, namespace, uid, resourceVersion). */
-  event(object: ApiObject, type: 'Normal' | 'Warning', reason: string, message: string, options?: EventOptions): void;
+  event(
+    object: ApiObject,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+    options?: EventOptions,
+  ): void;
 }
 
 export interface EventOptions {
@@ -26,7 +33,10 @@ export interface EventOptions {
 export interface EventRecorderOptions {
   /** e.g. `kubelet`, `deployment-controller`, `default-scheduler`. */
   readonly component: string;
-  /** Host of the source: kubelets give the node's name; others leave it out. For events.k8s.io: `component-hostname`. */
+  /**
+   * Host of the source: kubelets give the node's name; others leave it out. For events.k8s.io:
+   * `component-hostname`.
+   */
   readonly instance?: string;
   /** `core` (default) or the newer `events.k8s.io/v1` form (the scheduler's). */
   readonly form?: 'core' | 'events.k8s.io';
@@ -34,14 +44,19 @@ export interface EventRecorderOptions {
 
 const newEvents: ResourceRef = { group: 'events.k8s.io', version: 'v1', resource: 'events' };
 
-export function createEventRecorder(host: Host, client: ApiClient, options: EventRecorderOptions): EventRecorder {
+export function createEventRecorder(
+  host: Host,
+  client: ApiClient,
+  options: EventRecorderOptions,
+): EventRecorder {
   const queue = host.tasks.mailbox<Recorded>();
   const broadcaster = new Broadcaster(host, client, options);
   host.tasks.spawn('events', broadcaster.run(queue));
   return {
     event: (object, type, reason, message, extra = {}) => {
       // Client-go's channel holds 1000 events and drops what does not fit.
-      if (queue.size < 1000) queue.put({ object, type, reason, message, extra, wallMs: host.clock.wallMs() });
+      if (queue.size < 1000)
+        queue.put({ object, type, reason, message, extra, wallMs: host.clock.wallMs() });
     },
   };
 }
@@ -56,7 +71,10 @@ interface Recorded {
 }
 interface SentEvent {
   readonly name: string;
-  /** Tells the events of one group apart: the message, '' for the combined event, or the object's resourceVersion in a series. */
+  /**
+   * Tells the events of one group apart: the message, '' for the combined event, or the object's
+   * resourceVersion in a series.
+   */
   readonly message: string;
   readonly firstMs: number;
   count: number;
@@ -114,8 +132,10 @@ class Broadcaster {
   private historyOf({ object, wallMs }: Recorded): ObjectHistory {
     const key = identityOf(object);
     let history = this.histories.get(key);
-    if (history === undefined) this.histories.set(key, (history = { tokens: spamBurst, filledMs: wallMs, groups: [] }));
-    if (this.histories.size > maxObjects) this.histories.delete(this.histories.keys().next().value as string);
+    if (history === undefined)
+      this.histories.set(key, (history = { tokens: spamBurst, filledMs: wallMs, groups: [] }));
+    if (this.histories.size > maxObjects)
+      this.histories.delete(this.histories.keys().next().value as string);
     return history;
   }
 
@@ -130,7 +150,9 @@ class Broadcaster {
     if (known !== undefined) {
       known.count++;
       const patch = { count: known.count, lastTimestamp, message };
-      const gone = yield* this.retrying(() => this.client.patch(refs.events, namespace, known.name, strategicPatch, patch));
+      const gone = yield* this.retrying(() =>
+        this.client.patch(refs.events, namespace, known.name, strategicPatch, patch),
+      );
       if (!gone) return;
     }
     const name = this.eventName(object, recorded.wallMs);
@@ -139,7 +161,9 @@ class Broadcaster {
       apiVersion: 'v1',
       kind: 'Event',
       metadata:
-        recorded.extra.annotations === undefined ? { name, namespace } : { name, namespace, annotations: recorded.extra.annotations },
+        recorded.extra.annotations === undefined
+          ? { name, namespace }
+          : { name, namespace, annotations: recorded.extra.annotations },
       involvedObject: referenceOf(object, recorded.extra.fieldPath),
       reason: recorded.reason,
       message,
@@ -152,24 +176,39 @@ class Broadcaster {
       reportingComponent: component,
       reportingInstance: instance ?? '',
     };
-    group.sent = group.sent.slice(1 - maxSentPerGroup).concat({ name, message: ownMessage, firstMs: recorded.wallMs, count: 1 });
+    group.sent = group.sent
+      .slice(1 - maxSentPerGroup)
+      .concat({ name, message: ownMessage, firstMs: recorded.wallMs, count: 1 });
     yield* this.retrying(() => this.client.create(refs.events, namespace, event));
   }
 
   private *sendNew(recorded: Recorded, history: ObjectHistory): Task<void> {
     const { object, extra } = recorded;
     const namespace = object.metadata.namespace || 'default';
-    const group = groupOf(history, recorded, (extra.action ?? '') + (extra.related === undefined ? '' : identityOf(extra.related)));
-    // As upstream, a changed object starts a new series. Otherwise its events would keep their first message.
+    const group = groupOf(
+      history,
+      recorded,
+      (extra.action ?? '') + (extra.related === undefined ? '' : identityOf(extra.related)),
+    );
+    // As upstream, a changed object starts a new series. Otherwise its events would keep their
+    // first message.
     const version = object.metadata.resourceVersion ?? '';
-    const known = recorded.wallMs - group.lastMs < seriesGapMs && group.sent[0]?.message === version ? group.sent[0] : undefined;
+    const known =
+      recorded.wallMs - group.lastMs < seriesGapMs && group.sent[0]?.message === version
+        ? group.sent[0]
+        : undefined;
     group.lastMs = recorded.wallMs;
     if (known !== undefined) {
       known.count++;
-      // Isomorphic events become a series; only the first repetition is written at once, later ones with the next refresh.
+      // Isomorphic events become a series; only the first repetition is written at once, later ones
+      // with the next refresh.
       if (known.count > 2 && recorded.wallMs - known.firstMs < seriesGapMs) return;
-      const patch = { series: { count: known.count, lastObservedTime: formatMicroTime(recorded.wallMs) } };
-      const gone = yield* this.retrying(() => this.client.patch(newEvents, namespace, known.name, strategicPatch, patch));
+      const patch = {
+        series: { count: known.count, lastObservedTime: formatMicroTime(recorded.wallMs) },
+      };
+      const gone = yield* this.retrying(() =>
+        this.client.patch(newEvents, namespace, known.name, strategicPatch, patch),
+      );
       if (!gone) return;
     }
     const name = this.eventName(object, recorded.wallMs);
@@ -185,14 +224,20 @@ class Broadcaster {
       regarding: referenceOf(object, extra.fieldPath),
       ...(extra.related === undefined ? {} : { related: referenceOf(extra.related, undefined) }),
       // The API server refuses a longer note.
-      note: recorded.message.length > 1024 ? `${recorded.message.slice(0, 1020)} ...` : recorded.message,
+      note:
+        recorded.message.length > 1024
+          ? `${recorded.message.slice(0, 1020)} ...`
+          : recorded.message,
       type: recorded.type,
     };
     group.sent = [{ name, message: version, firstMs: recorded.wallMs, count: 1 }];
     yield* this.retrying(() => this.client.create(newEvents, namespace, event));
   }
 
-  /** Name, a dot and the time in nanoseconds as hexadecimal digits; a serial keeps two of one moment apart. */
+  /**
+   * Name, a dot and the time in nanoseconds as hexadecimal digits; a serial keeps two of one moment
+   * apart.
+   */
   private eventName(object: ApiObject, wallMs: number): string {
     this.serial++;
     const nanos = BigInt(Math.floor(wallMs * 1000)) * 1000n + BigInt(this.serial % 1000);
@@ -216,7 +261,8 @@ class Broadcaster {
   }
 }
 
-const identityOf = ({ kind, metadata }: ApiObject): string => metadata.uid || `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
+const identityOf = ({ kind, metadata }: ApiObject): string =>
+  metadata.uid || `${kind}/${metadata.namespace ?? ''}/${metadata.name}`;
 
 /** The spam filter: whether the object may have one more event now. */
 function takeToken(history: ObjectHistory, wallMs: number): boolean {
@@ -227,23 +273,38 @@ function takeToken(history: ObjectHistory, wallMs: number): boolean {
   return true;
 }
 
-function groupOf(history: ObjectHistory, { type, reason, wallMs }: Recorded, detail: string): SimilarEvents {
-  const known = history.groups.find((each) => each.reason === reason && each.type === type && each.detail === detail);
+function groupOf(
+  history: ObjectHistory,
+  { type, reason, wallMs }: Recorded,
+  detail: string,
+): SimilarEvents {
+  const known = history.groups.find(
+    (each) => each.reason === reason && each.type === type && each.detail === detail,
+  );
   if (known !== undefined) return known;
   const group = { type, reason, detail, messages: [], sent: [], lastMs: wallMs };
   history.groups = history.groups.concat(group);
   return group;
 }
 
-/** Ten or more different messages of one reason in ten minutes are counted as one event. Returns the message to send. */
+/**
+ * Ten or more different messages of one reason in ten minutes are counted as one event. Returns the
+ * message to send.
+ */
 function aggregate(group: SimilarEvents, { message, wallMs }: Recorded): string {
   if (wallMs - group.lastMs > aggregateWindowMs) group.messages = [];
-  if (group.messages.length < aggregateAfter && !group.messages.includes(message)) group.messages = group.messages.concat(message);
+  if (group.messages.length < aggregateAfter && !group.messages.includes(message))
+    group.messages = group.messages.concat(message);
   group.lastMs = wallMs;
-  return group.messages.length < aggregateAfter ? message : `(combined from similar events): ${message}`;
+  return group.messages.length < aggregateAfter
+    ? message
+    : `(combined from similar events): ${message}`;
 }
 
-function referenceOf({ kind, apiVersion, metadata }: ApiObject, fieldPath: string | undefined): object {
+function referenceOf(
+  { kind, apiVersion, metadata }: ApiObject,
+  fieldPath: string | undefined,
+): object {
   const { namespace, name, uid, resourceVersion } = metadata;
   return definedFields({ kind, namespace, name, uid, apiVersion, resourceVersion, fieldPath });
 }

@@ -1,4 +1,5 @@
-// Command-line flags as the Kubernetes binaries read them (pflag): `--name=value`, `--name value`, `--name` alone is true.
+// Command-line flags as the Kubernetes binaries read them (pflag): `--name=value`, `--name value`,
+// `--name` alone is true.
 import { parseDuration } from '#api/meta/time.ts';
 import { scanFlags } from './scan-flags.ts';
 
@@ -18,19 +19,25 @@ export interface Flags {
   findUnknown(known: readonly string[]): string | undefined;
 }
 
-/** `booleans` names flags that never take the next word as their value. Others do, unless it looks like a flag: `-1` does not. */
+/**
+ * `booleans` names flags that never take the next word as their value. Others do, unless it looks
+ * like a flag: `-1` does not.
+ */
 export function parseFlags(args: readonly string[], booleans: readonly string[] = []): Flags {
   const { flags, operands: positional } = scanFlags(args, {
-    arityOf: (flag, next = '--') => (/^-[-a-z]/i.test(next) || booleans.includes(flag.slice(2)) ? 'none' : 'value'),
+    arityOf: (flag, next = '--') =>
+      /^-[-a-z]/i.test(next) || booleans.includes(flag.slice(2)) ? 'none' : 'value',
     shortFlags: 'none',
   });
   const values = new Map<string, readonly string[]>();
-  for (const [flag, value = 'true'] of flags) values.set(flag.slice(2), [...(values.get(flag.slice(2)) ?? []), value]);
+  for (const [flag, value = 'true'] of flags)
+    values.set(flag.slice(2), [...(values.get(flag.slice(2)) ?? []), value]);
   const get = (name: string): string | undefined => values.get(name)?.at(-1);
   return {
     get,
     all: (name) => values.get(name) ?? [],
-    list: (name) => (values.get(name) ?? []).flatMap((value) => value.split(',')).filter((value) => value !== ''),
+    list: (name) =>
+      (values.get(name) ?? []).flatMap((value) => value.split(',')).filter((value) => value !== ''),
     bool: (name, fallback = false) => {
       const value = get(name);
       return value === undefined ? fallback : value === 'true' || value === '1';

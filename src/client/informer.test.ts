@@ -33,7 +33,12 @@ function* start(host: Host) {
   const client = {
     *list(_ref: unknown, _namespace: string, options: RequestOptions) {
       note('list', options);
-      return { apiVersion: 'v1', kind: 'PodList', metadata: { resourceVersion: server.revision }, items: server.items };
+      return {
+        apiVersion: 'v1',
+        kind: 'PodList',
+        metadata: { resourceVersion: server.revision },
+        items: server.items,
+      };
     },
     *stream(_method: string, _path: string, options: RequestOptions) {
       note('watch', options);
@@ -41,7 +46,12 @@ function* start(host: Host) {
     },
   } as unknown as ApiClient;
   const indexers = { app: ({ metadata }: ApiObject) => [metadata.labels?.['app'] ?? ''] };
-  const informer = startInformer(host, client, { group: '', version: 'v1', resource: 'pods' }, { indexers });
+  const informer = startInformer(
+    host,
+    client,
+    { group: '', version: 'v1', resource: 'pods' },
+    { indexers },
+  );
   yield* informer.waitForSync();
   const changes: string[] = [];
   informer.onChange(({ type, object }) => changes.push(`${type} ${object.metadata.name}`));
@@ -65,10 +75,18 @@ it('lists from the cache, watches from the list, and replays existing objects to
 it('keeps its lists and indexes in step with the events', () =>
   runTask(function* (host) {
     const { informer, send } = yield* start(host);
-    expect([informer.list().length, informer.list('default').length, informer.byIndex('app', 'web').length]).toEqual([2, 2, 2]);
+    expect([
+      informer.list().length,
+      informer.list('default').length,
+      informer.byIndex('app', 'web').length,
+    ]).toEqual([2, 2, 2]);
     const moved = pod('a', '3', 'db');
     yield* send({ type: 'MODIFIED', object: moved }, { type: 'DELETED', object: pod('b', '4') });
-    expect([informer.list(), informer.list('default'), informer.byIndex('app', 'db')]).toEqual([[moved], [moved], [moved]]);
+    expect([informer.list(), informer.list('default'), informer.byIndex('app', 'db')]).toEqual([
+      [moved],
+      [moved],
+      [moved],
+    ]);
     expect(informer.byIndex('app', 'web')).toEqual([]);
   }));
 

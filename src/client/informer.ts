@@ -32,7 +32,11 @@ export interface InformerContents {
   readonly revisions: ReadonlyMap<string, string>;
 }
 
-type Change<T> = { readonly type: 'add' | 'update' | 'delete'; readonly object: T; readonly old: T | undefined };
+type Change<T> = {
+  readonly type: 'add' | 'update' | 'delete';
+  readonly object: T;
+  readonly old: T | undefined;
+};
 
 export function startInformer<T extends ApiObject = ApiObject>(
   host: Host,
@@ -46,7 +50,9 @@ export function startInformer<T extends ApiObject = ApiObject>(
 }
 
 /** Waits until all given informers have synced. */
-export function* waitForSync(...informers: readonly Pick<RunningInformer, 'waitForSync'>[]): Task<void> {
+export function* waitForSync(
+  ...informers: readonly Pick<RunningInformer, 'waitForSync'>[]
+): Task<void> {
   for (const informer of informers) yield* informer.waitForSync();
 }
 
@@ -92,9 +98,14 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
     const view = (): InformerContents => ({
       synced: this.synced && !this.stopped,
       selects: fieldSelector !== '' || labelSelector !== '',
-      revisions: new Map([...this.objects].map(([key, object]) => [key, object.metadata.resourceVersion ?? ''])),
+      revisions: new Map(
+        [...this.objects].map(([key, object]) => [key, object.metadata.resourceVersion ?? '']),
+      ),
     });
-    this.host.trace.expose(`informer ${this.ref.resource} ${this.options.namespace ?? ''} ${fieldSelector} ${labelSelector}`, view);
+    this.host.trace.expose(
+      `informer ${this.ref.resource} ${this.options.namespace ?? ''} ${fieldSelector} ${labelSelector}`,
+      view,
+    );
     this.task = this.host.tasks.spawn(`informer ${this.ref.resource}`, this.run());
   }
 
@@ -109,7 +120,8 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
   }
 
   list(namespace?: string): readonly T[] {
-    if (namespace !== undefined && namespace !== '') return [...(this.namespaces().get(namespace)?.values() ?? [])];
+    if (namespace !== undefined && namespace !== '')
+      return [...(this.namespaces().get(namespace)?.values() ?? [])];
     return (this.all ??= [...this.objects.values()]);
   }
 
@@ -119,8 +131,11 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
 
   onChange(handler: (change: Change<T>) => void): void {
     this.handlers.push(handler);
-    // A handler that is added late receives the existing objects, as with client-go's shared informers.
-    if (this.synced) for (const object of [...this.objects.values()]) handler({ type: 'add', object, old: undefined });
+    // A handler that is added late receives the existing objects, as with client-go's shared
+    // informers.
+    if (this.synced)
+      for (const object of [...this.objects.values()])
+        handler({ type: 'add', object, old: undefined });
   }
 
   *waitForSync(): Task<void> {
@@ -153,7 +168,10 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
     }
   }
 
-  /** Replaces the cache with a list that is at least as new as `resourceVersion`: '0' accepts any, '' asks for the newest. */
+  /**
+   * Replaces the cache with a list that is at least as new as `resourceVersion`: '0' accepts any,
+   * '' asks for the newest.
+   */
   private *relist(resourceVersion: string): Task<void> {
     const list = yield* this.client.list<T>(this.ref, this.options.namespace ?? '', {
       query: this.query(resourceVersion === '' ? {} : { resourceVersion }),
@@ -163,7 +181,10 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
     this.becomeSynced();
   }
 
-  /** Watches and reconnects until a relist is needed. Returns whether the last resource version has expired. */
+  /**
+   * Watches and reconnects until a relist is needed. Returns whether the last resource version has
+   * expired.
+   */
   private *watchUntilLost(): Task<boolean> {
     const path = resourcePath(this.ref, this.options.namespace ?? '');
     while (!this.stopped) {
@@ -194,10 +215,13 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
         this.stream = undefined;
         if (isExpired(error)) return true;
         this.noteFailure(error);
-        // If the server is down or throttling, or the stream broke, resume the watch from the same resource version.
+        // If the server is down or throttling, or the stream broke, resume the watch from the same
+        // resource version.
         const again =
           error instanceof NetworkError
-            ? error.code === 'ECONNREFUSED' || error.code === 'ECONNRESET' || error.code === 'ETIMEDOUT'
+            ? error.code === 'ECONNREFUSED' ||
+              error.code === 'ECONNRESET' ||
+              error.code === 'ETIMEDOUT'
             : isTooManyRequests(error);
         if (!again) {
           yield* this.backOff();
@@ -216,8 +240,10 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
   }
 
   private query(extra: Record<string, string>): Record<string, string> {
-    if (this.options.fieldSelector !== undefined) extra['fieldSelector'] = this.options.fieldSelector;
-    if (this.options.labelSelector !== undefined) extra['labelSelector'] = this.options.labelSelector;
+    if (this.options.fieldSelector !== undefined)
+      extra['fieldSelector'] = this.options.fieldSelector;
+    if (this.options.labelSelector !== undefined)
+      extra['labelSelector'] = this.options.labelSelector;
     return extra;
   }
 
@@ -259,11 +285,16 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
     const kept = new Set<string>();
     for (const item of items) {
       // Items of a list carry no apiVersion and kind of their own on a real wire.
-      const object = item.kind === undefined || item.kind === '' ? { ...item, apiVersion, kind } : item;
+      const object =
+        item.kind === undefined || item.kind === '' ? { ...item, apiVersion, kind } : item;
       const key = keyOf(object);
       kept.add(key);
       const old = this.objects.get(key);
-      if (old !== undefined && old.metadata.resourceVersion === object.metadata.resourceVersion && old.metadata.uid === object.metadata.uid)
+      if (
+        old !== undefined &&
+        old.metadata.resourceVersion === object.metadata.resourceVersion &&
+        old.metadata.uid === object.metadata.uid
+      )
         continue;
       this.set(key, object);
     }
@@ -294,17 +325,31 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
     if (this.byNamespace !== undefined) return this.byNamespace;
     const made = (this.byNamespace = new Map<string, Map<string, T>>());
     for (const [key, object] of this.objects)
-      if (object.metadata.namespace !== undefined) this.place(made, key, object, [object.metadata.namespace], []);
+      if (object.metadata.namespace !== undefined)
+        this.place(made, key, object, [object.metadata.namespace], []);
     return made;
   }
 
   private index(key: string, object: T | undefined, old: T | undefined): void {
-    const namespace = this.byNamespace === undefined ? undefined : (object ?? old)?.metadata.namespace;
+    const namespace =
+      this.byNamespace === undefined ? undefined : (object ?? old)?.metadata.namespace;
     if (this.byNamespace !== undefined && namespace !== undefined)
-      this.place(this.byNamespace, key, object, object === undefined ? [] : [namespace], old === undefined ? [] : [namespace]);
+      this.place(
+        this.byNamespace,
+        key,
+        object,
+        object === undefined ? [] : [namespace],
+        old === undefined ? [] : [namespace],
+      );
     for (const [name, index] of this.indexes) {
       const indexer = this.options.indexers?.[name] as (object: T) => readonly string[];
-      this.place(index, key, object, object === undefined ? [] : indexer(object), old === undefined ? [] : indexer(old));
+      this.place(
+        index,
+        key,
+        object,
+        object === undefined ? [] : indexer(object),
+        old === undefined ? [] : indexer(old),
+      );
     }
   }
 
@@ -330,5 +375,8 @@ class Reflector<T extends ApiObject> implements RunningInformer<T> {
 }
 
 function isTooLarge(error: unknown): boolean {
-  return error instanceof ApiError && (error.status.details?.causes ?? []).some((cause) => cause.reason === 'ResourceVersionTooLarge');
+  return (
+    error instanceof ApiError &&
+    (error.status.details?.causes ?? []).some((cause) => cause.reason === 'ResourceVersionTooLarge')
+  );
 }

@@ -16,7 +16,9 @@ export function klog(
   const wallMs = host.clock.wallMs();
   const time = civilTime(wallMs);
   const micros = Math.floor((wallMs - Math.floor(wallMs / 1000) * 1000) * 1000);
-  const pairs = Object.entries(values).map(([key, value]) => ` ${key}=${typeof value === 'number' ? value : JSON.stringify(value)}`);
+  const pairs = Object.entries(values).map(
+    ([key, value]) => ` ${key}=${typeof value === 'number' ? value : JSON.stringify(value)}`,
+  );
   host.output.error(
     `${level}${pad(time.month, 2)}${pad(time.day, 2)} ${pad(time.hour, 2)}:${pad(time.minute, 2)}:${pad(time.second, 2)}.${pad(micros, 6)} ${String(pid).padStart(7)} ${source}] ${JSON.stringify(message)}${pairs.join('')}\n`,
   );

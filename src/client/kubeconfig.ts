@@ -23,20 +23,41 @@ export interface Kubeconfig {
 
 export interface KubeconfigDocument {
   readonly 'current-context'?: string;
-  readonly clusters?: readonly { readonly name: string; readonly cluster: Readonly<Record<string, unknown>> }[];
-  readonly users?: readonly { readonly name: string; readonly user: Readonly<Record<string, unknown>> }[];
-  readonly contexts?: readonly { readonly name: string; readonly context: Readonly<Record<string, unknown>> }[];
+  readonly clusters?: readonly {
+    readonly name: string;
+    readonly cluster: Readonly<Record<string, unknown>>;
+  }[];
+  readonly users?: readonly {
+    readonly name: string;
+    readonly user: Readonly<Record<string, unknown>>;
+  }[];
+  readonly contexts?: readonly {
+    readonly name: string;
+    readonly context: Readonly<Record<string, unknown>>;
+  }[];
   readonly [key: string]: unknown;
 }
 
-/** Throws an Error worded like client-go's if the file is missing or unusable. `context` overrides current-context. */
-export function loadKubeconfig(host: Pick<Host, 'disk'>, path: string, context?: string): Kubeconfig {
+/**
+ * Throws an Error worded like client-go's if the file is missing or unusable. `context` overrides
+ * current-context.
+ */
+export function loadKubeconfig(
+  host: Pick<Host, 'disk'>,
+  path: string,
+  context?: string,
+): Kubeconfig {
   const text = host.disk.readText(path);
   if (text === undefined) throw new Error(`stat ${path}: no such file or directory`);
   return readKubeconfig(text, (file) => host.disk.readText(file), path, context);
 }
 
-export function readKubeconfig(text: string, readFile: (path: string) => string | undefined, path = '', context?: string): Kubeconfig {
+export function readKubeconfig(
+  text: string,
+  readFile: (path: string) => string | undefined,
+  path = '',
+  context?: string,
+): Kubeconfig {
   let document: KubeconfigDocument;
   try {
     document = (parseSharedYaml(text) ?? {}) as KubeconfigDocument;
@@ -60,13 +81,16 @@ export function readKubeconfig(text: string, readFile: (path: string) => string 
     const full = file.startsWith('/') ? file : folder + file;
     const content = readFile(full);
     if (content === undefined)
-      throw new Error(`unable to read ${field} ${full} for ${clusterName} due to open ${full}: no such file or directory`);
+      throw new Error(
+        `unable to read ${field} ${full} for ${clusterName} due to open ${full}: no such file or directory`,
+      );
     return content;
   };
   const authority = data(cluster, 'certificate-authority');
   const certificate = data(user, 'client-certificate');
   const key = data(user, 'client-key');
-  const own: KeyPair | undefined = certificate === undefined || key === undefined ? undefined : keyPairOf(certificate, key);
+  const own: KeyPair | undefined =
+    certificate === undefined || key === undefined ? undefined : keyPairOf(certificate, key);
   const insecure = cluster['insecure-skip-tls-verify'] === true;
   const trust = insecure ? undefined : decodeCertificates(authority ?? '');
   const tls: TlsIdentity = definedFields({ own, trust });
@@ -91,7 +115,8 @@ const stringOrEmpty = (value: unknown): string => (typeof value === 'string' ? v
 function keyPairOf(certificatePem: string, keyPem: string): KeyPair {
   const certificate = decodeCertificates(certificatePem)[0];
   const privateKey = decodePrivateKey(keyPem);
-  if (certificate === undefined) throw new Error('tls: failed to find any PEM data in certificate input');
+  if (certificate === undefined)
+    throw new Error('tls: failed to find any PEM data in certificate input');
   if (privateKey === undefined) throw new Error('tls: failed to find any PEM data in key input');
   return { certificate, privateKey };
 }
@@ -107,8 +132,11 @@ export function loadInClusterConfig(host: Pick<Host, 'disk' | 'env'>): {
   const address = host.env['KUBERNETES_SERVICE_HOST'];
   const port = host.env['KUBERNETES_SERVICE_PORT'];
   if (address === undefined || port === undefined)
-    throw new Error('unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined');
-  if (host.disk.readText(`${folder}/token`) === undefined) throw new Error(`open ${folder}/token: no such file or directory`);
+    throw new Error(
+      'unable to load in-cluster configuration, KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT must be defined',
+    );
+  if (host.disk.readText(`${folder}/token`) === undefined)
+    throw new Error(`open ${folder}/token: no such file or directory`);
   return {
     server: `https://${address}:${port}`,
     tls: { trust: decodeCertificates(host.disk.readText(`${folder}/ca.crt`) ?? '') },

@@ -3,7 +3,10 @@ import { expect, it } from 'vitest';
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { admin, startTestApiserver } from '#programs/control-plane/kube-apiserver/testing/test-apiserver.ts';
+import {
+  admin,
+  startTestApiserver,
+} from '#programs/control-plane/kube-apiserver/testing/test-apiserver.ts';
 import { runLeaderElection } from './leader-election.ts';
 import { createApiClient } from './rest-client.ts';
 
@@ -11,12 +14,21 @@ function start() {
   const log: { what: 'leads' | 'lost' | 'ended'; machine: string; atMs: number }[] = [];
   function* main(host: Host): Task<number> {
     const machine = host.hostname;
-    const client = createApiClient(host, { server: 'https://10.0.0.1:6443', tls: admin, userAgent: 'candidate' });
+    const client = createApiClient(host, {
+      server: 'https://10.0.0.1:6443',
+      tls: admin,
+      userAgent: 'candidate',
+    });
     function* run(): Task<void> {
       log.push({ what: 'leads', machine, atMs: host.clock.nowMs() });
       yield* host.tasks.latch().wait();
     }
-    const what = yield* runLeaderElection(host, client, { lease: 'test', namespace: 'kube-system', identity: machine, run });
+    const what = yield* runLeaderElection(host, client, {
+      lease: 'test',
+      namespace: 'kube-system',
+      identity: machine,
+      run,
+    });
     log.push({ what, machine, atMs: host.clock.nowMs() });
     return 1;
   }
@@ -24,12 +36,24 @@ function start() {
   const { world, run } = startTestApiserver(
     1,
     undefined,
-    ['a', 'b'].map((name, index) => ({ name, address: `10.0.1.${index + 1}`, program, args: [], files: {} })),
+    ['a', 'b'].map((name, index) => ({
+      name,
+      address: `10.0.1.${index + 1}`,
+      program,
+      args: [],
+      files: {},
+    })),
   );
   world.run(30_000);
   const leader = log[0]?.machine ?? '';
   const lease = () =>
-    run((client) => client.get<Lease>({ group: 'coordination.k8s.io', version: 'v1', resource: 'leases' }, 'kube-system', 'test'));
+    run((client) =>
+      client.get<Lease>(
+        { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' },
+        'kube-system',
+        'test',
+      ),
+    );
   const cutLeader = () => world.addFault('cut', { kind: 'cut', from: [leader], to: ['*'] });
   return { world, log, leader, standby: leader === 'a' ? 'b' : 'a', lease, cutLeader };
 }
@@ -39,7 +63,9 @@ it('one candidate leads, even if the clock of the other is an hour ahead', () =>
   world.machine(standby).setSkew(3_600_000);
   world.run(120_000);
   expect(log).toHaveLength(1);
-  expect(lease()).toMatchObject({ spec: { holderIdentity: leader, leaseTransitions: 0, leaseDurationSeconds: 15 } });
+  expect(lease()).toMatchObject({
+    spec: { holderIdentity: leader, leaseTransitions: 0, leaseDurationSeconds: 15 },
+  });
 });
 
 it('the leader survives an outage shorter than the renew deadline', () => {

@@ -1,4 +1,5 @@
-// Leader election on a Lease, as in client-go: one holder is active, and the others check the Lease every few seconds.
+// Leader election on a Lease, as in client-go: one holder is active, and the others check the Lease
+// every few seconds.
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import { formatMicroTime } from '#api/meta/time.ts';
 import type { Host } from '#kernel/host.ts';
@@ -26,12 +27,18 @@ export interface LeaderElectionOptions {
 }
 
 /** Reads the `--leader-elect-*` flags. By default the lease is named after the program. */
-export function electionFromFlags(host: Host, flags: Flags, program: string): Omit<LeaderElectionOptions, 'run'> {
+export function electionFromFlags(
+  host: Host,
+  flags: Flags,
+  program: string,
+): Omit<LeaderElectionOptions, 'run'> {
   const leaseDurationMs = flags.durationMs('leader-elect-lease-duration', 15_000);
   const renewDeadlineMs = flags.durationMs('leader-elect-renew-deadline', 10_000);
   const retryPeriodMs = flags.durationMs('leader-elect-retry-period', 2000);
-  if (leaseDurationMs <= renewDeadlineMs) throw new PlainError('leaseDuration must be greater than renewDeadline');
-  if (renewDeadlineMs <= 1.2 * retryPeriodMs) throw new PlainError('renewDeadline must be greater than retryPeriod*JitterFactor');
+  if (leaseDurationMs <= renewDeadlineMs)
+    throw new PlainError('leaseDuration must be greater than renewDeadline');
+  if (renewDeadlineMs <= 1.2 * retryPeriodMs)
+    throw new PlainError('renewDeadline must be greater than retryPeriod*JitterFactor');
   return {
     lease: flags.get('leader-elect-resource-name') ?? program,
     namespace: flags.get('leader-elect-resource-namespace') ?? 'kube-system',
@@ -42,8 +49,15 @@ export function electionFromFlags(host: Host, flags: Flags, program: string): Om
   };
 }
 
-/** Returns when the lease was lost (or `run` ended); the program then exits with code 1, as the real ones do. */
-export function* runLeaderElection(host: Host, client: ApiClient, options: LeaderElectionOptions): Task<'lost' | 'ended'> {
+/**
+ * Returns when the lease was lost (or `run` ended); the program then exits with code 1, as the real
+ * ones do.
+ */
+export function* runLeaderElection(
+  host: Host,
+  client: ApiClient,
+  options: LeaderElectionOptions,
+): Task<'lost' | 'ended'> {
   const elector = new Elector(host, client, options);
   yield* elector.acquire();
   const running: TaskHandle<void> = host.tasks.spawn(`${options.lease} leading`, options.run());
@@ -88,7 +102,13 @@ class Elector {
       transitions: this.observed?.spec.leaseTransitions ?? 0,
     });
     this.host.output.error(`"Successfully acquired lease" lock="${namespace}/${lease}"\n`);
-    if (this.observed !== undefined) this.options.recorder?.event(this.observed, 'Normal', 'LeaderElection', `${identity} became leader`);
+    if (this.observed !== undefined)
+      this.options.recorder?.event(
+        this.observed,
+        'Normal',
+        'LeaderElection',
+        `${identity} became leader`,
+      );
   }
 
   *renewUntilLost(): Task<'lost'> {
@@ -102,7 +122,9 @@ class Elector {
       identity,
       message: 'context deadline exceeded',
     });
-    this.host.output.error(`"Failed to renew lease" lock="${namespace}/${lease}" err="context deadline exceeded"\n"leaderelection lost"\n`);
+    this.host.output.error(
+      `"Failed to renew lease" lock="${namespace}/${lease}" err="context deadline exceeded"\n"leaderelection lost"\n`,
+    );
     return 'lost';
   }
 
@@ -116,9 +138,15 @@ class Elector {
     return false;
   }
 
-  /** One request may take half the renew deadline (as client-go's resource lock sets it), and never longer than until `deadlineMs`. */
+  /**
+   * One request may take half the renew deadline (as client-go's resource lock sets it), and never
+   * longer than until `deadlineMs`.
+   */
   private requestTimeoutMs(deadlineMs: number): number {
-    return Math.max(1, Math.min(Math.max(this.renewDeadlineMs / 2, 1000), deadlineMs - this.host.clock.nowMs()));
+    return Math.max(
+      1,
+      Math.min(Math.max(this.renewDeadlineMs / 2, 1000), deadlineMs - this.host.clock.nowMs()),
+    );
   }
 
   private *tryAcquireOrRenew(deadlineMs: number): Task<boolean> {
@@ -135,13 +163,23 @@ class Elector {
     try {
       // Fast path for the holder: renew the last observed lease without reading it again.
       const own = this.observed;
-      if (own?.spec.holderIdentity === identity && this.observedMs + this.leaseDurationMs > this.host.clock.nowMs()) {
+      if (
+        own?.spec.holderIdentity === identity &&
+        this.observedMs + this.leaseDurationMs > this.host.clock.nowMs()
+      ) {
         try {
           this.observe(
             yield* this.client.update<Lease>(
               refs.leases,
               namespace,
-              { ...own, spec: { ...own.spec, leaseDurationSeconds: mine.leaseDurationSeconds, renewTime: now } },
+              {
+                ...own,
+                spec: {
+                  ...own.spec,
+                  leaseDurationSeconds: mine.leaseDurationSeconds,
+                  renewTime: now,
+                },
+              },
               { timeoutMs: this.requestTimeoutMs(deadlineMs) },
             ),
           );
@@ -153,29 +191,45 @@ class Elector {
       }
       let current: Lease;
       try {
-        current = yield* this.client.get<Lease>(refs.leases, namespace, lease, { timeoutMs: this.requestTimeoutMs(deadlineMs) });
+        current = yield* this.client.get<Lease>(refs.leases, namespace, lease, {
+          timeoutMs: this.requestTimeoutMs(deadlineMs),
+        });
       } catch (error) {
         if (!isNotFound(error)) throw error;
         this.observe(
           yield* this.client.create<Lease>(
             refs.leases,
             namespace,
-            { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name: lease, namespace }, spec: mine },
+            {
+              apiVersion: 'coordination.k8s.io/v1',
+              kind: 'Lease',
+              metadata: { name: lease, namespace },
+              spec: mine,
+            },
             { timeoutMs: this.requestTimeoutMs(deadlineMs) },
           ),
         );
         return true;
       }
       const seen = this.observed;
-      if (seen === undefined || seen.metadata.resourceVersion !== current.metadata.resourceVersion) {
+      if (
+        seen === undefined ||
+        seen.metadata.resourceVersion !== current.metadata.resourceVersion
+      ) {
         const sameRecord =
-          seen !== undefined && seen.spec.renewTime === current.spec.renewTime && seen.spec.holderIdentity === current.spec.holderIdentity;
+          seen !== undefined &&
+          seen.spec.renewTime === current.spec.renewTime &&
+          seen.spec.holderIdentity === current.spec.holderIdentity;
         this.observed = current;
         if (!sameRecord) this.observedMs = this.host.clock.nowMs();
       }
       const holder = current.spec.holderIdentity ?? '';
       const heldMs = (current.spec.leaseDurationSeconds ?? 15) * 1000;
-      if (holder !== '' && holder !== identity && this.observedMs + heldMs > this.host.clock.nowMs()) {
+      if (
+        holder !== '' &&
+        holder !== identity &&
+        this.observedMs + heldMs > this.host.clock.nowMs()
+      ) {
         this.reportHolder(holder);
         return false;
       }
@@ -187,7 +241,12 @@ class Elector {
         leaseTransitions: transitions,
       };
       this.observe(
-        yield* this.client.update<Lease>(refs.leases, namespace, { ...current, spec }, { timeoutMs: this.requestTimeoutMs(deadlineMs) }),
+        yield* this.client.update<Lease>(
+          refs.leases,
+          namespace,
+          { ...current, spec },
+          { timeoutMs: this.requestTimeoutMs(deadlineMs) },
+        ),
       );
       return true;
     } catch (error) {

@@ -4,7 +4,11 @@ import { readOptions } from './options.ts';
 const known = 'q|quiet n|lines= p?';
 function read(line: string, stopsAtOperand = false): string {
   const { flags, lists, operands } = readOptions(line.split(' '), known, { stopsAtOperand });
-  return [...[...flags].map((name) => [name, ...(lists.get(name) ?? [])].join(':')), '/', ...operands].join(' ');
+  return [
+    ...[...flags].map((name) => [name, ...(lists.get(name) ?? [])].join(':')),
+    '/',
+    ...operands,
+  ].join(' ');
 }
 
 test.each([
@@ -16,10 +20,14 @@ test.each([
   ['a -- -x', '/ a -x'],
 ])('%s', (line, expected) => expect(read(line)).toBe(expected));
 
-test('the options of another command are left alone', () => expect(read('-q ls -x', true)).toBe('q / ls -x'));
+test('the options of another command are left alone', () =>
+  expect(read('-q ls -x', true)).toBe('q / ls -x'));
 
 test.each([
-  ['--retry-max-time 60 url', 'Terrarium does not simulate the option --retry-max-time. It knows -q --quiet -n --lines -p.'],
+  [
+    '--retry-max-time 60 url',
+    'Terrarium does not simulate the option --retry-max-time. It knows -q --quiet -n --lines -p.',
+  ],
   ['-qx', 'Terrarium does not simulate the option -x.'],
   ['a -n', 'option -n requires an argument'],
 ])('%s is refused', (line, message) => expect(() => read(line)).toThrow(message));

@@ -1,4 +1,5 @@
-// The options of a tool that people type. A tool lists those that it knows, and any other is refused (decision 422).
+// The options of a tool that people type. A tool lists those that it knows, and any other is
+// refused (decision 422).
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { memoize } from '#api/meta/memoize.ts';
 import { type Arity, FlagError, ScanError, scanFlags } from './scan-flags.ts';
@@ -21,23 +22,34 @@ const arities = new Map<string, Arity>([
   ['?', 'attached'],
 ]);
 
-const parseKnown = memoize((known: string): ReadonlyMap<string, { readonly name: string; readonly arity: Arity }> => {
-  const entries = (known.match(/\S+/g) ?? []).flatMap((option) => {
-    const names = option.replace(/[=?]$/, '').split('|');
-    const entry = { name: names[0] ?? '', arity: arities.get(option.slice(-1)) ?? 'none' };
-    return names.map((name) => [name.length === 1 ? `-${name}` : `--${name}`, entry] as const);
-  });
-  return new Map(entries);
-});
+const parseKnown = memoize(
+  (known: string): ReadonlyMap<string, { readonly name: string; readonly arity: Arity }> => {
+    const entries = (known.match(/\S+/g) ?? []).flatMap((option) => {
+      const names = option.replace(/[=?]$/, '').split('|');
+      const entry = { name: names[0] ?? '', arity: arities.get(option.slice(-1)) ?? 'none' };
+      return names.map((name) => [name.length === 1 ? `-${name}` : `--${name}`, entry] as const);
+    });
+    return new Map(entries);
+  },
+);
 
 /**
- * `known` lists the options, such as `q|quiet n|lines= color?`: `|` joins the names of one option, `=` takes a value, and `?` takes one only
- * in the same word. List an option that the tool does not read only if it would change nothing here. Throws FlagError.
+ * `known` lists the options, such as `q|quiet n|lines= color?`: `|` joins the names of one option,
+ * `=` takes a value, and `?` takes one only in the same word. List an option that the tool does not
+ * read only if it would change nothing here. Throws FlagError.
  */
-export function readOptions(args: readonly string[], known: string, { stopsAtOperand = false } = {}): Options {
+export function readOptions(
+  args: readonly string[],
+  known: string,
+  { stopsAtOperand = false } = {},
+): Options {
   const options = parseKnown(known);
   try {
-    const scanned = scanFlags(args, { arityOf: (flag) => options.get(flag)?.arity, shortFlags: 'getopt', stopsAtOperand });
+    const scanned = scanFlags(args, {
+      arityOf: (flag) => options.get(flag)?.arity,
+      shortFlags: 'getopt',
+      stopsAtOperand,
+    });
     const flags = new Set<string>();
     const values = new Map<string, string>();
     const lists = new Map<string, readonly string[]>();
@@ -51,13 +63,19 @@ export function readOptions(args: readonly string[], known: string, { stopsAtOpe
     return { flags, values, lists, operands: scanned.operands };
   } catch (error) {
     if (!(error instanceof ScanError)) throw error;
-    if (error.problem === 'no value') throw new FlagError(`option ${error.flag} requires an argument`);
-    throw refuseOption(error.flag, options.size === 0 ? undefined : `It knows ${[...options.keys()].join(' ')}.`);
+    if (error.problem === 'no value')
+      throw new FlagError(`option ${error.flag} requires an argument`);
+    throw refuseOption(
+      error.flag,
+      options.size === 0 ? undefined : `It knows ${[...options.keys()].join(' ')}.`,
+    );
   }
 }
 
 /** For an operand, a format or a form of use that a tool does not have. */
-export const refuseUse = (what: string, instead?: string): FlagError => new FlagError(notSimulated(what, instead));
+export const refuseUse = (what: string, instead?: string): FlagError =>
+  new FlagError(notSimulated(what, instead));
 
 /** For a tool whose options have a form of their own, such as `find -name` or `dig +short`. */
-export const refuseOption = (option: string, instead?: string): FlagError => refuseUse(`the option ${option}`, instead);
+export const refuseOption = (option: string, instead?: string): FlagError =>
+  refuseUse(`the option ${option}`, instead);

@@ -2,7 +2,15 @@
 import { parseDuration } from '#api/meta/time.ts';
 import { FlagError, scanFlags } from './scan-flags.ts';
 
-export type FlagType = 'bool' | 'string' | 'int' | 'int64' | 'strings' | 'array' | 'duration' | 'tristate';
+export type FlagType =
+  | 'bool'
+  | 'string'
+  | 'int'
+  | 'int64'
+  | 'strings'
+  | 'array'
+  | 'duration'
+  | 'tristate';
 
 export interface FlagSpec {
   readonly name: string;
@@ -19,14 +27,44 @@ export interface FlagSpec {
 }
 
 export const flag = {
-  bool: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({ name, type: 'bool', usage, ...extra }),
-  string: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({ name, type: 'string', usage, ...extra }),
-  int: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({ name, type: 'int', usage, ...extra }),
+  bool: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({
+    name,
+    type: 'bool',
+    usage,
+    ...extra,
+  }),
+  string: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({
+    name,
+    type: 'string',
+    usage,
+    ...extra,
+  }),
+  int: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({
+    name,
+    type: 'int',
+    usage,
+    ...extra,
+  }),
   /** Comma separated, may be repeated. */
-  strings: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({ name, type: 'strings', usage, ...extra }),
+  strings: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({
+    name,
+    type: 'strings',
+    usage,
+    ...extra,
+  }),
   /** Repeated; commas are part of the value. */
-  array: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({ name, type: 'array', usage, ...extra }),
-  duration: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({ name, type: 'duration', usage, ...extra }),
+  array: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({
+    name,
+    type: 'array',
+    usage,
+    ...extra,
+  }),
+  duration: (name: string, usage: string, extra: Partial<FlagSpec> = {}): FlagSpec => ({
+    name,
+    type: 'duration',
+    usage,
+    ...extra,
+  }),
 };
 
 export class ParsedFlags {
@@ -45,7 +83,10 @@ export class ParsedFlags {
     this.given = given;
   }
 
-  /** As `string`, but '' when the command has a flag of its own by that name (`create rolebinding --user`). */
+  /**
+   * As `string`, but '' when the command has a flag of its own by that name
+   * (`create rolebinding --user`).
+   */
   global(spec: FlagSpec | undefined): string {
     return spec !== undefined && this.specs.get(spec.name) === spec ? this.string(spec.name) : '';
   }
@@ -54,7 +95,9 @@ export class ParsedFlags {
   }
   /** The deprecated flags that were given. */
   get deprecated(): readonly FlagSpec[] {
-    return [...this.values.keys()].map((name) => this.specs.get(name) as FlagSpec).filter((spec) => spec.deprecated !== undefined);
+    return [...this.values.keys()]
+      .map((name) => this.specs.get(name) as FlagSpec)
+      .filter((spec) => spec.deprecated !== undefined);
   }
   changed(name: string): boolean {
     return this.values.has(name);
@@ -77,8 +120,11 @@ export class ParsedFlags {
   list(name: string): readonly string[] {
     const all = this.values.get(name);
     const spec = this.specs.get(name);
-    if (all === undefined) return spec?.value === undefined || spec.value === '' ? [] : spec.value.split(',');
-    return spec?.type === 'strings' ? all.flatMap((each) => (each === '' ? [] : each.split(','))) : all;
+    if (all === undefined)
+      return spec?.value === undefined || spec.value === '' ? [] : spec.value.split(',');
+    return spec?.type === 'strings'
+      ? all.flatMap((each) => (each === '' ? [] : each.split(',')))
+      : all;
   }
 }
 
@@ -95,14 +141,17 @@ function bareOf(spec: FlagSpec): string | undefined {
 
 function check(spec: FlagSpec, value: string): void {
   let problem: string | undefined;
-  if (spec.type === 'bool' && parseBool(value) === undefined) problem = `strconv.ParseBool: parsing "${value}": invalid syntax`;
+  if (spec.type === 'bool' && parseBool(value) === undefined)
+    problem = `strconv.ParseBool: parsing "${value}": invalid syntax`;
   if (spec.type === 'int' || spec.type === 'int64') {
     if (!/^[+-]?\d+$/.test(value)) problem = `strconv.ParseInt: parsing "${value}": invalid syntax`;
     else if (spec.type === 'int' && Math.abs(Number(value)) > 2147483647)
       problem = `strconv.ParseInt: parsing "${value}": value out of range`;
   }
   if (spec.type === 'duration' && parseDuration(value) === undefined)
-    problem = /^[+-]?[\d.]+$/.test(value) ? `time: missing unit in duration "${value}"` : `time: invalid duration "${value}"`;
+    problem = /^[+-]?[\d.]+$/.test(value)
+      ? `time: missing unit in duration "${value}"`
+      : `time: invalid duration "${value}"`;
   if (problem === undefined) return;
   const name = spec.short === undefined ? `--${spec.name}` : `-${spec.short}, --${spec.name}`;
   throw new FlagError(`invalid argument "${value}" for "${name}" flag: ${problem}`);
@@ -120,7 +169,9 @@ export function parseFlags(
     if (spec.short !== undefined) byShort.set(spec.short, spec);
   }
   const specOf = (given: string): FlagSpec | undefined =>
-    given.startsWith('--') ? byName.get(given.slice(2).replaceAll('_', '-')) : byShort.get(given.slice(1));
+    given.startsWith('--')
+      ? byName.get(given.slice(2).replaceAll('_', '-'))
+      : byShort.get(given.slice(1));
   const { flags, operands, operandsBeforeDash } = scanFlags(words, {
     arityOf(given) {
       const spec = specOf(given);

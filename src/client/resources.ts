@@ -1,6 +1,12 @@
 // The built-in resources that programs read and write, and the media types of patches.
 import type { AdmissionPolicy } from '#api/admissionregistration/types.ts';
-import type { ControllerRevision, DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#api/generated/apps-v1.ts';
+import type {
+  ControllerRevision,
+  DaemonSet,
+  Deployment,
+  ReplicaSet,
+  StatefulSet,
+} from '#api/generated/apps-v1.ts';
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import type { CertificateSigningRequest } from '#api/generated/certificates-v1.ts';
@@ -20,16 +26,35 @@ import type {
   ServiceAccount,
 } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
-import type { IPAddress, Ingress, IngressClass, NetworkPolicy, ServiceCIDR } from '#api/generated/networking-v1.ts';
+import type {
+  IPAddress,
+  Ingress,
+  IngressClass,
+  NetworkPolicy,
+  ServiceCIDR,
+} from '#api/generated/networking-v1.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import type { ClusterRole } from '#api/generated/rbac-v1.ts';
-import type { DeviceClass, ResourceClaim, ResourceClaimTemplate, ResourceSlice } from '#api/generated/resource-v1.ts';
-import type { CSINode, StorageClass, VolumeAttachment, VolumeAttributesClass } from '#api/generated/storage-v1.ts';
+import type {
+  DeviceClass,
+  ResourceClaim,
+  ResourceClaimTemplate,
+  ResourceSlice,
+} from '#api/generated/resource-v1.ts';
+import type {
+  CSINode,
+  StorageClass,
+  VolumeAttachment,
+  VolumeAttributesClass,
+} from '#api/generated/storage-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { ResourceRef } from './contract.ts';
 
 /** A resource of version v1, by its plural name. */
-export const v1 = <T extends ApiObject = ApiObject>(resource: string, group = ''): ResourceRef<T> => ({ group, version: 'v1', resource });
+export const v1 = <T extends ApiObject = ApiObject>(
+  resource: string,
+  group = '',
+): ResourceRef<T> => ({ group, version: 'v1', resource });
 
 export const refs = {
   events: v1('events'),
@@ -57,11 +82,20 @@ export const refs = {
   serviceCidrs: v1<ServiceCIDR>('servicecidrs', 'networking.k8s.io'),
   ipAddresses: v1<IPAddress>('ipaddresses', 'networking.k8s.io'),
   leases: v1<Lease>('leases', 'coordination.k8s.io'),
-  podAutoscalers: { ...v1<HorizontalPodAutoscaler>('horizontalpodautoscalers', 'autoscaling'), version: 'v2' },
+  podAutoscalers: {
+    ...v1<HorizontalPodAutoscaler>('horizontalpodautoscalers', 'autoscaling'),
+    version: 'v2',
+  },
   budgets: v1<PodDisruptionBudget>('poddisruptionbudgets', 'policy'),
   clusterRoles: v1<ClusterRole>('clusterroles', 'rbac.authorization.k8s.io'),
-  validatingPolicies: v1<AdmissionPolicy>('validatingadmissionpolicies', 'admissionregistration.k8s.io'),
-  signingRequests: v1<CertificateSigningRequest>('certificatesigningrequests', 'certificates.k8s.io'),
+  validatingPolicies: v1<AdmissionPolicy>(
+    'validatingadmissionpolicies',
+    'admissionregistration.k8s.io',
+  ),
+  signingRequests: v1<CertificateSigningRequest>(
+    'certificatesigningrequests',
+    'certificates.k8s.io',
+  ),
   csiNodes: v1<CSINode>('csinodes', 'storage.k8s.io'),
   volumeAttributesClasses: v1<VolumeAttributesClass>('volumeattributesclasses', 'storage.k8s.io'),
   volumeAttachments: v1<VolumeAttachment>('volumeattachments', 'storage.k8s.io'),

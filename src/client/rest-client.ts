@@ -1,4 +1,5 @@
-// A REST client for one API server or load balancer: paths, verbs, errors, and retries that the server asks for.
+// A REST client for one API server or load balancer: paths, verbs, errors, and retries that the
+// server asks for.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { merged } from '#api/meta/merged.ts';
 import type { ApiObject, ListOf, Status } from '#api/meta/object.ts';
@@ -11,7 +12,14 @@ import type { Counter } from '#wire/metrics.ts';
 import type { TlsIdentity } from '#wire/tls.ts';
 import { queryDecode } from '#wire/url-text.ts';
 import { ApiError } from './api-error.ts';
-import type { ApiClient, ApiStream, PatchType, RawResponse, RequestOptions, ResourceRef } from './contract.ts';
+import type {
+  ApiClient,
+  ApiStream,
+  PatchType,
+  RawResponse,
+  RequestOptions,
+  ResourceRef,
+} from './contract.ts';
 
 export interface ApiClientOptions {
   /** `https://ip:port` (or a name, which is then resolved); `http://` disables TLS. */
@@ -21,7 +29,10 @@ export interface ApiClientOptions {
   /** Read again for each request, as client-go does every minute: projected tokens change. */
   readonly tokenFile?: string;
   readonly userAgent?: string;
-  /** Colour of the wire in the picture; default `client` (a kubelet passes `kubelet`). Watches are always `watch`. */
+  /**
+   * Colour of the wire in the picture; default `client` (a kubelet passes `kubelet`). Watches are
+   * always `watch`.
+   */
   readonly family?: TrafficClass;
   /** Default timeout of non-streaming requests. */
   readonly timeoutMs?: number;
@@ -32,7 +43,9 @@ export interface ApiClientOptions {
     readonly extra?: Readonly<Record<string, readonly string[]>>;
   };
   readonly keepAlive?: DialOptions['keepAlive'];
-  /** Counts requests by code, host and method. A request without a response has the code `<error>`. */
+  /**
+   * Counts requests by code, host and method. A request without a response has the code `<error>`.
+   */
   readonly tally?: Counter;
 }
 
@@ -55,7 +68,12 @@ export function groupPath(ref: Pick<ResourceRef, 'group' | 'version'>): string {
   return ref.group === '' ? `/api/${ref.version}` : `/apis/${ref.group}/${ref.version}`;
 }
 
-export function resourcePath(ref: ResourceRef, namespace: string, name?: string, subresource?: string): string {
+export function resourcePath(
+  ref: ResourceRef,
+  namespace: string,
+  name?: string,
+  subresource?: string,
+): string {
   let path = groupPath(ref);
   if (namespace !== '') path += `/namespaces/${namespace}`;
   path += `/${ref.resource}`;
@@ -87,13 +105,18 @@ class RestClient implements ClosableApiClient {
       ...(secure ? { tls: options.tls ?? {} } : {}),
       keepAlive,
     });
-    const headers: Record<string, string> = merged(jsonHeaders, { 'user-agent': options.userAgent ?? host.process });
+    const headers: Record<string, string> = merged(jsonHeaders, {
+      'user-agent': options.userAgent ?? host.process,
+    });
     if (options.token !== undefined) headers['authorization'] = `Bearer ${options.token}`;
     if (options.impersonate !== undefined) {
       headers['impersonate-user'] = options.impersonate.user;
-      if (options.impersonate.groups !== undefined) headers['impersonate-group'] = options.impersonate.groups.join(',');
-      if (options.impersonate.uid !== undefined) headers['impersonate-uid'] = options.impersonate.uid;
-      for (const [name, values] of Object.entries(options.impersonate.extra ?? {})) headers[`impersonate-extra-${name}`] = values.join(',');
+      if (options.impersonate.groups !== undefined)
+        headers['impersonate-group'] = options.impersonate.groups.join(',');
+      if (options.impersonate.uid !== undefined)
+        headers['impersonate-uid'] = options.impersonate.uid;
+      for (const [name, values] of Object.entries(options.impersonate.extra ?? {}))
+        headers[`impersonate-extra-${name}`] = values.join(',');
     }
     this.baseHeaders = headers;
     this.bodyHeaders = { ...headers, 'content-type': 'application/json' };
@@ -107,24 +130,60 @@ class RestClient implements ClosableApiClient {
     this.http.close();
   }
 
-  *get<T extends ApiObject>(ref: ResourceRef, namespace: string, name: string, options?: RequestOptions): Task<T> {
-    return (yield* this.request('GET', resourcePath(ref, namespace, name), undefined, options)).body as T;
+  *get<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    name: string,
+    options?: RequestOptions,
+  ): Task<T> {
+    return (yield* this.request('GET', resourcePath(ref, namespace, name), undefined, options))
+      .body as T;
   }
 
-  *list<T extends ApiObject>(ref: ResourceRef, namespace: string, options?: RequestOptions): Task<ListOf<T>> {
-    return (yield* this.request('GET', resourcePath(ref, namespace), undefined, options)).body as ListOf<T>;
+  *list<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    options?: RequestOptions,
+  ): Task<ListOf<T>> {
+    return (yield* this.request('GET', resourcePath(ref, namespace), undefined, options))
+      .body as ListOf<T>;
   }
 
-  *create<T extends ApiObject>(ref: ResourceRef, namespace: string, object: T, options?: RequestOptions): Task<T> {
+  *create<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    object: T,
+    options?: RequestOptions,
+  ): Task<T> {
     return (yield* this.request('POST', resourcePath(ref, namespace), object, options)).body as T;
   }
 
-  *update<T extends ApiObject>(ref: ResourceRef, namespace: string, object: T, options?: RequestOptions): Task<T> {
-    return (yield* this.request('PUT', resourcePath(ref, namespace, object.metadata.name), object, options)).body as T;
+  *update<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    object: T,
+    options?: RequestOptions,
+  ): Task<T> {
+    return (yield* this.request(
+      'PUT',
+      resourcePath(ref, namespace, object.metadata.name),
+      object,
+      options,
+    )).body as T;
   }
 
-  *updateStatus<T extends ApiObject>(ref: ResourceRef, namespace: string, object: T, options?: RequestOptions): Task<T> {
-    return (yield* this.request('PUT', resourcePath(ref, namespace, object.metadata.name, 'status'), object, options)).body as T;
+  *updateStatus<T extends ApiObject>(
+    ref: ResourceRef,
+    namespace: string,
+    object: T,
+    options?: RequestOptions,
+  ): Task<T> {
+    return (yield* this.request(
+      'PUT',
+      resourcePath(ref, namespace, object.metadata.name, 'status'),
+      object,
+      options,
+    )).body as T;
   }
 
   *patch<T extends ApiObject>(
@@ -136,12 +195,27 @@ class RestClient implements ClosableApiClient {
     options?: RequestOptions & { readonly subresource?: string },
   ): Task<T> {
     const path = resourcePath(ref, namespace, name, options?.subresource);
-    return (yield* this.request('PATCH', path, patch, merged(options, { headers: merged(options?.headers, { 'content-type': type }) })))
-      .body as T;
+    return (yield* this.request(
+      'PATCH',
+      path,
+      patch,
+      merged(options, { headers: merged(options?.headers, { 'content-type': type }) }),
+    )).body as T;
   }
 
-  *delete(ref: ResourceRef, namespace: string, name: string, deleteOptions?: object, options?: RequestOptions): Task<ApiObject | Status> {
-    return (yield* this.request('DELETE', resourcePath(ref, namespace, name), deleteOptions, options)).body as ApiObject | Status;
+  *delete(
+    ref: ResourceRef,
+    namespace: string,
+    name: string,
+    deleteOptions?: object,
+    options?: RequestOptions,
+  ): Task<ApiObject | Status> {
+    return (yield* this.request(
+      'DELETE',
+      resourcePath(ref, namespace, name),
+      deleteOptions,
+      options,
+    )).body as ApiObject | Status;
   }
 
   *subresource<T>(
@@ -153,17 +227,37 @@ class RestClient implements ClosableApiClient {
     body?: unknown,
     options?: RequestOptions,
   ): Task<T> {
-    return (yield* this.request(method, resourcePath(ref, namespace, name, subresource), body, options)).body as T;
+    return (yield* this.request(
+      method,
+      resourcePath(ref, namespace, name, subresource),
+      body,
+      options,
+    )).body as T;
   }
 
-  *raw(method: string, path: string, options?: RequestOptions & { readonly body?: unknown }): Task<RawResponse> {
-    const response = yield* this.request(method as HttpRequest['method'], path, options?.body, options);
+  *raw(
+    method: string,
+    path: string,
+    options?: RequestOptions & { readonly body?: unknown },
+  ): Task<RawResponse> {
+    const response = yield* this.request(
+      method as HttpRequest['method'],
+      path,
+      options?.body,
+      options,
+    );
     return { status: response.status, headers: response.headers, body: response.body };
   }
 
-  *stream(method: string, path: string, options?: RequestOptions & { readonly body?: unknown }): Task<ApiStream> {
+  *stream(
+    method: string,
+    path: string,
+    options?: RequestOptions & { readonly body?: unknown },
+  ): Task<ApiStream> {
     const [plainPath, query] = splitQuery(path, options?.query);
-    const watching = query.some(([name, value]) => name === 'watch' && value !== 'false' && value !== '0');
+    const watching = query.some(
+      ([name, value]) => name === 'watch' && value !== 'false' && value !== '0',
+    );
     const request = {
       method: method as HttpRequest['method'],
       path: plainPath,
@@ -173,7 +267,10 @@ class RestClient implements ClosableApiClient {
     };
     try {
       const stream = yield* this.http.open(request, {
-        ...definedFields({ timeoutMs: options?.timeoutMs, family: watching ? ('watch' as const) : undefined }),
+        ...definedFields({
+          timeoutMs: options?.timeoutMs,
+          family: watching ? ('watch' as const) : undefined,
+        }),
         note: `${watching ? 'WATCH' : method} ${plainPath}`,
       });
       this.count(method, stream.response.status);
@@ -191,12 +288,18 @@ class RestClient implements ClosableApiClient {
     let headers = hasBody ? this.bodyHeaders : this.baseHeaders;
     if (this.options.tokenFile !== undefined) {
       const token = this.host.disk.readText(this.options.tokenFile)?.trim();
-      if (token !== undefined && token !== '') headers = { ...headers, authorization: `Bearer ${token}` };
+      if (token !== undefined && token !== '')
+        headers = { ...headers, authorization: `Bearer ${token}` };
     }
     return options?.headers === undefined ? headers : { ...headers, ...options.headers };
   }
 
-  private *request(method: HttpRequest['method'], path: string, body: unknown, options: RequestOptions | undefined): Task<HttpResponse> {
+  private *request(
+    method: HttpRequest['method'],
+    path: string,
+    body: unknown,
+    options: RequestOptions | undefined,
+  ): Task<HttpResponse> {
     const [plainPath, query] = splitQuery(path, options?.query);
     const request = {
       method,
@@ -228,7 +331,10 @@ class RestClient implements ClosableApiClient {
       }
       if (response.status < 400) return response;
       const retryAfter = response.headers['retry-after'];
-      const retryable = retryAfter !== undefined && (response.status === 429 || response.status >= 500) && attempt < maxRetries;
+      const retryable =
+        retryAfter !== undefined &&
+        (response.status === 429 || response.status >= 500) &&
+        attempt < maxRetries;
       if (retryable && this.host.clock.nowMs() + Number(retryAfter) * 1000 < deadlineMs) {
         yield* this.host.clock.sleep(Number(retryAfter) * 1000);
         continue;
@@ -238,7 +344,9 @@ class RestClient implements ClosableApiClient {
   }
 
   private count(method: string, code: number | string): void {
-    this.options.tally?.add(`${code}\n${this.server.slice(this.server.indexOf('//') + 2)}\n${method}`);
+    this.options.tally?.add(
+      `${code}\n${this.server.slice(this.server.indexOf('//') + 2)}\n${method}`,
+    );
   }
 
   /** `Get "https://192.168.1.10:6443/api/v1/pods": dial tcp ...`, as Go's url.Error reads. */
@@ -250,7 +358,10 @@ class RestClient implements ClosableApiClient {
   }
 }
 
-function splitQuery(path: string, extra: Readonly<Record<string, string>> | undefined): [string, readonly (readonly [string, string])[]] {
+function splitQuery(
+  path: string,
+  extra: Readonly<Record<string, string>> | undefined,
+): [string, readonly (readonly [string, string])[]] {
   const mark = path.indexOf('?');
   if (mark < 0 && extra === undefined) return [path, noQuery];
   const query: [string, string][] = [];
@@ -262,7 +373,8 @@ function splitQuery(path: string, extra: Readonly<Record<string, string>> | unde
       query.push([queryDecode(name), equals < 0 ? '' : queryDecode(part.slice(equals + 1))]);
     }
   }
-  if (extra !== undefined) for (const name of Object.keys(extra)) query.push([name, extra[name] as string]);
+  if (extra !== undefined)
+    for (const name of Object.keys(extra)) query.push([name, extra[name] as string]);
   return [mark < 0 ? path : path.slice(0, mark), query];
 }
 
@@ -293,7 +405,8 @@ function refusalOf(response: HttpResponse): ApiError {
     apiVersion: 'v1',
     metadata: {},
     status: 'Failure',
-    message: response.status === 503 ? 'the server is currently unable to handle the request' : message,
+    message:
+      response.status === 503 ? 'the server is currently unable to handle the request' : message,
     reason: reasonOf(response.status),
     code: response.status,
   });

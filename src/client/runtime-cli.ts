@@ -1,4 +1,5 @@
-// Shared by crictl and docker: calls to the container runtime, and the tables, ages and sizes that both print.
+// Shared by crictl and docker: calls to the container runtime, and the tables, ages and sizes that
+// both print.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { type CriMethods, logText, type LogRecord } from '#wire/cri.ts';
@@ -6,12 +7,18 @@ import type { HttpClient } from '#wire/http-client.ts';
 
 export class RuntimeError extends Error {}
 
-export type CallRuntime = <Method extends keyof CriMethods>(method: Method, request: CriMethods[Method][0]) => Task<CriMethods[Method][1]>;
+export type CallRuntime = <Method extends keyof CriMethods>(
+  method: Method,
+  request: CriMethods[Method][0],
+) => Task<CriMethods[Method][1]>;
 
 /** Calls throw RuntimeError if the runtime refuses, and NetworkError if it does not answer. */
 export function runtimeCaller(http: HttpClient): CallRuntime {
   return function* (method, request) {
-    const answer = yield* http.call({ method: 'POST', path: `/runtime.v1.${method}`, body: request }, { note: method, timeoutMs: 60_000 });
+    const answer = yield* http.call(
+      { method: 'POST', path: `/runtime.v1.${method}`, body: request },
+      { note: method, timeoutMs: 60_000 },
+    );
     if (answer.status >= 400) {
       const { code, message } = answer.body as { readonly code: string; readonly message: string };
       throw new RuntimeError(`rpc error: code = ${code} desc = ${message}`);
@@ -22,9 +29,13 @@ export function runtimeCaller(http: HttpClient): CallRuntime {
 
 /** Columns of at least `minWidth` characters, with 3 between them. */
 export function table(host: Host, rows: readonly (readonly string[])[], minWidth = 20): void {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(minWidth, ...rows.map((row) => (row[column] ?? '').length + 3)));
+  const widths = (rows[0] ?? []).map((_, column) =>
+    Math.max(minWidth, ...rows.map((row) => (row[column] ?? '').length + 3)),
+  );
   for (const row of rows)
-    host.output.write(`${row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join('')}\n`);
+    host.output.write(
+      `${row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join('')}\n`,
+    );
 }
 
 export function age(host: Host, sinceMs: number): string {
@@ -40,8 +51,10 @@ export function age(host: Host, sinceMs: number): string {
   return hours < 48 ? `${hours} hours ago` : `${Math.floor(hours / 24)} days ago`;
 }
 
-export const newestFirst = (a: { readonly createdAtMs: number }, b: { readonly createdAtMs: number }): number =>
-  b.createdAtMs - a.createdAtMs;
+export const newestFirst = (
+  a: { readonly createdAtMs: number },
+  b: { readonly createdAtMs: number },
+): number => b.createdAtMs - a.createdAtMs;
 
 /** Three significant digits, in powers of a thousand. */
 export function size(bytes: number): string {
@@ -53,11 +66,17 @@ export function size(bytes: number): string {
 }
 
 /** Prints the last `tail` lines of a container's log. */
-export function* printLog(host: Host, logPath: string, tail: number, follows: boolean): Task<number> {
+export function* printLog(
+  host: Host,
+  logPath: string,
+  tail: number,
+  follows: boolean,
+): Task<number> {
   let shown = Math.max(0, host.disk.readLog(logPath).length - tail);
   for (;;) {
     const records = host.disk.readLog(logPath) as readonly LogRecord[];
-    for (const record of records.slice(shown)) host.output[record.stream === 'stdout' ? 'write' : 'error'](logText(record));
+    for (const record of records.slice(shown))
+      host.output[record.stream === 'stdout' ? 'write' : 'error'](logText(record));
     shown = records.length;
     if (!follows) return 0;
     yield* host.clock.sleep(200);

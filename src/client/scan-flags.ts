@@ -1,13 +1,20 @@
-// Splits a command line into flags and operands. `flags.ts` (daemons), `options.ts` (tools) and kubectl say what their flags are.
+// Splits a command line into flags and operands. `flags.ts` (daemons), `options.ts` (tools) and
+// kubectl say what their flags are.
 import { PlainError } from '#kernel/plain-error.ts';
 
 /** A flag with `attached` takes a value only within its own word: `-psecret`, `--color=auto`. */
 export type Arity = 'none' | 'value' | 'attached';
 
 export interface FlagSyntax {
-  /** `flag` has its dashes: `-n`, `--lines`. `next` is the word after it. Undefined for an unknown flag. */
+  /**
+   * `flag` has its dashes: `-n`, `--lines`. `next` is the word after it. Undefined for an unknown
+   * flag.
+   */
   arityOf(flag: string, next: string | undefined): Arity | undefined;
-  /** In `pflag`, `-n=3` means 3; in `getopt` it means `=3`. With `none`, a word with one dash is an operand. */
+  /**
+   * In `pflag`, `-n=3` means 3; in `getopt` it means `=3`. With `none`, a word with one dash is an
+   * operand.
+   */
   readonly shortFlags: 'pflag' | 'getopt' | 'none';
   /** The first operand ends the flags, because it begins another command. */
   readonly stopsAtOperand?: boolean;
@@ -46,9 +53,14 @@ export function scanFlags(words: readonly string[], syntax: FlagSyntax): Scanned
     const flag = equals < 0 ? word : word.slice(0, equals);
     const arity = syntax.arityOf(flag, rest[0]);
     if (arity === undefined)
-      throw new ScanError('unknown', flag, /^--[-=]/.test(word) ? `bad flag syntax: ${word}` : `unknown flag: ${flag}`);
+      throw new ScanError(
+        'unknown',
+        flag,
+        /^--[-=]/.test(word) ? `bad flag syntax: ${word}` : `unknown flag: ${flag}`,
+      );
     if (equals >= 0) flags.push([flag, word.slice(equals + 1)]);
-    else if (arity === 'value' && rest.length === 0) throw new ScanError('no value', flag, `flag needs an argument: ${flag}`);
+    else if (arity === 'value' && rest.length === 0)
+      throw new ScanError('no value', flag, `flag needs an argument: ${flag}`);
     else flags.push([flag, arity === 'value' ? rest.shift() : undefined]);
   }
 
@@ -57,19 +69,24 @@ export function scanFlags(words: readonly string[], syntax: FlagSyntax): Scanned
       const [flag, tail] = [`-${word.charAt(at)}`, word.slice(at + 1)];
       const where = `'${word.charAt(at)}' in -${word.slice(at)}`;
       const arity = syntax.arityOf(flag, rest[0]);
-      if (arity === undefined) throw new ScanError('unknown', flag, `unknown shorthand flag: ${where}`);
-      if (syntax.shortFlags === 'pflag' && tail.startsWith('=')) return void flags.push([flag, tail.slice(1)]);
+      if (arity === undefined)
+        throw new ScanError('unknown', flag, `unknown shorthand flag: ${where}`);
+      if (syntax.shortFlags === 'pflag' && tail.startsWith('='))
+        return void flags.push([flag, tail.slice(1)]);
       if (arity !== 'none' && tail !== '') return void flags.push([flag, tail]);
-      if (arity === 'value' && rest.length === 0) throw new ScanError('no value', flag, `flag needs an argument: ${where}`);
+      if (arity === 'value' && rest.length === 0)
+        throw new ScanError('no value', flag, `flag needs an argument: ${where}`);
       flags.push([flag, arity === 'value' ? rest.shift() : undefined]);
     }
   }
 
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (word === '--') return { flags, operands: [...operands, ...rest], operandsBeforeDash: operands.length };
+    if (word === '--')
+      return { flags, operands: [...operands, ...rest], operandsBeforeDash: operands.length };
     if (word.startsWith('--')) readLong(word);
     else if (word.startsWith('-') && word !== '-' && syntax.shortFlags !== 'none') readShort(word);
-    else if (syntax.stopsAtOperand === true) return { flags, operands: [word, ...rest], operandsBeforeDash: -1 };
+    else if (syntax.stopsAtOperand === true)
+      return { flags, operands: [word, ...rest], operandsBeforeDash: -1 };
     else operands.push(word);
   }
   return { flags, operands, operandsBeforeDash: -1 };

@@ -1,4 +1,5 @@
-// Shared by ingress and gateway controllers: forwards HTTP requests straight to the ready pods of a Service, in turn.
+// Shared by ingress and gateway controllers: forwards HTTP requests straight to the ready pods of a
+// Service, in turn.
 import type { Secret, Service, ServicePort } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import type { ServiceBackendPort } from '#api/generated/networking-v1.ts';
@@ -8,7 +9,12 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { HttpClient } from '#wire/http-client.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
-import { decodeCertificates, decodePrivateKey, issueCertificate, publicKeyOf } from '#wire/tls-handshake.ts';
+import {
+  decodeCertificates,
+  decodePrivateKey,
+  issueCertificate,
+  publicKeyOf,
+} from '#wire/tls-handshake.ts';
 import type { KeyPair } from '#wire/tls.ts';
 import type { ApiClient } from './contract.ts';
 import { type RunningInformer, startInformer } from './informer.ts';
@@ -32,13 +38,21 @@ export class ServiceEndpoints {
     this.services = startInformer(host, client, refs.services, { onError });
     this.slices = startInformer(host, client, refs.endpointSlices, {
       onError,
-      indexers: { service: ({ metadata }) => [`${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`] },
+      indexers: {
+        service: ({ metadata }) => [
+          `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`,
+        ],
+      },
     });
   }
 
   /** `service` is `namespace/name`. */
   findPort(service: string, { name, number }: ServiceBackendPort): ServicePort | undefined {
-    return this.services.get(service)?.spec.ports?.find((each) => (name === undefined ? each.port === number : each.name === name));
+    return this.services
+      .get(service)
+      ?.spec.ports?.find((each) =>
+        name === undefined ? each.port === number : each.name === name,
+      );
   }
 
   /** The `ip:port` of the ready pods. */
@@ -48,7 +62,9 @@ export class ServiceEndpoints {
     return this.slices.byIndex('service', service).flatMap((slice) => {
       const target = slice.ports?.find((each) => (each.name ?? '') === (wanted.name ?? ''))?.port;
       const ready = (slice.endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
-      return target === undefined ? [] : ready.flatMap(({ addresses }) => addresses.map((address) => `${address}:${target}`));
+      return target === undefined
+        ? []
+        : ready.flatMap(({ addresses }) => addresses.map((address) => `${address}:${target}`));
     });
   }
 }
@@ -65,8 +81,8 @@ export class ServiceProxy extends ServiceEndpoints {
   }
 
   /**
-   * `service` is `namespace/name`. `remote` (the client) and the returned endpoint are `ip:port`; the latter is `-` if there is none.
-   * `chosen` replaces the endpoint whose turn it is.
+   * `service` is `namespace/name`. `remote` (the client) and the returned endpoint are `ip:port`;
+   * the latter is `-` if there is none. `chosen` replaces the endpoint whose turn it is.
    */
   *forward(
     service: string,
@@ -80,11 +96,22 @@ export class ServiceProxy extends ServiceEndpoints {
     const endpoint = chosen ?? endpoints[turn % endpoints.length];
     if (endpoint === undefined) return ['-', this.#errorPage(503)];
     if (chosen === undefined) this.#turns.set(service, turn + 1);
-    const client = new HttpClient(this.#host, endpoint, { family: 'data', timeoutMs: 60_000, dialTimeoutMs: 5000 });
+    const client = new HttpClient(this.#host, endpoint, {
+      family: 'data',
+      timeoutMs: 60_000,
+      dialTimeoutMs: 5000,
+    });
     const address = remote.slice(0, remote.lastIndexOf(':'));
-    const forwarded = { 'x-forwarded-for': address, 'x-real-ip': address, 'x-forwarded-host': request.headers['host'] ?? '' };
+    const forwarded = {
+      'x-forwarded-for': address,
+      'x-real-ip': address,
+      'x-forwarded-host': request.headers['host'] ?? '',
+    };
     try {
-      return [endpoint, yield* client.call({ ...request, headers: { ...request.headers, ...forwarded } })];
+      return [
+        endpoint,
+        yield* client.call({ ...request, headers: { ...request.headers, ...forwarded } }),
+      ];
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       return [endpoint, this.#errorPage(error.code === 'ETIMEDOUT' ? 504 : 502)];
@@ -98,15 +125,23 @@ export class ServiceProxy extends ServiceEndpoints {
 export function keyPairOf(secret: Secret | undefined): KeyPair | undefined {
   const [certificate] = decodeCertificates(decodeBase64(secret?.data?.['tls.crt'] ?? '') ?? '');
   const privateKey = decodePrivateKey(decodeBase64(secret?.data?.['tls.key'] ?? '') ?? '');
-  return privateKey !== undefined && certificate?.publicKey === publicKeyOf(privateKey) ? { certificate, privateKey } : undefined;
+  return privateKey !== undefined && certificate?.publicKey === publicKeyOf(privateKey)
+    ? { certificate, privateKey }
+    : undefined;
 }
 
 /** The self-signed certificate for hosts that have no secret. It is valid for a year. */
 export function issueDefaultCertificate(host: Host, commonName: string): KeyPair {
   const notBeforeMs = host.clock.wallMs();
-  return issueCertificate(host.random, { commonName, notBeforeMs, notAfterMs: notBeforeMs + 365 * 86_400_000 });
+  return issueCertificate(host.random, {
+    commonName,
+    notBeforeMs,
+    notAfterMs: notBeforeMs + 365 * 86_400_000,
+  });
 }
 
 /** The query of a request with its `?`, or ''. */
 export const queryText = ({ query }: HttpRequest): string =>
-  query.length === 0 ? '' : `?${query.map((pair) => pair.map(encodeURIComponent).join('=')).join('&')}`;
+  query.length === 0
+    ? ''
+    : `?${query.map((pair) => pair.map(encodeURIComponent).join('=')).join('&')}`;

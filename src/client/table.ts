@@ -1,9 +1,12 @@
-// Tables, sizes and durations as etcd's command lines print them: headers centred, cells to the right.
+// Tables, sizes and durations as etcd's command lines print them: headers centred, cells to the
+// right.
 
 const visible = (text: string): number => [...text].length;
 
 export function drawTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
-  const widths = header.map((name, i) => Math.max(visible(name), ...rows.map((row) => visible(row[i] ?? ''))));
+  const widths = header.map((name, i) =>
+    Math.max(visible(name), ...rows.map((row) => visible(row[i] ?? ''))),
+  );
   const line = (left: string, middle: string, right: string): string =>
     left + widths.map((width) => '─'.repeat(width + 2)).join(middle) + right;
   const out = [

@@ -1,4 +1,5 @@
-// client-go's rate-limited, de-duplicating queue: a key is never handled by two workers at once, and keeps the cause that added it.
+// client-go's rate-limited, de-duplicating queue: a key is never handled by two workers at once,
+// and keeps the cause that added it.
 import type { Host } from '#kernel/host.ts';
 import type { Task, Waiter } from '#kernel/task.ts';
 import type { WorkQueue } from './contract.ts';
@@ -12,7 +13,11 @@ export interface WorkQueueOptions {
   readonly burst?: number;
 }
 
-export function createWorkQueue(host: Host, name: string, options: WorkQueueOptions = {}): WorkQueue {
+export function createWorkQueue(
+  host: Host,
+  name: string,
+  options: WorkQueueOptions = {},
+): WorkQueue {
   return new Queue(host, name, options);
 }
 
@@ -96,7 +101,10 @@ class Queue implements WorkQueue {
     let backoffMs = this.baseDelayMs;
     for (let i = 0; i < failed && backoffMs < this.maxDelayMs; i++) backoffMs *= 2;
     const nowMs = this.host.clock.nowMs();
-    this.tokens = Math.min(this.burst, this.tokens + ((nowMs - this.filledMs) * this.retriesPerSecond) / 1000);
+    this.tokens = Math.min(
+      this.burst,
+      this.tokens + ((nowMs - this.filledMs) * this.retriesPerSecond) / 1000,
+    );
     this.filledMs = nowMs;
     this.tokens -= 1;
     const bucketMs = this.tokens >= 0 ? 0 : (-this.tokens * 1000) / this.retriesPerSecond;
@@ -114,7 +122,10 @@ class Queue implements WorkQueue {
   *take(): Task<string | undefined> {
     while (this.head === this.ready.length) {
       if (this.closed) return undefined;
-      yield { arm: (waiter) => void this.idle.push(waiter), disarm: (waiter) => this.forgetWaiter(waiter) };
+      yield {
+        arm: (waiter) => void this.idle.push(waiter),
+        disarm: (waiter) => this.forgetWaiter(waiter),
+      };
     }
     const key = this.ready[this.head] as string;
     this.head++;
@@ -159,7 +170,8 @@ class Queue implements WorkQueue {
   private *runAlarm(bell: { take(timeoutMs?: number): Task<true | undefined> }): Task<void> {
     while (!this.closed) {
       const nowMs = this.host.clock.nowMs();
-      // Allow for rounding: now + delay may be slightly later than the time at which the sleep ends.
+      // Allow for rounding: now + delay may be slightly later than the time at which the sleep
+      // ends.
       while (this.delayed.length > 0 && (this.delayed[0] as Delayed).atMs <= nowMs + 1e-6) {
         const due = this.delayed.shift() as Delayed;
         this.addWithCause(due.key, due.cause);

@@ -1,4 +1,5 @@
-// Creates a cluster's machines with their files and units and powers them on at time 0. The programs do the rest.
+// Creates a cluster's machines with their files and units and powers them on at time 0. The
+// programs do the rest.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Program } from '#kernel/host.ts';
 import { createWorld } from '#kernel/create-world.ts';
@@ -8,7 +9,11 @@ import { kubernetesVersion } from '#images/catalog.ts';
 import { packageAddress, packageHost } from '#images/package-repository.ts';
 import { createGateway } from '#programs/outside/gateway/main.ts';
 import { createWebhookRelay } from '#programs/outside/webhook-relay/main.ts';
-import { authoritySpecs, createAuthority, type Authorities } from '#programs/tools/kubeadm/certificates.ts';
+import {
+  authoritySpecs,
+  createAuthority,
+  type Authorities,
+} from '#programs/tools/kubeadm/certificates.ts';
 import { makePlan } from '#programs/tools/kubeadm/cluster-configuration.ts';
 import { edgeConfigPath } from '#programs/outside/traffic/main.ts';
 import type { GatewayInbox } from '#wire/external.ts';
@@ -32,10 +37,24 @@ import {
   proxyKubeconfigPath,
   type Context,
 } from './machine-files.ts';
-import { createTopology, spareWorker, withMachine, withMachinesWhere, type PresetOptions } from './presets.ts';
+import {
+  createTopology,
+  spareWorker,
+  withMachine,
+  withMachinesWhere,
+  type PresetOptions,
+} from './presets.ts';
 import type { ClusterShape, PresetName } from '#actions/run.ts';
 import { programs } from './programs.ts';
-import { etcdMachinesOf, controlPlaneMachines, nodesOf, workersOf, type MachinePlan, type Topology, firstBootMs } from './topology.ts';
+import {
+  etcdMachinesOf,
+  controlPlaneMachines,
+  nodesOf,
+  workersOf,
+  type MachinePlan,
+  type Topology,
+  firstBootMs,
+} from './topology.ts';
 import { createCloudApi } from '#programs/cloud/provider/cloud-api.ts';
 import { cloudMachine, createDataCenter } from './cloud/machines.ts';
 import type { RuntimeName } from '#wire/runtimes.ts';
@@ -78,7 +97,11 @@ const defaultEpochMs = 1_767_225_600_000;
 export type FindTool = (name: string) => Program | undefined;
 
 /** Like `createCluster`, for callers that load tools.ts separately. */
-export function assembleCluster(what: PresetName | ClusterShape, options: ClusterOptions, findTool: FindTool): Cluster {
+export function assembleCluster(
+  what: PresetName | ClusterShape,
+  options: ClusterOptions,
+  findTool: FindTool,
+): Cluster {
   const base = createTopology(what, options);
   const topology: Topology = {
     ...base,
@@ -106,7 +129,13 @@ export function assembleCluster(what: PresetName | ClusterShape, options: Cluste
         ];
   const world: World = createWorld({
     seed: options.seed,
-    programs: [...programs, createGateway(gateway), createWebhookRelay(webhooks), ...cloudApi, ...(options.extraPrograms ?? [])],
+    programs: [
+      ...programs,
+      createGateway(gateway),
+      createWebhookRelay(webhooks),
+      ...cloudApi,
+      ...(options.extraPrograms ?? []),
+    ],
     findProgram: findTool,
     epochMs,
     spares: spareWorkers(
@@ -121,17 +150,26 @@ export function assembleCluster(what: PresetName | ClusterShape, options: Cluste
     hosts: hostsFile(topology),
     proxyMode: options.proxyMode ?? 'iptables',
   };
-  for (const plan of topology.machines) world.addMachine(withRelay(optionsOf(plan), plan, options.webhookPorts));
-  if (topology.zoneLatencyMs !== undefined) world.setLatency(latencyBetween(topology, topology.zoneLatencyMs));
+  for (const plan of topology.machines)
+    world.addMachine(withRelay(optionsOf(plan), plan, options.webhookPorts));
+  if (topology.zoneLatencyMs !== undefined)
+    world.setLatency(latencyBetween(topology, topology.zoneLatencyMs));
   if (options.onTrace !== undefined) world.onTrace(options.onTrace);
   options.onCreated?.(world);
   for (const machine of world.machines) machine.powerOn();
   return { world, topology, gateway, webhooks };
 }
 
-function withRelay(machine: MachineOptions, { role }: MachinePlan, ports: readonly number[] = []): MachineOptions {
+function withRelay(
+  machine: MachineOptions,
+  { role }: MachinePlan,
+  ports: readonly number[] = [],
+): MachineOptions {
   if (role !== 'master' || ports.length === 0) return machine;
-  return { ...machine, units: [...(machine.units ?? []), { program: 'webhook-relay', args: ports.map(String) }] };
+  return {
+    ...machine,
+    units: [...(machine.units ?? []), { program: 'webhook-relay', args: ports.map(String) }],
+  };
 }
 
 /** `world` and `context` are first called when the cluster runs. */
@@ -146,22 +184,32 @@ function spareWorkers(first: Topology, world: () => World, context: () => Contex
     take(wanted) {
       const plan = spareWorker(present(), wanted) as MachinePlan;
       const topology = (known = withMachine(present(), plan));
-      if (topology.zoneLatencyMs !== undefined) world().setLatency(latencyBetween(topology, topology.zoneLatencyMs));
+      if (topology.zoneLatencyMs !== undefined)
+        world().setLatency(latencyBetween(topology, topology.zoneLatencyMs));
       for (const machine of world().machines) {
         // A removed worker may have had this name or address.
         const lines = String(machine.readFile('/etc/hosts') ?? '').split(/^/m);
-        const others = lines.filter((line) => !line.startsWith(`${plan.address} `) && !line.endsWith(` ${plan.name}\n`));
+        const others = lines.filter(
+          (line) => !line.startsWith(`${plan.address} `) && !line.endsWith(` ${plan.name}\n`),
+        );
         machine.writeFile('/etc/hosts', `${others.join('')}${plan.address} ${plan.name}\n`);
-        if (machine.readFile(edgeConfigPath) !== undefined) machine.writeFile(edgeConfigPath, edgeConfig(topology));
+        if (machine.readFile(edgeConfigPath) !== undefined)
+          machine.writeFile(edgeConfigPath, edgeConfig(topology));
       }
       return machineOptions({ ...context(), topology, hosts: hostsFile(topology) }, plan);
     },
-    isRemovable: (name) => first.cloud === undefined && workersOf(present()).some((plan) => plan.name === name),
+    isRemovable: (name) =>
+      first.cloud === undefined && workersOf(present()).some((plan) => plan.name === name),
   };
 }
 
-/** Machines without a zone (clients, registries, the load balancer) are 2 ms away from every zone. */
-function latencyBetween(topology: Topology, zoneLatencyMs: number): (from: string, to: string) => number {
+/**
+ * Machines without a zone (clients, registries, the load balancer) are 2 ms away from every zone.
+ */
+function latencyBetween(
+  topology: Topology,
+  zoneLatencyMs: number,
+): (from: string, to: string) => number {
   const zones = new Map(topology.machines.map((machine) => [machine.name, machine.zone]));
   return (from, to) => {
     const a = zones.get(from);
@@ -172,7 +220,11 @@ function latencyBetween(topology: Topology, zoneLatencyMs: number): (from: strin
 }
 
 /** kubeadm's plan of the cluster, its CAs and its service account key. */
-function identities(topology: Topology, seed: number, epochMs: number): Pick<Context, 'plan' | 'signer' | 'serviceAccountKey'> {
+function identities(
+  topology: Topology,
+  seed: number,
+  epochMs: number,
+): Pick<Context, 'plan' | 'signer' | 'serviceAccountKey'> {
   const random = createRandom(seed, 'pki');
   const authorities = Object.fromEntries(
     authoritySpecs.map((spec) => [spec.name, createAuthority(random, spec, epochMs)]),
@@ -186,18 +238,27 @@ function identities(topology: Topology, seed: number, epochMs: number): Pick<Con
     extraSans: controlPlaneMachines(topology).map((each) => each.address),
     ...definedFields({
       apiServer:
-        topology.tokens.length === 0 ? undefined : { extraArgs: [{ name: 'token-auth-file', value: '/etc/kubernetes/pki/tokens.csv' }] },
+        topology.tokens.length === 0
+          ? undefined
+          : { extraArgs: [{ name: 'token-auth-file', value: '/etc/kubernetes/pki/tokens.csv' }] },
       podRouter: topology.podRouter,
       externalEtcd: topology.machines.some((machine) => machine.role === 'etcd')
         ? etcdMachinesOf(topology).map((each) => `https://${each.address}:2379`)
         : undefined,
     }),
   });
-  return { plan, signer: { random, wallMs: epochMs, authorities }, serviceAccountKey: random.hex(32) };
+  return {
+    plan,
+    signer: { random, wallMs: epochMs, authorities },
+    serviceAccountKey: random.hex(32),
+  };
 }
 
 function hostsFile(topology: Topology): string {
-  const lines = ['127.0.0.1 localhost', ...topology.machines.map((machine) => `${machine.address} ${machine.name}`)];
+  const lines = [
+    '127.0.0.1 localhost',
+    ...topology.machines.map((machine) => `${machine.address} ${machine.name}`),
+  ];
   lines.push(`${packageAddress} ${packageHost}`);
   return lines.join('\n') + '\n';
 }
@@ -229,7 +290,11 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
     ...(plan.role === 'master' || plan.role === 'worker' ? packagedFiles(context.topology) : {}),
   };
   if (context.topology.bare === true && (plan.role === 'master' || plan.role === 'worker'))
-    return { ...common, units: [...runtimeUnits(context), kubeletUnit(context, plan)], files: { ...files, ...bareFiles(context, plan) } };
+    return {
+      ...common,
+      units: [...runtimeUnits(context), kubeletUnit(context, plan)],
+      files: { ...files, ...bareFiles(context, plan) },
+    };
   switch (plan.role) {
     case 'master':
       return {
@@ -241,7 +306,11 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
       return {
         ...common,
         firstBootMs: firstBootMs(context.topology, plan),
-        units: [...runtimeUnits(context), kubeletUnit(context, plan), ...networkUnits(context.topology, plan)],
+        units: [
+          ...runtimeUnits(context),
+          kubeletUnit(context, plan),
+          ...networkUnits(context.topology, plan),
+        ],
         files: { ...files, ...nodeFiles(context, plan) },
       };
     case 'etcd':
@@ -254,7 +323,11 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
         files: { ...files, ...nodeFiles(context, plan), ...etcdFiles(context, plan) },
       };
     case 'registry':
-      return { ...common, units: [{ program: 'registry' }], files: { ...files, ...registryFiles(plan) } };
+      return {
+        ...common,
+        units: [{ program: 'registry' }],
+        files: { ...files, ...registryFiles(plan) },
+      };
     case 'load-balancer':
       return {
         ...common,
@@ -282,7 +355,10 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
           files: {
             ...files,
             [proxyKubeconfigPath]: unitKubeconfig(context, 'system:kube-proxy'),
-            [typhaKubeconfigPath]: unitKubeconfig(context, 'system:serviceaccount:kube-system:calico-node'),
+            [typhaKubeconfigPath]: unitKubeconfig(
+              context,
+              'system:serviceaccount:kube-system:calico-node',
+            ),
           },
         };
       return { ...common, files: { ...files, [edgeConfigPath]: edgeConfig(context.topology) } };
@@ -292,7 +368,11 @@ function roleOptions(context: Context, plan: MachinePlan): MachineOptions {
         files:
           context.topology.bare === true
             ? files
-            : { ...files, '/root/.kube/config': adminConf(context), [backupManifestPath]: backupManifest },
+            : {
+                ...files,
+                '/root/.kube/config': adminConf(context),
+                [backupManifestPath]: backupManifest,
+              },
       };
   }
 }

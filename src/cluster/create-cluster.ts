@@ -1,4 +1,5 @@
-// Creates a cluster with all programs loaded. The page loads some lazily and uses assemble-cluster.ts instead.
+// Creates a cluster with all programs loaded. The page loads some lazily and uses
+// assemble-cluster.ts instead.
 import { assembleCluster, type Cluster, type ClusterOptions } from './assemble-cluster.ts';
 import type { ClusterShape, PresetName } from '#actions/run.ts';
 import { findTool } from './tools.ts';

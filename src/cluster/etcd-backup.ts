@@ -1,5 +1,6 @@
-// The manifest of a scheduled etcd backup for a kubeadm cluster: a CronJob that runs etcdctl from etcd's image with etcd's client
-// certificate and saves the snapshot on a control plane machine. The file is in the home folder of `laptop`.
+// The manifest of a scheduled etcd backup for a kubeadm cluster: a CronJob that runs etcdctl from
+// etcd's image with etcd's client certificate and saves the snapshot on a control plane machine.
+// The file is in the home folder of `laptop`.
 import { etcdImage } from '#images/catalog.ts';
 
 export const backupManifestPath = '/root/etcd-backup.yaml';

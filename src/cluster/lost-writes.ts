@@ -15,7 +15,10 @@ export interface WrittenVersion {
   readonly value: unknown;
 }
 
-/** The writes that a snapshot lacks, in key order. `snapshotRevision` is the one that `etcdutl snapshot status` prints. */
+/**
+ * The writes that a snapshot lacks, in key order. `snapshotRevision` is the one that
+ * `etcdutl snapshot status` prints.
+ */
 export function lostWrites(
   histories: Iterable<readonly [key: string, versions: readonly WrittenVersion[]]>,
   snapshotRevision: number,

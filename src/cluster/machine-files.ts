@@ -17,10 +17,18 @@ import {
   signedKubeletServing,
   type Signer,
 } from '#programs/tools/kubeadm/certificates.ts';
-import { kubeletConfigPath, kubeletConfigurationText } from '#programs/tools/kubeadm/cluster-configuration.ts';
+import {
+  kubeletConfigPath,
+  kubeletConfigurationText,
+} from '#programs/tools/kubeadm/cluster-configuration.ts';
 import { firstBootConfigPath, type FirstBootConfig } from '#programs/tools/kubeadm/first-boot.ts';
 import { kubeconfigFile } from '#programs/tools/kubeadm/kubeconfig-file.ts';
-import { controlPlaneTaint, kubeletFlagsPath, withRuntime, kubeletFlagsText } from '#programs/tools/kubeadm/kubelet-service.ts';
+import {
+  controlPlaneTaint,
+  kubeletFlagsPath,
+  withRuntime,
+  kubeletFlagsText,
+} from '#programs/tools/kubeadm/kubelet-service.ts';
 import {
   componentCommand,
   controlPlaneComponents,
@@ -32,7 +40,13 @@ import {
 import type { EdgeConfig } from '#programs/outside/traffic/main.ts';
 import { encodeCertificate, encodePrivateKey } from '#wire/tls-handshake.ts';
 import { preloadedImages } from './image-files.ts';
-import { etcdMachinesOf, controlPlaneMachines, nodesOf, type MachinePlan, type Topology } from './topology.ts';
+import {
+  etcdMachinesOf,
+  controlPlaneMachines,
+  nodesOf,
+  type MachinePlan,
+  type Topology,
+} from './topology.ts';
 import { type RuntimeFacts, runtimes } from '#wire/runtimes.ts';
 import type { ClusterPlan } from '#programs/tools/kubeadm/cluster-plan.ts';
 
@@ -48,34 +62,61 @@ export interface Context {
 /** The edge router sends traffic over every machine that runs workloads. */
 export function edgeConfig(topology: Topology): EdgeConfig {
   const behind = topology.machines.filter(
-    (machine) => machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneSchedulable),
+    (machine) =>
+      machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneSchedulable),
   );
-  return { nodes: behind.map((machine) => machine.address), serviceCidr: topology.serviceCidr, dns: topology.dnsAddress };
+  return {
+    nodes: behind.map((machine) => machine.address),
+    serviceCidr: topology.serviceCidr,
+    dns: topology.dnsAddress,
+  };
 }
 
 export function adminConf({ plan, signer, topology }: Context): string {
-  // Without kubeadm's objects no binding covers its admin group, so the administrator goes into system:masters.
-  const group = topology.addons && topology.cloud === undefined ? 'kubeadm:cluster-admins' : 'system:masters';
-  const identity = issueLeaf(signer, 'ca', { commonName: 'kubernetes-admin', organizations: [group], usages: ['client auth'] });
-  return kubeconfigFile({ server: `https://${plan.endpoint}`, ca: signer.authorities.ca.certificate, user: 'kubernetes-admin', identity });
+  // Without kubeadm's objects no binding covers its admin group, so the administrator goes into
+  // system:masters.
+  const group =
+    topology.addons && topology.cloud === undefined ? 'kubeadm:cluster-admins' : 'system:masters';
+  const identity = issueLeaf(signer, 'ca', {
+    commonName: 'kubernetes-admin',
+    organizations: [group],
+    usages: ['client auth'],
+  });
+  return kubeconfigFile({
+    server: `https://${plan.endpoint}`,
+    ca: signer.authorities.ca.certificate,
+    user: 'kubernetes-admin',
+    identity,
+  });
 }
 
 const runtimeOf = ({ runtime = 'containerd' }: Topology): RuntimeFacts => runtimes[runtime];
 
 export function runtimeUnits({ topology }: Context) {
   const { unit, daemon } = runtimeOf(topology);
-  const adapter = topology.runtime === 'docker' ? [{ program: 'cri-dockerd', name: 'cri-docker' }] : [];
+  const adapter =
+    topology.runtime === 'docker' ? [{ program: 'cri-dockerd', name: 'cri-docker' }] : [];
   return [{ program: 'containerd', name: unit, argv0: daemon }, ...adapter];
 }
 
 export function kubeletUnit({ topology }: Context, plan: MachinePlan) {
   const onControlPlane = plan.role === 'master';
-  // A kubelet without an API server runs only static pods. kubeadm's guide runs external etcd this way.
+  // A kubelet without an API server runs only static pods. kubeadm's guide runs external etcd this
+  // way.
   const standalone = plan.role === 'etcd' || (onControlPlane && !topology.controlPlaneHasNodes);
   const args = ['--config=/var/lib/kubelet/config.yaml'];
-  if (!standalone) args.push('--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf', '--kubeconfig=/etc/kubernetes/kubelet.conf');
-  if (plan.zone !== undefined) args.push(`--node-labels=topology.kubernetes.io/region=region-1,topology.kubernetes.io/zone=${plan.zone}`);
-  const env: Record<string, string> = topology.instantRuntime ? { TERRARIUM_VOLUME_ROUND_MS: '0' } : {};
+  if (!standalone)
+    args.push(
+      '--bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf',
+      '--kubeconfig=/etc/kubernetes/kubelet.conf',
+    );
+  if (plan.zone !== undefined)
+    args.push(
+      `--node-labels=topology.kubernetes.io/region=region-1,topology.kubernetes.io/zone=${plan.zone}`,
+    );
+  const env: Record<string, string> = topology.instantRuntime
+    ? { TERRARIUM_VOLUME_ROUND_MS: '0' }
+    : {};
   return { program: 'kubelet', args, env };
 }
 
@@ -85,11 +126,15 @@ export function masterUnits(context: Context, plan: MachinePlan) {
     return controlPlaneUnits(
       context,
       plan,
-      context.plan.externalEtcd === undefined ? controlPlaneComponents : controlPlaneComponents.filter((each) => each !== 'etcd'),
+      context.plan.externalEtcd === undefined
+        ? controlPlaneComponents
+        : controlPlaneComponents.filter((each) => each !== 'etcd'),
     );
   const units = [...runtimeUnits(context), kubeletUnit(context, plan)];
   if (plan.slot !== 0) return units;
-  const masters = topology.controlPlaneHasNodes ? controlPlaneMachines(topology).map((each) => each.name) : [];
+  const masters = topology.controlPlaneHasNodes
+    ? controlPlaneMachines(topology).map((each) => each.name)
+    : [];
   return [
     ...units,
     {
@@ -110,25 +155,40 @@ const corefile =
   '    kubeconfig /etc/kubernetes/admin.conf\n    pods insecure\n    ttl 30\n  }\n  forward . /etc/resolv.conf\n}\n';
 export const proxyKubeconfigPath = '/var/lib/kube-proxy/kubeconfig.conf';
 
-/** In a cluster without add-on pods (a managed cluster), units of the machines provide routes, Service rules and DNS. */
-const hasNetworkUnits = (topology: Topology): boolean => !topology.addons && topology.hardWay !== true && topology.bare !== true;
+/**
+ * In a cluster without add-on pods (a managed cluster), units of the machines provide routes,
+ * Service rules and DNS.
+ */
+const hasNetworkUnits = (topology: Topology): boolean =>
+  !topology.addons && topology.hardWay !== true && topology.bare !== true;
 
 export function networkUnits(topology: Topology, plan: MachinePlan) {
   if (!hasNetworkUnits(topology)) return [];
   const { podRouter, podCidr } = topology;
-  const env: Record<string, string> = podRouter === undefined ? {} : { POD_ROUTER: podRouter, CALICO_IPV4POOL_CIDR: podCidr };
+  const env: Record<string, string> =
+    podRouter === undefined ? {} : { POD_ROUTER: podRouter, CALICO_IPV4POOL_CIDR: podCidr };
   return [
     {
       program: 'kube-proxy',
-      args: [`--kubeconfig=${proxyKubeconfigPath}`, `--hostname-override=${plan.name}`, `--cluster-cidr=${topology.podCidr}`],
+      args: [
+        `--kubeconfig=${proxyKubeconfigPath}`,
+        `--hostname-override=${plan.name}`,
+        `--cluster-cidr=${topology.podCidr}`,
+      ],
     },
     { program: 'calico-node', args: [`--kubeconfig=${proxyKubeconfigPath}`], env },
     ...(plan.role === 'master' ? [{ program: 'coredns', args: ['-conf', corefilePath] }] : []),
   ];
 }
 
-/** A machine with packages installed and nothing configured; masters have the network add-on's manifest at hand. */
-export function bareFiles({ topology, plan, proxyMode }: Context, machine: MachinePlan): Record<string, unknown> {
+/**
+ * A machine with packages installed and nothing configured; masters have the network add-on's
+ * manifest at hand.
+ */
+export function bareFiles(
+  { topology, plan, proxyMode }: Context,
+  machine: MachinePlan,
+): Record<string, unknown> {
   const manifest =
     machine.role === 'master'
       ? {
@@ -140,7 +200,10 @@ export function bareFiles({ topology, plan, proxyMode }: Context, machine: Machi
   return { ...runtimeFiles(topology), ...manifest, ...preloadedImages(machine, topology) };
 }
 
-/** The files of a node's packages: their source and folders, their versions if they are old, and the NFS server's unit, which is not enabled. */
+/**
+ * The files of a node's packages: their source and folders, their versions if they are old, and the
+ * NFS server's unit, which is not enabled.
+ */
 export function packagedFiles({ version }: Topology): Record<string, unknown> {
   return {
     [sourcesPath]: sourcesText(),
@@ -151,32 +214,57 @@ export function packagedFiles({ version }: Topology): Record<string, unknown> {
   };
 }
 
-const nfsUnit = '[Unit]\nDescription=NFS server\n\n[Service]\nExecStart=/usr/bin/nfsd\n\n[Install]\nWantedBy=multi-user.target\n';
+const nfsUnit =
+  '[Unit]\nDescription=NFS server\n\n[Service]\nExecStart=/usr/bin/nfsd\n\n[Install]\nWantedBy=multi-user.target\n';
 
 function runtimeFiles(topology: Topology): Record<string, unknown> {
-  return { [runtimeOf(topology).configPath]: `${topology.instantRuntime ? 'instant = true\n' : ''}sandbox_image = "${pauseImage}"\n` };
+  return {
+    [runtimeOf(topology).configPath]:
+      `${topology.instantRuntime ? 'instant = true\n' : ''}sandbox_image = "${pauseImage}"\n`,
+  };
 }
 
 /** The control plane's processes without kubelets: the machine's init keeps them up. */
-export function controlPlaneUnits({ topology, plan }: Context, machine: MachinePlan, components: readonly ControlPlaneComponent[]) {
+export function controlPlaneUnits(
+  { topology, plan }: Context,
+  machine: MachinePlan,
+  components: readonly ControlPlaneComponent[],
+) {
   return components.map((component) => {
-    const [, ...args] = componentCommand(component, plan, machine, { initialCluster: etcdMachinesOf(topology), state: 'new' });
-    return { program: component, args: component === 'etcd' ? [...args, ...(topology.etcdArgs ?? [])] : args };
+    const [, ...args] = componentCommand(component, plan, machine, {
+      initialCluster: etcdMachinesOf(topology),
+      state: 'new',
+    });
+    return {
+      program: component,
+      args: component === 'etcd' ? [...args, ...(topology.etcdArgs ?? [])] : args,
+    };
   });
 }
 
-export function nodeFiles({ topology, plan, signer }: Context, machine: MachinePlan): Record<string, unknown> {
+export function nodeFiles(
+  { topology, plan, signer }: Context,
+  machine: MachinePlan,
+): Record<string, unknown> {
   const serving =
-    topology.equipped === true ? signedKubeletServing(signer, machine) : kubeletServing(signer.random, machine, signer.wallMs);
-  const isNode = machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneHasNodes);
+    topology.equipped === true
+      ? signedKubeletServing(signer, machine)
+      : kubeletServing(signer.random, machine, signer.wallMs);
+  const isNode =
+    machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneHasNodes);
   const files: Record<string, unknown> = {
-    [kubeletConfigPath]: withRuntime(kubeletConfigurationText(topology, topology.maxPods), runtimeOf(topology)),
+    [kubeletConfigPath]: withRuntime(
+      kubeletConfigurationText(topology, topology.maxPods),
+      runtimeOf(topology),
+    ),
     '/var/lib/kubelet/pki/kubelet.crt': encodeCertificate(serving.certificate),
     '/var/lib/kubelet/pki/kubelet.key': encodePrivateKey(serving.privateKey),
     '/etc/kubernetes/pki/ca.crt': encodeCertificate(signer.authorities.ca.certificate),
     ...runtimeFiles(topology),
     [kubeletFlagsPath]: kubeletFlagsText(
-      machine.role === 'master' && isNode && !topology.controlPlaneSchedulable ? [controlPlaneTaint] : [],
+      machine.role === 'master' && isNode && !topology.controlPlaneSchedulable
+        ? [controlPlaneTaint]
+        : [],
     ),
   };
   if (isNode) Object.assign(files, kubeletIdentityFiles(signer, plan, machine));
@@ -186,14 +274,27 @@ export function nodeFiles({ topology, plan, signer }: Context, machine: MachineP
       cniVersion: '1.0.0',
       plugins: [{ type: 'calico', ipam: { type: 'host-local' }, podCidrFromNode: true }],
     });
-  if (hasNetworkUnits(topology)) files[proxyKubeconfigPath] = unitKubeconfig({ plan, signer }, 'system:kube-proxy');
+  if (hasNetworkUnits(topology))
+    files[proxyKubeconfigPath] = unitKubeconfig({ plan, signer }, 'system:kube-proxy');
   return { ...files, ...preloadedImages(machine, topology) };
 }
 
 /** A kubeconfig with a client certificate, for a program that runs as a unit instead of a pod. */
-export function unitKubeconfig({ plan, signer }: Pick<Context, 'plan' | 'signer'>, user: string): string {
-  const identity = issueLeaf(signer, 'ca', { commonName: user, organizations: [], usages: ['client auth'] });
-  return kubeconfigFile({ server: `https://${plan.endpoint}`, ca: signer.authorities.ca.certificate, user, identity });
+export function unitKubeconfig(
+  { plan, signer }: Pick<Context, 'plan' | 'signer'>,
+  user: string,
+): string {
+  const identity = issueLeaf(signer, 'ca', {
+    commonName: user,
+    organizations: [],
+    usages: ['client auth'],
+  });
+  return kubeconfigFile({
+    server: `https://${plan.endpoint}`,
+    ca: signer.authorities.ca.certificate,
+    user,
+    identity,
+  });
 }
 
 export function controlPlaneFiles(context: Context, machine: MachinePlan): Record<string, unknown> {
@@ -201,7 +302,10 @@ export function controlPlaneFiles(context: Context, machine: MachinePlan): Recor
   // Only the first control plane machine has super-admin.conf.
   const kubeconfigs = kubeconfigSpecs
     .filter((spec) => machine.slot === 0 || spec.file !== 'super-admin.conf')
-    .map((spec) => [`${kubernetesFolder}/${spec.file}`, kubeconfigFor(signer, plan, machine, spec)] as const);
+    .map(
+      (spec) =>
+        [`${kubernetesFolder}/${spec.file}`, kubeconfigFor(signer, plan, machine, spec)] as const,
+    );
   const files: Record<string, unknown> = {
     ...sharedFiles(signer.authorities, context.serviceAccountKey),
     ...machineCertificateFiles(signer, plan, machine),
@@ -211,7 +315,8 @@ export function controlPlaneFiles(context: Context, machine: MachinePlan): Recor
   if (hasNetworkUnits(topology)) files[corefilePath] = corefile;
   files['/etc/kubernetes/admin.conf'] = adminConf(context);
   files['/root/.kube/config'] = adminConf(context);
-  if (topology.tokens.length > 0) files['/etc/kubernetes/pki/tokens.csv'] = topology.tokens.join('\n') + '\n';
+  if (topology.tokens.length > 0)
+    files['/etc/kubernetes/pki/tokens.csv'] = topology.tokens.join('\n') + '\n';
   if (machine.slot === 0)
     files[firstBootConfigPath] = {
       addons: topology.addons,
@@ -222,9 +327,15 @@ export function controlPlaneFiles(context: Context, machine: MachinePlan): Recor
   return files;
 }
 
-export function etcdFiles({ topology, plan, signer }: Context, machine: MachinePlan): Record<string, unknown> {
+export function etcdFiles(
+  { topology, plan, signer }: Context,
+  machine: MachinePlan,
+): Record<string, unknown> {
   return {
     ...etcdMachineFiles(signer, plan, machine),
-    [manifestPath('etcd')]: manifestText('etcd', plan, machine, { initialCluster: etcdMachinesOf(topology), state: 'new' }),
+    [manifestPath('etcd')]: manifestText('etcd', plan, machine, {
+      initialCluster: etcdMachinesOf(topology),
+      state: 'new',
+    }),
   };
 }

@@ -1,7 +1,13 @@
-// Replaces a failed etcd member as etcd's guide describes: removes it from the cluster, empties its data directory, adds a new member and
-// starts it. For machines that run etcd as a unit.
+// Replaces a failed etcd member as etcd's guide describes: removes it from the cluster, empties its
+// data directory, adds a new member and starts it. For machines that run etcd as a unit.
 import { parseFlags } from '#client/flags.ts';
-import type { Host, OperatingSystem, PrivilegedHost, ProcessHandle, Program } from '#kernel/host.ts';
+import type {
+  Host,
+  OperatingSystem,
+  PrivilegedHost,
+  ProcessHandle,
+  Program,
+} from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { HttpClient } from '#wire/http-client.ts';
@@ -15,7 +21,10 @@ interface Member {
 
 const retryMs = 1000;
 
-/** Args: `--after-ms=N -- ` and the flags that the machine starts its member with. Tries until it is done. */
+/**
+ * Args: `--after-ms=N -- ` and the flags that the machine starts its member with. Tries until it is
+ * done.
+ */
 export const memberReplacer: Program = {
   name: 'member-replacer',
   *main(host, args) {
@@ -31,11 +40,16 @@ export const memberReplacer: Program = {
       given.get('data-dir') ?? '',
     ];
     const peers = given.list('initial-cluster').map((each) => each.split('=') as [string, string]);
-    const others = peers.filter(([each]) => each !== name).map(([, url]) => url.replace(/^https:\/\/(.*):2380$/, '$1:2379'));
+    const others = peers
+      .filter(([each]) => each !== name)
+      .map(([, url]) => url.replace(/^https:\/\/(.*):2380$/, '$1:2379'));
     host.disk.remove(dataDir);
     const members = yield* exchange(host, others, ownUrl);
-    const initial = members.map((each) => `${each.peerUrls[0] === ownUrl ? name : each.name}=${each.peerUrls[0]}`);
-    // Only the first start needs `--initial-cluster-state=existing`. etcd ignores the initial flags once it has a data directory.
+    const initial = members.map(
+      (each) => `${each.peerUrls[0] === ownUrl ? name : each.name}=${each.peerUrls[0]}`,
+    );
+    // Only the first start needs `--initial-cluster-state=existing`. etcd ignores the initial flags
+    // once it has a data directory.
     const first = [
       ...flags.filter((flag) => !/^--initial-cluster(-state)?=/.test(flag)),
       `--initial-cluster=${initial.join(',')}`,
@@ -52,11 +66,15 @@ function* stop(host: Host, os: OperatingSystem): Task<void> {
   while (os.processes().some((each) => each.program === 'etcd')) {
     yield* host.clock.sleep(200);
     // The process may be frozen or waiting for a quorum, so kill it.
-    for (const each of os.processes()) if (each.program === 'etcd') os.process(each.pid)?.signal('SIGKILL');
+    for (const each of os.processes())
+      if (each.program === 'etcd') os.process(each.pid)?.signal('SIGKILL');
   }
 }
 
-/** Removes the member at `ownUrl`, adds a new one and returns the members. Lists the members again after each lost response. */
+/**
+ * Removes the member at `ownUrl`, adds a new one and returns the members. Lists the members again
+ * after each lost response.
+ */
 function* exchange(host: Host, others: readonly string[], ownUrl: string): Task<readonly Member[]> {
   for (let turn = 0; ; turn++) {
     const endpoint = others[turn % others.length] as string;
@@ -74,7 +92,12 @@ function* exchange(host: Host, others: readonly string[], ownUrl: string): Task<
 }
 
 /** Returns undefined on an error or timeout. */
-function* call(host: Host, endpoint: string, method: string, body: unknown): Task<readonly Member[] | undefined> {
+function* call(
+  host: Host,
+  endpoint: string,
+  method: string,
+  body: unknown,
+): Task<readonly Member[] | undefined> {
   const pki = '/etc/kubernetes/pki/etcd';
   const tls = {
     own: loadKeyPair(host, `${pki}/healthcheck-client.crt`, `${pki}/healthcheck-client.key`),
@@ -86,7 +109,9 @@ function* call(host: Host, endpoint: string, method: string, body: unknown): Tas
       { method: 'POST', path: `/etcdserverpb.Cluster/${method}`, body },
       { timeoutMs: 8000, note: method },
     );
-    return response.status < 400 ? (response.body as { readonly members: readonly Member[] }).members : undefined;
+    return response.status < 400
+      ? (response.body as { readonly members: readonly Member[] }).members
+      : undefined;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     return undefined;
@@ -96,15 +121,22 @@ function* call(host: Host, endpoint: string, method: string, body: unknown): Tas
 }
 
 /**
- * Restarts the new member until its data directory records the cluster. The peers may not answer yet, and a lagging peer may hand it the
- * removed member's id. In that case it exits with 0 and its data directory must be deleted.
+ * Restarts the new member until its data directory records the cluster. The peers may not answer
+ * yet, and a lagging peer may hand it the removed member's id. In that case it exits with 0 and its
+ * data directory must be deleted.
  */
-function* restartUntilJoined(host: Host, os: OperatingSystem, flags: readonly string[], dataDir: string): Task<void> {
+function* restartUntilJoined(
+  host: Host,
+  os: OperatingSystem,
+  flags: readonly string[],
+  dataDir: string,
+): Task<void> {
   let first: ProcessHandle | undefined;
   for (;;) {
     // After any other exit it may have voted, so its data stays.
     if (first?.exit?.code === 0) host.disk.remove(dataDir);
-    if (first === undefined || first.exit !== undefined) first = os.spawn({ program: 'etcd', args: flags, privileged: true });
+    if (first === undefined || first.exit !== undefined)
+      first = os.spawn({ program: 'etcd', args: flags, privileged: true });
     yield* host.clock.sleep(retryMs);
     if ((yield* call(host, '127.0.0.1:2379', 'MemberList', {})) === undefined) continue;
     first.signal('SIGKILL');

@@ -21,7 +21,14 @@ export interface PresetOptions {
   readonly equipped?: boolean;
 }
 
-function machine(role: MachineRole, slot: number, name: string, address: string, cores = 2, memoryGiB = 4): MachinePlan {
+function machine(
+  role: MachineRole,
+  slot: number,
+  name: string,
+  address: string,
+  cores = 2,
+  memoryGiB = 4,
+): MachinePlan {
   return { name, role, slot, address, cores, memoryBytes: memoryGiB * gibibyte };
 }
 
@@ -31,7 +38,12 @@ const outside: readonly MachinePlan[] = [
   ...registryMachines.map((each, index) => machine('registry', index, each.machine, each.address)),
 ];
 
-function workers(count: number, name: (n: number) => string, cores: number, memoryGiB: number): readonly MachinePlan[] {
+function workers(
+  count: number,
+  name: (n: number) => string,
+  cores: number,
+  memoryGiB: number,
+): readonly MachinePlan[] {
   return Array.from({ length: count }, (_, index) => {
     const n = index + 101;
     return machine(
@@ -63,11 +75,22 @@ export function shapedTopology(preset: string, shape: ClusterShape): Topology {
   const zoned = (plan: MachinePlan): MachinePlan =>
     zones > 1 ? { ...plan, zone: `zone-${'abcdefgh'[plan.slot % zones] as string}` } : plan;
   const control = Array.from({ length: masters }, (_, slot) =>
-    machine('master', slot, masters === 1 ? 'm-k8s' : `m${slot + 1}-k8s`, `192.168.1.${masters === 1 ? 10 : 11 + slot}`),
+    machine(
+      'master',
+      slot,
+      masters === 1 ? 'm-k8s' : `m${slot + 1}-k8s`,
+      `192.168.1.${masters === 1 ? 10 : 11 + slot}`,
+    ),
   );
-  const members = Array.from({ length: etcdMachines }, (_, slot) => machine('etcd', slot, `e${slot + 1}-k8s`, `192.168.1.${21 + slot}`));
-  const balancer = masters === 1 ? [] : [machine('load-balancer', 0, 'load-balancer', '192.168.1.9')];
-  const nodes = workers(shape.workers, (n) => `w${n}-k8s`, 4, 8).map((plan) => ({ ...plan, ...shape.workerPlans?.[plan.slot] }));
+  const members = Array.from({ length: etcdMachines }, (_, slot) =>
+    machine('etcd', slot, `e${slot + 1}-k8s`, `192.168.1.${21 + slot}`),
+  );
+  const balancer =
+    masters === 1 ? [] : [machine('load-balancer', 0, 'load-balancer', '192.168.1.9')];
+  const nodes = workers(shape.workers, (n) => `w${n}-k8s`, 4, 8).map((plan) => ({
+    ...plan,
+    ...shape.workerPlans?.[plan.slot],
+  }));
   const behind = [...control, ...members, ...nodes].map(zoned);
   const isLarge = shape.workers > maxMeshNodes;
   const front = balancer[0] ?? (control[0] as MachinePlan);
@@ -80,7 +103,13 @@ export function shapedTopology(preset: string, shape: ClusterShape): Topology {
     ...definedFields({ zoneLatencyMs }),
   };
   if (shape.hardWay !== true) return topology;
-  return { ...topology, hardWay: true, addons: false, controlPlaneHasNodes: false, etcdArgs: shape.etcdArgs ?? [] };
+  return {
+    ...topology,
+    hardWay: true,
+    addons: false,
+    controlPlaneHasNodes: false,
+    etcdArgs: shape.etcdArgs ?? [],
+  };
 }
 
 const shapes: Readonly<Partial<Record<PresetName, ClusterShape>>> = {
@@ -95,27 +124,41 @@ const shapes: Readonly<Partial<Record<PresetName, ClusterShape>>> = {
   bare: { masters: 3, workers: 3 },
 };
 
-export function createTopology(what: PresetName | ClusterShape, options: PresetOptions = {}): Topology {
-  const topology = typeof what === 'string' ? plainTopology(what, options) : shapedTopology('shape', what);
+export function createTopology(
+  what: PresetName | ClusterShape,
+  options: PresetOptions = {},
+): Topology {
+  const topology =
+    typeof what === 'string' ? plainTopology(what, options) : shapedTopology('shape', what);
   return options.equipped === true && topology.addons ? { ...topology, equipped: true } : topology;
 }
 
-/** The worker that a person can add next, in the first free place. A cloud adds its own, and beyond a mesh the nodes would need a router. */
+/**
+ * The worker that a person can add next, in the first free place. A cloud adds its own, and beyond
+ * a mesh the nodes would need a router.
+ */
 export function spareWorker(topology: Topology, wanted: WantedSpare = {}): MachinePlan | undefined {
-  if (topology.cloud !== undefined || topology.hardWay === true || topology.podRouter !== undefined) return undefined;
+  if (topology.cloud !== undefined || topology.hardWay === true || topology.podRouter !== undefined)
+    return undefined;
   const isFree = (plan: MachinePlan): boolean =>
     !topology.machines.some(({ name, address }) => name === plan.name || address === plan.address);
   const plan = workers(maxMeshNodes, (n) => `w${n}-k8s`, 4, 8).find(isFree);
   if (plan === undefined) return undefined;
   const zones = [...new Set(topology.machines.flatMap(({ zone }) => zone ?? []))];
   const { name, cores, memoryBytes } = wanted;
-  return { ...plan, ...definedFields({ zone: zones[plan.slot % zones.length], name, cores, memoryBytes }) };
+  return {
+    ...plan,
+    ...definedFields({ zone: zones[plan.slot % zones.length], name, cores, memoryBytes }),
+  };
 }
 
 export const withMachine = (topology: Topology, plan: MachinePlan | undefined): Topology =>
   plan === undefined ? topology : { ...topology, machines: [...topology.machines, plan] };
 
-export const withMachinesWhere = (topology: Topology, isKept: (name: string) => boolean): Topology => ({
+export const withMachinesWhere = (
+  topology: Topology,
+  isKept: (name: string) => boolean,
+): Topology => ({
   ...topology,
   machines: topology.machines.filter(({ name }) => isKept(name)),
 });
@@ -123,10 +166,21 @@ export const withMachinesWhere = (topology: Topology, isKept: (name: string) => 
 const router = machine('traffic', 1, 'router', '192.168.1.1');
 
 function plainTopology(preset: PresetName, options: PresetOptions): Topology {
-  if (isProviderId(preset)) return cloudTopology(providers[preset], options.nodes ?? 3, { ...common, preset, machines: outside });
+  if (isProviderId(preset))
+    return cloudTopology(providers[preset], options.nodes ?? 3, {
+      ...common,
+      preset,
+      machines: outside,
+    });
   if (preset === 'single') {
     const master = machine('master', 0, 'minikube', '192.168.49.2', 4, 8);
-    return { ...common, preset, machines: [...outside, master], endpoint: `${master.address}:6443`, controlPlaneSchedulable: true };
+    return {
+      ...common,
+      preset,
+      machines: [...outside, master],
+      endpoint: `${master.address}:6443`,
+      controlPlaneSchedulable: true,
+    };
   }
   if (preset === 'conformance') {
     const master = machine('master', 0, 'control-plane', '192.168.1.10', 4, 8);

@@ -3,7 +3,15 @@ import type { Provider } from '#programs/cloud/provider/providers.ts';
 import type { RuntimeName } from '#wire/runtimes.ts';
 
 /** `etcd`: a machine that holds a member of etcd and nothing else. */
-export type MachineRole = 'client' | 'load-balancer' | 'master' | 'etcd' | 'worker' | 'registry' | 'traffic' | 'cloud';
+export type MachineRole =
+  | 'client'
+  | 'load-balancer'
+  | 'master'
+  | 'etcd'
+  | 'worker'
+  | 'registry'
+  | 'traffic'
+  | 'cloud';
 
 export interface MachinePlan {
   readonly name: string;
@@ -24,7 +32,10 @@ export interface Topology {
   readonly version?: string;
   /** Default: containerd. */
   readonly runtime?: RuntimeName;
-  /** Set in a large cluster: the address of the machine that routes between the nodes' pod networks (decision 111). */
+  /**
+   * Set in a large cluster: the address of the machine that routes between the nodes' pod networks
+   * (decision 111).
+   */
   readonly podRouter?: string;
   /** Set for a managed cluster. */
   readonly cloud?: Provider;
@@ -34,13 +45,20 @@ export interface Topology {
   readonly podCidr: string;
   readonly serviceCidr: string;
   readonly dnsAddress: string;
-  /** True if control plane machines are nodes (kubeadm), false if they are hidden (a managed cluster). */
+  /**
+   * True if control plane machines are nodes (kubeadm), false if they are hidden (a managed
+   * cluster).
+   */
   readonly controlPlaneHasNodes: boolean;
-  /** kube-proxy, CoreDNS and Calico are installed; without them nodes come with a ready-made network configuration. */
+  /**
+   * kube-proxy, CoreDNS and Calico are installed; without them nodes come with a ready-made network
+   * configuration.
+   */
   readonly addons: boolean;
   /**
-   * Adds two things that kubeadm leaves out: a default StorageClass with dynamic provisioning, and kubelet serving certificates signed by
-   * the cluster CA, so that metrics-server's stock manifest works.
+   * Adds two things that kubeadm leaves out: a default StorageClass with dynamic provisioning, and
+   * kubelet serving certificates signed by the cluster CA, so that metrics-server's stock manifest
+   * works.
    */
   readonly equipped?: boolean;
   /** Control plane nodes have no taint and run workloads. */
@@ -55,7 +73,8 @@ export interface Topology {
   /** One-way latency between machines of different zones; the world's own when left out. */
   readonly zoneLatencyMs?: number;
   /**
-   * The control plane runs as units of its machines, "the hard way": no kubelets, no nodes. Small and quick, for simulations of its core.
+   * The control plane runs as units of its machines, "the hard way": no kubelets, no nodes. Small
+   * and quick, for simulations of its core.
    */
   readonly hardWay?: boolean;
   /** More flags for etcd members of such a cluster, after the usual ones, which they override. */
@@ -74,13 +93,21 @@ export function workersOf(topology: Topology): readonly MachinePlan[] {
   return topology.machines.filter((machine) => machine.role === 'worker');
 }
 export function nodesOf(topology: Topology): readonly MachinePlan[] {
-  return topology.machines.filter((machine) => machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneHasNodes));
+  return topology.machines.filter(
+    (machine) =>
+      machine.role === 'worker' || (machine.role === 'master' && topology.controlPlaneHasNodes),
+  );
 }
 
 const joining = { workersPerWave: 20, fromMs: 20_000, everyMs: 100 };
 
-/** A large cluster starts with a few workers, so that it can be used early. The others join in waves (decision 230). */
+/**
+ * A large cluster starts with a few workers, so that it can be used early. The others join in waves
+ * (decision 230).
+ */
 export function firstBootMs({ podRouter, bare }: Topology, worker: MachinePlan): number {
   const wave = Math.floor(worker.slot / joining.workersPerWave);
-  return podRouter === undefined || bare === true || wave === 0 ? 0 : joining.fromMs + wave * joining.everyMs;
+  return podRouter === undefined || bare === true || wave === 0
+    ? 0
+    : joining.fromMs + wave * joining.everyMs;
 }

@@ -1,4 +1,5 @@
-// The systemd files of a machine's units. The kubelet's are laid out as its package and kubeadm's lay them out.
+// The systemd files of a machine's units. The kubelet's are laid out as its package and kubeadm's
+// lay them out.
 import type { SpawnOptions } from '#kernel/host.ts';
 import type { MachineOptions } from '#kernel/world.ts';
 import { kubeletFlagsPath } from '#programs/tools/kubeadm/kubelet-service.ts';
@@ -43,7 +44,8 @@ export function withUnitFiles(machine: MachineOptions): MachineOptions {
   for (const unit of machine.units ?? []) {
     const { program, name = program, argv0 = program, args = [] } = unit;
     if (program === 'kubelet') Object.assign(files, kubeletFiles(unit));
-    else if (unit.restart !== false) files[`${folder}/${name}.service`] = serviceText(name, [argv0, ...args]);
+    else if (unit.restart !== false)
+      files[`${folder}/${name}.service`] = serviceText(name, [argv0, ...args]);
   }
   return { ...machine, files };
 }

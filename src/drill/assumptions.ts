@@ -1,4 +1,5 @@
-// What a drill assumes about programs that it cannot run, and how it tells their stand-ins (docs/drills.md).
+// What a drill assumes about programs that it cannot run, and how it tells their stand-ins
+// (docs/drills.md).
 import { standInPrefix } from '#api/core/stand-in-annotations.ts';
 import type { StatefulSet } from '#api/generated/apps-v1.ts';
 import type { Container, PodSpec, PodTemplateSpec } from '#api/generated/core-v1.ts';
@@ -17,7 +18,10 @@ export interface Assumptions {
   readonly stopsAfterMs: number;
   readonly cpuPerRequestMs: number;
   readonly onFailedCall: 'fail' | 'ignore';
-  /** By `name` or `namespace/name` of a workload: `api, db:5432` or `none`. The others call the Services that their settings name. */
+  /**
+   * By `name` or `namespace/name` of a workload: `api, db:5432` or `none`. The others call the
+   * Services that their settings name.
+   */
   readonly calls: Readonly<Record<string, string>>;
 }
 
@@ -36,7 +40,10 @@ const unknownHookMs = 5000;
 const visitorsCidr = '192.168.0.0/17';
 
 /** The objects as they are applied in a drill. */
-export function assume({ objects, workloads }: Subject, assumptions: Assumptions): readonly ApiObject[] {
+export function assume(
+  { objects, workloads }: Subject,
+  assumptions: Assumptions,
+): readonly ApiObject[] {
   return objects.map((object) => {
     if (object.kind === 'NetworkPolicy') return admitVisitors(object);
     if (!workloads.includes(refOfObject(object)) || /Job$/.test(object.kind)) return object;
@@ -45,11 +52,13 @@ export function assume({ objects, workloads }: Subject, assumptions: Assumptions
   });
 }
 
-const templateOf = (object: ApiObject) => (valueAt(object, templateFields[object.kind] ?? []) ?? {}) as Partial<PodTemplateSpec>;
+const templateOf = (object: ApiObject) =>
+  (valueAt(object, templateFields[object.kind] ?? []) ?? {}) as Partial<PodTemplateSpec>;
 
 /** Whether `attach` has copied this workload. */
 export const isOfRealCluster = (object: ApiObject): boolean =>
-  isWorkload(object) && templateOf(object).spec?.containers?.[0]?.image?.startsWith(copiedImagePrefix) === true;
+  isWorkload(object) &&
+  templateOf(object).spec?.containers?.[0]?.image?.startsWith(copiedImagePrefix) === true;
 
 /** Such a command passes at once in a stand-in, while the real one waits for its program. */
 const waitsByCommand = ({ startupProbe, readinessProbe, lifecycle }: Container): boolean =>
@@ -60,8 +69,14 @@ function hasUnknownHook({ lifecycle }: Container): boolean {
   return (exec ?? httpGet) !== undefined && !/\bsleep\b/.test(exec?.command?.join(' ') ?? '');
 }
 
-/** A pod's own annotations win over what is assumed of all programs. Calls that are named for this workload win over them. */
-function annotate(object: ApiObject, { listensAfterMs, stopsAfterMs, cpuPerRequestMs, onFailedCall, calls }: Assumptions): ApiObject {
+/**
+ * A pod's own annotations win over what is assumed of all programs. Calls that are named for this
+ * workload win over them.
+ */
+function annotate(
+  object: ApiObject,
+  { listensAfterMs, stopsAfterMs, cpuPerRequestMs, onFailedCall, calls }: Assumptions,
+): ApiObject {
   const { metadata, spec } = templateOf(object);
   const containers = spec?.containers ?? [];
   const { namespace, name } = object.metadata;
@@ -71,27 +86,51 @@ function annotate(object: ApiObject, { listensAfterMs, stopsAfterMs, cpuPerReque
     'cpu-per-request': `${cpuPerRequestMs}ms`,
     'on-failed-call': onFailedCall,
   };
-  const callees = Object.entries(calls).find(([caller]) => caller === name || caller === `${namespace}/${name}`)?.[1];
-  const annotations = Object.fromEntries(Object.entries(told).map(([key, value]) => [standInPrefix + key, value]));
+  const callees = Object.entries(calls).find(
+    ([caller]) => caller === name || caller === `${namespace}/${name}`,
+  )?.[1];
+  const annotations = Object.fromEntries(
+    Object.entries(told).map(([key, value]) => [standInPrefix + key, value]),
+  );
   const field = [...(templateFields[object.kind] ?? []), 'metadata', 'annotations'];
-  return withValue(object, field, { ...annotations, ...metadata?.annotations, ...definedFields({ [`${standInPrefix}calls`]: callees }) });
+  return withValue(object, field, {
+    ...annotations,
+    ...metadata?.annotations,
+    ...definedFields({ [`${standInPrefix}calls`]: callees }),
+  });
 }
 
-/** The copy of a real cluster does not know where its volumes can go, so no finding may rest on that: they follow their pods. */
+/**
+ * The copy of a real cluster does not know where its volumes can go, so no finding may rest on
+ * that: they follow their pods.
+ */
 function withoutClaims(object: ApiObject): ApiObject {
   const { volumes = [] } = templateOf(object).spec as PodSpec;
   const claims = (object as StatefulSet).spec?.volumeClaimTemplates ?? [];
   const free = [
-    ...volumes.map((volume) => (volume.persistentVolumeClaim === undefined ? volume : { name: volume.name, emptyDir: {} })),
+    ...volumes.map((volume) =>
+      volume.persistentVolumeClaim === undefined ? volume : { name: volume.name, emptyDir: {} },
+    ),
     ...claims.map(({ metadata }) => ({ name: metadata?.name, emptyDir: {} })),
   ];
-  const changed = withValue(object, [...(templateFields[object.kind] ?? []), 'spec', 'volumes'], free);
+  const changed = withValue(
+    object,
+    [...(templateFields[object.kind] ?? []), 'spec', 'volumes'],
+    free,
+  );
   return claims.length === 0 ? changed : withValue(changed, ['spec', 'volumeClaimTemplates'], []);
 }
 
-/** Visitors go straight to a Service. They stand for the ingress controller or the caller that a policy lets in. */
+/**
+ * Visitors go straight to a Service. They stand for the ingress controller or the caller that a
+ * policy lets in.
+ */
 function admitVisitors(object: ApiObject): ApiObject {
   const { policyTypes = ['Ingress'], ingress } = (object as NetworkPolicy).spec ?? {};
   if (!policyTypes.includes('Ingress')) return object;
-  return withValue(object, ['spec', 'ingress'], [...(ingress ?? []), { from: [{ ipBlock: { cidr: visitorsCidr } }] }]);
+  return withValue(
+    object,
+    ['spec', 'ingress'],
+    [...(ingress ?? []), { from: [{ ipBlock: { cidr: visitorsCidr } }] }],
+  );
 }

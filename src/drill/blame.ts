@@ -1,5 +1,6 @@
-// Names the cause of each lost request, and of each time in which a workload has no pod that serves. It starts from the call that the
-// trace shows to have failed first, and asks what that pod or workload was going through at that moment.
+// Names the cause of each lost request, and of each time in which a workload has no pod that
+// serves. It starts from the call that the trace shows to have failed first, and asks what that pod
+// or workload was going through at that moment.
 import type { Deployment } from '#api/generated/apps-v1.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
@@ -21,7 +22,10 @@ const noticedMs = 90_000;
 /** A killed container may wait this long for its restart. */
 const backoffMs = 330_000;
 
-/** No manifest can save a request that was sent to a pod just after it died, or that the cluster's own network lost. */
+/**
+ * No manifest can save a request that was sent to a pod just after it died, or that the cluster's
+ * own network lost.
+ */
 const unavoidable: readonly CauseName[] = ['dead-node', 'crashed', 'cluster-network'];
 
 /** A pod whose image is on its node starts within this time. */
@@ -54,7 +58,9 @@ export class Blame {
 
   /** The same for every drilled workload, also for a bare pod that is gone. */
   findOutages(): readonly Cause[] {
-    return [...this.before.values()].flatMap((was) => this.outageOf(this.stage.workload(was.ref) ?? { ...was, pods: [] }) ?? []);
+    return [...this.before.values()].flatMap(
+      (was) => this.outageOf(this.stage.workload(was.ref) ?? { ...was, pods: [] }) ?? [],
+    );
   }
 
   explain({ name, error, clue }: LostRequest): Cause {
@@ -62,11 +68,17 @@ export class Blame {
     this.findOutages();
     const owner = clue?.pod && this.before.get(this.owners.get(clue.pod.uid) ?? '');
     if (clue?.pod !== undefined && owner !== undefined) {
-      const isHeadless = stage.app.catalog.list('Service').every(({ object }) => !clue.address?.startsWith(`${object.spec?.clusterIP}:`));
-      return this.recentOutage(owner, isHeadless ? dnsMs : 1500) ?? this.explainPod(owner, clue.pod, isHeadless);
+      const isHeadless = stage.app.catalog
+        .list('Service')
+        .every(({ object }) => !clue.address?.startsWith(`${object.spec?.clusterIP}:`));
+      return (
+        this.recentOutage(owner, isHeadless ? dnsMs : 1500) ??
+        this.explainPod(owner, clue.pod, isHeadless)
+      );
     }
     const suspects = this.findSuspects(clue, name);
-    const first = <T>(find: (workload: Workload) => T | undefined) => suspects.map(find).find((found) => found !== undefined);
+    const first = <T>(find: (workload: Workload) => T | undefined) =>
+      suspects.map(find).find((found) => found !== undefined);
     const turnedAway = /status 503/.test(clue?.reason ?? error) ? suspects[0] : undefined;
     const cause =
       (turnedAway && this.explainOverload(turnedAway)) ??
@@ -80,7 +92,11 @@ export class Blame {
     return this.cause('unexplained', undefined, { service: name, error: clue?.reason ?? error });
   }
 
-  private cause(name: CauseName, workload: Workload | undefined, params: Cause['params'] = {}): Cause {
+  private cause(
+    name: CauseName,
+    workload: Workload | undefined,
+    params: Cause['params'] = {},
+  ): Cause {
     return {
       name,
       workload: workload?.ref ?? '',
@@ -91,7 +107,9 @@ export class Blame {
 
   private recentOutage({ ref }: Workload, withinMs: number): Cause | undefined {
     const outage = this.outages.get(ref);
-    return outage !== undefined && this.stage.nowMs - outage.atMs <= withinMs ? outage.cause : undefined;
+    return outage !== undefined && this.stage.nowMs - outage.atMs <= withinMs
+      ? outage.cause
+      : undefined;
   }
 
   private livesOf({ ref }: Workload): readonly PodLife[] {
@@ -102,24 +120,31 @@ export class Blame {
   private findSuspects(clue: Clue | undefined, visitors: string): readonly Workload[] {
     const { app, calls } = this.stage;
     const dialed = clue?.address === undefined ? undefined : app.serviceAt(clue.address);
-    const called = clue?.host === undefined ? undefined : findService(app, clue.host, clue.namespace ?? '');
+    const called =
+      clue?.host === undefined ? undefined : findService(app, clue.host, clue.namespace ?? '');
     const services = new Set([dialed ?? called ?? findService(app, visitors, '')]);
     const suspects = new Set<Workload>();
     for (const service of services)
       for (const workload of this.before.values()) {
         if (service?.namespace !== workload.namespace || !selects(service, workload)) continue;
         suspects.add(workload);
-        for (const callee of calls.get(workload.ref) ?? []) services.add(app.catalog.find(callee) as Entry<Service> | undefined);
+        for (const callee of calls.get(workload.ref) ?? [])
+          services.add(app.catalog.find(callee) as Entry<Service> | undefined);
       }
     return [...suspects];
   }
 
-  /** For a request that hung or was cut off: a pod that has just ended, or that is dead and still counts as ready. */
+  /**
+   * For a request that hung or was cut off: a pod that has just ended, or that is dead and still
+   * counts as ready.
+   */
   private explainTroubledPod(workload: Workload): Cause | undefined {
     const { stage } = this;
     const pods = stage.workload(workload.ref)?.pods ?? [];
     const troubled = this.livesOf(workload).find(({ uid, node, exitedMs }) =>
-      stage.isOn(node) ? stage.nowMs - exitedMs <= requestMs : pods.some((pod) => pod.uid === uid && isReady(pod)),
+      stage.isOn(node)
+        ? stage.nowMs - exitedMs <= requestMs
+        : pods.some((pod) => pod.uid === uid && isReady(pod)),
     );
     return troubled && this.explainPod(workload, troubled, false);
   }
@@ -131,39 +156,57 @@ export class Blame {
     const pod = stage.workload(workload.ref)?.pods.find(({ uid }) => uid === life.uid);
     if (pod === undefined || !isAlive(pod)) {
       if (isHeadless) return this.cause('stale-address', workload);
-      const hasHook = workload.spec.containers.some(({ lifecycle }) => lifecycle?.preStop !== undefined);
+      const hasHook = workload.spec.containers.some(
+        ({ lifecycle }) => lifecycle?.preStop !== undefined,
+      );
       return this.cause('stops-early', workload, { context: hasHook ? 'hook' : '' });
     }
     const killed = this.explainKill(workload, [life]);
     if (killed !== undefined) return killed;
     const isBack = life.startedMs > life.exitedMs && isReady(pod);
-    return life.exitedMs === 0 || isBack ? this.explainSilence(workload) : this.cause('crashed', workload);
+    return life.exitedMs === 0 || isBack
+      ? this.explainSilence(workload)
+      : this.cause('crashed', workload);
   }
 
   private explainSilence(workload: Workload): Cause {
-    const hasProbe = workload.spec.containers.some(({ readinessProbe }) => readinessProbe !== undefined);
+    const hasProbe = workload.spec.containers.some(
+      ({ readinessProbe }) => readinessProbe !== undefined,
+    );
     return this.cause('not-listening', workload, { context: hasProbe ? 'probe' : '' });
   }
 
   private explainKill(workload: Workload, lives: readonly PodLife[]): Cause | undefined {
-    const { killed } = lives.find((life) => life.killed !== undefined && this.stage.nowMs - life.killed.atMs < backoffMs) ?? {};
+    const { killed } =
+      lives.find(
+        (life) => life.killed !== undefined && this.stage.nowMs - life.killed.atMs < backoffMs,
+      ) ?? {};
     if (killed === undefined) return undefined;
     if (killed.by === 'memory') return this.cause('out-of-memory', workload);
-    return this.cause('probe-kills', workload, { probe: killed.by, ...this.findFailingCallee(workload) });
+    return this.cause('probe-kills', workload, {
+      probe: killed.by,
+      ...this.findFailingCallee(workload),
+    });
   }
 
   /** A probe that fails just when a callee is in trouble depends on that callee. */
   private findFailingCallee(workload: Workload): Cause['params'] {
     const { app, calls } = this.stage;
-    const services = (calls.get(workload.ref) ?? []).map((ref) => app.catalog.find(ref) as Entry<Service> | undefined);
+    const services = (calls.get(workload.ref) ?? []).map(
+      (ref) => app.catalog.find(ref) as Entry<Service> | undefined,
+    );
     const callee = [...this.before.values()].find(
-      (each) => this.outages.has(each.ref) && services.some((service) => service?.namespace === each.namespace && selects(service, each)),
+      (each) =>
+        this.outages.has(each.ref) &&
+        services.some((service) => service?.namespace === each.namespace && selects(service, each)),
     );
     return callee === undefined ? {} : { context: 'callee', callee: this.stage.nameOf(callee) };
   }
 
   private explainOverload(workload: Workload): Cause | undefined {
-    const limit = workload.spec.containers.map(({ resources }) => resources?.limits?.['cpu']).find((each) => each !== undefined);
+    const limit = workload.spec.containers
+      .map(({ resources }) => resources?.limits?.['cpu'])
+      .find((each) => each !== undefined);
     if (limit === undefined) return undefined;
     const now = this.stage.workload(workload.ref) ?? workload;
     const [autoscaler] = autoscalersOf(this.stage.app, now);
@@ -185,13 +228,18 @@ export class Blame {
     if (killed !== undefined) return killed;
     if (!sameData(templateOf(was), templateOf(now))) return this.explainUpdate(now, pods);
     if (pods.some((pod) => waitsForImage(pod) || this.hangsInPull(pod))) {
-      const isAlways = now.spec.containers.some(({ imagePullPolicy }) => imagePullPolicy === 'Always');
+      const isAlways = now.spec.containers.some(
+        ({ imagePullPolicy }) => imagePullPolicy === 'Always',
+      );
       return this.cause('cannot-pull', now, { context: isAlways ? 'always' : '' });
     }
-    const nodes = [...new Set(was.pods.filter(isAlive).map(({ object }) => object.spec.nodeName ?? ''))];
+    const nodes = [
+      ...new Set(was.pods.filter(isAlive).map(({ object }) => object.spec.nodeName ?? '')),
+    ];
     if (nodes.every((node) => stage.struck.includes(node))) return this.explainPlace(was, nodes);
     const callee = this.findFailingCallee(now);
-    if (callee['callee'] !== undefined) return this.cause('probe-hides', now, { callee: callee['callee'] });
+    if (callee['callee'] !== undefined)
+      return this.cause('probe-hides', now, { callee: callee['callee'] });
     return this.cause(wantedOf(was) === 1 ? 'one-pod' : 'no-pod', now);
   }
 
@@ -200,19 +248,28 @@ export class Blame {
     const { strategy } = (workload.object as Deployment).spec ?? {};
     if (strategy?.type === 'Recreate') return this.cause('recreate', workload);
     const count = wantedOf(workload);
-    if (workload.kind !== 'Deployment' && count === 1) return this.cause('one-pod', workload, { context: 'update' });
+    if (workload.kind !== 'Deployment' && count === 1)
+      return this.cause('one-pod', workload, { context: 'update' });
     const allowed = strategy?.rollingUpdate?.maxUnavailable ?? 0;
-    const unavailable = typeof allowed === 'number' ? allowed : Math.floor((Number.parseInt(allowed) * count) / 100);
+    const unavailable =
+      typeof allowed === 'number' ? allowed : Math.floor((Number.parseInt(allowed) * count) / 100);
     if (unavailable >= count) return this.cause('all-at-once', workload, { allowed });
-    return pods.some(waitsForImage) ? this.cause('no-pod', workload) : this.explainSilence(workload);
+    return pods.some(waitsForImage)
+      ? this.cause('no-pod', workload)
+      : this.explainSilence(workload);
   }
 
-  /** A pull from a silent registry reports nothing until it times out, and it may wait behind the pulls of other pods. */
+  /**
+   * A pull from a silent registry reports nothing until it times out, and it may wait behind the
+   * pulls of other pods.
+   */
   private hangsInPull(pod: Entry<Pod>): boolean {
     const { stage } = this;
     const isRegistryDown = stage.machinesOf('registry').some((machine) => !stage.isOn(machine));
     const ageMs = stage.recorded.run.epochMs + stage.nowMs - createdMs(pod);
-    return isRegistryDown && stage.witness.lives.get(pod.uid)?.startedMs === 0 && ageMs > podStartMs;
+    return (
+      isRegistryDown && stage.witness.lives.get(pod.uid)?.startedMs === 0 && ageMs > podStartMs
+    );
   }
 
   /** All its pods were on nodes that the drill has struck. */
@@ -223,8 +280,10 @@ export class Blame {
     const first = { pod: pod?.name ?? '', node: pod?.object.spec.nodeName ?? '' };
     if (was.kind === 'Pod') return this.cause('bare-pod', was, { node });
     if (pod !== undefined && this.hasLocalVolume(pod)) return this.cause('local-disk', was, first);
-    if ((was.spec.nodeName ?? was.spec.nodeSelector?.['kubernetes.io/hostname']) !== undefined) return this.cause('pinned', was, { node });
-    if (was.kind === 'StatefulSet' && !stage.isOn(nodes[0])) return this.cause('not-replaced', was, first);
+    if ((was.spec.nodeName ?? was.spec.nodeSelector?.['kubernetes.io/hostname']) !== undefined)
+      return this.cause('pinned', was, { node });
+    if (was.kind === 'StatefulSet' && !stage.isOn(nodes[0]))
+      return this.cause('not-replaced', was, first);
     if (wantedOf(was) === 1) return this.cause('one-pod', was, { node, context: 'node' });
     return this.cause('one-place', was, { node, pods: wantedOf(was) });
   }
@@ -232,10 +291,16 @@ export class Blame {
   private hasLocalVolume({ namespace, object }: Entry<Pod>): boolean {
     const { catalog } = this.stage.app;
     return (object.spec.volumes ?? []).some(({ persistentVolumeClaim }) => {
-      const claim = catalog.get('PersistentVolumeClaim', namespace, persistentVolumeClaim?.claimName ?? '');
+      const claim = catalog.get(
+        'PersistentVolumeClaim',
+        namespace,
+        persistentVolumeClaim?.claimName ?? '',
+      );
       const volume = catalog.get('PersistentVolume', '', claim?.object.spec?.volumeName ?? '');
       const terms = volume?.object.spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [];
-      return terms.some(({ matchExpressions = [] }) => matchExpressions.some(({ key }) => key === 'kubernetes.io/hostname'));
+      return terms.some(({ matchExpressions = [] }) =>
+        matchExpressions.some(({ key }) => key === 'kubernetes.io/hostname'),
+      );
     });
   }
 }
@@ -246,6 +311,6 @@ const selects = ({ object }: Entry<Service>, { labels }: Workload): boolean =>
   object.spec?.selector !== undefined && matchesMap(object.spec.selector, labels);
 
 export const waitsForImage = ({ object: { status } }: Entry<Pod>): boolean =>
-  [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].some(({ state }) =>
-    /^(ErrImagePull|ImagePullBackOff)$/.test(state?.waiting?.reason ?? ''),
+  [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].some(
+    ({ state }) => /^(ErrImagePull|ImagePullBackOff)$/.test(state?.waiting?.reason ?? ''),
   );

@@ -1,9 +1,18 @@
-// Runs all drills of an application on some workers: first each once, then the repairs of those that failed, then the other seeds. It is
-// the only asynchronous file of this room, and does not load the simulation.
+// Runs all drills of an application on some workers: first each once, then the repairs of those
+// that failed, then the other seeds. It is the only asynchronous file of this room, and does not
+// load the simulation.
 import type { Sentence } from '#scene/sentences.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { DrillName } from './drill.ts';
-import { avoidableOf, causesOf, isStuck, judge, lostOf, type Cause, type Outcome } from './outcome.ts';
+import {
+  avoidableOf,
+  causesOf,
+  isStuck,
+  judge,
+  lostOf,
+  type Cause,
+  type Outcome,
+} from './outcome.ts';
 import { applyEdits } from './repair.ts';
 import { propose, type Proposal } from './repairs.ts';
 import type { Subject } from './subject.ts';
@@ -58,7 +67,8 @@ class Queue {
   }
 
   async run(rank: number, job: Job): Promise<Trial> {
-    const lane = this.free.pop() ?? (await new Promise<Lane>((start) => this.waiting.push({ rank, start })));
+    const lane =
+      this.free.pop() ?? (await new Promise<Lane>((start) => this.waiting.push({ rank, start })));
     const trial = await lane(job);
     const next = this.waiting.sort((a, b) => a.rank - b.rank).shift();
     if (next === undefined) this.free.push(lane);
@@ -68,18 +78,34 @@ class Queue {
 }
 
 /** Calls `onChange` with each new state of the report. Rejects if a lane does. */
-export async function runDrills(plan: Plan, lanes: readonly Lane[], onChange: (report: Report) => void): Promise<Report> {
+export async function runDrills(
+  plan: Plan,
+  lanes: readonly Lane[],
+  onChange: (report: Report) => void,
+): Promise<Report> {
   const { subject, assumptions, maxLost } = plan;
   const setup = { subject, assumptions, seed: subject.settings.seed };
   // Each lane keeps the cluster of its survey for its first drill.
-  const [{ survey }] = (await Promise.all(lanes.map((lane) => lane({ job: 'survey', setup })))) as [Trial];
-  const cases = survey.refusal === undefined ? survey.cases.filter(({ drill }) => plan.only.includes(drill)) : [];
-  let report: Report = { plan, survey, results: cases.map(({ drill, target }) => ({ drill, target, outcomes: [], isDone: false })) };
+  const [{ survey }] = (await Promise.all(lanes.map((lane) => lane({ job: 'survey', setup })))) as [
+    Trial,
+  ];
+  const cases =
+    survey.refusal === undefined
+      ? survey.cases.filter(({ drill }) => plan.only.includes(drill))
+      : [];
+  let report: Report = {
+    plan,
+    survey,
+    results: cases.map(({ drill, target }) => ({ drill, target, outcomes: [], isDone: false })),
+  };
   onChange(report);
   const queue = new Queue(lanes);
   let failures = 0;
 
-  async function runCase({ dependsOnLuck, ...each }: Survey['cases'][number], index: number): Promise<void> {
+  async function runCase(
+    { dependsOnLuck, ...each }: Survey['cases'][number],
+    index: number,
+  ): Promise<void> {
     let result = report.results[index] as Result;
     const update = (change: Partial<Result>): void => {
       result = { ...result, ...change };
@@ -87,15 +113,24 @@ export async function runDrills(plan: Plan, lanes: readonly Lane[], onChange: (r
       onChange(report);
     };
     for (let round = 0; round < (dependsOnLuck ? plan.seeds : 1); round++) {
-      const { outcome } = await queue.run(2 * round, { job: 'drill', setup: { ...setup, seed: setup.seed + round }, case: each });
+      const { outcome } = await queue.run(2 * round, {
+        job: 'drill',
+        setup: { ...setup, seed: setup.seed + round },
+        case: each,
+      });
       if (outcome === undefined) continue;
       const outcomes = [...result.outcomes, outcome];
-      const [failed, warned] = ['fails', 'warns'].map((verdict) => outcomes.find((tried) => judge(tried, maxLost) === verdict));
+      const [failed, warned] = ['fails', 'warns'].map((verdict) =>
+        outcomes.find((tried) => judge(tried, maxLost) === verdict),
+      );
       update({ outcomes, shown: failed ?? warned ?? outcomes[0] });
       if (outcome !== failed || !plan.triesRepairs) continue;
-      // The first repair does not wait for the other drills, so that the reader soon has something to do.
+      // The first repair does not wait for the other drills, so that the reader soon has something
+      // to do.
       const rank = failures++ === 0 ? -1 : 1;
-      update({ offer: await findOffer(plan, survey, each, outcome, (job) => queue.run(rank, job)) });
+      update({
+        offer: await findOffer(plan, survey, each, outcome, (job) => queue.run(rank, job)),
+      });
     }
     update({ isDone: true });
   }
@@ -103,22 +138,43 @@ export async function runDrills(plan: Plan, lanes: readonly Lane[], onChange: (r
   return report;
 }
 
-/** Repairs the causes of a failure and runs the drill again, until it holds or nothing is left to try. */
-async function findOffer({ subject, assumptions, maxLost }: Plan, survey: Survey, tried: Case, failed: Outcome, run: Lane) {
+/**
+ * Repairs the causes of a failure and runs the drill again, until it holds or nothing is left to
+ * try.
+ */
+async function findOffer(
+  { subject, assumptions, maxLost }: Plan,
+  survey: Survey,
+  tried: Case,
+  failed: Outcome,
+  run: Lane,
+) {
   let best: Offer | undefined;
   let last: Offer = { steps: [], edits: [], outcome: failed };
   // The repaired pods may be placed elsewhere, and a drill that misses them proves nothing.
   const aim = causesOf(failed)[0]?.workload;
   // A workload without visitors has lost no request, and may be meant to run only once.
-  const isVisited = ({ params }: Cause): boolean => !survey.unvisited.includes(String(params['workload']));
+  const isVisited = ({ params }: Cause): boolean =>
+    !survey.unvisited.includes(String(params['workload']));
   for (let round = 0; round < mostRounds && judge(last.outcome, maxLost) === 'fails'; round++) {
-    const causes = causesOf(last.outcome).filter((cause) => cause.isAvoidable && (isStuck(last.outcome) || isVisited(cause)));
+    const causes = causesOf(last.outcome).filter(
+      (cause) => cause.isAvoidable && (isStuck(last.outcome) || isVisited(cause)),
+    );
     const more = propose(applyEdits(subject.objects, last.edits), causes, tried.drill);
     if (more.edits.length === 0) break;
     const edits = [...last.edits, ...more.edits];
-    const setup = { subject: { ...subject, objects: applyEdits(subject.objects, edits) }, assumptions, seed: failed.seed };
+    const setup = {
+      subject: { ...subject, objects: applyEdits(subject.objects, edits) },
+      assumptions,
+      seed: failed.seed,
+    };
     const { survey: after, outcome } = await run({ job: 'drill', setup, case: tried, aim });
-    if (outcome === undefined || after.refusal !== undefined || after.troubles.length > survey.troubles.length) break;
+    if (
+      outcome === undefined ||
+      after.refusal !== undefined ||
+      after.troubles.length > survey.troubles.length
+    )
+      break;
     last = { steps: distinct([...last.steps, ...more.steps]), edits, outcome };
     if (helps(best?.outcome ?? failed, outcome, maxLost)) best = last;
   }
@@ -132,9 +188,13 @@ const distinct = (steps: readonly Sentence[]): readonly Sentence[] => [
 function helps(before: Outcome, after: Outcome, maxLost: number): boolean {
   if (isStuck(after)) return false;
   if (judge(after, maxLost) !== 'fails') return isStuck(before) || lostOf(after) < lostOf(before);
-  return lostOf(after) <= Math.min(lostOf(before) / 2, lostOf(before) - leastGain) && avoidableOf(after) < avoidableOf(before);
+  return (
+    lostOf(after) <= Math.min(lostOf(before) / 2, lostOf(before) - leastGain) &&
+    avoidableOf(after) < avoidableOf(before)
+  );
 }
 
 /** Whether the application works before the drills, and no drill fails. */
 export const holds = ({ plan, survey, results }: Report): boolean =>
-  survey.troubles.length === 0 && results.every(({ shown }) => shown !== undefined && judge(shown, plan.maxLost) !== 'fails');
+  survey.troubles.length === 0 &&
+  results.every(({ shown }) => shown !== undefined && judge(shown, plan.maxLost) !== 'fails');

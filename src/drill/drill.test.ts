@@ -1,4 +1,5 @@
-// One awkward application goes through one drill: what is visited, what is blamed, what the reports hold, and what Watch replays.
+// One awkward application goes through one drill: what is visited, what is blamed, what the reports
+// hold, and what Watch replays.
 import { beforeAll, expect, it } from 'vitest';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import type { Service } from '#api/generated/core-v1.ts';
@@ -27,9 +28,16 @@ import en from './texts/en.json';
 import ko from './texts/ko.json';
 
 const password = 'hunter2-hunter2';
-const secret = { ...object('v1', 'Secret', 'db', {}), spec: undefined, data: { url: encodeBase64(`http://me:${password}@db.data`) } };
+const secret = {
+  ...object('v1', 'Secret', 'db', {}),
+  spec: undefined,
+  data: { url: encodeBase64(`http://me:${password}@db.data`) },
+};
 const env = [{ name: 'DB_URL', valueFrom: { secretKeyRef: { name: 'db', key: 'url' } } }];
-const once = { restartPolicy: 'Never', containers: [{ name: 'seed', image: 'example.com/seed:1' }] };
+const once = {
+  restartPolicy: 'Never',
+  containers: [{ name: 'seed', image: 'example.com/seed:1' }],
+};
 const redis = { image: 'redis:7', ports: [{ containerPort: 6379 }], readinessProbe: undefined };
 /** So the database's node is the fullest, and the drill drains that one. */
 const besideDatabase = {
@@ -37,17 +45,29 @@ const besideDatabase = {
   affinity: {
     podAffinity: {
       requiredDuringSchedulingIgnoredDuringExecution: [
-        { topologyKey: 'kubernetes.io/hostname', namespaces: ['data', 'default'], labelSelector: { matchLabels: { app: 'db' } } },
+        {
+          topologyKey: 'kubernetes.io/hostname',
+          namespaces: ['data', 'default'],
+          labelSelector: { matchLabels: { app: 'db' } },
+        },
       ],
     },
   },
 };
 const { text } = printFile('', [
   JSON.parse(JSON.stringify(secret)),
-  ...server('web', { container: { env } }).map((each) => (each.kind === 'Service' ? withValue(each, ['spec', 'type'], 'NodePort') : each)),
-  ...server('db', { spec: { replicas: 1 } }).map((each) => withValue(each, ['metadata', 'namespace'], 'data')),
+  ...server('web', { container: { env } }).map((each) =>
+    each.kind === 'Service' ? withValue(each, ['spec', 'type'], 'NodePort') : each,
+  ),
+  ...server('db', { spec: { replicas: 1 } }).map((each) =>
+    withValue(each, ['metadata', 'namespace'], 'data'),
+  ),
   ...server('cache', { container: redis }).slice(0, 1),
-  object('v1', 'Service', 'cache', { clusterIP: 'None', selector: { app: 'cache' }, ports: [{ port: 6379 }] }),
+  object('v1', 'Service', 'cache', {
+    clusterIP: 'None',
+    selector: { app: 'cache' },
+    ports: [{ port: 6379 }],
+  }),
   ...server('worker', { spec: { replicas: 3 }, pod: besideDatabase }).slice(0, 1),
   ...server('typo', { container: { image: 'ngnix' } }),
   object('batch/v1', 'Job', 'seed', { template: { spec: once } }),
@@ -64,7 +84,10 @@ beforeAll(async () => {
 
 it('visits what no request reaches, and leaves out what does not work', () => {
   const { visited, unvisited, calls, troubles, cases } = report.survey;
-  expect({ visited, unvisited }).toEqual({ visited: ['web.default', 'cache.default'], unvisited: ['default/worker'] });
+  expect({ visited, unvisited }).toEqual({
+    visited: ['web.default', 'cache.default'],
+    unvisited: ['default/worker'],
+  });
   expect(calls).toContainEqual({ caller: 'default/web', callees: ['db.data'] });
   expect(troubles.map(say)).toEqual([expect.stringContaining('typo needs the image ngnix')]);
   const crashed = cases.filter(({ drill }) => drill === 'crash').map(({ target }) => target.name);
@@ -73,14 +96,21 @@ it('visits what no request reaches, and leaves out what does not work', () => {
 });
 
 it('blames the callee, not the Service that visitors asked', () => {
-  expect(outcome.findings[0]).toMatchObject({ name: 'cannot-pull', workload: 'Deployment/data/db' });
+  expect(outcome.findings[0]).toMatchObject({
+    name: 'cannot-pull',
+    workload: 'Deployment/data/db',
+  });
   expect(outcome.recoveryMs).toBeGreaterThan(60_000);
 });
 
 it('says whom a repair has not helped, if its rerun was only lucky', () => {
   const lucky = { ...outcome, findings: [] };
   const proofFor = (workload: string) =>
-    wordProof({ steps: [{ key: 'repair.replicas', params: { workload } }], edits: [], outcome: lucky }, outcome, 0)
+    wordProof(
+      { steps: [{ key: 'repair.replicas', params: { workload } }], edits: [], outcome: lucky },
+      outcome,
+      0,
+    )
       .map(say)
       .join();
   expect(proofFor('default/web')).toContain('does nothing for data/db');
@@ -91,17 +121,30 @@ it('replays with the same losses, and tells the story of the fault', () => {
   const { run, momentMs, landmark = {} } = placeOf(outcome);
   const live = new LiveRun(openCluster, run);
   live.advance(momentMs);
-  expect(findLandmark(live, momentMs, landmark)).toMatchObject({ told: { step: 1 }, differs: false });
+  expect(findLandmark(live, momentMs, landmark)).toMatchObject({
+    told: { step: 1 },
+    differs: false,
+  });
   let lost = 0;
-  live.world.onTrace(({ data }) => (lost += Number((data as TrafficEvent).type === 'traffic.failed')));
+  live.world.onTrace(
+    ({ data }) => (lost += Number((data as TrafficEvent).type === 'traffic.failed')),
+  );
   live.advance(momentMs + outcome.seconds.length * 1000);
   expect(lost).toBe(lostOf(outcome));
 });
 
 it('keeps Secrets and markup out of every report and link', () => {
-  const troubles = [{ key: 'trouble.requests', params: { service: '<script>', error: `http://me:${password}@db.data` } }];
+  const troubles = [
+    {
+      key: 'trouble.requests',
+      params: { service: '<script>', error: `http://me:${password}@db.data` },
+    },
+  ];
   const page = 'http://localhost/';
-  const worded = wordReport({ ...report, survey: { ...report.survey, troubles } }, { say, sources: [], page, notes: [] });
+  const worded = wordReport(
+    { ...report, survey: { ...report.survey, troubles } },
+    { say, sources: [], page, notes: [] },
+  );
   const linked = JSON.stringify(decodeLink(worded.results[1]?.link?.split('#run=')[1] ?? '').value);
   expect(linked).toContain('url: db.data.svc:80');
   const markup = printHtml(worded, say, { page, language: 'en' }) + printJunit(worded);
@@ -111,7 +154,10 @@ it('keeps Secrets and markup out of every report and link', () => {
 });
 
 it("drills a real cluster's copy: volumes follow their pods, and named calls win", async () => {
-  const real = [...database(1), ...server('web', { spec: { replicas: 1 }, pod: besideDatabase, told: { calls: 'gone' } })];
+  const real = [
+    ...database(1),
+    ...server('web', { spec: { replicas: 1 }, pod: besideDatabase, told: { calls: 'gone' } }),
+  ];
   const services = real.filter(({ kind }) => kind === 'Service') as Service[];
   const copy = JSON.parse(JSON.stringify(real.map((each) => sanitize(each, services))));
   const assumptions = { ...usualAssumptions, calls: { web: 'db' } };
@@ -119,7 +165,9 @@ it("drills a real cluster's copy: volumes follow their pods, and named calls win
   const { findings, recoveryMs } = drilled.results[0]?.shown as Outcome;
   expect(drilled.survey.calls).toContainEqual({ caller: 'web', callees: ['db'] });
   // With its claim, db could not leave its node, and would never be back.
-  expect(findings).toContainEqual(expect.objectContaining({ workload: 'StatefulSet/default/db', lasts: false }));
+  expect(findings).toContainEqual(
+    expect.objectContaining({ workload: 'StatefulSet/default/db', lasts: false }),
+  );
   expect(recoveryMs).toBeDefined();
   expect(wordCoverage(drilled).map(say).join(' ')).toMatch(/volumes.*ConfigMaps/);
 });
@@ -132,6 +180,8 @@ it('has every text in both languages, with the same values', () => {
   ];
   expect(Object.keys(en)).toEqual(expect.arrayContaining(needed));
   const valuesOf = (texts: Readonly<Record<string, string>>) =>
-    Object.entries(texts).map(([key, words]) => [key, ...new Set(words.match(/(?<={{)\w+/g)?.sort())].join());
+    Object.entries(texts).map(([key, words]) =>
+      [key, ...new Set(words.match(/(?<={{)\w+/g)?.sort())].join(),
+    );
   expect(valuesOf(ko)).toEqual(valuesOf(en));
 });

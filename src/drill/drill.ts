@@ -1,10 +1,21 @@
-// The shape of a drill. To add one, write a file in `drills/`, list it in `drills.ts`, and give it its texts in `texts/`.
+// The shape of a drill. To add one, write a file in `drills/`, list it in `drills.ts`, and give it
+// its texts in `texts/`.
 import type { Sentence } from '#scene/sentences.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { Cause } from './outcome.ts';
 import type { Stage } from './stage.ts';
 
-export const drillNames = ['rollout', 'image', 'crash', 'drain', 'power', 'zone', 'load', 'control-plane', 'registry'] as const;
+export const drillNames = [
+  'rollout',
+  'image',
+  'crash',
+  'drain',
+  'power',
+  'zone',
+  'load',
+  'control-plane',
+  'registry',
+] as const;
 export type DrillName = (typeof drillNames)[number];
 
 /** What a drill strikes. `id` is the ref of a workload, the name of a node or zone, or empty. */
@@ -19,15 +30,22 @@ export interface Ending {
 }
 
 export interface Drill {
-  /** Whether the placement of pods or a race decides its outcome, so that it is tried on several seeds. */
+  /**
+   * Whether the placement of pods or a race decides its outcome, so that it is tried on several
+   * seeds.
+   */
   readonly dependsOnLuck: boolean;
   /** Its targets are nodes. */
   readonly strikesNodes?: true;
   targets(stage: Stage): readonly Target[];
-  /** Strikes, and lets time pass until the outcome is known. Watch tells the story of its first line, or else of its first command. */
+  /**
+   * Strikes, and lets time pass until the outcome is known. Watch tells the story of its first
+   * line, or else of its first command.
+   */
   perform(stage: Stage, target: string, assumptions: Assumptions): Ending;
 }
 
 export const wholeCluster: readonly Target[] = [{ id: '', name: '' }];
 
-export const secondsOf = (durationMs: number | undefined): number => Math.max(1, Math.round((durationMs ?? 0) / 1000));
+export const secondsOf = (durationMs: number | undefined): number =>
+  Math.max(1, Math.round((durationMs ?? 0) / 1000));

@@ -1,4 +1,5 @@
-// What one run of a drill has shown, and how that is judged. Plain data in no language; `texts/` has the words.
+// What one run of a drill has shown, and how that is judged. Plain data in no language; `texts/`
+// has the words.
 import type { Run } from '#actions/run.ts';
 import type { Ref } from '#scene/apps/catalog.ts';
 import type { Sentence } from '#scene/sentences.ts';
@@ -63,19 +64,28 @@ export interface Outcome {
   readonly findings: readonly Finding[];
   /** Why the rollout or the drain itself never ends. */
   readonly obstacle?: Cause | undefined;
-  /** From the fault to the last lost request or the return of the last workload. Undefined if that never came. */
+  /**
+   * From the fault to the last lost request or the return of the last workload. Undefined if that
+   * never came.
+   */
   readonly recoveryMs: number | undefined;
   /** What happened, for a run without findings. */
   readonly remark: Sentence;
 }
 
-/** warns: it lost only what no manifest can save or what the budget allows, or a workload without visitors was down for a while. */
+/**
+ * warns: it lost only what no manifest can save or what the budget allows, or a workload without
+ * visitors was down for a while.
+ */
 export type Verdict = 'holds' | 'warns' | 'fails';
 
-const sum = (findings: readonly Finding[]): number => findings.reduce((all, { lost }) => all + lost, 0);
+const sum = (findings: readonly Finding[]): number =>
+  findings.reduce((all, { lost }) => all + lost, 0);
 export const lostOf = ({ findings }: Outcome): number => sum(findings);
-export const avoidableOf = ({ findings }: Outcome): number => sum(findings.filter(({ isAvoidable }) => isAvoidable));
-export const isStuck = ({ obstacle, recoveryMs }: Outcome): boolean => obstacle !== undefined || recoveryMs === undefined;
+export const avoidableOf = ({ findings }: Outcome): number =>
+  sum(findings.filter(({ isAvoidable }) => isAvoidable));
+export const isStuck = ({ obstacle, recoveryMs }: Outcome): boolean =>
+  obstacle !== undefined || recoveryMs === undefined;
 
 /** `maxLost` is the budget of avoidable losses. */
 export function judge(outcome: Outcome, maxLost: number): Verdict {
@@ -86,7 +96,8 @@ export function judge(outcome: Outcome, maxLost: number): Verdict {
 export const causesOf = ({ obstacle, findings }: Outcome): readonly Cause[] =>
   obstacle === undefined ? findings : [obstacle, ...findings];
 
-export const wordCause = ({ name, params, problem }: Cause): Sentence => problem ?? { key: `cause.${name}`, params };
+export const wordCause = ({ name, params, problem }: Cause): Sentence =>
+  problem ?? { key: `cause.${name}`, params };
 
 /** The one sentence of a result. */
 export function wordOutcome(outcome: Outcome): Sentence {

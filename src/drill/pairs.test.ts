@@ -1,4 +1,5 @@
-// Each careless application fails its drill for the right reason, and its twin passes. `npm test` runs the first pair, `test:long` all.
+// Each careless application fails its drill for the right reason, and its twin passes. `npm test`
+// runs the first pair, `test:long` all.
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { holds, type Report } from './campaign.ts';
@@ -11,19 +12,26 @@ const isLong = process.env['LONG_TESTS'] === '1';
 const longMs = 30 * 60_000;
 
 const failuresOf = ({ results }: Report) =>
-  results.flatMap(({ shown, ...rest }) => (shown !== undefined && judge(shown, 0) === 'fails' ? [{ ...rest, shown }] : []));
+  results.flatMap(({ shown, ...rest }) =>
+    shown !== undefined && judge(shown, 0) === 'fails' ? [{ ...rest, shown }] : [],
+  );
 
-it.each(pairs.slice(0, isLong ? undefined : 1))('$name', async ({ careless, careful, drill, preset, cause, repair }) => {
-  const failures = failuresOf(await drillHere(careless, { only: [drill] }, preset));
-  expect([...new Set(failures.map(({ shown }) => causesOf(shown)[0]?.name))]).toEqual([cause]);
-  for (const { offer } of failures) {
-    const steps = offer?.steps.map(({ key }) => key);
-    expect(steps).toEqual(repair === undefined ? undefined : expect.arrayContaining([`repair.${repair}`]));
-  }
-  const twin = await drillHere(careful, { only: [drill] }, preset);
-  expect(twin.results).not.toEqual([]);
-  expect(holds(twin)).toBe(true);
-});
+it.each(pairs.slice(0, isLong ? undefined : 1))(
+  '$name',
+  async ({ careless, careful, drill, preset, cause, repair }) => {
+    const failures = failuresOf(await drillHere(careless, { only: [drill] }, preset));
+    expect([...new Set(failures.map(({ shown }) => causesOf(shown)[0]?.name))]).toEqual([cause]);
+    for (const { offer } of failures) {
+      const steps = offer?.steps.map(({ key }) => key);
+      expect(steps).toEqual(
+        repair === undefined ? undefined : expect.arrayContaining([`repair.${repair}`]),
+      );
+    }
+    const twin = await drillHere(careful, { only: [drill] }, preset);
+    expect(twin.results).not.toEqual([]);
+    expect(holds(twin)).toBe(true);
+  },
+);
 
 describe.runIf(isLong)('in full', { timeout: longMs }, () => {
   it('a careful application holds in every drill, on three seeds', async () => {
@@ -53,7 +61,9 @@ describe.runIf(isLong)('in full', { timeout: longMs }, () => {
       for (const { shown, offer } of failuresOf(report)) {
         expect(causesOf(shown)[0]?.name).not.toMatch(/unexplained|no-pod/);
         if (offer === undefined) continue;
-        expect(writeEdits(offer.edits, [{ name, text }], objects)).toMatchObject([{ name, isPrinted: false }]);
+        expect(writeEdits(offer.edits, [{ name, text }], objects)).toMatchObject([
+          { name, isPrinted: false },
+        ]);
       }
     },
   );

@@ -1,4 +1,5 @@
-// The shape of a repair, and what the repairs share. To add one, write a file in `repairs/`, list it in `repairs.ts`, and give it a text.
+// The shape of a repair, and what the repairs share. To add one, write a file in `repairs/`, list
+// it in `repairs.ts`, and give it a text.
 import type { PodSpec } from '#api/generated/core-v1.ts';
 import type { Labels } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -32,27 +33,44 @@ export interface Repair {
   propose(cause: Cause, patient: Patient, drill: DrillName): readonly Edit[];
 }
 
-export function applyEdits(objects: readonly ApiObject[], edits: readonly Edit[]): readonly ApiObject[] {
+export function applyEdits(
+  objects: readonly ApiObject[],
+  edits: readonly Edit[],
+): readonly ApiObject[] {
   return edits.reduce(
     (all, edit) =>
       'add' in edit
         ? [...all, edit.add]
-        : all.map((each) => (refOfObject(each) === edit.object ? withValue(each, edit.field, edit.value) : each)),
+        : all.map((each) =>
+            refOfObject(each) === edit.object ? withValue(each, edit.field, edit.value) : each,
+          ),
     objects,
   );
 }
 
-export const replicasOf = ({ object }: Patient): number => Number(valueAt(object, ['spec', 'replicas']) ?? 1);
+export const replicasOf = ({ object }: Patient): number =>
+  Number(valueAt(object, ['spec', 'replicas']) ?? 1);
 
 export const autoscalerOf = ({ ref, neighbours }: Patient): ApiObject | undefined =>
-  neighbours.find((each) => each.kind === 'HorizontalPodAutoscaler' && referencesOf(each)[0]?.target === ref);
+  neighbours.find(
+    (each) => each.kind === 'HorizontalPodAutoscaler' && referencesOf(each)[0]?.target === ref,
+  );
 
 const storeName =
   /(^|[^a-z])(db|database|(postgres|mysql|maria|mongo|redis|valkey|memcache|rabbit|kafka|zookeeper|elastic|cassandra|etcd|nats|minio)\w*)([^a-z]|$)/;
 
-/** Two stand-ins for a database would pass every drill, while two real ones would each have half of the data. */
+/**
+ * Two stand-ins for a database would pass every drill, while two real ones would each have half of
+ * the data.
+ */
 export function mayRunTwice({ object, spec }: Patient): boolean {
-  const names = [object.metadata.name, ...spec.containers.map(({ image = '' }) => image.replace(/^.*\//, ''))];
-  const hasDisk = spec.volumes?.some(({ persistentVolumeClaim, hostPath }) => (persistentVolumeClaim ?? hostPath) !== undefined) === true;
+  const names = [
+    object.metadata.name,
+    ...spec.containers.map(({ image = '' }) => image.replace(/^.*\//, '')),
+  ];
+  const hasDisk =
+    spec.volumes?.some(
+      ({ persistentVolumeClaim, hostPath }) => (persistentVolumeClaim ?? hostPath) !== undefined,
+    ) === true;
   return object.kind === 'Deployment' && !hasDisk && !names.some((name) => storeName.test(name));
 }

@@ -41,19 +41,38 @@ function findPatient(objects: readonly ApiObject[], ref: string): Patient | unde
   if (object === undefined) return undefined;
   const template = templateFields[object.kind] ?? [];
   const { metadata, spec } = valueAt(object, template) as PodTemplateSpec;
-  const neighbours = objects.filter((each) => each.metadata.namespace === object.metadata.namespace);
-  return spec && { ref, object, labels: metadata?.labels ?? {}, spec, specField: [...template, 'spec'], neighbours };
+  const neighbours = objects.filter(
+    (each) => each.metadata.namespace === object.metadata.namespace,
+  );
+  return (
+    spec && {
+      ref,
+      object,
+      labels: metadata?.labels ?? {},
+      spec,
+      specField: [...template, 'spec'],
+      neighbours,
+    }
+  );
 }
 
 /** Each repair sees the objects as the ones before it have left them. */
-export function propose(given: readonly ApiObject[], causes: readonly Cause[], drill: DrillName): Proposal {
+export function propose(
+  given: readonly ApiObject[],
+  causes: readonly Cause[],
+  drill: DrillName,
+): Proposal {
   const steps: Sentence[] = [];
   const edits: Edit[] = [];
   for (const cause of causes)
     for (const repair of repairs) {
       const patient = findPatient(applyEdits(given, edits), cause.workload);
       const more = patient === undefined ? [] : repair.propose(cause, patient, drill);
-      if (more.length > 0) steps.push({ key: `repair.${repair.name}`, params: { workload: cause.params['workload'] ?? '' } });
+      if (more.length > 0)
+        steps.push({
+          key: `repair.${repair.name}`,
+          params: { workload: cause.params['workload'] ?? '' },
+        });
       edits.push(...more);
     }
   return { steps, edits };

@@ -1,4 +1,5 @@
-// Brings the application up on a new stage, and gives it visitors. What does not work even then is reported, and left out of the drills.
+// Brings the application up on a new stage, and gives it visitors. What does not work even then is
+// reported, and left out of the drills.
 import { parseStandInAnnotations } from '#api/core/stand-in-annotations.ts';
 import type { Deployment } from '#api/generated/apps-v1.ts';
 import type { Service } from '#api/generated/core-v1.ts';
@@ -40,8 +41,10 @@ export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): P
   const stage = new Stage(open, { ...subject.settings, seed });
   stage.recorded.advance(openingMs('default'));
   // Without its driver, a new EKS cluster gives no claim a disk.
-  if (subject.settings.preset === 'eks') stage.run('aws eks create-addon --addon-name aws-ebs-csi-driver');
-  for (const [machine, files] of Object.entries(subject.volumes ?? {})) stage.do({ do: 'restore-files', machine, files: [...files] });
+  if (subject.settings.preset === 'eks')
+    stage.run('aws eks create-addon --addon-name aws-ebs-csi-driver');
+  for (const [machine, files] of Object.entries(subject.volumes ?? {}))
+    stage.do({ do: 'restore-files', machine, files: [...files] });
   const objects = assume(subject, assumptions);
   const definitions = objects.filter(({ kind }) => kind === 'CustomResourceDefinition');
   const applyAll = (): Line => {
@@ -49,8 +52,12 @@ export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): P
       'application.yaml',
       objects.filter((object) => !definitions.includes(object)),
     );
-    // kubectl's own manager would rewrite the annotation that tells a later `kubectl apply` what to remove.
-    return stage.run(`kubectl apply ${subject.isCopy ? '--server-side --force-conflicts --field-manager=copy ' : ''}-f ${file.name}`, file);
+    // kubectl's own manager would rewrite the annotation that tells a later `kubectl apply` what to
+    // remove.
+    return stage.run(
+      `kubectl apply ${subject.isCopy ? '--server-side --force-conflicts --field-manager=copy ' : ''}-f ${file.name}`,
+      file,
+    );
   };
   if (definitions.length > 0)
     stage.run(
@@ -65,7 +72,11 @@ export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): P
     stage.settle();
     applied = applyAll();
   }
-  stage.untilOrStuck(() => stage.workloads.every((workload) => stage.isWhole(workload) && !awaitsAutoscaler(stage.app, workload)));
+  stage.untilOrStuck(() =>
+    stage.workloads.every(
+      (workload) => stage.isWhole(workload) && !awaitsAutoscaler(stage.app, workload),
+    ),
+  );
   const refusal = applied.exitCode() === 0 ? undefined : applied.errors();
 
   stage.drilled = subject.workloads;
@@ -74,9 +85,16 @@ export function setUp(open: OpenWorld, { subject, assumptions, seed }: Setup): P
   stage.drilled = lasting.filter((workload) => !unwell.includes(workload)).map(({ ref }) => ref);
   // A pod without a readiness probe is ready before it listens.
   const mayListen = ({ uid }: Entry) => stage.witness.lives.get(uid)?.listeners.size !== 0;
-  const served = () => findServices(stage, subject).flatMap((service) => stage.app.selectedBy(service));
-  stage.until(() => served().every(({ spec, pods }) => spec.hostNetwork === true || pods.every(mayListen)), stage.patienceMs);
-  const troubles = [...unwell.map((workload) => explainUnwell(stage, workload)), ...invite(stage, subject, assumptions.ratePerSecond)];
+  const served = () =>
+    findServices(stage, subject).flatMap((service) => stage.app.selectedBy(service));
+  stage.until(
+    () => served().every(({ spec, pods }) => spec.hostNetwork === true || pods.every(mayListen)),
+    stage.patienceMs,
+  );
+  const troubles = [
+    ...unwell.map((workload) => explainUnwell(stage, workload)),
+    ...invite(stage, subject, assumptions.ratePerSecond),
+  ];
   return { stage, refusal, troubles };
 }
 
@@ -86,7 +104,9 @@ export const printFile = (name: string, objects: readonly ApiObject[]) => ({
 });
 
 const awaitsAutoscaler = (app: Application, workload: Workload): boolean =>
-  autoscalersOf(app, workload).some(({ object }) => wantedOf(workload) < (object.spec?.minReplicas ?? 1));
+  autoscalersOf(app, workload).some(
+    ({ object }) => wantedOf(workload) < (object.spec?.minReplicas ?? 1),
+  );
 
 /** Whether it is meant to keep running. */
 function isLasting(workload: Workload): boolean {
@@ -95,15 +115,25 @@ function isLasting(workload: Workload): boolean {
   return !/Job$/.test(kind) && wantedOf(workload) > 0;
 }
 
-/** The longest that a healthy pod may take to change, by its probes, its grace period and its annotations. */
+/**
+ * The longest that a healthy pod may take to change, by its probes, its grace period and its
+ * annotations.
+ */
 function findLongestPauseMs({ spec, object, template }: Workload): number {
-  const probes = spec.containers.flatMap(({ startupProbe, readinessProbe }) => [startupProbe ?? [], readinessProbe ?? []].flat());
+  const probes = spec.containers.flatMap(({ startupProbe, readinessProbe }) =>
+    [startupProbe ?? [], readinessProbe ?? []].flat(),
+  );
   const seconds = probes.map(
-    ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }) => initialDelaySeconds + periodSeconds * failureThreshold,
+    ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }) =>
+      initialDelaySeconds + periodSeconds * failureThreshold,
   );
   const { minReadySeconds = 0 } = (object as Deployment).spec ?? {};
-  const annotations = valueAt(object, [...template, 'metadata', 'annotations']) as Labels | undefined;
-  const startsMs = spec.containers.map((each) => parseStandInAnnotations(annotations, each).behaviour['listens-after'] ?? 0);
+  const annotations = valueAt(object, [...template, 'metadata', 'annotations']) as
+    | Labels
+    | undefined;
+  const startsMs = spec.containers.map(
+    (each) => parseStandInAnnotations(annotations, each).behaviour['listens-after'] ?? 0,
+  );
   return (
     1000 * (Math.max(spec.terminationGracePeriodSeconds ?? 0, ...seconds) + minReadySeconds) +
     Math.max(0, ...startsMs.filter(Number.isFinite))
@@ -112,27 +142,43 @@ function findLongestPauseMs({ spec, object, template }: Workload): number {
 
 function explainUnwell(stage: Stage, workload: Workload): Sentence {
   const [problem] = stage.problemsOf([workload.ref]);
-  return problem === undefined ? { key: 'trouble.not-ready', params: { workload: stage.nameOf(workload) } } : sentenceOf(problem);
+  return problem === undefined
+    ? { key: 'trouble.not-ready', params: { workload: stage.nameOf(workload) } }
+    : sentenceOf(problem);
 }
 
-const tcpPortsOf = ({ object }: Entry<Service>) => (object.spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP');
+const tcpPortsOf = ({ object }: Entry<Service>) =>
+  (object.spec?.ports ?? []).filter(({ protocol = 'TCP' }) => protocol === 'TCP');
 
 const isEntrance = ({ ref, object }: Entry<Service>, { entrances }: Subject): boolean =>
-  entrances.includes(ref) || object.spec?.type === 'LoadBalancer' || object.spec?.type === 'NodePort';
+  entrances.includes(ref) ||
+  object.spec?.type === 'LoadBalancer' ||
+  object.spec?.type === 'NodePort';
 
-/** The Services that can be visited. An entrance that selects no workload at all is among them, so that it is found out. */
+/**
+ * The Services that can be visited. An entrance that selects no workload at all is among them, so
+ * that it is found out.
+ */
 function findServices({ app, drilled }: Stage, subject: Subject): readonly Entry<Service>[] {
   const own = new Set(subject.objects.map(refOfObject));
   return app.catalog.list('Service').filter((service) => {
-    if (!own.has(service.ref) || tcpPortsOf(service).length === 0 || service.object.spec?.selector === undefined) return false;
+    if (
+      !own.has(service.ref) ||
+      tcpPortsOf(service).length === 0 ||
+      service.object.spec?.selector === undefined
+    )
+      return false;
     const selected = app.selectedBy(service);
-    return selected.length === 0 ? isEntrance(service, subject) : selected.some(({ ref }) => drilled.includes(ref));
+    return selected.length === 0
+      ? isEntrance(service, subject)
+      : selected.some(({ ref }) => drilled.includes(ref));
   });
 }
 
 /**
- * Sends visitors to the entrances. A Service that their requests do not reach gets visitors of its own, callers before their callees:
- * otherwise a call that only the program's code knows of would make a drill pass.
+ * Sends visitors to the entrances. A Service that their requests do not reach gets visitors of its
+ * own, callers before their callees: otherwise a call that only the program's code knows of would
+ * make a drill pass.
  */
 function invite(stage: Stage, subject: Subject, ratePerSecond: number): readonly Sentence[] {
   const troubles: Sentence[] = [];
@@ -146,12 +192,18 @@ function invite(stage: Stage, subject: Subject, ratePerSecond: number): readonly
   // kube-proxy may take a second to learn of the last pod.
   stage.wait(1500);
   let waiting = findServices(stage, subject);
-  for (let next = chooseNext(stage, subject, waiting); next.length > 0; next = chooseNext(stage, subject, waiting)) {
+  for (
+    let next = chooseNext(stage, subject, waiting);
+    next.length > 0;
+    next = chooseNext(stage, subject, waiting)
+  ) {
     for (const { calls } of stage.witness.lives.values()) calls.clear();
     const first = next.map((service) => visitorsOf(stage, service));
     knock(first);
     // A server that speaks no HTTP hangs up.
-    const all = first.map((each): Visitors => (errors.get(each.name) === 'EOF' ? { ...each, protocol: 'tcp' } : each));
+    const all = first.map((each): Visitors =>
+      errors.get(each.name) === 'EOF' ? { ...each, protocol: 'tcp' } : each,
+    );
     if (all.some(({ protocol }) => protocol !== undefined)) knock(all);
     for (const visitors of all) {
       const error = errors.get(visitors.name);
@@ -162,20 +214,31 @@ function invite(stage: Stage, subject: Subject, ratePerSecond: number): readonly
       }
     }
     stage.calls = followCalls(stage, (ratePerSecond * knockMs) / 1000 / 2);
-    waiting = waiting.filter((each) => !next.includes(each) && stage.app.selectedBy(each).some(({ ref }) => !stage.calls.has(ref)));
+    waiting = waiting.filter(
+      (each) =>
+        !next.includes(each) && stage.app.selectedBy(each).some(({ ref }) => !stage.calls.has(ref)),
+    );
   }
   return troubles;
 }
 
 /** The entrances; else one Service for each workload that no other waiting one names; else any. */
-function chooseNext({ app }: Stage, subject: Subject, waiting: readonly Entry<Service>[]): readonly Entry<Service>[] {
+function chooseNext(
+  { app }: Stage,
+  subject: Subject,
+  waiting: readonly Entry<Service>[],
+): readonly Entry<Service>[] {
   const entrances = waiting.filter((service) => isEntrance(service, subject));
   if (entrances.length > 0) return entrances;
   const ownerOf = (service: Entry<Service>) => app.selectedBy(service)[0]?.ref;
-  const named = waiting.flatMap((service) => app.selectedBy(service)).flatMap((workload) => app.callsOf(workload));
+  const named = waiting
+    .flatMap((service) => app.selectedBy(service))
+    .flatMap((workload) => app.callsOf(workload));
   const callees = new Set(named.map(({ service }) => service && ownerOf(service)));
   const plainFirst = waiting.toSorted((a, b) => Number(isHeadless(a)) - Number(isHeadless(b)));
-  const distinct = plainFirst.filter((service, at) => plainFirst.findIndex((other) => ownerOf(other) === ownerOf(service)) === at);
+  const distinct = plainFirst.filter(
+    (service, at) => plainFirst.findIndex((other) => ownerOf(other) === ownerOf(service)) === at,
+  );
   const callers = distinct.filter((service) => !callees.has(ownerOf(service)));
   return callers.length > 0 ? callers : distinct.slice(0, 1);
 }
@@ -185,16 +248,24 @@ const isHeadless = ({ object }: Entry<Service>): boolean => object.spec?.cluster
 function visitorsOf(stage: Stage, service: Entry<Service>): Visitors {
   const { namespace, name, object } = service;
   const ports = tcpPortsOf(service);
-  const routed = stage.app.catalog.list('Ingress', namespace).flatMap((ingress) => referencesOf(ingress.object));
+  const routed = stage.app.catalog
+    .list('Ingress', namespace)
+    .flatMap((ingress) => referencesOf(ingress.object));
   const wanted = routed.find(({ target }) => target === service.ref)?.beside.port;
   const isWanted = ({ port, name }: (typeof ports)[number]) =>
-    typeof wanted === 'object' && (wanted.number === port || (name !== undefined && wanted.name === name));
+    typeof wanted === 'object' &&
+    (wanted.number === port || (name !== undefined && wanted.name === name));
   const port = ports.find(isWanted) ?? ports[0];
   let address = object.spec?.clusterIP;
   if (isHeadless(service)) {
     // Nobody outside can reach a headless Service, so its pods get a second one.
     const metadata = { namespace, name: `${name.slice(0, 54)}-visitors` };
-    const twin = { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: object.spec?.selector, ports: [port] } };
+    const twin = {
+      apiVersion: 'v1',
+      kind: 'Service',
+      metadata,
+      spec: { selector: object.spec?.selector, ports: [port] },
+    };
     stage.run('kubectl apply -f visitors.yaml && sleep 2', printFile('visitors.yaml', [twin]));
     address = stage.app.catalog.get('Service', namespace, metadata.name)?.object.spec?.clusterIP;
   }
@@ -208,29 +279,50 @@ function explainRefusal(stage: Stage, { name, service }: Visitors, error: string
     const entry = app.catalog.find(ref);
     const behind = entry?.kind === 'Service' ? app.selectedBy(entry as Entry<Service>) : [];
     for (const workload of behind)
-      for (const each of [workload, ...app.callsOf(workload).map((call) => call.service)]) reached.add(each?.ref ?? ref);
+      for (const each of [workload, ...app.callsOf(workload).map((call) => call.service)])
+        reached.add(each?.ref ?? ref);
   }
   const problem = stage.problemsOf([...reached]).find(({ level }) => level === 'broken');
-  return problem === undefined ? { key: 'trouble.requests', params: { service: name, error } } : sentenceOf(problem);
+  return problem === undefined
+    ? { key: 'trouble.requests', params: { service: name, error } }
+    : sentenceOf(problem);
 }
 
 /** The Service that a program in `namespace` means by `db`, `db.shop` or `db-0.db.shop.svc`. */
-export function findService({ catalog }: Application, host: string, namespace: string): Entry<Service> | undefined {
+export function findService(
+  { catalog }: Application,
+  host: string,
+  namespace: string,
+): Entry<Service> | undefined {
   const labels = host.split('.');
   const at = Math.max(0, labels.indexOf('svc') - 2);
-  return catalog.get('Service', labels[at + 1] ?? namespace, labels[at] ?? '') ?? catalog.get('Service', namespace, labels[1] ?? '');
+  return (
+    catalog.get('Service', labels[at + 1] ?? namespace, labels[at] ?? '') ??
+    catalog.get('Service', namespace, labels[1] ?? '')
+  );
 }
 
-/** For each workload that visitors reach, the Services that it has called at least `least` times. Rarer calls are not for a visitor. */
-function followCalls({ app, witness, visitors }: Stage, least: number): ReadonlyMap<Ref, readonly Ref[]> {
+/**
+ * For each workload that visitors reach, the Services that it has called at least `least` times.
+ * Rarer calls are not for a visitor.
+ */
+function followCalls(
+  { app, witness, visitors }: Stage,
+  least: number,
+): ReadonlyMap<Ref, readonly Ref[]> {
   const calls = new Map<Ref, readonly Ref[]>();
-  const services = new Set(visitors.map(({ service }) => app.catalog.find(service) as Entry<Service>));
+  const services = new Set(
+    visitors.map(({ service }) => app.catalog.find(service) as Entry<Service>),
+  );
   for (const service of services)
     for (const { ref, namespace, pods } of app.selectedBy(service)) {
       const counts = new Map<string, number>();
       for (const { uid } of pods)
-        for (const [host, count] of witness.lives.get(uid)?.calls ?? []) counts.set(host, (counts.get(host) ?? 0) + count);
-      const callees = [...counts].flatMap(([host, count]) => (count < least ? [] : (findService(app, host, namespace) ?? [])));
+        for (const [host, count] of witness.lives.get(uid)?.calls ?? [])
+          counts.set(host, (counts.get(host) ?? 0) + count);
+      const callees = [...counts].flatMap(([host, count]) =>
+        count < least ? [] : (findService(app, host, namespace) ?? []),
+      );
       calls.set(
         ref,
         callees.map((callee) => callee.ref),

@@ -1,8 +1,15 @@
-// One copy of the cluster, and the verbs in which a drill is written. Everything that is done here is recorded, so the page can replay it.
+// One copy of the cluster, and the verbs in which a drill is written. Everything that is done here
+// is recorded, so the page can replay it.
 import type { Command, HomeFile } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { hasEnded, isAlive, isReady, type Application, type Workload } from '#scene/apps/application.ts';
+import {
+  hasEnded,
+  isAlive,
+  isReady,
+  type Application,
+  type Workload,
+} from '#scene/apps/application.ts';
 import { healthOf } from '#scene/apps/cards.ts';
 import type { Entry, Ref } from '#scene/apps/catalog.ts';
 import { findProblems } from '#scene/apps/find-problems.ts';
@@ -68,11 +75,15 @@ export class Stage {
   }
   /** The nodes that are no masters. */
   get workers(): readonly Entry<Node>[] {
-    return this.app.catalog.list('Node').filter(({ name }) => !this.machinesOf('master').includes(name));
+    return this.app.catalog
+      .list('Node')
+      .filter(({ name }) => !this.machinesOf('master').includes(name));
   }
 
   machinesOf(role: MachineRecord['role']): readonly string[] {
-    return this.recorded.opened.machines.filter((machine) => machine.role === role).map(({ name }) => name);
+    return this.recorded.opened.machines
+      .filter((machine) => machine.role === role)
+      .map(({ name }) => name);
   }
   isOn(node: string | undefined): boolean {
     return this.recorded.world.machines.some(({ name, on }) => name === node && on);
@@ -82,19 +93,28 @@ export class Stage {
   }
   /** The drilled pods on these nodes. */
   podsOn(nodes: readonly string[]): readonly Entry<Pod>[] {
-    return this.workloads.flatMap(({ pods }) => pods.filter((pod) => isAlive(pod) && nodes.includes(pod.object.spec.nodeName ?? '')));
+    return this.workloads.flatMap(({ pods }) =>
+      pods.filter((pod) => isAlive(pod) && nodes.includes(pod.object.spec.nodeName ?? '')),
+    );
   }
   /** A workload's name, with its namespace if the application has several. */
   nameOf({ namespace, name }: Pick<Entry, 'namespace' | 'name'>): string {
-    return this.drilled.every((ref) => ref.split('/')[1] === namespace) ? name : `${namespace}/${name}`;
+    return this.drilled.every((ref) => ref.split('/')[1] === namespace)
+      ? name
+      : `${namespace}/${name}`;
   }
 
-  /** The pods that Kubernetes calls ready, and that really run. Where a workload's pods listen at all, these do. */
+  /**
+   * The pods that Kubernetes calls ready, and that really run. Where a workload's pods listen at
+   * all, these do.
+   */
   serving({ ref, spec, pods }: Workload): readonly Entry<Pod>[] {
     const mustListen = this.calls.has(ref) && spec.hostNetwork !== true;
     return pods.filter(
       (pod) =>
-        isReady(pod) && this.isOn(pod.object.spec.nodeName) && (!mustListen || this.witness.lives.get(pod.uid)?.listeners.size !== 0),
+        isReady(pod) &&
+        this.isOn(pod.object.spec.nodeName) &&
+        (!mustListen || this.witness.lives.get(pod.uid)?.listeners.size !== 0),
     );
   }
   /** Whether it has all its pods, in the present version, and no others. */
@@ -102,12 +122,16 @@ export class Stage {
     const { health } = healthOf(this.app, workload);
     if (/Job$/.test(workload.kind)) return health !== 'running';
     const present = workload.pods.filter((pod) => !hasEnded(pod));
-    return ['ready', 'stopped', 'done'].includes(health) && this.serving(workload).length === present.length;
+    return (
+      ['ready', 'stopped', 'done'].includes(health) &&
+      this.serving(workload).length === present.length
+    );
   }
   /** What keeps these objects from working, in the words of the page's list of problems. */
   problemsOf(refs: readonly Ref[]): readonly Problem[] {
     return findProblems(this.witness.examine(this.nowMs)).filter(
-      ({ level, object, affects }) => level !== 'note' && [object, ...affects].some((ref) => refs.includes(ref)),
+      ({ level, object, affects }) =>
+        level !== 'note' && [object, ...affects].some((ref) => refs.includes(ref)),
     );
   }
 
@@ -123,7 +147,10 @@ export class Stage {
     let printed = '';
     return {
       exitCode: () => this.witness.exitCodes[index],
-      errors: () => (printed += terminals.take().reduce((all, { kind, text }) => (kind === 'stderr' ? all + text : all), '')),
+      errors: () =>
+        (printed += terminals
+          .take()
+          .reduce((all, { kind, text }) => (kind === 'stderr' ? all + text : all), '')),
     };
   }
   /** Runs a line to its end. */
@@ -134,7 +161,13 @@ export class Stage {
   }
   /** Starts these visitors, or changes their rate. */
   send({ name, target, protocol }: Visitors, ratePerSecond: number): void {
-    this.do({ do: 'traffic', name, target, ratePerSecond, ...(protocol === undefined ? {} : { protocol }) });
+    this.do({
+      do: 'traffic',
+      name,
+      target,
+      ratePerSecond,
+      ...(protocol === undefined ? {} : { protocol }),
+    });
   }
 
   wait(durationMs: number): void {
@@ -150,21 +183,29 @@ export class Stage {
     }
     return false;
   }
-  /** Lets time pass until `isTime` holds. False if the drilled pods have stopped changing before. */
+  /**
+   * Lets time pass until `isTime` holds. False if the drilled pods have stopped changing before.
+   */
   untilOrStuck(isTime: () => boolean): boolean {
     let last = { pods: '', atMs: this.nowMs };
     const isStuck = (): boolean => {
-      const pods = this.workloads.flatMap((each) => each.pods.map((pod) => `${pod.uid} ${isAlive(pod)} ${isReady(pod)}`)).join();
+      const pods = this.workloads
+        .flatMap((each) => each.pods.map((pod) => `${pod.uid} ${isAlive(pod)} ${isReady(pod)}`))
+        .join();
       if (pods !== last.pods) last = { pods, atMs: this.nowMs };
       return this.nowMs - last.atMs > this.patienceMs;
     };
     this.until(() => isTime() || isStuck(), longestWaitMs);
     return isTime();
   }
-  /** Waits until every workload is whole again and requests are answered, or nothing changes any more. Returns how long the first took. */
+  /**
+   * Waits until every workload is whole again and requests are answered, or nothing changes any
+   * more. Returns how long the first took.
+   */
   settle(): number | undefined {
     const startMs = this.nowMs;
-    if (!this.untilOrStuck(() => this.workloads.every((workload) => this.isWhole(workload)))) return undefined;
+    if (!this.untilOrStuck(() => this.workloads.every((workload) => this.isWhole(workload))))
+      return undefined;
     const tookMs = this.nowMs - startMs;
     // A request that has just begun may still fail.
     this.wait(1500);

@@ -1,4 +1,5 @@
-// What is drilled: an application's objects, and the cluster that they are applied to. Plain data, so it can be sent to a worker.
+// What is drilled: an application's objects, and the cluster that they are applied to. Plain data,
+// so it can be sent to a worker.
 import type { Run } from '#actions/run.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { SavedFile } from '#kernel/world.ts';
@@ -20,9 +21,11 @@ export interface Subject {
   readonly volumes?: Readonly<Record<string, readonly SavedFile[]>>;
 }
 
-export const refOfObject = ({ kind, metadata }: ApiObject): Ref => refOf(kind, metadata.namespace ?? '', metadata.name);
+export const refOfObject = ({ kind, metadata }: ApiObject): Ref =>
+  refOf(kind, metadata.namespace ?? '', metadata.name);
 
-export const isWorkload = ({ kind, apiVersion }: ApiObject): boolean => Object.hasOwn(templateFields, kind) && !apiVersion.includes('.');
+export const isWorkload = ({ kind, apiVersion }: ApiObject): boolean =>
+  Object.hasOwn(templateFields, kind) && !apiVersion.includes('.');
 
 /** The Services to which Ingresses and routes lead. */
 export const findRouted = (objects: readonly ApiObject[]): readonly Ref[] =>
@@ -34,6 +37,14 @@ export const findRouted = (objects: readonly ApiObject[]): readonly Ref[] =>
 /** A copy of `whole` with `value` at `field`. Missing objects on the way are created. */
 export function withValue<T>(whole: T, [step, ...rest]: Field, value: unknown): T {
   if (step === undefined) return value as T;
-  if (Array.isArray(whole)) return whole.with(Number(step), withValue(whole[Number(step)], rest, value)) as T;
-  return { ...whole, [step]: withValue((whole as Readonly<Record<string, unknown>> | undefined)?.[step], rest, value) };
+  if (Array.isArray(whole))
+    return whole.with(Number(step), withValue(whole[Number(step)], rest, value)) as T;
+  return {
+    ...whole,
+    [step]: withValue(
+      (whole as Readonly<Record<string, unknown>> | undefined)?.[step],
+      rest,
+      value,
+    ),
+  };
 }

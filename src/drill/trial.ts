@@ -1,4 +1,5 @@
-// The work of one worker: it sets the application up on a new cluster, and runs one drill there. Page and command line both use it.
+// The work of one worker: it sets the application up on a new cluster, and runs one drill there.
+// Page and command line both use it.
 import type { ApiObject } from '#api/meta/object.ts';
 import { parseRef, type Ref } from '#scene/apps/catalog.ts';
 import { sameData } from '#scene/diff.ts';
@@ -32,7 +33,12 @@ export interface Survey extends Pick<Prepared, 'refusal' | 'troubles'> {
 export type Job =
   | { readonly job: 'survey'; readonly setup: Setup }
   /** If the target is a node without a pod of `aim`, a node with one is struck instead. */
-  | { readonly job: 'drill'; readonly setup: Setup; readonly case: Case; readonly aim?: Ref | undefined }
+  | {
+      readonly job: 'drill';
+      readonly setup: Setup;
+      readonly case: Case;
+      readonly aim?: Ref | undefined;
+    }
   | { readonly job: 'forecast'; readonly setup: Setup; readonly edit: readonly ApiObject[] };
 
 export interface Trial {
@@ -52,27 +58,39 @@ export class Trials {
 
   run(job: Job): Trial {
     const { setup } = job;
-    const prepared = this.spare !== undefined && sameData(this.spare.setup, setup) ? this.spare.prepared : setUp(this.open, setup);
+    const prepared =
+      this.spare !== undefined && sameData(this.spare.setup, setup)
+        ? this.spare.prepared
+        : setUp(this.open, setup);
     this.spare = job.job === 'survey' ? { setup, prepared } : undefined;
     const { stage } = prepared;
     const survey = describe(prepared);
     if (job.job === 'survey') return { survey };
-    if (job.job === 'forecast') return { survey, outcome: observe(stage, () => applyEdit(stage, job.edit, setup)) };
+    if (job.job === 'forecast')
+      return { survey, outcome: observe(stage, () => applyEdit(stage, job.edit, setup)) };
     const drill = drills[job.case.drill];
-    const target = drill.strikesNodes === true ? aimAt(stage, job.case.target.id, job.aim) : job.case.target.id;
-    if (drill.strikesNodes !== true && !drill.targets(stage).some(({ id }) => id === target)) return { survey };
-    return { survey, outcome: observe(stage, () => drill.perform(stage, target, setup.assumptions)) };
+    const target =
+      drill.strikesNodes === true ? aimAt(stage, job.case.target.id, job.aim) : job.case.target.id;
+    if (drill.strikesNodes !== true && !drill.targets(stage).some(({ id }) => id === target))
+      return { survey };
+    return {
+      survey,
+      outcome: observe(stage, () => drill.perform(stage, target, setup.assumptions)),
+    };
   }
 }
 
 function aimAt(stage: Stage, node: string, aim: Ref | undefined): string {
-  const nodes = stage.workload(aim ?? '')?.pods.flatMap(({ object }) => object.spec.nodeName ?? []) ?? [];
+  const nodes =
+    stage.workload(aim ?? '')?.pods.flatMap(({ object }) => object.spec.nodeName ?? []) ?? [];
   return nodes.includes(node) ? node : (nodes[0] ?? node);
 }
 
 function describe({ stage, refusal, troubles }: Prepared): Survey {
   const casesOf = (drill: DrillName) =>
-    drills[drill].targets(stage).map((target) => ({ drill, target, dependsOnLuck: drills[drill].dependsOnLuck }));
+    drills[drill]
+      .targets(stage)
+      .map((target) => ({ drill, target, dependsOnLuck: drills[drill].dependsOnLuck }));
   const hostOf = (service: Ref, from: string): string => {
     const { namespace, name } = parseRef(service);
     return namespace === from ? name : `${name}.${namespace}`;
@@ -86,7 +104,9 @@ function describe({ stage, refusal, troubles }: Prepared): Survey {
     visited: stage.visitors.map(({ name }) => name),
     calls: reached.map((workload) => ({
       caller: stage.nameOf(workload),
-      callees: (stage.calls.get(workload.ref) ?? []).map((service) => hostOf(service, workload.namespace)),
+      callees: (stage.calls.get(workload.ref) ?? []).map((service) =>
+        hostOf(service, workload.namespace),
+      ),
     })),
     unvisited: unvisited.map((workload) => stage.nameOf(workload)),
     workers: stage.workers.length,
@@ -136,14 +156,21 @@ function observe(stage: Stage, perform: () => Ending): Outcome {
 
   const seconds = Array.from({ length: Math.floor((stage.nowMs - startMs) / 1000) + 1 }, () => 0);
   for (const second of lostAt) seconds[second] = (seconds[second] ?? 0) + 1;
-  const lasts = ({ lastLostMs, lastDownMs }: Tally): boolean => lastDownMs === stage.nowMs || stage.nowMs - lastLostMs < lastingMs;
-  // Where visitors would notice, a passing outage counts only beside their losses: a pod that is about to stop may still serve them.
+  const lasts = ({ lastLostMs, lastDownMs }: Tally): boolean =>
+    lastDownMs === stage.nowMs || stage.nowMs - lastLostMs < lastingMs;
+  // Where visitors would notice, a passing outage counts only beside their losses: a pod that is
+  // about to stop may still serve them.
   const hasLosses = [...tallies.values()].some(({ cause, lost }) => cause.isAvoidable && lost > 0);
   const noticed = [...tallies.values()].filter(
     (each) => each.lost > 0 || lasts(each) || hasLosses || !stage.calls.has(each.cause.workload),
   );
   const findings = noticed
-    .map((each): Finding => ({ ...each.cause, lost: each.lost, downMs: each.downMs, lasts: lasts(each) }))
+    .map((each): Finding => ({
+      ...each.cause,
+      lost: each.lost,
+      downMs: each.downMs,
+      lasts: lasts(each),
+    }))
     .sort((a, b) => weigh(b) - weigh(a));
   const lastMs = Math.max(startMs, stage.lastLostMs, ...noticed.map((each) => each.lastDownMs));
   return {

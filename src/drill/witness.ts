@@ -1,5 +1,6 @@
-// Reads a drill's trace: the stored objects, the life of each pod, who calls whom, and for each lost request the call that failed first.
-// It keeps no scene, which would double the time of a drill.
+// Reads a drill's trace: the stored objects, the life of each pod, who calls whom, and for each
+// lost request the call that failed first. It keeps no scene, which would double the time of a
+// drill.
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import { Application } from '#scene/apps/application.ts';
@@ -30,7 +31,9 @@ export interface Clue {
   /** Of a connection that failed: the address that was dialed, and the pod that it led to. */
   readonly address?: string;
   readonly pod?: PodLife | undefined;
-  /** Of a call that failed otherwise: the host as its caller names it, and the caller's namespace. */
+  /**
+   * Of a call that failed otherwise: the host as its caller names it, and the caller's namespace.
+   */
   readonly host?: string;
   readonly namespace?: string | undefined;
   readonly reason: string;
@@ -61,7 +64,10 @@ export class Witness {
   private readonly observations = new Observations();
   private readonly byAddress = new Map<string, PodLife>();
   private readonly byProcess = new Map<string, PodLife>();
-  /** An event inherits the clue of its cause, so a visitor's failure finds the failure that led to it. */
+  /**
+   * An event inherits the clue of its cause, so a visitor's failure finds the failure that led to
+   * it.
+   */
   private readonly clues = new Map<EventId, Clue>();
   private latest: Application | undefined;
 
@@ -71,12 +77,20 @@ export class Witness {
 
   /** The stored objects. It is the same instance until one of them changes. */
   applicationAt(nowMs: number): Application {
-    return (this.latest ??= new Application(catalogAt(this.keys, nowMs, this.epochMs), nothingObserved, this.epochMs + nowMs));
+    return (this.latest ??= new Application(
+      catalogAt(this.keys, nowMs, this.epochMs),
+      nothingObserved,
+      this.epochMs + nowMs,
+    ));
   }
 
   /** The same with the latest events and observations, for the rules that find problems. */
   examine(nowMs: number): Application {
-    return new Application(catalogAt(this.keys, nowMs, this.epochMs), this.observations.at(nowMs), this.epochMs + nowMs);
+    return new Application(
+      catalogAt(this.keys, nowMs, this.epochMs),
+      this.observations.at(nowMs),
+      this.epochMs + nowMs,
+    );
   }
 
   forgetClues(nowMs: number): void {
@@ -99,15 +113,27 @@ export class Witness {
         }
         return;
       case 'net.failed': {
-        const backend = data.path.flatMap(({ what }) => /DNAT \S+ -> (\S+)/.exec(what)?.[1] ?? []).at(-1) ?? data.remote;
-        this.clues.set(id, { atMs, address: data.remote, pod: this.byAddress.get(backend.replace(/:\d+$/, '')), reason: data.code });
+        const backend =
+          data.path.flatMap(({ what }) => /DNAT \S+ -> (\S+)/.exec(what)?.[1] ?? []).at(-1) ??
+          data.remote;
+        this.clues.set(id, {
+          atMs,
+          address: data.remote,
+          pod: this.byAddress.get(backend.replace(/:\d+$/, '')),
+          reason: data.code,
+        });
         return;
       }
       case 'workload.called': {
         const caller = this.byProcess.get(`${machine}/${process}`);
         caller?.calls.set(data.host, (caller.calls.get(data.host) ?? 0) + 1);
         if (data.reason !== undefined && clue === undefined)
-          this.clues.set(id, { atMs, host: data.host, namespace: caller?.namespace, reason: data.reason });
+          this.clues.set(id, {
+            atMs,
+            host: data.host,
+            namespace: caller?.namespace,
+            reason: data.reason,
+          });
         return;
       }
       case 'traffic.failed':
@@ -159,9 +185,14 @@ export class Witness {
         this.lives.get(data.podUid)?.pids.set(data.name, data.pid);
         return this.update(data.podUid, { startedMs: atMs });
       case 'containerd.exited':
-        return this.update(data.podUid, { exitedMs: atMs, ...(data.reason === 'OOMKilled' ? { killed: { by: 'memory', atMs } } : {}) });
+        return this.update(data.podUid, {
+          exitedMs: atMs,
+          ...(data.reason === 'OOMKilled' ? { killed: { by: 'memory', atMs } } : {}),
+        });
       case 'kubelet.container-killing': {
-        const by = (['liveness', 'startup'] as const).find((probe) => data.message.includes(`failed ${probe} probe`));
+        const by = (['liveness', 'startup'] as const).find((probe) =>
+          data.message.includes(`failed ${probe} probe`),
+        );
         if (by !== undefined) this.update(data.uid, { killed: { by, atMs } });
         return;
       }

@@ -7,16 +7,23 @@ export interface Account {
   readonly extra: string;
 }
 
-/** The id that a number or a name stands for. Images list only some of their accounts, so any other name is the first ordinary user. */
+/**
+ * The id that a number or a name stands for. Images list only some of their accounts, so any other
+ * name is the first ordinary user.
+ */
 export function idOf(word: string, accountsText: string | undefined): number {
   if (/^\d+$/.test(word)) return Number(word);
-  return word === 'root' ? 0 : (parseAccounts(accountsText).find(({ name }) => name === word)?.id ?? 1000);
+  return word === 'root'
+    ? 0
+    : (parseAccounts(accountsText).find(({ name }) => name === word)?.id ?? 1000);
 }
 
 export function parseAccounts(text = ''): readonly Account[] {
-  return [...text.matchAll(/^([^:\n]+):[^:\n]*:(\d+):([^:\n]*)/gm)].map(([, name = '', id, extra = '']) => ({
-    name,
-    id: Number(id),
-    extra,
-  }));
+  return [...text.matchAll(/^([^:\n]+):[^:\n]*:(\d+):([^:\n]*)/gm)].map(
+    ([, name = '', id, extra = '']) => ({
+      name,
+      id: Number(id),
+      extra,
+    }),
+  );
 }

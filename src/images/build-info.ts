@@ -46,7 +46,10 @@ export function buildFamily(version: string): Family {
     minor,
     platform,
   };
-  return family('gauge', 'kubernetes_build_info', '[BETA] Always 1; the labels say of which version this is and how it was built.', [
-    { labels, value: 1 },
-  ]);
+  return family(
+    'gauge',
+    'kubernetes_build_info',
+    '[BETA] Always 1; the labels say of which version this is and how it was built.',
+    [{ labels, value: 1 }],
+  );
 }

@@ -7,7 +7,11 @@ import { serveHttp } from '#wire/http-server.ts';
 import { issueCertificate } from '#wire/tls-handshake.ts';
 import type { KeyPair, TlsIdentity } from '#wire/tls.ts';
 
-export type Answer = (request: HttpRequest, remote: string, port: number) => HttpResponse | Task<HttpResponse>;
+export type Answer = (
+  request: HttpRequest,
+  remote: string,
+  port: number,
+) => HttpResponse | Task<HttpResponse>;
 
 export interface AppPort {
   readonly port: number;
@@ -23,7 +27,10 @@ export interface AppPort {
 
 type Log = (request: HttpRequest, response: HttpResponse, remote: string) => void;
 
-/** Serves on every port until SIGTERM, then finishes open requests. Returns the exit code. `work` runs before each response. */
+/**
+ * Serves on every port until SIGTERM, then finishes open requests. Returns the exit code. `work`
+ * runs before each response.
+ */
 export function* serveApp(
   host: Host,
   ports: readonly (number | AppPort)[],
@@ -38,7 +45,10 @@ export function* serveApp(
   return 0;
 }
 
-/** Starts to serve on every port, until `stopping` is set. If a port is taken, it says so and returns false. */
+/**
+ * Starts to serve on every port, until `stopping` is set. If a port is taken, it says so and
+ * returns false.
+ */
 export function openPorts(
   host: Host,
   ports: readonly (number | AppPort)[],
@@ -48,7 +58,13 @@ export function openPorts(
   work?: () => Task<void>,
 ): boolean {
   for (const each of ports) {
-    const { port, ip = '', isSecure, isOptional, tls: given }: AppPort = typeof each === 'number' ? { port: each } : each;
+    const {
+      port,
+      ip = '',
+      isSecure,
+      isOptional,
+      tls: given,
+    }: AppPort = typeof each === 'number' ? { port: each } : each;
     const tls = given ?? (isSecure === true ? { own: signOwnCertificate(host) } : undefined);
     try {
       const listener = host.network.listen(`${ip}:${port}`, { family: 'data' });

@@ -8,7 +8,10 @@ export interface ImageContent {
   readonly args: readonly string[];
   /** No entry point: a pod's args are the whole command. */
   readonly commandOnly?: boolean;
-  /** The entry point is a script that runs its arguments as a command; those that begin with a hyphen go to `program`. */
+  /**
+   * The entry point is a script that runs its arguments as a command; those that begin with a
+   * hyphen go to `program`.
+   */
   readonly wrapped?: boolean;
   /** With `wrapped`: so do those that begin with no known command. */
   readonly takesOperands?: boolean;
@@ -18,7 +21,10 @@ export interface ImageContent {
   readonly onlyProgram?: string;
   /** The server that `image-server` simulates. */
   readonly server?: ServerDescription;
-  /** The image is unknown: every program that the pod runs is assumed to exist, and a stand-in replaces it. */
+  /**
+   * The image is unknown: every program that the pod runs is assumed to exist, and a stand-in
+   * replaces it.
+   */
   readonly isStandIn?: boolean;
   readonly env?: Readonly<Record<string, string>>;
   /** Its Dockerfile's EXPOSE. A stand-in listens there. */
@@ -68,19 +74,28 @@ export function contentOf(image: KnownImage, tag: string, digest: string): Image
   if (image.commandOnly === true) content.commandOnly = true;
   if (image.wrapped === true) content.wrapped = true;
   if (image.takesOperands === true) content.takesOperands = true;
-  if (image.startScript !== undefined) Object.assign(content, { program: 'bash', args: [image.startScript], commandOnly: true });
+  if (image.startScript !== undefined)
+    Object.assign(content, { program: 'bash', args: [image.startScript], commandOnly: true });
   if (Object.keys(held).length > 0) content.programs = held;
   if (image.server !== undefined) content.server = image.server;
   if (Object.keys(env).length > 0) content.env = env;
   if (image.user !== undefined) content.user = `${image.user}`;
-  const entryPoint = image.wrapped === true ? { '/usr/local/bin/docker-entrypoint.sh': '#!/bin/sh\nexec "$@"\n' } : {};
+  const entryPoint =
+    image.wrapped === true
+      ? { '/usr/local/bin/docker-entrypoint.sh': '#!/bin/sh\nexec "$@"\n' }
+      : {};
   const files = { ...systemFiles(image.repository, tag), ...entryPoint, ...image.files };
   if (Object.keys(files).length > 0) content.files = files;
   return content;
 }
 
-/** Content for an unknown image. The layers derive from the digest, so they are the same on every node and in every run. */
-export function inventContent(digest: string): ImageContent & { readonly layers: readonly Layer[] } {
+/**
+ * Content for an unknown image. The layers derive from the digest, so they are the same on every
+ * node and in every run.
+ */
+export function inventContent(
+  digest: string,
+): ImageContent & { readonly layers: readonly Layer[] } {
   const digits = [...digest.slice(-16)].map((digit) => parseInt(digit, 16));
   const layers = Array.from({ length: 3 + ((digits[0] as number) % 5) }, (_, at) => {
     const size = ((digits[at + 1] as number) * 16 + (digits[at + 2] as number)) / 255;

@@ -1,4 +1,5 @@
-// Passes a container's processes the image's programs and, for an unknown image, the expected behaviour.
+// Passes a container's processes the image's programs and, for an unknown image, the expected
+// behaviour.
 import type { ExpectedProgram } from '#wire/cri.ts';
 import { type ImageContent, imageProgram, standIn } from './image-content.ts';
 import type { ServerDescription } from './known/known-image.ts';
@@ -19,7 +20,10 @@ export interface ImageFacts {
   readonly servers?: readonly string[];
 }
 
-/** Variables of the simulation's own begin with this; programs that print their environment leave them out. */
+/**
+ * Variables of the simulation's own begin with this; programs that print their environment leave
+ * them out.
+ */
 export const ownPrefix = 'TERRARIUM_';
 export const imageVariable = 'TERRARIUM_IMAGE';
 
@@ -39,9 +43,18 @@ function isImageProgram(name: string): boolean {
   return imagePrograms.has(name);
 }
 
-/** The simulated program for `name` in an image; undefined when the image has none of that name but may hold an ordinary tool. */
-export function findImageProgram(image: Pick<ImageContent, 'programs' | 'isStandIn'>, name: string): string | undefined {
-  const own = image.programs !== undefined && Object.hasOwn(image.programs, name) ? image.programs[name] : undefined;
+/**
+ * The simulated program for `name` in an image; undefined when the image has none of that name but
+ * may hold an ordinary tool.
+ */
+export function findImageProgram(
+  image: Pick<ImageContent, 'programs' | 'isStandIn'>,
+  name: string,
+): string | undefined {
+  const own =
+    image.programs !== undefined && Object.hasOwn(image.programs, name)
+      ? image.programs[name]
+      : undefined;
   if (own !== undefined || image.isStandIn !== true) return own;
   return isImageProgram(name) ? imageProgram(name) : standIn;
 }

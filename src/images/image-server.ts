@@ -1,4 +1,5 @@
-// Simulates the server that an image describes (see known/known-image.ts): its log at the start, its ports, its answers.
+// Simulates the server that an image describes (see known/known-image.ts): its log at the start,
+// its ports, its answers.
 import { formatTime } from '#api/meta/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -22,25 +23,42 @@ export const imageServer: Program = {
       return 1;
     }
     const flagged = findAddressesInFlags(args, host.env);
-    const addresses = flagged.length > 0 && server.ports !== undefined ? flagged : (server.ports ?? []).map((port) => ({ port }));
+    const addresses =
+      flagged.length > 0 && server.ports !== undefined
+        ? flagged
+        : (server.ports ?? []).map((port) => ({ port }));
     const ports = addresses.map(({ port }) => port);
     const known = { ...values, ports: ports.join(', '), port: `${ports[0] ?? ''}` };
     host.usage.memoryBytes = 32 * 1024 * 1024;
     for (const line of server.log ?? []) host.output.write(`${fill(host, line, known)}\n`);
     if (server.exitCode !== undefined) return server.exitCode;
-    const isConfigured = server.isConfigurable === true && (args.length > 0 || host.disk.mountPoints.some(isVolume));
+    const isConfigured =
+      server.isConfigurable === true && (args.length > 0 || host.disk.mountPoints.some(isVolume));
     const expected = isConfigured ? (facts?.expected?.ports ?? []) : [];
-    const more = expected.filter(({ port }) => !ports.includes(port)).map((each): AppPort => ({ ...each, isOptional: true }));
-    const own = addresses.map((each) => ({ ...expected.find(({ port }) => port === each.port), ...each }));
+    const more = expected
+      .filter(({ port }) => !ports.includes(port))
+      .map((each): AppPort => ({ ...each, isOptional: true }));
+    const own = addresses.map((each) => ({
+      ...expected.find(({ port }) => port === each.port),
+      ...each,
+    }));
     return yield* serve(host, server, [...own, ...more], known, isConfigured);
   },
 };
 
 /** Every container has some mounts. The others are the pod's volumes. */
 const isVolume = (path: string): boolean =>
-  !/^\/($|(dev|sys|proc)\/|etc\/(hosts|hostname|resolv\.conf)$|(var\/)?run\/secrets\/kubernetes\.io\/)/.test(path);
+  !/^\/($|(dev|sys|proc)\/|etc\/(hosts|hostname|resolv\.conf)$|(var\/)?run\/secrets\/kubernetes\.io\/)/.test(
+    path,
+  );
 
-function* serve(host: Host, server: ServerDescription, ports: readonly AppPort[], values: Values, passesProbes: boolean): Task<number> {
+function* serve(
+  host: Host,
+  server: ServerDescription,
+  ports: readonly AppPort[],
+  values: Values,
+  passesProbes: boolean,
+): Task<number> {
   const startedMs = host.clock.nowMs();
   let count = 0;
   const requestValues = (request: HttpRequest, remote: string, status: number): Values => ({
@@ -54,7 +72,10 @@ function* serve(host: Host, server: ServerDescription, ports: readonly AppPort[]
     count: `${count}`,
     uptime: `${Math.round((host.clock.nowMs() - startedMs) / 1000)}`,
     Headers: Object.entries({ host: '', ...request.headers })
-      .map(([name, value]) => `${name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}: ${value}`)
+      .map(
+        ([name, value]) =>
+          `${name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}: ${value}`,
+      )
       .join('\n'),
     'header-list': Object.entries(request.headers)
       .map(([name, value]) => `\t${name}=${value}`)
@@ -67,21 +88,31 @@ function* serve(host: Host, server: ServerDescription, ports: readonly AppPort[]
     (request, remote): HttpResponse => {
       count++;
       const isProbe = request.headers['user-agent']?.startsWith('kube-probe/') === true;
-      const page = findPage(server.pages ?? {}, request.path) ?? (passesProbes && isProbe ? 'OK' : undefined);
-      if (page === undefined) return { status: 404, headers: { 'content-type': 'text/plain' }, body: '404 page not found\n' };
+      const page =
+        findPage(server.pages ?? {}, request.path) ?? (passesProbes && isProbe ? 'OK' : undefined);
+      if (page === undefined)
+        return {
+          status: 404,
+          headers: { 'content-type': 'text/plain' },
+          body: '404 page not found\n',
+        };
       const body = fill(host, page, requestValues(request, remote, 200));
       return { status: 200, headers: { 'content-type': typeOf(body) }, body };
     },
     (request, response, remote) => {
       if (server.accessLog !== undefined)
-        host.output.write(`${fill(host, server.accessLog, requestValues(request, remote, response.status))}\n`);
+        host.output.write(
+          `${fill(host, server.accessLog, requestValues(request, remote, response.status))}\n`,
+        );
     },
   );
 }
 
 function findPage(pages: Readonly<Record<string, string>>, path: string): string | undefined {
   if (Object.hasOwn(pages, path)) return pages[path];
-  const key = Object.keys(pages).find((each) => each.endsWith('*') && path.startsWith(each.slice(0, -1)));
+  const key = Object.keys(pages).find(
+    (each) => each.endsWith('*') && path.startsWith(each.slice(0, -1)),
+  );
   return key === undefined ? undefined : pages[key];
 }
 
@@ -108,14 +139,22 @@ function valuesOf(host: Host, args: readonly string[], image: string): Values {
   return values;
 }
 
-function isGiven({ variables = [], flags = [] }: NonNullable<ServerDescription['needs']>, values: Values, env: Host['env']): boolean {
-  return flags.some((name) => values[`flag:${name}`] !== undefined) || variables.some((name) => env[name] !== undefined);
+function isGiven(
+  { variables = [], flags = [] }: NonNullable<ServerDescription['needs']>,
+  values: Values,
+  env: Host['env'],
+): boolean {
+  return (
+    flags.some((name) => values[`flag:${name}`] !== undefined) ||
+    variables.some((name) => env[name] !== undefined)
+  );
 }
 
 /** Puts values in place of their names in braces; braces around anything else stay. */
 function fill(host: Host, text: string, values: Values): string {
   return text.replace(/\{([\w:.|-]+)\}/g, (whole, names: string) => {
-    const name = names.split('|').find((each, at, all) => each in values || at === all.length - 1) ?? '';
+    const name =
+      names.split('|').find((each, at, all) => each in values || at === all.length - 1) ?? '';
     if (name === 'time') return formatTime(host.clock.wallMs());
     if (name === 'id') return host.random.hex(32);
     if (name.startsWith('env:')) return host.env[name.slice(4)] ?? '';

@@ -21,7 +21,12 @@ export const welcome = `<!DOCTYPE html>
 const filesWith = (port: number, top: string, http = ''): Readonly<Record<string, string>> => ({
   [officialEntryPoint]: '#!/bin/sh\nexec "$@"\n',
   [`${documentRoot}/index.html`]: welcome,
-  ...Object.fromEntries(['/run', '/var/run', '/var/cache/nginx', '/var/log/nginx'].map((folder) => [`${folder}/.folder`, ''])),
+  ...Object.fromEntries(
+    ['/run', '/var/run', '/var/cache/nginx', '/var/log/nginx'].map((folder) => [
+      `${folder}/.folder`,
+      '',
+    ]),
+  ),
   [`${documentRoot}/50x.html`]: '<h1>An error occurred.</h1>\n',
   [mainFile]: `${top}
 worker_processes  auto;

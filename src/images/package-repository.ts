@@ -1,10 +1,11 @@
-// The repository of Debian packages that machines install Kubernetes' programs from, as pkgs.k8s.io: one folder for each minor version. A
-// registry's machine serves it.
+// The repository of Debian packages that machines install Kubernetes' programs from, as
+// pkgs.k8s.io: one folder for each minor version. A registry's machine serves it.
 import { registryMachines } from './catalog.ts';
 import { releases } from './releases.ts';
 
 export const packageHost = 'pkgs.k8s.io';
-export const packageAddress = registryMachines.find((each) => each.machine === 'registry.k8s.io')?.address ?? '';
+export const packageAddress =
+  registryMachines.find((each) => each.machine === 'registry.k8s.io')?.address ?? '';
 /** On the disk of the machine that serves: below it, files by the path of their address. */
 export const packageFolder = '/var/lib/packages';
 /** On a machine: which folders of the repository it knows. */
@@ -19,17 +20,29 @@ const packages = [
 const folderOf = (version: string): string => `/core:/stable:/${version.replace(/\.\d+$/, '')}/deb`;
 
 /** `v1.35.0` is `1.35.0-1.1`. pkgs.k8s.io has v1.36.2 only in its second revision. */
-export const debianVersion = (version: string): string => `${version.slice(1)}-${version === 'v1.36.2' ? 2 : 1}.1`;
+export const debianVersion = (version: string): string =>
+  `${version.slice(1)}-${version === 'v1.36.2' ? 2 : 1}.1`;
 
 export function sourcesText(): string {
   return releases
-    .map(({ version }) => `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://${packageHost}${folderOf(version)}/ /\n`)
+    .map(
+      ({ version }) =>
+        `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] https://${packageHost}${folderOf(version)}/ /\n`,
+    )
     .join('');
 }
 
-/** dpkg's database of a machine that has these packages in `version`. They are on hold, as kubeadm's guide leaves them. */
+/**
+ * dpkg's database of a machine that has these packages in `version`. They are on hold, as kubeadm's
+ * guide leaves them.
+ */
 export const statusText = (version: string): string =>
-  packages.map(({ name }) => `Package: ${name}\nStatus: hold ok installed\nVersion: ${debianVersion(version)}\n\n`).join('');
+  packages
+    .map(
+      ({ name }) =>
+        `Package: ${name}\nStatus: hold ok installed\nVersion: ${debianVersion(version)}\n\n`,
+    )
+    .join('');
 
 /** Text by path on the serving machine: an index (`Packages`) for each folder, and the packages. */
 export function packageFiles(): Record<string, string> {

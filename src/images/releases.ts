@@ -1,5 +1,6 @@
-// The Kubernetes releases in this world. A container gets its version from its image, a machine's program from its package. All versions
-// behave like the newest; only the reported version and kubeadm's companion images differ.
+// The Kubernetes releases in this world. A container gets its version from its image, a machine's
+// program from its package. All versions behave like the newest; only the reported version and
+// kubeadm's companion images differ.
 import type { Disk, Host } from '#kernel/host.ts';
 import { corednsImage, etcdImage, kubernetesVersion } from './catalog.ts';
 
@@ -23,12 +24,20 @@ export const releases: readonly Release[] = [
     buildDate: '2025-12-17T12:32:07Z',
     goVersion: 'go1.25.5',
   },
-  { version: kubernetesVersion, etcdImage, corednsImage, buildDate: '2026-06-10T00:00:00Z', goVersion: 'go1.26.3' },
+  {
+    version: kubernetesVersion,
+    etcdImage,
+    corednsImage,
+    buildDate: '2026-06-10T00:00:00Z',
+    goVersion: 'go1.26.3',
+  },
 ];
 
 /** Falls back to the newest release for an unknown version. */
 export function releaseOf(version: string): Release {
-  return releases.find((each) => each.version === version) ?? (releases[releases.length - 1] as Release);
+  return (
+    releases.find((each) => each.version === version) ?? (releases[releases.length - 1] as Release)
+  );
 }
 
 /** `v1.36.2` -> [1, 36, 2]; undefined if invalid. */
@@ -42,11 +51,19 @@ export function imageVersion(host: Pick<Host, 'env'>, fallback = kubernetesVersi
   return host.env['TERRARIUM_VERSION'] ?? fallback;
 }
 
-/** dpkg's database: a stanza (`Package:`, `Version:`, ...) for each package that was installed after the machine was made. */
+/**
+ * dpkg's database: a stanza (`Package:`, `Version:`, ...) for each package that was installed after
+ * the machine was made.
+ */
 export const packageStatusPath = '/var/lib/dpkg/status';
 
-/** Version of a program that came as a package, as `v1.36.2`. A machine comes with packages of the world's own version. */
+/**
+ * Version of a program that came as a package, as `v1.36.2`. A machine comes with packages of the
+ * world's own version.
+ */
 export function packageVersion(disk: Pick<Disk, 'readText'>, name: string): string {
-  const match = new RegExp(`^Package: ${name}\\n(?:.+\\n)*?Version: ([\\d.]+)-`, 'm').exec(disk.readText(packageStatusPath) ?? '');
+  const match = new RegExp(`^Package: ${name}\\n(?:.+\\n)*?Version: ([\\d.]+)-`, 'm').exec(
+    disk.readText(packageStatusPath) ?? '',
+  );
   return match === null ? kubernetesVersion : `v${match[1] ?? ''}`;
 }

@@ -8,5 +8,7 @@ it.each([
   ['ubuntu', 'jammy', 'Ubuntu 22.04 LTS'],
   ['postgres', '13-bookworm', 'Debian GNU/Linux 12 (bookworm)'],
 ])('%s:%s is %s', (name, tag, system) => {
-  expect(systemFiles(`docker.io/library/${name}`, tag)?.['/etc/os-release']).toContain(`PRETTY_NAME="${system}"`);
+  expect(systemFiles(`docker.io/library/${name}`, tag)?.['/etc/os-release']).toContain(
+    `PRETTY_NAME="${system}"`,
+  );
 });

@@ -1,18 +1,38 @@
-// The release and account files of Debian, Ubuntu, Alpine and BusyBox. They are shorter than the real ones.
+// The release and account files of Debian, Ubuntu, Alpine and BusyBox. They are shorter than the
+// real ones.
 
 type Files = Readonly<Record<string, string>>;
 
 /** Code name -> version. */
-const debianReleases = { trixie: '13', bookworm: '12', bullseye: '11', buster: '10', stretch: '9', jessie: '8' };
-const ubuntuReleases = { resolute: '26.04', noble: '24.04', jammy: '22.04', focal: '20.04', bionic: '18.04', xenial: '16.04' };
+const debianReleases = {
+  trixie: '13',
+  bookworm: '12',
+  bullseye: '11',
+  buster: '10',
+  stretch: '9',
+  jessie: '8',
+};
+const ubuntuReleases = {
+  resolute: '26.04',
+  noble: '24.04',
+  jammy: '22.04',
+  focal: '20.04',
+  bionic: '18.04',
+  xenial: '16.04',
+};
 
 /** Official images that are built on Debian unless the tag says Alpine. */
-const onDebian = new Set('nginx httpd redis postgres memcached haproxy python node golang ruby php perl wordpress'.split(' '));
+const onDebian = new Set(
+  'nginx httpd redis postgres memcached haproxy python node golang ruby php perl wordpress'.split(
+    ' ',
+  ),
+);
 
 /** The release that a tag names by code name or version. `latest` is the first. */
 function findRelease(releases: Files, tag: string): readonly [string, string] | undefined {
   return Object.entries(releases).find(
-    ([name, version]) => /^(latest|rolling|devel)$/.test(tag) || tag.includes(name) || tag.startsWith(version),
+    ([name, version]) =>
+      /^(latest|rolling|devel)$/.test(tag) || tag.includes(name) || tag.startsWith(version),
   );
 }
 
@@ -62,7 +82,10 @@ export function systemFiles(repository: string, tag: string): Files | undefined 
   };
 }
 
-/** Undefined if the image's base is unknown. An application whose tag names no release of its base gets the newest. */
+/**
+ * Undefined if the image's base is unknown. An application whose tag names no release of its base
+ * gets the newest.
+ */
 function baseFiles(name: string, tag: string): Files | undefined {
   if (name === 'busybox') return accounts('/bin/sh', '/home:/bin/false', 'nobody');
   if (name === 'alpine') return alpineFiles(tag);

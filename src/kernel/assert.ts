@@ -1,4 +1,5 @@
-// Assertions for bugs in Terrarium itself. A failed one stops the run, and the caller prints the seed.
+// Assertions for bugs in Terrarium itself. A failed one stops the run, and the caller prints the
+// seed.
 
 export class AssertionFailure extends Error {
   override readonly name = 'AssertionFailure';

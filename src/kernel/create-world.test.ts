@@ -5,7 +5,10 @@ import { NetworkError } from './network/network-error.ts';
 import type { Task } from './task.ts';
 import type { TraceEvent, World } from './world.ts';
 
-function program(name: string, main: (host: PrivilegedHost, args: readonly string[]) => Task<number | void>): Program {
+function program(
+  name: string,
+  main: (host: PrivilegedHost, args: readonly string[]) => Task<number | void>,
+): Program {
   return {
     name,
     *main(host, args) {
@@ -21,7 +24,12 @@ const echo = program('echo', function* (host) {
     if (connection === undefined) return;
     host.tasks.spawn('serve', serve(connection));
   }
-  function* serve(connection: Exclude<ReturnType<Host['network']['dial']> extends Task<infer C> ? C : never, undefined>): Task<void> {
+  function* serve(
+    connection: Exclude<
+      ReturnType<Host['network']['dial']> extends Task<infer C> ? C : never,
+      undefined
+    >,
+  ): Task<void> {
     for (;;) {
       const message = yield* connection.receive();
       if (message === undefined) return connection.close();
@@ -83,7 +91,11 @@ describe('world', () => {
     expect(answer).toBe('echo hello');
     const byId = new Map(events.map((event) => [event.id, event]));
     const chain: string[] = [];
-    for (let at = events.find((event) => event.data.type === 'answered'); at !== undefined; at = byId.get(at.cause))
+    for (
+      let at = events.find((event) => event.data.type === 'answered');
+      at !== undefined;
+      at = byId.get(at.cause)
+    )
       chain.push(`${at.machine}:${at.data.type}`);
     expect(chain.slice(0, 4)).toEqual(['a:answered', 'b:net.message', 'a:net.message', 'a:asked']);
   });
@@ -95,7 +107,8 @@ describe('world', () => {
         try {
           yield* host.network.dial(args[0] as string, { timeoutMs: 5000 });
         } catch (error) {
-          if (error instanceof NetworkError) errors.push(`${error.code} ${error.message} @${Math.round(host.clock.nowMs())}`);
+          if (error instanceof NetworkError)
+            errors.push(`${error.code} ${error.message} @${Math.round(host.clock.nowMs())}`);
         }
       }),
     ]);
@@ -118,7 +131,8 @@ describe('world', () => {
         yield* host.clock.sleep(1000);
         connection.send('one');
         connection.send('two');
-        for (let i = 0; i < 2; i++) got.push(`${String(yield* connection.receive())} @${Math.round(host.clock.nowMs())}`);
+        for (let i = 0; i < 2; i++)
+          got.push(`${String(yield* connection.receive())} @${Math.round(host.clock.nowMs())}`);
       }),
     ]);
     world.spawn('b', { program: 'echo' });
@@ -232,9 +246,24 @@ describe('world', () => {
   });
 
   it.each([
-    { how: 'a power loss at once', waitMs: 100, end: (world: World) => world.machine('a').powerOff(), found: ['mended', undefined] },
-    { how: 'a power loss a minute later', waitMs: 60_000, end: (world: World) => world.machine('a').powerOff(), found: ['mended'] },
-    { how: 'a reboot at once', waitMs: 100, end: (world: World) => world.spawn('a', { program: 'reboot' }), found: ['mended'] },
+    {
+      how: 'a power loss at once',
+      waitMs: 100,
+      end: (world: World) => world.machine('a').powerOff(),
+      found: ['mended', undefined],
+    },
+    {
+      how: 'a power loss a minute later',
+      waitMs: 60_000,
+      end: (world: World) => world.machine('a').powerOff(),
+      found: ['mended'],
+    },
+    {
+      how: 'a reboot at once',
+      waitMs: 100,
+      end: (world: World) => world.spawn('a', { program: 'reboot' }),
+      found: ['mended'],
+    },
   ])('leaves of a file that nobody synced, after $how: $found', ({ waitMs, end, found }) => {
     const read = (seed: number) => {
       const writer = program('writer', function* (host) {
@@ -252,7 +281,9 @@ describe('world', () => {
       world.run(waitMs + 10_000);
       return world.machine('a').readFile('/settings');
     };
-    expect(new Set(Array.from({ length: 20 }, (_, seed) => read(seed + 1)))).toEqual(new Set(found));
+    expect(new Set(Array.from({ length: 20 }, (_, seed) => read(seed + 1)))).toEqual(
+      new Set(found),
+    );
   });
 
   it('a frozen process runs nothing, and catches up when thawed', () => {
@@ -280,9 +311,16 @@ describe('world', () => {
       program('client', function* (host) {
         host.os.createNamespace('pod-1');
         host.os.addAddress('pod-1', '10.244.0.2');
-        host.os.setRoutes('calico', [{ destination: '10.244.1.0/24', via: '10.0.0.2', owner: 'calico' }]);
+        host.os.setRoutes('calico', [
+          { destination: '10.244.1.0/24', via: '10.0.0.2', owner: 'calico' },
+        ]);
         host.os.setNat('kube-proxy', 'iptables', [
-          { address: '10.96.0.9:80', transport: 'tcp', name: 'default/web:http', backends: ['10.244.1.2:7'] },
+          {
+            address: '10.96.0.9:80',
+            transport: 'tcp',
+            name: 'default/web:http',
+            backends: ['10.244.1.2:7'],
+          },
         ]);
         host.os.spawn({ program: 'inner', namespace: 'pod-1' });
         yield* host.clock.sleep(1);
@@ -294,7 +332,9 @@ describe('world', () => {
       program('node', function* (host) {
         host.os.createNamespace('pod-2');
         host.os.addAddress('pod-2', '10.244.1.2');
-        host.os.setRoutes('calico', [{ destination: '10.244.0.0/24', via: '10.0.0.1', owner: 'calico' }]);
+        host.os.setRoutes('calico', [
+          { destination: '10.244.0.0/24', via: '10.0.0.1', owner: 'calico' },
+        ]);
         host.os.spawn({ program: 'echo', namespace: 'pod-2' });
         yield* host.clock.sleep(1);
       }),

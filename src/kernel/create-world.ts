@@ -45,7 +45,10 @@ export class SimWorld implements World, KernelWorld {
   private readonly byName = new Map<string, SimMachine>();
   private readonly byAddress = new Map<string, SimMachine>();
   /** Addresses that processes answer for, beside the machines' own. */
-  private readonly announced = new Map<string, { readonly machine: SimMachine; readonly holder: unknown }>();
+  private readonly announced = new Map<
+    string,
+    { readonly machine: SimMachine; readonly holder: unknown }
+  >();
   private readonly history = new HistoryHash();
   private readonly typeHashes = new Map<string, number>();
   private readonly awaitedEvents = new Map<string, readonly (() => void)[]>();
@@ -61,7 +64,9 @@ export class SimWorld implements World, KernelWorld {
     for (const program of options.programs) this.programs.set(program.name, program);
     this.random = createRandom(options.seed, 'world');
     this.subjectRandoms = new SubjectRandoms(options.seed);
-    this.fabric = new Fabric(this, (from, to) => (this.byName.get(from)?.zone === this.byName.get(to)?.zone ? 0.25 : 2));
+    this.fabric = new Fabric(this, (from, to) =>
+      this.byName.get(from)?.zone === this.byName.get(to)?.zone ? 0.25 : 2,
+    );
   }
 
   get nowMs(): number {
@@ -98,7 +103,8 @@ export class SimWorld implements World, KernelWorld {
   /** Withdraws one address of the holder, or all of them. */
   withdraw(holder: unknown, address?: string): void {
     for (const [each, { holder: its }] of this.announced)
-      if (its === holder && (address === undefined || each === address)) this.announced.delete(each);
+      if (its === holder && (address === undefined || each === address))
+        this.announced.delete(each);
   }
   mailbox<T>(): Mailbox<T> {
     return new SimMailbox<T>(this.runner);
@@ -185,14 +191,27 @@ export class SimWorld implements World, KernelWorld {
     assert(cause <= this.lastEvent, 'an event is older than its cause');
     const id =
       data.type === 'net.message'
-        ? this.countEvent((data as { readonly lost: boolean }).lost ? messageCodes.lost : messageCodes.delivered)
+        ? this.countEvent(
+            (data as { readonly lost: boolean }).lost ? messageCodes.lost : messageCodes.delivered,
+          )
         : this.countEvent(this.typeHash(data.type));
-    if (this.sink !== undefined) this.sink({ id, atMs: this.queue.nowMs, machine: place.machine, process: place.process, cause, data });
+    if (this.sink !== undefined)
+      this.sink({
+        id,
+        atMs: this.queue.nowMs,
+        machine: place.machine,
+        process: place.process,
+        cause,
+        data,
+      });
     this.runner.cause = id;
     return id;
   }
 
-  /** Calls `action` once an event of this type has been traced. The call is queued, so the emitting task continues first. */
+  /**
+   * Calls `action` once an event of this type has been traced. The call is queued, so the emitting
+   * task continues first.
+   */
   onFirstEvent(type: string, action: () => void): void {
     if (this.typeHashes.has(type)) this.fabric.later(0, action);
     else this.awaitedEvents.set(type, [...(this.awaitedEvents.get(type) ?? []), action]);
@@ -267,7 +286,13 @@ export class SimWorld implements World, KernelWorld {
     const open = [];
     for (const end of this.fabric.ends.values()) {
       if ((end.id & 1) !== 0) continue;
-      open.push({ id: end.id >> 1, from: end.holder.place, to: end.peer.holder.place, family: end.family, remote: end.remote });
+      open.push({
+        id: end.id >> 1,
+        from: end.holder.place,
+        to: end.peer.holder.place,
+        family: end.family,
+        remote: end.remote,
+      });
     }
     return open;
   }

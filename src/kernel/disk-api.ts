@@ -2,8 +2,9 @@
 import type { Mailbox, Task } from './task.ts';
 
 /**
- * Files by absolute path, seen through the process's mounts. A value is anything that is never changed after writing (usually a string). A
- * write is visible at once to all processes on the machine; only synced data is sure to survive a power loss.
+ * Files by absolute path, seen through the process's mounts. A value is anything that is never
+ * changed after writing (usually a string). A write is visible at once to all processes on the
+ * machine; only synced data is sure to survive a power loss.
  */
 export interface Disk {
   read(path: string): unknown;
@@ -13,39 +14,66 @@ export interface Disk {
   exists(path: string): boolean;
   /** Paths under a folder, sorted: all files below it, at any depth. */
   list(folder: string): readonly string[];
-  /** The folders below a folder that exist even while they are empty, because they have a mode: volumes, for example. In any order. */
+  /**
+   * The folders below a folder that exist even while they are empty, because they have a mode:
+   * volumes, for example. In any order.
+   */
   listFolders(folder: string): readonly string[];
-  /** Appends one record to a log file. Unsynced records at the end may be lost, or torn (replaced by a TornRecord), at a crash. */
+  /**
+   * Appends one record to a log file. Unsynced records at the end may be lost, or torn (replaced by
+   * a TornRecord), at a crash.
+   */
   append(path: string, record: unknown): void;
   /** All records of a log file, in order. */
   readLog(path: string): readonly unknown[];
-  /** Replaces a log file's records from `from` on (0: all) with `records`; for truncation and compaction. */
+  /**
+   * Replaces a log file's records from `from` on (0: all) with `records`; for truncation and
+   * compaction.
+   */
   rewriteLog(path: string, from: number, records: readonly unknown[]): void;
-  /** Makes everything written so far under `path` (a file or folder) survive a crash. Takes the machine's fsync time. */
+  /**
+   * Makes everything written so far under `path` (a file or folder) survive a crash. Takes the
+   * machine's fsync time.
+   */
   sync(path: string): Task<void>;
   /** Like inotify: returns a mailbox that receives the path of each change under `folder`. */
   watch(folder: string): Mailbox<string>;
   /** The mode and owner of a file or folder. Empty if none were set (root, 0644 or 0755). */
   attributes(path: string): FileAttributes;
-  /** Whether the file's mode lets this process's user read it. A file without a mode is open to all. Writes without permission throw. */
+  /**
+   * Whether the file's mode lets this process's user read it. A file without a mode is open to all.
+   * Writes without permission throw.
+   */
   mayRead(path: string): boolean;
   /** Why this process may not create or change the file; undefined if it may. */
   refusesWrite(path: string): 'read-only file system' | 'permission denied' | undefined;
-  /** The target of a symbolic link; undefined for anything else. Only this and `remove` do not follow a link at the end of a path. */
+  /**
+   * The target of a symbolic link; undefined for anything else. Only this and `remove` do not
+   * follow a link at the end of a path.
+   */
   readLink(path: string): string | undefined;
   /** The path with all symbolic links followed. */
   realPath(path: string): string;
-  /** The time since the file, or any file below the folder, was written. An image's files are as old as the world. */
+  /**
+   * The time since the file, or any file below the folder, was written. An image's files are as old
+   * as the world.
+   */
   ageMs(path: string): number;
   /** The process's mount points, longest first. */
   readonly mountPoints: readonly string[];
   /** Sets the given attributes and keeps the others. Removing the file clears them. */
   setAttributes(path: string, attributes: FileAttributes): void;
-  /** From now on this process also sees the machine's `ComputedFiles`. Shells and their tools ask for that; it makes each access slower. */
+  /**
+   * From now on this process also sees the machine's `ComputedFiles`. Shells and their tools ask
+   * for that; it makes each access slower.
+   */
   showComputedFiles(): void;
 }
 
-/** Links and other names that a machine has without storing them. All paths are the machine's, and their folders contain no links. */
+/**
+ * Links and other names that a machine has without storing them. All paths are the machine's, and
+ * their folders contain no links.
+ */
 export interface ComputedFiles {
   /** The target, if the path is a computed link. */
   linkAt(path: string): string | undefined;

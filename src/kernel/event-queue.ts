@@ -1,7 +1,9 @@
 // The queue of scheduled events, ordered by time and then by insertion.
 import { assert } from './assert.ts';
 
-/** `seq` and `atMs` are written by the queue; `fire` is called once unless `dead` was set before. */
+/**
+ * `seq` and `atMs` are written by the queue; `fire` is called once unless `dead` was set before.
+ */
 export interface ScheduledEvent {
   atMs: number;
   seq: number;
@@ -12,8 +14,8 @@ export interface ScheduledEvent {
 const minSweepSize = 1024;
 
 /**
- * Events due now wait in a ring buffer (most do: a woken task runs now), later ones in a 4-ary heap. A heap event that is due now was
- * scheduled before everything in the ring, so it runs first.
+ * Events due now wait in a ring buffer (most do: a woken task runs now), later ones in a 4-ary
+ * heap. A heap event that is due now was scheduled before everything in the ring, so it runs first.
  */
 export class EventQueue {
   nowMs = 0;
@@ -22,7 +24,10 @@ export class EventQueue {
   private head = 0;
   private length = 0;
   private readonly heap: ScheduledEvent[] = [];
-  /** The times of `heap`'s events. Comparing these saves reading events of many classes from all over the memory. */
+  /**
+   * The times of `heap`'s events. Comparing these saves reading events of many classes from all
+   * over the memory.
+   */
   private readonly times: number[] = [];
   private sweepAt = minSweepSize;
 
@@ -49,8 +54,9 @@ export class EventQueue {
   }
 
   /**
-   * Schedules `due` after `delayMs`, rounded to microseconds so that sums stay exact. A positive delay lasts at least 1 µs; otherwise
-   * `while (now < deadline) sleep(deadline - now)` could loop forever.
+   * Schedules `due` after `delayMs`, rounded to microseconds so that sums stay exact. A positive
+   * delay lasts at least 1 µs; otherwise `while (now < deadline) sleep(deadline - now)` could loop
+   * forever.
    */
   after(delayMs: number, due: ScheduledEvent): void {
     if (!(delayMs > 0)) {
@@ -106,21 +112,24 @@ export class EventQueue {
 
   private grow(): void {
     const bigger: (ScheduledEvent | undefined)[] = Array.from({ length: this.ring.length * 2 });
-    for (let i = 0; i < this.length; i++) bigger[i] = this.ring[(this.head + i) & (this.ring.length - 1)];
+    for (let i = 0; i < this.length; i++)
+      bigger[i] = this.ring[(this.head + i) & (this.ring.length - 1)];
     this.ring = bigger;
     this.head = 0;
   }
 
   /**
-   * Removes dead events from the heap. Most timers are cancelled deadlines, which would otherwise hold memory until their time. Runs when
-   * the heap has doubled, so the cost per push is constant. The order is total, so the heap's layout does not affect the history.
+   * Removes dead events from the heap. Most timers are cancelled deadlines, which would otherwise
+   * hold memory until their time. Runs when the heap has doubled, so the cost per push is constant.
+   * The order is total, so the heap's layout does not affect the history.
    */
   private sweep(): void {
     const { heap, times } = this;
     let kept = 0;
     for (const due of heap) if (!due.dead) this.put(kept++, due, due.atMs);
     heap.length = times.length = kept;
-    for (let i = (kept - 2) >> 2; i >= 0; i--) this.sink(i, heap[i] as ScheduledEvent, times[i] as number);
+    for (let i = (kept - 2) >> 2; i >= 0; i--)
+      this.sink(i, heap[i] as ScheduledEvent, times[i] as number);
     this.sweepAt = Math.max(minSweepSize, kept * 2);
   }
 
@@ -163,7 +172,11 @@ export class EventQueue {
       const end = Math.min(i * 4 + 5, heap.length);
       for (let child = i * 4 + 1; child < end; child++) {
         const childMs = times[child] as number;
-        if (childMs > earliestMs || (childMs === earliestMs && (heap[child] as ScheduledEvent).seq > earliest.seq)) continue;
+        if (
+          childMs > earliestMs ||
+          (childMs === earliestMs && (heap[child] as ScheduledEvent).seq > earliest.seq)
+        )
+          continue;
         least = child;
         earliest = heap[child] as ScheduledEvent;
         earliestMs = childMs;

@@ -1,18 +1,25 @@
-// FNV-1a for everything that needs a stable number, and the running hash that shows that two histories are identical.
+// FNV-1a for everything that needs a stable number, and the running hash that shows that two
+// histories are identical.
 
 export const hashBasis = 0x811c9dc5;
 
 /** One step of 32-bit FNV-1a. The result is signed. */
 export const mixHash = (hash: number, value: number): number => Math.imul(hash ^ value, 0x01000193);
 
-/** 32-bit FNV-1a of a string's UTF-16 units, unsigned. Another `basis` gives another hash, or continues an earlier one. */
+/**
+ * 32-bit FNV-1a of a string's UTF-16 units, unsigned. Another `basis` gives another hash, or
+ * continues an earlier one.
+ */
 export function hashText(text: string, basis = hashBasis): number {
   let hash = basis;
   for (let i = 0; i < text.length; i++) hash = mixHash(hash, text.charCodeAt(i));
   return hash >>> 0;
 }
 
-/** 64 hexadecimal digits that pass for a SHA-256 and depend on the text alone. `saltOf` must differ for each of the eight parts. */
+/**
+ * 64 hexadecimal digits that pass for a SHA-256 and depend on the text alone. `saltOf` must differ
+ * for each of the eight parts.
+ */
 export function fakeDigest(text: string, saltOf = (part: number): number => part): string {
   const parts = Array.from({ length: 8 }, (_, part) => hashText(text, hashBasis ^ saltOf(part)));
   return parts.map((hash) => hash.toString(16).padStart(8, '0')).join('');
@@ -36,6 +43,8 @@ export class HistoryHash {
   }
 
   get text(): string {
-    return (this.a >>> 0).toString(16).padStart(8, '0') + (this.b >>> 0).toString(16).padStart(8, '0');
+    return (
+      (this.a >>> 0).toString(16).padStart(8, '0') + (this.b >>> 0).toString(16).padStart(8, '0')
+    );
   }
 }

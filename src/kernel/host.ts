@@ -1,4 +1,5 @@
-// All that a program may touch. Programs receive a Host and nothing else of the world; root daemons receive a PrivilegedHost.
+// All that a program may touch. Programs receive a Host and nothing else of the world; root daemons
+// receive a PrivilegedHost.
 import type { Proc, Signal } from './proc.ts';
 import type { Task, TaskHandle, Wait, Mailbox } from './task.ts';
 import type { Network, TrackedConnection, Transport } from './network-api.ts';
@@ -14,14 +15,20 @@ export type ExitCode = number;
 /** A binary. `name` is what `ps` shows and what images and unit files refer to. */
 export interface Program {
   readonly name: string;
-  /** Runs in a fresh process. An exception that escapes ends the process with exit code 1 and its message on standard error. */
+  /**
+   * Runs in a fresh process. An exception that escapes ends the process with exit code 1 and its
+   * message on standard error.
+   */
   main(host: Host, args: readonly string[]): Task<ExitCode>;
 }
 
 export interface Host {
   /** The machine's name, e.g. `w1-k8s`. */
   readonly machine: string;
-  /** The process's name, unique on the machine while it runs, e.g. `kube-apiserver` or `nginx/web-7f9c-abcde`. */
+  /**
+   * The process's name, unique on the machine while it runs, e.g. `kube-apiserver` or
+   * `nginx/web-7f9c-abcde`.
+   */
   readonly process: string;
   /** The machine's name, or the pod's name inside a pod. */
   readonly hostname: string;
@@ -35,8 +42,9 @@ export interface Host {
   readonly clock: Clock;
   readonly random: Random;
   /**
-   * A generator for a draw that people see, such as a generated name. It depends only on the world's seed, on `subject`, and on how often
-   * the world has asked for that subject. Other work, or another process that makes the draw, does not change it (decision 410).
+   * A generator for a draw that people see, such as a generated name. It depends only on the
+   * world's seed, on `subject`, and on how often the world has asked for that subject. Other work,
+   * or another process that makes the draw, does not change it (decision 410).
    */
   randomFor(subject: string): Random;
   readonly network: Network;
@@ -49,7 +57,10 @@ export interface Host {
   readonly input: Input;
   /** CPU and memory use, reported by the program itself. */
   readonly usage: Usage;
-  /** Starts a child (fork and exec) with this process's files, network, host name and user. Throws if the program does not exist. */
+  /**
+   * Starts a child (fork and exec) with this process's files, network, host name and user. Throws
+   * if the program does not exist.
+   */
   spawnChild(options: ChildOptions): ProcessHandle;
 }
 
@@ -64,7 +75,10 @@ export interface User {
   readonly hasSeccomp?: boolean;
   /** Without the capability CHOWN, root cannot give a file away either. */
   readonly lacksChown?: boolean;
-  /** The user may write neither directly in the root folder nor in the system's folders, such as /etc and /usr. */
+  /**
+   * The user may write neither directly in the root folder nor in the system's folders, such as
+   * /etc and /usr.
+   */
   readonly ownsNoSystemFiles?: boolean;
 }
 
@@ -85,15 +99,26 @@ export interface PrivilegedHost extends Host {
 }
 
 export interface Clock {
-  /** Milliseconds since the world began; monotonic; not touched by clock skew. May have a fraction (microseconds). */
+  /**
+   * Milliseconds since the world began; monotonic; not touched by clock skew. May have a fraction
+   * (microseconds).
+   */
   nowMs(): number;
-  /** This machine's wall clock, in milliseconds since 1970 (world epoch + now + the machine's skew). */
+  /**
+   * This machine's wall clock, in milliseconds since 1970 (world epoch + now + the machine's skew).
+   */
   wallMs(): number;
-  /** Waits. `yield* host.clock.sleep(50)`. Zero and negative durations let everything else that is due now go first. */
+  /**
+   * Waits. `yield* host.clock.sleep(50)`. Zero and negative durations let everything else that is
+   * due now go first.
+   */
   sleep(durationMs: number): Task<void>;
 }
 
-/** Seeded by (world seed, machine, process, incarnation), so that processes never affect each other's random numbers. */
+/**
+ * Seeded by (world seed, machine, process, incarnation), so that processes never affect each
+ * other's random numbers.
+ */
 export interface Random {
   /** In [0, 1). */
   next(): number;
@@ -109,15 +134,21 @@ export interface Random {
 
 export interface Tasks {
   /**
-   * Starts a task of this process. It begins at the present moment, after the caller's next wait. An exception that escapes a spawned task
-   * ends the whole process (as a panic does).
+   * Starts a task of this process. It begins at the present moment, after the caller's next wait.
+   * An exception that escapes a spawned task ends the whole process (as a panic does).
    */
   spawn<T>(name: string, task: Task<T>): TaskHandle<T>;
-  /** Runs all tasks until the first one ends; returns its index and value; the others are cancelled. An exception of any is thrown. */
+  /**
+   * Runs all tasks until the first one ends; returns its index and value; the others are cancelled.
+   * An exception of any is thrown.
+   */
   race<T>(...tasks: Task<T>[]): Task<{ readonly index: number; readonly value: T }>;
   /** `task`, or undefined if `timeoutMs` passes first (the task is then cancelled). */
   timeout<T>(timeoutMs: number, task: Task<T>): Task<T | undefined>;
-  /** Returns the value of `wait`, or undefined after `timeoutMs`. Cheaper than `timeout` because it creates no tasks. */
+  /**
+   * Returns the value of `wait`, or undefined after `timeoutMs`. Cheaper than `timeout` because it
+   * creates no tasks.
+   */
   within(timeoutMs: number, wait: Wait): Task<unknown>;
   /** A queue between tasks of this process. */
   mailbox<T>(): Mailbox<T>;
@@ -136,33 +167,49 @@ export interface Latch {
 /** Number of a trace event; 0 means no cause. Later events have larger numbers. */
 export type EventId = number;
 
-/** Every program declares its own events in `events.ts` as a union with a literal `type`, e.g. `{type: 'scheduler.bound', pod, node}`. */
+/**
+ * Every program declares its own events in `events.ts` as a union with a literal `type`, e.g.
+ * `{type: 'scheduler.bound', pod, node}`.
+ */
 export interface TraceData {
   readonly type: string;
 }
 
 export interface Trace {
-  /** Records that something happened here and now; returns its id, which becomes the task's present cause. */
+  /**
+   * Records that something happened here and now; returns its id, which becomes the task's present
+   * cause.
+   */
   emit<E extends TraceData>(event: E): EventId;
-  /** The event that the running task acts upon. Follows messages, timers, mailboxes and spawns by itself. */
+  /**
+   * The event that the running task acts upon. Follows messages, timers, mailboxes and spawns by
+   * itself.
+   */
   readonly cause: EventId;
   /**
-   * From here on, the running task acts because of `cause`: used when work is picked up from a store, e.g. a queue's key or a stored
-   * revision.
+   * From here on, the running task acts because of `cause`: used when work is picked up from a
+   * store, e.g. a queue's key or a stored revision.
    */
   follow(cause: EventId): void;
-  /** Offers a view that can be asked for at any time, as `/debug` handlers do: e.g. `expose('raft', () => ({term, role}))`. */
+  /**
+   * Offers a view that can be asked for at any time, as `/debug` handlers do: e.g.
+   * `expose('raft', () => ({term, role}))`.
+   */
   expose(view: string, read: () => unknown): void;
 }
 
 // ---------------------------------------------------------------- process
 
 export interface Signals {
-  /** After this call SIGTERM no longer ends the process but sets the latch; the program then ends by itself. */
+  /**
+   * After this call SIGTERM no longer ends the process but sets the latch; the program then ends by
+   * itself.
+   */
   catchTerminate(): Latch;
   /**
-   * Whether this is PID 1 of a container, to which Linux delivers SIGTERM only if it has a handler. Most programs have one (all written in
-   * Go do), so SIGTERM ends them here too. Shells and coreutils have none: they check this flag and ignore the signal.
+   * Whether this is PID 1 of a container, to which Linux delivers SIGTERM only if it has a handler.
+   * Most programs have one (all written in Go do), so SIGTERM ends them here too. Shells and
+   * coreutils have none: they check this flag and ignore the signal.
    */
   readonly isInit?: boolean;
 }
@@ -199,7 +246,9 @@ export interface SpawnOptions {
   /** A network namespace made by `createNamespace`; default the machine's own. */
   readonly namespace?: string;
   readonly hostname?: string;
-  /** The machine's folder that the process sees as `/` (default `/`). `mounts` cover parts of it. */
+  /**
+   * The machine's folder that the process sees as `/` (default `/`). `mounts` cover parts of it.
+   */
   readonly root?: string;
   readonly mounts?: readonly {
     readonly path: string;
@@ -208,7 +257,10 @@ export interface SpawnOptions {
     /** Whether later mounts below it are passed on. Default: None. */
     readonly propagation?: 'None' | 'HostToContainer' | 'Bidirectional';
   }[];
-  /** Files that show in `root` until they are overwritten or removed, like the lower layer of an overlay: path -> text. */
+  /**
+   * Files that show in `root` until they are overwritten or removed, like the lower layer of an
+   * overlay: path -> text.
+   */
   readonly imageFiles?: Readonly<Record<string, string>> | undefined;
   /** Makes everything outside the mounts read-only. */
   readonly readOnlyRoot?: boolean;
@@ -291,22 +343,29 @@ export interface ProcessHandle {
   readonly exit: ExitStatus | undefined;
 }
 
-/** One NAT rule set for a Service port: packets to `address` are rewritten to one of `backends`. How kube-proxy programs a node. */
+/**
+ * One NAT rule set for a Service port: packets to `address` are rewritten to one of `backends`. How
+ * kube-proxy programs a node.
+ */
 export interface NatService {
   /** The packet's destination, `ip:port`. */
   readonly address: string;
   readonly transport: Transport;
   /** For showing, e.g. `default/web:http`. */
   readonly name: string;
-  /** `ip:port` each; empty means the packet is rejected (ECONNREFUSED), as kube-proxy's REJECT rule does. */
+  /**
+   * `ip:port` each; empty means the packet is rejected (ECONNREFUSED), as kube-proxy's REJECT rule
+   * does.
+   */
   readonly backends: readonly string[];
   /** Same client address keeps its backend this long. */
   readonly affinitySeconds?: number;
   /** The source becomes the node's own address (traffic from outside the cluster, hairpin). */
   readonly masquerade?: boolean;
   /**
-   * With a traffic policy Local: the backends on all machines. If there are some and `backends` is empty, packets are dropped instead of
-   * rejected. Packets that start on this machine may use them, unless they go to a cluster IP.
+   * With a traffic policy Local: the backends on all machines. If there are some and `backends` is
+   * empty, packets are dropped instead of rejected. Packets that start on this machine may use
+   * them, unless they go to a cluster IP.
    */
   readonly allBackends?: readonly string[];
   /** CIDRs. If there are some, packets from other addresses are dropped. */
@@ -327,7 +386,10 @@ export interface Route {
   readonly owner: string;
 }
 
-/** Guards one address of this machine's namespaces. A direction without a chain is open. Connections that exist already are left alone. */
+/**
+ * Guards one address of this machine's namespaces. A direction without a chain is open. Connections
+ * that exist already are left alone.
+ */
 export interface PacketFilter {
   readonly address: string;
   readonly ingress?: FilterChain;
@@ -348,7 +410,9 @@ export interface FilterRule {
   readonly ports?: readonly FilterPort[];
 }
 
-export type FilterPeer = { readonly addresses: ReadonlySet<string> } | { readonly cidr: string; readonly except: readonly string[] };
+export type FilterPeer =
+  | { readonly addresses: ReadonlySet<string> }
+  | { readonly cidr: string; readonly except: readonly string[] };
 
 /** Destination ports: a range, both ends included, or sockets (`ip:port`) one by one. */
 export type FilterPort =
@@ -363,14 +427,20 @@ export interface OperatingSystem {
   units(): readonly UnitStatus[];
   /** The newest lines of all units, oldest first. They survive a reboot. */
   journal(): readonly JournalLine[];
-  /** A stopped unit stays stopped until it is started or the machine boots. Throws, in systemd's words, for an unknown or a malformed unit. */
+  /**
+   * A stopped unit stays stopped until it is started or the machine boots. Throws, in systemd's
+   * words, for an unknown or a malformed unit.
+   */
   control(unit: string, action: UnitAction): void;
   unitDefinition(unit: string): UnitDefinition;
   /** Makes init read the unit files again, as it does at boot. */
   reloadUnits(): void;
   /** Programs that exist in this world, for "executable file not found". */
   hasProgram(name: string): boolean;
-  /** The sum of `FileAttributes.allocatedBytes` below a folder. Disks attached below /mnt do not count for `/`. */
+  /**
+   * The sum of `FileAttributes.allocatedBytes` below a folder. Disks attached below /mnt do not
+   * count for `/`.
+   */
   allocatedBytes(folder: string): number;
   /** Replaces the machine's computed files. They outlive the caller. */
   provideFiles(files: ComputedFiles): void;
@@ -392,20 +462,31 @@ export interface OperatingSystem {
   /** Full replacement of one owner's routes. */
   setRoutes(owner: string, routes: readonly Route[]): void;
   routes(): readonly Route[];
-  /** Full replacement of one owner's NAT services; existing connections keep their way (conntrack). `mode` is shown, e.g. `iptables`. */
+  /**
+   * Full replacement of one owner's NAT services; existing connections keep their way (conntrack).
+   * `mode` is shown, e.g. `iptables`.
+   */
   setNat(owner: string, mode: string, services: readonly NatService[]): void;
-  nat(): readonly { readonly owner: string; readonly mode: string; readonly services: readonly NatService[] }[];
+  nat(): readonly {
+    readonly owner: string;
+    readonly mode: string;
+    readonly services: readonly NatService[];
+  }[];
   connections(): readonly TrackedConnection[];
   /** Full replacement of one owner's packet filters. */
   setFilters(owner: string, filters: readonly PacketFilter[]): void;
   filters(): readonly PacketFilter[];
   /**
-   * Calls `action` once any program has traced an event of this type, or at once if one already has. Use it only to postpone work that
-   * would be idle until then; the data itself must still come over the network.
+   * Calls `action` once any program has traced an event of this type, or at once if one already
+   * has. Use it only to postpone work that would be idle until then; the data itself must still
+   * come over the network.
    */
   onFirstEvent(type: string, action: () => void): void;
   /** Powers the machine off, and on again after 5 s. */
   reboot(): void;
-  /** Like systemd's inhibitor lock: `reboot` calls `announce`, then waits for the returned function, for at most `maxMs`. */
+  /**
+   * Like systemd's inhibitor lock: `reboot` calls `announce`, then waits for the returned function,
+   * for at most `maxMs`.
+   */
   delayShutdown(maxMs: number, announce: () => void): () => void;
 }

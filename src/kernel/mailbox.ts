@@ -1,4 +1,5 @@
-// Queues and flags between tasks. Each item carries its trace cause, which the receiving task inherits.
+// Queues and flags between tasks. Each item carries its trace cause, which the receiving task
+// inherits.
 import type { Latch, Mailbox } from './host.ts';
 import type { Runner } from './runner.ts';
 import type { Task, Waiter } from './task.ts';

@@ -2,7 +2,8 @@
 import type { Task } from './task.ts';
 
 /**
- * A thrown network error; `code` as in errno. `message` reads as Go prints it, e.g. `dial tcp 10.0.0.1:6443: connect: connection refused`.
+ * A thrown network error; `code` as in errno. `message` reads as Go prints it, e.g. `dial tcp
+ * 10.0.0.1:6443: connect: connection refused`.
  */
 export interface NetworkErrorShape {
   readonly code:
@@ -23,22 +24,26 @@ export interface Network {
   /** The first address of this namespace that is not loopback, or '' while it has none. */
   readonly address: string;
   readonly addresses: readonly string[];
-  /** For showing: the address of the bridge that this namespace is plugged into, with the subnet's length, e.g. `10.244.1.1/24`. */
+  /**
+   * For showing: the address of the bridge that this namespace is plugged into, with the subnet's
+   * length, e.g. `10.244.1.1/24`.
+   */
   readonly gateway?: string | undefined;
   /**
-   * Opens a port in this namespace. `address` is `:port` (all addresses), `ip:port`, or `unix:/path` (this machine only).
-   * Throws NetworkError EADDRINUSE when taken.
+   * Opens a port in this namespace. `address` is `:port` (all addresses), `ip:port`, or
+   * `unix:/path` (this machine only). Throws NetworkError EADDRINUSE when taken.
    */
   listen(address: string, options?: ListenOptions): Listener;
   /**
-   * Connects to `ip:port`, `localhost:port` or `unix:/path` (wire/dns-resolver.ts resolves names). Takes the round trip of the path.
-   * Throws NetworkError: ECONNREFUSED (no listener), ETIMEDOUT (no answer within `timeoutMs`, default 30 s), EHOSTUNREACH, ENETUNREACH (no
-   * route).
+   * Connects to `ip:port`, `localhost:port` or `unix:/path` (wire/dns-resolver.ts resolves names).
+   * Takes the round trip of the path. Throws NetworkError: ECONNREFUSED (no listener), ETIMEDOUT
+   * (no answer within `timeoutMs`, default 30 s), EHOSTUNREACH, ENETUNREACH (no route).
    */
   dial(address: string, options?: DialOptions): Task<Connection>;
   /**
-   * Answers ARP for a virtual address, so that its packets reach this machine's NAT rules, until the process ends or calls `withdraw`. The
-   * latest announcement wins. Works only in the machine's own namespace.
+   * Answers ARP for a virtual address, so that its packets reach this machine's NAT rules, until
+   * the process ends or calls `withdraw`. The latest announcement wins. Works only in the machine's
+   * own namespace.
    */
   announce(address: string): void;
   withdraw(address: string): void;
@@ -56,7 +61,10 @@ export interface SocketStatus {
   readonly process: string;
 }
 
-/** A connection as one machine on its path tracks it. All addresses are `ip:port`; the reply's differ if the machine rewrites them. */
+/**
+ * A connection as one machine on its path tracks it. All addresses are `ip:port`; the reply's
+ * differ if the machine rewrites them.
+ */
 export interface TrackedConnection {
   readonly transport: Transport;
   readonly original: readonly [source: string, destination: string];
@@ -74,7 +82,18 @@ export interface ListenOptions {
 }
 
 /** The kind of traffic on a connection. It selects the colour in the picture. */
-export type TrafficClass = 'client' | 'watch' | 'etcd' | 'raft' | 'kubelet' | 'data' | 'probe' | 'dns' | 'runtime' | 'image' | 'control';
+export type TrafficClass =
+  | 'client'
+  | 'watch'
+  | 'etcd'
+  | 'raft'
+  | 'kubelet'
+  | 'data'
+  | 'probe'
+  | 'dns'
+  | 'runtime'
+  | 'image'
+  | 'control';
 
 export interface DialOptions {
   readonly timeoutMs?: number;
@@ -83,8 +102,9 @@ export interface DialOptions {
   /** Dials from within a network namespace of the machine, as after setns(2). For root daemons. */
   readonly namespace?: string;
   /**
-   * When nothing was received for `idleMs`, the peer is probed; when it stays silent for `timeoutMs` more, the connection is closed with
-   * ETIMEDOUT. As HTTP/2 pings or TCP keep-alive. Without it a connection to a vanished machine stays open until something is sent.
+   * When nothing was received for `idleMs`, the peer is probed; when it stays silent for
+   * `timeoutMs` more, the connection is closed with ETIMEDOUT. As HTTP/2 pings or TCP keep-alive.
+   * Without it a connection to a vanished machine stays open until something is sent.
    */
   readonly keepAlive?: { readonly idleMs: number; readonly timeoutMs: number };
 }
@@ -98,15 +118,19 @@ export interface Listener {
 }
 
 /**
- * An ordered, reliable, two-way stream of messages (tcp), or unreliable datagrams between two ends (udp). A message is any value that is
- * never changed after it was sent: both ends see the same object. On tcp a lost message is sent again with growing delays (200 ms
- * doubling, at most 15 times or about 15 minutes), so a cut wire delays and finally resets; a killed process or refused port resets at
- * once; a machine without power sends nothing.
+ * An ordered, reliable, two-way stream of messages (tcp), or unreliable datagrams between two ends
+ * (udp). A message is any value that is never changed after it was sent: both ends see the same
+ * object. On tcp a lost message is sent again with growing delays (200 ms doubling, at most 15
+ * times or about 15 minutes), so a cut wire delays and finally resets; a killed process or refused
+ * port resets at once; a machine without power sends nothing.
  */
 export interface Connection {
   readonly id: number;
   readonly local: string;
-  /** The peer as the dialer named it (a Service address stays one), or as the acceptor sees it (after any masquerading). */
+  /**
+   * The peer as the dialer named it (a Service address stays one), or as the acceptor sees it
+   * (after any masquerading).
+   */
   readonly remote: string;
   readonly open: boolean;
   /** Why it was closed, once it is: undefined for an orderly close by either side. */
@@ -114,22 +138,34 @@ export interface Connection {
   /** The packets' path, recorded at connect time for the page and the checkers. */
   readonly path: readonly PathHop[];
   /**
-   * Never blocks. Ignored when closed. `note` is a short text for the picture, e.g. `GET /api/v1/pods`. `family` overrides the
-   * connection's.
+   * Never blocks. Ignored when closed. `note` is a short text for the picture, e.g.
+   * `GET /api/v1/pods`. `family` overrides the connection's.
    */
   send(message: unknown, note?: string, family?: TrafficClass): void;
-  /** The next message; undefined when the connection is closed and drained, or after `timeoutMs` (then `open` is still true). */
+  /**
+   * The next message; undefined when the connection is closed and drained, or after `timeoutMs`
+   * (then `open` is still true).
+   */
   receive(timeoutMs?: number): Task<unknown>;
   close(): void;
 }
 
 /**
- * One step of a packet's path. `what` names the device or rule, e.g. `veth cali1a2b`, `DNAT 10.96.0.10:53 -> 10.244.1.4:53`, `route
- * 10.244.2.0/24 via 192.168.1.102`.
+ * One step of a packet's path. `what` names the device or rule, e.g. `veth cali1a2b`,
+ * `DNAT 10.96.0.10:53 -> 10.244.1.4:53`, `route 10.244.2.0/24 via 192.168.1.102`.
  */
 export interface PathHop {
   readonly machine: string;
   readonly namespace: string;
-  readonly kind: 'local' | 'veth' | 'nat' | 'route' | 'link' | 'listen' | 'refused' | 'lost' | 'dropped';
+  readonly kind:
+    | 'local'
+    | 'veth'
+    | 'nat'
+    | 'route'
+    | 'link'
+    | 'listen'
+    | 'refused'
+    | 'lost'
+    | 'dropped';
   readonly what: string;
 }

@@ -1,4 +1,5 @@
-// Base class of expected errors, such as a conflict or a lost connection. It captures no stack trace, because that is expensive.
+// Base class of expected errors, such as a conflict or a lost connection. It captures no stack
+// trace, because that is expensive.
 export class PlainError extends Error {
   constructor(message?: string) {
     const engine = Error as { stackTraceLimit?: number };

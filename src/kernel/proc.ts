@@ -3,7 +3,10 @@
 export type Signal = 'SIGKILL' | 'SIGTERM' | 'SIGSTOP' | 'SIGCONT';
 
 export interface VisibleProcess {
-  /** The first process of a container's PID namespace is 1. All others keep the number that they have on the machine. */
+  /**
+   * The first process of a container's PID namespace is 1. All others keep the number that they
+   * have on the machine.
+   */
   readonly pid: number;
   /** 0 if the parent is outside the namespace. */
   readonly parentPid: number;
@@ -14,7 +17,10 @@ export interface VisibleProcess {
   readonly isFrozen: boolean;
   readonly cpuMs: number;
   readonly memoryBytes: number;
-  /** Returns false if the caller's user may not signal it. As in pid_namespaces(7), PID 1 ignores SIGKILL and SIGSTOP from inside. */
+  /**
+   * Returns false if the caller's user may not signal it. As in pid_namespaces(7), PID 1 ignores
+   * SIGKILL and SIGSTOP from inside.
+   */
   signal(signal: Signal): boolean;
 }
 
@@ -26,8 +32,8 @@ export interface Proc {
   /** The whole machine's, whatever limits a container has. */
   hardware(): { readonly cores: number; readonly memoryBytes: number; readonly usedBytes: number };
   /**
-   * Takes memory for so many characters, or gives it back if the number is negative. False if the world has no more (decision 540): then
-   * the kernel has also killed the caller's container.
+   * Takes memory for so many characters, or gives it back if the number is negative. False if the
+   * world has no more (decision 540): then the kernel has also killed the caller's container.
    */
   allocate(length: number): boolean;
   /** Those in the caller's PID namespace, oldest first. The machine's namespace sees all. */

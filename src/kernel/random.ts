@@ -3,15 +3,21 @@ import { xoroshiro128plus, xoroshiro128plusFromState } from 'pure-rand/generator
 import { hashText } from './hash.ts';
 import type { Random } from './host.ts';
 
-const octets: readonly string[] = Array.from({ length: 256 }, (_, octet) => octet.toString(16).padStart(2, '0'));
+const octets: readonly string[] = Array.from({ length: 256 }, (_, octet) =>
+  octet.toString(16).padStart(2, '0'),
+);
 
 export function createRandom(seed: number, ...names: readonly (string | number)[]): Random {
   let mixed = seed | 0;
-  for (const name of names) mixed = Math.imul(mixed ^ hashText(String(name)), 0x9e3779b1) ^ (mixed >>> 16);
+  for (const name of names)
+    mixed = Math.imul(mixed ^ hashText(String(name)), 0x9e3779b1) ^ (mixed >>> 16);
   return new SeededRandom(xoroshiro128plus(mixed));
 }
 
-/** Makes the generators of `Host.randomFor`. One serves a whole world, so a restarted or second process does not repeat a draw. */
+/**
+ * Makes the generators of `Host.randomFor`. One serves a whole world, so a restarted or second
+ * process does not repeat a draw.
+ */
 export class SubjectRandoms {
   private readonly seed: number;
   /** How often each subject was asked for, by its hash. */
@@ -26,7 +32,9 @@ export class SubjectRandoms {
     const count = this.counts.get(hash) ?? 0;
     this.counts.set(hash, count + 1);
     // A state of 32 bits would give two objects of a large cluster the same uid.
-    const state = [0, 1, 2, 3].map((lane) => hashText(`${lane} ${count} ${subject} ${this.seed}`) | 0);
+    const state = [0, 1, 2, 3].map(
+      (lane) => hashText(`${lane} ${count} ${subject} ${this.seed}`) | 0,
+    );
     return new SeededRandom(xoroshiro128plusFromState(state));
   }
 }

@@ -1,4 +1,5 @@
-// Steps tasks: the one place where generators are resumed, and where the present task and its cause are known.
+// Steps tasks: the one place where generators are resumed, and where the present task and its cause
+// are known.
 import { AssertionFailure, assert } from './assert.ts';
 import type { ScheduledEvent, EventQueue } from './event-queue.ts';
 import type { IdMap } from './id-map.ts';
@@ -37,7 +38,14 @@ export class TaskRecord implements ScheduledEvent, Waiter, TaskHandle {
   private outcome: { readonly value: unknown } | { readonly error: unknown } | undefined;
   private joiners: Waiter[] | undefined;
 
-  constructor(runner: Runner, owner: Owner, id: number, name: string, generator: Task<unknown>, cause: number) {
+  constructor(
+    runner: Runner,
+    owner: Owner,
+    id: number,
+    name: string,
+    generator: Task<unknown>,
+    cause: number,
+  ) {
     this.runner = runner;
     this.owner = owner;
     this.id = id;
@@ -219,8 +227,14 @@ export class Runner {
     return new Within(this.queue, timeoutMs, wait).asTask();
   }
 
-  race<T>(owner: Owner, tasks: readonly Task<T>[]): Task<{ readonly index: number; readonly value: T }> {
-    return new Race(this, owner, tasks).asTask() as Task<{ readonly index: number; readonly value: T }>;
+  race<T>(
+    owner: Owner,
+    tasks: readonly Task<T>[],
+  ): Task<{ readonly index: number; readonly value: T }> {
+    return new Race(this, owner, tasks).asTask() as Task<{
+      readonly index: number;
+      readonly value: T;
+    }>;
   }
 
   /** Ends all tasks of an owner without running their `finally` blocks, as `kill -9` does. */

@@ -2,9 +2,15 @@
 import type { ScheduledEvent, EventQueue } from './event-queue.ts';
 import type { Task, Wait, Waiter } from './task.ts';
 
-/** A wait that yields itself once: `yield* wait` arms it and returns the wake value. Saves a generator per wait. */
+/**
+ * A wait that yields itself once: `yield* wait` arms it and returns the wake value. Saves a
+ * generator per wait.
+ */
 export abstract class WaitOnce<T> implements Wait {
-  /** Uses `declare`: V8 is slow to define a field on a class with many subclasses, and waits are the most frequently created objects. */
+  /**
+   * Uses `declare`: V8 is slow to define a field on a class with many subclasses, and waits are the
+   * most frequently created objects.
+   */
   declare private begun: boolean;
   constructor() {
     this.begun = false;
@@ -145,7 +151,10 @@ export class Timer implements ScheduledEvent {
   fire(): void {
     this.action?.();
   }
-  /** The timer stays in the queue until the next sweep, so it lets go of its action and of all that the action holds. */
+  /**
+   * The timer stays in the queue until the next sweep, so it lets go of its action and of all that
+   * the action holds.
+   */
   cancel(): void {
     this.dead = true;
     this.action = undefined;

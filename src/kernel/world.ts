@@ -46,8 +46,9 @@ export interface MachineOptions {
   /** Milliseconds from the first power-on to the start of the units (default 0). */
   readonly firstBootMs?: number;
   /**
-   * Started as privileged processes at power-on, restarted by the machine's init when they end (`restart`, default true; delay 1 s).
-   * A systemd unit file of the unit's name overrides its command and its restarts.
+   * Started as privileged processes at power-on, restarted by the machine's init when they end
+   * (`restart`, default true; delay 1 s). A systemd unit file of the unit's name overrides its
+   * command and its restarts.
    */
   readonly units?: readonly (SpawnOptions & { readonly restart?: boolean })[];
   readonly files?: Readonly<Record<string, unknown>>;
@@ -67,7 +68,12 @@ export interface TraceEvent {
 export type KernelEvent =
   | { readonly type: 'machine.on' | 'machine.off' | 'machine.removed'; readonly name: string }
   /** A spare machine was put in. It has no power yet. */
-  | { readonly type: 'machine.added'; readonly name: string; readonly address: string; readonly zone: string }
+  | {
+      readonly type: 'machine.added';
+      readonly name: string;
+      readonly address: string;
+      readonly zone: string;
+    }
   /** The machine's clock was set `skewMs` ahead of the world's (negative: behind). */
   | { readonly type: 'machine.clock'; readonly name: string; readonly skewMs: number }
   /** A fault changed the machine's disk: its speed, its free space or its contents. */
@@ -88,20 +94,30 @@ export type KernelEvent =
       readonly signal?: string;
       readonly error?: string;
     }
-  | { readonly type: 'process.frozen' | 'process.thawed'; readonly pid: number; readonly name: string }
+  | {
+      readonly type: 'process.frozen' | 'process.thawed';
+      readonly pid: number;
+      readonly name: string;
+    }
   | {
       readonly type: 'net.opened';
       readonly connection: number;
       readonly from: Place;
       readonly to: Place;
-      /** The dialer's own IP address, the address that it dialed, and the `ip:port` that this led to. */
+      /**
+       * The dialer's own IP address, the address that it dialed, and the `ip:port` that this led
+       * to.
+       */
       readonly source: string;
       readonly remote: string;
       readonly target: string;
       readonly path: readonly PathHop[];
       readonly family: TrafficClass;
     }
-  /** A dial of the family `data` has failed. `path` is the way of its last attempt, and `target` is set if that reached a host. */
+  /**
+   * A dial of the family `data` has failed. `path` is the way of its last attempt, and `target` is
+   * set if that reached a host.
+   */
   | {
       readonly type: 'net.failed';
       readonly source: string;
@@ -110,13 +126,24 @@ export type KernelEvent =
       readonly path: readonly PathHop[];
       readonly code: string;
     }
-  /** A process began to listen for TCP. `address` is `ip:port` as it was bound, and `ip` is the address of its network namespace. */
+  /**
+   * A process began to listen for TCP. `address` is `ip:port` as it was bound, and `ip` is the
+   * address of its network namespace.
+   */
   | { readonly type: 'net.listening'; readonly ip: string; readonly address: string }
   | { readonly type: 'net.closed'; readonly connection: number; readonly error?: string }
   | MessageEvent
   /** The user dropped or delayed the message that was sent as event `message`. */
-  | { readonly type: 'net.intercepted'; readonly message: EventId; readonly what: 'dropped' | 'delayed'; readonly arriveMs?: number }
-  /** A machine's packet filter dropped the first packet of a connection; the event's machine is the one that dropped it. */
+  | {
+      readonly type: 'net.intercepted';
+      readonly message: EventId;
+      readonly what: 'dropped' | 'delayed';
+      readonly arriveMs?: number;
+    }
+  /**
+   * A machine's packet filter dropped the first packet of a connection; the event's machine is the
+   * one that dropped it.
+   */
   | {
       readonly type: 'net.dropped';
       readonly from: Place;
@@ -125,17 +152,26 @@ export type KernelEvent =
       readonly target: string;
       readonly transport: 'tcp' | 'udp';
       readonly direction: 'ingress' | 'egress';
-      /** `namespace/name` of the network policies that select the pod and do not allow the packet. */
+      /**
+       * `namespace/name` of the network policies that select the pod and do not allow the packet.
+       */
       readonly policies: readonly string[];
     }
-  | { readonly type: 'fault.added' | 'fault.removed'; readonly fault: string; readonly rule: FaultRule };
+  | {
+      readonly type: 'fault.added' | 'fault.removed';
+      readonly fault: string;
+      readonly rule: FaultRule;
+    };
 
 export interface Place {
   readonly machine: string;
   readonly process: string;
 }
 
-/** A sent message. It travels from atMs to arriveMs unless it is `lost`; TCP then resends it, UDP does not. */
+/**
+ * A sent message. It travels from atMs to arriveMs unless it is `lost`; TCP then resends it, UDP
+ * does not.
+ */
 export interface MessageEvent {
   readonly type: 'net.message';
   readonly connection: number;
@@ -160,7 +196,10 @@ export interface Packet {
 
 export type Verdict = 'pass' | 'drop' | { readonly delayMs: number };
 
-/** Plain data, so that it can be recorded and drawn. Both directions unless `oneWay`. Names are machines; '*' is any other. */
+/**
+ * Plain data, so that it can be recorded and drawn. Both directions unless `oneWay`. Names are
+ * machines; '*' is any other.
+ */
 export interface FaultRule {
   readonly kind: 'cut' | 'slow' | 'lossy';
   readonly from: readonly string[];
@@ -186,19 +225,31 @@ export interface World {
   isRemovable(name: string): boolean;
   /** Powers the machine off and destroys it. Its name and address become free. */
   removeMachine(name: string): void;
-  /** Moves the files below `folder` to the same place on another machine, as when a disk is plugged in elsewhere. */
+  /**
+   * Moves the files below `folder` to the same place on another machine, as when a disk is plugged
+   * in elsewhere.
+   */
   moveFolder(folder: string, fromMachine: string, toMachine: string): void;
   machine(name: string): Machine;
   readonly machines: readonly Machine[];
-  /** Executes everything due up to and including `untilMs`; afterwards `nowMs === untilMs` (unless `stopWhen` said true earlier). */
+  /**
+   * Executes everything due up to and including `untilMs`; afterwards `nowMs === untilMs` (unless
+   * `stopWhen` said true earlier).
+   */
   run(untilMs: number, stopWhen?: () => boolean): void;
   /** Executes exactly the next kernel event; false when there is none. */
   step(): boolean;
   /** When the next event is due; Infinity when none. */
   readonly nextEventMs: number;
-  /** One sink for all traced events, in order. Without one, ids are still counted, so history is the same. */
+  /**
+   * One sink for all traced events, in order. Without one, ids are still counted, so history is the
+   * same.
+   */
   onTrace(sink: (event: TraceEvent) => void): void;
-  /** Latency between machines in ms, one way; default 0.25 within a zone, 2 between zones; on one machine 0.02. */
+  /**
+   * Latency between machines in ms, one way; default 0.25 within a zone, 2 between zones; on one
+   * machine 0.02.
+   */
   setLatency(latency: (from: string, to: string) => number): void;
   /** A queue that outside code fills, e.g. a process's standard input. */
   mailbox<T>(): Mailbox<T>;
@@ -208,8 +259,8 @@ export interface World {
   /** Messages that have left and not yet arrived, in the order of their departure. */
   inFlight(): readonly InFlight[];
   /**
-   * Drops an in-flight message. TCP resends it after at least 200 ms and holds back later messages; UDP does not. Returns false if the
-   * message is not in flight.
+   * Drops an in-flight message. TCP resends it after at least 200 ms and holds back later messages;
+   * UDP does not. Returns false if the message is not in flight.
    */
   dropMessage(id: EventId): boolean;
   /** Delays an in-flight message. On TCP the later messages wait behind it. */
@@ -263,11 +314,15 @@ export interface Machine {
   thaw(process: string | number): void;
   /** Disk faults: everything gone, slow syncs, no space left. */
   wipeDisk(folder?: string): void;
-  /** Makes writes below this folder throw DiskFull. Existing files can still be read and removed. */
+  /**
+   * Makes writes below this folder throw DiskFull. Existing files can still be read and removed.
+   */
   fillDisk(folder: string, full: boolean): void;
   setFsync(ms: number): void;
   setSkew(ms: number): void;
-  /** Corrupts one value in the file. In a log, `record` selects the record (from 0; -1 is the last). */
+  /**
+   * Corrupts one value in the file. In a log, `record` selects the record (from 0; -1 is the last).
+   */
   rotFile(path: string, record?: number): void;
   readFile(path: string): unknown;
   writeFile(path: string, value: unknown): void;

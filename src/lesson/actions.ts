@@ -12,12 +12,21 @@ export const removalMs = 100;
 /** On the laptop. Holds the output of the setup's commands, for the lesson's author. */
 export const setupLog = '/tmp/setup.log';
 
-/** Runs a script outside the machine's terminal: the setup of an incident must not give the cause away. */
+/**
+ * Runs a script outside the machine's terminal: the setup of an incident must not give the cause
+ * away.
+ */
 function quietly(script: string, machine = 'laptop'): Command {
-  return { do: 'spawn', machine, program: 'bash', args: ['-c', `cd /root\n{\n${script}\n} >> ${setupLog} 2>&1`] };
+  return {
+    do: 'spawn',
+    machine,
+    program: 'bash',
+    args: ['-c', `cd /root\n{\n${script}\n} >> ${setupLog} 2>&1`],
+  };
 }
 
-const applyLine = (file: string) => ({ do: 'run', machine: 'laptop', line: `kubectl apply -f ${file}` }) as const;
+const applyLine = (file: string) =>
+  ({ do: 'run', machine: 'laptop', line: `kubectl apply -f ${file}` }) as const;
 
 /** A run, and the moment at which its last action is over. */
 export interface TimedRun {
@@ -31,31 +40,50 @@ export interface TimedRun {
 export const isHidden = (file: string): boolean => file.startsWith('_');
 
 /**
- * The setup as a recorded run. The worker replays it up to `atMs` without drawing, and the page opens on the history that the gate has
- * proven. `empty` is a run of the lesson's preset without inputs, whose cluster is up at `upMs`.
+ * The setup as a recorded run. The worker replays it up to `atMs` without drawing, and the page
+ * opens on the history that the gate has proven. `empty` is a run of the lesson's preset without
+ * inputs, whose cluster is up at `upMs`.
  */
 export function setupRun(lesson: Lesson, empty: Run, upMs: number): TimedRun {
   const { setup, files } = lesson;
-  const writes = Object.entries(files).map(([name, text]) => `printf %s '${text.replaceAll("'", `'"'"'`)}' > ${name}`);
+  const writes = Object.entries(files).map(
+    ([name, text]) => `printf %s '${text.replaceAll("'", `'"'"'`)}' > ${name}`,
+  );
   const folders = new Set(Object.keys(files).flatMap((name) => /^.*\//.exec(name) ?? []));
-  const lines = [...[...folders].map((folder) => `mkdir -p ${folder}`), ...writes, ...setup.apply.map((name) => applyLine(name).line)];
+  const lines = [
+    ...[...folders].map((folder) => `mkdir -p ${folder}`),
+    ...writes,
+    ...setup.apply.map((name) => applyLine(name).line),
+  ];
   const inputs = lines.length === 0 ? [] : [{ atMs: upMs, command: quietly(lines.join('\n')) }];
   const applied = {
     run: { ...empty, ...(setup.equipped ? { equipped: true } : {}), inputs },
     atMs: upMs + (setup.apply.length === 0 ? 100 : applyMs),
   };
-  const actions = setup.actions.map((action): Action => (action.do === 'apply' ? applyLine(action.file) : action));
+  const actions = setup.actions.map((action): Action =>
+    action.do === 'apply' ? applyLine(action.file) : action,
+  );
   const { run, atMs } = withActions(lesson, applied, actions, (command) =>
     command.do === 'run' ? quietly(command.line, command.machine) : command,
   );
-  const secrets = [...Object.keys(files).filter(isHidden), ...((lesson.task ?? lesson.incident) === undefined ? [] : [setupLog])];
+  const secrets = [
+    ...Object.keys(files).filter(isHidden),
+    ...((lesson.task ?? lesson.incident) === undefined ? [] : [setupLog]),
+  ];
   if (secrets.length === 0) return { run, atMs };
   const removal = { atMs: atMs + removalMs / 2, command: quietly(`rm -f ${secrets.join(' ')}`) };
   return { run: { ...run, inputs: [...run.inputs, removal] }, atMs: atMs + removalMs };
 }
 
-/** Appends actions to a run, each at its time. It cannot look up machines whose names begin with @. */
-export function withActions(lesson: Lesson, start: TimedRun, actions: readonly Action[], adapt = (command: Command) => command): TimedRun {
+/**
+ * Appends actions to a run, each at its time. It cannot look up machines whose names begin with @.
+ */
+export function withActions(
+  lesson: Lesson,
+  start: TimedRun,
+  actions: readonly Action[],
+  adapt = (command: Command) => command,
+): TimedRun {
   const inputs: RecordedInput[] = [...start.run.inputs];
   let { atMs } = start;
   for (const action of actions) {
@@ -66,31 +94,52 @@ export function withActions(lesson: Lesson, start: TimedRun, actions: readonly A
   return { run: { ...start.run, inputs }, atMs };
 }
 
-/** The lesson with the setup that is in force at a step: its own, or the empty cluster that a step up to there has started. */
+/**
+ * The lesson with the setup that is in force at a step: its own, or the empty cluster that a step
+ * up to there has started.
+ */
 export function withSetupAt(lesson: Lesson, stepIndex: number): Lesson {
-  const cluster = lesson.steps.slice(0, stepIndex + 1).findLast((step) => step.cluster !== undefined)?.cluster;
-  return cluster === undefined ? lesson : { ...lesson, setup: { ...lesson.setup, cluster, apply: [], actions: [], until: undefined } };
+  const cluster = lesson.steps
+    .slice(0, stepIndex + 1)
+    .findLast((step) => step.cluster !== undefined)?.cluster;
+  return cluster === undefined
+    ? lesson
+    : { ...lesson, setup: { ...lesson.setup, cluster, apply: [], actions: [], until: undefined } };
 }
 
 /** Resolves a machine name. Names that start with @ are looked up in the current cluster. */
 function findMachine(name: string, view: Records): string {
   if (!name.startsWith('@')) return name;
   for (const record of view.records()) {
-    if (name === '@web-node' && record.table === 'pod' && record.labels['app'] === 'web' && record.mark === 'ready') return record.node;
+    if (
+      name === '@web-node' &&
+      record.table === 'pod' &&
+      record.labels['app'] === 'web' &&
+      record.mark === 'ready'
+    )
+      return record.node;
     if (name === '@off' && record.table === 'machine' && !record.on) return record.name;
     if (name === '@isolated' && record.table === 'fault') return record.rule.from[0] ?? name;
-    if (name === '@frozen' && record.table === 'process' && record.state === 'frozen') return record.machine;
+    if (name === '@frozen' && record.table === 'process' && record.state === 'frozen')
+      return record.machine;
     if (record.table !== 'process' || record.state !== 'running') continue;
     if (name === '@etcd-leader' && record.raft?.role === 'leader') return record.machine;
     if (name === '@etcd-follower' && record.raft?.role === 'follower') return record.machine;
-    if (name === '@controllers-leader' && record.lease === 'kube-system/kube-controller-manager') return record.machine;
-    if (name === '@scheduler-leader' && record.lease === 'kube-system/kube-scheduler') return record.machine;
+    if (name === '@controllers-leader' && record.lease === 'kube-system/kube-controller-manager')
+      return record.machine;
+    if (name === '@scheduler-leader' && record.lease === 'kube-system/kube-scheduler')
+      return record.machine;
   }
   return name;
 }
 
 /** The session's command for an action; undefined for a wait. */
-export function commandOf(action: Action, lesson: Pick<Lesson, 'files'>, view: Records, seed: number): Command | undefined {
+export function commandOf(
+  action: Action,
+  lesson: Pick<Lesson, 'files'>,
+  view: Records,
+  seed: number,
+): Command | undefined {
   switch (action.do) {
     case 'one-of': {
       const chosen = action.actions[seed % action.actions.length];
@@ -105,7 +154,11 @@ export function commandOf(action: Action, lesson: Pick<Lesson, 'files'>, view: R
       return { do: 'traffic', name: 'client', target: action.target, ratePerSecond: action.rate };
     case 'isolate': {
       const machine = findMachine(action.machine, view);
-      return { do: 'fault', name: `cut-${machine}`, rule: { kind: 'cut', from: [machine], to: ['*'] } };
+      return {
+        do: 'fault',
+        name: `cut-${machine}`,
+        rule: { kind: 'cut', from: [machine], to: ['*'] },
+      };
     }
     case 'wait':
       return undefined;

@@ -1,4 +1,5 @@
-// One go at a lesson, as plain data: what its card shows, and what must be kept to go on with it another day.
+// One go at a lesson, as plain data: what its card shows, and what must be kept to go on with it
+// another day.
 import type { Run } from '#actions/run.ts';
 import type { TimedRun } from './actions.ts';
 import type { Guess, Place, StepMemory, StepState } from './judge.ts';
@@ -31,7 +32,9 @@ export interface SavedStep {
   readonly place: Place;
   readonly stepId: string;
   readonly attempt: Attempt;
-  /** Missing if the place came from a link: the earlier steps' solutions then rebuild the cluster. */
+  /**
+   * Missing if the place came from a link: the earlier steps' solutions then rebuild the cluster.
+   */
   readonly run?: Run;
   readonly atMs?: number;
   readonly work?: StepWork;
@@ -47,7 +50,12 @@ export interface StepWork {
 
 /** The run as the learner left it. */
 export function runOf({ run, atMs = 0, work }: SavedStep): TimedRun | undefined {
-  return run && { run: { ...run, inputs: run.inputs.concat(work?.inputs ?? []) }, atMs: work?.atMs ?? atMs };
+  return (
+    run && {
+      run: { ...run, inputs: run.inputs.concat(work?.inputs ?? []) },
+      atMs: work?.atMs ?? atMs,
+    }
+  );
 }
 
 export interface AttemptState {
@@ -70,7 +78,9 @@ export interface AttemptState {
   readonly isChecking: boolean;
   /** The step's own solution did not meet its goals. */
   readonly isStuck: boolean;
-  /** The solutions of earlier steps are running, to bring the cluster to the step with this index. */
+  /**
+   * The solutions of earlier steps are running, to bring the cluster to the step with this index.
+   */
   readonly rebuildsTo: number | undefined;
   readonly obstacles: readonly Obstacle[];
   /** The learner has started another cluster, or has undone something from before this step. */

@@ -1,11 +1,15 @@
-// The course as a whole: its tracks, its help that fades, and its pictures. `npm run lessons` checks that what is lit is really drawn.
+// The course as a whole: its tracks, its help that fades, and its pictures. `npm run lessons`
+// checks that what is lit is really drawn.
 import { describe, expect, it } from 'vitest';
 import { gap, type Inline, type Lesson, type LessonStep, type StepProse } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { nowYou } from './staging.ts';
 import { filesOf, readOrder } from './testing/folders.ts';
 
-const tracks = readOrder().map(({ id, lessons }) => ({ id, lessons: lessons.map((each) => parseLesson(filesOf(each)).value as Lesson) }));
+const tracks = readOrder().map(({ id, lessons }) => ({
+  id,
+  lessons: lessons.map((each) => parseLesson(filesOf(each)).value as Lesson),
+}));
 const course = tracks.flatMap(({ lessons }) => lessons);
 
 const inlinesOf = (section: StepProse | undefined): readonly Inline[] =>
@@ -13,7 +17,9 @@ const inlinesOf = (section: StepProse | undefined): readonly Inline[] =>
 
 /** The commands in a step's own text, without its hints. */
 function offered({ prose }: Lesson, { id }: LessonStep, kind: 'run' | 'fill'): readonly string[] {
-  return inlinesOf(prose['en']?.steps[id]).flatMap((inline) => (inline.kind === kind ? [inline.line] : []));
+  return inlinesOf(prose['en']?.steps[id]).flatMap((inline) =>
+    inline.kind === kind ? [inline.line] : [],
+  );
 }
 
 const linesOf = ({ solution }: LessonStep): readonly string[] =>
@@ -24,12 +30,19 @@ const linesOf = ({ solution }: LessonStep): readonly string[] =>
 
 /** The step has a line to complete, or needs a command and offers none. */
 const mustBeTyped = (lesson: Lesson, step: LessonStep): boolean =>
-  offered(lesson, step, 'fill').length > 0 || (linesOf(step).length > 0 && offered(lesson, step, 'run').length === 0);
+  offered(lesson, step, 'fill').length > 0 ||
+  (linesOf(step).length > 0 && offered(lesson, step, 'run').length === 0);
 
 /** Of the steps with an action. */
-function shareOf(lessons: readonly Lesson[], what: string, counts: (lesson: Lesson, step: LessonStep) => boolean): number {
+function shareOf(
+  lessons: readonly Lesson[],
+  what: string,
+  counts: (lesson: Lesson, step: LessonStep) => boolean,
+): number {
   const all = lessons.flatMap((lesson) =>
-    lesson.steps.filter(({ solution }) => solution.some((action) => action.do !== 'wait')).map((step) => counts(lesson, step)),
+    lesson.steps
+      .filter(({ solution }) => solution.some((action) => action.do !== 'wait'))
+      .map((step) => counts(lesson, step)),
   );
   const count = all.filter(Boolean).length;
   console.info(`${count} of ${all.length} steps with an action ${what}`);
@@ -38,11 +51,15 @@ function shareOf(lessons: readonly Lesson[], what: string, counts: (lesson: Less
 
 describe.each(tracks)('the track $id', ({ id, lessons }) => {
   it('lights the subject of four in five steps with an action', () => {
-    expect(shareOf(lessons, `in ${id} light their subject`, (_, step) => step.staging.lit.length > 0)).toBeGreaterThanOrEqual(0.8);
+    expect(
+      shareOf(lessons, `in ${id} light their subject`, (_, step) => step.staging.lit.length > 0),
+    ).toBeGreaterThanOrEqual(0.8);
   });
 
   it('has the learner type or write', () => {
-    expect(shareOf(lessons, `in ${id} must be typed or written`, mustBeTyped)).toBeGreaterThanOrEqual(id === 'use-it' ? 0.5 : 0.25);
+    expect(
+      shareOf(lessons, `in ${id} must be typed or written`, mustBeTyped),
+    ).toBeGreaterThanOrEqual(id === 'use-it' ? 0.5 : 0.25);
   });
 
   it('teaches what a lesson needs before that lesson', () => {
@@ -52,7 +69,9 @@ describe.each(tracks)('the track $id', ({ id, lessons }) => {
   });
 
   it('asks about an earlier lesson at least every third lesson', () => {
-    const marks = lessons.map((lesson) => (lesson.steps[0]?.id === 'recall' ? '|' : `${lesson.id} `));
+    const marks = lessons.map((lesson) =>
+      lesson.steps[0]?.id === 'recall' ? '|' : `${lesson.id} `,
+    );
     const stretches = marks.join('').split('|');
     expect(stretches.filter((ids) => ids.trim().split(' ').length > 2)).toEqual([]);
   });
@@ -73,7 +92,8 @@ describe.each(course)('the lesson $id', (lesson) => {
 
   it('offers plain commands, and its solutions complete its lines', () => {
     for (const step of lesson.steps) {
-      for (const line of offered(lesson, step, 'run')) expect(line).not.toMatch(/\| *(head|tail|cut|awk|sed|tr)\b|custom-columns|grep -o/);
+      for (const line of offered(lesson, step, 'run'))
+        expect(line).not.toMatch(/\| *(head|tail|cut|awk|sed|tr)\b|custom-columns|grep -o/);
       for (const line of offered(lesson, step, 'fill')) {
         const parts = line.split(gap).map((part) => part.replaceAll(/\W/g, '\\$&'));
         expect(linesOf(step)).toContainEqual(expect.stringMatching(`^${parts.join('.+')}$`));

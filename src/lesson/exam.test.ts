@@ -8,18 +8,34 @@ import { readCurricula } from './testing/folders.ts';
 const cka = readCurricula()[0] as Curriculum;
 const tasks = cka.domains.flatMap(({ items }) =>
   items.flatMap(({ id }) =>
-    [1, 2].map((n): TaskHead => ({ id: `${id}-${n}`, kind: 'build', items: [id], minutes: 5, needs: [], title: {} })),
+    [1, 2].map((n): TaskHead => ({
+      id: `${id}-${n}`,
+      kind: 'build',
+      items: [id],
+      minutes: 5,
+      needs: [],
+      title: {},
+    })),
   ),
 );
-const draw = (size: ExamPlan['size'], seed: number, from = tasks) => drawQuestions({ curriculum: 'cka', size, seed }, cka, from);
+const draw = (size: ExamPlan['size'], seed: number, from = tasks) =>
+  drawQuestions({ curriculum: 'cka', size, seed }, cka, from);
 
 it('gives each domain its share, and no task twice', () => {
   const seeds = Array.from({ length: 200 }, (_, seed) => seed);
-  const [full, short] = [seeds.map((seed) => draw('full', seed)), seeds.flatMap((seed) => draw('short', seed))];
+  const [full, short] = [
+    seeds.map((seed) => draw('full', seed)),
+    seeds.flatMap((seed) => draw('short', seed)),
+  ];
   for (const questions of full) expect(new Set(questions.map(({ id }) => id)).size).toBe(16);
   for (const { id, weight } of cka.domains) {
-    for (const questions of full) expect(Math.abs(questions.filter(({ domain }) => domain === id).length - 0.16 * weight)).toBeLessThan(1);
-    expect(Math.abs((100 * short.filter(({ domain }) => domain === id).length) / short.length - weight)).toBeLessThan(3);
+    for (const questions of full)
+      expect(
+        Math.abs(questions.filter(({ domain }) => domain === id).length - 0.16 * weight),
+      ).toBeLessThan(1);
+    expect(
+      Math.abs((100 * short.filter(({ domain }) => domain === id).length) / short.length - weight),
+    ).toBeLessThan(3);
   }
 });
 
@@ -33,7 +49,9 @@ it('gives a point only for all goals of a task', () => {
   const verdicts = [[true, true], [true, false], []].map((goals) =>
     Object.fromEntries(goals.map((met, at) => [at, { met, now: undefined }])),
   );
-  expect(countPoints(verdicts.map((verdict) => ({ id: '', seed: 0, domain: '', verdict })))).toEqual({ points: 1, of: 3, percent: 33 });
+  expect(
+    countPoints(verdicts.map((verdict) => ({ id: '', seed: 0, domain: '', verdict }))),
+  ).toEqual({ points: 1, of: 3, percent: 33 });
 });
 
 it('brings a task back until it was done alone twice', () => {

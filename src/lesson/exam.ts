@@ -34,19 +34,28 @@ export interface Exam extends ExamPlan {
 }
 
 /** `cka-short`: an exam's name in links and reports. */
-export const examName = ({ curriculum, size }: Omit<ExamPlan, 'seed'>): string => `${curriculum}-${size}`;
+export const examName = ({ curriculum, size }: Omit<ExamPlan, 'seed'>): string =>
+  `${curriculum}-${size}`;
 
 export function allExams(curricula: readonly Curriculum[]): readonly Omit<ExamPlan, 'seed'>[] {
-  return curricula.flatMap(({ id }) => (['short', 'full'] as const).map((size) => ({ curriculum: id, size })));
+  return curricula.flatMap(({ id }) =>
+    (['short', 'full'] as const).map((size) => ({ curriculum: id, size })),
+  );
 }
 
 /** No task comes twice. A domain that has run out of tasks gives its place to another. */
-export function drawQuestions({ size, seed }: ExamPlan, { domains }: Curriculum, tasks: readonly TaskHead[]): readonly Question[] {
+export function drawQuestions(
+  { size, seed }: ExamPlan,
+  { domains }: Curriculum,
+  tasks: readonly TaskHead[],
+): readonly Question[] {
   const roll = createDice(seed);
   const count = examSizes[size].tasks;
   const unused = new Set(tasks.toSorted((a, b) => ascending(a.id, b.id)));
-  const tasksOf = ({ items }: Domain) => [...unused].filter((task) => items.some(({ id }) => task.items.includes(id)));
-  // Evenly spaced picks from one entry for each percent: a domain gets its share, rounded up or down.
+  const tasksOf = ({ items }: Domain) =>
+    [...unused].filter((task) => items.some(({ id }) => task.items.includes(id)));
+  // Evenly spaced picks from one entry for each percent: a domain gets its share, rounded up or
+  // down.
   const percents = domains.flatMap((domain) => Array.from({ length: domain.weight }, () => domain));
   const offset = roll(percents.length);
   const questions: Question[] = [];
@@ -67,7 +76,15 @@ export function isSolved(verdict: Verdict | undefined): boolean {
 }
 
 /** A task is one point. Some goals are met by doing nothing, so there are no parts of a point. */
-export function countPoints(questions: readonly Question[]): { readonly points: number; readonly of: number; readonly percent: number } {
+export function countPoints(questions: readonly Question[]): {
+  readonly points: number;
+  readonly of: number;
+  readonly percent: number;
+} {
   const points = questions.filter(({ verdict }) => isSolved(verdict)).length;
-  return { points, of: questions.length, percent: Math.floor((100 * points) / Math.max(1, questions.length)) };
+  return {
+    points,
+    of: questions.length,
+    percent: Math.floor((100 * points) / Math.max(1, questions.length)),
+  };
 }

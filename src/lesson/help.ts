@@ -12,7 +12,9 @@ export function isOwnStep({ task, incident, steps }: Lesson, step: LessonStep): 
 
 /** A step without hints of its own gets a general one, whose id is ''. */
 export function hintsOf({ hints, checks }: LessonStep): readonly Hint[] {
-  return hints.length > 0 || checks.length === 0 ? hints : [{ id: '', afterMs: 45_000, tries: undefined }];
+  return hints.length > 0 || checks.length === 0
+    ? hints
+    : [{ id: '', afterMs: 45_000, tries: undefined }];
 }
 
 /** False while the learner only has to wait. */
@@ -20,13 +22,23 @@ export function mayNeedHint({ checks, trial }: StepState): boolean {
   return trial === 'wanted' || checks.some(({ state }) => state === 'red');
 }
 
-/** After so much real time and so many actions. Where the learner works alone, hints come only when asked for. */
-export function countDueHints(lesson: Lesson, step: LessonStep, passedMs: number, actions: number): number {
+/**
+ * After so much real time and so many actions. Where the learner works alone, hints come only when
+ * asked for.
+ */
+export function countDueHints(
+  lesson: Lesson,
+  step: LessonStep,
+  passedMs: number,
+  actions: number,
+): number {
   if (isOwnStep(lesson, step) && lesson.incident === undefined) return 0;
   // Looking for the cause of an outage takes many commands.
   const triesPerHint = lesson.incident === undefined ? 4 : 12;
-  return hintsOf(step).filter(({ afterMs = Infinity, tries }, at) => passedMs >= afterMs || actions >= (tries ?? (at + 1) * triesPerHint))
-    .length;
+  return hintsOf(step).filter(
+    ({ afterMs = Infinity, tries }, at) =>
+      passedMs >= afterMs || actions >= (tries ?? (at + 1) * triesPerHint),
+  ).length;
 }
 
 /** The longest wait in the step's solution, in virtual milliseconds. */
@@ -34,8 +46,15 @@ export function longestWaitMs({ solution }: LessonStep): number {
   return Math.max(0, ...solution.map((action) => (action.do === 'wait' ? action.ms : 0)));
 }
 
-/** A wait starts slowly enough to watch and keeps doubling its speed, so five minutes take hardly longer than five seconds. */
-export function speedOfWait({ speed, pause }: LessonStep, passedMs: number, isWatched: boolean): number {
+/**
+ * A wait starts slowly enough to watch and keeps doubling its speed, so five minutes take hardly
+ * longer than five seconds.
+ */
+export function speedOfWait(
+  { speed, pause }: LessonStep,
+  passedMs: number,
+  isWatched: boolean,
+): number {
   // A step that ends by stopping time must not run past its moment.
   if (speed !== undefined && (isWatched || pause)) return speed;
   let doubling = 4;

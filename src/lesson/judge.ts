@@ -1,4 +1,5 @@
-// Evaluates a running lesson's checks and reports their current values. It reads the scene's records and moments, never the drawing.
+// Evaluates a running lesson's checks and reports their current values. It reads the scene's
+// records and moments, never the drawing.
 import type { SceneRecord } from '#scene/records.ts';
 import type { Moment } from '#scene/moments.ts';
 import type { Ask, CheckBody, Lesson, LessonCheck, LessonStep } from './lesson.ts';
@@ -20,7 +21,9 @@ export interface LessonView {
 
 export interface CheckState {
   readonly id: string;
-  /** amber: true now, but not for long enough yet. untried: the judge has yet to try it on a copy. */
+  /**
+   * amber: true now, but not for long enough yet. untried: the judge has yet to try it on a copy.
+   */
   readonly state: 'untried' | 'red' | 'amber' | 'green';
   readonly now: Present | undefined;
   /** While amber: the whole seconds that it must still stay true. */
@@ -33,8 +36,9 @@ export interface StepState {
   readonly answered: readonly string[] | undefined;
   readonly done: boolean;
   /**
-   * none: the step has no tried goals. early: its other goals are not met. wanted: the judge has not tried the present run. due: nor need it
-   * wait for the learner to ask, because they have just met the other goals.
+   * none: the step has no tried goals. early: its other goals are not met. wanted: the judge has
+   * not tried the present run. due: nor need it wait for the learner to ask, because they have just
+   * met the other goals.
    */
   readonly trial: 'none' | 'early' | 'wanted' | 'due' | 'made';
   /** The last one. It speaks of the present run only if `trial` is made. */
@@ -65,7 +69,10 @@ interface Tracked {
   isBroken: boolean;
 }
 
-/** What the judge has seen of the present step, as JSON. Together with the recorded run it resumes the step in its middle. */
+/**
+ * What the judge has seen of the present step, as JSON. Together with the recorded run it resumes
+ * the step in its middle.
+ */
 export interface StepMemory {
   readonly startedMs: number;
   readonly podsAtStart: readonly string[];
@@ -108,7 +115,10 @@ export class LessonRun {
 
   /** Virtual time at which the last of the step's met goals became true. */
   get metSinceMs(): number {
-    return Math.max(this.startedMs, ...[...this.tracked.values()].map(({ trueSinceMs = 0 }) => trueSinceMs));
+    return Math.max(
+      this.startedMs,
+      ...[...this.tracked.values()].map(({ trueSinceMs = 0 }) => trueSinceMs),
+    );
   }
 
   get memory(): StepMemory {
@@ -140,22 +150,34 @@ export class LessonRun {
       const shownAt = shownBy === '' ? at : steps.findIndex((each) => each.id === shownBy);
       if (this.index > shownAt) return undefined;
       if (at === this.index && shownAt > at) return undefined;
-      return { step, values, isRight: isRight(step.ask, values), isShown: this.index === shownAt && isStepDone };
+      return {
+        step,
+        values,
+        isRight: isRight(step.ask, values),
+        isShown: this.index === shownAt && isStepDone,
+      };
     }
     return undefined;
   }
 
-  /** Evaluates the current step. Call it after every frame. Only `advance` moves to the next step. */
+  /**
+   * Evaluates the current step. Call it after every frame. Only `advance` moves to the next step.
+   */
   look(view: LessonView): StepState | undefined {
     const step = this.step;
     if (step === undefined) return undefined;
     // If an undo went back before the step's start, restart the step from now.
     if (!this.isStarted || view.nowMs < this.startedMs) this.begin(view);
-    const checks = step.checks.map((check) => (isTried(this.lesson, check) ? this.recall(check) : this.judge(check, view)));
+    const checks = step.checks.map((check) =>
+      isTried(this.lesson, check) ? this.recall(check) : this.judge(check, view),
+    );
     const trial = this.trialState(step, checks, view);
     const answered = this.answers.get(step.id);
     const isAnswered = step.ask === undefined || answered !== undefined;
-    const done = isAnswered && (trial === 'none' || trial === 'made') && checks.every((each) => each.state === 'green');
+    const done =
+      isAnswered &&
+      (trial === 'none' || trial === 'made') &&
+      checks.every((each) => each.state === 'green');
     // What the learner does after a success does not take it back.
     if (done) this.triedInputs = Infinity;
     return { step, checks, answered, done, trial, verdict: this.verdict };
@@ -173,10 +195,17 @@ export class LessonRun {
     return { id, state: found.met ? 'green' : 'red', now: found.now, secondsLeft: 0 };
   }
 
-  private trialState(step: LessonStep, states: readonly CheckState[], { inputs }: LessonView): StepState['trial'] {
+  private trialState(
+    step: LessonStep,
+    states: readonly CheckState[],
+    { inputs }: LessonView,
+  ): StepState['trial'] {
     const watched = step.checks.filter((check) => !isTried(this.lesson, check));
     if (watched.length === step.checks.length) return 'none';
-    if (states.some(({ id, state }) => state !== 'green' && watched.some((check) => check.id === id))) return 'early';
+    if (
+      states.some(({ id, state }) => state !== 'green' && watched.some((check) => check.id === id))
+    )
+      return 'early';
     if (this.triedInputs !== undefined && inputs <= this.triedInputs) return 'made';
     return watched.some(({ never }) => !never) ? 'due' : 'wanted';
   }
@@ -188,16 +217,23 @@ export class LessonRun {
     this.begin(view);
   }
 
-  /** Ignores what the terminals show now, and what the judge has tried: an undo has made another run, and prints its history again. */
+  /**
+   * Ignores what the terminals show now, and what the judge has tried: an undo has made another
+   * run, and prints its history again.
+   */
   forgetRun(view: LessonView): void {
     this.verdict = undefined;
     this.triedInputs = undefined;
     this.printedBefore = view.printed.at(-1)?.id ?? 0;
   }
 
-  /** Whether a terminal has printed one of the texts during this step, or `inspected` contains one. */
+  /**
+   * Whether a terminal has printed one of the texts during this step, or `inspected` contains one.
+   */
   hasShown(texts: readonly string[], view: LessonView, inspected = ''): boolean {
-    const output = view.printed.map(({ id, text }) => (id > this.printedBefore ? text : '')).join('');
+    const output = view.printed
+      .map(({ id, text }) => (id > this.printedBefore ? text : ''))
+      .join('');
     return texts.some((text) => output.includes(text) || inspected.includes(text));
   }
 
@@ -207,19 +243,32 @@ export class LessonRun {
     this.startedMs = view.nowMs;
     this.forgetRun(view);
     this.podsAtStart = new Set();
-    for (const record of view.records()) if (record.table === 'pod') this.podsAtStart.add(record.uid);
+    for (const record of view.records())
+      if (record.table === 'pod') this.podsAtStart.add(record.uid);
   }
 
   private judge(check: LessonCheck, view: LessonView): CheckState {
     let tracked = this.tracked.get(check.id);
     if (tracked === undefined) {
       const state = check.never ? 'green' : 'red';
-      tracked = { state, now: undefined, trueSinceMs: undefined, isLatched: false, isBroken: false };
+      tracked = {
+        state,
+        now: undefined,
+        trueSinceMs: undefined,
+        isLatched: false,
+        isBroken: false,
+      };
       this.tracked.set(check.id, tracked);
     }
     this.update(check, tracked, view);
-    const leftMs = tracked.state === 'amber' ? (tracked.trueSinceMs ?? 0) + (check.forMs ?? 0) - view.nowMs : 0;
-    return { id: check.id, state: tracked.state, now: tracked.now, secondsLeft: Math.ceil(leftMs / 1000) };
+    const leftMs =
+      tracked.state === 'amber' ? (tracked.trueSinceMs ?? 0) + (check.forMs ?? 0) - view.nowMs : 0;
+    return {
+      id: check.id,
+      state: tracked.state,
+      now: tracked.now,
+      secondsLeft: Math.ceil(leftMs / 1000),
+    };
   }
 
   private update(check: LessonCheck, tracked: Tracked, view: LessonView): void {
@@ -234,7 +283,10 @@ export class LessonRun {
       tracked.state = 'green';
       return;
     }
-    const isInTime = check.withinMs === undefined || tracked.isLatched || view.nowMs - this.startedMs <= check.withinMs;
+    const isInTime =
+      check.withinMs === undefined ||
+      tracked.isLatched ||
+      view.nowMs - this.startedMs <= check.withinMs;
     const counts = check.while === undefined || this.tracked.get(check.while)?.state === 'green';
     if (!met || !isInTime || !counts) {
       tracked.trueSinceMs = undefined;
@@ -250,7 +302,9 @@ export class LessonRun {
     tracked.state = 'green';
   }
 
-  /** Measures the checks that depend on the step's start. The others need only the current state. */
+  /**
+   * Measures the checks that depend on the step's start. The others need only the current state.
+   */
   private measure(body: CheckBody, view: LessonView): Measured {
     switch (body.word) {
       case 'moment': {
@@ -258,7 +312,9 @@ export class LessonRun {
           (moment) =>
             moment.atMs >= this.startedMs &&
             moment.sentence.key === body.key &&
-            Object.entries(body.params).every(([key, value]) => String(moment.sentence.params[key]) === value),
+            Object.entries(body.params).every(
+              ([key, value]) => String(moment.sentence.params[key]) === value,
+            ),
         );
         return { met: found, now: undefined };
       }
@@ -267,7 +323,9 @@ export class LessonRun {
       case 'shown':
         return { met: this.hasShown(body.texts, view, view.inspected), now: undefined };
       case 'repaired': {
-        const fresh = pods(view, body.namespace, body.selector).filter((pod) => !this.podsAtStart.has(pod.uid) && pod.owner !== null);
+        const fresh = pods(view, body.namespace, body.selector).filter(
+          (pod) => !this.podsAtStart.has(pod.uid) && pod.owner !== null,
+        );
         const ready = fresh.filter((pod) => pod.mark === 'ready').length;
         return counted(ready, body.count, fresh.length - ready);
       }
@@ -279,5 +337,9 @@ export class LessonRun {
 
 /** Whether an answer is the right one. */
 export function isRight(ask: Ask | undefined, values: readonly string[]): boolean {
-  return ask !== undefined && ask.answer.length === values.length && ask.answer.every((each, index) => each === values[index]);
+  return (
+    ask !== undefined &&
+    ask.answer.length === values.length &&
+    ask.answer.every((each, index) => each === values[index])
+  );
 }

@@ -12,7 +12,9 @@ export interface Lesson {
   readonly needs: readonly string[];
   /** The topics that it teaches. */
   readonly covers: readonly string[];
-  /** The page about its subject, as a path below https://kubernetes.io/docs/; '' if it names none. */
+  /**
+   * The page about its subject, as a path below https://kubernetes.io/docs/; '' if it names none.
+   */
   readonly docs: string;
   /** Set for an on-call incident: its first step is the outage, and its end has a text `real`. */
   readonly incident: Incident | undefined;
@@ -63,7 +65,10 @@ export interface Incident {
   readonly level: number;
   /** Where the real incident was published. Shown as text. */
   readonly source: string;
-  /** Texts that show the cause. The debrief counts the first one on the learner's screen as "understood". */
+  /**
+   * Texts that show the cause. The debrief counts the first one on the learner's screen as
+   * "understood".
+   */
   readonly clues: readonly string[];
 }
 
@@ -87,9 +92,14 @@ export interface LessonStep {
   readonly staging: Staging;
   readonly ask: Ask | undefined;
   readonly checks: readonly LessonCheck[];
-  /** Virtual seconds per second while the goals are open; undefined leaves the pace to the learner. */
+  /**
+   * Virtual seconds per second while the goals are open; undefined leaves the pace to the learner.
+   */
   readonly speed: number | undefined;
-  /** The cluster stands still once the goals are met, so that nothing happens before its explanation was read. */
+  /**
+   * The cluster stands still once the goals are met, so that nothing happens before its explanation
+   * was read.
+   */
   readonly pause: boolean;
   readonly hints: readonly Hint[];
   readonly solution: readonly Action[];
@@ -99,7 +109,10 @@ export interface LessonStep {
   readonly wrong: readonly { readonly do: readonly Action[]; readonly staysRed: string }[];
 }
 
-/** A question: choose one option, or put all of them in order. A wrong answer costs nothing; it comes back with the reason. */
+/**
+ * A question: choose one option, or put all of them in order. A wrong answer costs nothing; it
+ * comes back with the reason.
+ */
 export interface Ask {
   readonly kind: 'choose' | 'order';
   readonly options: readonly string[];
@@ -117,8 +130,9 @@ export interface Hint {
 }
 
 /**
- * `machine` may also be `@etcd-leader`, `@etcd-follower`, `@scheduler-leader`, `@controllers-leader`, `@web-node`, `@off`, `@isolated` or `@frozen`: resolved when
- * the action runs, because the leader depends on the seed.
+ * `machine` may also be `@etcd-leader`, `@etcd-follower`, `@scheduler-leader`,
+ * `@controllers-leader`, `@web-node`, `@off`, `@isolated` or `@frozen`: resolved when the action
+ * runs, because the leader depends on the seed.
  */
 export type Action =
   | { readonly do: 'run'; readonly machine: string; readonly line: string }
@@ -130,7 +144,10 @@ export type Action =
   | { readonly do: 'isolate'; readonly machine: string }
   /** Sets the machine's clock `ms` ahead; behind if negative. */
   | { readonly do: 'skew'; readonly machine: string; readonly ms: number }
-  /** The seed chooses one. Lists of the same length choose the same place, so a solution can match its setup's fault. */
+  /**
+   * The seed chooses one. Lists of the same length choose the same place, so a solution can match
+   * its setup's fault.
+   */
   | { readonly do: 'one-of'; readonly actions: readonly Action[] }
   | { readonly do: 'missing-image'; readonly image: string }
   | { readonly do: 'heal-all' }
@@ -151,13 +168,27 @@ export interface LessonCheck {
   readonly hold: boolean;
 }
 
-export type Comparison = { readonly op: '=' | '>=' | '<=' | '>' | '<' | '!='; readonly value: number };
+export type Comparison = {
+  readonly op: '=' | '>=' | '<=' | '>' | '<' | '!=';
+  readonly value: number;
+};
 
-/** The kinds of checks; `word` is the check's key in the lesson's YAML. A lesson can only name one of these; it cannot bring code. */
+/**
+ * The kinds of checks; `word` is the check's key in the lesson's YAML. A lesson can only name one
+ * of these; it cannot bring code.
+ */
 export type CheckBody =
   /** A Deployment has this many ready replicas. */
-  | { readonly word: 'ready'; readonly deployment: string; readonly namespace: string; readonly count: Comparison }
-  /** Pods that match: by labels (`app=web`), state, and place. `node: none` are those without a node. */
+  | {
+      readonly word: 'ready';
+      readonly deployment: string;
+      readonly namespace: string;
+      readonly count: Comparison;
+    }
+  /**
+   * Pods that match: by labels (`app=web`), state, and place. `node: none` are those without a
+   * node.
+   */
   | {
       readonly word: 'pods';
       readonly namespace: string;
@@ -174,10 +205,18 @@ export type CheckBody =
       readonly count: Comparison;
     }
   /** Compares the number of nodes that have a ready pod. */
-  | { readonly word: 'placed'; readonly namespace: string; readonly selector: Readonly<Record<string, string>>; readonly nodes: Comparison }
+  | {
+      readonly word: 'placed';
+      readonly namespace: string;
+      readonly selector: Readonly<Record<string, string>>;
+      readonly nodes: Comparison;
+    }
   /** A node's Ready condition. */
   | { readonly word: 'node'; readonly name: string; readonly ready: 'True' | 'False' | 'Unknown' }
-  /** An object exists (or not). `summary` is its one-line summary, e.g. `4/5` for a Deployment with four of five pods ready. */
+  /**
+   * An object exists (or not). `summary` is its one-line summary, e.g. `4/5` for a Deployment with
+   * four of five pods ready.
+   */
   | {
       readonly word: 'object';
       readonly kind: string;
@@ -187,11 +226,23 @@ export type CheckBody =
       readonly exists: boolean;
     }
   /** The number of objects of a kind in a namespace. */
-  | { readonly word: 'objects'; readonly kind: string; readonly namespace: string; readonly count: Comparison }
-  /** A terminal has printed one of these texts since the step began. For `shown`, the inspector and the etcd tool count too. */
+  | {
+      readonly word: 'objects';
+      readonly kind: string;
+      readonly namespace: string;
+      readonly count: Comparison;
+    }
+  /**
+   * A terminal has printed one of these texts since the step began. For `shown`, the inspector and
+   * the etcd tool count too.
+   */
   | { readonly word: 'printed' | 'shown'; readonly texts: readonly string[] }
   /** Something worth a mark on the timeline happened since the step began. */
-  | { readonly word: 'moment'; readonly key: string; readonly params: Readonly<Record<string, string>> }
+  | {
+      readonly word: 'moment';
+      readonly key: string;
+      readonly params: Readonly<Record<string, string>>;
+    }
   /** A controller, not the learner, created pods since the step began. */
   | {
       readonly word: 'repaired';
@@ -200,14 +251,32 @@ export type CheckBody =
       readonly count: Comparison;
     }
   /** The traffic's success rate, in percent, over its last seconds. */
-  | { readonly word: 'http'; readonly target: string; readonly success: Comparison; readonly seconds: number }
+  | {
+      readonly word: 'http';
+      readonly target: string;
+      readonly success: Comparison;
+      readonly seconds: number;
+    }
   /** So many machines of a role (`master`, `worker`) have power, or have none. */
-  | { readonly word: 'machines'; readonly role: string; readonly on: boolean; readonly count: Comparison }
+  | {
+      readonly word: 'machines';
+      readonly role: string;
+      readonly on: boolean;
+      readonly count: Comparison;
+    }
   /** A process runs, is frozen, or has ended. */
-  | { readonly word: 'process'; readonly machine: string; readonly process: string; readonly state: 'running' | 'frozen' | 'exited' }
+  | {
+      readonly word: 'process';
+      readonly machine: string;
+      readonly process: string;
+      readonly state: 'running' | 'frozen' | 'exited';
+    }
   /** So many running processes of this name wait for the lease that another one holds. */
   | { readonly word: 'standby'; readonly process: string; readonly count: Comparison }
-  /** So many processes of this name run again after a crash. Unlike a pod's `restarts`, it needs no API server. */
+  /**
+   * So many processes of this name run again after a crash. Unlike a pod's `restarts`, it needs no
+   * API server.
+   */
   | { readonly word: 'restarted'; readonly process: string; readonly count: Comparison }
   /** The judge runs a script on a copy of the cluster. `is` is its whole output. */
   | {
@@ -218,14 +287,30 @@ export type CheckBody =
       readonly has: readonly string[];
       readonly lacks: readonly string[];
       readonly is: string | undefined;
-      readonly visitors: { readonly target: string; readonly rate: number; readonly lost: Comparison } | undefined;
+      readonly visitors:
+        | { readonly target: string; readonly rate: number; readonly lost: Comparison }
+        | undefined;
     }
-  /** These fields are as they were when the step began. Without a `name`: in every object of the kind that was there. */
-  | { readonly word: 'kept'; readonly kind: string; readonly namespace: string; readonly name: string; readonly fields: readonly string[] }
+  /**
+   * These fields are as they were when the step began. Without a `name`: in every object of the
+   * kind that was there.
+   */
+  | {
+      readonly word: 'kept';
+      readonly kind: string;
+      readonly namespace: string;
+      readonly name: string;
+      readonly fields: readonly string[];
+    }
   /** So many requests of the running traffic have failed since the step began. */
   | { readonly word: 'lost'; readonly count: Comparison }
   /** Members that run; `agreed`: all of them follow the same leader. */
-  | { readonly word: 'etcd'; readonly healthy: Comparison; readonly leader: boolean; readonly agreed: boolean };
+  | {
+      readonly word: 'etcd';
+      readonly healthy: Comparison;
+      readonly leader: boolean;
+      readonly agreed: boolean;
+    };
 
 export interface LessonProse {
   readonly language: string;
@@ -240,8 +325,8 @@ export interface LessonProse {
 export interface StepProse {
   readonly blocks: readonly Block[];
   /**
-   * Texts of options, checks and hints by id; `why` gives the reason for a question's answer, `seen` names what has happened once the
-   * goals are met.
+   * Texts of options, checks and hints by id; `why` gives the reason for a question's answer,
+   * `seen` names what has happened once the goals are met.
    */
   readonly texts: Readonly<Record<string, readonly Inline[]>>;
 }
@@ -259,7 +344,10 @@ export type Inline =
   /** The label of a button, by the key of its text: `ui:menu.powerOff`. */
   | { readonly kind: 'label'; readonly key: string };
 
-/** Three dots stand for what the learner must type in a line to complete. Of more dots, the last three do. */
+/**
+ * Three dots stand for what the learner must type in a line to complete. Of more dots, the last
+ * three do.
+ */
 export const gap = /\.{3}(?!\.)/;
 
 export interface Parsed<T> {
@@ -291,7 +379,10 @@ export type StepPicture = (typeof stepPictures)[number];
 export interface Staging {
   /** Undefined keeps the picture of the step before. */
   readonly picture: StepPicture | undefined;
-  /** `Deployment/web`, `Service/shop/web`, `app=web`, `w1-k8s` or `m-k8s/etcd`. In a name, `*` stands for any text. */
+  /**
+   * `Deployment/web`, `Service/shop/web`, `app=web`, `w1-k8s` or `m-k8s/etcd`. In a name, `*`
+   * stands for any text.
+   */
   readonly lit: readonly string[];
   /** A mark is the beginning of a line. */
   readonly manifest: { readonly file: string; readonly marks: readonly string[] } | undefined;

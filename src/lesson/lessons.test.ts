@@ -1,4 +1,5 @@
-// Every lesson says the same in both languages, and the gate fails where it should. `npm run lessons` plays the lessons.
+// Every lesson says the same in both languages, and the gate fails where it should.
+// `npm run lessons` plays the lessons.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Block, Inline, Lesson, StepProse } from './lesson.ts';
@@ -20,7 +21,8 @@ function load(id: string): Lesson {
 }
 
 function wordsOf(blocks: readonly Block[]): number {
-  const say = (inlines: readonly Inline[]) => inlines.map((inline) => ('text' in inline ? inline.text : 'label')).join(' ');
+  const say = (inlines: readonly Inline[]) =>
+    inlines.map((inline) => ('text' in inline ? inline.text : 'label')).join(' ');
   const text = blocks.map((block) => {
     if (block.kind === 'code') return '';
     if (block.kind === 'scene') return block.text;
@@ -29,7 +31,9 @@ function wordsOf(blocks: readonly Block[]): number {
   return text.join(' ').split(/\s+/).filter(Boolean).length;
 }
 const runsOf = (section: StepProse | undefined): readonly string[] =>
-  JSON.stringify(section).match(/"kind":"(?:(?:run|fill)","line|scene","story)":"(?:[^"\\]|\\.)*"/g) ?? [];
+  JSON.stringify(section).match(
+    /"kind":"(?:(?:run|fill)","line|scene","story)":"(?:[^"\\]|\\.)*"/g,
+  ) ?? [];
 
 describe.each(lessonIds)('lesson %s', (id) => {
   const lesson = load(id);
@@ -40,25 +44,39 @@ describe.each(lessonIds)('lesson %s', (id) => {
     for (const prose of [en, ko]) {
       expect(Object.keys(prose?.steps ?? {})).toEqual(ids);
       for (const [index, step] of ids.entries())
-        expect(wordsOf([...(index === 0 ? (prose?.intro ?? []) : []), ...(prose?.steps[step]?.blocks ?? [])]), step).toBeLessThanOrEqual(
-          lesson.task === undefined ? maxWords : maxTaskWords,
-        );
+        expect(
+          wordsOf([
+            ...(index === 0 ? (prose?.intro ?? []) : []),
+            ...(prose?.steps[step]?.blocks ?? []),
+          ]),
+          step,
+        ).toBeLessThanOrEqual(lesson.task === undefined ? maxWords : maxTaskWords);
     }
     for (const step of ids) expect(runsOf(ko?.steps[step]), step).toEqual(runsOf(en?.steps[step]));
     expect(runsOf(ko?.end)).toEqual(runsOf(en?.end));
   });
 
   it('has a Korean text that is as new as the English one', () => {
-    expect(lesson.prose['ko']?.basedOn, `compare both texts, then: npm run lessons -- --stamp ${id}`).toBe(fingerprintOf(id));
+    expect(
+      lesson.prose['ko']?.basedOn,
+      `compare both texts, then: npm run lessons -- --stamp ${id}`,
+    ).toBe(fingerprintOf(id));
   });
 
   it('names buttons that exist', () => {
-    expect(JSON.stringify(lesson.prose), 'Markdown has split a command').not.toMatch(/\{(run|fill|label)\}/);
+    expect(JSON.stringify(lesson.prose), 'Markdown has split a command').not.toMatch(
+      /\{(run|fill|label)\}/,
+    );
     for (const language of ['en', 'ko'])
-      for (const [, key = ''] of JSON.stringify(lesson.prose[language]).matchAll(/"kind":"label","key":"([^"]+)"/g)) {
+      for (const [, key = ''] of JSON.stringify(lesson.prose[language]).matchAll(
+        /"kind":"label","key":"([^"]+)"/g,
+      )) {
         const [file = '', path = ''] = key.split(':');
-        let text: unknown = JSON.parse(readFileSync(`src/ui/i18n/${language}/${file}.json`, 'utf8'));
-        for (const part of path.split('.')) text = (text as Record<string, unknown> | undefined)?.[part];
+        let text: unknown = JSON.parse(
+          readFileSync(`src/ui/i18n/${language}/${file}.json`, 'utf8'),
+        );
+        for (const part of path.split('.'))
+          text = (text as Record<string, unknown> | undefined)?.[part];
         expect(typeof text, `${language} ${key}`).toBe('string');
       }
   });
@@ -66,31 +84,46 @@ describe.each(lessonIds)('lesson %s', (id) => {
   it('obeys the glossary', () => {
     const korean = filesOf(id)['ko.md'] ?? '';
     for (const { en: term, avoid } of glossary)
-      for (const word of avoid ?? []) expect(korean.includes(word), `${term}: "${word}" is not our word`).toBe(false);
+      for (const word of avoid ?? [])
+        expect(korean.includes(word), `${term}: "${word}" is not our word`).toBe(false);
   });
 });
 
 describe('the course', () => {
   it('has a guide whose example works', () => {
     const guide = readFileSync('docs/writing-lessons.md', 'utf8');
-    const block = (language: string) => guide.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
-    const { value, problems } = parseLesson({ 'lesson.yaml': block('yaml'), 'en.md': block('markdown') });
+    const block = (language: string) =>
+      guide.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+    const { value, problems } = parseLesson({
+      'lesson.yaml': block('yaml'),
+      'en.md': block('markdown'),
+    });
     expect(problems).toEqual([]);
-    expect(play(value as Lesson, { probes: true })).toMatchObject({ isFinished: true, tooEasy: [] });
+    expect(play(value as Lesson, { probes: true })).toMatchObject({
+      isFinished: true,
+      tooEasy: [],
+    });
   });
 
   it('has every lesson that an incident needs', () => {
-    for (const id of lessonIds) expect(lessonIds, id).toEqual(expect.arrayContaining([...load(id).needs]));
+    for (const id of lessonIds)
+      expect(lessonIds, id).toEqual(expect.arrayContaining([...load(id).needs]));
   });
 });
 
 it("a setup's missing image cannot be pulled", () => {
   const files = filesOf('declare');
-  const setup = '  do: [{missing-image: shop:2}, {run: kubectl run shop --image=shop:2}, {wait: 10s}]\n  until:';
-  const { value } = parseLesson({ ...files, 'lesson.yaml': files['lesson.yaml']?.replace('  until:', setup) ?? '' });
+  const setup =
+    '  do: [{missing-image: shop:2}, {run: kubectl run shop --image=shop:2}, {wait: 10s}]\n  until:';
+  const { value } = parseLesson({
+    ...files,
+    'lesson.yaml': files['lesson.yaml']?.replace('  until:', setup) ?? '',
+  });
   const page = new HeadlessPage();
   page.prepare(value as Lesson, 1);
-  const shop = [...page.records()].find((record) => record.table === 'pod' && record.name === 'shop');
+  const shop = [...page.records()].find(
+    (record) => record.table === 'pod' && record.name === 'shop',
+  );
   expect(shop).toMatchObject({ status: expect.stringMatching(/ErrImagePull|ImagePullBackOff/) });
 });
 
@@ -109,8 +142,13 @@ describe('canaries: the gate itself fails where it should', () => {
   const files = filesOf('declare');
 
   it('a broken solution, and a step that is solved by waiting, are noticed', () => {
-    const steps = good.steps.map((step) => (step.id === 'delete' ? { ...step, solution: [{ do: 'wait' as const, ms: 10_000 }] } : step));
-    expect(play({ ...good, steps })).toMatchObject({ isFinished: false, stuckAt: expect.stringContaining('delete') as string });
+    const steps = good.steps.map((step) =>
+      step.id === 'delete' ? { ...step, solution: [{ do: 'wait' as const, ms: 10_000 }] } : step,
+    );
+    expect(play({ ...good, steps })).toMatchObject({
+      isFinished: false,
+      stuckAt: expect.stringContaining('delete') as string,
+    });
     const [, remove, , less] = good.steps;
     const three = { ...(less?.checks[0] as Lesson['steps'][0]['checks'][0]), id: 'three' };
     const easy = {
@@ -120,11 +158,17 @@ describe('canaries: the gate itself fails where it should', () => {
     expect(play({ ...good, steps: [easy] }).tooEasy).toEqual(['delete/three at the start']);
   });
   it('a scene can name nothing but a ready story', () => {
-    const { problems } = parseLesson({ ...files, 'en.md': `${files['en.md']}\n~~~scene apply&command=reboot\nLook\n~~~\n` });
+    const { problems } = parseLesson({
+      ...files,
+      'en.md': `${files['en.md']}\n~~~scene apply&command=reboot\nLook\n~~~\n`,
+    });
     expect(problems[0]?.message).toContain('a scene names one of the stories');
   });
   it('a missing Korean step is a problem', () => {
-    const { problems } = parseLesson({ ...files, 'ko.md': (files['ko.md'] ?? '').replace('## less', '') });
+    const { problems } = parseLesson({
+      ...files,
+      'ko.md': (files['ko.md'] ?? '').replace('## less', ''),
+    });
     expect(problems.map((problem) => problem.file)).toContain('ko.md');
   });
   it.each([
@@ -133,7 +177,10 @@ describe('canaries: the gate itself fails where it should', () => {
     ['a file that is not there', 'apply: [web.yaml]', 'apply: [other.yaml]'],
     ['broken YAML', 'steps:', 'steps: ['],
   ])('%s is told with its line', (_name, from, to) => {
-    const { value, problems } = parseLesson({ ...files, 'lesson.yaml': (files['lesson.yaml'] ?? '').replace(from, to) });
+    const { value, problems } = parseLesson({
+      ...files,
+      'lesson.yaml': (files['lesson.yaml'] ?? '').replace(from, to),
+    });
     expect(value).toBeUndefined();
     expect(problems[0]?.line).toBeGreaterThan(0);
   });

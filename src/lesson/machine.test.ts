@@ -8,7 +8,8 @@ import { resultOf } from './marks.ts';
 import { parseLesson } from './parse-lesson.ts';
 import { HeadlessPage } from './testing/headless-page.ts';
 
-const texts = (...ids: readonly string[]) => [...ids, 'seen', 'h1'].map((id) => `- ${id}: x\n`).join('');
+const texts = (...ids: readonly string[]) =>
+  [...ids, 'seen', 'h1'].map((id) => `- ${id}: x\n`).join('');
 const lesson = parseLesson({
   'lesson.yaml': `
 format: 1
@@ -110,7 +111,10 @@ it('counts a verdict only for the run that was tried, and leaves that run alone'
   machine.check();
   expect([page.hash, page.printed.length, machine.state.step?.done]).toEqual([hash, printed, true]);
   learner.type('kubectl get configmap second');
-  expect([page.printed.at(-1)?.text.includes('NotFound'), machine.state.step?.done]).toEqual([false, true]);
+  expect([page.printed.at(-1)?.text.includes('NotFound'), machine.state.step?.done]).toEqual([
+    false,
+    true,
+  ]);
   machine.nextStep();
   expect(resultOf(lesson, learner.finished as Attempt)).toBe('alone');
 });

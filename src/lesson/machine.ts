@@ -1,10 +1,18 @@
-// Takes one learner through one lesson: starts its cluster, judges each step, helps, and says what to save. It knows no page and no clock.
-// Its owner reports what happens, and does what it asks through `Surroundings`. No action on the cluster ends a lesson.
+// Takes one learner through one lesson: starts its cluster, judges each step, helps, and says what
+// to save. It knows no page and no clock. Its owner reports what happens, and does what it asks
+// through `Surroundings`. No action on the cluster ends a lesson.
 import type { Command } from '#actions/command.ts';
 import type { PresetName, RecordedInput, Run } from '#actions/run.ts';
 import type { Control, Trial, TrialOutcome } from '#session/protocol.ts';
 import { commandOf, setupRun, withSetupAt, type TimedRun } from './actions.ts';
-import { atRest, runOf, type Attempt, type AttemptState, type SavedStep, type StepWork } from './attempt.ts';
+import {
+  atRest,
+  runOf,
+  type Attempt,
+  type AttemptState,
+  type SavedStep,
+  type StepWork,
+} from './attempt.ts';
 import { countDueHints, isOwnStep, longestWaitMs, mayNeedHint, speedOfWait } from './help.ts';
 import { LessonRun, type LessonView, type Place, type StepState } from './judge.ts';
 import type { Action, Lesson, LessonStep } from './lesson.ts';
@@ -38,7 +46,10 @@ export interface Surroundings {
 const longWaitMs = 15_000;
 /** One skip in an incident, where waiting loses requests. */
 const incidentSkipMs = 30_000;
-/** The page sees fewer frames than the gate, so a solution gets this much more virtual time before it counts as failed. */
+/**
+ * The page sees fewer frames than the gate, so a solution gets this much more virtual time before
+ * it counts as failed.
+ */
 const graceMs = 20_000;
 const prepareSpeed = 30;
 const firstPlace: Place = { step: 0, answers: {} };
@@ -55,7 +66,14 @@ interface Present {
   /** Tells whether anything has changed since the last save. */
   savedSummary: string;
   /** The wait that passes quickly now. */
-  wait: { readonly fromMs: number; readonly untilMs: number; readonly then: () => void; speed: number } | undefined;
+  wait:
+    | {
+        readonly fromMs: number;
+        readonly untilMs: number;
+        readonly then: () => void;
+        speed: number;
+      }
+    | undefined;
 }
 
 export class LessonMachine {
@@ -79,7 +97,13 @@ export class LessonMachine {
     this.lesson = lesson;
     this.around = around;
     this.view = around.view;
-    this.shown = { ...atRest, attempt, phase: 'preparing', stepStartedMs: 0, rebuildsTo: undefined };
+    this.shown = {
+      ...atRest,
+      attempt,
+      phase: 'preparing',
+      stepStartedMs: 0,
+      rebuildsTo: undefined,
+    };
     around.onChange(this.shown);
   }
 
@@ -100,14 +124,20 @@ export class LessonMachine {
     });
   }
 
-  /** Goes on where the lesson was left. Rebuilds the cluster if there is no run, or if the step has moved. */
+  /**
+   * Goes on where the lesson was left. Rebuilds the cluster if there is no run, or if the step has
+   * moved.
+   */
   resume(saved: SavedStep): void {
     const { place, run, atMs = 0, work } = saved;
     const step = this.lesson.steps.findIndex(({ id }) => id === saved.stepId);
     const left = runOf(saved);
     this.change({ attempt: saved.attempt });
-    if (step !== place.step || run === undefined || left === undefined) return this.open({ ...place, step: Math.max(0, step) });
-    this.load(left, step, () => this.beginStep(new LessonRun(this.lesson, place), work && { start: { run, atMs }, work }));
+    if (step !== place.step || run === undefined || left === undefined)
+      return this.open({ ...place, step: Math.max(0, step) });
+    this.load(left, step, () =>
+      this.beginStep(new LessonRun(this.lesson, place), work && { start: { run, atMs }, work }),
+    );
   }
 
   /** Shows the lesson's end on a run that is over; without one, on the untouched setup. */
@@ -116,7 +146,10 @@ export class LessonMachine {
     this.load(timed, 0, () => this.change({ phase: 'finished', stepStartedMs }));
   }
 
-  /** Puts the cluster back to the start of this step: as the learner had it, or else as the earlier solutions leave it. */
+  /**
+   * Puts the cluster back to the start of this step: as the learner had it, or else as the earlier
+   * solutions leave it.
+   */
   restartStep(): void {
     if (this.present === undefined) return;
     const { judge, start } = this.present;
@@ -127,7 +160,8 @@ export class LessonMachine {
 
   /** Saves the present moment. The machine does nothing after this. */
   stop(): void {
-    if (this.present !== undefined && this.shown.hasActed && !this.shown.isElsewhere) this.save(this.present);
+    if (this.present !== undefined && this.shown.hasActed && !this.shown.isElsewhere)
+      this.save(this.present);
     this.rest();
   }
 
@@ -140,7 +174,10 @@ export class LessonMachine {
 
   private setupAt(stepIndex: number): TimedRun {
     const lesson = withSetupAt(this.lesson, stepIndex);
-    const { run, atMs } = this.around.emptyRun(lesson.setup.cluster, this.shown.attempt.seed ?? lesson.setup.seed);
+    const { run, atMs } = this.around.emptyRun(
+      lesson.setup.cluster,
+      this.shown.attempt.seed ?? lesson.setup.seed,
+    );
     return setupRun(lesson, run, atMs);
   }
 
@@ -157,7 +194,9 @@ export class LessonMachine {
 
   // ------------------------------------------------------------ what happens to the cluster
 
-  /** Another run is shown: the awaited one, or one after an Undo or the learner's change of cluster. */
+  /**
+   * Another run is shown: the awaited one, or one after an Undo or the learner's change of cluster.
+   */
   restarted(run: Run): void {
     const { awaited, present } = this;
     this.run = run;
@@ -183,32 +222,44 @@ export class LessonMachine {
   look(): void {
     const { prepared, present, shown: before } = this;
     const { until } = this.lesson.setup;
-    if (prepared !== undefined && (until === undefined || measure(until, this.view).met)) return this.beginStep(prepared);
+    if (prepared !== undefined && (until === undefined || measure(until, this.view).met))
+      return this.beginStep(prepared);
     // The learner may look at the time before the step.
-    if (present === undefined || before.isElsewhere || this.view.nowMs < before.stepStartedMs) return;
+    if (present === undefined || before.isElsewhere || this.view.nowMs < before.stepStartedMs)
+      return;
     const state = present.judge.look(this.view);
     if (state === undefined) return;
     const { clues } = this.lesson.incident ?? {};
     if (clues !== undefined && before.stepIndex === 0)
       present.outage.look(this.view, present.judge.hasShown(clues, this.view, this.view.inspected));
-    if (!isSameStep(state, before.step)) this.change({ step: state, guess: present.judge.guess(state.done) });
+    if (!isSameStep(state, before.step))
+      this.change({ step: state, guess: present.judge.guess(state.done) });
     if (state.done && before.step?.done !== true) this.succeed(present, before.step === undefined);
     this.survey(present, state);
-    const summary = JSON.stringify([this.run?.inputs.length, state.answered, state.checks.map((each) => each.state), this.shown.attempt]);
+    const summary = JSON.stringify([
+      this.run?.inputs.length,
+      state.answered,
+      state.checks.map((each) => each.state),
+      this.shown.attempt,
+    ]);
     if (summary !== present.savedSummary) this.save(present);
     present.savedSummary = summary;
     this.hurryOn(present, state);
-    if (this.present === present && this.shown.step?.trial === 'due' && !this.shown.isShowing) this.check();
+    if (this.present === present && this.shown.step?.trial === 'due' && !this.shown.isShowing)
+      this.check();
   }
 
   private succeed({ step, judge, outage }: Present, isResumed: boolean): void {
     if (step.pause) this.around.control({ control: 'pause' });
     // In slow motion the run is a little ahead of the moment that is shown.
-    if (step.pause && step.speed !== undefined) this.around.control({ control: 'seek', toMs: this.view.nowMs });
+    if (step.pause && step.speed !== undefined)
+      this.around.control({ control: 'seek', toMs: this.view.nowMs });
     const isOutage = this.lesson.incident !== undefined && this.shown.stepIndex === 0;
     // After a reload the outage may have been solved already.
     if (isOutage && (!isResumed || this.shown.attempt.milestones === undefined))
-      this.note({ milestones: outage.milestones(this.view, judge.stepStartedMs, judge.metSinceMs) });
+      this.note({
+        milestones: outage.milestones(this.view, judge.stepStartedMs, judge.metSinceMs),
+      });
   }
 
   /** Finds what is in the learner's way, and whether they only have to wait. */
@@ -217,15 +268,25 @@ export class LessonMachine {
     const staged = withSetupAt(lesson, shown.stepIndex);
     // In an incident or a task any means is allowed.
     const isFree = (lesson.incident ?? lesson.task) !== undefined;
-    const inTheWay = isFree ? [] : unwantedObstacles(staged, shown.stepIndex, obstaclesAtStart, findObstacles(staged, view));
-    const obstacles = state.done || lesson.task !== undefined ? [] : [...inTheWay, ...findDeadEnds(state, view)];
+    const inTheWay = isFree
+      ? []
+      : unwantedObstacles(staged, shown.stepIndex, obstaclesAtStart, findObstacles(staged, view));
+    const obstacles =
+      state.done || lesson.task !== undefined ? [] : [...inTheWay, ...findDeadEnds(state, view)];
     if (JSON.stringify(obstacles) !== JSON.stringify(shown.obstacles)) this.change({ obstacles });
     const hasActed = view.inputs > start.run.inputs.length;
-    const changedMs = actionsBetween(view.moments, shown.stepStartedMs, Infinity).findLast(mayChange)?.atMs;
+    const changedMs = actionsBetween(view.moments, shown.stepStartedMs, Infinity).findLast(
+      mayChange,
+    )?.atMs;
     const hasChanged = hasActed && (this.around.isBusy() || changedMs !== undefined);
     const isWaiting = hasChanged || step.solution.every((action) => action.do === 'wait');
-    const canSkip = !isOver(state) && obstacles.length === 0 && isWaiting && longestWaitMs(step) >= longWaitMs;
-    const isOverdue = canSkip && !isFree && !this.around.isBusy() && view.nowMs - (changedMs ?? Infinity) > longestWaitMs(step);
+    const canSkip =
+      !isOver(state) && obstacles.length === 0 && isWaiting && longestWaitMs(step) >= longWaitMs;
+    const isOverdue =
+      canSkip &&
+      !isFree &&
+      !this.around.isBusy() &&
+      view.nowMs - (changedMs ?? Infinity) > longestWaitMs(step);
     if (canSkip !== shown.canSkip || hasActed !== shown.hasActed || isOverdue !== shown.isOverdue)
       this.change({ canSkip, hasActed, isOverdue });
   }
@@ -234,7 +295,13 @@ export class LessonMachine {
     if (this.shown.rebuildsTo !== undefined) return;
     const inputs = this.run?.inputs.slice(start.run.inputs.length) ?? [];
     const work = { inputs, atMs: this.endMs, memory: judge.memory, obstaclesAtStart };
-    this.around.onSave({ ...start, place: judge.place, stepId: step.id, attempt: this.shown.attempt, work });
+    this.around.onSave({
+      ...start,
+      place: judge.place,
+      stepId: step.id,
+      attempt: this.shown.attempt,
+      work,
+    });
   }
 
   /** The picture may lag behind the last input. */
@@ -244,15 +311,20 @@ export class LessonMachine {
 
   // ------------------------------------------------------------ from step to step
 
-  private beginStep(judge: LessonRun, resumed?: { readonly start: TimedRun; readonly work: StepWork }): void {
+  private beginStep(
+    judge: LessonRun,
+    resumed?: { readonly start: TimedRun; readonly work: StepWork },
+  ): void {
     const { step, place } = judge;
     if (step === undefined || this.run === undefined) return;
     this.rest();
     const staged = withSetupAt(this.lesson, place.step);
     const obstaclesAtStart = resumed?.work.obstaclesAtStart ?? findObstacles(staged, this.view);
-    this.needsRebuild ||= unwantedObstacles(staged, place.step, obstaclesAtStart, obstaclesAtStart).length > 0;
+    this.needsRebuild ||=
+      unwantedObstacles(staged, place.step, obstaclesAtStart, obstaclesAtStart).length > 0;
     if (resumed !== undefined) judge.resume(resumed.work.memory, this.view);
-    const rebuildsTo = place.step < (this.shown.rebuildsTo ?? 0) ? this.shown.rebuildsTo : undefined;
+    const rebuildsTo =
+      place.step < (this.shown.rebuildsTo ?? 0) ? this.shown.rebuildsTo : undefined;
     const stepStartedMs = resumed?.work.memory.startedMs ?? this.view.nowMs;
     this.change({ ...atRest, phase: 'running', stepIndex: place.step, stepStartedMs, rebuildsTo });
     this.around.onStep(step);
@@ -260,7 +332,16 @@ export class LessonMachine {
     this.around.control({ control: 'play' });
     const start = resumed?.start ?? { run: this.run, atMs: this.endMs };
     const beganRealMs = this.around.realMs();
-    this.present = { judge, step, start, beganRealMs, obstaclesAtStart, outage: new OutageLog(), savedSummary: '', wait: undefined };
+    this.present = {
+      judge,
+      step,
+      start,
+      beganRealMs,
+      obstaclesAtStart,
+      outage: new OutageLog(),
+      savedSummary: '',
+      wait: undefined,
+    };
     this.look();
     if (rebuildsTo === undefined) return;
     if (step.checks.length > 0) this.showMe();
@@ -277,7 +358,8 @@ export class LessonMachine {
     const { judge } = this.present;
     judge.advance(this.view);
     this.needsRebuild = false;
-    if (judge.step?.cluster !== undefined) return this.goTo(judge.place, this.setupAt(judge.place.step));
+    if (judge.step?.cluster !== undefined)
+      return this.goTo(judge.place, this.setupAt(judge.place.step));
     if (judge.step !== undefined) return this.beginStep(judge);
     this.rest();
     this.around.control({ control: 'play' });
@@ -288,7 +370,13 @@ export class LessonMachine {
   /** Has the judge try the goals on a copy of the run. A task that passes is finished. */
   check(then?: () => void): void {
     const { present, run, restarts } = this;
-    if (present === undefined || run === undefined || this.shown.isChecking || this.shown.isElsewhere) return then?.();
+    if (
+      present === undefined ||
+      run === undefined ||
+      this.shown.isChecking ||
+      this.shown.isElsewhere
+    )
+      return then?.();
     this.change({ isChecking: true });
     this.around.trial(trialOf(present.step, run, present.start.atMs, this.endMs), (outcome) => {
       if (this.present !== present) return;
@@ -308,9 +396,23 @@ export class LessonMachine {
   /** Call about once a second. */
   showDueHints(): void {
     const { present, shown } = this;
-    if (present === undefined || shown.isShowing || shown.step === undefined || !mayNeedHint(shown.step)) return;
+    if (
+      present === undefined ||
+      shown.isShowing ||
+      shown.step === undefined ||
+      !mayNeedHint(shown.step)
+    )
+      return;
     const actions = this.view.inputs - present.start.run.inputs.length;
-    if (countDueHints(this.lesson, present.step, this.around.realMs() - present.beganRealMs, actions) > shown.hintsShown) this.showHint();
+    if (
+      countDueHints(
+        this.lesson,
+        present.step,
+        this.around.realMs() - present.beganRealMs,
+        actions,
+      ) > shown.hintsShown
+    )
+      this.showHint();
   }
 
   showHint(): void {
@@ -332,7 +434,10 @@ export class LessonMachine {
     this.hurry(present, this.view.nowMs, ms, () => this.change({ isSkipping: false }));
   }
 
-  /** Performs the step's solution, each action at its time. In a rebuild the next step follows, or else the learner takes over. */
+  /**
+   * Performs the step's solution, each action at its time. In a rebuild the next step follows, or
+   * else the learner takes over.
+   */
   showMe(): void {
     const { present } = this;
     if (present === undefined || this.shown.isShowing) return;
@@ -350,14 +455,20 @@ export class LessonMachine {
     const goOn = ([action, ...rest]: readonly Action[], actedMs = 0): void => {
       if (this.present !== present) return;
       if (this.shown.step?.done === true) return end();
-      if (action === undefined) return this.shown.step !== undefined && isOver(this.shown.step) ? this.check(end) : end();
-      if (action.do === 'wait') this.hurry(present, Math.max(actedMs, this.view.nowMs), action.ms, () => goOn(rest, actedMs));
+      if (action === undefined)
+        return this.shown.step !== undefined && isOver(this.shown.step) ? this.check(end) : end();
+      if (action.do === 'wait')
+        this.hurry(present, Math.max(actedMs, this.view.nowMs), action.ms, () =>
+          goOn(rest, actedMs),
+        );
       else this.perform(action, (atMs) => goOn(rest, atMs));
     };
     goOn([...present.step.solution, grace]);
   }
 
-  /** The session refuses what the learner has done already, such as powering off a machine twice. */
+  /**
+   * The session refuses what the learner has done already, such as powering off a machine twice.
+   */
   perform(action: Action, then: (atMs?: number) => void = () => {}): void {
     const command = commandOf(action, this.lesson, this.view, this.run?.seed ?? 0);
     if (command === undefined) then();
@@ -375,7 +486,9 @@ export class LessonMachine {
     if (wait === undefined) return;
     const isEnded = done || trial === 'due' || this.view.nowMs >= wait.untilMs;
     const isWatched = !this.around.isImpatient() && this.shown.rebuildsTo === undefined;
-    const speed = isEnded ? (step.speed ?? 1) : speedOfWait(step, this.view.nowMs - wait.fromMs, isWatched);
+    const speed = isEnded
+      ? (step.speed ?? 1)
+      : speedOfWait(step, this.view.nowMs - wait.fromMs, isWatched);
     if (speed !== wait.speed) this.around.control({ control: 'speed', speed });
     wait.speed = speed;
     if (!isEnded) return;
@@ -403,7 +516,10 @@ function isSameCluster(a: Run, b: Run): boolean {
   return a.preset === b.preset && a.seed === b.seed;
 }
 
-/** Counting inputs is not enough: a learner could undo the setup's fault and put commands of their own in its place. */
+/**
+ * Counting inputs is not enough: a learner could undo the setup's fault and put commands of their
+ * own in its place.
+ */
 function beginsWith(run: Run, start: Run): boolean {
   const isKept = ({ atMs, command }: RecordedInput, at: number) =>
     run.inputs[at]?.atMs === atMs && run.inputs[at].command.do === command.do;

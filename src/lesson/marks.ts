@@ -1,4 +1,5 @@
-// Where a learner stands: what is done, what was done alone, and what is due again. Days count from 1970-01-01 in UTC.
+// Where a learner stands: what is done, what was done alone, and what is due again. Days count from
+// 1970-01-01 in UTC.
 import type { Attempt } from './attempt.ts';
 import { isOwnStep } from './help.ts';
 import type { Lesson } from './lesson.ts';
@@ -20,13 +21,21 @@ export function resultOf(lesson: Lesson, { wasHelped }: Attempt): Result {
 
 const daysUntilSecondTime = 7;
 
-/** A miss or help brings it back tomorrow. The first time alone brings it back once more, after a week. No mark is ever taken back. */
+/**
+ * A miss or help brings it back tomorrow. The first time alone brings it back once more, after a
+ * week. No mark is ever taken back.
+ */
 export function mark(marks: Marks, id: string, result: Result, today: number): Marks {
-  const add = (ids: readonly string[], isEarned: boolean) => (isEarned && !ids.includes(id) ? [...ids, id] : ids);
+  const add = (ids: readonly string[], isEarned: boolean) =>
+    isEarned && !ids.includes(id) ? [...ids, id] : ids;
   const due = Object.fromEntries(Object.entries(marks.due).filter(([other]) => other !== id));
   if (result === 'missed' || result === 'helped') due[id] = today + 1;
   else if (result === 'alone' && !marks.alone.includes(id)) due[id] = today + daysUntilSecondTime;
-  return { done: add(marks.done, result !== 'missed'), alone: add(marks.alone, result === 'alone'), due };
+  return {
+    done: add(marks.done, result !== 'missed'),
+    alone: add(marks.alone, result === 'alone'),
+    due,
+  };
 }
 
 /** What has waited longest comes first. */

@@ -1,44 +1,79 @@
-// A lesson's check is met by what it names and by nothing that only looks like it. The records have just the fields that matter.
+// A lesson's check is met by what it names and by nothing that only looks like it. The records have
+// just the fields that matter.
 import { expect, it } from 'vitest';
 import type { SceneRecord } from '#scene/records.ts';
 import type { CheckBody } from './lesson.ts';
 import { measure } from './measure.ts';
 
-const on = (body: CheckBody, records: readonly object[]) => measure(body, { records: () => records as readonly SceneRecord[] });
+const on = (body: CheckBody, records: readonly object[]) =>
+  measure(body, { records: () => records as readonly SceneRecord[] });
 const exactly = (value: number) => ({ op: '=', value }) as const;
 
 it('counts a node once, and only for a ready pod that the selector matches', () => {
-  const pod = (node: string, mark = 'ready', app = 'web') => ({ table: 'pod', namespace: 'default', node, mark, labels: { app } });
+  const pod = (node: string, mark = 'ready', app = 'web') => ({
+    table: 'pod',
+    namespace: 'default',
+    node,
+    mark,
+    labels: { app },
+  });
   const pods = [pod('a'), pod('a'), pod('b'), pod('c', 'failing'), pod('d', 'ready', 'db')];
-  expect(on({ word: 'placed', namespace: 'default', selector: { app: 'web' }, nodes: exactly(2) }, pods).met).toBe(true);
+  expect(
+    on({ word: 'placed', namespace: 'default', selector: { app: 'web' }, nodes: exactly(2) }, pods)
+      .met,
+  ).toBe(true);
 });
 
 it('does not take a silent node for one that reports a problem, nor a missing node for either', () => {
   const nodes = [{ table: 'node', name: 'a', ready: 'Unknown' }];
   expect(on({ word: 'node', name: 'a', ready: 'Unknown' }, nodes).met).toBe(true);
-  expect(on({ word: 'node', name: 'a', ready: 'False' }, nodes)).toEqual({ met: false, now: { kind: 'ready', value: 'Unknown' } });
+  expect(on({ word: 'node', name: 'a', ready: 'False' }, nodes)).toEqual({
+    met: false,
+    now: { kind: 'ready', value: 'Unknown' },
+  });
   expect(on({ word: 'node', name: 'b', ready: 'Unknown' }, nodes).met).toBe(false);
 });
 
 it('counts a process as restarted or standing by only while it runs', () => {
-  const copy = (state: string, incarnation: number) => ({ table: 'process', name: 'scheduler', state, incarnation, standby: true });
+  const copy = (state: string, incarnation: number) => ({
+    table: 'process',
+    name: 'scheduler',
+    state,
+    incarnation,
+    standby: true,
+  });
   const copies = [copy('running', 1), copy('running', 2), copy('exited', 2), copy('frozen', 2)];
   expect(on({ word: 'restarted', process: 'scheduler', count: exactly(1) }, copies).met).toBe(true);
   expect(on({ word: 'standby', process: 'scheduler', count: exactly(2) }, copies).met).toBe(true);
 });
 
 it('calls etcd agreed only if the running members follow one leader in one term', () => {
-  const member = (role: string, term: number, state = 'running') => ({ table: 'process', state, raft: { role, term, leader: 'a' } });
+  const member = (role: string, term: number, state = 'running') => ({
+    table: 'process',
+    state,
+    raft: { role, term, leader: 'a' },
+  });
   const check = { word: 'etcd', healthy: exactly(2), leader: true, agreed: true } as const;
-  expect(on(check, [member('leader', 2), member('follower', 2), member('follower', 1, 'exited')]).met).toBe(true);
-  expect(on(check, [member('leader', 2), member('follower', 2), member('follower', 1)]).met).toBe(false);
-  expect(on(check, [member('leader', 2, 'frozen'), member('follower', 2), member('follower', 2)]).met).toBe(false);
+  expect(
+    on(check, [member('leader', 2), member('follower', 2), member('follower', 1, 'exited')]).met,
+  ).toBe(true);
+  expect(on(check, [member('leader', 2), member('follower', 2), member('follower', 1)]).met).toBe(
+    false,
+  );
+  expect(
+    on(check, [member('leader', 2, 'frozen'), member('follower', 2), member('follower', 2)]).met,
+  ).toBe(false);
 });
 
 it('judges traffic by its last seconds, once there are enough of them, and never rounds up to 100 percent', () => {
   const after = (...failures: number[]) =>
     on({ word: 'http', target: 'web', success: exactly(100), seconds: 2 }, [
-      { table: 'traffic', target: 'web', ratePerSecond: 200, seconds: failures.map((failed) => ({ ok: 200 - failed, failed })) },
+      {
+        table: 'traffic',
+        target: 'web',
+        ratePerSecond: 200,
+        seconds: failures.map((failed) => ({ ok: 200 - failed, failed })),
+      },
     ]);
   expect(after()).toEqual({ met: false, now: undefined });
   expect(after(0)).toMatchObject({ met: false, now: { isEarly: true } });

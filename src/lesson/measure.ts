@@ -5,14 +5,24 @@ import type { CheckBody, Comparison } from './lesson.ts';
 /** The present value beside the wanted one, in no language. */
 export type Present =
   /** `starting`: pods that are on their way to counting. */
-  | { readonly kind: 'count'; readonly value: number; readonly comparison: Comparison; readonly starting: number }
+  | {
+      readonly kind: 'count';
+      readonly value: number;
+      readonly comparison: Comparison;
+      readonly starting: number;
+    }
   /** `isEarly`: the traffic has not run for long enough to count. */
   | { readonly kind: 'percent'; readonly value: number; readonly isEarly: boolean }
   | { readonly kind: 'ready'; readonly value: 'True' | 'False' | 'Unknown' }
   | { readonly kind: 'state'; readonly value: string }
   /** The end of a script's output. `isLate`: the script did not end in time. */
   | { readonly kind: 'output'; readonly value: string; readonly isLate: boolean }
-  | { readonly kind: 'lost'; readonly value: number; readonly of: number; readonly wasStopped: boolean }
+  | {
+      readonly kind: 'lost';
+      readonly value: number;
+      readonly of: number;
+      readonly wasStopped: boolean;
+    }
   /** An object that had to be kept. `field` is '' if it is gone. */
   | { readonly kind: 'changed'; readonly value: string; readonly field: string };
 
@@ -29,8 +39,14 @@ export interface Records {
 export function measure(body: CheckBody, view: Records): Measured {
   switch (body.word) {
     case 'ready': {
-      const owned = pods(view, body.namespace, {}).filter((pod) => isOwnedBy(view, pod, body.deployment));
-      return counted(owned.filter((pod) => pod.mark === 'ready').length, body.count, owned.filter(isStarting).length);
+      const owned = pods(view, body.namespace, {}).filter((pod) =>
+        isOwnedBy(view, pod, body.deployment),
+      );
+      return counted(
+        owned.filter((pod) => pod.mark === 'ready').length,
+        body.count,
+        owned.filter(isStarting).length,
+      );
     }
     case 'pods':
       return countPods(body, view);
@@ -46,17 +62,29 @@ export function measure(body: CheckBody, view: Records): Measured {
     }
     case 'object': {
       const named = objects(view).filter(
-        ({ kind, name, namespace }) => kind === body.kind && name === body.name && (body.namespace === '' || namespace === body.namespace),
+        ({ kind, name, namespace }) =>
+          kind === body.kind &&
+          name === body.name &&
+          (body.namespace === '' || namespace === body.namespace),
       );
       const found = named.some(({ summary }) => body.summary === '' || summary === body.summary);
-      return { met: found === body.exists, now: named[0] && { kind: 'state', value: body.summary === '' ? '' : named[0].summary } };
+      return {
+        met: found === body.exists,
+        now: named[0] && { kind: 'state', value: body.summary === '' ? '' : named[0].summary },
+      };
     }
     case 'objects':
-      return counted(objects(view).filter((each) => each.kind === body.kind && each.namespace === body.namespace).length, body.count);
+      return counted(
+        objects(view).filter((each) => each.kind === body.kind && each.namespace === body.namespace)
+          .length,
+        body.count,
+      );
     case 'http':
       return measureTraffic(body, view);
     case 'machines': {
-      const found = [...view.records()].filter((each) => each.table === 'machine' && each.role === body.role && each.on === body.on);
+      const found = [...view.records()].filter(
+        (each) => each.table === 'machine' && each.role === body.role && each.on === body.on,
+      );
       return counted(found.length, body.count);
     }
     case 'process':
@@ -64,12 +92,25 @@ export function measure(body: CheckBody, view: Records): Measured {
     case 'standby': {
       let waiting = 0;
       for (const record of view.records())
-        if (record.table === 'process' && record.name === body.process && record.state === 'running' && record.standby) waiting++;
+        if (
+          record.table === 'process' &&
+          record.name === body.process &&
+          record.state === 'running' &&
+          record.standby
+        )
+          waiting++;
       return counted(waiting, body.count);
     }
     case 'restarted': {
-      const running = [...view.records()].filter((each) => each.table === 'process').filter(({ state }) => state === 'running');
-      return counted(running.filter(({ name, incarnation }) => name.split('/')[0] === body.process && incarnation > 1).length, body.count);
+      const running = [...view.records()]
+        .filter((each) => each.table === 'process')
+        .filter(({ state }) => state === 'running');
+      return counted(
+        running.filter(
+          ({ name, incarnation }) => name.split('/')[0] === body.process && incarnation > 1,
+        ).length,
+        body.count,
+      );
     }
     case 'etcd':
       return measureEtcd(body, view);
@@ -82,7 +123,9 @@ const unmet: Measured = { met: false, now: undefined };
 
 function countPods(body: CheckBody & { readonly word: 'pods' }, view: Records): Measured {
   const there = pods(view, body.namespace, body.selector).filter(
-    (pod) => (body.node === '' || pod.node === nodeNameOf(body.node)) && (body.notNode === '' || pod.node !== nodeNameOf(body.notNode)),
+    (pod) =>
+      (body.node === '' || pod.node === nodeNameOf(body.node)) &&
+      (body.notNode === '' || pod.node !== nodeNameOf(body.notNode)),
   );
   const matching = there.filter(
     (pod) =>
@@ -91,7 +134,11 @@ function countPods(body: CheckBody & { readonly word: 'pods' }, view: Records): 
       compare(pod.restarts, body.restarts) &&
       (body.image === '' || pod.containers.some((container) => container.image === body.image)),
   );
-  return counted(matching.length, body.count, body.mark === 'ready' ? there.filter(isStarting).length : 0);
+  return counted(
+    matching.length,
+    body.count,
+    body.mark === 'ready' ? there.filter(isStarting).length : 0,
+  );
 }
 
 /** A pod that waits for the scheduler has none. */
@@ -102,7 +149,12 @@ function nodeNameOf(name: string): string {
 function measureProcess(body: CheckBody & { readonly word: 'process' }, view: Records): Measured {
   let state = 'exited';
   for (const record of view.records()) {
-    if (record.table !== 'process' || record.machine !== body.machine || record.name.split('/')[0] !== body.process) continue;
+    if (
+      record.table !== 'process' ||
+      record.machine !== body.machine ||
+      record.name.split('/')[0] !== body.process
+    )
+      continue;
     if (record.state === 'running' || record.state === 'frozen') state = record.state;
   }
   return { met: state === body.state, now: { kind: 'state', value: state } };
@@ -120,12 +172,16 @@ function measureEtcd(body: CheckBody & { readonly word: 'etcd' }, view: Records)
     if (record.raft.role === 'leader') hasLeader = true;
   }
   const count = counted(body.agreed ? Math.max(0, ...followed.values()) : healthy, body.healthy);
-  return { met: count.met && hasLeader === body.leader && (!body.agreed || followed.size === 1), now: count.now };
+  return {
+    met: count.met && hasLeader === body.leader && (!body.agreed || followed.size === 1),
+    now: count.now,
+  };
 }
 
 function measureTraffic(body: CheckBody & { readonly word: 'http' }, view: Records): Measured {
   const found = [...view.records()].find(
-    (record): record is TrafficRecord => record.table === 'traffic' && record.target === body.target && record.ratePerSecond > 0,
+    (record): record is TrafficRecord =>
+      record.table === 'traffic' && record.target === body.target && record.ratePerSecond > 0,
   );
   const seconds = found?.seconds.slice(-body.seconds) ?? [];
   let ok = 0;
@@ -146,7 +202,11 @@ function isStarting(pod: PodRecord): boolean {
   return pod.mark === 'creating' || pod.mark === 'running';
 }
 
-export function pods(view: Records, namespace: string, selector: Readonly<Record<string, string>>): readonly PodRecord[] {
+export function pods(
+  view: Records,
+  namespace: string,
+  selector: Readonly<Record<string, string>>,
+): readonly PodRecord[] {
   const found: PodRecord[] = [];
   for (const record of view.records())
     if (

@@ -14,14 +14,32 @@ it.each([
 it('every incident has its day before one returns with another seed', () => {
   const incidents = ['b', 'a'].map((id) => ({ id, setup: { seed: 1 } }) as Lesson);
   const days = [0, 1, 2, 3].map((day) => incidentOfDay(incidents, day));
-  expect(days.map((each) => `${each?.lesson.id} ${each?.seed}`)).toEqual(['a 1', 'b 1', 'a 1001', 'b 1001']);
+  expect(days.map((each) => `${each?.lesson.id} ${each?.seed}`)).toEqual([
+    'a 1',
+    'b 1',
+    'a 1001',
+    'b 1001',
+  ]);
 });
 
 /** Five requests fail in each of these seconds. */
 function viewOf(...times: readonly number[]): LessonView {
   const seconds = times.map((atMs) => ({ atMs, ok: 0, failed: 5, meanMs: 0 }));
-  const traffic = { table: 'traffic', id: 'traffic:client', name: 'client', target: 'web', ratePerSecond: 5, seconds } as const;
-  return { inputs: 0, nowMs: times.at(-1) ?? 0, records: () => [traffic], moments: [], printed: [] };
+  const traffic = {
+    table: 'traffic',
+    id: 'traffic:client',
+    name: 'client',
+    target: 'web',
+    ratePerSecond: 5,
+    seconds,
+  } as const;
+  return {
+    inputs: 0,
+    nowMs: times.at(-1) ?? 0,
+    records: () => [traffic],
+    moments: [],
+    printed: [],
+  };
 }
 
 it('counts each lost request once, and forgets those that were undone', () => {
@@ -37,10 +55,22 @@ it.each([
   ['before the fix', 2000, 'paged 0, noticed 5, understood 10, mended 15, recovered 25'],
   ['after the fix', 4000, 'paged 0, noticed 5, mended 15, recovered 25'],
 ])('the timeline of an outage whose clue appears %s', (_name, clueMs, expected) => {
-  const lines = ['kubectl get pods', 'kubectl events', 'kubectl get deploy web -o yaml | kubectl replace -f -', 'kubectl get pods | tail'];
+  const lines = [
+    'kubectl get pods',
+    'kubectl events',
+    'kubectl get deploy web -o yaml | kubectl replace -f -',
+    'kubectl get pods | tail',
+  ];
   const moments = lines.map(
     (line, id) =>
-      ({ id, atMs: (id + 1) * 1000, lane: 'input', level: 'info', because: 0, sentence: { key: 'shell.line', params: { line } } }) as const,
+      ({
+        id,
+        atMs: (id + 1) * 1000,
+        lane: 'input',
+        level: 'info',
+        because: 0,
+        sentence: { key: 'shell.line', params: { line } },
+      }) as const,
   );
   const log = new OutageLog();
   for (let atMs = 1000; atMs <= 5000; atMs += 1000) log.look(viewOf(atMs), atMs >= clueMs);

@@ -1,17 +1,27 @@
-// On-call incidents: which one is today's, the streak of days, and what an outage has cost. Days count from 1970-01-01 in UTC.
+// On-call incidents: which one is today's, the streak of days, and what an outage has cost. Days
+// count from 1970-01-01 in UTC.
 import { ascending } from '#api/meta/order.ts';
 import type { LessonView } from './judge.ts';
 import type { Lesson } from './lesson.ts';
 
 export const dayMs = 86_400_000;
 
-/** The seeds on which `npm run lessons -- --thorough` solves a lesson. Today's incident uses no others. */
+/**
+ * The seeds on which `npm run lessons -- --thorough` solves a lesson. Today's incident uses no
+ * others.
+ */
 export function provenSeeds({ setup }: Lesson): readonly number[] {
   return [setup.seed, setup.seed + 1000, setup.seed + 2000];
 }
 
-/** The same for everyone. Every incident comes once before any comes again, then with its next seed. Undefined without incidents. */
-export function incidentOfDay(incidents: readonly Lesson[], day: number): { readonly lesson: Lesson; readonly seed: number } | undefined {
+/**
+ * The same for everyone. Every incident comes once before any comes again, then with its next seed.
+ * Undefined without incidents.
+ */
+export function incidentOfDay(
+  incidents: readonly Lesson[],
+  day: number,
+): { readonly lesson: Lesson; readonly seed: number } | undefined {
   const lesson = incidents.toSorted((a, b) => ascending(a.id, b.id))[day % incidents.length];
   if (lesson === undefined) return undefined;
   const seeds = provenSeeds(lesson);
@@ -37,7 +47,8 @@ export interface Milestone {
   readonly lost: number;
 }
 
-const readingKubectl = '(kubectl|k)( -n \\S+)? (get|describe|logs|events|top|explain|auth|wait|rollout status|exec .* (curl|nslookup))';
+const readingKubectl =
+  '(kubectl|k)( -n \\S+)? (get|describe|logs|events|top|explain|auth|wait|rollout status|exec .* (curl|nslookup))';
 const readingCommand = new RegExp(
   `^\\s*(ssh \\S+ )?(${readingKubectl}|helm (history|list|status|get)|ls|cat|grep|head|tail|curl|sleep|watch|clear)\\b[^>]*$`,
 );
@@ -53,11 +64,20 @@ export function mayChange({ sentence }: LessonView['moments'][number]): boolean 
 }
 
 /** The learner's actions in this time. */
-export function actionsBetween(moments: LessonView['moments'], fromMs: number, toMs: number): LessonView['moments'] {
-  return moments.filter(({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= fromMs && atMs <= toMs);
+export function actionsBetween(
+  moments: LessonView['moments'],
+  fromMs: number,
+  toMs: number,
+): LessonView['moments'] {
+  return moments.filter(
+    ({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= fromMs && atMs <= toMs,
+  );
 }
 
-/** Follows one outage. The scene keeps only the last two minutes of traffic, so `look` must be called after every frame. */
+/**
+ * Follows one outage. The scene keeps only the last two minutes of traffic, so `look` must be
+ * called after every frame.
+ */
 export class OutageLog {
   private seconds: { readonly atMs: number; readonly failed: number }[] = [];
   private inspectedMs = Infinity;
@@ -69,19 +89,33 @@ export class OutageLog {
     const knownMs = this.seconds.at(-1)?.atMs ?? 0;
     for (const record of view.records())
       if (record.table === 'traffic' && record.name === 'client')
-        this.seconds.push(...record.seconds.filter(({ atMs }) => atMs > knownMs && atMs <= view.nowMs));
+        this.seconds.push(
+          ...record.seconds.filter(({ atMs }) => atMs > knownMs && atMs <= view.nowMs),
+        );
     if (view.inspected) this.inspectedMs = Math.min(this.inspectedMs, view.nowMs);
     if (showsClue) this.clueMs = Math.min(this.clueMs, view.nowMs);
   }
 
-  /** In order. Those that did not happen are left out, such as a clue that appeared only after the fix. */
+  /**
+   * In order. Those that did not happen are left out, such as a clue that appeared only after the
+   * fix.
+   */
   milestones({ moments }: LessonView, paged: number, recovered: number): readonly Milestone[] {
     const actions = actionsBetween(moments, paged, recovered);
     const mended = actions.findLast(mayChange)?.atMs ?? Infinity;
     const noticed = Math.min(this.inspectedMs, actions[0]?.atMs ?? Infinity);
-    const times = { paged, noticed, understood: this.clueMs <= mended ? this.clueMs : Infinity, mended, recovered };
+    const times = {
+      paged,
+      noticed,
+      understood: this.clueMs <= mended ? this.clueMs : Infinity,
+      mended,
+      recovered,
+    };
     const lostUntil = (untilMs: number) =>
-      this.seconds.reduce((sum, { atMs, failed }) => (atMs > paged && atMs <= untilMs ? sum + failed : sum), 0);
+      this.seconds.reduce(
+        (sum, { atMs, failed }) => (atMs > paged && atMs <= untilMs ? sum + failed : sum),
+        0,
+      );
     return milestoneKinds
       .filter((kind) => times[kind] <= recovered)
       .map((kind) => ({ kind, atMs: times[kind], lost: lostUntil(times[kind]) }));

@@ -21,11 +21,19 @@ export function readAction(action: Reader): readonly Action[] {
       return [{ do: word, machine, process }];
     }
     case 'traffic':
-      return [{ do: 'traffic', target: body.field('target').text(), rate: body.field('rate').number(10) }];
+      return [
+        { do: 'traffic', target: body.field('target').text(), rate: body.field('rate').number(10) },
+      ];
     case 'isolate':
       return [{ do: 'isolate', machine: body.text() }];
     case 'clock':
-      return [{ do: 'skew', machine: body.field('machine').text(), ms: body.field('ahead').duration() ?? 0 }];
+      return [
+        {
+          do: 'skew',
+          machine: body.field('machine').text(),
+          ms: body.field('ahead').duration() ?? 0,
+        },
+      ];
     case 'one-of':
       return [{ do: word, actions: body.items().flatMap(readAction) }];
     case 'missing-image':

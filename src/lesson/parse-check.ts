@@ -70,7 +70,17 @@ export function readBody(check: Reader): CheckBody {
         count: body.field('count').comparison(atLeastOne),
       };
     case 'pods':
-      body.only(['namespace', 'selector', 'mark', 'node', 'not-node', 'status', 'restarts', 'image', 'count']);
+      body.only([
+        'namespace',
+        'selector',
+        'mark',
+        'node',
+        'not-node',
+        'status',
+        'restarts',
+        'image',
+        'count',
+      ]);
       return {
         word,
         namespace: namespace(),
@@ -85,7 +95,12 @@ export function readBody(check: Reader): CheckBody {
       };
     case 'placed':
       body.only(['namespace', 'selector', 'nodes']);
-      return { word, namespace: namespace(), selector: body.field('selector').labels(), nodes: body.field('nodes').comparison(atLeastOne) };
+      return {
+        word,
+        namespace: namespace(),
+        selector: body.field('selector').labels(),
+        nodes: body.field('nodes').comparison(atLeastOne),
+      };
     case 'node':
       body.only(['name', 'ready']);
       return { word, name: body.field('name').text(), ready: readiness(body.field('ready')) };
@@ -101,13 +116,23 @@ export function readBody(check: Reader): CheckBody {
       };
     case 'objects':
       body.only(['kind', 'namespace', 'count']);
-      return { word, kind: body.field('kind').text(), namespace: namespace(), count: body.field('count').comparison(atLeastOne) };
+      return {
+        word,
+        kind: body.field('kind').text(),
+        namespace: namespace(),
+        count: body.field('count').comparison(atLeastOne),
+      };
     case 'moment':
       body.only(['key', 'params']);
       return { word, key: body.field('key').text(), params: body.field('params').labels() };
     case 'repaired':
       body.only(['namespace', 'selector', 'count']);
-      return { word, namespace: namespace(), selector: body.field('selector').labels(), count: body.field('count').comparison(atLeastOne) };
+      return {
+        word,
+        namespace: namespace(),
+        selector: body.field('selector').labels(),
+        count: body.field('count').comparison(atLeastOne),
+      };
     case 'http':
       body.only(['target', 'success', 'seconds']);
       return {
@@ -134,12 +159,21 @@ export function readBody(check: Reader): CheckBody {
         body.field('state').fail('running, frozen or exited is expected');
         return nothing;
       }
-      return { word, machine: body.field('machine').text(), process: body.field('name').text(), state };
+      return {
+        word,
+        machine: body.field('machine').text(),
+        process: body.field('name').text(),
+        state,
+      };
     }
     case 'standby':
     case 'restarted':
       body.only(['process', 'count']);
-      return { word, process: body.field('process').text(), count: body.field('count').comparison(atLeastOne) };
+      return {
+        word,
+        process: body.field('process').text(),
+        count: body.field('count').comparison(atLeastOne),
+      };
     case 'etcd':
       body.only(['healthy', 'leader', 'agreed']);
       return {
@@ -181,7 +215,11 @@ function readTry(body: Reader): CheckBody {
     lacks: body.field('lacks').alternatives(),
     is: body.field('is').exists ? body.field('is').text() : undefined,
     visitors: visitors.exists
-      ? { target: visitors.field('target').text(), rate, lost: visitors.field('lost').comparison(none) }
+      ? {
+          target: visitors.field('target').text(),
+          rate,
+          lost: visitors.field('lost').comparison(none),
+        }
       : undefined,
   };
 }

@@ -1,7 +1,17 @@
-// Reads lesson.yaml into a Lesson, or says by file and line what is wrong with it. Never throws on anything an author can write.
+// Reads lesson.yaml into a Lesson, or says by file and line what is wrong with it. Never throws on
+// anything an author can write.
 import { LineCounter, parseDocument, type Node } from 'yaml';
 import { presetNames, type PresetName } from '#actions/run.ts';
-import { taskKinds, type Ask, type Hint, type Lesson, type LessonProse, type LessonStep, type Parsed, type LessonFiles } from './lesson.ts';
+import {
+  taskKinds,
+  type Ask,
+  type Hint,
+  type Lesson,
+  type LessonProse,
+  type LessonStep,
+  type Parsed,
+  type LessonFiles,
+} from './lesson.ts';
 import { readAction } from './parse-action.ts';
 import { readBody, readCheck } from './parse-check.ts';
 import { parseProse } from './parse-prose.ts';
@@ -18,7 +28,11 @@ function readYaml(files: LessonFiles, problems: Problem[]): Reader {
   const lines = new LineCounter();
   const document = parseDocument(files[file] ?? '', { lineCounter: lines });
   for (const error of document.errors)
-    problems.push({ file, line: error.linePos?.[0].line ?? 0, message: error.message.split('\n')[0] ?? '' });
+    problems.push({
+      file,
+      line: error.linePos?.[0].line ?? 0,
+      message: error.message.split('\n')[0] ?? '',
+    });
   const root = new Reader(problems, lines, document.contents as Node | null, '');
   if (!root.exists) problems.push({ file, line: 0, message: 'is missing or empty' });
   return root;
@@ -29,12 +43,26 @@ export function parseLesson(written: LessonFiles, variant?: number): Parsed<Less
   const problems: Problem[] = [];
   const template = readYaml(written, problems);
   const seed = variant ?? template.field('setup').field('seed').number(1);
-  if (!Number.isSafeInteger(seed) || seed < 0) template.field('setup').field('seed').fail('a whole number from 0 is expected');
+  if (!Number.isSafeInteger(seed) || seed < 0)
+    template.field('setup').field('seed').fail('a whole number from 0 is expected');
   const isVaried = problems.length === 0 && template.field('vary').exists;
   const files = isVaried ? applyVariant(written, template.field('vary'), seed) : written;
   const root = isVaried ? readYaml(files, problems) : template;
   if (problems.length > 0) return { value: undefined, problems };
-  root.only(['format', 'id', 'k8s', 'minutes', 'needs', 'covers', 'docs', 'incident', 'task', 'vary', 'setup', 'steps']);
+  root.only([
+    'format',
+    'id',
+    'k8s',
+    'minutes',
+    'needs',
+    'covers',
+    'docs',
+    'incident',
+    'task',
+    'vary',
+    'setup',
+    'steps',
+  ]);
   if (root.field('format').number() !== 1) root.field('format').fail('only format 1 is known');
   const setup = root.field('setup');
   setup.only(['cluster', 'seed', 'equipped', 'apply', 'do', 'until']);
@@ -55,22 +83,39 @@ export function parseLesson(written: LessonFiles, variant?: number): Parsed<Less
       until: setup.field('until').exists ? readBody(setup.field('until')) : undefined,
     },
     steps: root.field('steps').items().map(readStep),
-    files: Object.fromEntries(Object.entries(files).filter(([name]) => !name.endsWith('.md') && name !== file)),
+    files: Object.fromEntries(
+      Object.entries(files).filter(([name]) => !name.endsWith('.md') && name !== file),
+    ),
     prose: readAllProse(files, problems),
   };
   if (lesson.steps.length === 0) root.field('steps').fail('a lesson has at least one step');
   for (const { id, ask } of lesson.steps)
-    if (ask !== undefined && ask.shownBy !== '' && !lesson.steps.some((step) => step.id === ask.shownBy))
-      root.field('steps').fail(`the answer to "${id}" is shown by "${ask.shownBy}", which is no step`);
+    if (
+      ask !== undefined &&
+      ask.shownBy !== '' &&
+      !lesson.steps.some((step) => step.id === ask.shownBy)
+    )
+      root
+        .field('steps')
+        .fail(`the answer to "${id}" is shown by "${ask.shownBy}", which is no step`);
   for (const name of [...lesson.setup.apply, ...lesson.steps.flatMap(filesOf)])
-    if (!Object.hasOwn(lesson.files, name)) setup.fail(`file ${name} is not in the lesson's folder`);
+    if (!Object.hasOwn(lesson.files, name))
+      setup.fail(`file ${name} is not in the lesson's folder`);
   for (const { file: name, marks } of lesson.steps.flatMap(({ staging }) => staging.manifest ?? []))
     for (const mark of Object.hasOwn(lesson.files, name) ? marks : [])
-      if (excerpt(lesson.files[name] ?? '', [mark]).length === 0) root.field('steps').fail(`no line of ${name} begins with "${mark}"`);
+      if (excerpt(lesson.files[name] ?? '', [mark]).length === 0)
+        root.field('steps').fail(`no line of ${name} begins with "${mark}"`);
   for (const name of Object.keys(files))
     if (!/^\w[\w.-]*(\/\w[\w.-]*)*$/.test(name))
-      problems.push({ file: name, line: 0, message: 'the name of a file or folder has only letters, digits, ".", "_" and "-"' });
-  if (lesson.setup.actions.reduce((sum, action) => sum + (action.do === 'wait' ? action.ms : 0), 0) > maxSetupMs)
+      problems.push({
+        file: name,
+        line: 0,
+        message: 'the name of a file or folder has only letters, digits, ".", "_" and "-"',
+      });
+  if (
+    lesson.setup.actions.reduce((sum, action) => sum + (action.do === 'wait' ? action.ms : 0), 0) >
+    maxSetupMs
+  )
     setup.field('do').fail('waits for more than an hour');
   checkTried(lesson, root);
   checkProse(lesson, problems);
@@ -80,7 +125,11 @@ export function parseLesson(written: LessonFiles, variant?: number): Parsed<Less
 function readIncident(incident: Reader): Lesson['incident'] {
   if (!incident.exists) return undefined;
   incident.only(['level', 'source', 'clue']);
-  return { level: incident.field('level').number(), source: incident.field('source').text(), clues: incident.field('clue').alternatives() };
+  return {
+    level: incident.field('level').number(),
+    source: incident.field('source').text(),
+    clues: incident.field('clue').alternatives(),
+  };
 }
 
 function readTask(task: Reader): Lesson['task'] {
@@ -91,24 +140,39 @@ function readTask(task: Reader): Lesson['task'] {
   return { kind: kind ?? 'build', items: task.field('items').texts() };
 }
 
-/** The judge tries a goal once, on a copy, where it sees neither the terminals nor how things came about. */
+/**
+ * The judge tries a goal once, on a copy, where it sees neither the terminals nor how things came
+ * about.
+ */
 function checkTried(lesson: Lesson, root: Reader): void {
   const steps = root.field('steps');
-  if (lesson.task !== undefined && (lesson.steps.length !== 1 || lesson.setup.until !== undefined || lesson.steps[0]?.checks.length === 0))
+  if (
+    lesson.task !== undefined &&
+    (lesson.steps.length !== 1 ||
+      lesson.setup.until !== undefined ||
+      lesson.steps[0]?.checks.length === 0)
+  )
     steps.fail('a task has one step with goals, and its setup has no "until"');
   for (const { checks, wrong } of lesson.steps) {
-    for (const { id, body, never, hold, withinMs, forMs, while: during } of checks.filter((check) => isTried(lesson, check))) {
-      if (never || hold || (withinMs ?? forMs ?? during) !== undefined) steps.fail(`"${id}" takes no never, hold, within, for or while`);
-      if (['printed', 'shown', 'moment', 'repaired'].includes(body.word)) steps.fail(`a task has no goal "${body.word}"`);
+    for (const { id, body, never, hold, withinMs, forMs, while: during } of checks.filter((check) =>
+      isTried(lesson, check),
+    )) {
+      if (never || hold || (withinMs ?? forMs ?? during) !== undefined)
+        steps.fail(`"${id}" takes no never, hold, within, for or while`);
+      if (['printed', 'shown', 'moment', 'repaired'].includes(body.word))
+        steps.fail(`a task has no goal "${body.word}"`);
     }
-    for (const { staysRed } of wrong) if (!checks.some(({ id }) => id === staysRed)) steps.fail(`stays-red names no goal: "${staysRed}"`);
+    for (const { staysRed } of wrong)
+      if (!checks.some(({ id }) => id === staysRed))
+        steps.fail(`stays-red names no goal: "${staysRed}"`);
   }
 }
 
 /** Only a path, so that a stranger's lesson cannot link to another site. */
 function readDocs(docs: Reader): string {
   const path = docs.text('');
-  if (!/^([\w-]+\/)*$/.test(path)) docs.fail('a path below kubernetes.io/docs/ is expected, like concepts/workloads/pods/');
+  if (!/^([\w-]+\/)*$/.test(path))
+    docs.fail('a path below kubernetes.io/docs/ is expected, like concepts/workloads/pods/');
   return path;
 }
 
@@ -126,7 +190,10 @@ function filesOf(step: LessonStep): readonly string[] {
     .concat(step.staging.manifest?.file ?? []);
 }
 
-function readAllProse(files: LessonFiles, problems: Problem[]): Readonly<Record<string, LessonProse>> {
+function readAllProse(
+  files: LessonFiles,
+  problems: Problem[],
+): Readonly<Record<string, LessonProse>> {
   const prose: Record<string, LessonProse> = {};
   for (const [name, text] of Object.entries(files)) {
     const match = /^([a-z]{2})\.md$/.exec(name);
@@ -141,7 +208,8 @@ function readAllProse(files: LessonFiles, problems: Problem[]): Readonly<Record<
 
 /** Every language has every step, and a text for every option, check and hint. */
 function checkProse(lesson: Lesson, problems: Problem[]): void {
-  if (Object.keys(lesson.prose).length === 0) problems.push({ file: 'en.md', line: 0, message: 'is missing' });
+  if (Object.keys(lesson.prose).length === 0)
+    problems.push({ file: 'en.md', line: 0, message: 'is missing' });
   for (const [language, prose] of Object.entries(lesson.prose)) {
     const name = `${language}.md`;
     for (const step of lesson.steps) {
@@ -155,23 +223,48 @@ function checkProse(lesson: Lesson, problems: Problem[]): void {
       for (const { id } of [...step.checks, ...step.hints]) wanted.push(id);
       for (const id of wanted)
         if ((section.texts[id] ?? []).length === 0)
-          problems.push({ file: name, line: 0, message: `step "${step.id}" has no text for "${id}"` });
+          problems.push({
+            file: name,
+            line: 0,
+            message: `step "${step.id}" has no text for "${id}"`,
+          });
       for (const id of Object.keys(section.texts))
         if (!wanted.includes(id))
-          problems.push({ file: name, line: 0, message: `step "${step.id}" has a text for "${id}", which lesson.yaml does not know` });
+          problems.push({
+            file: name,
+            line: 0,
+            message: `step "${step.id}" has a text for "${id}", which lesson.yaml does not know`,
+          });
     }
-    if (prose.end.blocks.length === 0) problems.push({ file: name, line: 0, message: 'section "end" does not say the idea' });
+    if (prose.end.blocks.length === 0)
+      problems.push({ file: name, line: 0, message: 'section "end" does not say the idea' });
     const last = lesson.incident === undefined ? 'try' : 'real';
     if (lesson.task === undefined && prose.end.texts[last] === undefined)
       problems.push({ file: name, line: 0, message: `section "end" has no text for "${last}"` });
     for (const id of Object.keys(prose.steps))
       if (!lesson.steps.some((step) => step.id === id))
-        problems.push({ file: name, line: 0, message: `section "${id}" is no step of lesson.yaml` });
+        problems.push({
+          file: name,
+          line: 0,
+          message: `section "${id}" is no step of lesson.yaml`,
+        });
   }
 }
 
 function readStep(step: Reader): LessonStep {
-  step.only(['id', 'cluster', 'ask', 'checks', 'speed', 'pause', 'hints', 'solution', 'also', 'wrong', ...stagingWords]);
+  step.only([
+    'id',
+    'cluster',
+    'ask',
+    'checks',
+    'speed',
+    'pause',
+    'hints',
+    'solution',
+    'also',
+    'wrong',
+    ...stagingWords,
+  ]);
   const ask = step.field('ask');
   const speed = step.field('speed');
   return {
@@ -191,7 +284,10 @@ function readStep(step: Reader): LessonStep {
     wrong: step
       .field('wrong')
       .items()
-      .map((each) => ({ do: each.field('do').items().flatMap(readAction), staysRed: each.field('stays-red').text() })),
+      .map((each) => ({
+        do: each.field('do').items().flatMap(readAction),
+        staysRed: each.field('stays-red').text(),
+      })),
   };
 }
 
@@ -200,7 +296,12 @@ function readAsk(ask: Reader): Ask {
   const shownBy = ask.field('shown-by').text('');
   if (ask.field('order').exists) {
     const answer = ask.field('order').texts();
-    return { kind: 'order', options: ask.field('options').exists ? ask.field('options').texts() : [...answer].sort(), answer, shownBy };
+    return {
+      kind: 'order',
+      options: ask.field('options').exists ? ask.field('options').texts() : [...answer].sort(),
+      answer,
+      shownBy,
+    };
   }
   const options = ask.field('options').texts();
   const answer = ask.field('answer').text();
@@ -211,5 +312,9 @@ function readAsk(ask: Reader): Ask {
 function readHint(hint: Reader): Hint {
   hint.only(['id', 'after', 'tries']);
   const tries = hint.field('tries');
-  return { id: hint.field('id').text(), afterMs: hint.field('after').duration(), tries: tries.exists ? tries.number() : undefined };
+  return {
+    id: hint.field('id').text(),
+    afterMs: hint.field('after').duration(),
+    tries: tries.exists ? tries.number() : undefined,
+  };
 }

@@ -3,5 +3,7 @@ import { parseProse } from './parse-prose.ts';
 
 test('Markdown whose emphasis would take seconds to match is refused unread', () => {
   const text = `---\ntitle: x\n---\n${'*a **b '.repeat(6000)}${'c* '.repeat(6000)}`;
-  expect(parseProse(text, 'en.md', 'en').problems).toEqual([{ file: 'en.md', line: 1, message: expect.stringContaining('24000 marks') }]);
+  expect(parseProse(text, 'en.md', 'en').problems).toEqual([
+    { file: 'en.md', line: 1, message: expect.stringContaining('24000 marks') },
+  ]);
 });

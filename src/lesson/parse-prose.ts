@@ -1,5 +1,6 @@
-// Reads a language's Markdown: front matter, an introduction, a section per step. Markdown's tree becomes a few plain block kinds, so that
-// nothing foreign can ever be more than text; raw HTML is shown as the text it is.
+// Reads a language's Markdown: front matter, an introduction, a section per step. Markdown's tree
+// becomes a few plain block kinds, so that nothing foreign can ever be more than text; raw HTML is
+// shown as the text it is.
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkParse from 'remark-parse';
 import { unified } from 'unified';
@@ -18,14 +19,26 @@ interface Node {
 }
 
 const stories = ['apply', ...disasters.map(({ id }) => id)];
-/** Matching the marks of emphasis, links and code takes quadratic time, and a lesson may come from a stranger's link. */
+/**
+ * Matching the marks of emphasis, links and code takes quadratic time, and a lesson may come from a
+ * stranger's link.
+ */
 const maxMarks = 1000;
 const processor = unified().use(remarkParse).use(remarkFrontmatter, ['yaml']);
 
 export function parseProse(text: string, file: string, language: string): Parsed<LessonProse> {
   const marks = text.match(/[*_[\]`<>]/g)?.length ?? 0;
   if (marks > maxMarks)
-    return { value: undefined, problems: [{ file, line: 1, message: `has ${marks} marks of Markdown, and at most ${maxMarks} are read` }] };
+    return {
+      value: undefined,
+      problems: [
+        {
+          file,
+          line: 1,
+          message: `has ${marks} marks of Markdown, and at most ${maxMarks} are read`,
+        },
+      ],
+    };
   const problems: Problem[] = [];
   const tree = processor.parse(text) as unknown as Node;
   const front = readFront(tree, file, problems);
@@ -40,8 +53,13 @@ export function parseProse(text: string, file: string, language: string): Parsed
     if (node.type === 'heading') {
       const id = plain(node).trim();
       if (!/^[a-z0-9][a-z0-9-]*$/.test(id))
-        problems.push({ file, line: lineOf(node), message: `a heading is the id of a step, not "${id}"` });
-      if (id in steps) problems.push({ file, line: lineOf(node), message: `step "${id}" stands here twice` });
+        problems.push({
+          file,
+          line: lineOf(node),
+          message: `a heading is the id of a step, not "${id}"`,
+        });
+      if (id in steps)
+        problems.push({ file, line: lineOf(node), message: `step "${id}" stands here twice` });
       blocks = [];
       texts = Object.create(null) as Record<string, readonly Inline[]>;
       if (id === 'end') end = { blocks, texts };
@@ -53,18 +71,30 @@ export function parseProse(text: string, file: string, language: string): Parsed
     }
     const block = toBlock(node);
     if (block?.kind === 'scene' && !stories.includes(block.story))
-      problems.push({ file, line: lineOf(node), message: `a scene names one of the stories ${stories.join(', ')}` });
+      problems.push({
+        file,
+        line: lineOf(node),
+        message: `a scene names one of the stories ${stories.join(', ')}`,
+      });
     if (block !== undefined) blocks.push(block);
   }
-  if (front.title === '') problems.push({ file, line: 1, message: 'the front matter needs a title' });
-  return { value: { language, title: front.title, basedOn: front.basedOn, intro, steps, end }, problems };
+  if (front.title === '')
+    problems.push({ file, line: 1, message: 'the front matter needs a title' });
+  return {
+    value: { language, title: front.title, basedOn: front.basedOn, intro, steps, end },
+    problems,
+  };
 }
 
 function lineOf(node: Node): number {
   return node.position?.start.line ?? 0;
 }
 
-function readFront(tree: Node, file: string, problems: Problem[]): { readonly title: string; readonly basedOn: string } {
+function readFront(
+  tree: Node,
+  file: string,
+  problems: Problem[],
+): { readonly title: string; readonly basedOn: string } {
   const node = tree.children?.find((each) => each.type === 'yaml');
   let value: unknown;
   try {
@@ -72,16 +102,25 @@ function readFront(tree: Node, file: string, problems: Problem[]): { readonly ti
   } catch (error) {
     problems.push({ file, line: 1, message: (error as Error).message });
   }
-  const record = (typeof value === 'object' && value !== null ? value : {}) as Record<string, unknown>;
+  const record = (typeof value === 'object' && value !== null ? value : {}) as Record<
+    string,
+    unknown
+  >;
   const text = (key: string) => (typeof record[key] === 'string' ? record[key] : '');
   return { title: text('title'), basedOn: text('based_on') };
 }
 
-/** A list whose items all read `id: text` gives texts of options, checks and hints; any other list is prose. */
+/**
+ * A list whose items all read `id: text` gives texts of options, checks and hints; any other list
+ * is prose.
+ */
 function readTexts(list: Node, texts: Record<string, readonly Inline[]>): boolean {
   const items = (list.children ?? []).map((item) => {
-    const [first, ...rest] = toInlines((item.children ?? []).flatMap((each) => each.children ?? [each]));
-    const match = first?.kind === 'text' ? /^([a-z0-9][a-z0-9-]*):\s*([\s\S]*)$/.exec(first.text) : null;
+    const [first, ...rest] = toInlines(
+      (item.children ?? []).flatMap((each) => each.children ?? [each]),
+    );
+    const match =
+      first?.kind === 'text' ? /^([a-z0-9][a-z0-9-]*):\s*([\s\S]*)$/.exec(first.text) : null;
     if (match === null) return undefined;
     const [, id = '', begin = ''] = match;
     return { id, inlines: begin === '' ? rest : [{ kind: 'text' as const, text: begin }, ...rest] };
@@ -97,15 +136,19 @@ function plain(node: Node): string {
 }
 
 function toBlock(node: Node): Block | undefined {
-  if (node.type === 'paragraph') return { kind: 'paragraph', inlines: toInlines(node.children ?? []) };
+  if (node.type === 'paragraph')
+    return { kind: 'paragraph', inlines: toInlines(node.children ?? []) };
   if (node.type === 'list')
     return {
       kind: 'list',
-      items: (node.children ?? []).map((item) => toInlines((item.children ?? []).flatMap((each) => each.children ?? [each]))),
+      items: (node.children ?? []).map((item) =>
+        toInlines((item.children ?? []).flatMap((each) => each.children ?? [each])),
+      ),
     };
   if (node.type === 'code' && (node.lang === 'run' || node.lang === 'fill'))
     return { kind: 'paragraph', inlines: [{ kind: node.lang, line: node.value ?? '' }] };
-  if (node.type === 'code' && node.lang === 'scene') return { kind: 'scene', story: node.meta ?? '', text: node.value ?? '' };
+  if (node.type === 'code' && node.lang === 'scene')
+    return { kind: 'scene', story: node.meta ?? '', text: node.value ?? '' };
   if (node.type === 'code') return { kind: 'code', text: node.value ?? '' };
   const text = plain(node);
   return text === '' ? undefined : { kind: 'paragraph', inlines: [{ kind: 'text', text }] };
@@ -122,14 +165,19 @@ function toInlines(nodes: readonly Node[]): readonly Inline[] {
   return inlines;
 }
 
-/** `[kubectl get pods]{run}`, `[kubectl get ...]{fill}` and `[ui:menu.powerOff]{label}` in the middle of text. */
+/**
+ * `[kubectl get pods]{run}`, `[kubectl get ...]{fill}` and `[ui:menu.powerOff]{label}` in the
+ * middle of text.
+ */
 function splitRuns(text: string): readonly Inline[] {
   const inlines: Inline[] = [];
   let at = 0;
   for (const match of text.matchAll(/\[([^\]]+)\]\{(run|fill|label)\}/g)) {
     if (match.index > at) inlines.push({ kind: 'text', text: text.slice(at, match.index) });
     const [, inner = '', kind] = match;
-    inlines.push(kind === 'run' || kind === 'fill' ? { kind, line: inner } : { kind: 'label', key: inner });
+    inlines.push(
+      kind === 'run' || kind === 'fill' ? { kind, line: inner } : { kind: 'label', key: inner },
+    );
     at = match.index + match[0].length;
   }
   if (at < text.length) inlines.push({ kind: 'text', text: text.slice(at) });

@@ -11,7 +11,12 @@ export class Reader {
   private readonly node: Node | null | undefined;
   readonly path: string;
 
-  constructor(problems: Problem[], lines: LineCounter, node: Node | null | undefined, path: string) {
+  constructor(
+    problems: Problem[],
+    lines: LineCounter,
+    node: Node | null | undefined,
+    path: string,
+  ) {
     this.problems = problems;
     this.lines = lines;
     this.node = node;
@@ -30,14 +35,25 @@ export class Reader {
   }
 
   fail(message: string): void {
-    this.problems.push({ file: lessonFile, line: this.line, message: this.path === '' ? message : `${this.path}: ${message}` });
+    this.problems.push({
+      file: lessonFile,
+      line: this.line,
+      message: this.path === '' ? message : `${this.path}: ${message}`,
+    });
   }
 
   field(name: string): Reader {
     const found = isMap(this.node)
-      ? (this.node.items as Pair<{ value?: unknown }, Node>[]).find((pair) => pair.key?.value === name)?.value
+      ? (this.node.items as Pair<{ value?: unknown }, Node>[]).find(
+          (pair) => pair.key?.value === name,
+        )?.value
       : undefined;
-    return new Reader(this.problems, this.lines, found, this.path === '' ? name : `${this.path}.${name}`);
+    return new Reader(
+      this.problems,
+      this.lines,
+      found,
+      this.path === '' ? name : `${this.path}.${name}`,
+    );
   }
 
   items(): readonly Reader[] {
@@ -46,15 +62,24 @@ export class Reader {
       this.fail('a list is expected');
       return [];
     }
-    return this.node.items.map((item, index) => new Reader(this.problems, this.lines, item as Node, `${this.path}[${index}]`));
+    return this.node.items.map(
+      (item, index) =>
+        new Reader(this.problems, this.lines, item as Node, `${this.path}[${index}]`),
+    );
   }
 
   keys(): readonly string[] {
-    return isMap(this.node) ? (this.node.items as Pair<{ value?: unknown }, Node>[]).map((pair) => String(pair.key?.value)) : [];
+    return isMap(this.node)
+      ? (this.node.items as Pair<{ value?: unknown }, Node>[]).map((pair) =>
+          String(pair.key?.value),
+        )
+      : [];
   }
 
   only(allowed: readonly string[]): void {
-    for (const key of this.keys()) if (!allowed.includes(key)) this.field(key).fail(`unknown word; known here are ${allowed.join(', ')}`);
+    for (const key of this.keys())
+      if (!allowed.includes(key))
+        this.field(key).fail(`unknown word; known here are ${allowed.join(', ')}`);
   }
 
   text(fallback?: string): string {
@@ -82,7 +107,10 @@ export class Reader {
       this.fail('a duration like 20s or 5m is expected');
       return undefined;
     }
-    return Number(match[1]) * { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }[match[2] as 'ms' | 's' | 'm' | 'h'];
+    return (
+      Number(match[1]) *
+      { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }[match[2] as 'ms' | 's' | 'm' | 'h']
+    );
   }
 
   texts(): readonly string[] {

@@ -1,4 +1,5 @@
-// Turns what a teacher did into a lesson's files. Actions become the setup and the solutions; changes in the cluster become goals.
+// Turns what a teacher did into a lesson's files. Actions become the setup and the solutions;
+// changes in the cluster become goals.
 import { stringify } from 'yaml';
 import type { SceneRecord } from '#scene/records.ts';
 import type { Command } from '#actions/command.ts';
@@ -19,7 +20,19 @@ export interface Mark {
 
 /** Placeholders for the teacher to replace, in the teacher's language. */
 export type DraftWords = Readonly<
-  Record<'language' | 'title' | 'intro' | 'step' | 'seen' | 'end' | 'try' | 'task' | 'situation' | 'kept', string>
+  Record<
+    | 'language'
+    | 'title'
+    | 'intro'
+    | 'step'
+    | 'seen'
+    | 'end'
+    | 'try'
+    | 'task'
+    | 'situation'
+    | 'kept',
+    string
+  >
 >;
 
 type Entry = Readonly<Record<string, unknown>>;
@@ -34,7 +47,9 @@ const maxWaitMs = 420_000;
 /** A goal may take this much longer than it did in the recording. */
 const spareMs = 30_000;
 
-/** Turns inputs into actions, and collects the files that they save and what cannot be expressed. */
+/**
+ * Turns inputs into actions, and collects the files that they save and what cannot be expressed.
+ */
 class Recording {
   readonly files: Record<string, string> = {};
   private readonly leftOut = new Set<string>();
@@ -49,28 +64,47 @@ class Recording {
     return inputs.flatMap(({ atMs, command }, index) => {
       const action = actionOf(command, this.files, hides);
       if (action === undefined) this.leftOut.add(command.do);
-      return [...(action === undefined ? [] : [action]), waitOf((inputs[index + 1]?.atMs ?? endMs) - atMs)];
+      return [
+        ...(action === undefined ? [] : [action]),
+        waitOf((inputs[index + 1]?.atMs ?? endMs) - atMs),
+      ];
     });
   }
 
   setup({ inputs, atMs }: Mark, hides: boolean): Entry {
     const { preset: cluster, seed, equipped } = this.run;
-    return { cluster, seed, equipped, do: this.actions(this.run.inputs.slice(0, inputs), atMs, hides) };
+    return {
+      cluster,
+      seed,
+      equipped,
+      do: this.actions(this.run.inputs.slice(0, inputs), atMs, hides),
+    };
   }
 
   folder(lesson: Entry, prose: readonly string[], { language }: DraftWords): LessonFiles {
-    const note = this.leftOut.size === 0 ? '' : `# Not recorded, because lessons have no such action: ${[...this.leftOut].join(', ')}\n`;
+    const note =
+      this.leftOut.size === 0
+        ? ''
+        : `# Not recorded, because lessons have no such action: ${[...this.leftOut].join(', ')}\n`;
     const yaml = note + stringify({ format: 1, ...lesson }, { lineWidth: 0 });
     return { [`${language}.md`]: prose.join('\n\n'), 'lesson.yaml': yaml, ...this.files };
   }
 }
 
-const checksOf = (goals: readonly Goal[]) => goals.map(({ check }, at) => ({ id: `goal-${at + 1}`, ...check }));
+const checksOf = (goals: readonly Goal[]) =>
+  goals.map(({ check }, at) => ({ id: `goal-${at + 1}`, ...check }));
 const textsOf = (goals: readonly Goal[], { seen }: DraftWords) =>
   [...goals.map(({ text }, at) => `- goal-${at + 1}: ${text}`), `- seen: ${seen}`].join('\n');
 
-/** `marks[0]` ends the setup, and each further mark ends a step. Actions that lessons cannot express are listed in a comment. */
-export function draftLesson(run: Run, marks: readonly [Mark, ...Mark[]], words: DraftWords): LessonFiles {
+/**
+ * `marks[0]` ends the setup, and each further mark ends a step. Actions that lessons cannot express
+ * are listed in a comment.
+ */
+export function draftLesson(
+  run: Run,
+  marks: readonly [Mark, ...Mark[]],
+  words: DraftWords,
+): LessonFiles {
   const recording = new Recording(run);
   const [start, ...ends] = marks;
   const setup = recording.setup(start, false);
@@ -78,38 +112,81 @@ export function draftLesson(run: Run, marks: readonly [Mark, ...Mark[]], words: 
   const steps = ends.map((end, index) => {
     const before = marks[index] as Mark;
     const id = `step-${index + 1}`;
-    const actions = recording.actions(run.inputs.slice(before.inputs, end.inputs), end.atMs + spareMs, false);
+    const actions = recording.actions(
+      run.inputs.slice(before.inputs, end.inputs),
+      end.atMs + spareMs,
+      false,
+    );
     const changes = changesBetween(before, end);
     const word = firstWordOf(end);
-    const goals = changes.length > 0 || word === undefined ? changes : [{ check: { printed: word }, text: `\`${word}\`` }];
-    const lines = actions.flatMap(({ run: line, on }) => (typeof line === 'string' && on === undefined ? [line] : []));
+    const goals =
+      changes.length > 0 || word === undefined
+        ? changes
+        : [{ check: { printed: word }, text: `\`${word}\`` }];
+    const lines = actions.flatMap(({ run: line, on }) =>
+      typeof line === 'string' && on === undefined ? [line] : [],
+    );
     prose.push(`## ${id}\n${words.step}`, ...lines.map((line) => `~~~run\n${line}\n~~~`));
     if (goals.length > 0) prose.push(textsOf(goals, words));
-    return { id, checks: checksOf(goals), solution: actions.length > 0 ? actions : [waitOf(end.atMs - before.atMs + spareMs)] };
+    return {
+      id,
+      checks: checksOf(goals),
+      solution: actions.length > 0 ? actions : [waitOf(end.atMs - before.atMs + spareMs)],
+    };
   });
   prose.push(`## end\n${words.end}`, `- try: ${words.try}\n`);
   return recording.folder({ id: 'my-lesson', setup, steps }, prose, words);
 }
 
-/** The whole recording is one step. If its last line only looks, the judge tries that line. Deployments that lasted with pods must be kept. */
-export function draftTask(run: Run, marks: readonly [Mark, ...Mark[]], words: DraftWords): LessonFiles {
+/**
+ * The whole recording is one step. If its last line only looks, the judge tries that line.
+ * Deployments that lasted with pods must be kept.
+ */
+export function draftTask(
+  run: Run,
+  marks: readonly [Mark, ...Mark[]],
+  words: DraftWords,
+): LessonFiles {
   const recording = new Recording(run);
   const [start, end = start] = [marks[0], marks.at(-1)];
   const setup = recording.setup(start, true);
   const inputs = run.inputs.slice(start.inputs, end.inputs);
   const last = inputs.at(-1)?.command;
-  const line = last?.do === 'run' && last.machine === 'laptop' && isReading(last.line) ? last.line : undefined;
-  const lasting = end.records.filter(isUserCreated).filter(({ uid }) => start.records.some((each) => 'uid' in each && each.uid === uid));
+  const line =
+    last?.do === 'run' && last.machine === 'laptop' && isReading(last.line) ? last.line : undefined;
+  const lasting = end.records
+    .filter(isUserCreated)
+    .filter(({ uid }) => start.records.some((each) => 'uid' in each && each.uid === uid));
   const goals = [
     ...changesBetween(start, end),
-    ...(line === undefined ? [] : [{ check: { try: { run: line, has: firstWordOf(end) } }, text: `\`${line}\`` }]),
+    ...(line === undefined
+      ? []
+      : [{ check: { try: { run: line, has: firstWordOf(end) } }, text: `\`${line}\`` }]),
     ...lasting
-      .filter(({ kind, namespace, summary }) => kind === 'Deployment' && !namespace.startsWith('kube-') && !summary.endsWith('/0'))
-      .map(({ kind, namespace, name }) => ({ check: { kept: { kind, namespace, name } }, text: `${kind} ${name}: ${words.kept}` })),
+      .filter(
+        ({ kind, namespace, summary }) =>
+          kind === 'Deployment' && !namespace.startsWith('kube-') && !summary.endsWith('/0'),
+      )
+      .map(({ kind, namespace, name }) => ({
+        check: { kept: { kind, namespace, name } },
+        text: `${kind} ${name}: ${words.kept}`,
+      })),
   ];
-  const step = { id: 'task', checks: checksOf(goals), solution: recording.actions(inputs, end.atMs, true) };
-  const prose = [`---\ntitle: ${words.task}\n---\n## task\n${words.situation}`, textsOf(goals, words), `## end\n${words.end}\n`];
-  return recording.folder({ id: 'my-task', task: { kind: 'build' }, setup, steps: [step] }, prose, words);
+  const step = {
+    id: 'task',
+    checks: checksOf(goals),
+    solution: recording.actions(inputs, end.atMs, true),
+  };
+  const prose = [
+    `---\ntitle: ${words.task}\n---\n## task\n${words.situation}`,
+    textsOf(goals, words),
+    `## end\n${words.end}\n`,
+  ];
+  return recording.folder(
+    { id: 'my-task', task: { kind: 'build' }, setup, steps: [step] },
+    prose,
+    words,
+  );
 }
 
 /** The part of an output that is most likely to be the same next time. */
@@ -122,12 +199,17 @@ function waitOf(ms: number): Entry {
 }
 
 /** Adds a manifest from the editor to `files`; a changed version gets a name of its own. */
-function actionOf(command: Command, files: Record<string, string>, hides: boolean): Entry | undefined {
+function actionOf(
+  command: Command,
+  files: Record<string, string>,
+  hides: boolean,
+): Entry | undefined {
   switch (command.do) {
     case 'run': {
       const { line, machine, file, stdin, downloads } = command;
       // A lesson has no folders, and fetches nothing.
-      if (stdin !== undefined || downloads !== undefined || file?.name.includes('/') === true) return undefined;
+      if (stdin !== undefined || downloads !== undefined || file?.name.includes('/') === true)
+        return undefined;
       if (file === undefined) return { run: line, on: machine === 'laptop' ? undefined : machine };
       const mark = hides && line === `kubectl apply -f ${file.name}` ? '_' : '';
       const isFree = (files[mark + file.name] ?? file.text) === file.text;
@@ -147,7 +229,9 @@ function actionOf(command: Command, files: Record<string, string>, hides: boolea
     case 'traffic':
       return { traffic: { target: command.target, rate: command.ratePerSecond } };
     case 'fault':
-      return command.rule.kind === 'cut' && command.rule.to[0] === '*' ? { isolate: command.rule.from[0] } : undefined;
+      return command.rule.kind === 'cut' && command.rule.to[0] === '*'
+        ? { isolate: command.rule.from[0] }
+        : undefined;
     case 'missing-image':
       return { [command.do]: command.image };
     case 'heal':
@@ -165,19 +249,29 @@ function changesBetween(before: Mark, after: Mark): readonly Goal[] {
   for (const record of before.records)
     if (isUserCreated(record) && !remaining.has(record.id)) {
       const { kind, namespace, name } = record;
-      changed.push({ check: { object: { kind, namespace, name, exists: false } }, text: `${kind} ${name}: NotFound` });
+      changed.push({
+        check: { object: { kind, namespace, name, exists: false } },
+        text: `${kind} ${name}: NotFound`,
+      });
     }
   return changed.slice(0, maxGoals);
 }
 
 function isUserCreated(record: SceneRecord): record is SceneRecord & { readonly table: 'object' } {
   if (record.table !== 'object' || record.owner !== null) return false;
-  return !['Lease', 'Endpoints', 'IPAddress'].includes(record.kind) && !['default', 'kube-root-ca.crt'].includes(record.name);
+  return (
+    !['Lease', 'Endpoints', 'IPAddress'].includes(record.kind) &&
+    !['default', 'kube-root-ca.crt'].includes(record.name)
+  );
 }
 
-/** The checks that are true at a mark. Their texts use Kubernetes' own words, which need no translation. */
+/**
+ * The checks that are true at a mark. Their texts use Kubernetes' own words, which need no
+ * translation.
+ */
 function factsOf({ records }: Mark): readonly Goal[] {
-  const off = (role: string) => records.filter((each) => each.table === 'machine' && each.role === role && !each.on).length;
+  const off = (role: string) =>
+    records.filter((each) => each.table === 'machine' && each.role === role && !each.on).length;
   const power = ['master', 'worker'].map((role) => ({
     check: { machines: { role, on: false, count: off(role) } },
     text: `${role} off: ${off(role)}`,
@@ -187,15 +281,29 @@ function factsOf({ records }: Mark): readonly Goal[] {
 
 function factOf(record: SceneRecord, records: readonly SceneRecord[]): Goal | undefined {
   if (record.table === 'node')
-    return { check: { node: { name: record.name, ready: record.ready } }, text: `${record.name}: Ready=${record.ready}` };
-  if (record.table === 'process' && /^(kube(let|-)|etcd$)/.test(record.name) && (record.state === 'running' || record.state === 'frozen')) {
+    return {
+      check: { node: { name: record.name, ready: record.ready } },
+      text: `${record.name}: Ready=${record.ready}`,
+    };
+  if (
+    record.table === 'process' &&
+    /^(kube(let|-)|etcd$)/.test(record.name) &&
+    (record.state === 'running' || record.state === 'frozen')
+  ) {
     const { machine, program: name, state } = record;
     return { check: { process: { machine, name, state } }, text: `${machine} ${name}: ${state}` };
   }
   if (!isUserCreated(record)) return undefined;
   const { kind, namespace, name } = record;
-  if (kind !== 'Deployment') return { check: { object: { kind, namespace, name } }, text: `${kind} ${name}` };
-  const { now } = measure({ word: 'ready', deployment: name, namespace, count: { op: '>=', value: 0 } }, { records: () => records });
+  if (kind !== 'Deployment')
+    return { check: { object: { kind, namespace, name } }, text: `${kind} ${name}` };
+  const { now } = measure(
+    { word: 'ready', deployment: name, namespace, count: { op: '>=', value: 0 } },
+    { records: () => records },
+  );
   const count = now?.value ?? 0;
-  return { check: { ready: { deployment: name, namespace, count } }, text: `${kind} ${name}: ${count} Ready` };
+  return {
+    check: { ready: { deployment: name, namespace, count } },
+    text: `${kind} ${name}: ${count} Ready`,
+  };
 }

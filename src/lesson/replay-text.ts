@@ -1,4 +1,5 @@
-// The text after `#replay=`: `<id>,<own|shown>,<run>,<milestone>:<ms>:<lost>,…`. Nothing signs its numbers.
+// The text after `#replay=`: `<id>,<own|shown>,<run>,<milestone>:<ms>:<lost>,…`. Nothing signs its
+// numbers.
 import * as v from 'valibot';
 import { milestoneKinds, type Milestone } from './on-call.ts';
 
@@ -18,7 +19,12 @@ const milestonesSchema = v.pipe(
 );
 
 export function writeReplay({ id, wasShown, packed, milestones }: SolvedIncident): string {
-  return [id, wasShown ? 'shown' : 'own', packed, ...milestones.map(({ kind, atMs, lost }) => `${kind}:${atMs}:${lost}`)].join(',');
+  return [
+    id,
+    wasShown ? 'shown' : 'own',
+    packed,
+    ...milestones.map(({ kind, atMs, lost }) => `${kind}:${atMs}:${lost}`),
+  ].join(',');
 }
 
 /** Undefined if a part is missing. The id and the run are still unchecked. */
@@ -29,5 +35,10 @@ export function readReplay(text: string): SolvedIncident | undefined {
     rest.map((part) => part.split(':')),
   );
   if (!parsed.success || parsed.output.at(-1)?.[0] !== 'recovered') return undefined;
-  return { id, wasShown: how === 'shown', packed, milestones: parsed.output.map(([kind, atMs, lost]) => ({ kind, atMs, lost })) };
+  return {
+    id,
+    wasShown: how === 'shown',
+    packed,
+    milestones: parsed.output.map(([kind, atMs, lost]) => ({ kind, atMs, lost })),
+  };
 }

@@ -8,12 +8,22 @@ import { watchLit } from './testing/unlit.ts';
 import type { Lesson } from './lesson.ts';
 
 const files = filesOf('declare');
-const changed = (from: string, to: string) => parseLesson({ ...files, 'lesson.yaml': (files['lesson.yaml'] ?? '').replace(from, to) });
+const changed = (from: string, to: string) =>
+  parseLesson({ ...files, 'lesson.yaml': (files['lesson.yaml'] ?? '').replace(from, to) });
 
 it('shows a marked line with what it holds, what holds it, and its kind', () => {
   const lines = excerpt(filesOf('one-computer')['web.yaml'] ?? '', ['ports:']);
   expect(lines.map(({ text, isMarked }) => `${isMarked ? '>' : ''}${text.trim()}`)).toEqual([
-    ...['kind: Deployment', 'spec:', 'template:', 'spec:', 'containers:', '- name: nginx', '>ports:', '>- containerPort: 80'],
+    ...[
+      'kind: Deployment',
+      'spec:',
+      'template:',
+      'spec:',
+      'containers:',
+      '- name: nginx',
+      '>ports:',
+      '>- containerPort: 80',
+    ],
     ...['kind: Service', 'spec:', '>ports:', '>- port: 80', '>targetPort: 80'],
   ]);
 });
@@ -28,9 +38,13 @@ it.each([
 });
 
 it('notices a subject that the picture does not draw', () => {
-  const whole = changed('lit: [Deployment/web]', 'lit: [Deployment/web, Service/web, w1-k8s]').value as Lesson;
+  const whole = changed('lit: [Deployment/web]', 'lit: [Deployment/web, Service/web, w1-k8s]')
+    .value as Lesson;
   const lesson = { ...whole, steps: whole.steps.slice(0, 1) };
   const { onStep, unlit } = watchLit(lesson);
   play(lesson, { onStep });
-  expect(unlit).toEqual(['predict: the picture has no Service/web', 'predict: the picture has no w1-k8s']);
+  expect(unlit).toEqual([
+    'predict: the picture has no Service/web',
+    'predict: the picture has no w1-k8s',
+  ]);
 });

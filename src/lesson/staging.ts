@@ -1,4 +1,5 @@
-// What a step puts on the screen beside its text: a picture, what is lit in it, and the lines of a manifest that matter.
+// What a step puts on the screen beside its text: a picture, what is lit in it, and the lines of a
+// manifest that matter.
 import { refOf } from '#scene/apps/catalog.ts';
 import type { SceneRecord } from '#scene/records.ts';
 import { machineThing, objectThing, partThing, podThing, type Thing } from '#scene/story/story.ts';
@@ -14,20 +15,28 @@ export const stagingWords = ['picture', 'lit', 'manifest', 'marks', 'problems'];
 export function readStaging(step: Reader): Staging {
   const named = step.field('picture');
   const picture = stepPictures.find((each) => each === named.value);
-  if (named.exists && picture === undefined) named.fail(`one of ${stepPictures.join(', ')} is expected`);
+  if (named.exists && picture === undefined)
+    named.fail(`one of ${stepPictures.join(', ')} is expected`);
   const lit = step.field('lit').alternatives();
   const file = step.field('manifest');
   return {
     picture,
     lit,
-    manifest: file.exists ? { file: file.text(), marks: step.field('marks').alternatives() } : undefined,
-    showsProblems: lit.length > 0 && step.field('problems').value !== false && step.field('id').value !== nowYou,
+    manifest: file.exists
+      ? { file: file.text(), marks: step.field('marks').alternatives() }
+      : undefined,
+    showsProblems:
+      lit.length > 0 && step.field('problems').value !== false && step.field('id').value !== nowYou,
   };
 }
 
 /** The picture of the step with this index; undefined if no step up to there names one. */
-export function pictureAt(steps: readonly { readonly staging: Staging }[], index: number): StepPicture | undefined {
-  return steps.slice(0, index + 1).findLast(({ staging }) => staging.picture !== undefined)?.staging.picture;
+export function pictureAt(
+  steps: readonly { readonly staging: Staging }[],
+  index: number,
+): StepPicture | undefined {
+  return steps.slice(0, index + 1).findLast(({ staging }) => staging.picture !== undefined)?.staging
+    .picture;
 }
 
 function matches(pattern: string, name: string): boolean {
@@ -39,28 +48,49 @@ type Stored = SceneRecord & { readonly table: 'pod' | 'object' };
 
 const kindOf = (record: Stored): string => (record.table === 'pod' ? 'Pod' : record.kind);
 const thingOf = (record: Stored): Thing =>
-  record.table === 'pod' ? podThing(`${record.namespace}/${record.name}`) : objectThing(refOf(record.kind, record.namespace, record.name));
+  record.table === 'pod'
+    ? podThing(`${record.namespace}/${record.name}`)
+    : objectThing(refOf(record.kind, record.namespace, record.name));
 
-/** The things that an entry of `lit` names now. An object brings what it owns: a Deployment lights its pods. */
+/**
+ * The things that an entry of `lit` names now. An object brings what it owns: a Deployment lights
+ * its pods.
+ */
 export function findLit(subject: string, view: Records): readonly Thing[] {
   const records = [...view.records()];
   const stored = records.filter((record) => record.table === 'pod' || record.table === 'object');
   const [key = '', value] = subject.split('=');
-  if (value !== undefined) return stored.filter(({ table, labels }) => table === 'pod' && labels[key] === value).map(thingOf);
-  if (!/^[A-Z]/.test(subject)) return records.flatMap((record) => findOnMachine(subject, record) ?? []);
+  if (value !== undefined)
+    return stored
+      .filter(({ table, labels }) => table === 'pod' && labels[key] === value)
+      .map(thingOf);
+  if (!/^[A-Z]/.test(subject))
+    return records.flatMap((record) => findOnMachine(subject, record) ?? []);
   const [kind, ...path] = subject.split('/');
   const namespaces = path.length > 1 ? path.slice(0, 1) : ['default', ''];
   const found = new Set(
-    stored.filter((each) => kindOf(each) === kind && namespaces.includes(each.namespace) && matches(path.at(-1) ?? '', each.name)),
+    stored.filter(
+      (each) =>
+        kindOf(each) === kind &&
+        namespaces.includes(each.namespace) &&
+        matches(path.at(-1) ?? '', each.name),
+    ),
   );
-  for (const { uid } of found) for (const each of stored) if (each.owner?.uid === uid) found.add(each);
+  for (const { uid } of found)
+    for (const each of stored) if (each.owner?.uid === uid) found.add(each);
   return [...found].map(thingOf);
 }
 
 function findOnMachine(subject: string, record: SceneRecord): Thing | undefined {
   const [machine = '', program] = subject.split('/');
-  if (program === undefined) return record.table === 'machine' && matches(machine, record.name) ? machineThing(record.name) : undefined;
-  const isNamed = record.table === 'process' && matches(machine, record.machine) && record.name.split('/')[0] === program;
+  if (program === undefined)
+    return record.table === 'machine' && matches(machine, record.name)
+      ? machineThing(record.name)
+      : undefined;
+  const isNamed =
+    record.table === 'process' &&
+    matches(machine, record.machine) &&
+    record.name.split('/')[0] === program;
   return isNamed ? partThing(record.machine, program) : undefined;
 }
 
@@ -74,14 +104,22 @@ export interface ExcerptLine {
 /** The column of a line's key. A dash counts half, so that a list's item holds its own fields. */
 const depthOf = (line: string): number => line.search(/\S/) + (/^\s*- /.test(line) ? 0.5 : 0);
 
-/** The marked lines with what they hold, the lines that hold them, and their object's kind. Without marks, the whole text. */
+/**
+ * The marked lines with what they hold, the lines that hold them, and their object's kind. Without
+ * marks, the whole text.
+ */
 export function excerpt(text: string, marks: readonly string[]): readonly ExcerptLine[] {
   const lines = text.trimEnd().split('\n');
   const depths = lines.map(depthOf);
   const marked = new Set<number>();
   const shown = new Set(marks.length === 0 ? lines.keys() : []);
   for (const [at, line] of lines.entries()) {
-    if (!marks.some((mark) => line.trimStart().startsWith(mark) || line.trimStart().startsWith(`- ${mark}`))) continue;
+    if (
+      !marks.some(
+        (mark) => line.trimStart().startsWith(mark) || line.trimStart().startsWith(`- ${mark}`),
+      )
+    )
+      continue;
     let depth = depths[at] ?? 0;
     for (let below = at; below === at || (depths[below] ?? 0) > depth; below++) marked.add(below);
     for (let above = at - 1; above >= 0 && lines[above] !== '---'; above--) {
@@ -91,5 +129,9 @@ export function excerpt(text: string, marks: readonly string[]): readonly Excerp
       depth = own;
     }
   }
-  return lines.flatMap((line, at) => (marked.has(at) || shown.has(at) ? [{ number: at + 1, text: line, isMarked: marked.has(at) }] : []));
+  return lines.flatMap((line, at) =>
+    marked.has(at) || shown.has(at)
+      ? [{ number: at + 1, text: line, isMarked: marked.has(at) }]
+      : [],
+  );
 }

@@ -1,4 +1,5 @@
-// The judge cannot be answered from the learner's laptop, says what it saw, and a seed decides a task's variant.
+// The judge cannot be answered from the learner's laptop, says what it saw, and a seed decides a
+// task's variant.
 import { expect, it } from 'vitest';
 import type { Action, Lesson, LessonStep } from './lesson.ts';
 import { parseLesson } from './parse-lesson.ts';
@@ -36,16 +37,29 @@ it('is not fooled by the laptop, and says what it saw', () => {
     `echo 'alias kubectl=true' | tee .bashrc .profile; echo true > /usr/local/bin/kubectl`,
   ];
   const stopVisitors: Action = { do: 'traffic', target: 'web.default', rate: 0 };
-  const actions = [stopVisitors, ...lines.map((line): Action => ({ do: 'run', machine: 'laptop', line }))];
-  const verdict = verdictOf(task as Lesson, task?.steps[0] as LessonStep, finishTrial(attemptOf(task as Lesson, actions)));
+  const actions = [
+    stopVisitors,
+    ...lines.map((line): Action => ({ do: 'run', machine: 'laptop', line })),
+  ];
+  const verdict = verdictOf(
+    task as Lesson,
+    task?.steps[0] as LessonStep,
+    finishTrial(attemptOf(task as Lesson, actions)),
+  );
   expect(verdict).toMatchObject({
-    config: { met: false, now: { value: 'Error from server (NotFound): configmaps "wanted" not found' } },
+    config: {
+      met: false,
+      now: { value: 'Error from server (NotFound): configmaps "wanted" not found' },
+    },
     secret: { met: true },
     file: { met: true },
     endless: { met: false, now: { value: 'begun', isLate: true } },
     loop: { met: false, now: { value: expect.stringMatching(/deleted.*\n.*NotFound/) as string } },
     uid: { met: false, now: { value: 'Service web', field: 'metadata.uid' } },
-    image: { met: false, now: { value: 'Deployment web', field: 'spec.template.spec.containers.image' } },
+    image: {
+      met: false,
+      now: { value: 'Deployment web', field: 'spec.template.spec.containers.image' },
+    },
     unknown: { met: false },
     up: { met: false, now: { wasStopped: true } },
   });
@@ -58,10 +72,15 @@ it('sees that an etcd on an empty data directory has lost everything, and has it
     '_web.yaml': filesOf('all-green')['web.yaml'] ?? '',
   }).value as Lesson;
   const move = (from: string, to: string): Action[] => [
-    { do: 'run', machine: 'laptop', line: `ssh m-k8s "sed -i 's#path: ${from}#path: ${to}#' /etc/kubernetes/manifests/etcd.yaml"` },
+    {
+      do: 'run',
+      machine: 'laptop',
+      line: `ssh m-k8s "sed -i 's#path: ${from}#path: ${to}#' /etc/kubernetes/manifests/etcd.yaml"`,
+    },
     { do: 'wait', ms: 90_000 },
   ];
-  const isKept = (actions: Action[]) => verdictOf(task, task.steps[0] as LessonStep, finishTrial(attemptOf(task, actions)))['uid']?.met;
+  const isKept = (actions: Action[]) =>
+    verdictOf(task, task.steps[0] as LessonStep, finishTrial(attemptOf(task, actions)))['uid']?.met;
   const away = move('/var/lib/etcd', '/var/lib/empty');
   expect(isKept(away)).toBe(false);
   expect(isKept([...away, ...move('/var/lib/empty', '/var/lib/etcd')])).toBe(true);
@@ -71,6 +90,14 @@ it('draws the same variant from the same seed, and every cause from seeds in a r
   const files = filesOf('nobody-answers');
   const variants = [1, 2, 3, 1].map((seed) => parseLesson(files, seed).value as Lesson);
   expect(variants[3]).toEqual(variants[0]);
-  expect(new Set(variants.map(({ steps }) => /set selector|patch \w+/.exec(JSON.stringify(steps[0]?.solution))?.[0])).size).toBe(3);
-  expect(parseLesson({ ...files, 'en.md': `${files['en.md']}<cause.typo>` }).problems[0]?.message).toContain('<cause.typo> has no value');
+  expect(
+    new Set(
+      variants.map(
+        ({ steps }) => /set selector|patch \w+/.exec(JSON.stringify(steps[0]?.solution))?.[0],
+      ),
+    ).size,
+  ).toBe(3);
+  expect(
+    parseLesson({ ...files, 'en.md': `${files['en.md']}<cause.typo>` }).problems[0]?.message,
+  ).toContain('<cause.typo> has no value');
 });

@@ -1,4 +1,5 @@
-// The goals that the judge tries on a copy of the cluster: what it asks the session to do there, and how it reads the outcome.
+// The goals that the judge tries on a copy of the cluster: what it asks the session to do there,
+// and how it reads the outcome.
 import { saysNotSimulated } from '#api/limits/not-simulated.ts';
 import type { Run } from '#actions/run.ts';
 import { sameData } from '#scene/diff.ts';
@@ -14,21 +15,29 @@ type Body<Word> = CheckBody & { readonly word: Word };
 
 const probeSpec = {
   terminationGracePeriodSeconds: 0,
-  securityContext: { runAsNonRoot: true, runAsUser: 100, seccompProfile: { type: 'RuntimeDefault' } },
+  securityContext: {
+    runAsNonRoot: true,
+    runAsUser: 100,
+    seccompProfile: { type: 'RuntimeDefault' },
+  },
   containers: [
     {
       name: 'judge',
       image: 'curlimages/curl:8.11.1',
       command: ['sleep', '3600'],
-      resources: { requests: { cpu: '10m', memory: '16Mi' }, limits: { cpu: '10m', memory: '16Mi' } },
+      resources: {
+        requests: { cpu: '10m', memory: '16Mi' },
+        limits: { cpu: '10m', memory: '16Mi' },
+      },
       securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
     },
   ],
 };
 
 /**
- * `from NAMESPACE LABELS COMMAND…` runs a command in a new pod, which the learner cannot have prepared. 125: the pod did not start.
- * `blocked NAMESPACE LABELS URL` succeeds if such a pod's request times out (curl's 28). A missing server would fail in another way.
+ * `from NAMESPACE LABELS COMMAND…` runs a command in a new pod, which the learner cannot have
+ * prepared. 125: the pod did not start. `blocked NAMESPACE LABELS URL` succeeds if such a pod's
+ * request times out (curl's 28). A missing server would fail in another way.
  */
 const prelude = `from() {
   local ns=$1 labels=$2 pod=judge-$RANDOM code=0
@@ -77,17 +86,26 @@ export function verdictOf(lesson: Lesson, { checks }: LessonStep, outcome: Trial
     if (body.word === 'lost') return judgeVisits(body.count, outcome.served);
     return measure(body, { records: () => outcome.records });
   };
-  return Object.fromEntries(checks.filter((check) => isTried(lesson, check)).map((check) => [check.id, judge(check)]));
+  return Object.fromEntries(
+    checks.filter((check) => isTried(lesson, check)).map((check) => [check.id, judge(check)]),
+  );
 }
 
 /** Of a script's output, the learner reads this many lines and characters from the end. */
 const shown = { lines: 3, characters: 200 };
 
-/** What kubectl exec adds to a command's words, and a warning about a field that the learner was free to set. */
+/**
+ * What kubectl exec adds to a command's words, and a warning about a field that the learner was
+ * free to set.
+ */
 const isAside = (line: string): boolean =>
-  /^command terminated with exit code \d+$/.test(line) || (line.startsWith('Warning: ') && saysNotSimulated(line));
+  /^command terminated with exit code \d+$/.test(line) ||
+  (line.startsWith('Warning: ') && saysNotSimulated(line));
 
-function judgeTry({ exit, has, lacks, is, visitors }: Body<'try'>, { exitCode, output, served }: Tried): Measured {
+function judgeTry(
+  { exit, has, lacks, is, visitors }: Body<'try'>,
+  { exitCode, output, served }: Tried,
+): Measured {
   const text = output
     .split('\n')
     .filter((line) => !isAside(line))
@@ -99,30 +117,49 @@ function judgeTry({ exit, has, lacks, is, visitors }: Body<'try'>, { exitCode, o
     has.every((each) => text.includes(each)) &&
     !lacks.some((each) => text.includes(each)) &&
     (is === undefined || text === is);
-  if (met && visitors !== undefined && served !== undefined) return judgeVisits(visitors.lost, served);
+  if (met && visitors !== undefined && served !== undefined)
+    return judgeVisits(visitors.lost, served);
   // An error says first what went wrong, so a long line loses its end.
-  const shorten = (line: string) => (line.length > shown.characters ? `${line.slice(0, shown.characters).replace(/ \S*$/, '')} …` : line);
+  const shorten = (line: string) =>
+    line.length > shown.characters
+      ? `${line.slice(0, shown.characters).replace(/ \S*$/, '')} …`
+      : line;
   const tail = text.split('\n').slice(-shown.lines).map(shorten).join('\n');
   return { met, now: { kind: 'output', value: tail, isLate: exitCode === undefined } };
 }
 
 function judgeVisits(allowed: Comparison, { ok, lost, wasStopped }: Served): Measured {
-  return { met: !wasStopped && ok > 0 && compare(lost, allowed), now: { kind: 'lost', value: lost, of: ok + lost, wasStopped } };
+  return {
+    met: !wasStopped && ok > 0 && compare(lost, allowed),
+    now: { kind: 'lost', value: lost, of: ok + lost, wasStopped },
+  };
 }
 
-function judgeKept({ kind, namespace, name, fields }: Body<'kept'>, { before, after }: TrialOutcome): Measured {
+function judgeKept(
+  { kind, namespace, name, fields }: Body<'kept'>,
+  { before, after }: TrialOutcome,
+): Measured {
   const isMeant = ({ kind: its, metadata }: Stored, wanted: string | undefined) =>
-    its === kind && (metadata?.namespace ?? namespace) === namespace && (wanted === '' || metadata?.name === wanted);
+    its === kind &&
+    (metadata?.namespace ?? namespace) === namespace &&
+    (wanted === '' || metadata?.name === wanted);
   const guarded = before.filter((each) => isMeant(each, name));
-  const changed = (object: string, field: string): Measured => ({ met: false, now: { kind: 'changed', value: object, field } });
+  const changed = (object: string, field: string): Measured => ({
+    met: false,
+    now: { kind: 'changed', value: object, field },
+  });
   if (guarded.length === 0) return changed(`${kind} ${name}`, '');
   for (const old of guarded) {
     const object = `${kind} ${old.metadata?.name}`;
     const now = after.find((each) => isMeant(each, old.metadata?.name));
-    if (now === undefined || now.metadata?.deletionTimestamp !== undefined) return changed(object, '');
-    const field = fields.find((path) => !sameData(valueAt(old, path.split('.')), valueAt(now, path.split('.'))));
+    if (now === undefined || now.metadata?.deletionTimestamp !== undefined)
+      return changed(object, '');
+    const field = fields.find(
+      (path) => !sameData(valueAt(old, path.split('.')), valueAt(now, path.split('.'))),
+    );
     if (field !== undefined) return changed(object, field);
-    // An application without pods is as good as gone: a stand-in could serve beside its untouched description.
+    // An application without pods is as good as gone: a stand-in could serve beside its untouched
+    // description.
     if (isScaledToZero(now) && !isScaledToZero(old)) return changed(object, 'spec.replicas');
   }
   return { met: true, now: undefined };
@@ -135,5 +172,7 @@ function valueAt(value: unknown, path: readonly string[]): unknown {
   const [key, ...rest] = path;
   if (key === undefined) return value;
   if (Array.isArray(value)) return value.map((item) => valueAt(item, path));
-  return typeof value === 'object' && value !== null ? valueAt((value as Record<string, unknown>)[key], rest) : undefined;
+  return typeof value === 'object' && value !== null
+    ? valueAt((value as Record<string, unknown>)[key], rest)
+    : undefined;
 }

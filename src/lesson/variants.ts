@@ -14,30 +14,53 @@ export function createDice(seed: number): (bound: number) => number {
   return (bound) => Math.floor(((generator.next() >>> 0) / 2 ** 32) * bound);
 }
 
-/** A lesson may come from a stranger's link, and values that name each other could grow without end. */
+/**
+ * A lesson may come from a stranger's link, and values that name each other could grow without end.
+ */
 const maxLength = 1_000_000;
 
-/** The first entry of `vary` takes turns, so that a few seeds in a row show all of its values. The others are drawn. */
+/**
+ * The first entry of `vary` takes turns, so that a few seeds in a row show all of its values. The
+ * others are drawn.
+ */
 export function applyVariant(files: LessonFiles, vary: Reader, seed: number): LessonFiles {
   const roll = createDice(seed);
-  const values = vary.keys().flatMap((name, at) => draw(name, vary.field(name), at === 0 ? (bound) => seed % bound : roll));
+  const values = vary
+    .keys()
+    .flatMap((name, at) => draw(name, vary.field(name), at === 0 ? (bound) => seed % bound : roll));
   let room = maxLength;
   const fill = (text: string): string =>
-    values.reduce((filled, [name, value]) => filled.replaceAll(`<${name}>`, () => ((room -= value.length) < 0 ? '' : value)), text);
-  const filled = Object.fromEntries(Object.entries(files).map(([file, text]) => [file, fill(text)]));
+    values.reduce(
+      (filled, [name, value]) =>
+        filled.replaceAll(`<${name}>`, () => ((room -= value.length) < 0 ? '' : value)),
+      text,
+    );
+  const filled = Object.fromEntries(
+    Object.entries(files).map(([file, text]) => [file, fill(text)]),
+  );
   if (room < 0) vary.fail('makes the files too long');
   for (const [mark, name = ''] of Object.values(filled)
     .join('\n')
     .matchAll(/<([\w-]+)(\.[\w-]+)?>/g))
-    if (vary.keys().includes(name)) vary.fail(`${mark} has no value with seed ${seed}; a value can name only later entries`);
+    if (vary.keys().includes(name))
+      vary.fail(`${mark} has no value with seed ${seed}; a value can name only later entries`);
   return filled;
 }
 
-function draw(name: string, entry: Reader, roll: (bound: number) => number): readonly (readonly [name: string, value: string])[] {
+function draw(
+  name: string,
+  entry: Reader,
+  roll: (bound: number) => number,
+): readonly (readonly [name: string, value: string])[] {
   const range = typeof entry.value === 'string' ? /^(\d+)\.\.(\d+)$/.exec(entry.value) : null;
-  if (range !== null) return [[name, String(Number(range[1]) + roll(Math.max(1, Number(range[2]) - Number(range[1]) + 1)))]];
+  if (range !== null)
+    return [
+      [name, String(Number(range[1]) + roll(Math.max(1, Number(range[2]) - Number(range[1]) + 1)))],
+    ];
   const items = entry.items();
   const item = items[roll(items.length)];
   if (item === undefined) return [];
-  return item.keys().length === 0 ? [[name, item.text()]] : item.keys().map((key) => [`${name}.${key}`, item.field(key).text()]);
+  return item.keys().length === 0
+    ? [[name, item.text()]]
+    : item.keys().map((key) => [`${name}.${key}`, item.field(key).text()]);
 }

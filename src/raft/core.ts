@@ -1,5 +1,5 @@
-// The state of one member and its transitions: terms, roles and outgoing messages. leader.ts, follower.ts, candidate.ts and node.ts map
-// messages to transitions. Time is counted in ticks.
+// The state of one member and its transitions: terms, roles and outgoing messages. leader.ts,
+// follower.ts, candidate.ts and node.ts map messages to transitions. Time is counted in ticks.
 import { invariant } from './invariant.ts';
 import type { RaftLog } from './log.ts';
 import {
@@ -25,9 +25,14 @@ export interface RaftOptions {
   /** Followers wait between this and twice this for a leader. */
   readonly electionTicks: number;
   readonly heartbeatTicks: number;
-  /** Ask before raising the term, so that a member that comes back does not disturb a healthy leader. Default true. */
+  /**
+   * Ask before raising the term, so that a member that comes back does not disturb a healthy
+   * leader. Default true.
+   */
   readonly preVote?: boolean;
-  /** A leader that has not heard from a majority for an election timeout steps down. Default true. */
+  /**
+   * A leader that has not heard from a majority for an election timeout steps down. Default true.
+   */
   readonly checkQuorum?: boolean;
   readonly maxInflightMessages?: number;
   readonly maxEntriesPerMessage?: number;
@@ -37,16 +42,26 @@ export interface RaftOptions {
   readonly maxBytesPerMessage?: number;
   /** Limit of unacknowledged entries to one member. One message may exceed it. */
   readonly maxInflightBytes?: number;
-  /** The leader drops proposals above this limit, so that its log cannot grow forever while nothing commits. The first always passes. */
+  /**
+   * The leader drops proposals above this limit, so that its log cannot grow forever while nothing
+   * commits. The first always passes.
+   */
   readonly maxUncommittedBytes?: number;
   /** A whole number in [0, below): spreads the election timeouts. */
   readonly random: (below: number) => number;
-  /** The host's latest state, for a member whose next entries are compacted away; undefined when it cannot be had now. */
+  /**
+   * The host's latest state, for a member whose next entries are compacted away; undefined when it
+   * cannot be had now.
+   */
   readonly snapshot: () => Snapshot | undefined;
 }
 
 /** Responses that may be sent only after the state is on disk. */
-const afterAppend: ReadonlySet<MessageType> = new Set(['MsgAppResp', 'MsgVoteResp', 'MsgPreVoteResp']);
+const afterAppend: ReadonlySet<MessageType> = new Set([
+  'MsgAppResp',
+  'MsgVoteResp',
+  'MsgPreVoteResp',
+]);
 
 export class RaftCore {
   readonly id: MemberId;
@@ -79,7 +94,12 @@ export class RaftCore {
   /** A second change of membership may only be proposed once this entry is applied. */
   pendingConfIndex = 0;
 
-  constructor(options: RaftOptions, log: RaftLog, hard: { readonly term: number; readonly vote: MemberId }, conf: ConfState) {
+  constructor(
+    options: RaftOptions,
+    log: RaftLog,
+    hard: { readonly term: number; readonly vote: MemberId },
+    conf: ConfState,
+  ) {
     this.id = options.id;
     this.options = options;
     this.preVote = options.preVote ?? true;
@@ -109,7 +129,10 @@ export class RaftCore {
   /** Takes a configuration over; members that stay keep their progress. */
   adoptConf(conf: ConfState): void {
     this.conf = conf;
-    this.voters = { incoming: [...conf.voters].sort(byCode), outgoing: [...conf.votersOutgoing].sort(byCode) };
+    this.voters = {
+      incoming: [...conf.voters].sort(byCode),
+      outgoing: [...conf.votersOutgoing].sort(byCode),
+    };
     const voters = jointIds(this.voters);
     const learners = conf.learners.filter((id) => !voters.includes(id));
     const before = this.progress;
@@ -119,7 +142,8 @@ export class RaftCore {
       const isLearner = learners.includes(id);
       let progress = before.get(id);
       if (progress === undefined) {
-        // Probe a new member from the end of the log. Mark it active, or the leader could step down before it responds.
+        // Probe a new member from the end of the log. Mark it active, or the leader could step down
+        // before it responds.
         progress = this.newProgress(id, 0, Math.max(this.log.lastIndex, 1), isLearner);
         progress.recentActive = before.size > 0;
       }
@@ -130,7 +154,13 @@ export class RaftCore {
 
   private newProgress(id: MemberId, match: number, next: number, isLearner: boolean): Progress {
     const { maxInflightMessages, maxInflightBytes } = this.options;
-    return new Progress(id, match, next, { messages: maxInflightMessages ?? 512, bytes: maxInflightBytes ?? Infinity }, isLearner);
+    return new Progress(
+      id,
+      match,
+      next,
+      { messages: maxInflightMessages ?? 512, bytes: maxInflightBytes ?? Infinity },
+      isLearner,
+    );
   }
 
   // ---------------------------------------------------------------- roles
@@ -143,12 +173,21 @@ export class RaftCore {
     this.leader = '';
     this.electionElapsed = 0;
     this.heartbeatElapsed = 0;
-    this.electionTimeout = this.options.electionTicks + this.options.random(this.options.electionTicks);
+    this.electionTimeout =
+      this.options.electionTicks + this.options.random(this.options.electionTicks);
     this.leadTransferee = '';
     this.votes.clear();
     for (const id of this.members) {
       const old = this.progress.get(id) as Progress;
-      this.progress.set(id, this.newProgress(id, id === this.id ? this.log.lastIndex : 0, this.log.lastIndex + 1, old.isLearner));
+      this.progress.set(
+        id,
+        this.newProgress(
+          id,
+          id === this.id ? this.log.lastIndex : 0,
+          this.log.lastIndex + 1,
+          old.isLearner,
+        ),
+      );
     }
     this.pendingConfIndex = 0;
     this.uncommittedBytes = 0;
@@ -201,7 +240,9 @@ export class RaftCore {
   private get hasUnappliedConfChange(): boolean {
     const { log } = this;
     if (log.applied >= log.committed) return false;
-    return (log.slice(log.applied + 1, log.committed) ?? []).some((entry) => entry.type === 'conf-change');
+    return (log.slice(log.applied + 1, log.committed) ?? []).some(
+      (entry) => entry.type === 'conf-change',
+    );
   }
 
   campaign(kind: 'pre' | 'election' | 'transfer'): void {
@@ -211,11 +252,17 @@ export class RaftCore {
     const term = isPre ? this.term + 1 : this.term;
     for (const id of jointIds(this.voters)) {
       // Like any vote, the member's own vote counts only once it is on disk.
-      if (id === this.id) this.send(message(isPre ? 'MsgPreVoteResp' : 'MsgVoteResp', id, { term }));
+      if (id === this.id)
+        this.send(message(isPre ? 'MsgPreVoteResp' : 'MsgVoteResp', id, { term }));
       else {
         const context = kind === 'transfer' ? { context: campaignTransfer } : {};
         this.send(
-          message(isPre ? 'MsgPreVote' : 'MsgVote', id, { term, index: this.log.lastIndex, logTerm: this.log.lastTerm, ...context }),
+          message(isPre ? 'MsgPreVote' : 'MsgVote', id, {
+            term,
+            index: this.log.lastIndex,
+            logTerm: this.log.lastTerm,
+            ...context,
+          }),
         );
       }
     }
@@ -241,7 +288,11 @@ export class RaftCore {
 
   send(m: RaftMessage): void {
     const from = m.from === '' ? this.id : m.from;
-    const isVote = m.type === 'MsgVote' || m.type === 'MsgVoteResp' || m.type === 'MsgPreVote' || m.type === 'MsgPreVoteResp';
+    const isVote =
+      m.type === 'MsgVote' ||
+      m.type === 'MsgVoteResp' ||
+      m.type === 'MsgPreVote' ||
+      m.type === 'MsgPreVoteResp';
     // Vote messages carry their own term. Proposals and reads may be forwarded and carry none.
     // Requests that are forwarded to the leader carry no term.
     const ownTerm = m.type === 'MsgProp' || m.type === 'MsgReadIndex' ? 0 : this.term;
@@ -260,7 +311,12 @@ export class RaftCore {
     const { sizeOf, maxUncommittedBytes } = this.options;
     if (sizeOf === undefined || maxUncommittedBytes === undefined) return true;
     const bytes = entries.reduce((sum, entry) => sum + sizeOf(entry), 0);
-    if (bytes > 0 && this.uncommittedBytes > 0 && this.uncommittedBytes + bytes > maxUncommittedBytes) return false;
+    if (
+      bytes > 0 &&
+      this.uncommittedBytes > 0 &&
+      this.uncommittedBytes + bytes > maxUncommittedBytes
+    )
+      return false;
     this.uncommittedBytes += bytes;
     return true;
   }
@@ -269,7 +325,8 @@ export class RaftCore {
   settleUncommitted(entries: readonly Entry[]): void {
     const { sizeOf } = this.options;
     if (sizeOf === undefined || this.uncommittedBytes === 0) return;
-    for (const entry of entries) this.uncommittedBytes = Math.max(0, this.uncommittedBytes - sizeOf(entry));
+    for (const entry of entries)
+      this.uncommittedBytes = Math.max(0, this.uncommittedBytes - sizeOf(entry));
   }
 
   private withinBytes(entries: readonly Entry[]): readonly Entry[] {
@@ -286,7 +343,9 @@ export class RaftCore {
 
   appendEntries(items: readonly { readonly type: Entry['type']; readonly data: unknown }[]): void {
     let index = this.log.lastIndex;
-    this.log.append(items.map((item) => ({ index: ++index, term: this.term, type: item.type, data: item.data })));
+    this.log.append(
+      items.map((item) => ({ index: ++index, term: this.term, type: item.type, data: item.data })),
+    );
     // The leader acknowledges to itself once the entries are on its disk.
     this.send(message('MsgAppResp', this.id, { index }));
   }
@@ -306,13 +365,21 @@ export class RaftCore {
     if (logTerm === undefined) return this.maybeSendSnapshot(progress);
     const mayCarry = progress.state !== 'replicate' || !progress.isFull;
     const entries = mayCarry
-      ? this.withinBytes(log.slice(progress.next, log.lastIndex, this.options.maxEntriesPerMessage ?? 256) ?? [])
+      ? this.withinBytes(
+          log.slice(progress.next, log.lastIndex, this.options.maxEntriesPerMessage ?? 256) ?? [],
+        )
       : [];
     if (entries.length === 0 && !sendIfEmpty) return false;
     this.send(message('MsgApp', to, { index: previous, logTerm, entries, commit: log.committed }));
     const { sizeOf } = this.options;
-    progress.sent(entries.length, sizeOf === undefined ? 0 : entries.reduce((sum, entry) => sum + sizeOf(entry), 0));
-    progress.sentCommit = Math.max(progress.sentCommit, Math.min(log.committed, previous + entries.length));
+    progress.sent(
+      entries.length,
+      sizeOf === undefined ? 0 : entries.reduce((sum, entry) => sum + sizeOf(entry), 0),
+    );
+    progress.sentCommit = Math.max(
+      progress.sentCommit,
+      Math.min(log.committed, previous + entries.length),
+    );
     return true;
   }
 
@@ -336,7 +403,9 @@ export class RaftCore {
       // Never send a commit index beyond the follower's match index.
       const commit = Math.min(progress.match, this.log.committed);
       progress.sentCommit = Math.max(progress.sentCommit, commit);
-      this.send(message('MsgHeartbeat', id, { commit, ...(context === undefined ? {} : { context }) }));
+      this.send(
+        message('MsgHeartbeat', id, { commit, ...(context === undefined ? {} : { context }) }),
+      );
     }
   }
 

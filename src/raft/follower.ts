@@ -27,7 +27,8 @@ export function stepFollower(raft: RaftCore, m: RaftMessage): boolean {
       handleSnapshot(raft, m);
       return true;
     case 'MsgTimeoutNow':
-      // Leadership transfer: skip the pre-vote, which the others would reject while they have a leader.
+      // Leadership transfer: skip the pre-vote, which the others would reject while they have a
+      // leader.
       raft.hup('transfer');
       return true;
     case 'MsgReadIndexResp':
@@ -50,17 +51,28 @@ export function handleAppend(raft: RaftCore, m: RaftMessage): void {
     return;
   }
   const hint = log.findConflictByTerm(Math.min(m.index, log.lastIndex), m.logTerm);
-  raft.send(message('MsgAppResp', m.from, { index: m.index, reject: true, rejectHint: hint.index, logTerm: hint.term }));
+  raft.send(
+    message('MsgAppResp', m.from, {
+      index: m.index,
+      reject: true,
+      rejectHint: hint.index,
+      logTerm: hint.term,
+    }),
+  );
 }
 
 export function handleHeartbeat(raft: RaftCore, m: RaftMessage): void {
   raft.log.commitTo(m.commit);
-  raft.send(message('MsgHeartbeatResp', m.from, m.context === undefined ? {} : { context: m.context }));
+  raft.send(
+    message('MsgHeartbeatResp', m.from, m.context === undefined ? {} : { context: m.context }),
+  );
 }
 
 export function handleSnapshot(raft: RaftCore, m: RaftMessage): void {
   const restored = m.snapshot !== undefined && restore(raft, m.snapshot);
-  raft.send(message('MsgAppResp', m.from, { index: restored ? raft.log.lastIndex : raft.log.committed }));
+  raft.send(
+    message('MsgAppResp', m.from, { index: restored ? raft.log.lastIndex : raft.log.committed }),
+  );
 }
 
 function restore(raft: RaftCore, snapshot: Snapshot): boolean {

@@ -61,7 +61,8 @@ function propose(raft: RaftCore, m: RaftMessage): boolean {
       const isPending = raft.pendingConfIndex > raft.log.applied;
       const wantsLeave = change.changes.length === 0;
       if (isPending || isJoint(raft.conf) !== wantsLeave || !computeConf(raft.conf, change).ok) {
-        // Refused changes stay in the log as empty entries, so that the proposer learns of it when they are applied.
+        // Refused changes stay in the log as empty entries, so that the proposer learns of it when
+        // they are applied.
         items.push({ type: 'normal', data: undefined });
         continue;
       }
@@ -89,7 +90,8 @@ function handleAppendResponse(raft: RaftCore, m: RaftMessage, progress: Progress
     return;
   }
   // Even if the match index does not advance, the response ends a probe: the logs agree there.
-  if (!progress.maybeUpdate(m.index) && !(progress.match === m.index && progress.state === 'probe')) return;
+  if (!progress.maybeUpdate(m.index) && !(progress.match === m.index && progress.state === 'probe'))
+    return;
   if (progress.state === 'probe') progress.becomeReplicate();
   else if (progress.state === 'snapshot') {
     // The log can bring the follower up to date, so the snapshot's status no longer matters.
@@ -102,12 +104,14 @@ function handleAppendResponse(raft: RaftCore, m: RaftMessage, progress: Progress
   if (raft.maybeCommit()) {
     releaseEarlyReads(raft);
     raft.broadcastAppend();
-  } else if (m.from !== raft.id && progress.canBumpCommit(raft.log.committed)) raft.sendAppend(m.from);
+  } else if (m.from !== raft.id && progress.canBumpCommit(raft.log.committed))
+    raft.sendAppend(m.from);
   if (m.from === raft.id) return;
   while (raft.maybeSendAppend(m.from, false)) {
     // Sends until the inflight window is full.
   }
-  if (m.from === raft.leadTransferee && progress.match === raft.log.lastIndex) raft.sendTimeoutNow(m.from);
+  if (m.from === raft.leadTransferee && progress.match === raft.log.lastIndex)
+    raft.sendTimeoutNow(m.from);
 }
 
 function handleHeartbeatResponse(raft: RaftCore, m: RaftMessage, progress: Progress): void {

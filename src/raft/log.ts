@@ -1,5 +1,6 @@
-// The log of one member: a compacted prefix, then entries, of which some are on the disk, some committed, some applied.
-// applied <= committed <= last, and an entry that was once committed never changes.
+// The log of one member: a compacted prefix, then entries, of which some are on the disk, some
+// committed, some applied. applied <= committed <= last, and an entry that was once committed never
+// changes.
 import { invariant } from './invariant.ts';
 import type { Entry, Snapshot } from './message.ts';
 
@@ -18,8 +19,14 @@ export class RaftLog {
   /** A snapshot from the leader that is not on the disk yet. */
   pendingSnapshot: Snapshot | undefined;
 
-  /** Takes the state read from disk: the last snapshot's index and term, and the entries after it. */
-  constructor(prefix: { readonly index: number; readonly term: number }, entries: readonly Entry[], committed: number) {
+  /**
+   * Takes the state read from disk: the last snapshot's index and term, and the entries after it.
+   */
+  constructor(
+    prefix: { readonly index: number; readonly term: number },
+    entries: readonly Entry[],
+    committed: number,
+  ) {
     this.first = prefix.index + 1;
     this.prefixTerm = prefix.term;
     this.entries = [...entries];
@@ -39,7 +46,9 @@ export class RaftLog {
     return this.first + this.entries.length - 1;
   }
   get lastTerm(): number {
-    return this.entries.length > 0 ? (this.entries[this.entries.length - 1] as Entry).term : this.prefixTerm;
+    return this.entries.length > 0
+      ? (this.entries[this.entries.length - 1] as Entry).term
+      : this.prefixTerm;
   }
 
   /** Term of an entry; undefined when it is compacted away or not there yet. */
@@ -56,7 +65,9 @@ export class RaftLog {
     return this.entries[index - this.first];
   }
 
-  /** Entries `from` .. `to` (inclusive), at most `limit`. Undefined when `from` is compacted away. */
+  /**
+   * Entries `from` .. `to` (inclusive), at most `limit`. Undefined when `from` is compacted away.
+   */
   slice(from: number, to: number, limit = Infinity): readonly Entry[] | undefined {
     if (from < this.first) return undefined;
     const end = Math.min(to, this.lastIndex, from + limit - 1);
@@ -64,18 +75,32 @@ export class RaftLog {
     return this.entries.slice(from - this.first, end - this.first + 1);
   }
 
-  /** Whether a log with this last entry is at least as up to date as ours (section 5.4.1 of the Raft paper). */
+  /**
+   * Whether a log with this last entry is at least as up to date as ours (section 5.4.1 of the Raft
+   * paper).
+   */
   isUpToDate(lastIndex: number, lastTerm: number): boolean {
     return lastTerm > this.lastTerm || (lastTerm === this.lastTerm && lastIndex >= this.lastIndex);
   }
 
-  /** Appends the leader's entries if the preceding entry matches. Returns the last matching index, or undefined on a mismatch. */
-  maybeAppend(index: number, term: number, committed: number, entries: readonly Entry[]): number | undefined {
+  /**
+   * Appends the leader's entries if the preceding entry matches. Returns the last matching index,
+   * or undefined on a mismatch.
+   */
+  maybeAppend(
+    index: number,
+    term: number,
+    committed: number,
+    entries: readonly Entry[],
+  ): number | undefined {
     if (!this.matches(index, term)) return undefined;
     const last = index + entries.length;
     const conflict = entries.find((entry) => !this.matches(entry.index, entry.term));
     if (conflict !== undefined) {
-      invariant(conflict.index > this.committed, `entry ${conflict.index} conflicts with committed entry [committed(${this.committed})]`);
+      invariant(
+        conflict.index > this.committed,
+        `entry ${conflict.index} conflicts with committed entry [committed(${this.committed})]`,
+      );
       this.append(entries.slice(conflict.index - index - 1));
     }
     this.commitTo(Math.min(committed, last));
@@ -85,20 +110,29 @@ export class RaftLog {
   append(entries: readonly Entry[]): void {
     const start = entries[0];
     if (start === undefined) return;
-    invariant(start.index > this.committed, `after(${start.index - 1}) is out of range [committed(${this.committed})]`);
+    invariant(
+      start.index > this.committed,
+      `after(${start.index - 1}) is out of range [committed(${this.committed})]`,
+    );
     if (start.index <= this.lastIndex) {
       this.entries.length = start.index - this.first;
       if (this.stable >= start.index) this.stable = start.index - 1;
     }
-    invariant(start.index === this.lastIndex + 1, `missing log entries [last: ${this.lastIndex}, append at: ${start.index}]`);
+    invariant(
+      start.index === this.lastIndex + 1,
+      `missing log entries [last: ${this.lastIndex}, append at: ${start.index}]`,
+    );
     for (const entry of entries) this.entries.push(entry);
   }
 
   /**
-   * The largest index, at most `index`, whose term is at most `term`: where two logs may still agree. One round trip skips a whole term
-   * of differing entries. A compacted term is unknown: 0.
+   * The largest index, at most `index`, whose term is at most `term`: where two logs may still
+   * agree. One round trip skips a whole term of differing entries. A compacted term is unknown: 0.
    */
-  findConflictByTerm(index: number, term: number): { readonly index: number; readonly term: number } {
+  findConflictByTerm(
+    index: number,
+    term: number,
+  ): { readonly index: number; readonly term: number } {
     for (let at = index; at > 0; at--) {
       const here = this.term(at);
       if (here === undefined) return { index: at, term: 0 };
@@ -117,8 +151,8 @@ export class RaftLog {
   }
 
   /**
-   * Commits up to `index` if that entry is of the present term: older terms' entries are only committed together with a later entry
-   * (figure 8).
+   * Commits up to `index` if that entry is of the present term: older terms' entries are only
+   * committed together with a later entry (figure 8).
    */
   maybeCommit(index: number, term: number): boolean {
     if (index <= this.committed || !this.matches(index, term)) return false;
@@ -150,7 +184,9 @@ export class RaftLog {
     return this.pendingSnapshot === undefined && this.committed > this.applied;
   }
   nextCommitted(limit: number): readonly Entry[] {
-    return this.hasNextCommitted ? (this.slice(this.applied + 1, this.committed, limit) ?? none) : none;
+    return this.hasNextCommitted
+      ? (this.slice(this.applied + 1, this.committed, limit) ?? none)
+      : none;
   }
 
   /** Replaces the whole log with the leader's snapshot. */
@@ -173,7 +209,10 @@ export class RaftLog {
   /** Drops entries up to `index`, which must be applied. */
   compact(index: number): void {
     if (index < this.first) return;
-    invariant(index <= this.applied && index <= this.stable, `compact(${index}) is ahead of applied(${this.applied})`);
+    invariant(
+      index <= this.applied && index <= this.stable,
+      `compact(${index}) is ahead of applied(${this.applied})`,
+    );
     this.prefixTerm = this.term(index) as number;
     this.entries = this.entries.slice(index + 1 - this.first);
     this.first = index + 1;

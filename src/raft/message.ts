@@ -26,7 +26,10 @@ export interface SoftState {
   readonly role: Role;
 }
 
-/** The group's membership. While `votersOutgoing` is not empty, every decision needs a majority of both sets (joint consensus). */
+/**
+ * The group's membership. While `votersOutgoing` is not empty, every decision needs a majority of
+ * both sets (joint consensus).
+ */
 export interface ConfState {
   readonly voters: readonly MemberId[];
   readonly learners: readonly MemberId[];
@@ -36,7 +39,13 @@ export interface ConfState {
   readonly autoLeave: boolean;
 }
 
-export const emptyConfState: ConfState = { voters: [], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
+export const emptyConfState: ConfState = {
+  voters: [],
+  learners: [],
+  votersOutgoing: [],
+  learnersNext: [],
+  autoLeave: false,
+};
 
 /** The state that the entries up to `index` led to. */
 export interface Snapshot {
@@ -77,15 +86,18 @@ export interface RaftMessage {
   /** 0 for messages that belong to no term: proposals, reads, and everything local. */
   readonly term: number;
   /**
-   * MsgApp: the entry before `entries`. Votes: the candidate's last entry. MsgAppResp: the last entry that is the same, or, rejected, the
-   * `index` of the refused MsgApp.
+   * MsgApp: the entry before `entries`. Votes: the candidate's last entry. MsgAppResp: the last
+   * entry that is the same, or, rejected, the `index` of the refused MsgApp.
    */
   readonly index: number;
   readonly logTerm: number;
   readonly entries: readonly Entry[];
   readonly commit: number;
   readonly reject: boolean;
-  /** In a rejecting MsgAppResp: the index that the leader should try next. `logTerm` is the term there. */
+  /**
+   * In a rejecting MsgAppResp: the index that the leader should try next. `logTerm` is the term
+   * there.
+   */
   readonly rejectHint: number;
   readonly snapshot?: Snapshot;
   /** Which read request this is about; `transfer` in a vote that the leader asked for. */
@@ -97,7 +109,11 @@ export const campaignTransfer = 'transfer';
 const noEntries: readonly Entry[] = [];
 
 /** Creates a message with zero values for the omitted fields. */
-export function message(type: MessageType, to: MemberId, parts: Partial<RaftMessage> = {}): RaftMessage {
+export function message(
+  type: MessageType,
+  to: MemberId,
+  parts: Partial<RaftMessage> = {},
+): RaftMessage {
   const built: { -readonly [K in keyof RaftMessage]: RaftMessage[K] } = {
     type,
     from: parts.from ?? '',
@@ -115,7 +131,10 @@ export function message(type: MessageType, to: MemberId, parts: Partial<RaftMess
   return built;
 }
 
-/** Copies a message with `from` and `term` set. Copying field by field keeps one object shape, which is faster in V8. */
+/**
+ * Copies a message with `from` and `term` set. Copying field by field keeps one object shape, which
+ * is faster in V8.
+ */
 export function stamped(m: RaftMessage, from: MemberId, term: number): RaftMessage {
   if (m.snapshot !== undefined || m.context !== undefined) return { ...m, from, term };
   return {
@@ -144,7 +163,10 @@ export interface Ready {
   readonly softState: SoftState | undefined;
   /** The term when this Ready was created. The member may have moved on since. */
   readonly term: number;
-  /** Set when it changed: to be written to the disk with `entries` and `snapshot` before `responses` are sent. */
+  /**
+   * Set when it changed: to be written to the disk with `entries` and `snapshot` before `responses`
+   * are sent.
+   */
   readonly hardState: HardState | undefined;
   readonly entries: readonly Entry[];
   /** Replaces the whole state and log of this member. */

@@ -1,5 +1,5 @@
-// The public interface of `raft/`: one member of a group that agrees on a log. Ticks, messages and proposals in; Ready out. No clock, no
-// disk, no network.
+// The public interface of `raft/`: one member of a group that agrees on a log. Ticks, messages and
+// proposals in; Ready out. No clock, no disk, no network.
 import { stepCandidate } from './candidate.ts';
 import { computeConf, isJoint, type ConfChangeEntry } from './confchange/conf-change.ts';
 import { RaftCore, type RaftOptions } from './core.ts';
@@ -59,9 +59,16 @@ export class RaftNode {
   private ownResponses: readonly RaftMessage[] = noMessages;
   private readonly maxCommitted: number;
 
-  constructor(options: RaftOptions & { readonly maxCommittedPerReady?: number }, recovered: RecoveredState = {}) {
+  constructor(
+    options: RaftOptions & { readonly maxCommittedPerReady?: number },
+    recovered: RecoveredState = {},
+  ) {
     const hard = recovered.hardState ?? { term: 0, vote: '', commit: 0 };
-    const log = new RaftLog(recovered.snapshot ?? { index: 0, term: 0 }, recovered.entries ?? [], hard.commit);
+    const log = new RaftLog(
+      recovered.snapshot ?? { index: 0, term: 0 },
+      recovered.entries ?? [],
+      hard.commit,
+    );
     this.raft = new RaftCore(options, log, hard, recovered.conf ?? emptyConfState);
     this.previousSoftState = { leader: '', role: 'follower' };
     this.previousHardState = { term: hard.term, vote: hard.vote, commit: hard.commit };
@@ -114,8 +121,8 @@ export class RaftNode {
   }
 
   /**
-   * Proposes `data`. Returns false if it was dropped (no leader, or a transfer is running); the host may retry. True does not guarantee a
-   * commit.
+   * Proposes `data`. Returns false if it was dropped (no leader, or a transfer is running); the
+   * host may retry. True does not guarantee a commit.
    */
   propose(data: unknown): boolean {
     const entry: Entry = { index: 0, term: 0, type: 'normal', data };
@@ -127,7 +134,10 @@ export class RaftNode {
     return this.take(message('MsgProp', this.raft.id, { from: this.raft.id, entries: [entry] }));
   }
 
-  /** To be called when a conf-change entry is applied. The new configuration, or undefined when the entry changed nothing. */
+  /**
+   * To be called when a conf-change entry is applied. The new configuration, or undefined when the
+   * entry changed nothing.
+   */
   applyConfChange(change: ConfChangeEntry): ConfState | undefined {
     const { raft } = this;
     const result = computeConf(raft.conf, change);
@@ -141,11 +151,15 @@ export class RaftNode {
     // A smaller quorum may commit more entries, and new members need a first append.
     if (raft.maybeCommit()) raft.broadcastAppend();
     else for (const id of raft.members) if (id !== raft.id) raft.maybeSendAppend(id, false);
-    if (raft.leadTransferee !== '' && !raft.voters.incoming.includes(raft.leadTransferee)) raft.leadTransferee = '';
+    if (raft.leadTransferee !== '' && !raft.voters.incoming.includes(raft.leadTransferee))
+      raft.leadTransferee = '';
     return result.conf;
   }
 
-  /** Requests a read index. It arrives as a ReadState with the same context. Returns false if there is no leader. */
+  /**
+   * Requests a read index. It arrives as a ReadState with the same context. Returns false if there
+   * is no leader.
+   */
   readIndex(context: string): boolean {
     return this.take(message('MsgReadIndex', this.raft.id, { from: this.raft.id, context }));
   }
@@ -166,19 +180,26 @@ export class RaftNode {
   // ---------------------------------------------------------------- out
 
   /**
-   * The pending work, or undefined. The host, in this order: sends `messages`; writes snapshot, entries and hard state to the disk (and
-   * syncs if `mustSync`); sends `responses`; applies the snapshot and the committed entries; calls advance. Until then ready() gives
-   * nothing, while ticks and messages may go on.
+   * The pending work, or undefined. The host, in this order: sends `messages`; writes snapshot,
+   * entries and hard state to the disk (and syncs if `mustSync`); sends `responses`; applies the
+   * snapshot and the committed entries; calls advance. Until then ready() gives nothing, while
+   * ticks and messages may go on.
    */
   ready(): Ready | undefined {
     if (this.pendingReady !== undefined || !this.hasReady) return undefined;
     const { raft } = this;
     const { log } = raft;
     const soft = this.softState;
-    const softState = soft.leader === this.previousSoftState.leader && soft.role === this.previousSoftState.role ? undefined : soft;
+    const softState =
+      soft.leader === this.previousSoftState.leader && soft.role === this.previousSoftState.role
+        ? undefined
+        : soft;
     const hard: HardState = { term: raft.term, vote: raft.vote, commit: log.committed };
     const before = this.previousHardState;
-    const hardState = hard.term === before.term && hard.vote === before.vote && hard.commit === before.commit ? undefined : hard;
+    const hardState =
+      hard.term === before.term && hard.vote === before.vote && hard.commit === before.commit
+        ? undefined
+        : hard;
     const entries = log.unstableEntries();
     const snapshot = log.pendingSnapshot;
     const own = raft.responses.filter((m) => m.to === raft.id);
@@ -192,7 +213,11 @@ export class RaftNode {
       messages: raft.messages.length === 0 ? noMessages : raft.messages,
       responses: own.length === 0 ? raft.responses : raft.responses.filter((m) => m.to !== raft.id),
       readStates: raft.readStates.length === 0 ? noReads : raft.readStates,
-      mustSync: entries.length > 0 || snapshot !== undefined || hard.term !== before.term || hard.vote !== before.vote,
+      mustSync:
+        entries.length > 0 ||
+        snapshot !== undefined ||
+        hard.term !== before.term ||
+        hard.vote !== before.vote,
     };
     this.ownResponses = own;
     if (raft.messages.length > 0) raft.messages = [];
@@ -207,7 +232,8 @@ export class RaftNode {
   get hasReady(): boolean {
     const { raft } = this;
     const { log } = raft;
-    if (raft.messages.length > 0 || raft.responses.length > 0 || raft.readStates.length > 0) return true;
+    if (raft.messages.length > 0 || raft.responses.length > 0 || raft.readStates.length > 0)
+      return true;
     if (log.hasUnstable || log.hasNextCommitted || log.pendingSnapshot !== undefined) return true;
     const soft = this.previousSoftState;
     if (soft.leader !== raft.leader || soft.role !== raft.role) return true;
@@ -317,19 +343,27 @@ export class RaftNode {
   private reconcileTerm(m: RaftMessage): boolean {
     const { raft } = this;
     if (m.term < raft.term) {
-      if ((raft.checkQuorum || raft.preVote) && (m.type === 'MsgHeartbeat' || m.type === 'MsgApp')) {
-        // Tell a leader of an older term, which may not be able to hear it otherwise, that there is a newer one.
+      if (
+        (raft.checkQuorum || raft.preVote) &&
+        (m.type === 'MsgHeartbeat' || m.type === 'MsgApp')
+      ) {
+        // Tell a leader of an older term, which may not be able to hear it otherwise, that there is
+        // a newer one.
         raft.send(message('MsgAppResp', m.from));
-      } else if (m.type === 'MsgPreVote') raft.send(message('MsgPreVoteResp', m.from, { term: raft.term, reject: true }));
+      } else if (m.type === 'MsgPreVote')
+        raft.send(message('MsgPreVoteResp', m.from, { term: raft.term, reject: true }));
       return false;
     }
     if (m.type === 'MsgVote' || m.type === 'MsgPreVote') {
-      // A member that heard from a leader recently ignores vote requests, except during a leadership transfer.
-      const inLease = raft.checkQuorum && raft.leader !== '' && raft.electionElapsed < raft.options.electionTicks;
+      // A member that heard from a leader recently ignores vote requests, except during a
+      // leadership transfer.
+      const inLease =
+        raft.checkQuorum && raft.leader !== '' && raft.electionElapsed < raft.options.electionTicks;
       if (inLease && m.context !== campaignTransfer) return false;
     }
     if (m.type === 'MsgPreVote') return true; // a question does not change the term
-    if (m.type === 'MsgPreVoteResp' && !m.reject) return true; // granted for the term that would come
+    // granted for the term that would come
+    if (m.type === 'MsgPreVoteResp' && !m.reject) return true;
     const isFromLeader = m.type === 'MsgApp' || m.type === 'MsgHeartbeat' || m.type === 'MsgSnap';
     raft.becomeFollower(m.term, isFromLeader ? m.from : '');
     return true;
@@ -339,7 +373,10 @@ export class RaftNode {
     const { raft } = this;
     const isPre = m.type === 'MsgPreVote';
     const type = isPre ? 'MsgPreVoteResp' : 'MsgVoteResp';
-    const canVote = raft.vote === m.from || (raft.vote === '' && raft.leader === '') || (isPre && m.term > raft.term);
+    const canVote =
+      raft.vote === m.from ||
+      (raft.vote === '' && raft.leader === '') ||
+      (isPre && m.term > raft.term);
     if (canVote && raft.log.isUpToDate(m.index, m.logTerm)) {
       // Respond in the request's term, which for a pre-vote differs from this member's.
       raft.send(message(type, m.from, { term: m.term }));
@@ -350,10 +387,19 @@ export class RaftNode {
     } else raft.send(message(type, m.from, { term: raft.term, reject: true }));
   }
 
-  /** With `autoLeave`, the leader proposes leaving the joint configuration once the change is applied. */
+  /**
+   * With `autoLeave`, the leader proposes leaving the joint configuration once the change is
+   * applied.
+   */
   private maybeLeaveJoint(): void {
     const { raft } = this;
-    if (raft.role !== 'leader' || !raft.conf.autoLeave || !isJoint(raft.conf) || raft.log.applied < raft.pendingConfIndex) return;
+    if (
+      raft.role !== 'leader' ||
+      !raft.conf.autoLeave ||
+      !isJoint(raft.conf) ||
+      raft.log.applied < raft.pendingConfIndex
+    )
+      return;
     this.proposeConfChange({ changes: [], transition: 'auto' });
   }
 }

@@ -2,8 +2,8 @@
 import type { MemberId } from './message.ts';
 
 /**
- * probe: one message at a time, until it is known where the logs agree. replicate: entries stream, optimistically. snapshot: nothing
- * is sent until the snapshot on its way is applied.
+ * probe: one message at a time, until it is known where the logs agree. replicate: entries stream,
+ * optimistically. snapshot: nothing is sent until the snapshot on its way is applied.
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
@@ -53,7 +53,10 @@ export class Progress {
 
   becomeProbe(): void {
     // After a snapshot, continue from its index.
-    const next = this.state === 'snapshot' ? Math.max(this.match + 1, this.pendingSnapshot + 1) : this.match + 1;
+    const next =
+      this.state === 'snapshot'
+        ? Math.max(this.match + 1, this.pendingSnapshot + 1)
+        : this.match + 1;
     this.enter('probe');
     this.next = next;
     this.sentCommit = Math.min(this.sentCommit, next - 1);
@@ -110,7 +113,10 @@ export class Progress {
     return true;
   }
 
-  /** Handles the rejection of the append after `rejected`; the logs may agree at `hint`. Returns false if the rejection is stale. */
+  /**
+   * Handles the rejection of the append after `rejected`; the logs may agree at `hint`. Returns
+   * false if the rejection is stale.
+   */
   maybeDecrease(rejected: number, hint: number): boolean {
     if (this.state === 'replicate') {
       if (rejected <= this.match) return false;
@@ -130,12 +136,17 @@ export class Progress {
   }
 
   toString(): string {
-    const parts = [`State${this.state[0]?.toUpperCase()}${this.state.slice(1)}`, `match=${this.match}`, `next=${this.next}`];
+    const parts = [
+      `State${this.state[0]?.toUpperCase()}${this.state.slice(1)}`,
+      `match=${this.match}`,
+      `next=${this.next}`,
+    ];
     if (this.isLearner) parts.push('learner');
     if (this.isPaused) parts.push('paused');
     if (this.pendingSnapshot > 0) parts.push(`pendingSnap=${this.pendingSnapshot}`);
     if (!this.recentActive) parts.push('inactive');
-    if (this.inflight.length > 0) parts.push(`inflight=${this.inflight.length}${this.isFull ? '[full]' : ''}`);
+    if (this.inflight.length > 0)
+      parts.push(`inflight=${this.inflight.length}${this.isFull ? '[full]' : ''}`);
     return parts.join(' ');
   }
 }

@@ -1,5 +1,6 @@
-// A group under a bad network: messages are lost, doubled, late; members crash and come back with what was on their disks; some join,
-// leave, are promoted and demoted, one by one and several at once.
+// A group under a bad network: messages are lost, doubled, late; members crash and come back with
+// what was on their disks; some join, leave, are promoted and demoted, one by one and several at
+// once.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ConfChange, ConfChangeEntry } from './confchange/conf-change.ts';
@@ -25,8 +26,15 @@ function playRun(seed: number, size: number, spare: number): void {
   };
   const ids = Array.from({ length: size + spare }, (_, i) => `m${i + 1}`);
   const founders = ids.slice(0, size);
-  // A member that joins later starts from an empty log, and so from the membership that the log began with.
-  const firstConf: ConfState = { voters: founders, learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
+  // A member that joins later starts from an empty log, and so from the membership that the log
+  // began with.
+  const firstConf: ConfState = {
+    voters: founders,
+    learners: [],
+    votersOutgoing: [],
+    learnersNext: [],
+    autoLeave: false,
+  };
   const leaders = new Map<number, string>();
   const agreed: string[] = []; // by index: term and data
   const start = (id: string, member?: Member): RaftNode =>
@@ -43,7 +51,12 @@ function playRun(seed: number, size: number, spare: number): void {
           const index = it.node.status.applied;
           // Ahead of the count of Raft within an apply: no snapshot now.
           if (index !== it.applied.length || it.node.termOf(index) === undefined) return undefined;
-          return { index, term: it.node.termOf(index) as number, conf: it.conf, data: it.applied.slice(0, index) };
+          return {
+            index,
+            term: it.node.termOf(index) as number,
+            conf: it.conf,
+            data: it.applied.slice(0, index),
+          };
         },
       },
       member === undefined
@@ -88,26 +101,38 @@ function playRun(seed: number, size: number, spare: number): void {
     }
     if (ready.hardState !== undefined) member.hard = ready.hardState;
     if (ready.entries.length > 0)
-      member.entries = [...member.entries.filter((entry) => entry.index < (ready.entries[0] as Entry).index), ...ready.entries];
+      member.entries = [
+        ...member.entries.filter((entry) => entry.index < (ready.entries[0] as Entry).index),
+        ...ready.entries,
+      ];
     wire.push(...ready.responses);
     for (const entry of ready.committedEntries) {
       const text = `${entry.term}:${entry.type === 'conf-change' ? JSON.stringify(entry.data) : String(entry.data)}`;
       expect(entry.index).toBe(member.applied.length + 1);
-      if (agreed[entry.index] !== undefined) expect(text, `committed entry ${entry.index} changed`).toBe(agreed[entry.index]);
+      if (agreed[entry.index] !== undefined)
+        expect(text, `committed entry ${entry.index} changed`).toBe(agreed[entry.index]);
       agreed[entry.index] = text;
       member.applied.push(text);
-      if (entry.type === 'conf-change') member.conf = member.node.applyConfChange(entry.data as ConfChangeEntry) ?? member.conf;
+      if (entry.type === 'conf-change')
+        member.conf = member.node.applyConfChange(entry.data as ConfChangeEntry) ?? member.conf;
     }
     member.node.advance(ready);
     if (member.node.isLeader) {
       const known = leaders.get(member.node.term);
-      expect(known === undefined || known === id, `two leaders in term ${member.node.term}`).toBe(true);
+      expect(known === undefined || known === id, `two leaders in term ${member.node.term}`).toBe(
+        true,
+      );
       leaders.set(member.node.term, id);
     }
     if (member.applied.length > 0 && below(60) === 0) {
       const { applied, firstIndex } = member.node.status;
       if (applied > firstIndex && applied <= (member.entries.at(-1)?.index ?? 0)) {
-        member.snapshot = { index: applied, term: member.node.termOf(applied) as number, conf: member.conf, data: [...member.applied] };
+        member.snapshot = {
+          index: applied,
+          term: member.node.termOf(applied) as number,
+          conf: member.conf,
+          data: [...member.applied],
+        };
         member.entries = member.entries.filter((entry) => entry.index > applied);
         member.node.compact(applied);
       }
@@ -129,7 +154,9 @@ function playRun(seed: number, size: number, spare: number): void {
     // Nothing leaves an explicit joint configuration but a second entry: now and then one is tried.
     return {
       changes: below(4) === 0 ? [] : changes,
-      transition: (['auto', 'joint-implicit', 'joint-explicit'] as const)[below(3)] as ConfChangeEntry['transition'],
+      transition: (['auto', 'joint-implicit', 'joint-explicit'] as const)[
+        below(3)
+      ] as ConfChangeEntry['transition'],
     };
   };
 
@@ -145,7 +172,8 @@ function playRun(seed: number, size: number, spare: number): void {
       }
       if (below(3) === 0) member.node.tick();
       if (!calm && below(12) === 0) member.node.propose(`${id}-${round}`);
-      if (!calm && below(300) === 0) member.node.transferLeadership(ids[below(ids.length)] as string);
+      if (!calm && below(300) === 0)
+        member.node.transferLeadership(ids[below(ids.length)] as string);
       if (!calm && spare > 0 && below(150) === 0) member.node.proposeConfChange(drawChange());
       for (let i = 0; i < 4; i++) settle(id, member);
       if (!calm && below(400) === 0) member.up = false;
@@ -176,16 +204,24 @@ function playRun(seed: number, size: number, spare: number): void {
       }
     }
   // Every voter of the newest configuration has all but the last few entries.
-  const newest = [...members.values()].sort((a, b) => b.applied.length - a.applied.length)[0] as Member;
+  const newest = [...members.values()].sort(
+    (a, b) => b.applied.length - a.applied.length,
+  )[0] as Member;
   const voters = [...new Set([...newest.conf.voters, ...newest.conf.votersOutgoing])];
   expect(leaders.size).toBeGreaterThan(0);
-  // A leader that was removed may go before a voter knows of it; that one then waits for a vote of a member that has left. etcd has the
-  // same gap, and its hosts hand leadership over first.
-  if (voters.some((id) => JSON.stringify((members.get(id) as Member).conf) !== JSON.stringify(newest.conf))) return;
+  // A leader that was removed may go before a voter knows of it; that one then waits for a vote of
+  // a member that has left. etcd has the same gap, and its hosts hand leadership over first.
+  if (
+    voters.some(
+      (id) => JSON.stringify((members.get(id) as Member).conf) !== JSON.stringify(newest.conf),
+    )
+  )
+    return;
   for (const id of voters)
-    expect(newest.applied.length - (members.get(id) as Member).applied.length, `${id} of ${voters.join()} is behind`).toBeLessThanOrEqual(
-      3,
-    );
+    expect(
+      newest.applied.length - (members.get(id) as Member).applied.length,
+      `${id} of ${voters.join()} is behind`,
+    ).toBeLessThanOrEqual(3);
 }
 
 const numRuns = Number(process.env['RUNS'] ?? 30);
@@ -195,7 +231,9 @@ test(
   'one leader per term, and what is committed stays',
   () => {
     fc.assert(
-      fc.property(fc.integer(), fc.constantFrom(1, 2, 3, 4, 5), (seed, size) => playRun(seed, size, 0)),
+      fc.property(fc.integer(), fc.constantFrom(1, 2, 3, 4, 5), (seed, size) =>
+        playRun(seed, size, 0),
+      ),
       { numRuns },
     );
   },
@@ -206,7 +244,9 @@ test(
   'the same while members come and go',
   () => {
     fc.assert(
-      fc.property(fc.integer(), fc.constantFrom(1, 2, 3, 4), (seed, size) => playRun(seed, size, 2)),
+      fc.property(fc.integer(), fc.constantFrom(1, 2, 3, 4), (seed, size) =>
+        playRun(seed, size, 2),
+      ),
       { numRuns },
     );
   },

@@ -1,4 +1,5 @@
-// Plays testdata/*.txt: a command, `----`, its whole output. REWRITE=1 writes what really came out; read the diff.
+// Plays testdata/*.txt: a command, `----`, its whole output. REWRITE=1 writes what really came out;
+// read the diff.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
-// Reads that wait for proof that the leader still leads: a majority answers a heartbeat sent after the read came in.
+// Reads that wait for proof that the leader still leads: a majority answers a heartbeat sent after
+// the read came in.
 import type { MemberId, RaftMessage } from './message.ts';
 
 export interface PendingRead {
@@ -16,7 +17,10 @@ export class ReadOnly {
     if (!this.pending.has(context)) this.pending.set(context, { request, index, acks: new Map() });
   }
 
-  /** Records a heartbeat response. Returns the acknowledgements so far, or undefined if the read is no longer pending. */
+  /**
+   * Records a heartbeat response. Returns the acknowledgements so far, or undefined if the read is
+   * no longer pending.
+   */
   acknowledge(from: MemberId, context: string): ReadonlyMap<MemberId, boolean> | undefined {
     const read = this.pending.get(context);
     read?.acks.set(from, true);

@@ -7,7 +7,10 @@ import type { ContainerdEvent } from '#programs/node/containerd/events.ts';
 import type { EtcdEvent } from '#programs/control-plane/etcd/events.ts';
 import type { GatewayEvent } from '#programs/outside/gateway/events.ts';
 import type { ApiserverEvent } from '#programs/control-plane/kube-apiserver/events.ts';
-import type { ControllerManagerEvent, Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
+import type {
+  ControllerManagerEvent,
+  Decision,
+} from '#programs/control-plane/kube-controller-manager/events.ts';
 import type { KubeProxyEvent } from '#programs/node/kube-proxy/events.ts';
 import type { SchedulerEvent } from '#programs/control-plane/kube-scheduler/events.ts';
 import type { KubectlEvent } from '#programs/tools/kubectl/events.ts';
@@ -76,7 +79,10 @@ export interface EventDescription {
   readonly sentence: Sentence;
 }
 
-/** The common kinds. A resource's name is the plural of its kind; describe-event.test.ts checks that against the API. */
+/**
+ * The common kinds. A resource's name is the plural of its kind; describe-event.test.ts checks that
+ * against the API.
+ */
 const kinds = `Pod Node Service Endpoints EndpointSlice Deployment ReplicaSet StatefulSet DaemonSet Job CronJob Namespace ConfigMap
   Secret ServiceAccount Lease Event PersistentVolumeClaim PersistentVolume StorageClass Ingress IngressClass NetworkPolicy
   IPAddress ServiceCIDR Role RoleBinding ClusterRole ClusterRoleBinding PodDisruptionBudget HorizontalPodAutoscaler
@@ -91,7 +97,9 @@ function pluralOf(kind: string): string {
   if (kind.endsWith('s')) return `${kind}es`.toLowerCase();
   return (kind.endsWith('y') ? `${kind.slice(0, -1)}ies` : `${kind}s`).toLowerCase();
 }
-const singular: ReadonlyMap<string, string> = new Map(kinds.split(/\s+/).map((kind) => [pluralOf(kind), kind]));
+const singular: ReadonlyMap<string, string> = new Map(
+  kinds.split(/\s+/).map((kind) => [pluralOf(kind), kind]),
+);
 
 /** `deployments` is Deployment. */
 export const kindOf = (resource: string): string => singular.get(resource) ?? resource;
@@ -102,10 +110,15 @@ function allowedBy(reason: string): string | undefined {
 }
 
 const maxShown = 3;
-const shortList = (texts: readonly string[]): string => texts.slice(0, maxShown).join(', ') + (texts.length > maxShown ? ', …' : '');
+const shortList = (texts: readonly string[]): string =>
+  texts.slice(0, maxShown).join(', ') + (texts.length > maxShown ? ', …' : '');
 
 /** `/registry/deployments/default/web` as `Deployment` and `default/web`. */
-export function objectOfKey(key: string): { readonly kind: string; readonly name: string; readonly resource: string } {
+export function objectOfKey(key: string): {
+  readonly kind: string;
+  readonly name: string;
+  readonly resource: string;
+} {
   const parts = parseKey(key, null);
   if (parts === undefined) return { kind: '', name: key, resource: '' };
   return {
@@ -115,7 +128,10 @@ export function objectOfKey(key: string): { readonly kind: string; readonly name
   };
 }
 
-/** A user's display name: `system:kube-scheduler` is kube-scheduler, a controller's service account is its controller. */
+/**
+ * A user's display name: `system:kube-scheduler` is kube-scheduler, a controller's service account
+ * is its controller.
+ */
 export function displayNameOf(user: string): string {
   if (user.startsWith('system:serviceaccount:')) return user.slice(user.lastIndexOf(':') + 1);
   if (user.startsWith('system:node:')) return `kubelet ${user.slice('system:node:'.length)}`;
@@ -126,7 +142,11 @@ function tenths(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-function decisionSentence(controller: string, key: string, { says, ...facts }: Decision): EventDescription['sentence'] {
+function decisionSentence(
+  controller: string,
+  key: string,
+  { says, ...facts }: Decision,
+): EventDescription['sentence'] {
   return { key: `decided.${says}` satisfies SentenceKey, params: { controller, key, ...facts } };
 }
 
@@ -146,28 +166,58 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
         }),
       };
     case 'kubectl.request':
-      return { stage: 'client', sentence: sentence('kubectl.request', { verb: data.verb, path: data.path.replace(/\?.*$/, '') }) };
+      return {
+        stage: 'client',
+        sentence: sentence('kubectl.request', {
+          verb: data.verb,
+          path: data.path.replace(/\?.*$/, ''),
+        }),
+      };
     case 'lb.forwarded':
-      return { stage: 'load-balancer', sentence: sentence('lb.forwarded', { backend: data.backend }) };
+      return {
+        stage: 'load-balancer',
+        sentence: sentence('lb.forwarded', { backend: data.backend }),
+      };
     case 'apiserver.received':
       return {
         stage: 'authenticate',
-        sentence: sentence('apiserver.received', { method: data.method, path: data.path.replace(/\?.*$/, ''), server: machine }),
+        sentence: sentence('apiserver.received', {
+          method: data.method,
+          path: data.path.replace(/\?.*$/, ''),
+          server: machine,
+        }),
       };
     case 'apiserver.authenticated':
-      return { stage: 'authenticate', sentence: sentence('apiserver.authenticated', { user: data.user, method: data.method }) };
+      return {
+        stage: 'authenticate',
+        sentence: sentence('apiserver.authenticated', { user: data.user, method: data.method }),
+      };
     case 'apiserver.queued':
-      return { stage: 'authorize', sentence: sentence('apiserver.queued', { level: data.priorityLevel, seats: data.seats }) };
+      return {
+        stage: 'authorize',
+        sentence: sentence('apiserver.queued', { level: data.priorityLevel, seats: data.seats }),
+      };
     case 'apiserver.authorized': {
       const asked = { user: data.user, verb: data.verb, resource: data.resource };
       const rule = data.allowed ? allowedBy(data.reason) : undefined;
-      if (rule !== undefined) return { stage: 'authorize', sentence: sentence('apiserver.authorized-by', { ...asked, rule }) };
-      return { stage: 'authorize', sentence: sentence(data.allowed ? 'apiserver.authorized' : 'apiserver.forbidden', asked) };
+      if (rule !== undefined)
+        return {
+          stage: 'authorize',
+          sentence: sentence('apiserver.authorized-by', { ...asked, rule }),
+        };
+      return {
+        stage: 'authorize',
+        sentence: sentence(data.allowed ? 'apiserver.authorized' : 'apiserver.forbidden', asked),
+      };
     }
     case 'apiserver.mutated':
       return {
         stage: 'mutate',
-        sentence: sentence('apiserver.mutated', { plugin: data.plugin, changes: data.changes.length, detail: shortList(data.changes) }),
+        sentence: sentence('apiserver.mutated', {
+          plugin: data.plugin,
+          changes: data.changes.length,
+          detail: shortList(data.changes),
+        }),
       };
     case 'apiserver.policy': {
       const failure = data.failures[0];
@@ -188,21 +238,37 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
       return { stage: 'validate', sentence: sentence('apiserver.validated', { kind: data.kind }) };
     case 'apiserver.refused':
       return {
-        stage: data.stage === 'authenticate' || data.stage === 'authorize' || data.stage === 'mutate' ? data.stage : 'validate',
-        sentence: sentence('apiserver.refused', { stage: data.stage, code: data.code, message: data.message }),
+        stage:
+          data.stage === 'authenticate' || data.stage === 'authorize' || data.stage === 'mutate'
+            ? data.stage
+            : 'validate',
+        sentence: sentence('apiserver.refused', {
+          stage: data.stage,
+          code: data.code,
+          message: data.message,
+        }),
       };
     case 'apiserver.stored': {
       const { kind, name } = objectOfKey(data.key);
-      return { stage: 'commit', sentence: sentence(`store.${data.change}`, { kind, name, revision: data.revision }) };
+      return {
+        stage: 'commit',
+        sentence: sentence(`store.${data.change}`, { kind, name, revision: data.revision }),
+      };
     }
     case 'apiserver.responded':
       return { stage: 'respond', sentence: sentence('apiserver.responded', { code: data.code }) };
     case 'apiserver.watch-sent': {
       const { kind, name } = objectOfKey(data.key);
-      return { stage: 'watch', sentence: sentence('watch.sent', { kind, name, watchers: data.watchers }) };
+      return {
+        stage: 'watch',
+        sentence: sentence('watch.sent', { kind, name, watchers: data.watchers }),
+      };
     }
     case 'etcd.proposed':
-      return { stage: 'propose', sentence: sentence('etcd.proposed', { member: data.member, key: data.key ?? data.request }) };
+      return {
+        stage: 'propose',
+        sentence: sentence('etcd.proposed', { member: data.member, key: data.key ?? data.request }),
+      };
     case 'etcd.appended':
       return {
         stage: 'replicate',
@@ -212,14 +278,26 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
             : sentence('etcd.appended', { member: data.member, from: data.from }),
       };
     case 'etcd.committed':
-      return { stage: 'commit', sentence: sentence('etcd.committed', { member: data.member, index: data.index }) };
+      return {
+        stage: 'commit',
+        sentence: sentence('etcd.committed', { member: data.member, index: data.index }),
+      };
     case 'controller.reconcile':
-      return { stage: 'controller', sentence: sentence('controller.reconcile', { controller: data.controller, key: data.key }) };
+      return {
+        stage: 'controller',
+        sentence: sentence('controller.reconcile', { controller: data.controller, key: data.key }),
+      };
     case 'controller.decided':
-      return { stage: 'controller', sentence: decisionSentence(data.controller, data.key, data.decision) };
+      return {
+        stage: 'controller',
+        sentence: decisionSentence(data.controller, data.key, data.decision),
+      };
     case 'scheduler.decided': {
       if (data.node === '')
-        return { stage: 'schedule', sentence: sentence('scheduler.unschedulable', { pod: data.pod, message: data.message }) };
+        return {
+          stage: 'schedule',
+          sentence: sentence('scheduler.unschedulable', { pod: data.pod, message: data.message }),
+        };
       const candidates = data.feasibleCount;
       return {
         stage: 'schedule',
@@ -230,31 +308,60 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
       };
     }
     case 'scheduler.bound':
-      return { stage: 'bind', sentence: sentence('scheduler.bound', { pod: data.pod, node: data.node }) };
+      return {
+        stage: 'bind',
+        sentence: sentence('scheduler.bound', { pod: data.pod, node: data.node }),
+      };
     case 'scheduler.preempting':
       return {
         stage: 'schedule',
-        sentence: sentence('scheduler.preempting', { pod: data.pod, node: data.node, victims: data.victims.length }),
+        sentence: sentence('scheduler.preempting', {
+          pod: data.pod,
+          node: data.node,
+          victims: data.victims.length,
+        }),
       };
     case 'kube-proxy.rules':
       return {
         stage: 'proxy',
-        sentence: sentence('kube-proxy.rules', { node: data.node, mode: data.mode, services: data.changes.length }),
+        sentence: sentence('kube-proxy.rules', {
+          node: data.node,
+          mode: data.mode,
+          services: data.changes.length,
+        }),
       };
     case 'calico.address':
       return data.change === 'assigned'
-        ? { stage: 'cni', sentence: sentence('calico.address', { pod: data.pod, address: data.address }) }
+        ? {
+            stage: 'cni',
+            sentence: sentence('calico.address', { pod: data.pod, address: data.address }),
+          }
         : undefined;
     case 'containerd.sandbox':
       return data.change === 'created'
-        ? { stage: 'sandbox', sentence: sentence('containerd.sandbox', { pod: data.pod, node: machine }) }
+        ? {
+            stage: 'sandbox',
+            sentence: sentence('containerd.sandbox', { pod: data.pod, node: machine }),
+          }
         : undefined;
     case 'containerd.sandbox-failed':
-      return { stage: 'sandbox', sentence: sentence('containerd.sandbox-failed', { pod: data.pod, message: data.message }) };
+      return {
+        stage: 'sandbox',
+        sentence: sentence('containerd.sandbox-failed', { pod: data.pod, message: data.message }),
+      };
     case 'containerd.container-started':
-      return { stage: 'start', sentence: sentence('containerd.container-started', { container: data.name, node: machine }) };
+      return {
+        stage: 'start',
+        sentence: sentence('containerd.container-started', { container: data.name, node: machine }),
+      };
     case 'containerd.pull-started':
-      return { stage: 'pull', sentence: sentence('containerd.pull-started', { image: data.image, registry: data.registry }) };
+      return {
+        stage: 'pull',
+        sentence: sentence('containerd.pull-started', {
+          image: data.image,
+          registry: data.registry,
+        }),
+      };
     case 'containerd.pulled':
       return {
         stage: 'pull',
@@ -265,7 +372,10 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
         }),
       };
     case 'containerd.pull-failed':
-      return { stage: 'pull', sentence: sentence('containerd.pull-failed', { image: data.image, message: data.message }) };
+      return {
+        stage: 'pull',
+        sentence: sentence('containerd.pull-failed', { image: data.image, message: data.message }),
+      };
     case 'machine.on':
       return { stage: 'client', sentence: sentence('machine.on', { machine: data.name }) };
     case 'machine.off':
@@ -279,71 +389,132 @@ export function describeEvent(event: TraceEvent): EventDescription | undefined {
             : sentence('process.exited', { process: data.name, machine, code: data.code }),
       };
     case 'process.frozen':
-      return { stage: 'client', sentence: sentence('process.frozen', { process: data.name, machine }) };
+      return {
+        stage: 'client',
+        sentence: sentence('process.frozen', { process: data.name, machine }),
+      };
     case 'process.thawed':
-      return { stage: 'client', sentence: sentence('process.thawed', { process: data.name, machine }) };
+      return {
+        stage: 'client',
+        sentence: sentence('process.thawed', { process: data.name, machine }),
+      };
     case 'fault.added':
       return { stage: 'client', sentence: sentence('fault.added', { name: data.fault }) };
     case 'fault.removed':
       return { stage: 'client', sentence: sentence('fault.removed', { name: data.fault }) };
     case 'lease.acquired':
-      return { stage: 'controller', sentence: sentence('moment.lease-acquired', { lease: data.lease, holder: data.identity }) };
+      return {
+        stage: 'controller',
+        sentence: sentence('moment.lease-acquired', { lease: data.lease, holder: data.identity }),
+      };
     case 'lease.lost':
-      return { stage: 'controller', sentence: sentence('moment.lease-lost', { lease: data.lease, holder: data.identity }) };
+      return {
+        stage: 'controller',
+        sentence: sentence('moment.lease-lost', { lease: data.lease, holder: data.identity }),
+      };
     case 'controller.node-silent':
       return { stage: 'controller', sentence: sentence('moment.node-silent', { node: data.node }) };
     case 'traffic.started':
       return {
         stage: 'client',
-        sentence: { key: 'input.traffic', params: { name: data.name, target: data.target, rate: data.ratePerSecond } },
+        sentence: {
+          key: 'input.traffic',
+          params: { name: data.name, target: data.target, rate: data.ratePerSecond },
+        },
       };
     default:
-      return data.type.startsWith('kubelet.') ? describeKubeletEvent(event, data as KubeletEvent) : undefined;
+      return data.type.startsWith('kubelet.')
+        ? describeKubeletEvent(event, data as KubeletEvent)
+        : undefined;
   }
 }
 
-function describeKubeletEvent({ machine }: TraceEvent, data: KubeletEvent): EventDescription | undefined {
+function describeKubeletEvent(
+  { machine }: TraceEvent,
+  data: KubeletEvent,
+): EventDescription | undefined {
   switch (data.type) {
     case 'kubelet.pod-seen':
       if (data.source === 'file') return undefined;
-      if (data.change === 'add') return { stage: 'kubelet', sentence: sentence('kubelet.pod-seen', { pod: data.pod, node: machine }) };
+      if (data.change === 'add')
+        return {
+          stage: 'kubelet',
+          sentence: sentence('kubelet.pod-seen', { pod: data.pod, node: machine }),
+        };
       return data.change === 'delete'
-        ? { stage: 'kubelet', sentence: sentence('kubelet.deleting', { pod: data.pod, node: machine }) }
+        ? {
+            stage: 'kubelet',
+            sentence: sentence('kubelet.deleting', { pod: data.pod, node: machine }),
+          }
         : undefined;
     case 'kubelet.rejected':
-      return { stage: 'kubelet', sentence: sentence('kubelet.rejected', { pod: data.pod, reason: data.reason }) };
+      return {
+        stage: 'kubelet',
+        sentence: sentence('kubelet.rejected', { pod: data.pod, reason: data.reason }),
+      };
     case 'kubelet.volumes-mounted':
       return data.volumes.length === 0
         ? undefined
-        : { stage: 'kubelet', sentence: sentence('kubelet.volumes-mounted', { pod: data.pod, count: data.volumes.length }) };
+        : {
+            stage: 'kubelet',
+            sentence: sentence('kubelet.volumes-mounted', {
+              pod: data.pod,
+              count: data.volumes.length,
+            }),
+          };
     case 'kubelet.mount-failed':
-      return { stage: 'kubelet', sentence: sentence('kubelet.mount-failed', { pod: data.pod, message: data.message }) };
+      return {
+        stage: 'kubelet',
+        sentence: sentence('kubelet.mount-failed', { pod: data.pod, message: data.message }),
+      };
     case 'kubelet.pulling':
-      return { stage: 'pull', sentence: sentence('kubelet.pulling', { pod: data.pod, image: data.image }) };
+      return {
+        stage: 'pull',
+        sentence: sentence('kubelet.pulling', { pod: data.pod, image: data.image }),
+      };
     case 'kubelet.container-started':
       return {
         stage: 'start',
         sentence:
           data.restart > 0
-            ? sentence('kubelet.container-restarted', { container: data.container, pod: data.pod, restart: data.restart })
+            ? sentence('kubelet.container-restarted', {
+                container: data.container,
+                pod: data.pod,
+                restart: data.restart,
+              })
             : sentence('kubelet.container-started', { container: data.container, pod: data.pod }),
       };
     case 'kubelet.container-failed':
       return {
         stage: 'start',
-        sentence: sentence('kubelet.container-failed', { container: data.container, pod: data.pod, reason: data.reason }),
+        sentence: sentence('kubelet.container-failed', {
+          container: data.container,
+          pod: data.pod,
+          reason: data.reason,
+        }),
       };
     case 'kubelet.container-died':
       return {
         stage: 'status',
-        sentence: sentence('kubelet.container-died', { container: data.container, pod: data.pod, code: data.exitCode }),
+        sentence: sentence('kubelet.container-died', {
+          container: data.container,
+          pod: data.pod,
+          code: data.exitCode,
+        }),
       };
     case 'kubelet.container-killing':
-      return { stage: 'kubelet', sentence: sentence('kubelet.killing', { container: data.container, pod: data.pod }) };
+      return {
+        stage: 'kubelet',
+        sentence: sentence('kubelet.killing', { container: data.container, pod: data.pod }),
+      };
     case 'kubelet.backoff':
       return {
         stage: 'start',
-        sentence: sentence('kubelet.backoff', { container: data.container, pod: data.pod, seconds: Math.round(data.delayMs / 1000) }),
+        sentence: sentence('kubelet.backoff', {
+          container: data.container,
+          pod: data.pod,
+          seconds: Math.round(data.delayMs / 1000),
+        }),
       };
     case 'kubelet.probe':
       if (!data.changed) return undefined;
@@ -358,10 +529,16 @@ function describeKubeletEvent({ machine }: TraceEvent, data: KubeletEvent): Even
     case 'kubelet.status':
       return {
         stage: 'status',
-        sentence: sentence(data.ready ? 'kubelet.status-ready' : 'kubelet.status', { pod: data.pod, phase: data.phase }),
+        sentence: sentence(data.ready ? 'kubelet.status-ready' : 'kubelet.status', {
+          pod: data.pod,
+          phase: data.phase,
+        }),
       };
     case 'kubelet.pod-removed':
-      return { stage: 'done', sentence: sentence('kubelet.pod-removed', { pod: data.pod, node: machine }) };
+      return {
+        stage: 'done',
+        sentence: sentence('kubelet.pod-removed', { pod: data.pod, node: machine }),
+      };
     case 'kubelet.node-status':
       return {
         stage: 'status',

@@ -1,5 +1,5 @@
-// Reversible, composable changes of the scene. A change set has each record at most once, with its value before (undefined: absent) and
-// after. SceneDiff is the wire form, without the old values.
+// Reversible, composable changes of the scene. A change set has each record at most once, with its
+// value before (undefined: absent) and after. SceneDiff is the wire form, without the old values.
 import type { SceneDiff, SceneRecord } from './records.ts';
 
 export interface Change {

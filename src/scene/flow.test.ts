@@ -6,7 +6,15 @@ import { Driver } from '#session/testing/drive.ts';
 import type { Hop } from './flow/hop-list.ts';
 
 const driver = new Driver(openCluster);
-beforeAll(() => driver.control({ control: 'start', run: newRun('single'), untilMs: 40_000, playing: true, speed: 10 }));
+beforeAll(() =>
+  driver.control({
+    control: 'start',
+    run: newRun('single'),
+    untilMs: 40_000,
+    playing: true,
+    speed: 10,
+  }),
+);
 
 function flowOf(line: string): readonly Hop[] {
   const answer = driver.command({ do: 'run', machine: 'laptop', line });
@@ -29,12 +37,18 @@ it('follows one of nine pods, names six others, counts the rest, and ends when a
 });
 
 it('ends when a bare pod is ready, and when a deleted one is gone', () => {
-  expect(paramsOf(flowOf('kubectl run one --image=nginx'), 'done.pod')).toMatchObject([{ pod: 'default/one' }]);
-  expect(paramsOf(flowOf('kubectl delete pod one'), 'done.deleted')).toMatchObject([{ kind: 'Pod' }]);
+  expect(paramsOf(flowOf('kubectl run one --image=nginx'), 'done.pod')).toMatchObject([
+    { pod: 'default/one' },
+  ]);
+  expect(paramsOf(flowOf('kubectl delete pod one'), 'done.deleted')).toMatchObject([
+    { kind: 'Pod' },
+  ]);
 });
 
 it('does not end while the pods cannot start', () => {
-  const stages = flowOf('kubectl create deployment bad --image=nginx:1.99').map(({ stage }) => stage);
+  const stages = flowOf('kubectl create deployment bad --image=nginx:1.99').map(
+    ({ stage }) => stage,
+  );
   expect(stages).toContain('bind');
   expect(stages).not.toContain('done');
 });

@@ -1,5 +1,6 @@
-// The flow of one input, hop by hop in causal order. The user's request is shown stage by stage. Its consequences are shown in detail for
-// the first pod (or the request's object) and summarized for the others.
+// The flow of one input, hop by hop in causal order. The user's request is shown stage by stage.
+// Its consequences are shown in detail for the first pod (or the request's object) and summarized
+// for the others.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
 import type { EventId } from '#kernel/host.ts';
@@ -7,7 +8,13 @@ import type { TraceEvent } from '#kernel/world.ts';
 import { countCompletedPods, workloads } from './flow/completion.ts';
 import { FollowedPod } from './flow/followed-pod.ts';
 import { HopList, type Hop } from './flow/hop-list.ts';
-import { FlowRequests, mayWrite, writeVerbs, type FlowRequest, type WriteKind } from './flow/requests.ts';
+import {
+  FlowRequests,
+  mayWrite,
+  writeVerbs,
+  type FlowRequest,
+  type WriteKind,
+} from './flow/requests.ts';
 import { parseKey } from './folds/stored-object.ts';
 import type { ObjectChange } from './folds/etcd.ts';
 import { sentence, type Sentence } from './sentences.ts';
@@ -16,7 +23,10 @@ import type { TraceStore } from './trace-store.ts';
 
 type EventOf<Type> = Extract<TracedEvent, { readonly type: Type }>;
 
-/** Endpoints and Service rules change after the requested state is reached; the flow still shows them. */
+/**
+ * Endpoints and Service rules change after the requested state is reached; the flow still shows
+ * them.
+ */
 const followAfterEndMs = 5000;
 const maxMutationHops = 3;
 const discoveryPath = /\/openapi\/|^\/apis?(\?|$|\/[^/]+\/[^/?]+(\?|$))|^\/api\/v1(\?|$)|\/version/;
@@ -38,7 +48,9 @@ export class Flow {
   private readonly pod = new FollowedPod(this.list);
   private readonly requests: FlowRequests;
   private readonly isExternal: boolean;
-  /** The user's first write, with its etcd key, its Raft index and the time at which it was stored. */
+  /**
+   * The user's first write, with its etcd key, its Raft index and the time at which it was stored.
+   */
   private lead: FlowRequest | undefined;
   private leadKey = '';
   private leadIndex = Infinity;
@@ -66,7 +78,10 @@ export class Flow {
     return this.finishedMs !== Infinity;
   }
 
-  /** Takes the next event that the root has caused. A CronJob causes events for ever, so a full flow stops looking. */
+  /**
+   * Takes the next event that the root has caused. A CronJob causes events for ever, so a full flow
+   * stops looking.
+   */
   see(event: TraceEvent): void {
     if (this.list.isFull || event.atMs > this.finishedMs + followAfterEndMs) return;
     const { list, lead } = this;
@@ -93,11 +108,17 @@ export class Flow {
       case 'apiserver.mutated':
         return this.onMutated(event);
       case 'etcd.proposed':
-        if (lead?.isStored !== false || !mayWrite(lead, parseKey(data.key ?? '', null)) || !list.isFirst('proposed')) return;
+        if (
+          lead?.isStored !== false ||
+          !mayWrite(lead, parseKey(data.key ?? '', null)) ||
+          !list.isFirst('proposed')
+        )
+          return;
         this.leadIndex = data.index;
         return list.add(event);
       case 'etcd.appended':
-        if (data.index >= this.leadIndex && !list.marks.has('committed')) list.addOnce(`appended ${data.member}`, event);
+        if (data.index >= this.leadIndex && !list.marks.has('committed'))
+          list.addOnce(`appended ${data.member}`, event);
         return;
       case 'etcd.committed':
         if (data.index >= this.leadIndex) list.addOnce('committed', event);
@@ -109,7 +130,8 @@ export class Flow {
       case 'apiserver.watch-sent':
         return this.onWatchSent(event);
       case 'controller.reconcile':
-        if (workloadControllers.includes(data.controller) && this.leadKey.endsWith(`/${data.key}`)) list.addOnce('reconcile', event);
+        if (workloadControllers.includes(data.controller) && this.leadKey.endsWith(`/${data.key}`))
+          list.addOnce('reconcile', event);
         return;
       case 'controller.decided':
         if (shownControllers.some((name) => data.controller.startsWith(name)))
@@ -125,28 +147,44 @@ export class Flow {
   /** Takes a change in etcd, and ends the flow once the requested state is stored. */
   changed(event: TraceEvent, { key, parts, after }: ObjectChange): void {
     if (this.done || this.leadKey === '') return;
-    if (this.isDeleting && key === this.leadKey && after === null) this.finish(event, sentence('done.deleted', objectOfKey(key)));
+    if (this.isDeleting && key === this.leadKey && after === null)
+      this.finish(event, sentence('done.deleted', objectOfKey(key)));
     if (this.isDeleting || after === null) return;
     if (key === this.leadKey && workloads.has(parts.resource) && this.list.marks.has('responded')) {
       const { kind, name } = objectOfKey(key);
       const ready = countCompletedPods(parts.resource, after);
       if (ready !== undefined) this.finish(event, sentence('done.workload', { kind, name, ready }));
     }
-    const isFollowedPod = parts.resource === 'pods' && `${parts.namespace}/${parts.name}` === this.pod.name;
+    const isFollowedPod =
+      parts.resource === 'pods' && `${parts.namespace}/${parts.name}` === this.pod.name;
     if (!isFollowedPod || workloads.has(objectOfKey(this.leadKey).resource)) return;
     const { spec, status } = after as Pod;
     if (isConditionTrue(status?.conditions, 'Ready'))
       this.finish(event, sentence('done.pod', { pod: this.pod.name, node: spec?.nodeName ?? '' }));
   }
 
-  private onReceived(event: TraceEvent, { verb, userAgent, resource, namespace, name }: EventOf<'apiserver.received'>): void {
+  private onReceived(
+    event: TraceEvent,
+    { verb, userAgent, resource, namespace, name }: EventOf<'apiserver.received'>,
+  ): void {
     const isWrite = writeVerbs.has(verb);
     // An external request counts as the user's, whatever its user agent.
-    const isFromUser = userAgent.startsWith('kubectl') || (this.isExternal && this.lead === undefined);
+    const isFromUser =
+      userAgent.startsWith('kubectl') || (this.isExternal && this.lead === undefined);
     const userKind = this.lead === undefined ? 'lead' : 'user';
     const kind = isFromUser && isWrite ? userKind : 'other';
     if (!isFromUser && resource.startsWith('events')) return;
-    const request: FlowRequest = { kind, verb, server: event.machine, resource, namespace, name, isStored: false, user: '', mutations: 0 };
+    const request: FlowRequest = {
+      kind,
+      verb,
+      server: event.machine,
+      resource,
+      namespace,
+      name,
+      isStored: false,
+      user: '',
+      mutations: 0,
+    };
     if (!isWrite) {
       if (!isFromUser || this.read === undefined || resource === '') return;
       this.read.request = request;
@@ -162,7 +200,8 @@ export class Flow {
     const request = this.requests.findByCause(event);
     if (request === undefined) return;
     if (data.type === 'apiserver.authenticated') request.user = data.user;
-    if (request.kind === 'lead' || (request.kind === 'user' && data.type === 'apiserver.refused')) this.list.add(event);
+    if (request.kind === 'lead' || (request.kind === 'user' && data.type === 'apiserver.refused'))
+      this.list.add(event);
     else if (request === this.read?.request) this.read.events.push(event);
   }
 
@@ -170,18 +209,24 @@ export class Flow {
   private onMutated(event: TraceEvent): void {
     const request = this.requests.findByCause(event);
     if (request === undefined) return;
-    const createsFirstPod = request.resource === 'pods' && request.verb === 'create' && !this.hasCreatedPods;
-    if ((request.kind === 'lead' || createsFirstPod) && request.mutations++ < maxMutationHops) this.list.add(event);
+    const createsFirstPod =
+      request.resource === 'pods' && request.verb === 'create' && !this.hasCreatedPods;
+    if ((request.kind === 'lead' || createsFirstPod) && request.mutations++ < maxMutationHops)
+      this.list.add(event);
   }
 
   private onResponded(event: TraceEvent): void {
     const request = this.requests.findByCause(event);
-    // The causes of a successful write's response lead through etcd, so it is recognised by place and time.
-    const answersLead = request?.kind === 'lead' || (this.lead?.server === event.machine && event.atMs === this.storedMs);
+    // The causes of a successful write's response lead through etcd, so it is recognised by place
+    // and time.
+    const answersLead =
+      request?.kind === 'lead' ||
+      (this.lead?.server === event.machine && event.atMs === this.storedMs);
     if (answersLead && this.list.isFirst('responded')) {
       this.list.add(event);
       this.releaseWatchEvent(this.leadKey);
-    } else if (request !== undefined && request === this.read?.request) this.read.events.push(event);
+    } else if (request !== undefined && request === this.read?.request)
+      this.read.events.push(event);
   }
 
   private onStored(event: TraceEvent, key: string, change: WriteKind): void {
@@ -191,7 +236,8 @@ export class Flow {
     request.isStored = true;
     const { name, resource } = objectOfKey(key);
     if (resource === 'events' || resource === 'leases') return;
-    if (request.kind === 'other') return this.onControllerWrite(event, key, change, displayNameOf(request.user));
+    if (request.kind === 'other')
+      return this.onControllerWrite(event, key, change, displayNameOf(request.user));
     if (request.kind === 'user') return this.list.addOnce(`store ${key} ${change}`, event);
     this.leadKey = key;
     this.storedMs = event.atMs;
@@ -200,11 +246,17 @@ export class Flow {
     this.list.add(event);
   }
 
-  private onControllerWrite(event: TraceEvent, key: string, change: WriteKind, writer: string): void {
+  private onControllerWrite(
+    event: TraceEvent,
+    key: string,
+    change: WriteKind,
+    writer: string,
+  ): void {
     const { kind, name, resource } = objectOfKey(key);
     if (resource === 'endpoints') return;
     if (resource === 'endpointslices') {
-      const isRelevant = change !== 'delete' && (this.pod.name === '' || this.pod.isReady || this.isDeleting);
+      const isRelevant =
+        change !== 'delete' && (this.pod.name === '' || this.pod.isReady || this.isDeleting);
       if (isRelevant && this.list.isFirst(`endpoints ${name}`))
         this.list.addAs(event, 'endpoints', sentence('endpoints.updated', { name }));
       return;
@@ -220,28 +272,46 @@ export class Flow {
     this.releaseWatchEvent(key);
   }
 
-  /** Whether a controller's write is shown. Of many pods only the first is, and of many updates only one. */
+  /**
+   * Whether a controller's write is shown. Of many pods only the first is, and of many updates only
+   * one.
+   */
   private isWorthAHop(key: string, change: WriteKind, writer: string): boolean {
     const { name, resource } = objectOfKey(key);
     switch (change) {
       case 'create':
         return resource !== 'pods' || this.list.isFirst(`first pod of ${writer}`);
       case 'update':
-        return resource !== 'pods' && resource !== 'nodes' && this.list.isFirst(`update ${key}`) && key !== this.leadKey;
+        return (
+          resource !== 'pods' &&
+          resource !== 'nodes' &&
+          this.list.isFirst(`update ${key}`) &&
+          key !== this.leadKey
+        );
       case 'delete':
         return resource !== 'pods' || this.pod.name === '' || name === this.pod.name;
     }
   }
 
-  /** Watchers often learn of a write before its writer does. The flow shows the write first, so it holds such an event back. */
+  /**
+   * Watchers often learn of a write before its writer does. The flow shows the write first, so it
+   * holds such an event back.
+   */
   private onWatchSent(event: TraceEvent): void {
     const { key, change } = event.data as EventOf<'apiserver.watch-sent'>;
     const resource = parseKey(key, null)?.resource ?? '';
-    if (resource === 'endpointslices' || !(key === this.leadKey || workloads.has(resource) || resource === 'pods')) return;
+    if (
+      resource === 'endpointslices' ||
+      !(key === this.leadKey || workloads.has(resource) || resource === 'pods')
+    )
+      return;
     const followsPod = resource === 'pods' && this.pod.name !== '';
     if (followsPod && !key.endsWith(`/${this.pod.name}`)) return;
     const { marks } = this.list;
-    const isEarly = key === this.leadKey ? !marks.has('responded') : change === 'ADDED' && !marks.has(`stored ${key}`);
+    const isEarly =
+      key === this.leadKey
+        ? !marks.has('responded')
+        : change === 'ADDED' && !marks.has(`stored ${key}`);
     if (isEarly && followsPod) return;
     if (isEarly || this.leadKey === '') {
       if (!this.heldWatchEvents.has(key)) this.heldWatchEvents.set(key, event);
@@ -258,7 +328,8 @@ export class Flow {
   private onCommandDone(event: TraceEvent, exitCode: number): void {
     for (const held of this.read?.events ?? []) this.list.add(held);
     this.read = undefined;
-    if (exitCode !== 0 && !this.done) this.finish(event, sentence('done.failed', { code: exitCode }));
+    if (exitCode !== 0 && !this.done)
+      this.finish(event, sentence('done.failed', { code: exitCode }));
   }
 
   private finish(event: TraceEvent, text: Sentence): void {

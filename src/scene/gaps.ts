@@ -1,22 +1,32 @@
-// Compares the number of pods that each workload wants with the number that it has. Its controller works on the difference.
+// Compares the number of pods that each workload wants with the number that it has. Its controller
+// works on the difference.
 import type { ObjectRecord, PodRecord } from './records.ts';
 
 export interface Gap {
   readonly object: ObjectRecord;
   readonly wanted: number;
-  /** For a Deployment: the replicas of its ReplicaSets. Otherwise: its pods that have neither ended nor been deleted. */
+  /**
+   * For a Deployment: the replicas of its ReplicaSets. Otherwise: its pods that have neither ended
+   * nor been deleted.
+   */
   readonly present: number;
   /** Of its pods, or those of its ReplicaSets: how many are present and not ready. */
   readonly unready: number;
-  /** A Deployment whose pods belong to several ReplicaSets. It may then have more or fewer pods than it wants. */
+  /**
+   * A Deployment whose pods belong to several ReplicaSets. It may then have more or fewer pods than
+   * it wants.
+   */
   readonly isRolling: boolean;
 }
 
 /**
- * Returns one gap for each workload, the newest workload first. It counts records instead of reading `status`, which a frozen or dead
- * controller does not update.
+ * Returns one gap for each workload, the newest workload first. It counts records instead of
+ * reading `status`, which a frozen or dead controller does not update.
  */
-export function computeGaps(objects: readonly ObjectRecord[], pods: Iterable<PodRecord>): readonly Gap[] {
+export function computeGaps(
+  objects: readonly ObjectRecord[],
+  pods: Iterable<PodRecord>,
+): readonly Gap[] {
   const owned = new Map<string, number>();
   const add = (counts: Map<string, number>, owner: ObjectRecord['owner'], count: number): void => {
     if (owner !== null) counts.set(owner.uid, (counts.get(owner.uid) ?? 0) + count);
@@ -38,7 +48,13 @@ export function computeGaps(objects: readonly ObjectRecord[], pods: Iterable<Pod
     .flatMap((object) => {
       const { uid, wantedPods: wanted } = object;
       if (wanted === undefined) return [];
-      return { object, wanted, present: owned.get(uid) ?? 0, unready: unready.get(uid) ?? 0, isRolling: rolling.has(uid) };
+      return {
+        object,
+        wanted,
+        present: owned.get(uid) ?? 0,
+        unready: unready.get(uid) ?? 0,
+        isRolling: rolling.has(uid),
+      };
     })
     .sort((a, b) => b.object.createdMs - a.object.createdMs);
 }

@@ -11,18 +11,30 @@ import { parseAction } from './story/testing/play.ts';
 import { say } from './story/testing/words.ts';
 
 function start(preset: PresetName) {
-  const live = new LiveRun(openCluster, { version: 1, preset, seed: 1, epochMs: 1_767_225_600_000, inputs: [] });
+  const live = new LiveRun(openCluster, {
+    version: 1,
+    preset,
+    seed: 1,
+    epochMs: 1_767_225_600_000,
+    inputs: [],
+  });
   const records = () => [...live.scene.store.records()];
   const act = (action: string, seconds: number): void => {
     live.perform(parseAction(action));
     live.advance(live.nowMs + seconds * 1000);
   };
   live.advance(60_000);
-  act('kubectl create deployment web --image=nginx --replicas=3; kubectl expose deployment web --port=80', 20);
+  act(
+    'kubectl create deployment web --image=nginx --replicas=3; kubectl expose deployment web --port=80',
+    20,
+  );
   return {
     act,
     records,
-    pods: (prefix: string) => records().filter((each): each is PodRecord => each.table === 'pod' && each.name.startsWith(prefix)),
+    pods: (prefix: string) =>
+      records().filter(
+        (each): each is PodRecord => each.table === 'pod' && each.name.startsWith(prefix),
+      ),
     forecast: (id: string) =>
       forecastLoss(records(), live.scene.store.get(id) as Parameters<typeof forecastLoss>[1])
         .map((sentence) => say('en', sentence))
@@ -36,7 +48,9 @@ describe('one master', () => {
   test('a pod with an owner comes back, and a bare one does not', () => {
     act('kubectl run bare --image=nginx', 10);
     const [owned] = pods('web-') as [PodRecord];
-    expect(forecast(owned.id)).toMatch(/ReplicaSet web-\w+ creates a new one\. Without it, Service web keeps 2 of 3 endpoints/);
+    expect(forecast(owned.id)).toMatch(
+      /ReplicaSet web-\w+ creates a new one\. Without it, Service web keeps 2 of 3 endpoints/,
+    );
     expect(forecast(pods('bare')[0]?.id ?? '')).toContain('nobody replaces it');
     act(`kubectl delete pod bare ${owned.name}`, 15);
     expect([pods('web-').length, pods('bare').length]).toEqual([3, 0]);
@@ -62,18 +76,25 @@ describe('one master', () => {
   test('a killed kubelet comes back', () => {
     expect(forecast('process:w2-k8s/kubelet')).toContain('A killed process is restarted soon');
     act('kill w2-k8s/kubelet', 15);
-    expect(records().find(({ id }) => id === 'process:w2-k8s/kubelet')).toMatchObject({ state: 'running', incarnation: 2 });
+    expect(records().find(({ id }) => id === 'process:w2-k8s/kubelet')).toMatchObject({
+      state: 'running',
+      incarnation: 2,
+    });
   });
 
   test('without its kubelet a node turns NotReady within a minute', () => {
     expect(forecast('process:w1-k8s/kubelet')).toContain('NotReady within a minute');
     act('freeze w1-k8s/kubelet', 60);
-    expect(records().find((each): each is NodeRecord => each.id === 'node:w1-k8s')?.ready).toBe('Unknown');
+    expect(records().find((each): each is NodeRecord => each.id === 'node:w1-k8s')?.ready).toBe(
+      'Unknown',
+    );
     expect(forecast('process:w1-k8s/kubelet'), 'it is frozen already').toBe('');
   });
 
   test('every machine outside the cluster has a sentence', () => {
-    const outside = records().filter((each) => each.table === 'machine' && !each.name.endsWith('-k8s'));
+    const outside = records().filter(
+      (each) => each.table === 'machine' && !each.name.endsWith('-k8s'),
+    );
     expect(outside.length).toBeGreaterThan(2);
     for (const { id } of outside) expect(forecast(id)).toMatch(/^Without it, /);
   });
@@ -87,7 +108,8 @@ test('an API server that is cut off is not counted among those that are left', (
 
 test('an API server that refuses every certificate is not drawn as serving', () => {
   const { act, records } = start('default');
-  const refuses = () => records().some((each) => each.table === 'process' && each.refusesCertificates === true);
+  const refuses = () =>
+    records().some((each) => each.table === 'process' && each.refusesCertificates === true);
   act('skew m-k8s 400', 15);
   expect(refuses()).toBe(true);
   act('skew m-k8s 0', 15);
@@ -100,8 +122,12 @@ test('among three masters the forecast counts what is left, and a standby takes 
   const [other, last] = ['m1-k8s', 'm2-k8s', 'm3-k8s'].filter((name) => name !== leader);
   expect(forecast(`process:${other}/kube-scheduler`)).toContain('it is not the leader');
   expect(forecast(`process:${leader}/kube-scheduler`)).toContain('another takes over');
-  expect(forecast(`machine:${leader}`)).toMatch(/etcd keeps its majority: 2 of 3.*keeps 2 of 3 API servers/);
+  expect(forecast(`machine:${leader}`)).toMatch(
+    /etcd keeps its majority: 2 of 3.*keeps 2 of 3 API servers/,
+  );
   act(`off ${leader}`, 25);
   expect([other, last]).toContain(leaderOf(records(), 'kube-scheduler'));
-  expect(forecast(`machine:${other}`)).toMatch(/etcd can store nothing: 1 of 3 left.*keeps 1 of 3 API servers/);
+  expect(forecast(`machine:${other}`)).toMatch(
+    /etcd can store nothing: 1 of 3 left.*keeps 1 of 3 API servers/,
+  );
 });

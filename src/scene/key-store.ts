@@ -1,4 +1,5 @@
-// etcd's contents as they were at every revision, built from the members' trace events: for the key explorer and for whole objects.
+// etcd's contents as they were at every revision, built from the members' trace events: for the key
+// explorer and for whole objects.
 import { ascending } from '#api/meta/order.ts';
 import type { EventId } from '#kernel/host.ts';
 
@@ -33,7 +34,8 @@ export class KeyStore {
     if (versions === undefined) this.keys.set(key, [version]);
     else {
       versions.push(version);
-      const keepsFewer = this.keys.size > largeStore.keys && key.startsWith('/registry/leases/kube-node-lease/');
+      const keepsFewer =
+        this.keys.size > largeStore.keys && key.startsWith('/registry/leases/kube-node-lease/');
       const limit = keepsFewer ? largeStore.maxVersions : maxVersions;
       if (versions.length > limit) versions.splice(1, limit >> 1);
     }
@@ -60,7 +62,10 @@ export class KeyStore {
     return undefined;
   }
 
-  *list(prefix: string, until: { readonly revision?: number; readonly atMs: number }): Generator<KeyEntry, void> {
+  *list(
+    prefix: string,
+    until: { readonly revision?: number; readonly atMs: number },
+  ): Generator<KeyEntry, void> {
     const revision = until.revision ?? Infinity;
     for (const key of [...this.keysUnder(prefix)].sort(ascending)) {
       const entry = entryAt(key, this.versions(key), revision, until.atMs);
@@ -73,7 +78,12 @@ export class KeyStore {
   }
 }
 
-function entryAt(key: string, versions: readonly KeyVersion[], revision: number, atMs: number): KeyEntry | undefined {
+function entryAt(
+  key: string,
+  versions: readonly KeyVersion[],
+  revision: number,
+  atMs: number,
+): KeyEntry | undefined {
   let createRevision = 0;
   let count = 0;
   let found: KeyVersion | undefined;
@@ -88,5 +98,7 @@ function entryAt(key: string, versions: readonly KeyVersion[], revision: number,
     count++;
     found = version;
   }
-  return found === undefined ? undefined : { key, value: found.value, createRevision, modRevision: found.revision, version: count };
+  return found === undefined
+    ? undefined
+    : { key, value: found.value, createRevision, modRevision: found.revision, version: count };
 }

@@ -23,7 +23,10 @@ export interface Moment {
 
 /** A quorum that is gone for less is an election, not a loss. */
 const quorumGraceMs = 3000;
-/** A consequence without a causal chain, such as a timeout, is attributed to the last fault within this time. */
+/**
+ * A consequence without a causal chain, such as a timeout, is attributed to the last fault within
+ * this time.
+ */
 const attributionWindowMs = 600_000;
 const samePodMs = 60_000;
 /** The drops of one policy on one node get one mark in this time. */
@@ -50,7 +53,10 @@ export class Moments {
   private readonly nodes = new Map<string, string>();
   private readonly pods = new Map<string, { status: string; toldMs: number; failing: boolean }>();
   private readonly ready = new Map<string, number>();
-  private readonly traffic = new Map<string, { failing: boolean; sinceMs: number; goodSeconds: number }>();
+  private readonly traffic = new Map<
+    string,
+    { failing: boolean; sinceMs: number; goodSeconds: number }
+  >();
   private readonly dropsToldMs = new Map<string, number>();
   private readonly holders = new Map<string, string>();
 
@@ -68,8 +74,20 @@ export class Moments {
     return fresh;
   }
 
-  private add(event: TraceEvent, lane: Moment['lane'], level: Moment['level'], text: Sentence): void {
-    const moment: Moment = { id: event.id, atMs: event.atMs, lane, sentence: text, because: this.becauseOf(event, lane), level };
+  private add(
+    event: TraceEvent,
+    lane: Moment['lane'],
+    level: Moment['level'],
+    text: Sentence,
+  ): void {
+    const moment: Moment = {
+      id: event.id,
+      atMs: event.atMs,
+      lane,
+      sentence: text,
+      because: this.becauseOf(event, lane),
+      level,
+    };
     this.trace.keep(event);
     this.all.push(moment);
     this.fresh.push(moment);
@@ -80,8 +98,10 @@ export class Moments {
     const root = this.trace.root(event.id);
     if (root === event.id) return 0;
     const trouble = this.lastTrouble;
-    const recent = trouble !== undefined && event.atMs - trouble.atMs < attributionWindowMs ? trouble.id : 0;
-    // Attribute changes of leadership, quorum and node health to the recent fault, not to the task that noticed them.
+    const recent =
+      trouble !== undefined && event.atMs - trouble.atMs < attributionWindowMs ? trouble.id : 0;
+    // Attribute changes of leadership, quorum and node health to the recent fault, not to the task
+    // that noticed them.
     if (recent !== 0 && lane !== 'pod') return recent === event.id ? 0 : recent;
     if (root !== 0) return root;
     return recent === event.id ? 0 : recent;
@@ -131,14 +151,20 @@ export class Moments {
         break;
       }
       case 'lease.lost':
-        this.add(event, 'leadership', 'bad', sentence('moment.lease-lost', { lease: data.lease, holder: event.machine }));
+        this.add(
+          event,
+          'leadership',
+          'bad',
+          sentence('moment.lease-lost', { lease: data.lease, holder: event.machine }),
+        );
         break;
       case 'apiserver.ready':
         this.server(event, place, data.ready);
         break;
       case 'kubelet.status':
         for (const container of data.containers)
-          if (container.name === 'kube-apiserver') this.server(event, `${event.machine}/kube-apiserver`, container.ready);
+          if (container.name === 'kube-apiserver')
+            this.server(event, `${event.machine}/kube-apiserver`, container.ready);
         break;
       case 'process.exited':
         this.gone(event, (each) => each === place);
@@ -150,7 +176,12 @@ export class Moments {
         this.add(event, 'node', 'bad', sentence('moment.node-silent', { node: data.node }));
         break;
       case 'autoscaler.scale-up':
-        this.add(event, 'node', 'info', sentence('moment.scale-up', { from: data.from, to: data.to }));
+        this.add(
+          event,
+          'node',
+          'info',
+          sentence('moment.scale-up', { from: data.from, to: data.to }),
+        );
         break;
       case 'net.dropped': {
         const policies = data.policies.join(', ');
@@ -161,7 +192,12 @@ export class Moments {
           event,
           'pod',
           'bad',
-          sentence('moment.dropped', { node: event.machine, source: data.source, target: data.target, policies }),
+          sentence('moment.dropped', {
+            node: event.machine,
+            source: data.source,
+            target: data.target,
+            policies,
+          }),
         );
         break;
       }
@@ -171,9 +207,21 @@ export class Moments {
       default:
         break;
     }
-    if (this.leaderless !== undefined && !this.leaderless.told && event.atMs - this.leaderless.sinceMs > quorumGraceMs) {
+    if (
+      this.leaderless !== undefined &&
+      !this.leaderless.told &&
+      event.atMs - this.leaderless.sinceMs > quorumGraceMs
+    ) {
       this.leaderless.told = true;
-      this.add(event, 'quorum', 'bad', sentence('moment.quorum-lost', { members: this.members.size, sinceMs: this.leaderless.sinceMs }));
+      this.add(
+        event,
+        'quorum',
+        'bad',
+        sentence('moment.quorum-lost', {
+          members: this.members.size,
+          sinceMs: this.leaderless.sinceMs,
+        }),
+      );
     }
   }
 
@@ -189,7 +237,8 @@ export class Moments {
     for (const member of this.members.values()) leads ||= member.leads;
     if (leads) {
       this.everLed = true;
-      if (this.leaderless?.told === true) this.add(event, 'quorum', 'good', sentence('moment.quorum-regained', { member: name }));
+      if (this.leaderless?.told === true)
+        this.add(event, 'quorum', 'good', sentence('moment.quorum-regained', { member: name }));
       this.leaderless = undefined;
     } else if (this.everLed) this.leaderless ??= { sinceMs: event.atMs, told: false };
   }
@@ -203,7 +252,13 @@ export class Moments {
     if (up && this.apiSinceMs === undefined) this.apiSinceMs = event.atMs;
     // A server that has just started is probed before it has read everything: that is no failure.
     if (!up && event.atMs - (this.apiSinceMs ?? event.atMs) < startingMs) return;
-    if (up) this.add(event, 'api', this.apiFailed ? 'good' : 'info', sentence('moment.api-available', { machine: event.machine }));
+    if (up)
+      this.add(
+        event,
+        'api',
+        this.apiFailed ? 'good' : 'info',
+        sentence('moment.api-available', { machine: event.machine }),
+      );
     else this.add(event, 'api', 'bad', sentence('moment.api-unavailable', {}));
     this.apiFailed = !up;
   }
@@ -214,21 +269,36 @@ export class Moments {
         member.leads = false;
         this.judgeQuorum(event, name);
       }
-    for (const place of [...this.readyServers]) if (matches(place)) this.server(event, place, false);
+    for (const place of [...this.readyServers])
+      if (matches(place)) this.server(event, place, false);
   }
 
   private second(
     event: TraceEvent,
-    data: { readonly name: string; readonly target: string; readonly ok: number; readonly failed: number },
+    data: {
+      readonly name: string;
+      readonly target: string;
+      readonly ok: number;
+      readonly failed: number;
+    },
   ): void {
     let state = this.traffic.get(data.name);
-    if (state === undefined) this.traffic.set(data.name, (state = { failing: false, sinceMs: event.atMs, goodSeconds: 0 }));
+    if (state === undefined)
+      this.traffic.set(
+        data.name,
+        (state = { failing: false, sinceMs: event.atMs, goodSeconds: 0 }),
+      );
     if (data.failed > 0) {
       state.goodSeconds = 0;
       if (!state.failing) {
         state.failing = true;
         state.sinceMs = event.atMs;
-        this.add(event, 'traffic', 'bad', sentence('moment.traffic-failing', { name: data.name, target: data.target }));
+        this.add(
+          event,
+          'traffic',
+          'bad',
+          sentence('moment.traffic-failing', { name: data.name, target: data.target }),
+        );
       }
     } else if (state.failing && data.ok > 0 && ++state.goodSeconds >= 3) {
       state.failing = false;
@@ -249,10 +319,16 @@ export class Moments {
     switch (parts.resource) {
       case 'nodes':
         this.node(event, parts.name, after as Node | null);
-        if (before !== null && after !== null) this.pressure(event, parts.name, after as Node, before as Node);
+        if (before !== null && after !== null)
+          this.pressure(event, parts.name, after as Node, before as Node);
         break;
       case 'pods':
-        this.podChanged(event, `${parts.namespace}/${parts.name}`, after as Pod | null, before as Pod | null);
+        this.podChanged(
+          event,
+          `${parts.namespace}/${parts.name}`,
+          after as Pod | null,
+          before as Pod | null,
+        );
         break;
       case 'deployments':
       case 'statefulsets': {
@@ -266,7 +342,12 @@ export class Moments {
         const was = this.ready.get(name);
         const now = whole ? (spec?.replicas ?? 1) : -1;
         if (now >= 0 && was !== now && (was !== undefined || now > 0))
-          this.add(event, 'pod', 'good', sentence('moment.workload-ready', { kind: after.kind ?? '', name, ready: now }));
+          this.add(
+            event,
+            'pod',
+            'good',
+            sentence('moment.workload-ready', { kind: after.kind ?? '', name, ready: now }),
+          );
         this.ready.set(name, now);
         break;
       }
@@ -281,15 +362,24 @@ export class Moments {
     if (node === null) this.nodes.delete(name);
     if (ready === undefined || ready === before) return;
     this.nodes.set(name, ready);
-    if (ready === 'True') this.add(event, 'node', before === undefined ? 'info' : 'good', sentence('moment.node-ready', { node: name }));
-    else if (before === 'True') this.add(event, 'node', 'bad', sentence('moment.node-not-ready', { node: name }));
+    if (ready === 'True')
+      this.add(
+        event,
+        'node',
+        before === undefined ? 'info' : 'good',
+        sentence('moment.node-ready', { node: name }),
+      );
+    else if (before === 'True')
+      this.add(event, 'node', 'bad', sentence('moment.node-not-ready', { node: name }));
   }
 
   private pressure(event: TraceEvent, node: string, after: Node, before: Node): void {
     const [now, was] = [pressureOf(after), pressureOf(before)];
     if (now === was) return;
-    if (now !== undefined) this.add(event, 'node', 'bad', sentence('moment.node-pressure', { node, pressure: now }));
-    else if (was !== undefined) this.add(event, 'node', 'good', sentence('moment.node-relieved', { node, pressure: was }));
+    if (now !== undefined)
+      this.add(event, 'node', 'bad', sentence('moment.node-pressure', { node, pressure: now }));
+    else if (was !== undefined)
+      this.add(event, 'node', 'good', sentence('moment.node-relieved', { node, pressure: was }));
   }
 
   private podChanged(event: TraceEvent, name: string, pod: Pod | null, before: Pod | null): void {
@@ -297,9 +387,13 @@ export class Moments {
       this.pods.delete(name);
       return;
     }
-    if (pod.metadata?.deletionTimestamp !== undefined && before?.metadata?.deletionTimestamp === undefined) {
+    if (
+      pod.metadata?.deletionTimestamp !== undefined &&
+      before?.metadata?.deletionTimestamp === undefined
+    ) {
       const taint = pod.status?.conditions?.find(
-        (condition) => condition.type === 'DisruptionTarget' && condition.reason === 'DeletionByTaintManager',
+        (condition) =>
+          condition.type === 'DisruptionTarget' && condition.reason === 'DeletionByTaintManager',
       );
       const node = pod.spec?.nodeName ?? '';
       if (taint !== undefined && this.once(`evicted ${node}`, event.atMs))
@@ -308,17 +402,23 @@ export class Moments {
     const status = podStatusText(pod);
     const failing =
       pod.metadata?.deletionTimestamp === undefined &&
-      /Error|BackOff|OOM|Failed|Evicted|CreateContainer|Invalid|ErrImage|DeadlineExceeded/.test(status);
+      /Error|BackOff|OOM|Failed|Evicted|CreateContainer|Invalid|ErrImage|DeadlineExceeded/.test(
+        status,
+      );
     const known = this.pods.get(name);
     if (known === undefined && !failing) return;
     const state = known ?? { status: '', toldMs: -Infinity, failing: false };
     // A node under pressure can refuse dozens of pods in a row. One mark stands for them.
-    const isNews = (): boolean => status !== 'Evicted' || this.once(`refused ${pod.spec?.nodeName ?? ''}`, event.atMs);
+    const isNews = (): boolean =>
+      status !== 'Evicted' || this.once(`refused ${pod.spec?.nodeName ?? ''}`, event.atMs);
     if (failing && !state.failing && event.atMs - state.toldMs > samePodMs && isNews()) {
       this.add(event, 'pod', 'bad', sentence('moment.pod-failing', { pod: name, status }));
       state.toldMs = event.atMs;
     }
-    const ready = pod.status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True') === true;
+    const ready =
+      pod.status?.conditions?.some(
+        (condition) => condition.type === 'Ready' && condition.status === 'True',
+      ) === true;
     if (failing) state.failing = true;
     else if (state.failing && ready) {
       state.failing = false;

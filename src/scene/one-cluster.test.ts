@@ -1,17 +1,31 @@
-// What the page says of one running cluster: a pod from inside, an edit that is not applied yet, and why a thing is as it is.
+// What the page says of one running cluster: a pod from inside, an edit that is not applied yet,
+// and why a thing is as it is.
 import { describe, expect, it } from 'vitest';
 import type { ApiObject } from '#api/meta/object.ts';
 import { Workbench } from './apps/testing/workbench.ts';
 import { reasonFor } from './reason.ts';
 import { say } from './story/testing/words.ts';
 
-const object = (kind: string, name: string, rest: object, apiVersion = 'v1') => ({ apiVersion, kind, metadata: { name }, ...rest });
+const object = (kind: string, name: string, rest: object, apiVersion = 'v1') => ({
+  apiVersion,
+  kind,
+  metadata: { name },
+  ...rest,
+});
 const pod = (name: string, container: object, spec: object = {}) =>
-  object('Pod', name, { spec: { containers: [{ name: 'main', image: 'busybox', ...container }], ...spec } });
+  object('Pod', name, {
+    spec: { containers: [{ name: 'main', image: 'busybox', ...container }], ...spec },
+  });
 function web({ name = 'web', replicas = 2, ...changes }: Record<string, unknown> = {}) {
   const labels = { app: name };
-  const containers = [{ name: 'web', image: 'nginx:1.27', resources: { requests: { cpu: '0.1' } }, ...changes }];
-  const spec = { replicas, selector: { matchLabels: labels }, template: { metadata: { labels }, spec: { containers } } };
+  const containers = [
+    { name: 'web', image: 'nginx:1.27', resources: { requests: { cpu: '0.1' } }, ...changes },
+  ];
+  const spec = {
+    replicas,
+    selector: { matchLabels: labels },
+    template: { metadata: { labels }, spec: { containers } },
+  };
   return object('Deployment', String(name), { spec }, 'apps/v1');
 }
 const settings = object('ConfigMap', 'settings', { data: { mode: 'fast' } });
@@ -31,7 +45,12 @@ const shop = pod(
   },
   {
     initContainers: [
-      { name: 'prepare', image: 'busybox', command: ['sleep', '3'], envFrom: [{ configMapRef: { name: 'settings' } }] },
+      {
+        name: 'prepare',
+        image: 'busybox',
+        command: ['sleep', '3'],
+        envFrom: [{ configMapRef: { name: 'settings' } }],
+      },
       { name: 'helper', image: 'busybox', command: ['sleep', '3600'], restartPolicy: 'Always' },
     ],
     tolerations: [{ key: 'spot', operator: 'Exists' }],
@@ -49,17 +68,34 @@ const troubled = [
 ];
 
 const bench = new Workbench();
-bench.apply([settings, secret('old'), web(), shop, ...troubled].map((each) => JSON.stringify(each)).join('\n---\n'));
+bench.apply(
+  [settings, secret('old'), web(), shop, ...troubled]
+    .map((each) => JSON.stringify(each))
+    .join('\n---\n'),
+);
 bench.wait(45);
 
 describe('a pod from inside', () => {
-  const inside = (name: string) => bench.apps({ pod: `Pod/default/${name}` }).interior?.containers ?? [];
+  const inside = (name: string) =>
+    bench.apps({ pod: `Pod/default/${name}` }).interior?.containers ?? [];
 
   it('lists the containers in the order in which they start', () => {
     expect(inside('shop')).toMatchObject([
-      { name: 'prepare', role: 'init', state: 'done', reason: 'Completed', end: { exitCode: 0, ranMs: 3000 } },
+      {
+        name: 'prepare',
+        role: 'init',
+        state: 'done',
+        reason: 'Completed',
+        end: { exitCode: 0, ranMs: 3000 },
+      },
       { name: 'helper', role: 'sidecar', state: 'ready', end: undefined },
-      { name: 'main', role: 'main', state: 'ready', requests: { cpuMilli: 100 }, limits: { cpuMilli: 0, memoryBytes: 64 * 2 ** 20 } },
+      {
+        name: 'main',
+        role: 'main',
+        state: 'ready',
+        requests: { cpuMilli: 100 },
+        limits: { cpuMilli: 0, memoryBytes: 64 * 2 ** 20 },
+      },
     ]);
   });
 
@@ -96,7 +132,11 @@ describe('an edit that is not applied yet', () => {
   const planned = (...plan: object[]) =>
     bench
       .apps({ plan: plan as ApiObject[] })
-      .spaces.flatMap(({ nodes, unused }) => [...unused, ...nodes, ...nodes.flatMap((node) => (node.shape === 'card' ? node.chips : []))])
+      .spaces.flatMap(({ nodes, unused }) => [
+        ...unused,
+        ...nodes,
+        ...nodes.flatMap((node) => (node.shape === 'card' ? node.chips : [])),
+      ])
       .filter((each) => each.planned !== undefined);
   const twoPods = [{ mark: 'ready' }, { mark: 'ready' }];
 
@@ -105,15 +145,20 @@ describe('an edit that is not applied yet', () => {
   });
 
   it('marks nothing if a quantity is only spelt differently', () => {
-    for (const cpu of ['100m', 0.1, '0.10']) expect(planned(web({ resources: { requests: { cpu } } })), String(cpu)).toEqual([]);
+    for (const cpu of ['100m', 0.1, '0.10'])
+      expect(planned(web({ resources: { requests: { cpu } } })), String(cpu)).toEqual([]);
   });
 
   it('draws a new Deployment with the pods that it would get', () => {
-    expect(planned(web({ name: 'api' }))).toMatchObject([{ name: 'api', planned: 'new', sets: [{ pods: [], planned: 2 }] }]);
+    expect(planned(web({ name: 'api' }))).toMatchObject([
+      { name: 'api', planned: 'new', sets: [{ pods: [], planned: 2 }] },
+    ]);
   });
 
   it('adds replicas to the ReplicaSet that is there', () => {
-    expect(planned(web({ replicas: 5 }))).toMatchObject([{ planned: 'changed', sets: [{ pods: twoPods, planned: 3 }] }]);
+    expect(planned(web({ replicas: 5 }))).toMatchObject([
+      { planned: 'changed', sets: [{ pods: twoPods, planned: 3 }] },
+    ]);
   });
 
   it('draws a second ReplicaSet for another image, or for a field that is taken out of the template', () => {
@@ -122,12 +167,16 @@ describe('an edit that is not applied yet', () => {
       { age: 'new', image: 'nginx:1.28', planned: 2 },
     ];
     expect(planned(web({ image: 'nginx:1.28' }))).toMatchObject([{ places: 4, sets }]);
-    expect(planned(web({ resources: undefined }))).toMatchObject([{ sets: [{ age: 'old' }, { age: 'new' }] }]);
+    expect(planned(web({ resources: undefined }))).toMatchObject([
+      { sets: [{ age: 'old' }, { age: 'new' }] },
+    ]);
   });
 
   it('marks a Secret with another text, and a ConfigMap that loses all its data', () => {
     expect(planned(secret('new'))).toMatchObject([{ name: 'login', planned: 'changed' }]);
-    expect(planned(object('ConfigMap', 'settings', {}))).toMatchObject([{ name: 'settings', planned: 'changed' }]);
+    expect(planned(object('ConfigMap', 'settings', {}))).toMatchObject([
+      { name: 'settings', planned: 'changed' },
+    ]);
   });
 });
 

@@ -1,4 +1,5 @@
-// The short answer to "why is it like this?": one sentence from the present records. why.ts has the chain of events behind it.
+// The short answer to "why is it like this?": one sentence from the present records. why.ts has the
+// chain of events behind it.
 import type { MachineRecord, NodeRecord, PodRecord, ProcessRecord } from './records.ts';
 import type { Sentence } from './sentences.ts';
 
@@ -10,7 +11,10 @@ export interface Tables {
   readonly processes: ReadonlyMap<string, ProcessRecord>;
 }
 
-const reason = (key: string, params: Sentence['params'] = {}): Sentence => ({ key: `reason.${key}`, params });
+const reason = (key: string, params: Sentence['params'] = {}): Sentence => ({
+  key: `reason.${key}`,
+  params,
+});
 
 /** Why the record `id` is in its present state. The key is one of `story.json`. */
 export function reasonFor({ machines, nodes, pods, processes }: Tables, id: string): Sentence {
@@ -30,25 +34,40 @@ export function reasonFor({ machines, nodes, pods, processes }: Tables, id: stri
 }
 
 function reasonForPod(pod: PodRecord, node: NodeRecord | undefined): Sentence {
-  if (node?.ready === 'Unknown') return reason(pod.mark === 'terminating' ? 'pod-unconfirmed' : 'pod-silent', { node: pod.node });
+  if (node?.ready === 'Unknown')
+    return reason(pod.mark === 'terminating' ? 'pod-unconfirmed' : 'pod-silent', {
+      node: pod.node,
+    });
   if (pod.node === '') return reason('pod-unscheduled');
   if (pod.status === 'Evicted') return reason('pod-evicted', { node: pod.node });
   const unpulled = pod.containers.find((container) => container.reason.includes('Image'));
-  if (pod.mark === 'failing' && unpulled !== undefined) return reason('pod-image', { image: unpulled.image });
+  if (pod.mark === 'failing' && unpulled !== undefined)
+    return reason('pod-image', { image: unpulled.image });
   if (pod.mark === 'ready' && pod.isStatic) return reason('pod-static', { node: pod.node });
   if (pod.mark === 'ready' && pod.owner !== null)
     return reason('pod-owned', { kind: pod.owner.kind, name: pod.owner.name, node: pod.node });
-  return reason(`pod-${pod.mark === 'pending' ? 'creating' : pod.mark}`, { node: pod.node, status: pod.status });
+  return reason(`pod-${pod.mark === 'pending' ? 'creating' : pod.mark}`, {
+    node: pod.node,
+    status: pod.status,
+  });
 }
 
 const dayMs = 86_400_000;
 
-function reasonForProcess(process: ProcessRecord, { skewMs = 0 }: MachineRecord, all: Tables['processes']): Sentence {
+function reasonForProcess(
+  process: ProcessRecord,
+  { skewMs = 0 }: MachineRecord,
+  all: Tables['processes'],
+): Sentence {
   const { program, state, ready, raft, lease, standby, pod } = process;
   if (state !== 'running') return reason(state === 'frozen' ? 'frozen' : 'exited');
   if (program === 'kube-apiserver' && !ready) return reason('no-store');
-  if (program === 'kube-apiserver' && skewMs > dayMs) return reason('clock-ahead', { days: Math.round(skewMs / dayMs) });
-  if (raft !== null && [...all.values()].some((other) => other.name === 'etcd' && other !== process)) {
+  if (program === 'kube-apiserver' && skewMs > dayMs)
+    return reason('clock-ahead', { days: Math.round(skewMs / dayMs) });
+  if (
+    raft !== null &&
+    [...all.values()].some((other) => other.name === 'etcd' && other !== process)
+  ) {
     if (raft.role === 'leader') return reason('elected');
     return raft.leader === '' ? reason('leaderless') : reason('follows', { node: raft.leader });
   }

@@ -1,4 +1,5 @@
-// The scene's data: flat records by id, in tables. Folds write them from traced events only; the page reads them and nothing else.
+// The scene's data: flat records by id, in tables. Folds write them from traced events only; the
+// page reads them and nothing else.
 import type { FaultRule } from '#kernel/world.ts';
 import type { TrafficClass } from '#kernel/host.ts';
 
@@ -8,7 +9,15 @@ export interface MachineRecord {
   readonly id: string;
   readonly name: string;
   /** The role decides the machine's position. */
-  readonly role: 'client' | 'load-balancer' | 'master' | 'etcd' | 'worker' | 'registry' | 'traffic' | 'cloud';
+  readonly role:
+    | 'client'
+    | 'load-balancer'
+    | 'master'
+    | 'etcd'
+    | 'worker'
+    | 'registry'
+    | 'traffic'
+    | 'cloud';
   readonly address: string;
   readonly zone: string;
   readonly on: boolean;
@@ -16,7 +25,10 @@ export interface MachineRecord {
   readonly slot: number;
   /** How far its clock is ahead. Absent: it is right. */
   readonly skewMs?: number;
-  /** The last packet that its filter dropped: the NetworkPolicies (`namespace/name`) that forbade it, and the second in which it fell. */
+  /**
+   * The last packet that its filter dropped: the NetworkPolicies (`namespace/name`) that forbade
+   * it, and the second in which it fell.
+   */
   readonly dropped?: { readonly policies: readonly string[]; readonly atMs: number };
   /** The cloud provider that runs this machine and hides it from its customers. */
   readonly provider?: string;
@@ -36,7 +48,10 @@ export interface ProcessRecord {
   readonly exitCode: number | null;
   /** Whether the process is ready, by its probe or first success. */
   readonly ready: boolean;
-  /** Lease it holds, e.g. `kube-system/kube-scheduler`; '' when none. `standby` for one that waits for it. */
+  /**
+   * Lease it holds, e.g. `kube-system/kube-scheduler`; '' when none. `standby` for one that waits
+   * for it.
+   */
   readonly lease: string;
   readonly standby: boolean;
   /** An API server that has accepted no certificate for some seconds, and has refused some. */
@@ -65,9 +80,22 @@ export interface NodeRecord {
   readonly pressure?: 'DiskPressure' | 'MemoryPressure';
   readonly unschedulable: boolean;
   readonly taints: readonly string[];
-  readonly conditions: readonly { readonly type: string; readonly status: string; readonly reason: string; readonly message: string }[];
-  readonly capacity: { readonly cpuMilli: number; readonly memoryBytes: number; readonly pods: number };
-  readonly requested: { readonly cpuMilli: number; readonly memoryBytes: number; readonly pods: number };
+  readonly conditions: readonly {
+    readonly type: string;
+    readonly status: string;
+    readonly reason: string;
+    readonly message: string;
+  }[];
+  readonly capacity: {
+    readonly cpuMilli: number;
+    readonly memoryBytes: number;
+    readonly pods: number;
+  };
+  readonly requested: {
+    readonly cpuMilli: number;
+    readonly memoryBytes: number;
+    readonly pods: number;
+  };
   readonly used: { readonly cpuMilli: number; readonly memoryBytes: number };
 }
 
@@ -82,20 +110,31 @@ export interface PodRecord {
   readonly node: string;
   readonly ip: string;
   readonly phase: 'Pending' | 'Running' | 'Succeeded' | 'Failed' | 'Unknown';
-  /** The STATUS column of `kubectl get pods`, but `Evicted` also where kubectl prints how the evicted container ended. */
+  /**
+   * The STATUS column of `kubectl get pods`, but `Evicted` also where kubectl prints how the
+   * evicted container ended.
+   */
   readonly status: string;
   readonly mark: 'pending' | 'creating' | 'running' | 'ready' | 'failing' | 'terminating' | 'done';
   readonly readyContainers: number;
   readonly totalContainers: number;
   readonly restarts: number;
-  readonly containers: readonly { readonly name: string; readonly image: string; readonly state: string; readonly reason: string }[];
+  readonly containers: readonly {
+    readonly name: string;
+    readonly image: string;
+    readonly state: string;
+    readonly reason: string;
+  }[];
   readonly owner: { readonly kind: string; readonly name: string; readonly uid: string } | null;
   readonly labels: Readonly<Record<string, string>>;
   readonly isStatic: boolean;
   readonly createdMs: number;
 }
 
-/** Any other API object, thin: enough for lists, owner trees and relations. The whole object is asked for by Query. */
+/**
+ * Any other API object, thin: enough for lists, owner trees and relations. The whole object is
+ * asked for by Query.
+ */
 export interface ObjectRecord {
   readonly table: 'object';
   /** `object:<group>/<resource>/<namespace>/<name>` */
@@ -118,7 +157,10 @@ export interface ObjectRecord {
 
 export interface WireRecord {
   readonly table: 'wire';
-  /** `wire:<from machine>/<process>><to machine>/<process>` : all open connections between two processes together */
+  /**
+   * `wire:<from machine>/<process>><to machine>/<process>` : all open connections between two
+   * processes together
+   */
   readonly id: string;
   readonly from: { readonly machine: string; readonly process: string };
   readonly to: { readonly machine: string; readonly process: string };
@@ -145,10 +187,23 @@ export interface TrafficRecord {
   readonly target: string;
   readonly ratePerSecond: number;
   /** One entry per virtual second of the last two minutes. */
-  readonly seconds: readonly { readonly atMs: number; readonly ok: number; readonly failed: number; readonly meanMs: number }[];
+  readonly seconds: readonly {
+    readonly atMs: number;
+    readonly ok: number;
+    readonly failed: number;
+    readonly meanMs: number;
+  }[];
 }
 
-export type SceneRecord = MachineRecord | ProcessRecord | NodeRecord | PodRecord | ObjectRecord | WireRecord | FaultRecord | TrafficRecord;
+export type SceneRecord =
+  | MachineRecord
+  | ProcessRecord
+  | NodeRecord
+  | PodRecord
+  | ObjectRecord
+  | WireRecord
+  | FaultRecord
+  | TrafficRecord;
 
 /** How the shown scene changes. `updated` holds the new values. */
 export interface SceneDiff {

@@ -5,7 +5,13 @@ import type { FaultRecord, SceneRecord } from './records.ts';
 import { SceneStore } from './scene-store.ts';
 
 function record(name: string, sinceMs: number): FaultRecord {
-  return { table: 'fault', id: `fault:${name}`, name, rule: { kind: 'cut', from: [name], to: ['*'] }, sinceMs };
+  return {
+    table: 'fault',
+    id: `fault:${name}`,
+    name,
+    rule: { kind: 'cut', from: [name], to: ['*'] },
+    sinceMs,
+  };
 }
 
 type Step = { readonly name: string; readonly value: number | undefined; readonly afterMs: number };
@@ -19,7 +25,10 @@ const steps = fc.array(
 );
 
 /** Every moment's scene, kept whole: the slow, obvious second version. */
-function play(store: SceneStore, list: readonly Step[]): { readonly atMs: number; readonly scene: string }[] {
+function play(
+  store: SceneStore,
+  list: readonly Step[],
+): { readonly atMs: number; readonly scene: string }[] {
   const whole = new Map<string, SceneRecord>();
   const moments: { atMs: number; scene: string }[] = [{ atMs: 0, scene: text(whole.values()) }];
   let nowMs = 0;
@@ -77,7 +86,10 @@ describe('the scene store', () => {
           if (atMs < store.oldestMs) continue;
           applyDiff(page, store.moveTo(atMs));
           const first = moments.findLastIndex((earlier) => earlier.atMs <= atMs - 1000);
-          const recent = [...(first < 0 ? [''] : []), ...moments.slice(Math.max(0, first), at + 1).map(({ scene }) => scene)];
+          const recent = [
+            ...(first < 0 ? [''] : []),
+            ...moments.slice(Math.max(0, first), at + 1).map(({ scene }) => scene),
+          ];
           expect(recent).toContain(text(page.values()));
           const before = store.recordsBefore(atMs);
           if (before !== undefined) expect(text(before)).toBe(moments[at - 1]?.scene ?? '');
@@ -104,12 +116,21 @@ describe('the scene store', () => {
       ['fault:b', { before: record('b', 1), after: record('b', 2) }],
       ['fault:c', { before: record('c', 1), after: undefined }],
     ]);
-    const page = new Map<string, SceneRecord>([record('b', 1), record('c', 1)].map((each) => [each.id, each]));
+    const page = new Map<string, SceneRecord>(
+      [record('b', 1), record('c', 1)].map((each) => [each.id, each]),
+    );
     const before = text(page.values());
     const diff = toDiff(changes);
     applyDiff(page, diff);
     expect(text(page.values())).toBe(text([record('a', 1), record('b', 2)]));
-    applyDiff(page, toDiff(new Map([...changes].map(([id, change]) => [id, { before: change.after, after: change.before }]))));
+    applyDiff(
+      page,
+      toDiff(
+        new Map(
+          [...changes].map(([id, change]) => [id, { before: change.after, after: change.before }]),
+        ),
+      ),
+    );
     expect(text(page.values())).toBe(before);
   });
 });

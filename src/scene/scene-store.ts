@@ -1,5 +1,5 @@
-// The records at the end of the run, with the log of changes from which any earlier moment is rebuilt. `moveTo` changes the shown moment
-// and returns the diff.
+// The records at the end of the run, with the log of changes from which any earlier moment is
+// rebuilt. `moveTo` changes the shown moment and returns the diff.
 import type { EventId } from '#kernel/host.ts';
 import { assert } from '#kernel/assert.ts';
 import { sameData, squash, toDiff, type Change, type Changes } from './diff.ts';
@@ -64,7 +64,13 @@ export class SceneStore {
     this.live.delete(id);
   }
 
-  private change(id: string, before: SceneRecord | undefined, after: SceneRecord | undefined, atMs: number, event: EventId): void {
+  private change(
+    id: string,
+    before: SceneRecord | undefined,
+    after: SceneRecord | undefined,
+    atMs: number,
+    event: EventId,
+  ): void {
     assert(atMs >= this.pendingMs, 'a record changes in the past');
     if (atMs !== this.pendingMs) this.close();
     this.pendingMs = atMs;
@@ -72,7 +78,10 @@ export class SceneStore {
     this.pending.set(id, { before: known === undefined ? before : known.before, after });
     if (event === 0) return;
     const origin = this.provenance.get(id);
-    this.provenance.set(id, { created: before === undefined ? event : (origin?.created ?? event), latest: event });
+    this.provenance.set(id, {
+      created: before === undefined ? event : (origin?.created ?? event),
+      latest: event,
+    });
   }
 
   /** A record's provenance, also after its removal. */
@@ -87,22 +96,34 @@ export class SceneStore {
     if (this.entries.length > this.limit) this.coarsen();
   }
 
-  /** Merges the older half of the log into whole seconds. If that does not halve it, the oldest of them become one entry. */
+  /**
+   * Merges the older half of the log into whole seconds. If that does not halve it, the oldest of
+   * them become one entry.
+   */
   private coarsen(): void {
     const half = this.limit >> 1;
     const count = this.entries.length;
     this.coarseUntilMs = (this.entries[half - 1] as Entry).atMs;
-    this.merge(half, (a, b) => a > this.droppedUntilMs && Math.floor(a / grainMs) === Math.floor(b / grainMs));
+    this.merge(
+      half,
+      (a, b) => a > this.droppedUntilMs && Math.floor(a / grainMs) === Math.floor(b / grainMs),
+    );
     const excess = (half >> 1) - (count - this.entries.length);
     if (excess <= 0) return;
     this.droppedUntilMs = (this.entries[excess] as Entry).atMs;
     this.merge(excess + 1, () => true);
-    const known = new Set([...this.live.keys(), ...this.entries.flatMap(({ changes }) => [...changes.keys()])]);
+    const known = new Set([
+      ...this.live.keys(),
+      ...this.entries.flatMap(({ changes }) => [...changes.keys()]),
+    ]);
     for (const id of this.provenance.keys()) if (!known.has(id)) this.provenance.delete(id);
   }
 
   /** Merges neighbours among the first `count` entries, but never across the shown moment. */
-  private merge(count: number, belongTogether: (earlierMs: number, laterMs: number) => boolean): void {
+  private merge(
+    count: number,
+    belongTogether: (earlierMs: number, laterMs: number) => boolean,
+  ): void {
     const merged: { readonly atMs: number; readonly changes: Map<string, Change> }[] = [];
     let shownEntries = this.shownEntries;
     for (const [at, { atMs, changes }] of this.entries.slice(0, count).entries()) {
@@ -121,16 +142,22 @@ export class SceneStore {
     return this.droppedUntilMs;
   }
 
-  /** The records as they were just before `atMs`; undefined if the log no longer knows that exactly. */
+  /**
+   * The records as they were just before `atMs`; undefined if the log no longer knows that exactly.
+   */
   recordsBefore(atMs: number): readonly SceneRecord[] | undefined {
     if (atMs <= this.coarseUntilMs) return undefined;
     const records = new Map<string, SceneRecord | undefined>(this.live);
     const later = this.history().filter((entry) => entry.atMs >= atMs);
-    for (const { changes } of later.reverse()) for (const [id, { before }] of changes) records.set(id, before);
+    for (const { changes } of later.reverse())
+      for (const [id, { before }] of changes) records.set(id, before);
     return [...records.values()].filter((record) => record !== undefined);
   }
 
-  /** Every change so far, oldest first. In a very long run the older times are coarse or gone: see `coarsen`. */
+  /**
+   * Every change so far, oldest first. In a very long run the older times are coarse or gone: see
+   * `coarsen`.
+   */
   history(): readonly Entry[] {
     return [...this.entries, { atMs: this.pendingMs, changes: this.pending }];
   }
@@ -145,7 +172,10 @@ export class SceneStore {
     return [...this.shown.values()];
   }
 
-  /** Shows the scene as it was once everything up to and including `atMs` had happened; returns the diff. */
+  /**
+   * Shows the scene as it was once everything up to and including `atMs` had happened; returns the
+   * diff.
+   */
   moveTo(atMs: number): SceneDiff {
     this.close();
     return this.show(this.countUpTo(atMs));

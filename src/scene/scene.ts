@@ -1,4 +1,5 @@
-// The scene of one run. It receives every trace event and maintains the records, moments, flows and stories.
+// The scene of one run. It receives every trace event and maintains the records, moments, flows and
+// stories.
 import { memoize } from '#api/meta/memoize.ts';
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
@@ -10,7 +11,14 @@ import { FoldContext } from './fold.ts';
 import { foldCloud } from './folds/cloud.ts';
 import { StoreFold } from './folds/etcd.ts';
 import { foldKernel, newProcess, WireFold } from './folds/kernel.ts';
-import { foldApiserver, foldContainerd, foldEtcd, foldKubelet, foldLease, foldTraffic } from './folds/processes.ts';
+import {
+  foldApiserver,
+  foldContainerd,
+  foldEtcd,
+  foldKubelet,
+  foldLease,
+  foldTraffic,
+} from './folds/processes.ts';
 import { Flow } from './flow.ts';
 import { KeyStore } from './key-store.ts';
 import { Moments, type Moment } from './moments.ts';
@@ -26,7 +34,12 @@ export interface SceneSetup {
   readonly epochMs: number;
   readonly machines: readonly MachineRecord[];
   /** Processes that already run when the scene begins to look. */
-  readonly processes: readonly { readonly machine: string; readonly name: string; readonly program: string; readonly pid: number }[];
+  readonly processes: readonly {
+    readonly machine: string;
+    readonly name: string;
+    readonly program: string;
+    readonly pid: number;
+  }[];
 }
 
 /** Messages seen since they were last taken: a bounded list, the newest win. */
@@ -65,8 +78,9 @@ export class Scene {
   constructor(setup: SceneSetup) {
     this.store = new SceneStore();
     this.moments = new Moments(this.trace, (event, moment) => this.stories.moment(event, moment));
-    this.stories = new Stories({ trace: this.trace, store: this.store, keys: this.keys, observations: this.observations }, (atMs) =>
-      this.applicationAt(atMs),
+    this.stories = new Stories(
+      { trace: this.trace, store: this.store, keys: this.keys, observations: this.observations },
+      (atMs) => this.applicationAt(atMs),
     );
     this.stored = new StoreFold(this.keys);
     this.context = new FoldContext(this.store, this.trace, setup.epochMs);
@@ -91,7 +105,11 @@ export class Scene {
       this.trace.add(event, false);
       return;
     }
-    const root = this.trace.add(event, isRoot, ofStore ? this.revisions.causeOf(event) : event.cause);
+    const root = this.trace.add(
+      event,
+      isRoot,
+      ofStore ? this.revisions.causeOf(event) : event.cause,
+    );
     const { context } = this;
     context.nowMs = event.atMs;
     context.event = event.id;
@@ -112,12 +130,16 @@ export class Scene {
     if (this.store.oldestMs > this.forgottenMs) this.forget(this.store.oldestMs);
   }
 
-  /** Drops what belongs only to moments that can no longer be shown, so that a long run needs no more memory than a short one. */
+  /**
+   * Drops what belongs only to moments that can no longer be shown, so that a long run needs no
+   * more memory than a short one.
+   */
   private forget(untilMs: number): void {
     this.forgottenMs = untilMs;
     this.keys.forgetDeleted(untilMs);
     this.trace.forget(untilMs);
-    for (const [pod, events] of this.podHistories) if (this.trace.event(events.at(-1) ?? 0) === undefined) this.podHistories.delete(pod);
+    for (const [pod, events] of this.podHistories)
+      if (this.trace.event(events.at(-1) ?? 0) === undefined) this.podHistories.delete(pod);
   }
 
   /** An input's first event is a root, even if the kernel gave it an unrelated earlier cause. */
@@ -153,14 +175,19 @@ export class Scene {
       this.observations.seeMessage(event.atMs, message);
       this.stories.message(event, message);
     }
-    if (!this.families.has(message.family) || (message.from.machine === message.to.machine && message.from.process === message.to.process))
+    if (
+      !this.families.has(message.family) ||
+      (message.from.machine === message.to.machine && message.from.process === message.to.process)
+    )
       return;
     if (this.flights.length >= maxFlights) this.flights.splice(0, maxFlights >> 1);
     this.flights.push(event);
   }
 
   private identify(event: TraceEvent, message: MessageEvent): void {
-    const body = message.body as { readonly certificate?: { readonly subject?: { readonly commonName?: string } } } | undefined;
+    const body = message.body as
+      | { readonly certificate?: { readonly subject?: { readonly commonName?: string } } }
+      | undefined;
     const name = body?.certificate?.subject?.commonName;
     if (name === undefined) return;
     this.context.nowMs = event.atMs;
@@ -229,7 +256,10 @@ export class Scene {
       this.interesting++;
       if (resource === 'networkpolicies') this.observations.policyChanged(event.atMs);
       if (change.before === null)
-        this.observations.forgive(refOf(change.after?.kind ?? '', change.parts.namespace, change.parts.name), event.atMs);
+        this.observations.forgive(
+          refOf(change.after?.kind ?? '', change.parts.namespace, change.parts.name),
+          event.atMs,
+        );
       this.moments.changed(event, change);
       const root = this.trace.root(event.id);
       if (root !== 0) this.flows.get(root)?.changed(event, change);
@@ -243,13 +273,21 @@ export class Scene {
     if (data.method === 'certificate') return;
     const id = this.trace.ancestor(event.id, 'net.message', 4);
     const message = this.trace.event(id)?.data as MessageEvent | undefined;
-    if (message !== undefined && message.to.process === event.process) this.wires.identified(this.context, message.connection, data.user);
+    if (message !== undefined && message.to.process === event.process)
+      this.wires.identified(this.context, message.connection, data.user);
   }
 
-  /** The workloads and what was seen of them at a virtual time. It reads every stored object, so do not call it for each event. */
+  /**
+   * The workloads and what was seen of them at a virtual time. It reads every stored object, so do
+   * not call it for each event.
+   */
   applicationAt(atMs: number): Application {
     const { epochMs } = this.context;
-    return new Application(catalogAt(this.keys, atMs, epochMs), this.observations.at(atMs), epochMs + atMs);
+    return new Application(
+      catalogAt(this.keys, atMs, epochMs),
+      this.observations.at(atMs),
+      epochMs + atMs,
+    );
   }
 
   takeFlights(): readonly TraceEvent[] {
@@ -272,7 +310,9 @@ export class Scene {
     if (record?.table !== 'pod')
       return why(
         this.trace,
-        leadsTo(this.trace, origin.created, origin.latest) || this.trace.root(origin.created) === 0 ? origin.latest : origin.created,
+        leadsTo(this.trace, origin.created, origin.latest) || this.trace.root(origin.created) === 0
+          ? origin.latest
+          : origin.created,
       );
     // The chain that created the pod, followed by its later events.
     const since = this.podHistories.get(`${record.namespace}/${record.name}`) ?? [];
@@ -284,12 +324,23 @@ export class Scene {
       ),
       // A node that fails changes its pods without an event that names them.
       ...this.moments.all
-        .filter(({ id, sentence }) => id > origin.created && sentence.params['node'] === record.node)
-        .map(({ id, atMs, sentence }) => ({ event: id, atMs, machine: record.node, process: '', sentence })),
+        .filter(
+          ({ id, sentence }) => id > origin.created && sentence.params['node'] === record.node,
+        )
+        .map(({ id, atMs, sentence }) => ({
+          event: id,
+          atMs,
+          machine: record.node,
+          process: '',
+          sentence,
+        })),
     ].sort((a, b) => a.event - b.event);
   }
 
-  /** The story so far of the input with this root (or a later event of it). Returns the same object while nothing changes. */
+  /**
+   * The story so far of the input with this root (or a later event of it). Returns the same object
+   * while nothing changes.
+   */
   story(root: EventId): Story | undefined {
     return this.stories.get(root);
   }
@@ -307,8 +358,8 @@ const maxPodHistory = 60;
 const maxRevisions = 100_000;
 
 /**
- * Traces a stored change back to its request by key and revision. Raft batches writes, so the kernel's cause would be whichever message
- * came last.
+ * Traces a stored change back to its request by key and revision. Raft batches writes, so the
+ * kernel's cause would be whichever message came last.
  */
 class Revisions {
   private readonly proposed = new Map<string, EventId>();
@@ -345,7 +396,10 @@ function isOutsideWrite({ data }: TraceEvent): boolean {
   return data.type === 'gateway.request' && (data as { readonly method?: string }).method !== 'GET';
 }
 
-/** Whether the event stays in the trace permanently. Background activity (leases, reads, unchanged probes) does not. */
+/**
+ * Whether the event stays in the trace permanently. Background activity (leases, reads, unchanged
+ * probes) does not.
+ */
 function isPermanent(event: TraceEvent, type: string, root: EventId): boolean {
   switch (type) {
     case 'net.opened':
@@ -377,7 +431,9 @@ function isPermanent(event: TraceEvent, type: string, root: EventId): boolean {
       return (event.data as { readonly changed?: boolean }).changed === true;
     case 'apiserver.stored':
     case 'apiserver.watch-sent':
-      return !/^\/registry\/(leases|events|masterleases)\//.test((event.data as { readonly key?: string }).key ?? '');
+      return !/^\/registry\/(leases|events|masterleases)\//.test(
+        (event.data as { readonly key?: string }).key ?? '',
+      );
     case 'kubelet.sync':
     case 'scheduler.queued':
     case 'scheduler.attempt':

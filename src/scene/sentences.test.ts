@@ -6,12 +6,16 @@ const source = readFileSync('src/scene/sentences.ts', 'utf8');
 const declared = new Map(
   [...source.matchAll(/^ {2}'([a-z-]+\.[a-z-]+)': (.*);$/gm)].map(([, key = '', params = '']) => [
     key,
-    params.startsWith('Record') ? [] : [...params.matchAll(/(\w+): (?:string|number)/g)].map((match) => match[1] as string).sort(),
+    params.startsWith('Record')
+      ? []
+      : [...params.matchAll(/(\w+): (?:string|number)/g)].map((match) => match[1] as string).sort(),
   ]),
 );
 
 describe.each(['en', 'ko'])('the sentences in %s', (language) => {
-  const texts = JSON.parse(readFileSync(`src/ui/i18n/${language}/hops.json`, 'utf8')) as Readonly<Record<string, string>>;
+  const texts = JSON.parse(readFileSync(`src/ui/i18n/${language}/hops.json`, 'utf8')) as Readonly<
+    Record<string, string>
+  >;
 
   it('are all there, and no others', () => {
     const plain = Object.keys(texts).map((key) => key.replace(/_(one|other)$/, ''));

@@ -1,4 +1,5 @@
-// Every sentence that the run can say, by key, with the parameters it takes. The texts are src/ui/i18n/<language>/hops.json, one per key.
+// Every sentence that the run can say, by key, with the parameters it takes. The texts are
+// src/ui/i18n/<language>/hops.json, one per key.
 import type { EventId } from '#kernel/host.ts';
 
 export interface SentenceParams {

@@ -1,8 +1,19 @@
-// Counts over time, derived from the scene's history. They answer "when was it so?" and "how do two runs differ?".
+// Counts over time, derived from the scene's history. They answer "when was it so?" and "how do two
+// runs differ?".
 import type { Changes } from './diff.ts';
 import type { PodRecord, SceneRecord } from './records.ts';
 
-const measures = ['readyPods', 'pods', 'restarts', 'readyNodes', 'machinesOn', 'podsOnNode', 'etcdLeaders', 'etcdTerm', 'leases'] as const;
+const measures = [
+  'readyPods',
+  'pods',
+  'restarts',
+  'readyNodes',
+  'machinesOn',
+  'podsOnNode',
+  'etcdLeaders',
+  'etcdTerm',
+  'leases',
+] as const;
 export type Measure = (typeof measures)[number];
 
 /** A step function. It is 0 before its first point. */
@@ -15,12 +26,17 @@ export interface Series {
 }
 
 function workloadOf({ namespace, name, owner, labels }: PodRecord): string {
-  const workload = owner === null || owner.kind === 'Node' ? name : owner.name.replace(`-${labels['pod-template-hash']}`, '');
+  const workload =
+    owner === null || owner.kind === 'Node'
+      ? name
+      : owner.name.replace(`-${labels['pod-template-hash']}`, '');
   return namespace === 'default' ? workload : `${namespace}/${workload}`;
 }
 
 /** The amounts that one record adds to each series. */
-function countsOf(record: SceneRecord | undefined): readonly (readonly [Measure, string, number])[] {
+function countsOf(
+  record: SceneRecord | undefined,
+): readonly (readonly [Measure, string, number])[] {
   switch (record?.table) {
     case 'pod':
       return [
@@ -32,7 +48,9 @@ function countsOf(record: SceneRecord | undefined): readonly (readonly [Measure,
     case 'node':
       return [['readyNodes', '', Number(record.ready === 'True')]];
     case 'machine':
-      return ['master', 'worker', 'etcd'].includes(record.role) ? [['machinesOn', '', Number(record.on)]] : [];
+      return ['master', 'worker', 'etcd'].includes(record.role)
+        ? [['machinesOn', '', Number(record.on)]]
+        : [];
     case 'process':
       if (record.raft === null) return record.lease === '' ? [] : [['leases', record.machine, 1]];
       return [
@@ -45,7 +63,9 @@ function countsOf(record: SceneRecord | undefined): readonly (readonly [Measure,
 }
 
 /** All series of a history, those of the default namespace and the cluster first. */
-export function computeSeries(history: Iterable<{ readonly atMs: number; readonly changes: Changes }>): readonly Series[] {
+export function computeSeries(
+  history: Iterable<{ readonly atMs: number; readonly changes: Changes }>,
+): readonly Series[] {
   const all = new Map<string, Omit<Series, 'points'> & { readonly points: [number, number][] }>();
   const add = (record: SceneRecord | undefined, atMs: number, sign: number): void => {
     for (const [measure, subject, amount] of countsOf(record)) {
@@ -63,14 +83,22 @@ export function computeSeries(history: Iterable<{ readonly atMs: number; readonl
       add(before, atMs, -1);
       add(after, atMs, 1);
     }
-  const rank = ({ measure, subject }: Series) => measures.indexOf(measure) + (subject.includes('/') ? measures.length : 0);
+  const rank = ({ measure, subject }: Series) =>
+    measures.indexOf(measure) + (subject.includes('/') ? measures.length : 0);
   return [...all.values()].sort((a, b) => rank(a) - rank(b));
 }
 
-export const valueAt = ({ points }: Series, atMs: number): number => points.findLast(([ms]) => ms <= atMs)?.[1] ?? 0;
+export const valueAt = ({ points }: Series, atMs: number): number =>
+  points.findLast(([ms]) => ms <= atMs)?.[1] ?? 0;
 
-/** The periods in which the value satisfied `holds`, from the series' first point on. `toMs` is undefined while it still does. */
-export function findPeriods({ points }: Series, holds: (value: number) => boolean): readonly { fromMs: number; toMs?: number }[] {
+/**
+ * The periods in which the value satisfied `holds`, from the series' first point on. `toMs` is
+ * undefined while it still does.
+ */
+export function findPeriods(
+  { points }: Series,
+  holds: (value: number) => boolean,
+): readonly { fromMs: number; toMs?: number }[] {
   const periods: { fromMs: number; toMs?: number }[] = [];
   for (const [atMs, value] of points) {
     const last = periods.at(-1);
@@ -89,10 +117,14 @@ export interface Difference {
 }
 
 /** The series that differ between two runs, earliest difference first. */
-export function diffSeries(actualRun: readonly Series[], changedRun: readonly Series[]): readonly Difference[] {
+export function diffSeries(
+  actualRun: readonly Series[],
+  changedRun: readonly Series[],
+): readonly Difference[] {
   const each = new Map([...actualRun, ...changedRun].map((series) => [series.id, series]));
   const differences = [...each.values()].flatMap((series) => {
-    const within = (run: readonly Series[]) => run.find(({ id }) => id === series.id) ?? { ...series, points: [] };
+    const within = (run: readonly Series[]) =>
+      run.find(({ id }) => id === series.id) ?? { ...series, points: [] };
     const [actual, changed] = [within(actualRun), within(changedRun)];
     const times = [...actual.points, ...changed.points].map(([ms]) => ms).sort((a, b) => a - b);
     const atMs = times.find((ms) => valueAt(actual, ms) !== valueAt(changed, ms));

@@ -1,5 +1,5 @@
-// A compact store of the last millions of events: cause, root and type in typed arrays. The full event is kept only while it is recent, or
-// permanently if a chain or flow may need it.
+// A compact store of the last millions of events: cause, root and type in typed arrays. The full
+// event is kept only while it is recent, or permanently if a chain or flow may need it.
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import { assert } from '#kernel/assert.ts';
@@ -31,7 +31,9 @@ export class TraceStore {
   private readonly chunks: (Chunk | undefined)[] = [];
   private chunk: Chunk = newChunk();
   private chunkIndex = -1;
-  private readonly recent: (TraceEvent | undefined)[] = new Array<TraceEvent | undefined>(recentSize);
+  private readonly recent: (TraceEvent | undefined)[] = new Array<TraceEvent | undefined>(
+    recentSize,
+  );
   private readonly kept = new Map<EventId, TraceEvent>();
   private readonly typeCodes = new Map<string, number>();
   private readonly typeNames: string[] = [''];
@@ -116,10 +118,12 @@ export class TraceStore {
   /** Events that are still here whole, of a span of time, newest last. */
   *between(fromMs: number, toMs: number): Generator<TraceEvent, void> {
     const firstRecent = Math.max(1, this.last - recentSize + 1);
-    for (const event of this.kept.values()) if (event.id < firstRecent && event.atMs >= fromMs && event.atMs <= toMs) yield event;
+    for (const event of this.kept.values())
+      if (event.id < firstRecent && event.atMs >= fromMs && event.atMs <= toMs) yield event;
     for (let id = firstRecent; id <= this.last; id++) {
       const event = this.recent[id & recentMask];
-      if (event !== undefined && event.id === id && event.atMs >= fromMs && event.atMs <= toMs) yield event;
+      if (event !== undefined && event.id === id && event.atMs >= fromMs && event.atMs <= toMs)
+        yield event;
     }
   }
 }

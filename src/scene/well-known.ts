@@ -4,8 +4,14 @@ import type { MachineRecord } from './records.ts';
 /** The provider's machine that serves Services of type LoadBalancer. */
 export const cloudBalancer = 'cloud-lb';
 
-/** A machine's purpose. Two machines share their role, which places them in the picture, with one that does something else. */
-export function jobOf({ name, role }: MachineRecord): MachineRecord['role'] | 'cloud-balancer' | 'router' {
+/**
+ * A machine's purpose. Two machines share their role, which places them in the picture, with one
+ * that does something else.
+ */
+export function jobOf({
+  name,
+  role,
+}: MachineRecord): MachineRecord['role'] | 'cloud-balancer' | 'router' {
   if (name === cloudBalancer) return 'cloud-balancer';
   return name === 'router' ? name : role;
 }

@@ -1,4 +1,5 @@
-// "Why?": the chain of causes from an event back to the user's input, told in sentences, oldest first.
+// "Why?": the chain of causes from an event back to the user's input, told in sentences, oldest
+// first.
 import type { EventId } from '#kernel/host.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { TraceStore } from './trace-store.ts';
@@ -26,7 +27,8 @@ function chainOf(trace: TraceStore, of: EventId): readonly EventId[] {
 export function leadsTo(trace: TraceStore, cause: EventId, of: EventId): boolean {
   if (cause === 0) return false;
   let steps = 0;
-  for (let at = of; at >= cause && steps < maxSteps; at = trace.cause(at), steps++) if (at === cause) return true;
+  for (let at = of; at >= cause && steps < maxSteps; at = trace.cause(at), steps++)
+    if (at === cause) return true;
   return false;
 }
 
@@ -53,7 +55,10 @@ export function why(trace: TraceStore, of: EventId): readonly WhyStep[] {
   return stepsOf(trace, [...chainOf(trace, of)].reverse());
 }
 
-/** Events that explain nothing about what follows them, such as the 404 of a client that checks whether an object exists. */
+/**
+ * Events that explain nothing about what follows them, such as the 404 of a client that checks
+ * whether an object exists.
+ */
 function isIncidental(data: TracedEvent): boolean {
   if (data.type === 'apiserver.refused') return data.code === 404;
   if (data.type === 'kubectl.request') return data.verb === 'GET';
@@ -73,7 +78,8 @@ export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly 
     if (event === undefined) continue;
     const data = event.data as TracedEvent;
     if (data.type === 'apiserver.authenticated') user = data.user;
-    // How a controller became the leader does not explain this change, so the explanation starts after it.
+    // How a controller became the leader does not explain this change, so the explanation starts
+    // after it.
     if (data.type.startsWith('lease.') && !isLast) {
       steps.length = 0;
       continue;
@@ -88,12 +94,22 @@ export function stepsOf(trace: TraceStore, chain: readonly EventId[]): readonly 
       JSON.stringify(last.sentence.params) === JSON.stringify(description.params)
     )
       continue;
-    steps.push({ event: id, atMs: event.atMs, machine: event.machine, process: event.process, sentence: description });
+    steps.push({
+      event: id,
+      atMs: event.atMs,
+      machine: event.machine,
+      process: event.process,
+      sentence: description,
+    });
   }
   return steps;
 }
 
-function describeWrite(user: string, key: string, change: 'create' | 'update' | 'delete'): Sentence | undefined {
+function describeWrite(
+  user: string,
+  key: string,
+  change: 'create' | 'update' | 'delete',
+): Sentence | undefined {
   const { kind, name, resource } = objectOfKey(key);
   if (resource === 'events' || resource === 'leases') return undefined;
   const who = displayNameOf(user);

@@ -1,5 +1,5 @@
-// Accepts requests only for local hosts and from local origins, so that other sites cannot reach the cluster through the user's browser,
-// directly or by DNS rebinding.
+// Accepts requests only for local hosts and from local origins, so that other sites cannot reach
+// the cluster through the user's browser, directly or by DNS rebinding.
 import type { IncomingMessage } from 'node:http';
 import { TLSSocket } from 'node:tls';
 import type { ExternalRequestHead } from '#actions/command.ts';
@@ -8,12 +8,16 @@ import type { ExternalRequestHead } from '#actions/command.ts';
 export type Admit = (
   incoming: IncomingMessage,
   head: ExternalRequestHead,
-) => ExternalRequestHead | { readonly code: number; readonly reason: string; readonly message: string };
+) =>
+  | ExternalRequestHead
+  | { readonly code: number; readonly reason: string; readonly message: string };
 
 const loopback = ['localhost', '127.0.0.1', '::1'];
 
 export function isLoopback(host: string): boolean {
-  return host === 'localhost' || host === '::1' || host === '[::1]' || /^127\.\d+\.\d+\.\d+$/.test(host);
+  return (
+    host === 'localhost' || host === '::1' || host === '[::1]' || /^127\.\d+\.\d+\.\d+$/.test(host)
+  );
 }
 
 export class AccessRules {
@@ -27,19 +31,31 @@ export class AccessRules {
   refuse(incoming: IncomingMessage): string | undefined {
     const given = incoming.headers.host ?? '';
     const host = nameOf(given);
-    if (!this.allowed.has(host)) return `the host ${JSON.stringify(host)} is not served here; name it with --allow-host`;
+    if (!this.allowed.has(host))
+      return `the host ${JSON.stringify(host)} is not served here; name it with --allow-host`;
     const site = incoming.headers['sec-fetch-site'];
     // Other sites may link here, but may not load resources from here.
-    if ((site === 'cross-site' || site === 'same-site') && incoming.headers['sec-fetch-mode'] !== 'navigate')
+    if (
+      (site === 'cross-site' || site === 'same-site') &&
+      incoming.headers['sec-fetch-mode'] !== 'navigate'
+    )
       return 'requests from other sites are not served here';
     const { origin } = incoming.headers;
     if (origin === undefined) return undefined;
     try {
       const { host: from, hostname, port } = new URL(origin);
-      // Another port is another origin. Non-browser clients (Go's WebSockets) send `http://localhost`, whose port only root can serve.
-      if (from.toLowerCase() === given.toLowerCase() || (port === '' && isLoopback(from))) return undefined;
-      // `kubectl proxy` forwards the origin of the page that it serves, and presents the user's client certificate.
-      if (isLoopback(hostname) && incoming.socket instanceof TLSSocket && incoming.socket.authorized) return undefined;
+      // Another port is another origin. Non-browser clients (Go's WebSockets) send
+      // `http://localhost`, whose port only root can serve.
+      if (from.toLowerCase() === given.toLowerCase() || (port === '' && isLoopback(from)))
+        return undefined;
+      // `kubectl proxy` forwards the origin of the page that it serves, and presents the user's
+      // client certificate.
+      if (
+        isLoopback(hostname) &&
+        incoming.socket instanceof TLSSocket &&
+        incoming.socket.authorized
+      )
+        return undefined;
     } catch {
       // Not a URL: foreign.
     }

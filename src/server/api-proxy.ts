@@ -1,5 +1,5 @@
-// The API proxy: forwards real HTTP and HTTPS requests into the simulated cluster. The proxy decides which requests may enter; the API
-// server authenticates them.
+// The API proxy: forwards real HTTP and HTTPS requests into the simulated cluster. The proxy
+// decides which requests may enter; the API server authenticates them.
 import { randomUUID } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
@@ -30,7 +30,11 @@ export interface ProxyOptions {
   /** Serves `/terrarium/v1/`. */
   readonly control?: ClusterControl;
   /** Takes connections that are upgraded and not for the API. */
-  readonly beforeUpgrade?: (incoming: IncomingMessage, socket: import('node:stream').Duplex, head: Buffer) => boolean;
+  readonly beforeUpgrade?: (
+    incoming: IncomingMessage,
+    socket: import('node:stream').Duplex,
+    head: Buffer,
+  ) => boolean;
 }
 
 export interface RunningProxy {
@@ -44,27 +48,37 @@ const maxHeaderSize = 1 << 20;
 const methods = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS']);
 const maxBodyBytes = 3 * 1024 * 1024;
 /**
- * An answer larger than a socket's buffer makes Node's HTTP server pause the socket until it is out. A client that has the answer already
- * sends its next request into the paused parser, and Node 20 drops the connection (HPE_PAUSED). So buffers hold whole answers. TLS sockets
- * take no size of their own.
+ * An answer larger than a socket's buffer makes Node's HTTP server pause the socket until it is
+ * out. A client that has the answer already sends its next request into the paused parser, and Node
+ * 20 drops the connection (HPE_PAUSED). So buffers hold whole answers. TLS sockets take no size of
+ * their own.
  */
 const socketBufferBytes = 64 * 1024 * 1024;
 
-export async function startApiProxy(requests: ExternalRequests, options: ProxyOptions): Promise<RunningProxy> {
+export async function startApiProxy(
+  requests: ExternalRequests,
+  options: ProxyOptions,
+): Promise<RunningProxy> {
   const rules = new AccessRules([options.host, ...(options.allowedHosts ?? [])]);
   const issued = new IssuedCertificates(options.identity.authority);
   const clients = new ClientIdentity(options.identity, issued);
   const admit: Admit = (incoming, head) => {
     const foreign = rules.refuse(incoming);
     if (foreign !== undefined) return { code: 403, reason: 'Forbidden', message: foreign };
-    if (!methods.has(head.method)) return { code: 405, reason: 'MethodNotAllowed', message: `method ${head.method} is not served here` };
+    if (!methods.has(head.method))
+      return {
+        code: 405,
+        reason: 'MethodNotAllowed',
+        message: `method ${head.method} is not served here`,
+      };
     return clients.identify(incoming.socket, head);
   };
   const answer = guardRequests((incoming, outgoing) => {
     const foreign = rules.refuse(incoming);
     if (foreign !== undefined) return sendStatus(outgoing, 403, 'Forbidden', foreign);
     const { control } = options;
-    if (control !== undefined && incoming.url?.startsWith(controlPath) === true) return answerControl(control, admit, incoming, outgoing);
+    if (control !== undefined && incoming.url?.startsWith(controlPath) === true)
+      return answerControl(control, admit, incoming, outgoing);
     return receive(requests, admit, issued, control?.failingWrites, incoming, outgoing);
   });
   const { identity } = options;
@@ -78,7 +92,9 @@ export async function startApiProxy(requests: ExternalRequests, options: ProxyOp
       server,
       requests,
       { admit, portTls },
-      (incoming, socket, head) => rules.refuse(incoming) === undefined && options.beforeUpgrade?.(incoming, socket, head) === true,
+      (incoming, socket, head) =>
+        rules.refuse(incoming) === undefined &&
+        options.beforeUpgrade?.(incoming, socket, head) === true,
     );
     servers.push(server);
     return await listen(server, port, options.host);
@@ -107,7 +123,10 @@ export async function startApiProxy(requests: ExternalRequests, options: ProxyOp
             ),
             options.https,
           );
-    const http = options.http === undefined ? undefined : await open(createServer({ maxHeaderSize }, answer), options.http);
+    const http =
+      options.http === undefined
+        ? undefined
+        : await open(createServer({ maxHeaderSize }, answer), options.http);
     return { https, http, close };
   } catch (error) {
     close();
@@ -138,21 +157,37 @@ async function receive(
   const bytes = await readBytes(incoming, maxBodyBytes);
   if (bytes === 'gone') return;
   if (bytes === 'too large')
-    return sendStatus(outgoing, 413, 'RequestEntityTooLarge', `Request entity too large: limit is ${maxBodyBytes}`, 'keep-alive');
-  // Every response has an audit id, even without auditing. The API server's own id overrides this one.
+    return sendStatus(
+      outgoing,
+      413,
+      'RequestEntityTooLarge',
+      `Request entity too large: limit is ${maxBodyBytes}`,
+      'keep-alive',
+    );
+  // Every response has an audit id, even without auditing. The API server's own id overrides this
+  // one.
   outgoing.setHeader('audit-id', head.headers['audit-id'] ?? randomUUID());
   const hasSigningRequests = issued.concerns(head.path);
   const isProtobuf = needsProtobuf(incoming);
-  const whole = withBody(isProtobuf ? { ...head, headers: { ...head.headers, accept: 'application/json' } } : head, bytes);
-  const writer = writeAnswer(outgoing, (message) => sendStatus(outgoing, 502, 'BadGateway', message), {
-    translate: hasSigningRequests ? (text) => issued.outgoing(text) : undefined,
-    indented: wantsPrettyJson(incoming),
-  });
+  const whole = withBody(
+    isProtobuf ? { ...head, headers: { ...head.headers, accept: 'application/json' } } : head,
+    bytes,
+  );
+  const writer = writeAnswer(
+    outgoing,
+    (message) => sendStatus(outgoing, 502, 'BadGateway', message),
+    {
+      translate: hasSigningRequests ? (text) => issued.outgoing(text) : undefined,
+      indented: wantsPrettyJson(incoming),
+    },
+  );
   const listener = isProtobuf ? asProtobuf(writer) : writer;
   const failed = failingWrites?.take(whole);
   if (failed?.isDone === false) return answerWithError(listener, failed.error);
   const request = requests.begin(
-    hasSigningRequests && whole.body !== undefined ? { ...whole, body: issued.incoming(whole.body) } : whole,
+    hasSigningRequests && whole.body !== undefined
+      ? { ...whole, body: issued.incoming(whole.body) }
+      : whole,
     failed === undefined ? listener : replacingAnswer(listener, failed.error),
   );
   outgoing.on('close', () => request.hangUp());

@@ -1,4 +1,5 @@
-// The admission policy that gives new pods the annotations with which a test tells their stand-ins what to do.
+// The admission policy that gives new pods the annotations with which a test tells their stand-ins
+// what to do.
 import { parseStandInAnnotations, standInPrefix } from '#api/core/stand-in-annotations.ts';
 import { sha256Hex } from '#api/meta/sha256.ts';
 
@@ -12,24 +13,38 @@ export interface ChosenPods {
 type Behaviour = Readonly<Record<string, string | number>>;
 
 const annotationsOf = (behaviour: Behaviour): Record<string, string> =>
-  Object.fromEntries(Object.entries(behaviour).map(([name, value]) => [standInPrefix + name, String(value)]));
+  Object.fromEntries(
+    Object.entries(behaviour).map(([name, value]) => [standInPrefix + name, String(value)]),
+  );
 
 /** Undefined if every stand-in would accept it. */
 export function findBehaviourProblem(behaviour: Behaviour): string | undefined {
   const containers = Object.keys(behaviour).map((name) => name.split('.')[1] ?? '');
-  return containers.flatMap((name) => parseStandInAnnotations(annotationsOf(behaviour), { name }).problems)[0];
+  return containers.flatMap(
+    (name) => parseStandInAnnotations(annotationsOf(behaviour), { name }).problems,
+  )[0];
 }
 
-/** The policy and its binding. Their name depends only on the choice of pods, so a later behaviour replaces an earlier one. */
-export function behaviourPolicy({ image, labels = {} }: ChosenPods, behaviour: Behaviour): readonly object[] {
-  const metadata = { name: `terrarium-behave-${sha256Hex(JSON.stringify([image, Object.entries(labels).sort()])).slice(0, 8)}` };
+/**
+ * The policy and its binding. Their name depends only on the choice of pods, so a later behaviour
+ * replaces an earlier one.
+ */
+export function behaviourPolicy(
+  { image, labels = {} }: ChosenPods,
+  behaviour: Behaviour,
+): readonly object[] {
+  const metadata = {
+    name: `terrarium-behave-${sha256Hex(JSON.stringify([image, Object.entries(labels).sort()])).slice(0, 8)}`,
+  };
   const apiVersion = 'admissionregistration.k8s.io/v1';
   const quoted = JSON.stringify(image);
   const hasImage = `object.spec.containers.exists(c, c.image == ${quoted} || [':', '@'].exists(s, c.image.startsWith(${quoted} + s)))`;
   const expression = `Object{metadata: Object.metadata{annotations: ${JSON.stringify(annotationsOf(behaviour))}}}`;
   const spec = {
     matchConstraints: {
-      resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] }],
+      resourceRules: [
+        { apiGroups: [''], apiVersions: ['v1'], resources: ['pods'], operations: ['CREATE'] },
+      ],
       objectSelector: { matchLabels: labels },
     },
     matchConditions: image === undefined ? [] : [{ name: 'image', expression: hasImage }],
@@ -38,6 +53,11 @@ export function behaviourPolicy({ image, labels = {} }: ChosenPods, behaviour: B
   };
   return [
     { apiVersion, kind: 'MutatingAdmissionPolicy', metadata, spec },
-    { apiVersion, kind: 'MutatingAdmissionPolicyBinding', metadata, spec: { policyName: metadata.name } },
+    {
+      apiVersion,
+      kind: 'MutatingAdmissionPolicyBinding',
+      metadata,
+      spec: { policyName: metadata.name },
+    },
   ];
 }

@@ -1,7 +1,15 @@
-// The proxy's CA and the real X.509 certificates that it issues. Node can sign but cannot create certificates, so this file encodes them
-// (DER, RFC 5280).
+// The proxy's CA and the real X.509 certificates that it issues. Node can sign but cannot create
+// certificates, so this file encodes them (DER, RFC 5280).
 import ipaddr from 'ipaddr.js';
-import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync, randomBytes, sign, type KeyObject } from 'node:crypto';
+import {
+  createHash,
+  createPrivateKey,
+  createPublicKey,
+  generateKeyPairSync,
+  randomBytes,
+  sign,
+  type KeyObject,
+} from 'node:crypto';
 import { isIP } from 'node:net';
 import { bits, der, integer, objectId, octets, sequence, set, yes } from './der-writer.ts';
 
@@ -11,8 +19,12 @@ export interface Certified {
 }
 
 function distinguishedName(commonName: string, organizations: readonly string[] = []): Buffer {
-  const part = (id: string, value: string): Buffer => set(sequence(objectId(id), der(0x0c, Buffer.from(value, 'utf8'))));
-  return sequence(...organizations.map((each) => part('2.5.4.10', each)), part('2.5.4.3', commonName));
+  const part = (id: string, value: string): Buffer =>
+    set(sequence(objectId(id), der(0x0c, Buffer.from(value, 'utf8'))));
+  return sequence(
+    ...organizations.map((each) => part('2.5.4.10', each)),
+    part('2.5.4.3', commonName),
+  );
 }
 
 function time(at: Date): Buffer {
@@ -24,7 +36,9 @@ function extension(id: string, critical: boolean, value: Buffer): Buffer {
 }
 
 function alternativeName(name: string): Buffer {
-  return isIP(name) === 0 ? der(0x82, Buffer.from(name, 'ascii')) : der(0x87, Buffer.from(ipaddr.parse(name).toByteArray()));
+  return isIP(name) === 0
+    ? der(0x82, Buffer.from(name, 'ascii'))
+    : der(0x87, Buffer.from(ipaddr.parse(name).toByteArray()));
 }
 
 const dayMs = 86_400_000;
@@ -41,15 +55,27 @@ export interface CertificateOptions {
   readonly names?: readonly string[];
 }
 
-const usageIds = { 'server auth': '1.3.6.1.5.5.7.3.1', 'client auth': '1.3.6.1.5.5.7.3.2' } as const;
+const usageIds = {
+  'server auth': '1.3.6.1.5.5.7.3.1',
+  'client auth': '1.3.6.1.5.5.7.3.2',
+} as const;
 
 export function makeAuthority(): Certified {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const extensions = [extension('2.5.29.19', true, sequence(yes)), extension('2.5.29.15', true, bits(Buffer.from([0x84]), 2))];
+  const extensions = [
+    extension('2.5.29.19', true, sequence(yes)),
+    extension('2.5.29.15', true, bits(Buffer.from([0x84]), 2)),
+  ];
   const name = distinguishedName(authorityName);
   return {
     certificatePem: signed(
-      { issuer: name, subject: name, publicKey: spki(publicKey), extensions, ...fromNow(authorityYears * 365 * dayMs) },
+      {
+        issuer: name,
+        subject: name,
+        publicKey: spki(publicKey),
+        extensions,
+        ...fromNow(authorityYears * 365 * dayMs),
+      },
       privateKey,
     ),
     keyPem: keyPem(privateKey),
@@ -88,15 +114,27 @@ export interface Certifiable {
 /** PEM of a certificate for the given public key, signed by the authority. */
 export function certify(
   authority: Certified,
-  { commonName, organizations, publicKey, usages, names, notBeforeMs, notAfterMs, serial, note }: Certifiable,
+  {
+    commonName,
+    organizations,
+    publicKey,
+    usages,
+    names,
+    notBeforeMs,
+    notAfterMs,
+    serial,
+    note,
+  }: Certifiable,
 ): string {
   const extensions = [
     extension('2.5.29.19', true, sequence()),
     extension('2.5.29.15', true, bits(Buffer.from([0xa0]), 5)),
     extension('2.5.29.37', false, sequence(...usages.map((usage) => objectId(usageIds[usage])))),
   ];
-  if (names.length > 0) extensions.push(extension('2.5.29.17', false, sequence(...names.map(alternativeName))));
-  if (note !== undefined) extensions.push(extension(note.id, false, Buffer.from(note.text, 'utf8')));
+  if (names.length > 0)
+    extensions.push(extension('2.5.29.17', false, sequence(...names.map(alternativeName))));
+  if (note !== undefined)
+    extensions.push(extension(note.id, false, Buffer.from(note.text, 'utf8')));
   return signed(
     {
       issuer: distinguishedName(authorityName),
@@ -111,10 +149,13 @@ export function certify(
   );
 }
 
-const keyId = (publicKey: Buffer): Buffer => createHash('sha256').update(publicKey).digest().subarray(0, 20);
+const keyId = (publicKey: Buffer): Buffer =>
+  createHash('sha256').update(publicKey).digest().subarray(0, 20);
 const spki = (key: KeyObject): Buffer => key.export({ type: 'spki', format: 'der' });
 const keyPem = (key: KeyObject): string => key.export({ type: 'pkcs8', format: 'pem' }) as string;
-const fromNow = (validMs: number): { readonly notBeforeMs: number; readonly notAfterMs: number } => ({
+const fromNow = (
+  validMs: number,
+): { readonly notBeforeMs: number; readonly notAfterMs: number } => ({
   notBeforeMs: Date.now() - dayMs,
   notAfterMs: Date.now() + validMs,
 });
@@ -129,9 +170,13 @@ interface Unsigned {
   readonly serial?: string;
 }
 
-function signed({ issuer, subject, publicKey, extensions, notBeforeMs, notAfterMs, serial }: Unsigned, signer: KeyObject): string {
+function signed(
+  { issuer, subject, publicKey, extensions, notBeforeMs, notAfterMs, serial }: Unsigned,
+  signer: KeyObject,
+): string {
   const algorithm = sequence(objectId('1.2.840.10045.4.3.2'));
-  // Strict verifiers, such as Python 3.13 by default, refuse certificates without subject and authority key identifiers.
+  // Strict verifiers, such as Python 3.13 by default, refuse certificates without subject and
+  // authority key identifiers.
   const identifiers = [
     extension('2.5.29.14', false, octets(keyId(publicKey))),
     extension('2.5.29.35', false, sequence(der(0x80, keyId(spki(createPublicKey(signer)))))),
@@ -139,7 +184,12 @@ function signed({ issuer, subject, publicKey, extensions, notBeforeMs, notAfterM
   const body = sequence(
     der(0xa0, integer(Buffer.from([2]))),
     // A leading one keeps it positive and without leading zeros.
-    integer(Buffer.concat([Buffer.from([0x01]), serial === undefined ? randomBytes(15) : Buffer.from(serial, 'hex')])),
+    integer(
+      Buffer.concat([
+        Buffer.from([0x01]),
+        serial === undefined ? randomBytes(15) : Buffer.from(serial, 'hex'),
+      ]),
+    ),
     algorithm,
     issuer,
     sequence(time(new Date(notBeforeMs)), time(new Date(notAfterMs))),

@@ -1,6 +1,7 @@
-// Maps an external client to an identity in the cluster. The proxy's token, its client certificate and plain HTTP (loopback only, like
-// `kubectl proxy`) all map to the laptop's kubeconfig. A certificate that the cluster signed is passed on for the cluster to verify;
-// node:tls has already checked that the client holds its key.
+// Maps an external client to an identity in the cluster. The proxy's token, its client certificate
+// and plain HTTP (loopback only, like `kubectl proxy`) all map to the laptop's kubeconfig. A
+// certificate that the cluster signed is passed on for the cluster to verify; node:tls has already
+// checked that the client holds its key.
 import type { X509Certificate } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
@@ -26,9 +27,13 @@ export class ClientIdentity {
       return { ...head, headers, certificate: kubeconfigCertificate };
     }
     if ((socket as TLSSocket).encrypted !== true)
-      return head.headers['authorization'] === undefined ? { ...head, certificate: kubeconfigCertificate } : head;
+      return head.headers['authorization'] === undefined
+        ? { ...head, certificate: kubeconfigCertificate }
+        : head;
     const shown = (socket as TLSSocket).getPeerX509Certificate();
-    return shown === undefined ? head : { ...head, certificate: this.simulatedCertificateFor(shown) };
+    return shown === undefined
+      ? head
+      : { ...head, certificate: this.simulatedCertificateFor(shown) };
   }
 
   private simulatedCertificateFor(shown: X509Certificate): string {

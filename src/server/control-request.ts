@@ -9,7 +9,10 @@ import { headOf, readBytes } from './request-head.ts';
 export const controlPath = '/terrarium/v1/';
 const maxBodyBytes = 16 * 1024 * 1024;
 
-/** Only the administrator of the generated kubeconfig may call: the cluster's RBAC cannot decide while the cluster is broken. */
+/**
+ * Only the administrator of the generated kubeconfig may call: the cluster's RBAC cannot decide
+ * while the cluster is broken.
+ */
 export async function answerControl(
   control: ClusterControl,
   admit: Admit,
@@ -18,14 +21,27 @@ export async function answerControl(
 ): Promise<void> {
   const head = admit(incoming, headOf(incoming));
   if ('code' in head) return sendStatus(outgoing, head.code, head.reason, head.message);
-  if (head.certificate !== kubeconfigCertificate) return sendStatus(outgoing, 401, 'Unauthorized', 'use the credentials in the kubeconfig');
+  if (head.certificate !== kubeconfigCertificate)
+    return sendStatus(outgoing, 401, 'Unauthorized', 'use the credentials in the kubeconfig');
   if (head.method !== 'POST') return sendStatus(outgoing, 405, 'MethodNotAllowed', 'use POST');
   const bytes = await readBytes(incoming, maxBodyBytes);
   if (bytes === 'gone') return;
-  if (bytes === 'too large') return sendStatus(outgoing, 413, 'RequestEntityTooLarge', `the limit is ${maxBodyBytes} bytes`, 'keep-alive');
+  if (bytes === 'too large')
+    return sendStatus(
+      outgoing,
+      413,
+      'RequestEntityTooLarge',
+      `the limit is ${maxBodyBytes} bytes`,
+      'keep-alive',
+    );
   try {
-    const result = await control.call(head.path.slice(controlPath.length), JSON.parse(bytes.toString() || '{}'));
-    outgoing.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(result ?? {}) + '\n');
+    const result = await control.call(
+      head.path.slice(controlPath.length),
+      JSON.parse(bytes.toString() || '{}'),
+    );
+    outgoing
+      .writeHead(200, { 'content-type': 'application/json' })
+      .end(JSON.stringify(result ?? {}) + '\n');
   } catch (error) {
     if (!(error instanceof ControlError || error instanceof SyntaxError)) throw error;
     sendStatus(outgoing, 400, 'BadRequest', error.message);

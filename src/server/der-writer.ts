@@ -11,7 +11,8 @@ export const sequence = (...parts: readonly Buffer[]): Buffer => der(0x30, ...pa
 export const set = (...parts: readonly Buffer[]): Buffer => der(0x31, ...parts);
 export const integer = (bytes: Buffer): Buffer => der(0x02, bytes);
 export const octets = (content: Buffer): Buffer => der(0x04, content);
-export const bits = (content: Buffer, unused = 0): Buffer => der(0x03, Buffer.from([unused]), content);
+export const bits = (content: Buffer, unused = 0): Buffer =>
+  der(0x03, Buffer.from([unused]), content);
 export const yes = Buffer.from([0x01, 0x01, 0xff]);
 
 export function objectId(text: string): Buffer {

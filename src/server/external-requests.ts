@@ -1,5 +1,5 @@
-// Numbers the proxy's requests and routes each response to its listener. The inlet hides whether the run is in this process or in a
-// browser tab.
+// Numbers the proxy's requests and routes each response to its listener. The inlet hides whether
+// the run is in this process or in a browser tab.
 import type { ExternalResponse } from '#session/protocol.ts';
 import type { ExternalCommand, ExternalData, ExternalRequestHead } from '#actions/command.ts';
 import { unreadablePart } from '#session/recorded-input.ts';
@@ -24,10 +24,14 @@ export interface OpenRequest {
   hangUp(): void;
 }
 
-const notRecordable = (part: string): string => `this cannot be recorded, and so it is not done: ${part}`;
+const notRecordable = (part: string): string =>
+  `this cannot be recorded, and so it is not done: ${part}`;
 
 /** The proxy's own 400 response to a request that cannot be recorded. */
-function refused(id: number, part: string): { readonly id: number; readonly answer: ExternalResponse }[] {
+function refused(
+  id: number,
+  part: string,
+): { readonly id: number; readonly answer: ExternalResponse }[] {
   const headers = { 'content-type': 'application/json' };
   const body = statusText(400, 'BadRequest', notRecordable(part));
   return [
@@ -62,7 +66,8 @@ export class ExternalRequests {
     else this.early.push(...refused(id, part));
     const { early } = this;
     this.early = undefined;
-    if (early !== undefined && early.length > 0) setImmediate(() => early.forEach((each) => this.take(each.id, each.answer)));
+    if (early !== undefined && early.length > 0)
+      setImmediate(() => early.forEach((each) => this.take(each.id, each.answer)));
     return {
       send: (data) => {
         if (!this.listeners.has(id)) return;

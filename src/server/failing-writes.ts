@@ -1,8 +1,13 @@
-// Makes the next writes of outside clients fail, as a test has ordered. The cluster's own programs write as usual.
+// Makes the next writes of outside clients fail, as a test has ordered. The cluster's own programs
+// write as usual.
 import type { ExternalRequestHead } from '#actions/command.ts';
 import type { ApiError } from '#client/api-error.ts';
 import { parseRequestInfo } from '#programs/control-plane/kube-apiserver/request-info.ts';
-import { conflict, timeout, type ResourceName } from '#programs/control-plane/kube-apiserver/status.ts';
+import {
+  conflict,
+  timeout,
+  type ResourceName,
+} from '#programs/control-plane/kube-apiserver/status.ts';
 import type { Listener } from './external-requests.ts';
 
 export const writeVerbs = ['create', 'update', 'patch', 'delete'] as const;
@@ -36,8 +41,10 @@ export class FailingWrites {
   take(head: ExternalRequestHead): FailedWrite | undefined {
     if (this.orders.length === 0) return undefined;
     const info = parseRequestInfo({ ...head, body: undefined });
-    const isWrite = writeVerbs.some((verb) => verb === info.verb) && info.query.get('dryRun') === undefined;
-    if (!isWrite || ['exec', 'attach', 'portforward', 'proxy'].includes(info.subresource)) return undefined;
+    const isWrite =
+      writeVerbs.some((verb) => verb === info.verb) && info.query.get('dryRun') === undefined;
+    if (!isWrite || ['exec', 'attach', 'portforward', 'proxy'].includes(info.subresource))
+      return undefined;
     const name = info.name || nameInBody(head.body);
     const order = this.orders.find(
       (each) =>
@@ -47,9 +54,14 @@ export class FailingWrites {
         (each.name ?? name) === name,
     );
     if (order === undefined) return undefined;
-    this.orders = this.orders.map((each) => (each === order ? { ...each, times: each.times - 1 } : each)).filter(({ times }) => times > 0);
+    this.orders = this.orders
+      .map((each) => (each === order ? { ...each, times: each.times - 1 } : each))
+      .filter(({ times }) => times > 0);
     return {
-      error: order.failure === 'conflict' ? conflict(order, name) : timeout('request did not complete within the allotted timeout'),
+      error:
+        order.failure === 'conflict'
+          ? conflict(order, name)
+          : timeout('request did not complete within the allotted timeout'),
       isDone: order.failure === 'timeout-after-write',
     };
   }
@@ -64,7 +76,13 @@ function nameInBody(body = ''): string {
 }
 
 export function answerWithError(listener: Listener, { code, status }: ApiError): void {
-  listener.respond({ answer: 'respond', status: code, headers: { 'content-type': 'application/json' }, body: status, streaming: false });
+  listener.respond({
+    answer: 'respond',
+    status: code,
+    headers: { 'content-type': 'application/json' },
+    body: status,
+    streaming: false,
+  });
   listener.end();
 }
 

@@ -1,5 +1,5 @@
-// A forwarded port. Node's HTTP parser turns the client's HTTP or HTTPS bytes into simulated requests. Other protocols are passed on as
-// text.
+// A forwarded port. Node's HTTP parser turns the client's HTTP or HTTPS bytes into simulated
+// requests. Other protocols are passed on as text.
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { Duplex } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
@@ -24,7 +24,10 @@ export interface PortClient {
 
 const maxBodyBytes = 16 * 1024 * 1024;
 const httpStart = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|CONNECT|TRACE) /;
-/** Simulated connections have no half-close. After the client stops writing, the connection closes once it is idle for this long. */
+/**
+ * Simulated connections have no half-close. After the client stops writing, the connection closes
+ * once it is idle for this long.
+ */
 const lastAnswerMs = 2000;
 const parser = createServer(
   guardRequests((incoming, outgoing) => {
@@ -56,7 +59,12 @@ export class ForwardedPort {
   private lastAnswer: NodeJS.Timeout | undefined;
 
   /** `open`: the request that opens the port. */
-  constructor(requests: ExternalRequests, tls: PortTls, open: ExternalRequestHead, client: PortClient) {
+  constructor(
+    requests: ExternalRequests,
+    tls: PortTls,
+    open: ExternalRequestHead,
+    client: PortClient,
+  ) {
     this.tls = tls;
     this.client = client;
     this.duplex = new Duplex({
@@ -79,13 +87,17 @@ export class ForwardedPort {
       respond: (answer) => {
         if (answer.status >= 300) this.fail(messageOf(answer));
       },
-      data: (frame) => this.take(frame as HttpFrame | TlsMessage | { readonly error: string } | string),
+      data: (frame) =>
+        this.take(frame as HttpFrame | TlsMessage | { readonly error: string } | string),
       end: () => this.end(),
       fail: (message) => this.fail(message),
     });
   }
 
-  /** Detects the protocol from the first bytes. TLS bytes wait until the pod's program shows whether it supports TLS. */
+  /**
+   * Detects the protocol from the first bytes. TLS bytes wait until the pod's program shows whether
+   * it supports TLS.
+   */
   receive(data: Buffer): void {
     if (this.done || data.length === 0) return;
     if (!this.begun) {
@@ -136,10 +148,19 @@ export class ForwardedPort {
       writeAnswer(outgoing, () => outgoing.destroy()),
     );
     const head = this.identified(headOf(incoming));
-    this.request.send({ http: withBody({ ...head, headers: { ...head.headers, host: incoming.headers.host ?? '' } }, bytes), stream });
+    this.request.send({
+      http: withBody(
+        { ...head, headers: { ...head.headers, host: incoming.headers.host ?? '' } },
+        bytes,
+      ),
+      stream,
+    });
   }
 
-  /** The first request completes the simulated handshake, because its headers may identify the client. */
+  /**
+   * The first request completes the simulated handshake, because its headers may identify the
+   * client.
+   */
   private identified(head: ExternalRequestHead): ExternalRequestHead {
     const { secure } = this;
     if (secure === undefined) return head;
@@ -169,7 +190,11 @@ export class ForwardedPort {
     if ('error' in frame) return this.fail(frame.error);
     if (frame.kind === 'tls-server-hello') return this.begin(frame);
     // A plain HTTP server answers a TLS hello with `goaway`.
-    if (frame.kind === 'tls-alert' || (frame.kind === 'goaway' && this.wantsTls && this.secure === undefined)) return this.refuse();
+    if (
+      frame.kind === 'tls-alert' ||
+      (frame.kind === 'goaway' && this.wantsTls && this.secure === undefined)
+    )
+      return this.refuse();
     if (!('stream' in frame)) return;
     const listener = this.answers.get(frame.stream);
     if (listener === undefined) return;
@@ -200,7 +225,10 @@ export class ForwardedPort {
     this.parse(socket);
   }
 
-  /** Closes because the program has no TLS (before the client's handshake) or rejected the certificate (after it). */
+  /**
+   * Closes because the program has no TLS (before the client's handshake) or rejected the
+   * certificate (after it).
+   */
   private refuse(): void {
     if (this.secure === undefined) this.client.write(notTls);
     this.close();

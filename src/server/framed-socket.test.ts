@@ -7,7 +7,10 @@ describe('a framed socket', () => {
     const done: string[] = [];
     const gone: (() => void)[] = [];
     const fake = {
-      send: (data: Uint8Array, _options: object, sent: () => void) => (done.push(Buffer.from(data).toString()), gone.push(sent)),
+      send: (data: Uint8Array, _options: object, sent: () => void) => (
+        done.push(Buffer.from(data).toString()),
+        gone.push(sent)
+      ),
       close: (code: number) => done.push(`close ${code}`),
     };
     const out = new FramedSocket(fake as unknown as WebSocket);

@@ -1,6 +1,6 @@
-// A WebSocket whose messages go out one at a time, as the real server writes them: over TLS each is a record of its own. Clients that wait
-// for their bare connection to be readable before they read a message (the Python client does) would not see those that share a record
-// with the one before.
+// A WebSocket whose messages go out one at a time, as the real server writes them: over TLS each is
+// a record of its own. Clients that wait for their bare connection to be readable before they read
+// a message (the Python client does) would not see those that share a record with the one before.
 import type { WebSocket } from 'ws';
 
 export class FramedSocket {
@@ -17,7 +17,9 @@ export class FramedSocket {
   }
 
   send(data: Uint8Array | string): void {
-    this.queue(() => this.socket.send(data, { binary: typeof data !== 'string' }, () => this.next()));
+    this.queue(() =>
+      this.socket.send(data, { binary: typeof data !== 'string' }, () => this.next()),
+    );
   }
 
   /** Closes after the queued messages are sent. */

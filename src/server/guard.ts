@@ -5,11 +5,15 @@ import { sendStatus } from './refusal.ts';
 
 function reportError({ method, url = '' }: IncomingMessage, error: unknown): string {
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  console.error(`a request failed, and the server goes on: ${method ?? ''} ${JSON.stringify(url.slice(0, 200))}: ${text}`);
+  console.error(
+    `a request failed, and the server goes on: ${method ?? ''} ${JSON.stringify(url.slice(0, 200))}: ${text}`,
+  );
   return error instanceof Error ? error.message : String(error);
 }
 
-export function guardRequests(answer: (incoming: IncomingMessage, outgoing: ServerResponse) => void | Promise<void>): RequestListener {
+export function guardRequests(
+  answer: (incoming: IncomingMessage, outgoing: ServerResponse) => void | Promise<void>,
+): RequestListener {
   const guarded = async (incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> => {
     try {
       await answer(incoming, outgoing);
@@ -32,7 +36,9 @@ export function guardUpgrades(take: TakeUpgrade): TakeUpgrade {
       take(incoming, socket, head);
     } catch (error) {
       reportError(incoming, error);
-      socket.end('HTTP/1.1 500 Internal Server Error\r\nconnection: close\r\ncontent-length: 0\r\n\r\n');
+      socket.end(
+        'HTTP/1.1 500 Internal Server Error\r\nconnection: close\r\ncontent-length: 0\r\n\r\n',
+      );
     }
   };
 }

@@ -43,19 +43,28 @@ describe('a run that is kept in a file', () => {
     expect(await client.write(upgrade('PROPFIND'))).toMatch(/^HTTP\/1\.1 405 /);
     // As JSON, each of its characters is six.
     const entry = Buffer.concat([field(1, 'a'), field(2, '\u0001'.repeat(900_000))]);
-    const created = await client.call('POST', configMaps, body('v1', 'ConfigMap', field(1, field(1, 'control')), field(2, entry)), {
-      ...admin,
-      'content-type': 'application/vnd.kubernetes.protobuf',
-    });
+    const created = await client.call(
+      'POST',
+      configMaps,
+      body('v1', 'ConfigMap', field(1, field(1, 'control')), field(2, entry)),
+      {
+        ...admin,
+        'content-type': 'application/vnd.kubernetes.protobuf',
+      },
+    );
     expect(created.status).toBe(201);
 
     const savedBytes = statSync(path).size;
     const before = served.world.nowMs;
     for (let count = 0; count < 8; count++) {
-      const answer = await client.call('POST', configMaps, 'x'.repeat(3 * mebibyte), { 'content-type': 'application/json' });
+      const answer = await client.call('POST', configMaps, 'x'.repeat(3 * mebibyte), {
+        'content-type': 'application/json',
+      });
       expect(answer.status).toBe(403);
     }
-    expect((await client.call('POST', configMaps, 'x'.repeat(4 * mebibyte), admin)).status).toBe(413);
+    expect((await client.call('POST', configMaps, 'x'.repeat(4 * mebibyte), admin)).status).toBe(
+      413,
+    );
     const hashes: string[] = [];
     served.world.run(served.world.nowMs);
     const endMs = served.world.nowMs;
@@ -77,12 +86,21 @@ describe('a run that is kept in a file', () => {
 
   it('loses what cannot be read, and nothing else', async () => {
     const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
-    const unknown = JSON.stringify({ atMs: 1, command: { do: 'power', machine: 'nowhere', on: false } });
-    writeFileSync(path, [lines[0], '{"atMs":1,"comm', unknown, ...lines.slice(1), '{"half a li'].join('\n'));
+    const unknown = JSON.stringify({
+      atMs: 1,
+      command: { do: 'power', machine: 'nowhere', on: false },
+    });
+    writeFileSync(
+      path,
+      [lines[0], '{"atMs":1,"comm', unknown, ...lines.slice(1), '{"half a li'].join('\n'),
+    );
     const served = await serveCluster(options);
     const client = proxyClient(served.url, served.kubeconfig);
     const admin = { authorization: `Bearer ${client.token}` };
-    expect((await client.call('GET', '/api/v1/namespaces/default/configmaps/control', undefined, admin)).status).toBe(200);
+    expect(
+      (await client.call('GET', '/api/v1/namespaces/default/configmaps/control', undefined, admin))
+        .status,
+    ).toBe(200);
     served.close();
     const told = served.remarks.join('\n');
     expect(told).toContain('3 things in it could not be done again');

@@ -28,7 +28,10 @@ beforeAll(async () => {
     onCrash: (error) => (crash = error),
   });
   const kubeconfig = readFileSync(served.kubeconfig, 'utf8');
-  authority = Buffer.from(/certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? '', 'base64').toString();
+  authority = Buffer.from(
+    /certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? '',
+    'base64',
+  ).toString();
   token = /token: (\S+)/.exec(kubeconfig)?.[1] ?? '';
   agent = new Agent({ ca: authority, keepAlive: true, maxSockets: 8 });
 });
@@ -98,11 +101,13 @@ describe('the proxy under malformed requests', () => {
       else if (head.body === undefined) bytes = undefined;
       else bytes = Buffer.from(head.body);
       // Here and there a byte that is none of UTF-8.
-      if (bytes !== undefined && bytes.length > 0 && i % 3 === 0) bytes[random.below(bytes.length)] = 0x80 | random.below(128);
+      if (bytes !== undefined && bytes.length > 0 && i % 3 === 0)
+        bytes[random.below(bytes.length)] = 0x80 | random.below(128);
       const answer = await send(head, bytes);
       if (answer === undefined) continue;
       answered++;
-      if (answer.status >= 500 && !mayFail(head, answer)) faults.push([answer.status, answer.body.slice(0, 300), head.method, head.path]);
+      if (answer.status >= 500 && !mayFail(head, answer))
+        faults.push([answer.status, answer.body.slice(0, 300), head.method, head.path]);
     }
     expect(faults).toEqual([]);
     expect(answered).toBeGreaterThan(300);
@@ -110,7 +115,9 @@ describe('the proxy under malformed requests', () => {
 
   it('answers protobuf with bytes changed, lost and doubled', async () => {
     const random = createRandom(11, 'protobuf');
-    const bodies = [...sentByKubectl, ...writtenByGo].map(([, base64]) => Buffer.from(base64, 'base64'));
+    const bodies = [...sentByKubectl, ...writtenByGo].map(([, base64]) =>
+      Buffer.from(base64, 'base64'),
+    );
     const paths = [
       '/api/v1/namespaces',
       '/apis/apps/v1/namespaces/default/deployments',
@@ -148,7 +155,12 @@ describe('the proxy under malformed requests', () => {
   it.each([
     ['no HTTP', Buffer.from('hello\r\n\r\n')],
     ['a head without an end', Buffer.from(`GET /${'a'.repeat(70_000)} HTTP/1.1\r\n`)],
-    ['a body that does not come', Buffer.from('POST /api/v1/namespaces HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 1000\r\n\r\n{')],
+    [
+      'a body that does not come',
+      Buffer.from(
+        'POST /api/v1/namespaces HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 1000\r\n\r\n{',
+      ),
+    ],
     [
       'an upgrade to nothing',
       Buffer.from(
@@ -158,10 +170,18 @@ describe('the proxy under malformed requests', () => {
     ],
   ])('goes on after %s', async (_what, bytes) => {
     await new Promise<void>((resolve, reject) => {
-      const socket = connect({ port: Number(new URL(served.url).port), host: '127.0.0.1', ca: authority, servername: 'localhost' }, () => {
-        socket.write(bytes);
-        socket.end();
-      });
+      const socket = connect(
+        {
+          port: Number(new URL(served.url).port),
+          host: '127.0.0.1',
+          ca: authority,
+          servername: 'localhost',
+        },
+        () => {
+          socket.write(bytes);
+          socket.end();
+        },
+      );
       socket.resume();
       socket.on('close', () => resolve());
       socket.on('error', (error: NodeJS.ErrnoException) =>
@@ -169,6 +189,8 @@ describe('the proxy under malformed requests', () => {
       );
       setTimeout(() => socket.destroy(), 1000);
     });
-    expect((await send({ method: 'GET', path: '/readyz', query: [], headers: {} }, undefined))?.status).toBe(200);
+    expect(
+      (await send({ method: 'GET', path: '/readyz', query: [], headers: {} }, undefined))?.status,
+    ).toBe(200);
   });
 });

@@ -1,7 +1,8 @@
-// Translates certificates that the cluster issues for external keys. A simulated certificate is plain data, a "fact" (decision 2), which
-// real TLS cannot use. An external client therefore receives a real X.509 certificate with the same key, name and validity, signed by the
-// proxy's CA, with the fact in an extension. When the client presents it, the proxy extracts the fact and the cluster verifies it by its
-// own clock.
+// Translates certificates that the cluster issues for external keys. A simulated certificate is
+// plain data, a "fact" (decision 2), which real TLS cannot use. An external client therefore
+// receives a real X.509 certificate with the same key, name and validity, signed by the proxy's CA,
+// with the fact in an extension. When the client presents it, the proxy extracts the fact and the
+// cluster verifies it by its own clock.
 import { X509Certificate, type KeyObject } from 'node:crypto';
 import { derParts, derTag, readDer } from '#api/meta/der.ts';
 import type { Certificate } from '#wire/tls.ts';
@@ -9,7 +10,10 @@ import { decodeCertificates } from '#wire/tls-handshake.ts';
 import { certify, type Certified } from './certificate.ts';
 import { objectId, sequence } from './der-writer.ts';
 
-/** The extension's OID: below the arc of UUIDs (X.667), where nothing is registered; no arc above 2^31, which Go refuses. */
+/**
+ * The extension's OID: below the arc of UUIDs (X.667), where nothing is registered; no arc above
+ * 2^31, which Go refuses.
+ */
 const noteId = '2.25.1834526071';
 const noteIdBytes = objectId(noteId).subarray(2);
 const extensionsTag = 0xa3;
@@ -17,7 +21,9 @@ const extensionsTag = 0xa3;
 export class IssuedCertificates {
   private readonly authority: Certified;
   private readonly authorityKey: KeyObject;
-  /** Signatures are randomized, so cache them: the same fact must always give the same certificate. */
+  /**
+   * Signatures are randomized, so cache them: the same fact must always give the same certificate.
+   */
   private readonly known = new Map<string, string>();
 
   constructor(authority: Certified) {
@@ -27,7 +33,9 @@ export class IssuedCertificates {
 
   /** Whether bodies of this path contain certificate signing requests. */
   concerns(path: string): boolean {
-    return path.startsWith('/apis/certificates.k8s.io/') && path.includes('/certificatesigningrequests');
+    return (
+      path.startsWith('/apis/certificates.k8s.io/') && path.includes('/certificatesigningrequests')
+    );
   }
 
   /** Replaces simulated certificates with real ones in a JSON or YAML response. */
@@ -43,7 +51,10 @@ export class IssuedCertificates {
     });
   }
 
-  /** The simulated certificate (PEM) embedded in a real one; undefined if this proxy did not issue it. */
+  /**
+   * The simulated certificate (PEM) embedded in a real one; undefined if this proxy did not issue
+   * it.
+   */
   factOf(certificate: X509Certificate): string | undefined {
     if (!certificate.verify(this.authorityKey)) return undefined;
     const [whole] = readDer([...certificate.raw]) ?? [];
@@ -51,7 +62,12 @@ export class IssuedCertificates {
     const extensions = derParts(derParts(body).find(({ tag }) => tag === extensionsTag))[0];
     for (const extension of derParts(extensions)) {
       const [id, content] = derParts(extension);
-      if (id !== undefined && content !== undefined && id.tag === derTag.oid && Buffer.from(id.bytes).equals(noteIdBytes))
+      if (
+        id !== undefined &&
+        content !== undefined &&
+        id.tag === derTag.oid &&
+        Buffer.from(id.bytes).equals(noteIdBytes)
+      )
         return Buffer.from(content.bytes).toString('utf8');
     }
     return undefined;
@@ -83,7 +99,9 @@ export class IssuedCertificates {
 
 /** The DER of an external key. A simulated key is only 32 digits and has none. */
 function spkiOf({ publicKey }: Certificate): Buffer | undefined {
-  return publicKey.length > 64 && /^(?:[0-9a-f]{2})+$/.test(publicKey) ? sequence(Buffer.from(publicKey, 'hex')) : undefined;
+  return publicKey.length > 64 && /^(?:[0-9a-f]{2})+$/.test(publicKey)
+    ? sequence(Buffer.from(publicKey, 'hex'))
+    : undefined;
 }
 
 function readCertificate(pem: string): X509Certificate | undefined {

@@ -1,11 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { forTerminal, LineDiscipline } from './line-discipline.ts';
 
-function typed(keys: string): { readonly input: readonly string[]; readonly echo: string; readonly ended: boolean } {
+function typed(keys: string): {
+  readonly input: readonly string[];
+  readonly echo: string;
+  readonly ended: boolean;
+} {
   const input: string[] = [];
   let echo = '';
   let ended = false;
-  const line = new LineDiscipline({ input: (text) => input.push(text), echo: (text) => (echo += text), endOfInput: () => (ended = true) });
+  const line = new LineDiscipline({
+    input: (text) => input.push(text),
+    echo: (text) => (echo += text),
+    endOfInput: () => (ended = true),
+  });
   line.type(keys);
   return { input, echo, ended };
 }
@@ -19,7 +27,9 @@ describe('the line discipline of a terminal', () => {
     ['a word that is thrown away', 'ab cd\u0017\r', ['ab \n'], `ab cd${'\b \b'.repeat(2)}\r\n`],
     ['^C', 'abc\u0003', ['\u0003'], 'abc^C\r\n'],
     ['arrow keys, which mean nothing', 'a\u001b[A\u001bOBb\r', ['ab\n'], 'ab\r\n'],
-  ])('%s', (_what, keys, input, echo) => expect(typed(keys)).toEqual({ input, echo, ended: false }));
+  ])('%s', (_what, keys, input, echo) =>
+    expect(typed(keys)).toEqual({ input, echo, ended: false }),
+  );
 
   it('ends at ^D, but not within a line', () => {
     expect(typed('\u0004').ended).toBe(true);

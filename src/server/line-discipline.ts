@@ -1,5 +1,5 @@
-// A pseudo-terminal's line discipline. Real clients send raw keys, so echo, erase and end of input happen here (termios: ICANON, ECHO,
-// ICRNL, ONLCR).
+// A pseudo-terminal's line discipline. Real clients send raw keys, so echo, erase and end of input
+// happen here (termios: ICANON, ECHO, ICRNL, ONLCR).
 export interface LineReader {
   /** Text for the program. */
   input(text: string): void;
@@ -40,7 +40,8 @@ export class LineDiscipline {
   private key(character: string): void {
     if (this.escape !== '') {
       this.escape += character;
-      if (this.escape.length > 2 ? /[@-~]/.test(character) : character !== '[' && character !== 'O') this.escape = '';
+      if (this.escape.length > 2 ? /[@-~]/.test(character) : character !== '[' && character !== 'O')
+        this.escape = '';
       return;
     }
     if (character === '\u001b') this.escape = character;

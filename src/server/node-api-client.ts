@@ -54,14 +54,26 @@ export function agentFor(target: NodeTarget): SecureAgent | undefined {
 }
 
 /** The authentication and impersonation headers. */
-export function credentialsOf({ token, username, password, impersonate }: NodeTarget): OutgoingHttpHeaders {
-  const basic = username !== undefined ? { authorization: `Basic ${Buffer.from(`${username}:${password ?? ''}`).toString('base64')}` } : {};
-  const headers: Record<string, string | string[]> = token !== undefined ? { authorization: `Bearer ${token}` } : basic;
+export function credentialsOf({
+  token,
+  username,
+  password,
+  impersonate,
+}: NodeTarget): OutgoingHttpHeaders {
+  const basic =
+    username !== undefined
+      ? {
+          authorization: `Basic ${Buffer.from(`${username}:${password ?? ''}`).toString('base64')}`,
+        }
+      : {};
+  const headers: Record<string, string | string[]> =
+    token !== undefined ? { authorization: `Bearer ${token}` } : basic;
   if (impersonate === undefined) return headers;
   headers['impersonate-user'] = impersonate.user;
   if (impersonate.groups.length > 0) headers['impersonate-group'] = [...impersonate.groups];
   if (impersonate.uid !== undefined) headers['impersonate-uid'] = impersonate.uid;
-  for (const [name, values] of Object.entries(impersonate.extra ?? {})) headers[`impersonate-extra-${name}`] = [...values];
+  for (const [name, values] of Object.entries(impersonate.extra ?? {}))
+    headers[`impersonate-extra-${name}`] = [...values];
   return headers;
 }
 
@@ -92,11 +104,16 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
   const secure = base.protocol === 'https:';
   const agent = agentFor(target);
 
-  function headersFor(options: RequestOptions | undefined, body: string | undefined): OutgoingHttpHeaders {
+  function headersFor(
+    options: RequestOptions | undefined,
+    body: string | undefined,
+  ): OutgoingHttpHeaders {
     return {
       accept: 'application/json',
       'user-agent': target.userAgent,
-      ...(body === undefined ? {} : { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) }),
+      ...(body === undefined
+        ? {}
+        : { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) }),
       ...credentialsOf(target),
       ...options?.headers,
     };
@@ -106,7 +123,10 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     const verb = method.slice(0, 1) + method.slice(1).toLowerCase();
     const host = `${base.hostname}:${base.port || (secure ? 443 : 80)}`;
     const text = goErrorText(error.code, host, base.hostname) ?? error.message;
-    return new TransportError(error.code ?? 'ECONNRESET', `${verb} "${target.server}${path}": ${text}`);
+    return new TransportError(
+      error.code ?? 'ECONNRESET',
+      `${verb} "${target.server}${path}": ${text}`,
+    );
   }
 
   function begin(
@@ -114,7 +134,10 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     path: string,
     options: (RequestOptions & { readonly body?: unknown }) | undefined,
   ): Promise<IncomingMessage> {
-    const body = options?.body === undefined || typeof options.body === 'string' ? options?.body : JSON.stringify(options.body);
+    const body =
+      options?.body === undefined || typeof options.body === 'string'
+        ? options?.body
+        : JSON.stringify(options.body);
     return new Promise((resolve, reject) => {
       const request = (secure ? httpsRequest : httpRequest)(
         {
@@ -128,7 +151,9 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
         },
         resolve,
       );
-      request.on('timeout', () => request.destroy(Object.assign(new Error('timeout'), { code: 'ETIMEDOUT' })));
+      request.on('timeout', () =>
+        request.destroy(Object.assign(new Error('timeout'), { code: 'ETIMEDOUT' })),
+      );
       request.on('error', (error: NodeJS.ErrnoException) =>
         reject(
           options?.timeoutMs !== undefined && error.code === 'ETIMEDOUT'
@@ -150,29 +175,45 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     return { status: message.statusCode ?? 0, headers };
   }
 
-  async function readBody(message: IncomingMessage): Promise<{ readonly body: unknown; readonly text: string }> {
+  async function readBody(
+    message: IncomingMessage,
+  ): Promise<{ readonly body: unknown; readonly text: string }> {
     message.setEncoding('utf8');
     let text = '';
     for await (const chunk of message) text += chunk as string;
-    return { body: /json/.test(message.headers['content-type'] ?? '') && text !== '' ? (JSON.parse(text) as unknown) : text, text };
+    return {
+      body:
+        /json/.test(message.headers['content-type'] ?? '') && text !== ''
+          ? (JSON.parse(text) as unknown)
+          : text,
+      text,
+    };
   }
 
   function refusal(status: number, body: unknown): ApiError {
     const found = body as Partial<Status> | undefined;
-    if (typeof found === 'object' && found !== null && found.kind === 'Status') return new ApiError({ code: status, ...(found as Status) });
+    if (typeof found === 'object' && found !== null && found.kind === 'Status')
+      return new ApiError({ code: status, ...(found as Status) });
     const text = typeof body === 'string' ? body.trim() : '';
     return new ApiError({
       kind: 'Status',
       apiVersion: 'v1',
       metadata: {},
       status: 'Failure',
-      message: text === '' ? `the server responded with the status code ${status} but did not return more information` : text,
+      message:
+        text === ''
+          ? `the server responded with the status code ${status} but did not return more information`
+          : text,
       reason: statusReasons[status] ?? '',
       code: status,
     });
   }
 
-  async function call(method: string, path: string, options?: RequestOptions & { readonly body?: unknown }): Promise<RawResponse> {
+  async function call(
+    method: string,
+    path: string,
+    options?: RequestOptions & { readonly body?: unknown },
+  ): Promise<RawResponse> {
     for (let attempt = 0; ; attempt++) {
       const message = await begin(method, path, options);
       const head = headOf(message);
@@ -187,7 +228,11 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     }
   }
 
-  async function openWatch(method: string, path: string, options?: RequestOptions & { readonly body?: unknown }): Promise<ApiStream> {
+  async function openWatch(
+    method: string,
+    path: string,
+    options?: RequestOptions & { readonly body?: unknown },
+  ): Promise<ApiStream> {
     const message = await begin(method, path, options);
     const head = headOf(message);
     if (head.status >= 400) throw refusal(head.status, (await readBody(message)).body);
@@ -223,14 +268,21 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     const forwarding = /\/portforward\?/.test(path);
     const frames = new NodeMailbox<unknown>();
     const url = `${target.server.replace(/^http/, 'ws')}${path}`;
-    const socket = new WebSocket(url, forwarding ? ['v4.channel.k8s.io'] : ['v5.channel.k8s.io', 'v4.channel.k8s.io'], {
-      headers: headersFor(options, undefined) as Record<string, string>,
-      ...(agent === undefined ? {} : { agent }),
-    });
+    const socket = new WebSocket(
+      url,
+      forwarding ? ['v4.channel.k8s.io'] : ['v5.channel.k8s.io', 'v4.channel.k8s.io'],
+      {
+        headers: headersFor(options, undefined) as Record<string, string>,
+        ...(agent === undefined ? {} : { agent }),
+      },
+    );
     await new Promise<void>((resolve, reject) => {
       socket.on('open', resolve);
       socket.on('unexpected-response', (_request, response) => {
-        void readBody(response).then(({ body }) => reject(refusal(response.statusCode ?? 500, body)), reject);
+        void readBody(response).then(
+          ({ body }) => reject(refusal(response.statusCode ?? 500, body)),
+          reject,
+        );
       });
       socket.on('error', (error: NodeJS.ErrnoException) => reject(explain(error, 'GET', path)));
     });
@@ -252,7 +304,8 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
       else if (channel === 3) frames.put(exitOf(content.toString('utf8')));
     });
     socket.on('close', () => frames.close());
-    const channelled = (channel: number, content: Uint8Array): Buffer => Buffer.concat([Buffer.from([channel]), content]);
+    const channelled = (channel: number, content: Uint8Array): Buffer =>
+      Buffer.concat([Buffer.from([channel]), content]);
     return {
       response: { status: 101, headers: {}, body: undefined },
       receive: (timeoutMs) => frames.take(timeoutMs),
@@ -265,8 +318,16 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
         if (Buffer.isBuffer(data)) socket.send(channelled(0, data));
         else if (frame.stdin !== undefined) socket.send(channelled(0, bytesOfText(frame.stdin)));
         else if (frame.resize !== undefined)
-          socket.send(channelled(4, Buffer.from(JSON.stringify({ Width: frame.resize.width, Height: frame.resize.height }))));
-        else if (frame.eof === true && socket.protocol.startsWith('v5')) socket.send(Buffer.from([255, 0]));
+          socket.send(
+            channelled(
+              4,
+              Buffer.from(
+                JSON.stringify({ Width: frame.resize.width, Height: frame.resize.height }),
+              ),
+            ),
+          );
+        else if (frame.eof === true && socket.protocol.startsWith('v5'))
+          socket.send(Buffer.from([255, 0]));
       },
       close: () => socket.close(),
       get open() {
@@ -279,7 +340,9 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     let status: {
       readonly status?: string;
       readonly message?: string;
-      readonly details?: { readonly causes?: readonly { readonly reason?: string; readonly message?: string }[] };
+      readonly details?: {
+        readonly causes?: readonly { readonly reason?: string; readonly message?: string }[];
+      };
     };
     try {
       status = JSON.parse(text) as typeof status;
@@ -308,16 +371,23 @@ export function createNodeApiClient(target: NodeTarget): ApiClient {
     },
     *stream(method, path, options): Task<ApiStream> {
       return yield* fromPromise(
-        /\/(exec|attach|portforward)(\?|$)/.test(path) ? openSocket(path, options) : openWatch(method, path, options),
+        /\/(exec|attach|portforward)(\?|$)/.test(path)
+          ? openSocket(path, options)
+          : openWatch(method, path, options),
       );
     },
   };
 }
 
 /** Go's words for one of Node's network errors. */
-function goErrorText(code: string | undefined, address: string, hostname: string): string | undefined {
+function goErrorText(
+  code: string | undefined,
+  address: string,
+  hostname: string,
+): string | undefined {
   const noSuchHost = `dial tcp: lookup ${hostname}: no such host`;
-  const unknownAuthority = 'tls: failed to verify certificate: x509: certificate signed by unknown authority';
+  const unknownAuthority =
+    'tls: failed to verify certificate: x509: certificate signed by unknown authority';
   return {
     ECONNREFUSED: `dial tcp ${address}: connect: connection refused`,
     ENOTFOUND: noSuchHost,
@@ -329,6 +399,7 @@ function goErrorText(code: string | undefined, address: string, hostname: string
     SELF_SIGNED_CERT_IN_CHAIN: unknownAuthority,
     UNABLE_TO_VERIFY_LEAF_SIGNATURE: unknownAuthority,
     UNABLE_TO_GET_ISSUER_CERT_LOCALLY: unknownAuthority,
-    CERT_HAS_EXPIRED: 'tls: failed to verify certificate: x509: certificate has expired or is not yet valid',
+    CERT_HAS_EXPIRED:
+      'tls: failed to verify certificate: x509: certificate has expired or is not yet valid',
   }[code ?? ''];
 }

@@ -1,12 +1,13 @@
-// Implements the simulated Disk on real files: values as JSON, text as text, logs as one JSON record per line. etcdutl uses it for
-// snapshots and data directories exported from a cluster.
+// Implements the simulated Disk on real files: values as JSON, text as text, logs as one JSON
+// record per line. etcdutl uses it for snapshots and data directories exported from a cluster.
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Disk } from '#kernel/host.ts';
 
 export function nodeFiles(disk: Disk): Disk {
   const text = (path: string): string | undefined => disk.readText(path);
-  const lines = (records: readonly unknown[]): string => records.map((record) => `${JSON.stringify(record)}\n`).join('');
+  const lines = (records: readonly unknown[]): string =>
+    records.map((record) => `${JSON.stringify(record)}\n`).join('');
   return {
     ...disk,
     read(path) {

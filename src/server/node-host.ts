@@ -1,11 +1,21 @@
-// A Host on a real machine: lets programs that were written for the simulated world (kubectl) run in Node, on real files, sockets and
-// terminals. Only what kubectl uses is here; the rest throws.
+// A Host on a real machine: lets programs that were written for the simulated world (kubectl) run
+// in Node, on real files, sockets and terminals. Only what kubectl uses is here; the rest throws.
 import { mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { ByteTextDecoder, bytesOfText, textOfBytes } from '#api/meta/byte-text.ts';
-import type { Connection, Disk, Host, Input, Latch, Listener, Mailbox, Random, Tasks } from '#kernel/host.ts';
+import type {
+  Connection,
+  Disk,
+  Host,
+  Input,
+  Latch,
+  Listener,
+  Mailbox,
+  Random,
+  Tasks,
+} from '#kernel/host.ts';
 import type { Task, TaskHandle, Wait, Waiter } from '#kernel/task.ts';
 
 // ---------------------------------------------------------------- tasks
@@ -21,7 +31,9 @@ class Running<T> implements TaskHandle<T> {
   constructor(name: string, task: Task<T>) {
     this.name = name;
     this.task = task;
-    this.result = new Promise<T | undefined>((resolve, reject) => (this.settle = { resolve, reject }));
+    this.result = new Promise<T | undefined>(
+      (resolve, reject) => (this.settle = { resolve, reject }),
+    );
     queueMicrotask(() => this.step(() => this.task.next(undefined)));
   }
 
@@ -48,7 +60,10 @@ class Running<T> implements TaskHandle<T> {
       woken = true;
       queueMicrotask(() => this.step(act));
     };
-    const waiter: Waiter = { wake: (value) => once(() => this.task.next(value)), fail: (error) => once(() => this.task.throw(error)) };
+    const waiter: Waiter = {
+      wake: (value) => once(() => this.task.next(value)),
+      fail: (error) => once(() => this.task.throw(error)),
+    };
     this.current = { wait, waiter };
     wait.arm(waiter);
   }
@@ -165,14 +180,21 @@ const tasks: Tasks = {
   },
   *race(...list) {
     const runs = list.map((task, index) => new Running(`race ${index}`, task));
-    const first = yield* fromPromise(Promise.race(runs.map((run, index) => run.result.then((value) => ({ index, value })))));
+    const first = yield* fromPromise(
+      Promise.race(runs.map((run, index) => run.result.then((value) => ({ index, value })))),
+    );
     runs.forEach((run) => run.cancel());
     return first as never;
   },
   *timeout(timeoutMs, task) {
     const run = new Running('timeout', task);
     const value = yield* fromPromise(
-      Promise.race([run.result, new Promise<undefined>((resolve) => setTimeout(() => resolve(undefined), timeoutMs).unref())]),
+      Promise.race([
+        run.result,
+        new Promise<undefined>((resolve) =>
+          setTimeout(() => resolve(undefined), timeoutMs).unref(),
+        ),
+      ]),
     );
     run.cancel();
     return value as never;
@@ -210,7 +232,8 @@ function textOf(bytes: Buffer): string {
   const text = bytes.toString('utf8');
   return text.includes('\ufffd') ? textOfBytes(bytes) : text;
 }
-const bytesOf = (text: string): string | Uint8Array => (text.isWellFormed() ? text : bytesOfText(text));
+const bytesOf = (text: string): string | Uint8Array =>
+  text.isWellFormed() ? text : bytesOfText(text);
 
 const disk: Disk = {
   read: (path) => disk.readText(path),
@@ -333,8 +356,12 @@ function createInput(): Input {
 const random: Random = {
   next: () => Math.random(),
   below: (bound) => Math.floor(Math.random() * bound),
-  hex: (digits) => Array.from({ length: digits }, () => Math.floor(Math.random() * 16).toString(16)).join(''),
-  letters: (length, alphabet) => Array.from({ length }, () => alphabet.charAt(Math.floor(Math.random() * alphabet.length))).join(''),
+  hex: (digits) =>
+    Array.from({ length: digits }, () => Math.floor(Math.random() * 16).toString(16)).join(''),
+  letters: (length, alphabet) =>
+    Array.from({ length }, () => alphabet.charAt(Math.floor(Math.random() * alphabet.length))).join(
+      '',
+    ),
 };
 
 export function createNodeHost(name: string): Host {
@@ -366,10 +393,19 @@ export function createNodeHost(name: string): Host {
     tasks,
     trace: { emit: () => 0, cause: 0, follow: () => undefined, expose: () => undefined },
     signals: { catchTerminate: () => new NodeLatch() },
-    output: { write: (text) => void process.stdout.write(bytesOf(text)), error: (text) => void process.stderr.write(bytesOf(text)) },
+    output: {
+      write: (text) => void process.stdout.write(bytesOf(text)),
+      error: (text) => void process.stderr.write(bytesOf(text)),
+    },
     input: createInput(),
     usage: { cpuMs: 0, memoryBytes: 0 },
-    proc: { pid: process.pid, kernelRelease: '', allocate: () => true, hardware: unsupported, processes: unsupported },
+    proc: {
+      pid: process.pid,
+      kernelRelease: '',
+      allocate: () => true,
+      hardware: unsupported,
+      processes: unsupported,
+    },
     spawnChild: unsupported,
   };
 }

@@ -1,4 +1,5 @@
-// bin/kubectl on this computer against the proxy: files that hold any bytes, and the proxy on real sockets.
+// bin/kubectl on this computer against the proxy: files that hold any bytes, and the proxy on real
+// sockets.
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -28,9 +29,13 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-function kubectl(...args: string[]): Promise<{ readonly code: number | null; readonly out: string; readonly err: string }> {
+function kubectl(
+  ...args: string[]
+): Promise<{ readonly code: number | null; readonly out: string; readonly err: string }> {
   return new Promise((resolve) => {
-    const child = spawn(process.execPath, [...run, ...args], { env: { ...process.env, KUBECONFIG: served.kubeconfig } });
+    const child = spawn(process.execPath, [...run, ...args], {
+      env: { ...process.env, KUBECONFIG: served.kubeconfig },
+    });
     let out = '';
     let err = '';
     child.stdout.on('data', (chunk) => (out += String(chunk)));
@@ -40,13 +45,21 @@ function kubectl(...args: string[]): Promise<{ readonly code: number | null; rea
 }
 
 it('cp carries folders with any bytes both ways', async () => {
-  expect((await kubectl('run', 'box', '--image=busybox', '--command', '--', 'sleep', '100000')).err).toBe('');
-  expect((await kubectl('wait', '--for=condition=Ready', 'pod/box', '--timeout=120s')).code).toBe(0);
+  expect(
+    (await kubectl('run', 'box', '--image=busybox', '--command', '--', 'sleep', '100000')).err,
+  ).toBe('');
+  expect((await kubectl('wait', '--for=condition=Ready', 'pod/box', '--timeout=120s')).code).toBe(
+    0,
+  );
   const bytes = Uint8Array.from({ length: 1024 }, (_, i) => (i * 7) & 0xff);
   mkdirSync(join(folder, 'site/empty'), { recursive: true });
   writeFileSync(join(folder, 'site/all'), bytes);
   writeFileSync(join(folder, 'site/한글.txt'), '안녕\n');
-  expect(await kubectl('cp', join(folder, 'site'), 'box:/tmp')).toEqual({ code: 0, out: '', err: '' });
+  expect(await kubectl('cp', join(folder, 'site'), 'box:/tmp')).toEqual({
+    code: 0,
+    out: '',
+    err: '',
+  });
   expect((await kubectl('exec', 'box', '--', 'cat', '/tmp/site/한글.txt')).out).toBe('안녕\n');
   expect((await kubectl('cp', 'box:/tmp/site', join(folder, 'back'))).code).toBe(0);
   expect(Uint8Array.from(readFileSync(join(folder, 'back/all')))).toEqual(bytes);
@@ -72,15 +85,32 @@ it('proxy serves the API without credentials, and files beside it, to this compu
       const answer = await fetch(`http://${where}${path}`, { headers });
       return { status: answer.status, text: await answer.text() };
     };
-    expect(JSON.parse((await get('/api/v1/namespaces/default/pods/box')).text)).toMatchObject({ kind: 'Pod', metadata: { name: 'box' } });
-    expect(await get(`/static/${encodeURIComponent('한글.txt')}`)).toEqual({ status: 200, text: '안녕\n' });
+    expect(JSON.parse((await get('/api/v1/namespaces/default/pods/box')).text)).toMatchObject({
+      kind: 'Pod',
+      metadata: { name: 'box' },
+    });
+    expect(await get(`/static/${encodeURIComponent('한글.txt')}`)).toEqual({
+      status: 200,
+      text: '안녕\n',
+    });
     expect((await get('/static/../../etc/passwd')).status).toBe(404);
     expect((await get('/api/v1/namespaces/default/pods/box/exec?command=ls')).status).toBe(403);
-    const watch = await fetch(`http://${where}/api/v1/namespaces/default/pods?watch=true&timeoutSeconds=1`);
+    const watch = await fetch(
+      `http://${where}/api/v1/namespaces/default/pods?watch=true&timeoutSeconds=1`,
+    );
     expect(await watch.text()).toContain('"type":"ADDED"');
     const foreign = spawnSync(
       'curl',
-      ['-s', '-o', '/dev/null', '-w', '%{http_code}', '-H', 'Host: evil.example', `http://${where}/version`],
+      [
+        '-s',
+        '-o',
+        '/dev/null',
+        '-w',
+        '%{http_code}',
+        '-H',
+        'Host: evil.example',
+        `http://${where}/version`,
+      ],
       { encoding: 'utf8' },
     );
     if (foreign.error === undefined) expect(foreign.stdout).toBe('403');

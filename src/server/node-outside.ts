@@ -1,4 +1,5 @@
-// Gives kubectl in Node the things that the simulated laptop lacks: an editor program and the internet.
+// Gives kubectl in Node the things that the simulated laptop lacks: an editor program and the
+// internet.
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -43,7 +44,10 @@ async function compare(
   files: readonly { readonly name: string; readonly before: string; readonly after: string }[],
   wanted: string,
 ): Promise<number | undefined> {
-  const [live, merged] = [mkdtempSync(join(tmpdir(), 'LIVE-')), mkdtempSync(join(tmpdir(), 'MERGED-'))];
+  const [live, merged] = [
+    mkdtempSync(join(tmpdir(), 'LIVE-')),
+    mkdtempSync(join(tmpdir(), 'MERGED-')),
+  ];
   try {
     for (const { name, before, after } of files) {
       writeFileSync(join(live, name), before);
@@ -62,7 +66,8 @@ async function compare(
 
 async function download(url: string): Promise<string> {
   const response = await fetch(url).catch((error: unknown) => {
-    const cause = error instanceof Error && error.cause instanceof Error ? error.cause.message : String(error);
+    const cause =
+      error instanceof Error && error.cause instanceof Error ? error.cause.message : String(error);
     throw new Error(`Get ${JSON.stringify(url)}: ${cause}`);
   });
   if (!response.ok)

@@ -1,5 +1,12 @@
-// `kubectl proxy` over real sockets: forwards the allowed requests unchanged, with the kubeconfig's credentials.
-import { createServer, request as httpRequest, type IncomingMessage, type OutgoingHttpHeaders, type ServerResponse } from 'node:http';
+// `kubectl proxy` over real sockets: forwards the allowed requests unchanged, with the kubeconfig's
+// credentials.
+import {
+  createServer,
+  request as httpRequest,
+  type IncomingMessage,
+  type OutgoingHttpHeaders,
+  type ServerResponse,
+} from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { Duplex } from 'node:stream';
 import { bytesOfText } from '#api/meta/byte-text.ts';
@@ -9,15 +16,22 @@ import type { ProxyPlan, Route } from '#programs/tools/kubectl/proxy-plan.ts';
 import { agentFor, credentialsOf, type NodeTarget } from './node-api-client.ts';
 
 /** Serves forever. Throws CommandError if it cannot listen. */
-export function serveProxy(target: NodeTarget, plan: ProxyPlan, listening: (where: string) => void): Promise<never> {
+export function serveProxy(
+  target: NodeTarget,
+  plan: ProxyPlan,
+  listening: (where: string) => void,
+): Promise<never> {
   const base = new URL(target.server);
   const agent = agentFor(target);
   const send = base.protocol === 'https:' ? httpsRequest : httpRequest;
-  const routeOf = (request: IncomingMessage): Route => plan.route(request.method ?? 'GET', pathOf(request), request.headers.host ?? '');
+  const routeOf = (request: IncomingMessage): Route =>
+    plan.route(request.method ?? 'GET', pathOf(request), request.headers.host ?? '');
 
   /** The same request, to the API server. */
   const onward = (request: IncomingMessage, path: string, headers: OutgoingHttpHeaders) => {
-    const query = (request.url ?? '').includes('?') ? (request.url as string).slice((request.url as string).indexOf('?')) : '';
+    const query = (request.url ?? '').includes('?')
+      ? (request.url as string).slice((request.url as string).indexOf('?'))
+      : '';
     const prefix = plan.appendServerPath ? base.pathname.replace(/\/$/, '') : '';
     return send({
       protocol: base.protocol,
@@ -33,7 +47,8 @@ export function serveProxy(target: NodeTarget, plan: ProxyPlan, listening: (wher
   const answer = (request: IncomingMessage, response: ServerResponse): void => {
     const route = routeOf(request);
     if (route.to !== 'api') {
-      const { status, headers, body } = route.to === 'file' ? plan.file(route.path) : refusal(route);
+      const { status, headers, body } =
+        route.to === 'file' ? plan.file(route.path) : refusal(route);
       response.writeHead(status, headers).end(bytesOfText(String(body)));
       return;
     }
@@ -46,7 +61,10 @@ export function serveProxy(target: NodeTarget, plan: ProxyPlan, listening: (wher
     outgoing.on('error', (error) => {
       process.stderr.write(`error: ${error.message}\n`);
       if (response.headersSent) response.destroy();
-      else response.writeHead(502, { 'content-type': 'text/plain; charset=utf-8' }).end(`${error.message}\n`);
+      else
+        response
+          .writeHead(502, { 'content-type': 'text/plain; charset=utf-8' })
+          .end(`${error.message}\n`);
     });
     response.on('close', () => outgoing.destroy());
     request.pipe(outgoing);
@@ -56,7 +74,10 @@ export function serveProxy(target: NodeTarget, plan: ProxyPlan, listening: (wher
   const upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     const route = routeOf(request);
     socket.on('error', () => socket.destroy());
-    if (route.to !== 'api') return void socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n');
+    if (route.to !== 'api')
+      return void socket.end(
+        'HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n',
+      );
     const outgoing = onward(request, route.path, {
       ...headersOf(request, target),
       connection: 'upgrade',
@@ -71,7 +92,9 @@ export function serveProxy(target: NodeTarget, plan: ProxyPlan, listening: (wher
       far.pipe(socket).pipe(far);
     });
     outgoing.on('response', (incoming) => {
-      socket.write(`HTTP/1.1 ${incoming.statusCode} ${incoming.statusMessage}\r\n${rawHeaders(incoming)}\r\n`);
+      socket.write(
+        `HTTP/1.1 ${incoming.statusCode} ${incoming.statusMessage}\r\n${rawHeaders(incoming)}\r\n`,
+      );
       incoming.pipe(socket);
     });
     outgoing.on('error', () => socket.destroy());
@@ -82,13 +105,16 @@ export function serveProxy(target: NodeTarget, plan: ProxyPlan, listening: (wher
     const server = createServer(answer);
     server.on('upgrade', upgrade);
     server.on('error', (error: NodeJS.ErrnoException) => {
-      const where = plan.unixSocket === '' ? `tcp ${plan.address}:${plan.port}` : `unix ${plan.unixSocket}`;
+      const where =
+        plan.unixSocket === '' ? `tcp ${plan.address}:${plan.port}` : `unix ${plan.unixSocket}`;
       const reasons: Record<string, string> = {
         EADDRINUSE: 'address already in use',
         EACCES: 'permission denied',
         EADDRNOTAVAIL: 'cannot assign requested address',
       };
-      reject(new CommandError(`listen ${where}: bind: ${reasons[error.code ?? ''] ?? error.message}`));
+      reject(
+        new CommandError(`listen ${where}: bind: ${reasons[error.code ?? ''] ?? error.message}`),
+      );
     });
     const onListening = (): void => {
       const address = server.address();
@@ -96,7 +122,8 @@ export function serveProxy(target: NodeTarget, plan: ProxyPlan, listening: (wher
       else if (address.family === 'IPv6') listening(`[${address.address}]:${address.port}`);
       else listening(`${address.address}:${address.port}`);
     };
-    if (plan.unixSocket === '') server.listen(plan.port, plan.address.replace(/^\[|\]$/g, ''), onListening);
+    if (plan.unixSocket === '')
+      server.listen(plan.port, plan.address.replace(/^\[|\]$/g, ''), onListening);
     else server.listen(plan.unixSocket, onListening);
   });
 }
@@ -112,12 +139,18 @@ function pathOf({ url = '/' }: IncomingMessage): string {
 }
 
 /** Encodes a path for the request line, including any `?` or `#` in a name. */
-const encoded = (path: string): string => encodeURI(path).replaceAll('?', '%3F').replaceAll('#', '%23');
+const encoded = (path: string): string =>
+  encodeURI(path).replaceAll('?', '%3F').replaceAll('#', '%23');
 
 /** The client's headers without its credentials and connection headers. */
 function headersOf({ headers }: IncomingMessage, target: NodeTarget): OutgoingHttpHeaders {
   const { host: _host, connection: _connection, authorization: _authorization, ...rest } = headers;
-  return { ...Object.fromEntries(Object.entries(rest).filter(([name]) => !name.startsWith('impersonate-'))), ...credentialsOf(target) };
+  return {
+    ...Object.fromEntries(
+      Object.entries(rest).filter(([name]) => !name.startsWith('impersonate-')),
+    ),
+    ...credentialsOf(target),
+  };
 }
 
 function rawHeaders({ rawHeaders: pairs }: IncomingMessage): string {

@@ -1,4 +1,5 @@
-// Sends commands over a WebSocket to a run in a browser tab and receives the responses. Only the tab that joined last is used.
+// Sends commands over a WebSocket to a run in a browser tab and receives the responses. Only the
+// tab that joined last is used.
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -41,7 +42,10 @@ export class PageInlet implements CommandSink {
   private readonly sockets = new WebSocketServer({ noServer: true, maxPayload: 64 * 1024 * 1024 });
   private tab: WebSocket | undefined;
 
-  constructor(token: string, welcome: () => Pick<ToPage & { readonly kind: 'welcome' }, 'kubeconfig' | 'url'>) {
+  constructor(
+    token: string,
+    welcome: () => Pick<ToPage & { readonly kind: 'welcome' }, 'kubeconfig' | 'url'>,
+  ) {
     this.token = Buffer.from(token);
     this.welcome = welcome;
   }
@@ -55,12 +59,19 @@ export class PageInlet implements CommandSink {
     if (command.do === 'request') this.onAnswer(command.id, { answer: 'fail', message: noTab });
   }
 
-  /** Accepts or rejects a join request; returns false for any other connection. The caller has checked Host and Origin. */
+  /**
+   * Accepts or rejects a join request; returns false for any other connection. The caller has
+   * checked Host and Origin.
+   */
   take(incoming: IncomingMessage, socket: Duplex, head: Buffer): boolean {
     const [path, query] = (incoming.url ?? '').split('?', 2);
     if (path !== joinPath) return false;
     const given = Buffer.from(new URLSearchParams(query).get(joinParameter) ?? '');
-    if (incoming.headers.origin === undefined || given.length !== this.token.length || !timingSafeEqual(given, this.token)) {
+    if (
+      incoming.headers.origin === undefined ||
+      given.length !== this.token.length ||
+      !timingSafeEqual(given, this.token)
+    ) {
       socket.end('HTTP/1.1 403 Forbidden\r\nconnection: close\r\ncontent-length: 0\r\n\r\n');
       return true;
     }

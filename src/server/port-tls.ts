@@ -1,5 +1,6 @@
-// TLS on a forwarded port. The proxy terminates the client's real TLS and starts simulated TLS with the pod's program. The client sees a
-// certificate from the proxy's CA with the names of the program's certificate and of this machine.
+// TLS on a forwarded port. The proxy terminates the client's real TLS and starts simulated TLS with
+// the pod's program. The client sees a certificate from the proxy's CA with the names of the
+// program's certificate and of this machine.
 import { createSecureContext, TLSSocket, type SecureContext } from 'node:tls';
 import type { Duplex } from 'node:stream';
 import type { TlsMessage } from '#wire/tls-handshake.ts';
@@ -19,7 +20,10 @@ export const notTls = Buffer.from(
   'HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request',
 );
 
-/** Whether the first bytes of a connection are the record of a handshake; no method of HTTP begins so. */
+/**
+ * Whether the first bytes of a connection are the record of a handshake; no method of HTTP begins
+ * so.
+ */
 export const beginsTls = (data: Buffer): boolean => data[0] === handshakeRecord;
 
 export class PortTls {
@@ -32,7 +36,10 @@ export class PortTls {
     this.clients = clients;
   }
 
-  /** Terminates the client's TLS. Requests a certificate if the program does, but never rejects one here. */
+  /**
+   * Terminates the client's TLS. Requests a certificate if the program does, but never rejects one
+   * here.
+   */
   accept(carrier: Duplex, hello: ServerHello): TLSSocket {
     return new TLSSocket(carrier, {
       isServer: true,
@@ -52,7 +59,13 @@ export class PortTls {
     const key = certificate?.signature ?? '';
     let context = this.contexts.get(key);
     if (context === undefined) {
-      const names = [...new Set([...(certificate?.dnsNames ?? []), ...(certificate?.ipAddresses ?? []), ...ownNames])];
+      const names = [
+        ...new Set([
+          ...(certificate?.dnsNames ?? []),
+          ...(certificate?.ipAddresses ?? []),
+          ...ownNames,
+        ]),
+      ];
       const { authority } = this.identity;
       const own = issue(authority, {
         commonName: certificate?.subject.commonName ?? 'localhost',
@@ -60,7 +73,11 @@ export class PortTls {
         usage: 'server auth',
         names,
       });
-      context = createSecureContext({ cert: own.certificatePem, key: own.keyPem, ca: authority.certificatePem });
+      context = createSecureContext({
+        cert: own.certificatePem,
+        key: own.keyPem,
+        ca: authority.certificatePem,
+      });
       if (this.contexts.size >= maxContexts) this.contexts.clear();
       this.contexts.set(key, context);
     }

@@ -1,5 +1,5 @@
-// The proxy's credentials: its own CA, a client certificate and a token. The last two map to the identity in the simulated laptop's
-// kubeconfig, so they grant no more than that identity has.
+// The proxy's credentials: its own CA, a client certificate and a token. The last two map to the
+// identity in the simulated laptop's kubeconfig, so they grant no more than that identity has.
 import { randomBytes, X509Certificate } from 'node:crypto';
 import { issue, makeAuthority, type Certified } from './certificate.ts';
 
@@ -19,7 +19,12 @@ export interface ProxyIdentity extends KeptIdentity {
 export function makeIdentity(names: readonly string[], kept?: KeptIdentity): ProxyIdentity {
   const authority = kept?.authority ?? makeAuthority();
   const client =
-    kept?.client ?? issue(authority, { commonName: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'], usage: 'client auth' });
+    kept?.client ??
+    issue(authority, {
+      commonName: 'kubernetes-admin',
+      organizations: ['kubeadm:cluster-admins'],
+      usage: 'client auth',
+    });
   return {
     authority,
     client,
@@ -31,8 +36,14 @@ export function makeIdentity(names: readonly string[], kept?: KeptIdentity): Pro
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-/** Contexts: `terrarium` shows the certificate, `terrarium-token` the token; `terrarium-http` none, where plain HTTP is served. */
-export function kubeconfigText(urls: { readonly https?: string; readonly http?: string }, identity: ProxyIdentity): string {
+/**
+ * Contexts: `terrarium` shows the certificate, `terrarium-token` the token; `terrarium-http` none,
+ * where plain HTTP is served.
+ */
+export function kubeconfigText(
+  urls: { readonly https?: string; readonly http?: string },
+  identity: ProxyIdentity,
+): string {
   const clusters: string[] = [];
   const contexts: string[] = [];
   const context = (name: string, cluster: string, user: string): void =>

@@ -1,4 +1,5 @@
-// Applies every file of ../shared/manifests with a real kubectl (`KUBECTL`, or the one on the PATH) to the cluster of `npm run serve`.
+// Applies every file of ../shared/manifests with a real kubectl (`KUBECTL`, or the one on the PATH)
+// to the cluster of `npm run serve`.
 import { execFile, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { promisify } from 'node:util';
@@ -8,7 +9,10 @@ import { serveCluster } from './serve-cluster.ts';
 
 const folder = '../shared/manifests';
 const binary = process.env['KUBECTL'] ?? 'kubectl';
-const canRun = process.env['LONG_TESTS'] === '1' && existsSync(folder) && spawnSync(binary, ['version', '--client']).status === 0;
+const canRun =
+  process.env['LONG_TESTS'] === '1' &&
+  existsSync(folder) &&
+  spawnSync(binary, ['version', '--client']).status === 0;
 const files = canRun ? readdirSync(folder).filter((name) => name.endsWith('.yaml')) : ['none'];
 
 const preparations: Readonly<Record<string, string>> = {
@@ -18,26 +22,46 @@ const preparations: Readonly<Record<string, string>> = {
 
 function isReady({ kind, spec, status }: Deployment & DaemonSet): boolean {
   if (kind !== 'DaemonSet') return (status?.readyReplicas ?? 0) === spec.replicas;
-  return status !== undefined && status.numberReady > 0 && status.numberReady === status.desiredNumberScheduled;
+  return (
+    status !== undefined &&
+    status.numberReady > 0 &&
+    status.numberReady === status.desiredNumberScheduled
+  );
 }
 
-describe.runIf(canRun)('with a real kubectl (only in test:long, with kubectl and ../shared)', () => {
-  it.each(files)('%s comes up whole', async (file) => {
-    const crashes: unknown[] = [];
-    const onCrash = (error: unknown) => crashes.push(error);
-    const served = await serveCluster({ preset: 'default', equipped: true, host: '127.0.0.1', port: 0, speed: 1, seed: 1, onCrash });
-    onTestFinished(() => served.close());
-    const flags = [`--kubeconfig=${served.kubeconfig}`, '--cache-dir=.cache/kubectl-discovery'];
-    const kubectl = async (line: string): Promise<string> => (await promisify(execFile)(binary, [...flags, ...line.split(' ')])).stdout;
-    if (preparations[file] !== undefined) await kubectl(preparations[file]);
-    expect(await kubectl(`apply -f ${folder}/${file}`)).toContain(' created');
-    let waiting = [file];
-    for (let minutes = 0; minutes < 8 && waiting.length > 0; minutes++) {
-      await served.control.call('advance', { duration: '1m' });
-      const { items } = JSON.parse(await kubectl('get deploy,sts,ds -A -o json')) as { items: (Deployment & DaemonSet)[] };
-      waiting = items.filter((each) => !isReady(each)).map(({ metadata }) => metadata.name);
-    }
-    expect({ waiting, crashes }).toEqual({ waiting: [], crashes: [] });
-    expect((await kubectl('get pods -A --no-headers')).replace(/.* (Running|Completed) .*\n/g, '')).toBe('');
-  });
-});
+describe.runIf(canRun)(
+  'with a real kubectl (only in test:long, with kubectl and ../shared)',
+  () => {
+    it.each(files)('%s comes up whole', async (file) => {
+      const crashes: unknown[] = [];
+      const onCrash = (error: unknown) => crashes.push(error);
+      const served = await serveCluster({
+        preset: 'default',
+        equipped: true,
+        host: '127.0.0.1',
+        port: 0,
+        speed: 1,
+        seed: 1,
+        onCrash,
+      });
+      onTestFinished(() => served.close());
+      const flags = [`--kubeconfig=${served.kubeconfig}`, '--cache-dir=.cache/kubectl-discovery'];
+      const kubectl = async (line: string): Promise<string> =>
+        (await promisify(execFile)(binary, [...flags, ...line.split(' ')])).stdout;
+      if (preparations[file] !== undefined) await kubectl(preparations[file]);
+      expect(await kubectl(`apply -f ${folder}/${file}`)).toContain(' created');
+      let waiting = [file];
+      for (let minutes = 0; minutes < 8 && waiting.length > 0; minutes++) {
+        await served.control.call('advance', { duration: '1m' });
+        const { items } = JSON.parse(await kubectl('get deploy,sts,ds -A -o json')) as {
+          items: (Deployment & DaemonSet)[];
+        };
+        waiting = items.filter((each) => !isReady(each)).map(({ metadata }) => metadata.name);
+      }
+      expect({ waiting, crashes }).toEqual({ waiting: [], crashes: [] });
+      expect(
+        (await kubectl('get pods -A --no-headers')).replace(/.* (Running|Completed) .*\n/g, ''),
+      ).toBe('');
+    });
+  },
+);

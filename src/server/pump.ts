@@ -1,4 +1,5 @@
-// Advances virtual time with real time, multiplied by the speed. Sleeps until an event is due or an external request arrives.
+// Advances virtual time with real time, multiplied by the speed. Sleeps until an event is due or an
+// external request arrives.
 import type { World } from '#kernel/world.ts';
 import type { Command } from '#actions/command.ts';
 import { RefusedCommand, type RecordedRun } from '#session/recorded-run.ts';
@@ -7,7 +8,10 @@ const minSleepMs = 4;
 const maxSleepMs = 250;
 /** The longest stretch of work before yielding to the event loop. */
 const sliceMs = 25;
-/** Speed factor while virtual time catches up. A lagging cluster would reject clients' new certificates as not yet valid. */
+/**
+ * Speed factor while virtual time catches up. A lagging cluster would reject clients' new
+ * certificates as not yet valid.
+ */
 const catchUpFactor = 2;
 const maxDebtMs = 600_000;
 
@@ -23,7 +27,9 @@ export class Pump {
   private timer: NodeJS.Timeout | undefined;
   private immediate: NodeJS.Immediate | undefined;
   private stopped = false;
-  /** While one of these exists, virtual time stays at most `leadMs` ahead of `performance.now()`. */
+  /**
+   * While one of these exists, virtual time stays at most `leadMs` ahead of `performance.now()`.
+   */
   private readonly limits = new Set<{ readonly leadMs: number }>();
   /** A limit has come while the world was running towards a goal that may lie beyond it. */
   private hasNewLimit = false;
@@ -75,7 +81,10 @@ export class Pump {
     this.wake();
   }
 
-  /** From now on, and until the result is called, the clock does not overtake a real one that shows `virtualMs` now. */
+  /**
+   * From now on, and until the result is called, the clock does not overtake a real one that shows
+   * `virtualMs` now.
+   */
   keepToRealTime(virtualMs = this.world.nowMs): () => void {
     const limit = { leadMs: virtualMs - performance.now() };
     this.limits.add(limit);
@@ -95,12 +104,17 @@ export class Pump {
     this.hasNewLimit = false;
     this.world.run(
       Math.max(goalMs, this.world.nowMs),
-      () => (isCutShort ||= this.hasNewLimit || ((++count & 127) === 0 && performance.now() > endMs)) || isDone(),
+      () =>
+        (isCutShort ||= this.hasNewLimit || ((++count & 127) === 0 && performance.now() > endMs)) ||
+        isDone(),
     );
     return isCutShort;
   }
 
-  /** Simulates `ms` as fast as possible, or until `isDone`, serving clients between slices. The clock goes on from there. */
+  /**
+   * Simulates `ms` as fast as possible, or until `isDone`, serving clients between slices. The
+   * clock goes on from there.
+   */
   async skip(ms: number, isDone: () => boolean = () => false): Promise<void> {
     const untilMs = this.world.nowMs + ms;
     while (!this.stopped && this.world.nowMs < untilMs && !isDone()) {
@@ -113,7 +127,9 @@ export class Pump {
         throw error;
       }
       this.start();
-      await new Promise((resolve) => (this.world.nowMs >= limitMs ? setTimeout(resolve, minSleepMs) : setImmediate(resolve)));
+      await new Promise((resolve) =>
+        this.world.nowMs >= limitMs ? setTimeout(resolve, minSleepMs) : setImmediate(resolve),
+      );
     }
   }
 
@@ -123,7 +139,11 @@ export class Pump {
     if (this.stopped) return;
     const began = performance.now();
     const clockMs = this.baseVirtualMs + (began - this.baseRealMs) * this.speed;
-    const goalMs = Math.min(clockMs, this.limitMs, this.goalMs + (began - this.lastCheckMs) * this.speed * catchUpFactor);
+    const goalMs = Math.min(
+      clockMs,
+      this.limitMs,
+      this.goalMs + (began - this.lastCheckMs) * this.speed * catchUpFactor,
+    );
     this.goalMs = goalMs;
     this.lastCheckMs = began;
     let late: boolean;
@@ -144,7 +164,9 @@ export class Pump {
       this.immediate = setImmediate(this.work);
       return;
     }
-    const dueMs = (this.world.nextEventMs - goalMs) / (goalMs < clockMs ? this.speed * catchUpFactor : this.speed);
+    const dueMs =
+      (this.world.nextEventMs - goalMs) /
+      (goalMs < clockMs ? this.speed * catchUpFactor : this.speed);
     this.timer = setTimeout(this.work, Math.min(maxSleepMs, Math.max(minSleepMs, dueMs)));
   };
 }

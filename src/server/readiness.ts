@@ -11,7 +11,10 @@ interface StoredObject {
   readonly status?: { readonly conditions?: readonly Condition[] };
 }
 
-/** Up: both leases of the control plane are held, every node is Ready, the default namespace has its service account, and add-ons run. */
+/**
+ * Up: both leases of the control plane are held, every node is Ready, the default namespace has its
+ * service account, and add-ons run.
+ */
 export class Readiness {
   private readonly waitingNodes: Set<string>;
   private readonly seen = new Set<string>();
@@ -39,7 +42,11 @@ export class Readiness {
     if (key.startsWith('/registry/minions/')) {
       const name = key.slice('/registry/minions/'.length);
       if (hasCondition(value, 'Ready')) this.waitingNodes.delete(name);
-    } else if (key.startsWith('/registry/leases/kube-system/kube-') && (value?.spec?.holderIdentity ?? '') !== '') this.seen.add(key);
+    } else if (
+      key.startsWith('/registry/leases/kube-system/kube-') &&
+      (value?.spec?.holderIdentity ?? '') !== ''
+    )
+      this.seen.add(key);
     else if (key === '/registry/serviceaccounts/default/default') this.seen.add(key);
     else if (key.startsWith('/registry/pods/kube-system/')) {
       if (value === null) this.pods.delete(key);
@@ -74,5 +81,9 @@ const requiredKeys = [
 ];
 
 function hasCondition(value: StoredObject | null, type: string): boolean {
-  return value?.status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') === true;
+  return (
+    value?.status?.conditions?.some(
+      (condition) => condition.type === type && condition.status === 'True',
+    ) === true
+  );
 }

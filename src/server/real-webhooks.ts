@@ -1,16 +1,25 @@
-// Makes the relay's calls to real webhooks on this machine's loopback, and gives the answers to the run as inputs (decision 530).
+// Makes the relay's calls to real webhooks on this machine's loopback, and gives the answers to the
+// run as inputs (decision 530).
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { checkServerIdentity } from 'node:tls';
 import { parseDuration } from '#api/meta/time.ts';
-import { maxWebhookMs, type WebhookAnswer, type WebhookCall, type WebhookLine } from '#wire/webhook-line.ts';
+import {
+  maxWebhookMs,
+  type WebhookAnswer,
+  type WebhookCall,
+  type WebhookLine,
+} from '#wire/webhook-line.ts';
 import type { Pump } from './pump.ts';
 import { readBytes } from './request-head.ts';
 
 const maxAnswerBytes = 16 * 1024 * 1024;
 
-/** `ports` are those that the user allowed now. A saved run may name others, and must not reach them. */
+/**
+ * `ports` are those that the user allowed now. A saved run may name others, and must not reach
+ * them.
+ */
 export function callRealWebhooks(line: WebhookLine, pump: Pump, ports: readonly number[]): void {
   line.onCall = (id, call) => {
     // Skipped time would run the API server's timeout out before the webhook could answer.
@@ -37,29 +46,45 @@ async function ask(call: WebhookCall): Promise<WebhookAnswer> {
       checkServerIdentity: (_, certificate) => checkServerIdentity(call.serverName, certificate),
       // A new connection for each call: tests restart their servers and change their certificates.
       agent: false,
-      signal: AbortSignal.timeout(Math.min(parseDuration(search.get('timeout') ?? '') ?? Infinity, maxWebhookMs)),
+      signal: AbortSignal.timeout(
+        Math.min(parseDuration(search.get('timeout') ?? '') ?? Infinity, maxWebhookMs),
+      ),
     });
-    const [response] = (await once(sent.end(JSON.stringify(body)), 'response')) as [IncomingMessage];
+    const [response] = (await once(sent.end(JSON.stringify(body)), 'response')) as [
+      IncomingMessage,
+    ];
     // An error from now on cuts the response short, which `readBytes` reports.
     sent.on('error', () => undefined);
     const bytes = await readBytes(response, maxAnswerBytes);
-    if (typeof bytes !== 'string') return { status: response.statusCode ?? 0, body: bytes.toString() };
+    if (typeof bytes !== 'string')
+      return { status: response.statusCode ?? 0, body: bytes.toString() };
     sent.destroy();
-    return { error: bytes === 'gone' ? 'unexpected EOF' : `Terrarium reads at most ${maxAnswerBytes} bytes of an answer` };
+    return {
+      error:
+        bytes === 'gone'
+          ? 'unexpected EOF'
+          : `Terrarium reads at most ${maxAnswerBytes} bytes of an answer`,
+    };
   } catch (error) {
     return { error: inWordsOfGo(error as NodeJS.ErrnoException, call) };
   }
 }
 
-const refused = ({ port }: WebhookCall): string => `dial tcp 127.0.0.1:${port}: connect: connection refused`;
+const refused = ({ port }: WebhookCall): string =>
+  `dial tcp 127.0.0.1:${port}: connect: connection refused`;
 
 function inWordsOfGo({ code = '', message }: NodeJS.ErrnoException, call: WebhookCall): string {
   const unverified = 'tls: failed to verify certificate: x509: certificate';
   if (code === 'ECONNREFUSED') return refused(call);
   if (code === 'ABORT_ERR') return 'context deadline exceeded';
   if (code === 'ECONNRESET') return 'EOF';
-  if (code === 'EPROTO' && message.includes('wrong version number')) return 'http: server gave HTTP response to HTTPS client';
-  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return `${unverified} is not valid for ${call.serverName}`;
-  if (/^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/.test(code)) return `${unverified} has expired or is not yet valid`;
-  return /SELF_SIGNED|UNABLE_TO_(VERIFY|GET_ISSUER)|SIGNATURE_FAILURE/.test(code) ? `${unverified} signed by unknown authority` : message;
+  if (code === 'EPROTO' && message.includes('wrong version number'))
+    return 'http: server gave HTTP response to HTTPS client';
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')
+    return `${unverified} is not valid for ${call.serverName}`;
+  if (/^CERT_(HAS_EXPIRED|NOT_YET_VALID)$/.test(code))
+    return `${unverified} has expired or is not yet valid`;
+  return /SELF_SIGNED|UNABLE_TO_(VERIFY|GET_ISSUER)|SIGNATURE_FAILURE/.test(code)
+    ? `${unverified} signed by unknown authority`
+    : message;
 }

@@ -1,7 +1,10 @@
 // Sends the proxy's own errors as API Status objects.
 import type { ServerResponse } from 'node:http';
 
-/** Pass `connection` as keep-alive while the client is still sending; it would miss the response on a closed connection. */
+/**
+ * Pass `connection` as keep-alive while the client is still sending; it would miss the response on
+ * a closed connection.
+ */
 export function sendStatus(
   outgoing: ServerResponse,
   code: number,
@@ -15,5 +18,13 @@ export function sendStatus(
 }
 
 export function statusText(code: number, reason: string, message: string): string {
-  return JSON.stringify({ kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code });
+  return JSON.stringify({
+    kind: 'Status',
+    apiVersion: 'v1',
+    metadata: {},
+    status: 'Failure',
+    message,
+    reason,
+    code,
+  });
 }

@@ -1,4 +1,5 @@
-// exec and attach: one remote command, whatever carries its channels (a WebSocket, or streams of SPDY).
+// exec and attach: one remote command, whatever carries its channels (a WebSocket, or streams of
+// SPDY).
 import { ByteTextDecoder, bytesOfText } from '#api/meta/byte-text.ts';
 import type { ExternalResponse } from '#session/protocol.ts';
 import type { ExternalRequestHead } from '#actions/command.ts';
@@ -74,8 +75,12 @@ export class RemoteCommand {
   /** `{"Width":80,"Height":24}`, as clients send it. */
   resize(text: string): void {
     try {
-      const { Width, Height } = JSON.parse(text) as { readonly Width?: unknown; readonly Height?: unknown };
-      if (typeof Width === 'number' && typeof Height === 'number') this.request.send({ resize: { width: Width, height: Height } });
+      const { Width, Height } = JSON.parse(text) as {
+        readonly Width?: unknown;
+        readonly Height?: unknown;
+      };
+      if (typeof Width === 'number' && typeof Height === 'number')
+        this.request.send({ resize: { width: Width, height: Height } });
     } catch {
       // Not a size: nothing to do.
     }
@@ -87,23 +92,32 @@ export class RemoteCommand {
   }
 
   private respond(answer: ExternalResponse & { readonly answer: 'respond' }): void {
-    // As in the real API server, its own errors are plain responses, while backend errors go over the upgraded connection.
+    // As in the real API server, its own errors are plain responses, while backend errors go over
+    // the upgraded connection.
     const failed = !answer.streaming || answer.status >= 300;
     const { body } = answer;
     const text = typeof body === 'string' ? body : JSON.stringify(body ?? {});
     if (failed && answer.status < 500)
-      return this.channels.reject(answer.status, text, typeof body === 'string' ? 'text/plain' : 'application/json');
+      return this.channels.reject(
+        answer.status,
+        text,
+        typeof body === 'string' ? 'text/plain' : 'application/json',
+      );
     this.accepted = true;
     this.channels.accept();
     if (failed) this.finish(typeof body === 'object' && body !== null ? body : failure(text));
   }
 
   private take({ stdout, stderr, exitCode, error }: ExecFrame): void {
-    if (stdout !== undefined) this.out('stdout', this.terminal === undefined ? stdout : forTerminal(stdout));
+    if (stdout !== undefined)
+      this.out('stdout', this.terminal === undefined ? stdout : forTerminal(stdout));
     if (stderr !== undefined) this.out('stderr', stderr);
     if (error !== undefined) this.finish(failure(error));
     // An attached client did not start the command and does not get its exit code.
-    if (exitCode !== undefined) this.finish(exitCode === 0 || this.attached ? { metadata: {}, status: 'Success' } : exited(exitCode));
+    if (exitCode !== undefined)
+      this.finish(
+        exitCode === 0 || this.attached ? { metadata: {}, status: 'Success' } : exited(exitCode),
+      );
   }
 
   private out(stream: 'stdout' | 'stderr', text: string): void {

@@ -17,36 +17,57 @@ const hopByHop = new Set([
 const unsafeKeys = new Set(['__proto__', 'constructor', 'prototype']);
 
 /** The request line and headers; the body is added by `withBody`. */
-export function headOf(incoming: IncomingMessage, method = incoming.method ?? 'GET'): ExternalRequestHead {
+export function headOf(
+  incoming: IncomingMessage,
+  method = incoming.method ?? 'GET',
+): ExternalRequestHead {
   const url = incoming.url ?? '/';
   const mark = url.indexOf('?');
   const path = mark < 0 ? url : url.slice(0, mark);
   const query = mark < 0 ? [] : [...new URLSearchParams(url.slice(mark + 1))];
   const headers: Record<string, string> = {};
   for (const [name, value] of Object.entries(incoming.headers)) {
-    if (value === undefined || hopByHop.has(name) || name.startsWith('sec-websocket-') || unsafeKeys.has(name)) continue;
+    if (
+      value === undefined ||
+      hopByHop.has(name) ||
+      name.startsWith('sec-websocket-') ||
+      unsafeKeys.has(name)
+    )
+      continue;
     headers[name] = Array.isArray(value) ? value.join(', ') : value;
   }
   return { method: method as ExternalRequestHead['method'], path, query, headers };
 }
 
-/** Converts protobuf to JSON but keeps its content type. An unreadable body stays bytes, which the API server rejects. */
+/**
+ * Converts protobuf to JSON but keeps its content type. An unreadable body stays bytes, which the
+ * API server rejects.
+ */
 export function withBody(head: ExternalRequestHead, bytes: Buffer): ExternalRequestHead {
   if (bytes.length === 0) return head;
   const type = ((head.headers['content-type'] ?? '').split(';')[0] ?? '').trim();
   if (type === 'application/vnd.kubernetes.protobuf') {
     const read = readProtobuf(bytes);
-    return 'json' in read ? { ...head, body: read.json } : { ...head, bytes: bytes.toString('base64'), unread: read };
+    return 'json' in read
+      ? { ...head, body: read.json }
+      : { ...head, bytes: bytes.toString('base64'), unread: read };
   }
-  if (type.includes('protobuf') || type.includes('cbor')) return { ...head, bytes: bytes.toString('base64') };
+  if (type.includes('protobuf') || type.includes('cbor'))
+    return { ...head, bytes: bytes.toString('base64') };
   return { ...head, body: bytes.toString('utf8') };
 }
 
-/** How much of an oversized body is read and discarded. A client does not read the response while its upload is blocked. */
+/**
+ * How much of an oversized body is read and discarded. A client does not read the response while
+ * its upload is blocked.
+ */
 const maxDroppedBytes = 256 * 1024 * 1024;
 
 /** Reads the whole body. Resolves to 'too large' as soon as it exceeds the limit. */
-export function readBytes(incoming: IncomingMessage, maxBytes: number): Promise<Buffer | 'too large' | 'gone'> {
+export function readBytes(
+  incoming: IncomingMessage,
+  maxBytes: number,
+): Promise<Buffer | 'too large' | 'gone'> {
   return new Promise((resolve) => {
     let chunks: Buffer[] = [];
     let size = 0;

@@ -42,8 +42,14 @@ export interface ServeOptions {
   /** Continues the run in this file, or begins it. */
   readonly stateFile?: string;
   /** Replays these inputs on `run` up to `momentMs` instead of booting a new cluster. */
-  readonly snapshot?: { readonly run: Run; readonly inputs: readonly RecordedInput[]; readonly momentMs: number };
-  /** Preset, seed or nodes were asked for: a saved run that differs is refused instead of continued. */
+  readonly snapshot?: {
+    readonly run: Run;
+    readonly inputs: readonly RecordedInput[];
+    readonly momentMs: number;
+  };
+  /**
+   * Preset, seed or nodes were asked for: a saved run that differs is refused instead of continued.
+   */
   readonly chosen?: boolean;
   /** Keeps the inputs, so that `run` can be played again. */
   readonly record?: boolean;
@@ -89,23 +95,43 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
     seed: options.seed,
     epochMs: Date.now() - bootMs - (options.startsAgoMs ?? 0),
     inputs: [],
-    ...definedFields({ nodes: options.nodes, equipped: options.equipped, webhookPorts: options.webhookPorts }),
+    ...definedFields({
+      nodes: options.nodes,
+      equipped: options.equipped,
+      webhookPorts: options.webhookPorts,
+    }),
   };
   const run = new RecordedRun(openCluster, saved?.run ?? options.snapshot?.run ?? fresh);
-  const unrelayed = options.webhookPorts?.find((port) => run.run.webhookPorts?.includes(port) !== true);
+  const unrelayed = options.webhookPorts?.find(
+    (port) => run.run.webhookPorts?.includes(port) !== true,
+  );
   if (unrelayed !== undefined)
-    throw new Error(`${options.stateFile ?? 'the snapshot'} holds a cluster that began without the webhook port ${unrelayed}`);
+    throw new Error(
+      `${options.stateFile ?? 'the snapshot'} holds a cluster that began without the webhook port ${unrelayed}`,
+    );
   run.recording = options.record === true;
   const clockMs = (): number => bootMs + (performance.now() - beganMs);
-  const lines = saved === undefined ? linesOf(options.snapshot) : readLines(options.stateFile as string);
+  const lines =
+    saved === undefined ? linesOf(options.snapshot) : readLines(options.stateFile as string);
   const replayed = lines === undefined ? undefined : await replay(run, lines, options.onReplay);
   if (replayed === undefined) await boot(run, clockMs);
   const identity = makeIdentity(
-    ['localhost', '127.0.0.1', '::1', ...new Set([...(isWildcard(options.host) ? [] : [options.host]), ...(options.allowedHosts ?? [])])],
+    [
+      'localhost',
+      '127.0.0.1',
+      '::1',
+      ...new Set([
+        ...(isWildcard(options.host) ? [] : [options.host]),
+        ...(options.allowedHosts ?? []),
+      ]),
+    ],
     saved?.identity,
   );
   const pump = new Pump(run, options.speed, options.onCrash);
-  const requests = new ExternalRequests({ perform: (command) => pump.perform(command) }, (replayed?.lastId ?? 0) + 1);
+  const requests = new ExternalRequests(
+    { perform: (command) => pump.perform(command) },
+    (replayed?.lastId ?? 0) + 1,
+  );
   run.gatewayClient.onAnswer = (id, answer) => requests.take(id, answer);
   callRealWebhooks(run.opened.webhooks, pump, options.webhookPorts ?? []);
   const staysInThePast = options.startsAgoMs !== undefined;
@@ -123,7 +149,9 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
   pump.start(replayed === undefined ? clockMs() : undefined);
   const notice = options.onNotice ?? (() => undefined);
   const keeper =
-    options.stateFile === undefined ? undefined : new StateKeeper(options.stateFile, run, { run: run.run, identity }, { say: notice });
+    options.stateFile === undefined
+      ? undefined
+      : new StateKeeper(options.stateFile, run, { run: run.run, identity }, { say: notice });
   // The clients of the saved run are gone, so end their streams.
   for (const id of replayed?.openIds ?? []) run.perform({ do: 'request-end', id });
   const urls = urlsOf(options.host, opened);
@@ -151,23 +179,39 @@ export async function serveCluster(options: ServeOptions): Promise<ServedCluster
 }
 
 function linesOf(snapshot: ServeOptions['snapshot']): readonly SavedLine[] | undefined {
-  return snapshot === undefined ? undefined : [...snapshot.inputs.map((input) => ({ input })), { momentMs: snapshot.momentMs }];
+  return snapshot === undefined
+    ? undefined
+    : [...snapshot.inputs.map((input) => ({ input })), { momentMs: snapshot.momentMs }];
 }
 
 function compare(options: ServeOptions, run: Run): void {
-  const differs = (['preset', 'seed', 'nodes'] as const).filter((name) => options[name] !== undefined && options[name] !== run[name]);
+  const differs = (['preset', 'seed', 'nodes'] as const).filter(
+    (name) => options[name] !== undefined && options[name] !== run[name],
+  );
   if (differs.length > 0) {
-    const differences = differs.map((name) => `--${name} is ${run[name] ?? 'not set'} there, not ${options[name] ?? ''}`).join('; ');
+    const differences = differs
+      .map((name) => `--${name} is ${run[name] ?? 'not set'} there, not ${options[name] ?? ''}`)
+      .join('; ');
     throw new Error(`${options.stateFile ?? ''} holds another cluster: ${differences}`);
   }
 }
 
-function startupNotes(options: ServeOptions, replayed: Replayed | undefined, urls: ReturnType<typeof urlsOf>): readonly string[] {
+function startupNotes(
+  options: ServeOptions,
+  replayed: Replayed | undefined,
+  urls: ReturnType<typeof urlsOf>,
+): readonly string[] {
   const lines = [
     `serving ${[urls.https, urls.http].filter((url) => url !== undefined).join(' and ')}; foreign hosts and origins are refused`,
   ];
-  if (!isLoopback(options.host)) lines.push(`it listens on ${options.host}: others on the network can reach it, and need its kubeconfig`);
-  if (urls.http !== undefined) lines.push('plain HTTP asks nobody who they are: every program of this machine is the administrator there');
+  if (!isLoopback(options.host))
+    lines.push(
+      `it listens on ${options.host}: others on the network can reach it, and need its kubeconfig`,
+    );
+  if (urls.http !== undefined)
+    lines.push(
+      'plain HTTP asks nobody who they are: every program of this machine is the administrator there',
+    );
   if (replayed === undefined) return lines;
   const { inputs, momentMs, problems } = replayed;
   lines.push(
@@ -183,7 +227,10 @@ function startupNotes(options: ServeOptions, replayed: Replayed | undefined, url
 
 const isWildcard = (host: string): boolean => host === '0.0.0.0' || host === '::';
 
-function urlsOf(host: string, opened: RunningProxy): { readonly https?: string; readonly http?: string } {
+function urlsOf(
+  host: string,
+  opened: RunningProxy,
+): { readonly https?: string; readonly http?: string } {
   const shown = hostForUrl(host);
   return definedFields({
     https: opened.https === undefined ? undefined : `https://${shown}:${opened.https}`,
@@ -197,7 +244,10 @@ async function boot(run: RecordedRun, nowMs: () => number): Promise<void> {
   const watch = new Readiness(opened.nodes, opened.addons);
   world.onTrace((event) => watch.see(event));
   while (!watch.up) {
-    if (world.nowMs >= maxBootMs) throw new Error(`the cluster is not up after ${maxBootMs / 1000} virtual seconds: ${watch.describe()}`);
+    if (world.nowMs >= maxBootMs)
+      throw new Error(
+        `the cluster is not up after ${maxBootMs / 1000} virtual seconds: ${watch.describe()}`,
+      );
     world.run(world.nowMs + sliceMs);
     if (world.nowMs % 2000 === 0) await yieldToEventLoop();
   }
@@ -217,7 +267,11 @@ interface Replayed {
 }
 
 /** Replays a saved run line by line, holding only one line in memory. */
-async function replay(run: RecordedRun, lines: Iterable<SavedLine>, tell: ((momentMs: number) => void) | undefined): Promise<Replayed> {
+async function replay(
+  run: RecordedRun,
+  lines: Iterable<SavedLine>,
+  tell: ((momentMs: number) => void) | undefined,
+): Promise<Replayed> {
   const problems: string[] = [];
   let inputs = 0;
   let lastId = 0;
@@ -238,7 +292,8 @@ async function replay(run: RecordedRun, lines: Iterable<SavedLine>, tell: ((mome
     inputs++;
     if (command.do === 'request') lastId = Math.max(lastId, command.id);
   }
-  for (const { atMs, refusal } of run.leftOut) problems.push(`at ${Math.round(atMs)} ms: ${refusal.key} ${JSON.stringify(refusal.params)}`);
+  for (const { atMs, refusal } of run.leftOut)
+    problems.push(`at ${Math.round(atMs)} ms: ${refusal.key} ${JSON.stringify(refusal.params)}`);
   return { inputs, momentMs: run.nowMs, lastId, openIds: run.gatewayClient.openIds(), problems };
 }
 

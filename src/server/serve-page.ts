@@ -1,4 +1,5 @@
-// Serves the cluster of a browser tab. The page is served on a separate port and connects to the proxy; kubectl connects over HTTPS.
+// Serves the cluster of a browser tab. The page is served on a separate port and connects to the
+// proxy; kubectl connects over HTTPS.
 import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -34,7 +35,13 @@ export interface ServedPage {
 
 export async function serveWithPage(options: PageOptions): Promise<ServedPage> {
   const token = randomBytes(24).toString('base64url');
-  const identity = makeIdentity(['localhost', '127.0.0.1', '::1', options.host, ...(options.allowedHosts ?? [])]);
+  const identity = makeIdentity([
+    'localhost',
+    '127.0.0.1',
+    '::1',
+    options.host,
+    ...(options.allowedHosts ?? []),
+  ]);
   const folder = mkdtempSync(join(tmpdir(), 'terrarium-'));
   const kubeconfig = join(folder, 'kubeconfig');
   let url = '';
@@ -49,7 +56,8 @@ export async function serveWithPage(options: PageOptions): Promise<ServedPage> {
   const page = createServer(
     guardRequests((incoming, outgoing) => {
       const foreign = rules.refuse(incoming);
-      if (foreign !== undefined) outgoing.writeHead(403, { 'content-type': 'text/plain' }).end(foreign);
+      if (foreign !== undefined)
+        outgoing.writeHead(403, { 'content-type': 'text/plain' }).end(foreign);
       else serveFile(incoming, outgoing);
     }),
   );

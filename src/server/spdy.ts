@@ -1,8 +1,10 @@
-// SPDY/3.1, the server's side: streams in one connection, as client-go multiplexes exec, attach and port-forward (on a bare upgraded
-// connection, or inside a WebSocket). Flow control is not enforced, as moby/spdystream, which is at the other end, does not either.
+// SPDY/3.1, the server's side: streams in one connection, as client-go multiplexes exec, attach and
+// port-forward (on a bare upgraded connection, or inside a WebSocket). Flow control is not
+// enforced, as moby/spdystream, which is at the other end, does not either.
 import { createDeflate, createInflate, constants, type Deflate, type Inflate } from 'node:zlib';
 
-// ---------------------------------------------------------------- the header dictionary (SPDY/3 draft, 2.6.10.1)
+// ---------------------------------------------------------------- the header dictionary (SPDY/3
+// draft, 2.6.10.1)
 
 const dictionaryWords =
   'options head post put delete trace accept accept-charset accept-encoding ' +
@@ -38,7 +40,16 @@ export const headerDictionary = Buffer.concat([
 
 // ---------------------------------------------------------------- frames
 
-const kinds = { synStream: 1, synReply: 2, rstStream: 3, settings: 4, ping: 6, goAway: 7, headers: 8, windowUpdate: 9 } as const;
+const kinds = {
+  synStream: 1,
+  synReply: 2,
+  rstStream: 3,
+  settings: 4,
+  ping: 6,
+  goAway: 7,
+  headers: 8,
+  windowUpdate: 9,
+} as const;
 const finFlag = 1;
 /** A name or a block longer than this is an attack. */
 const maxFrameBytes = 1 << 20;
@@ -83,7 +94,10 @@ export class SpdySession {
   private readonly carrier: SpdyCarrier;
   private readonly onStream: (stream: SpdyStream) => void;
   private readonly streams = new Map<number, SpdyStream>();
-  private readonly inflate: Inflate = createInflate({ dictionary: headerDictionary, finishFlush: constants.Z_SYNC_FLUSH });
+  private readonly inflate: Inflate = createInflate({
+    dictionary: headerDictionary,
+    finishFlush: constants.Z_SYNC_FLUSH,
+  });
   private readonly deflate: Deflate = createDeflate({ dictionary: headerDictionary });
   private inflated: Buffer[] = [];
   private deflated: Buffer[] = [];
@@ -157,7 +171,8 @@ export class SpdySession {
       }
       case kinds.ping:
         // Echo the client's pings, which have odd ids.
-        if ((content.readUInt32BE(0) & 1) === 1) this.carrier.write(control(kinds.ping, 0, content));
+        if ((content.readUInt32BE(0) & 1) === 1)
+          this.carrier.write(control(kinds.ping, 0, content));
         return;
       default:
         return;
@@ -200,7 +215,9 @@ export class SpdySession {
 
   private async readHeaders(block: Buffer): Promise<ReadonlyMap<string, string>> {
     this.inflated = [];
-    await new Promise<void>((resolve, reject) => this.inflate.write(block, (error) => (error ? reject(error) : resolve())));
+    await new Promise<void>((resolve, reject) =>
+      this.inflate.write(block, (error) => (error ? reject(error) : resolve())),
+    );
     const bytes = Buffer.concat(this.inflated);
     if (bytes.length > maxFrameBytes) throw new Error('headers are too long');
     const headers = new Map<string, string>();

@@ -1,6 +1,15 @@
-// The file of a saved run. The first line holds the run's settings and the proxy's keys; each later line holds one input or the time
-// reached. The file is append-only, and an unreadable line does not affect the others.
-import { closeSync, existsSync, ftruncateSync, openSync, readSync, statSync, writeSync } from 'node:fs';
+// The file of a saved run. The first line holds the run's settings and the proxy's keys; each later
+// line holds one input or the time reached. The file is append-only, and an unreadable line does
+// not affect the others.
+import {
+  closeSync,
+  existsSync,
+  ftruncateSync,
+  openSync,
+  readSync,
+  statSync,
+  writeSync,
+} from 'node:fs';
 import * as v from 'valibot';
 import { readRun } from '#session/link.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
@@ -14,7 +23,10 @@ export interface SavedHead {
 }
 
 /** An input, a time that the run reached, or the reason why a line is unreadable. */
-export type SavedLine = { readonly input: RecordedInput } | { readonly momentMs: number } | { readonly problem: string };
+export type SavedLine =
+  | { readonly input: RecordedInput }
+  | { readonly momentMs: number }
+  | { readonly problem: string };
 
 const certified = v.object({ certificatePem: v.string(), keyPem: v.string() });
 const moment = v.pipe(v.number(), v.finite(), v.minValue(0));
@@ -22,7 +34,11 @@ const headSchema = v.object({
   terrarium: v.literal('state'),
   run: v.unknown(),
   momentMs: moment,
-  identity: v.object({ authority: certified, client: certified, token: v.pipe(v.string(), v.minLength(16)) }),
+  identity: v.object({
+    authority: certified,
+    client: certified,
+    token: v.pipe(v.string(), v.minLength(16)),
+  }),
 });
 const reachedSchema = v.strictObject({ momentMs: moment });
 
@@ -73,15 +89,18 @@ function parseHead(path: string, text: string | undefined) {
     throw new Error(`${path} cannot be read as a saved run: ${(error as Error).message}`);
   }
   const state = v.safeParse(headSchema, value);
-  if (!state.success) throw new Error(`${path} is no saved run: ${v.getDotPath(state.issues[0]) ?? 'it'}: ${state.issues[0].message}`);
+  if (!state.success)
+    throw new Error(
+      `${path} is no saved run: ${v.getDotPath(state.issues[0]) ?? 'it'}: ${state.issues[0].message}`,
+    );
   const { run, inputs = [], problem } = readRun(state.output.run);
   if (run === undefined) throw new Error(`${path} is no saved run: ${problem ?? ''}`);
   return { run, inputs, momentMs: state.output.momentMs, identity: state.output.identity };
 }
 
 /**
- * undefined when there is no such file yet, or nothing in it. Throws an Error whose message says what is wrong with it; the file is left
- * as it is.
+ * undefined when there is no such file yet, or nothing in it. Throws an Error whose message says
+ * what is wrong with it; the file is left as it is.
  */
 export function readHead(path: string): SavedHead | undefined {
   if (!existsSync(path) || statSync(path).size === 0) return undefined;
@@ -120,7 +139,13 @@ function readLine(value: unknown, place: string): SavedLine {
 }
 
 /** Like writeSync: may write only part of the bytes, and throws if the disk is full. */
-export type Write = (file: number, bytes: Uint8Array, offset: number, length: number, position: number) => number;
+export type Write = (
+  file: number,
+  bytes: Uint8Array,
+  offset: number,
+  length: number,
+  position: number,
+) => number;
 
 /** Adds lines to a file, each of them whole or not at all. */
 export class StateWriter {
@@ -145,10 +170,14 @@ export class StateWriter {
     try {
       // Remove the remains of an interrupted write.
       ftruncateSync(file, this.size);
-      const bytes = Buffer.from(`${this.endsWithNewline(file) ? '' : '\n'}${lines.join('\n')}\n`, 'utf8');
+      const bytes = Buffer.from(
+        `${this.endsWithNewline(file) ? '' : '\n'}${lines.join('\n')}\n`,
+        'utf8',
+      );
       let written = 0;
       try {
-        while (written < bytes.length) written += this.write(file, bytes, written, bytes.length - written, this.size + written);
+        while (written < bytes.length)
+          written += this.write(file, bytes, written, bytes.length - written, this.size + written);
       } catch (error) {
         ftruncateSync(file, this.size);
         throw error;
@@ -169,5 +198,10 @@ export class StateWriter {
 }
 
 export function headLine({ run, identity: { authority, client, token } }: SavedHead): string {
-  return JSON.stringify({ terrarium: 'state', run: { ...run, inputs: [] }, momentMs: 0, identity: { authority, client, token } });
+  return JSON.stringify({
+    terrarium: 'state',
+    run: { ...run, inputs: [] },
+    momentMs: 0,
+    identity: { authority, client, token },
+  });
 }

@@ -22,7 +22,8 @@ class SmallDisk {
 
   readonly write: Write = (file, bytes, offset, length, position) => {
     const count = Math.min(length, this.roomBytes - position);
-    if (count <= 0) throw Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
+    if (count <= 0)
+      throw Object.assign(new Error('ENOSPC: no space left on device, write'), { code: 'ENOSPC' });
     return writeSync(file, bytes, offset, count, position);
   };
 }
@@ -48,7 +49,9 @@ describe('a disk that fills up', () => {
       }
     };
     const saved = () =>
-      [...readLines(path)].flatMap((line) => ('input' in line && line.input.command.do === 'run' ? [line.input.command.line] : []));
+      [...readLines(path)].flatMap((line) =>
+        'input' in line && line.input.command.do === 'run' ? [line.input.command.line] : [],
+      );
 
     type(3);
     expect(keeper.save()).toBe(false);

@@ -1,4 +1,5 @@
-// Saves a served run's inputs every few seconds and at the end. If the disk is full, it warns once and retries, so nothing is lost.
+// Saves a served run's inputs every few seconds and at the end. If the disk is full, it warns once
+// and retries, so nothing is lost.
 import type { RecordedInput } from '#actions/run.ts';
 import type { RecordedRun } from '#session/recorded-run.ts';
 import { headLine, StateWriter, type SavedHead, type Write } from './state-file.ts';
@@ -44,7 +45,11 @@ export class StateKeeper {
       if (this.file.isEmpty) this.file.append([headLine(this.head)]);
       while (this.unsaved.length > 0) {
         const piece: string[] = [];
-        for (let length = 0; length < pieceCharacters && piece.length < this.unsaved.length; length += piece.at(-1)?.length ?? 0)
+        for (
+          let length = 0;
+          length < pieceCharacters && piece.length < this.unsaved.length;
+          length += piece.at(-1)?.length ?? 0
+        )
           piece.push(JSON.stringify(this.unsaved[piece.length]));
         this.file.append(piece);
         this.unsaved = this.unsaved.slice(piece.length);
@@ -65,6 +70,9 @@ export class StateKeeper {
 
   close(): void {
     clearInterval(this.timer);
-    if (!this.save()) this.say(`${this.unsaved.length} inputs are not in ${this.path}, because it could not be written`);
+    if (!this.save())
+      this.say(
+        `${this.unsaved.length} inputs are not in ${this.path}, because it could not be written`,
+      );
   }
 }

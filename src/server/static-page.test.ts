@@ -23,15 +23,23 @@ afterAll(() => {
 });
 
 /** As it stands: `fetch` would clean the path. */
-function get(path: string, options: { readonly method?: string; readonly range?: string } = {}): Promise<string> {
+function get(
+  path: string,
+  options: { readonly method?: string; readonly range?: string } = {},
+): Promise<string> {
   const headers = options.range === undefined ? {} : { range: options.range };
   const { port } = server.address() as AddressInfo;
   return new Promise((resolve, reject) => {
-    request({ host: '127.0.0.1', port, path, method: options.method ?? 'GET', headers, agent: false }, (answer) => {
-      let text = '';
-      answer.on('data', (part: Buffer) => (text += part.toString()));
-      answer.on('end', () => resolve(`${answer.statusCode} ${answer.headers['content-type']} ${text}`));
-    })
+    request(
+      { host: '127.0.0.1', port, path, method: options.method ?? 'GET', headers, agent: false },
+      (answer) => {
+        let text = '';
+        answer.on('data', (part: Buffer) => (text += part.toString()));
+        answer.on('end', () =>
+          resolve(`${answer.statusCode} ${answer.headers['content-type']} ${text}`),
+        );
+      },
+    )
       .on('error', reject)
       .end();
   });
@@ -44,12 +52,19 @@ it('serves the files of the page with their types', async () => {
   expect(await get('/', { method: 'POST' })).toMatch(/^405 /);
 });
 
-it.each(['/%00', '/%zz', '/a\\..\\b', '/../secret.txt', '/%2e%2e/secret.txt', '/..%2fsecret.txt', '//', '/assets', `/${'a'.repeat(5000)}`])(
-  'answers %s, and goes on',
-  async (path) => {
-    const answer = await get(path);
-    expect(answer).not.toContain('secret');
-    expect(answer).toMatch(/^(404 |200 .* the page)/);
-    expect(await get('/')).toContain('the page');
-  },
-);
+it.each([
+  '/%00',
+  '/%zz',
+  '/a\\..\\b',
+  '/../secret.txt',
+  '/%2e%2e/secret.txt',
+  '/..%2fsecret.txt',
+  '//',
+  '/assets',
+  `/${'a'.repeat(5000)}`,
+])('answers %s, and goes on', async (path) => {
+  const answer = await get(path);
+  expect(answer).not.toContain('secret');
+  expect(answer).toMatch(/^(404 |200 .* the page)/);
+  expect(await get('/')).toContain('the page');
+});

@@ -3,8 +3,13 @@ import type { RequestListener } from 'node:http';
 import sirv from 'sirv';
 
 export function pageServer(folder: string): RequestListener {
-  // `dev`: files are looked up at each request, so that a page that is built again is served as it is now.
-  const serve = sirv(folder, { dev: true, etag: true, setHeaders: (response) => response.setHeader('referrer-policy', 'no-referrer') });
+  // `dev`: files are looked up at each request, so that a page that is built again is served as it
+  // is now.
+  const serve = sirv(folder, {
+    dev: true,
+    etag: true,
+    setHeaders: (response) => response.setHeader('referrer-policy', 'no-referrer'),
+  });
   return (incoming, outgoing) => {
     if (incoming.method !== 'GET' && incoming.method !== 'HEAD') {
       outgoing.writeHead(405, { 'content-type': 'text/plain' }).end('only the page is served here');
@@ -14,6 +19,10 @@ export function pageServer(folder: string): RequestListener {
     if (incoming.url === '/embed.js') outgoing.setHeader('access-control-allow-origin', '*');
     // No page asks for ranges, and sirv throws at one that ends before it begins.
     delete incoming.headers.range;
-    serve(incoming, outgoing, () => void outgoing.writeHead(404, { 'content-type': 'text/plain' }).end('not found'));
+    serve(
+      incoming,
+      outgoing,
+      () => void outgoing.writeHead(404, { 'content-type': 'text/plain' }).end('not found'),
+    );
   };
 }

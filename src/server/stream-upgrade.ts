@@ -1,5 +1,5 @@
-// Connection upgrades: WebSockets and SPDY/3.1 for exec, attach and port-forward. Clients of v1.36 use WebSockets (port-forward with SPDY
-// inside); older ones, and those that were refused, SPDY.
+// Connection upgrades: WebSockets and SPDY/3.1 for exec, attach and port-forward. Clients of v1.36
+// use WebSockets (port-forward with SPDY inside); older ones, and those that were refused, SPDY.
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
@@ -34,7 +34,8 @@ const logPath = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/log$/;
 const portPath = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/portforward$/;
 
 /** A log travels in binary messages (binary.k8s.io), a watch in text messages. */
-const logMessage = (data: unknown) => Buffer.from(typeof data === 'string' ? data : JSON.stringify(data));
+const logMessage = (data: unknown) =>
+  Buffer.from(typeof data === 'string' ? data : JSON.stringify(data));
 const watchMessage = (event: unknown) => Buffer.from(frameBytes(event, true)).toString();
 
 /** `elsewhere` takes upgrades that are not for the cluster. */
@@ -48,7 +49,13 @@ export function attachStreams(
   const take: TakeUpgrade = (incoming, socket, early) => {
     if (elsewhere(incoming, socket, early)) return;
     const head = admit(incoming, headOf(incoming));
-    if ('code' in head) return reject(socket, head.code, statusText(head.code, head.reason, head.message), 'application/json');
+    if ('code' in head)
+      return reject(
+        socket,
+        head.code,
+        statusText(head.code, head.reason, head.message),
+        'application/json',
+      );
     proxy.take(new Upgrade(incoming, socket, early), head);
   };
   server.on('upgrade', guardUpgrades(take));
@@ -74,7 +81,9 @@ class Upgrade {
   }
   get offered(): readonly string[] {
     const given =
-      this.to === 'websocket' ? this.incoming.headers['sec-websocket-protocol'] : this.incoming.headers['x-stream-protocol-version'];
+      this.to === 'websocket'
+        ? this.incoming.headers['sec-websocket-protocol']
+        : this.incoming.headers['x-stream-protocol-version'];
     const text = Array.isArray(given) ? given.join(',') : (given ?? '');
     return text.split(',').map((each) => each.trim());
   }
@@ -85,35 +94,62 @@ class StreamProxy {
   private readonly portTls: PortTls;
   private readonly sockets = new WebSocketServer({
     noServer: true,
-    handleProtocols: (offered) => [...commandProtocols, ...logProtocols].find((protocol) => offered.has(protocol)) ?? false,
+    handleProtocols: (offered) =>
+      [...commandProtocols, ...logProtocols].find((protocol) => offered.has(protocol)) ?? false,
   });
   private readonly tunnels = new WebSocketServer({ noServer: true });
 
   constructor(requests: ExternalRequests, portTls: PortTls) {
     this.requests = requests;
     this.portTls = portTls;
-    // The tunnel's name holds a `/`, which a strict reader of RFC 6455 (as `ws` is) takes for no protocol at all: it is answered by hand.
-    this.tunnels.on('headers', (headers) => headers.push(`Sec-WebSocket-Protocol: ${tunnelProtocol}`));
+    // The tunnel's name holds a `/`, which a strict reader of RFC 6455 (as `ws` is) takes for no
+    // protocol at all: it is answered by hand.
+    this.tunnels.on('headers', (headers) =>
+      headers.push(`Sec-WebSocket-Protocol: ${tunnelProtocol}`),
+    );
   }
 
   take(upgrade: Upgrade, head: ExternalRequestHead): void {
     const command = commandPath.test(head.path);
-    if (logPath.test(head.path) && upgrade.to === 'websocket' && upgrade.choose(logProtocols) !== undefined)
+    if (
+      logPath.test(head.path) &&
+      upgrade.to === 'websocket' &&
+      upgrade.choose(logProtocols) !== undefined
+    )
       return this.responseBySocket(upgrade, head, logMessage);
-    if (upgrade.to === 'websocket' && isOn(head.query, 'watch')) return this.responseBySocket(upgrade, head, watchMessage);
+    if (upgrade.to === 'websocket' && isOn(head.query, 'watch'))
+      return this.responseBySocket(upgrade, head, watchMessage);
     if (!command && !portPath.test(head.path))
-      return reject(upgrade.socket, 400, 'unable to upgrade: only exec, attach and portforward are streams', 'text/plain');
+      return reject(
+        upgrade.socket,
+        400,
+        'unable to upgrade: only exec, attach and portforward are streams',
+        'text/plain',
+      );
     if (upgrade.to === 'websocket') {
       // WebSockets begin with GET, whatever the verb of the subresource is.
-      const protocol = upgrade.choose(command ? commandProtocols : [tunnelProtocol, ...portProtocols]);
+      const protocol = upgrade.choose(
+        command ? commandProtocols : [tunnelProtocol, ...portProtocols],
+      );
       if (protocol === undefined)
-        return reject(upgrade.socket, 400, `unable to upgrade: unknown protocols ${upgrade.offered.join(', ')}`, 'text/plain');
+        return reject(
+          upgrade.socket,
+          400,
+          `unable to upgrade: unknown protocols ${upgrade.offered.join(', ')}`,
+          'text/plain',
+        );
       if (command) this.commandBySocket(upgrade, head);
       else if (protocol === tunnelProtocol) this.portsByTunnel(upgrade, head);
       else this.portsBySocket(upgrade, head);
       return;
     }
-    if (upgrade.to !== 'spdy/3.1') return reject(upgrade.socket, 400, `unable to upgrade: ${upgrade.to} is not spoken here`, 'text/plain');
+    if (upgrade.to !== 'spdy/3.1')
+      return reject(
+        upgrade.socket,
+        400,
+        `unable to upgrade: ${upgrade.to} is not spoken here`,
+        'text/plain',
+      );
     const protocol = upgrade.choose(command ? ['v4.channel.k8s.io'] : [spdyPortProtocol]);
     if (protocol === undefined)
       return reject(
@@ -123,7 +159,10 @@ class StreamProxy {
         'text/plain',
       );
     if (command) this.commandBySpdy(upgrade, head, protocol);
-    else this.checkThen(upgrade.socket, head, (ticket) => this.carryPorts(this.spdyOver(upgrade, protocol, ticket), head));
+    else
+      this.checkThen(upgrade.socket, head, (ticket) =>
+        this.carryPorts(this.spdyOver(upgrade, protocol, ticket), head),
+      );
   }
 
   // ---------------------------------------------------------------- WebSockets
@@ -138,7 +177,8 @@ class StreamProxy {
 
   private commandBySocket(upgrade: Upgrade, head: ExternalRequestHead): void {
     let out: FramedSocket | undefined;
-    const send = (channel: number, data: Uint8Array): void => out?.send(Buffer.concat([Buffer.from([channel]), data]));
+    const send = (channel: number, data: Uint8Array): void =>
+      out?.send(Buffer.concat([Buffer.from([channel]), data]));
     const command = new RemoteCommand(this.requests, head, {
       accept: () => {
         const ws = this.acceptSocket(upgrade);
@@ -154,8 +194,12 @@ class StreamProxy {
       stdout: (data) => send(stdoutChannel, data),
       stderr: (data) => send(stderrChannel, data),
       finish: (status) => {
-        const { status: outcome, message } = status as { readonly status?: string; readonly message?: string };
-        if (out?.protocol !== 'channel.k8s.io') send(errorChannel, Buffer.from(JSON.stringify(status)));
+        const { status: outcome, message } = status as {
+          readonly status?: string;
+          readonly message?: string;
+        };
+        if (out?.protocol !== 'channel.k8s.io')
+          send(errorChannel, Buffer.from(JSON.stringify(status)));
         else if (outcome !== 'Success') send(errorChannel, Buffer.from(message ?? ''));
         out?.close(1000);
       },
@@ -170,13 +214,22 @@ class StreamProxy {
   }
 
   /** Sends each part of a streamed response as one message. */
-  private responseBySocket(upgrade: Upgrade, head: ExternalRequestHead, encode: (data: unknown) => Buffer | string): void {
+  private responseBySocket(
+    upgrade: Upgrade,
+    head: ExternalRequestHead,
+    encode: (data: unknown) => Buffer | string,
+  ): void {
     let out: FramedSocket | undefined;
     const send = (data: unknown): void => out?.send(encode(data));
     const request = this.requests.begin(head, {
       respond: ({ status, body, streaming }) => {
         if (status !== 200)
-          return reject(upgrade.socket, status, typeof body === 'string' ? body : JSON.stringify(body ?? ''), 'application/json');
+          return reject(
+            upgrade.socket,
+            status,
+            typeof body === 'string' ? body : JSON.stringify(body ?? ''),
+            'application/json',
+          );
         const ws = this.acceptSocket(upgrade);
         ws.on('close', () => request.hangUp());
         out = new FramedSocket(ws);
@@ -185,20 +238,35 @@ class StreamProxy {
       },
       data: send,
       end: () => out?.close(1000),
-      fail: (message) => (out === undefined ? reject(upgrade.socket, 502, message, 'text/plain') : out.close(1011)),
+      fail: (message) =>
+        out === undefined ? reject(upgrade.socket, 502, message, 'text/plain') : out.close(1011),
     });
     upgrade.socket.on('close', () => request.hangUp());
   }
 
-  /** v4.channel.k8s.io: two channels for each port, data and error; the first message on each says which port. */
+  /**
+   * v4.channel.k8s.io: two channels for each port, data and error; the first message on each says
+   * which port.
+   */
   private portsBySocket(upgrade: Upgrade, head: ExternalRequestHead): void {
-    const ports = head.query.filter(([name]) => name === 'ports').flatMap(([, value]) => value.split(',').map(Number));
-    if (ports.length === 0 || ports.some((port) => !(Number.isInteger(port) && port > 0 && port < 65_536)))
-      return reject(upgrade.socket, 400, 'query parameter "ports" is required: numbers from 1 to 65535', 'text/plain');
+    const ports = head.query
+      .filter(([name]) => name === 'ports')
+      .flatMap(([, value]) => value.split(',').map(Number));
+    if (
+      ports.length === 0 ||
+      ports.some((port) => !(Number.isInteger(port) && port > 0 && port < 65_536))
+    )
+      return reject(
+        upgrade.socket,
+        400,
+        'query parameter "ports" is required: numbers from 1 to 65535',
+        'text/plain',
+      );
     this.checkThen(upgrade.socket, head, (ticket) => {
       const ws = this.acceptSocket(upgrade);
       const out = new FramedSocket(ws);
-      const send = (channel: number, data: Uint8Array): void => out.send(Buffer.concat([Buffer.from([channel]), data]));
+      const send = (channel: number, data: Uint8Array): void =>
+        out.send(Buffer.concat([Buffer.from([channel]), data]));
       let open = ports.length;
       const forwards = ports.map((port, at) => {
         const name = Buffer.alloc(2);
@@ -234,7 +302,10 @@ class StreamProxy {
       delete upgrade.incoming.headers['sec-websocket-protocol'];
       const ws = this.acceptSocket(upgrade, this.tunnels);
       this.carryPorts((onStream) => {
-        const session = new SpdySession({ write: (data) => ws.send(data), close: () => ws.close(1000) }, onStream);
+        const session = new SpdySession(
+          { write: (data) => ws.send(data), close: () => ws.close(1000) },
+          onStream,
+        );
         ws.on('message', (data: Buffer) => session.receive(data));
         ws.on('close', () => {
           ticket.hangUp();
@@ -251,7 +322,10 @@ class StreamProxy {
       socket.write(
         `HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${protocol}\r\n\r\n`,
       );
-      const session = new SpdySession({ write: (data) => void socket.write(data), close: () => void socket.end() }, onStream);
+      const session = new SpdySession(
+        { write: (data) => void socket.write(data), close: () => void socket.end() },
+        onStream,
+      );
       socket.on('data', (data: Buffer) => session.receive(data));
       socket.on('close', () => {
         ticket?.hangUp();
@@ -266,7 +340,9 @@ class StreamProxy {
     const streams = new Map<string, SpdyStream>();
     const wanted = new Set([
       'error',
-      ...head.query.filter(([name, value]) => ['stdin', 'stdout', 'stderr'].includes(name) && isTrue(value)).map(([name]) => name),
+      ...head.query
+        .filter(([name, value]) => ['stdin', 'stdout', 'stderr'].includes(name) && isTrue(value))
+        .map(([name]) => name),
     ]);
     let session: SpdySession | undefined;
     let held: (() => void)[] | undefined = [];
@@ -286,7 +362,8 @@ class StreamProxy {
           if (type === 'stdin') {
             stream.onData = (data) => command.stdin(data);
             stream.onFinish = () => command.eof();
-          } else if (type === 'resize') stream.onData = (data) => command.resize(data.toString('utf8'));
+          } else if (type === 'resize')
+            stream.onData = (data) => command.resize(data.toString('utf8'));
           wanted.delete(type);
           if (wanted.size > 0 || held === undefined) return;
           const heldActions = held;
@@ -309,8 +386,14 @@ class StreamProxy {
     upgrade.socket.on('close', () => command.hangUp());
   }
 
-  /** Streams come in pairs, `error` and `data`, that share a `requestID`: one pair for each connection to a port. */
-  private carryPorts(open: (onStream: (stream: SpdyStream) => void) => unknown, head: ExternalRequestHead): void {
+  /**
+   * Streams come in pairs, `error` and `data`, that share a `requestID`: one pair for each
+   * connection to a port.
+   */
+  private carryPorts(
+    open: (onStream: (stream: SpdyStream) => void) => unknown,
+    head: ExternalRequestHead,
+  ): void {
     const errors = new Map<string, SpdyStream>();
     open((stream) => {
       const id = stream.headers.get('requestid') ?? '';
@@ -321,7 +404,8 @@ class StreamProxy {
       const error = errors.get(id);
       errors.delete(id);
       const port = Number(stream.headers.get('port'));
-      if (error === undefined || !Number.isInteger(port) || port < 1 || port > 65_535) return stream.reset();
+      if (error === undefined || !Number.isInteger(port) || port < 1 || port > 65_535)
+        return stream.reset();
       const forward = new ForwardedPort(
         this.requests,
         this.portTls,
@@ -343,8 +427,15 @@ class StreamProxy {
 
   // ---------------------------------------------------------------- authorization
 
-  /** Asks the cluster before the connection is upgraded; the answer stays open as long as the connection does. */
-  private checkThen(socket: Duplex, head: ExternalRequestHead, then: (ticket: OpenRequest) => void): void {
+  /**
+   * Asks the cluster before the connection is upgraded; the answer stays open as long as the
+   * connection does.
+   */
+  private checkThen(
+    socket: Duplex,
+    head: ExternalRequestHead,
+    then: (ticket: OpenRequest) => void,
+  ): void {
     let accepted = false;
     const ticket = this.requests.begin(
       { ...head, method: 'POST', query: [] },

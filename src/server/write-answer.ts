@@ -6,20 +6,34 @@ import type { Listener } from './external-requests.ts';
 import { protobufType, writeProtobuf, writeWatchFrame } from './protobuf/write-body.ts';
 import { kinds } from '#api/registry.ts';
 
-/** Whether to indent the JSON: for clients that people read directly, and always for /version and the root path. */
+/**
+ * Whether to indent the JSON: for clients that people read directly, and always for /version and
+ * the root path.
+ */
 export function wantsPrettyJson({ url = '', headers }: IncomingMessage): boolean {
   const [path, query] = url.split('?');
   const asked = new URLSearchParams(query).get('pretty');
   if (asked !== null && asked !== '') return /^(1|t|true)$/i.test(asked);
-  return path === '/' || path === '/version' || /^(curl|Wget|Mozilla\/5\.0)/.test(headers['user-agent'] ?? '');
+  return (
+    path === '/' ||
+    path === '/version' ||
+    /^(curl|Wget|Mozilla\/5\.0)/.test(headers['user-agent'] ?? '')
+  );
 }
 
-/** Whether the client accepts only protobuf, and can have it. Clients that also accept JSON get JSON, and the others 406. */
+/**
+ * Whether the client accepts only protobuf, and can have it. Clients that also accept JSON get
+ * JSON, and the others 406.
+ */
 export function needsProtobuf({ url = '', headers }: IncomingMessage): boolean {
   if (headers.accept !== protobufType) return false;
   const group = url.startsWith('/api/v1/') ? '' : /^\/apis\/([^/]+)\/[^/]+\/./.exec(url)?.[1];
   // Signing requests are translated as text on their way out.
-  return group !== 'apiextensions.k8s.io' && group !== 'certificates.k8s.io' && kinds.some((kind) => kind.group === group);
+  return (
+    group !== 'apiextensions.k8s.io' &&
+    group !== 'certificates.k8s.io' &&
+    kinds.some((kind) => kind.group === group)
+  );
 }
 
 /** Converts a JSON answer or watch to protobuf before `listener` gets it. */
@@ -29,7 +43,10 @@ export function asProtobuf(listener: Listener): Listener {
     respond(answer) {
       const body = writeProtobuf(answer.body);
       const isWatch = answer.streaming && answer.headers['content-type']?.includes('json') === true;
-      const headers = { ...answer.headers, 'content-type': isWatch ? `${protobufType};stream=watch` : protobufType };
+      const headers = {
+        ...answer.headers,
+        'content-type': isWatch ? `${protobufType};stream=watch` : protobufType,
+      };
       listener.respond(isWatch || body !== undefined ? { ...answer, headers, body } : answer);
     },
     data: (frame) => listener.data(writeWatchFrame(frame) ?? frame),
@@ -50,7 +67,9 @@ export function writeAnswer(
 ): Listener {
   let isJson = false;
   const translated = (bytes: Uint8Array): Uint8Array =>
-    translate === undefined ? bytes : Buffer.from(translate(Buffer.from(bytes).toString('utf8')), 'utf8');
+    translate === undefined
+      ? bytes
+      : Buffer.from(translate(Buffer.from(bytes).toString('utf8')), 'utf8');
   return {
     respond: (answer) => {
       isJson = begin(outgoing, answer, translated, indented);
@@ -64,7 +83,10 @@ export function writeAnswer(
   };
 }
 
-/** Writes the head, and the body of an answer that is whole. Returns whether stream frames are JSON lines. */
+/**
+ * Writes the head, and the body of an answer that is whole. Returns whether stream frames are JSON
+ * lines.
+ */
 function begin(
   outgoing: ServerResponse,
   { status, headers: given, body, streaming }: ExternalResponse & { readonly answer: 'respond' },
@@ -78,7 +100,8 @@ function begin(
   delete headers['connection'];
   const bytes = body === undefined ? undefined : translated(bytesOf(body, indented));
   if (headers['content-type'] === undefined && bytes !== undefined)
-    headers['content-type'] = typeof body === 'string' ? 'text/plain; charset=utf-8' : 'application/json';
+    headers['content-type'] =
+      typeof body === 'string' ? 'text/plain; charset=utf-8' : 'application/json';
   // A 304 response has no content length (RFC 9110).
   if (!streaming && status !== 304) headers['content-length'] = String(bytes?.length ?? 0);
   outgoing.writeHead(status, headers);
@@ -87,15 +110,23 @@ function begin(
   return (headers['content-type'] ?? '').includes('json');
 }
 
-/** Encodes a header as UTF-8, one character per byte as Node expects. Control characters become spaces. */
+/**
+ * Encodes a header as UTF-8, one character per byte as Node expects. Control characters become
+ * spaces.
+ */
 function headerText(value: string): string {
-  return Buffer.from(value.replace(/[\u0000-\u0008\u000a-\u001f\u007f]/g, ' '), 'utf8').toString('latin1');
+  return Buffer.from(value.replace(/[\u0000-\u0008\u000a-\u001f\u007f]/g, ' '), 'utf8').toString(
+    'latin1',
+  );
 }
 
 export function bytesOf(body: unknown, indented = false): Uint8Array {
   if (body instanceof Uint8Array) return body;
   if (typeof body === 'string') return bytesOfText(body);
-  return Buffer.from(indented ? JSON.stringify(body, null, 2) : JSON.stringify(body) + '\n', 'utf8');
+  return Buffer.from(
+    indented ? JSON.stringify(body, null, 2) : JSON.stringify(body) + '\n',
+    'utf8',
+  );
 }
 
 export function frameBytes(frame: unknown, isJson: boolean): Uint8Array {
@@ -103,5 +134,8 @@ export function frameBytes(frame: unknown, isJson: boolean): Uint8Array {
   if (typeof frame === 'string') return isJson ? Buffer.from(frame, 'utf8') : bytesOfText(frame);
   // Strip the trace cause from watch events.
   const { type, object } = frame as { readonly type?: unknown; readonly object?: unknown };
-  return Buffer.from(JSON.stringify(type === undefined || object === undefined ? frame : { type, object }) + '\n', 'utf8');
+  return Buffer.from(
+    JSON.stringify(type === undefined || object === undefined ? frame : { type, object }) + '\n',
+    'utf8',
+  );
 }

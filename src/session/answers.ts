@@ -40,7 +40,11 @@ export interface Answers {
   readonly logs: readonly LogLine[];
   /** Each program decides the shape of its own views. */
   readonly view: unknown;
-  readonly 'etcd-keys': { readonly revision: number; readonly keys: readonly KeyEntry[]; readonly more: boolean };
+  readonly 'etcd-keys': {
+    readonly revision: number;
+    readonly keys: readonly KeyEntry[];
+    readonly more: boolean;
+  };
   readonly 'has-story': boolean;
   readonly story: Story | undefined;
   readonly 'key-history': readonly KeyVersion[];

@@ -14,10 +14,20 @@ it("marks the provider's masters, and gives a new instance the slot of the delet
     inputs: [],
   });
   const machines = (role: string) =>
-    [...live.scene.store.records()].flatMap((each) => (each.table === 'machine' && each.role === role ? [each] : []));
-  expect(machines('master').map(({ provider }) => provider)).toEqual(['Google', 'Google', 'Google']);
+    [...live.scene.store.records()].flatMap((each) =>
+      each.table === 'machine' && each.role === role ? [each] : [],
+    );
+  expect(machines('master').map(({ provider }) => provider)).toEqual([
+    'Google',
+    'Google',
+    'Google',
+  ]);
   live.advance(8000);
-  live.perform({ do: 'run', machine: 'laptop', line: `gcloud compute instances delete ${machines('worker')[0]?.name}` });
+  live.perform({
+    do: 'run',
+    machine: 'laptop',
+    line: `gcloud compute instances delete ${machines('worker')[0]?.name}`,
+  });
   live.advance(10_000);
   expect(machines('worker')).toEqual([]);
   live.advance(55_000);
@@ -25,7 +35,17 @@ it("marks the provider's masters, and gives a new instance the slot of the delet
 });
 
 it('gives an added worker the next slot', () => {
-  const live = new LiveRun(openCluster, { version: protocolVersion, preset: 'bare', seed: 1, epochMs: 1_767_225_600_000, inputs: [] });
+  const live = new LiveRun(openCluster, {
+    version: protocolVersion,
+    preset: 'bare',
+    seed: 1,
+    epochMs: 1_767_225_600_000,
+    inputs: [],
+  });
   live.perform({ do: 'add-worker' });
-  expect([...live.scene.store.records()].find(({ id }) => id === 'machine:w4-k8s')).toMatchObject({ role: 'worker', slot: 3, on: true });
+  expect([...live.scene.store.records()].find(({ id }) => id === 'machine:w4-k8s')).toMatchObject({
+    role: 'worker',
+    slot: 3,
+    on: true,
+  });
 });

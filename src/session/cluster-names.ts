@@ -38,10 +38,19 @@ function builtIn(): readonly Resource[] {
 }
 
 function custom(keys: KeyStore, atMs: number): readonly Resource[] {
-  return [...keys.keysUnder('/registry/apiextensions.k8s.io/customresourcedefinitions/')].flatMap((key) => {
-    const spec = (keys.at(key, atMs) as CustomResourceDefinition | undefined)?.spec;
-    if (spec?.names?.plural === undefined) return [];
-    const { plural, singular = '', kind = '', shortNames = [] } = spec.names;
-    return { plural, singular, short: shortNames, namespaced: spec.scope === 'Namespaced', kind, prefix: `${spec.group ?? ''}/${plural}` };
-  });
+  return [...keys.keysUnder('/registry/apiextensions.k8s.io/customresourcedefinitions/')].flatMap(
+    (key) => {
+      const spec = (keys.at(key, atMs) as CustomResourceDefinition | undefined)?.spec;
+      if (spec?.names?.plural === undefined) return [];
+      const { plural, singular = '', kind = '', shortNames = [] } = spec.names;
+      return {
+        plural,
+        singular,
+        short: shortNames,
+        namespaced: spec.scope === 'Namespaced',
+        kind,
+        prefix: `${spec.group ?? ''}/${plural}`,
+      };
+    },
+  );
 }

@@ -17,5 +17,7 @@ export function validateCommand(world: World, command: Command): Refusal | undef
   const missing = requireMachine(world, command.machine);
   if (missing !== undefined) return missing;
   if (command.do !== 'edit') return requirePower(world, command.machine);
-  return findEditor(world, command.machine, command.editor) === undefined ? { key: 'not-edited', params: {} } : undefined;
+  return findEditor(world, command.machine, command.editor) === undefined
+    ? { key: 'not-edited', params: {} }
+    : undefined;
 }

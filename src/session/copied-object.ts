@@ -1,4 +1,5 @@
-// Which stored objects the copy of a simulated cluster holds, and the form in which a new cluster accepts them.
+// Which stored objects the copy of a simulated cluster holds, and the form in which a new cluster
+// accepts them.
 import type { Condition } from '#api/generated/meta-v1.ts';
 import type { StoredMeta } from '#scene/folds/stored-object.ts';
 
@@ -8,7 +9,9 @@ export interface Copied extends Fields {
   readonly kind: string;
   readonly metadata: StoredMeta & { readonly name: string };
   readonly spec?: Fields | undefined;
-  readonly status?: { readonly phase?: string; readonly conditions?: readonly Condition[] } | undefined;
+  readonly status?:
+    | { readonly phase?: string; readonly conditions?: readonly Condition[] }
+    | undefined;
 }
 
 /** The cluster's own programs write these. */
@@ -23,16 +26,27 @@ const derivedKinds = new Set([
   'VolumeAttachment',
 ]);
 
-/** False for what a new cluster makes by itself, and for what has finished: a Job must not run twice. */
+/**
+ * False for what a new cluster makes by itself, and for what has finished: a Job must not run
+ * twice.
+ */
 export function isWorthCopying(stored: unknown): stored is Copied {
   const { kind, metadata, status } = (stored ?? {}) as Partial<Copied>;
-  if (kind === undefined || !metadata?.name || derivedKinds.has(kind) || metadata.deletionTimestamp !== undefined) return false;
+  if (
+    kind === undefined ||
+    !metadata?.name ||
+    derivedKinds.has(kind) ||
+    metadata.deletionTimestamp !== undefined
+  )
+    return false;
   if (metadata.ownerReferences?.some(({ controller }) => controller) === true) return false;
   switch (kind) {
     case 'Pod':
       return status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
     case 'Job':
-      return status?.conditions?.some(({ type }) => type === 'Complete' || type === 'Failed') !== true;
+      return (
+        status?.conditions?.some(({ type }) => type === 'Complete' || type === 'Failed') !== true
+      );
     case 'ConfigMap':
       return metadata.name !== 'kube-root-ca.crt';
     case 'Endpoints':
@@ -47,15 +61,31 @@ const boundToCluster =
   /^((batch\.kubernetes\.io\/)?controller-uid|kubernetes\.io\/service-account\.uid|deployment\.kubernetes\.io\/revision|pv\.kubernetes\.io\/b.*)$/;
 
 function unbound(fields: StoredMeta['labels']): Readonly<Record<string, string>> {
-  return Object.fromEntries(Object.entries(fields ?? {}).filter(([key]) => !boundToCluster.test(key)));
+  return Object.fromEntries(
+    Object.entries(fields ?? {}).filter(([key]) => !boundToCluster.test(key)),
+  );
 }
 
-/** Drops the status and everything that refers to this cluster's uids. A dropped field may be there as `undefined`. */
+/**
+ * Drops the status and everything that refers to this cluster's uids. A dropped field may be there
+ * as `undefined`.
+ */
 export function portable(object: Copied): Copied {
   const { name, namespace, labels, annotations } = object.metadata;
-  const metadata = { name, ...(namespace ? { namespace } : {}), labels: unbound(labels), annotations: unbound(annotations) };
+  const metadata = {
+    name,
+    ...(namespace ? { namespace } : {}),
+    labels: unbound(labels),
+    annotations: unbound(annotations),
+  };
   const isToken = object['type'] === 'kubernetes.io/service-account-token';
-  return { ...object, ...(isToken ? { data: undefined } : {}), metadata, spec: portableSpec(object), status: undefined };
+  return {
+    ...object,
+    ...(isToken ? { data: undefined } : {}),
+    metadata,
+    spec: portableSpec(object),
+    status: undefined,
+  };
 }
 
 function portableSpec({ kind, spec }: Copied): Fields | undefined {
@@ -64,7 +94,10 @@ function portableSpec({ kind, spec }: Copied): Fields | undefined {
     case 'Node': {
       // Controllers derive these taints from the state of the node.
       const taints = (spec['taints'] ?? []) as readonly { readonly key: string }[];
-      return { unschedulable: spec['unschedulable'], taints: taints.filter(({ key }) => !key.startsWith('node.kubernetes.io/')) };
+      return {
+        unschedulable: spec['unschedulable'],
+        taints: taints.filter(({ key }) => !key.startsWith('node.kubernetes.io/')),
+      };
     }
     case 'Pod':
       return { ...spec, ephemeralContainers: undefined };
@@ -76,7 +109,10 @@ function portableSpec({ kind, spec }: Copied): Fields | undefined {
     }
     case 'PersistentVolume': {
       const claim = spec['claimRef'] as Fields | undefined;
-      return { ...spec, claimRef: claim && { ...claim, uid: undefined, resourceVersion: undefined } };
+      return {
+        ...spec,
+        claimRef: claim && { ...claim, uid: undefined, resourceVersion: undefined },
+      };
     }
     default:
       return spec;

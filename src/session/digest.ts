@@ -1,12 +1,13 @@
-// A short fingerprint of what a reader sees at one moment: machines, leaders, the person's objects and pods, and the terminals' text.
-// It leaves out what a harmless change moves: times, revisions, the system's own objects, and the wording of stories.
+// A short fingerprint of what a reader sees at one moment: machines, leaders, the person's objects
+// and pods, and the terminals' text. It leaves out what a harmless change moves: times, revisions,
+// the system's own objects, and the wording of stories.
 import { hashText } from '#kernel/hash.ts';
 import type { SceneRecord } from '#scene/records.ts';
 import type { LiveRun } from './live-run.ts';
 
 /**
- * Covers everything before `atMs`, because a paused run may stand between two events of that instant.
- * Undefined if the scene or the terminals no longer know that moment exactly.
+ * Covers everything before `atMs`, because a paused run may stand between two events of that
+ * instant. Undefined if the scene or the terminals no longer know that moment exactly.
  */
 export function computeDigest({ scene, terminals }: LiveRun, atMs: number): string | undefined {
   const records = scene.store.recordsBefore(atMs);
@@ -27,10 +28,14 @@ function factsOf(record: SceneRecord): readonly unknown[] | undefined {
     case 'node':
       return [record.id, record.ready, record.unschedulable, record.pressure];
     case 'process':
-      return record.lease !== '' || record.raft?.role === 'leader' ? [record.id, record.state] : undefined;
+      return record.lease !== '' || record.raft?.role === 'leader'
+        ? [record.id, record.state]
+        : undefined;
     case 'pod': {
       const { namespace, name, node, ip, status, readyContainers, restarts } = record;
-      return isOwn(namespace) ? [namespace, name, node, ip, status, readyContainers, restarts] : undefined;
+      return isOwn(namespace)
+        ? [namespace, name, node, ip, status, readyContainers, restarts]
+        : undefined;
     }
     case 'object':
       return isOwn(record.namespace) ? [record.id, record.summary] : undefined;

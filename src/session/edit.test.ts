@@ -5,24 +5,47 @@ import { protocolVersion, type Run } from '#actions/run.ts';
 import type { TerminalOutput } from './protocol.ts';
 import { Driver } from './testing/drive.ts';
 
-const run: Run = { version: protocolVersion, preset: 'single', seed: 1, epochMs: 1767225600000, inputs: [] };
+const run: Run = {
+  version: protocolVersion,
+  preset: 'single',
+  seed: 1,
+  epochMs: 1767225600000,
+  inputs: [],
+};
 
 function type(driver: Driver, line: string): void {
   const done = shown(driver).filter(({ kind }) => kind === 'exit').length;
-  expect(driver.command({ do: 'run', machine: 'laptop', line })).toMatchObject({ kind: 'accepted' });
-  driver.pass(5000, () => shown(driver).filter(({ kind }) => kind === 'exit').length > done || opened(driver) !== undefined);
+  expect(driver.command({ do: 'run', machine: 'laptop', line })).toMatchObject({
+    kind: 'accepted',
+  });
+  driver.pass(
+    5000,
+    () =>
+      shown(driver).filter(({ kind }) => kind === 'exit').length > done ||
+      opened(driver) !== undefined,
+  );
 }
 /** Only the laptop's terminal output, because other machines may be busy too. */
-const shown = (driver: Driver): readonly TerminalOutput[] => driver.terminal.filter(({ machine }) => machine === 'laptop');
+const shown = (driver: Driver): readonly TerminalOutput[] =>
+  driver.terminal.filter(({ machine }) => machine === 'laptop');
 /** The editor that is open now. */
 function opened(driver: Driver): TerminalOutput | undefined {
-  const last = shown(driver).findLast(({ kind }) => kind === 'edit' || kind === 'edited' || kind === 'exit');
+  const last = shown(driver).findLast(
+    ({ kind }) => kind === 'edit' || kind === 'edited' || kind === 'exit',
+  );
   return last?.kind === 'edit' ? last : undefined;
 }
 function leave(driver: Driver, change: (text: string) => string): void {
   const open = opened(driver);
   if (open?.edit === undefined) throw new Error('no editor is open');
-  expect(driver.command({ do: 'edit', machine: 'laptop', editor: open.edit.editor, text: change(open.text) })).toMatchObject({
+  expect(
+    driver.command({
+      do: 'edit',
+      machine: 'laptop',
+      editor: open.edit.editor,
+      text: change(open.text),
+    }),
+  ).toMatchObject({
     kind: 'accepted',
   });
   driver.pass(5000, () => shown(driver).at(-1)?.kind === 'exit' || opened(driver) !== undefined);
@@ -41,7 +64,9 @@ function editing(): Driver {
   type(driver, 'kubectl edit deployment web');
   expect(opened(driver)).toMatchObject({
     edit: { what: 'deployments.apps/web', keys: 'vi' },
-    text: expect.stringMatching(/^# Please edit[\s\S]*\napiVersion: apps\/v1\n[\s\S]*replicas: 1\n/),
+    text: expect.stringMatching(
+      /^# Please edit[\s\S]*\napiVersion: apps\/v1\n[\s\S]*replicas: 1\n/,
+    ),
   });
   return driver;
 }
@@ -57,7 +82,13 @@ describe('kubectl edit', () => {
     const recorded = driver.query({ query: 'run' }) as Run;
     expect(recorded.inputs.map(({ command }) => command.do)).toEqual(['run', 'run', 'edit', 'run']);
     const again = new Driver(openCluster);
-    again.control({ control: 'start', run: recorded, untilMs: driver.frame.nowMs, playing: false, speed: 1 });
+    again.control({
+      control: 'start',
+      run: recorded,
+      untilMs: driver.frame.nowMs,
+      playing: false,
+      speed: 1,
+    });
     expect(again.query({ query: 'hash' })).toEqual(driver.query({ query: 'hash' }));
     expect(said(again)).toBe('2');
   });
@@ -91,7 +122,13 @@ describe('kubectl edit', () => {
 
   it('keeps concurrent changes, and saves the text to a file if the object was deleted or the version conflicts', () => {
     const meanwhile = (driver: Driver, line: string): void => {
-      expect(driver.command({ do: 'run', machine: 'minikube', line: `${line} --kubeconfig=/etc/kubernetes/admin.conf` })).toMatchObject({
+      expect(
+        driver.command({
+          do: 'run',
+          machine: 'minikube',
+          line: `${line} --kubeconfig=/etc/kubernetes/admin.conf`,
+        }),
+      ).toMatchObject({
         kind: 'accepted',
       });
       driver.pass(3000);
@@ -104,7 +141,11 @@ describe('kubectl edit', () => {
     expect(said(merged)).toBe('2others');
 
     const stale = editing();
-    leave(stale, (text) => text.replace(/resourceVersion: "\d+"/, 'resourceVersion: "1"').replace('replicas: 1', 'replicas: 2'));
+    leave(stale, (text) =>
+      text
+        .replace(/resourceVersion: "\d+"/, 'resourceVersion: "1"')
+        .replace('replicas: 1', 'replicas: 2'),
+    );
     expect(said(stale)).toMatch(
       /^error: deployments\.apps "web" could not be patched: Operation cannot be fulfilled on deployments\.apps "web": the object has been modified; please apply your changes to the latest version and try again\nYou can run `kubectl replace -f \/tmp\/kubectl-edit-\d+\.yaml` to try this update again\.\n$/,
     );

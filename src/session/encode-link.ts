@@ -1,11 +1,17 @@
-// Writes the links that link.ts reads. It stands alone because the page saves its place often, and the reader loads every preset.
+// Writes the links that link.ts reads. It stands alone because the page saves its place often, and
+// the reader loads every preset.
 import { deflateSync, strToU8 } from 'fflate';
 import { encodeBase64Bytes } from '#api/meta/base64.ts';
 import type { LinkedRun } from './link.ts';
 import { release } from './release.ts';
 
-/** Returns the text that follows `#run=`. The link names this release, unless `linked` names one. */
+/**
+ * Returns the text that follows `#run=`. The link names this release, unless `linked` names one.
+ */
 export function encodeLink(linked: LinkedRun): string {
   const bytes = deflateSync(strToU8(JSON.stringify({ release, ...linked })), { level: 9 });
-  return encodeBase64Bytes(Array.from(bytes)).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
+  return encodeBase64Bytes(Array.from(bytes))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replace(/=+$/, '');
 }

@@ -17,7 +17,15 @@ const noFlights: readonly Flight[] = [];
 
 export class Frames {
   /** Messages of these families are drawn. */
-  families: ReadonlySet<string> = new Set(['client', 'watch', 'etcd', 'kubelet', 'image', 'control', 'data']);
+  families: ReadonlySet<string> = new Set([
+    'client',
+    'watch',
+    'etcd',
+    'kubelet',
+    'image',
+    'control',
+    'data',
+  ]);
   private readonly send: (message: FromSession) => void;
   private readonly realMs: () => number;
   private readonly player: Player;
@@ -44,7 +52,10 @@ export class Frames {
     this.lastShownMs = live.nowMs;
   }
 
-  /** Sends a frame if there is something new and it is time for one; `isUrgent`: at once, and even if nothing is new. */
+  /**
+   * Sends a frame if there is something new and it is time for one; `isUrgent`: at once, and even
+   * if nothing is new.
+   */
   show(isUrgent: boolean): void {
     const { player } = this;
     const { live } = player;

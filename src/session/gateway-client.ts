@@ -1,5 +1,6 @@
-// Passes external requests to the `gateway` process on the client machine, which starts at the first request. The run records the
-// requests. Responses go to `onAnswer`, and are discarded during a replay.
+// Passes external requests to the `gateway` process on the client machine, which starts at the
+// first request. The run records the requests. Responses go to `onAnswer`, and are discarded during
+// a replay.
 import { decodeBase64Bytes } from '#api/meta/base64.ts';
 import { hasDuplicateFields } from '#api/meta/json-duplicates.ts';
 import { parseJson } from '#api/meta/parse-json.ts';
@@ -16,7 +17,10 @@ export const kubeconfigCertificate = 'kubeconfig';
 
 export class GatewayClient {
   onAnswer: ((id: number, answer: ExternalResponse) => void) | undefined;
-  /** Called when a request ends. If no program read its body, the body can be dropped without changing the history. */
+  /**
+   * Called when a request ends. If no program read its body, the body can be dropped without
+   * changing the history.
+   */
   onOver: ((id: number, bodyWasRead: boolean) => void) | undefined;
   private readonly world: World;
   private readonly inbox: GatewayInbox;
@@ -69,7 +73,13 @@ export class GatewayClient {
         certificate: head.certificate,
         upstream,
         respond: ({ status, headers, body }, streaming) =>
-          this.answer(id, { answer: 'respond', status, headers, streaming, ...(body === undefined ? {} : { body }) }),
+          this.answer(id, {
+            answer: 'respond',
+            status,
+            headers,
+            streaming,
+            ...(body === undefined ? {} : { body }),
+          }),
         data: (data) => this.answer(id, { answer: 'data', data }),
         end: () => done({ answer: 'end' }),
         fail: (message) => done({ answer: 'fail', message }),
@@ -116,7 +126,12 @@ function frameOf(data: ExternalData): unknown {
       ? ({ shown: data.tls.certificate } satisfies ShownCertificate)
       : ({ kind: 'tls-client-hello', serverName: data.tls.serverName } satisfies TlsMessage);
   if (data.http !== undefined)
-    return { kind: 'request', stream: data.stream ?? 1, request: requestOf(data.http), open: false } satisfies HttpFrame;
+    return {
+      kind: 'request',
+      stream: data.stream ?? 1,
+      request: requestOf(data.http),
+      open: false,
+    } satisfies HttpFrame;
   return data.text ?? data;
 }
 
@@ -125,7 +140,10 @@ const halfCharacter = /\\u[dD][89a-fA-F]/;
 /** Replaces lone surrogates with U+FFFD, as Go's decoder does. */
 function wellFormed(_name: string, value: unknown): unknown {
   return typeof value === 'string'
-    ? value.replace(/[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g, '\ufffd')
+    ? value.replace(
+        /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g,
+        '\ufffd',
+      )
     : value;
 }
 
@@ -154,7 +172,8 @@ class LateBody {
 
 export function requestOf(head: ExternalRequestHead, late = new LateBody(head)): HttpRequest {
   const { method, path, query, headers } = head;
-  if (head.bytes === undefined && (head.body === undefined || head.body === '')) return { method, path, query, headers };
+  if (head.bytes === undefined && (head.body === undefined || head.body === ''))
+    return { method, path, query, headers };
   return {
     method,
     path,
@@ -167,18 +186,24 @@ export function requestOf(head: ExternalRequestHead, late = new LateBody(head)):
 }
 
 /**
- * Bodies inside the world are values: JSON (and the JSON that protobuf stands for) is read here, anything else stays text, so that the API
- * server can read or refuse it.
+ * Bodies inside the world are values: JSON (and the JSON that protobuf stands for) is read here,
+ * anything else stays text, so that the API server can read or refuse it.
  */
 function bodyOf({ headers, body = '', bytes, unread }: ExternalRequestHead): unknown {
   if (bytes !== undefined)
-    return new UnreadableBody(decodeBase64Bytes(bytes.slice(0, 44)) ?? [], unread?.problem, unread?.apiVersion, unread?.kind);
+    return new UnreadableBody(
+      decodeBase64Bytes(bytes.slice(0, 44)) ?? [],
+      unread?.problem,
+      unread?.apiVersion,
+      unread?.kind,
+    );
   const type = ((headers['content-type'] ?? '').split(';')[0] as string).trim();
-  if (type !== '' && !type.endsWith('json') && type !== 'application/vnd.kubernetes.protobuf') return body;
+  if (type !== '' && !type.endsWith('json') && type !== 'application/vnd.kubernetes.protobuf')
+    return body;
   try {
     const value = parseJson(body, halfCharacter.test(body) ? wellFormed : undefined);
-    // Pass the raw text if it has duplicate fields, so that the API server can report them. Do the same for a JSON string, which would
-    // look like an unparsed body.
+    // Pass the raw text if it has duplicate fields, so that the API server can report them. Do the
+    // same for a JSON string, which would look like an unparsed body.
     return typeof value === 'string' || hasDuplicateFields(body) ? body : value;
   } catch {
     return body;

@@ -27,19 +27,38 @@ export interface Arrival {
 }
 
 /** Compares a replay that has reached `atMs` with the landmark of its link. */
-export function findLandmark(live: LiveRun, atMs: number, { story: place, digest }: Landmark): Arrival {
-  const differsAt = (ms: number): boolean => digest !== undefined && digest !== computeDigest(live, ms);
+export function findLandmark(
+  live: LiveRun,
+  atMs: number,
+  { story: place, digest }: Landmark,
+): Arrival {
+  const differsAt = (ms: number): boolean =>
+    digest !== undefined && digest !== computeDigest(live, ms);
   if (place === undefined) return { told: undefined, isStepAhead: false, differs: differsAt(atMs) };
   const root = live.rootOf(place.input, place.line);
   const whole = root === undefined ? undefined : live.scene.story(root);
   if (place.tells === undefined)
-    return { told: whole && { root: whole.root, step: 1 }, isStepAhead: root === undefined, differs: differsAt(atMs) };
+    return {
+      told: whole && { root: whole.root, step: 1 },
+      isStepAhead: root === undefined,
+      differs: differsAt(atMs),
+    };
   const closeUp = whole?.closeUps?.find(({ object }) => object === place.object);
   const story = place.object === undefined ? whole : closeUp && live.scene.story(closeUp.root);
-  if (story === undefined) return { told: undefined, isStepAhead: root === undefined || whole?.isOver === false, differs: true };
+  if (story === undefined)
+    return {
+      told: undefined,
+      isStepAhead: root === undefined || whole?.isOver === false,
+      differs: true,
+    };
   const step = stepsThatTell(story.steps, place.tells)[place.repeat];
-  if (step === undefined) return { told: { root: story.root, step: 1 }, isStepAhead: !story.isOver, differs: true };
-  return { told: { root: story.root, step: story.steps.indexOf(step) + 1 }, isStepAhead: false, differs: differsAt(step.atMs) };
+  if (step === undefined)
+    return { told: { root: story.root, step: 1 }, isStepAhead: !story.isOver, differs: true };
+  return {
+    told: { root: story.root, step: story.steps.indexOf(step) + 1 },
+    isStepAhead: false,
+    differs: differsAt(step.atMs),
+  };
 }
 
 const stepsThatTell = (steps: readonly StoryStep[], key: string): readonly StoryStep[] =>

@@ -1,4 +1,5 @@
-// A cluster boots without the tools' code, what people do waits for it, and no history depends on when it came.
+// A cluster boots without the tools' code, what people do waits for it, and no history depends on
+// when it came.
 import { describe, expect, it } from 'vitest';
 import { assembleCluster } from '#cluster/assemble-cluster.ts';
 import { LiveRun } from './live-run.ts';
@@ -9,7 +10,13 @@ import type { FromSession, ToSession } from './protocol.ts';
 import { Driver } from './testing/drive.ts';
 import { LazyCodeGate } from './lazy-code-gate.ts';
 
-const run: Run = { version: protocolVersion, preset: 'single', seed: 1, epochMs: 1767225600000, inputs: [] };
+const run: Run = {
+  version: protocolVersion,
+  preset: 'single',
+  seed: 1,
+  epochMs: 1767225600000,
+  inputs: [],
+};
 const command = { do: 'run', machine: 'laptop', line: 'kubectl get nodes' } as const;
 const action: ToSession = { kind: 'command', id: 900, command };
 const why: ToSession = { kind: 'query', id: 901, query: { query: 'why', of: 1 } };
@@ -19,7 +26,11 @@ const start = (each: Run): ToSession => ({
 });
 
 /** A session behind a gate, as in the page's worker. */
-function gated(): { readonly page: Driver; readonly gate: LazyCodeGate; readonly said: FromSession[] } {
+function gated(): {
+  readonly page: Driver;
+  readonly gate: LazyCodeGate;
+  readonly said: FromSession[];
+} {
   const page = new Driver(openCluster);
   const output: FromSession[] = [];
   const gate = new LazyCodeGate(
@@ -46,12 +57,17 @@ describe('before the lazy code has loaded', () => {
     expect(delivered).toHaveLength(1);
   });
 
-  it.each(presetNames.filter((name) => !cloudPresets.includes(name)))('%s boots without it', (preset) => {
-    const asked: string[] = [];
-    const open = openWith((what, options) => assembleCluster(what, options, (name) => void asked.push(name)));
-    new LiveRun(open, { ...run, preset }).advance(60_000);
-    expect(asked).toEqual([]);
-  });
+  it.each(presetNames.filter((name) => !cloudPresets.includes(name)))(
+    '%s boots without it',
+    (preset) => {
+      const asked: string[] = [];
+      const open = openWith((what, options) =>
+        assembleCluster(what, options, (name) => void asked.push(name)),
+      );
+      new LiveRun(open, { ...run, preset }).advance(60_000);
+      expect(asked).toEqual([]);
+    },
+  );
 
   it('a run with inputs boots meanwhile, and comes to the same history', () => {
     const typed = start({ ...run, inputs: [{ atMs: 19_000, command }] });

@@ -1,5 +1,5 @@
-// Holds the user's commands until the lazily loaded programs (cluster/tools.ts) arrive. A command is recorded when it reaches the run, so
-// a history never depends on download speed (decision 70).
+// Holds the user's commands until the lazily loaded programs (cluster/tools.ts) arrive. A command
+// is recorded when it reaches the run, so a history never depends on download speed (decision 70).
 import type { FromSession, ToSession } from './protocol.ts';
 import { cloudPresets, type Run } from '#actions/run.ts';
 
@@ -11,8 +11,15 @@ export class LazyCodeGate {
 
   private readonly bootAhead: (run: Run) => void;
 
-  /** `deliver` hands a message to the session, `answer` one to the page. `bootAhead` gets a run that waits only for the sake of its inputs. */
-  constructor(deliver: (message: ToSession) => void, answer: (message: FromSession) => void, bootAhead: (run: Run) => void = () => {}) {
+  /**
+   * `deliver` hands a message to the session, `answer` one to the page. `bootAhead` gets a run that
+   * waits only for the sake of its inputs.
+   */
+  constructor(
+    deliver: (message: ToSession) => void,
+    answer: (message: FromSession) => void,
+    bootAhead: (run: Run) => void = () => {},
+  ) {
     this.bootAhead = bootAhead;
     this.deliver = deliver;
     this.answer = answer;
@@ -22,7 +29,8 @@ export class LazyCodeGate {
     if (isStart(message)) this.dropHeldCommands();
     if (this.state === 'coming' && (this.held.length > 0 || needsLazyCode(message))) {
       this.held.push(message);
-      if (isStart(message) && !bootsWithLazyCode(message.control.run)) this.bootAhead(message.control.run);
+      if (isStart(message) && !bootsWithLazyCode(message.control.run))
+        this.bootAhead(message.control.run);
     } else if (this.state === 'failed' && message.kind === 'command')
       this.answer({ kind: 'refused', id: message.id, refusal: { key: 'no-tools', params: {} } });
     else this.deliver(message);
@@ -54,7 +62,10 @@ export class LazyCodeGate {
   }
 }
 
-type Start = ToSession & { readonly kind: 'control'; readonly control: { readonly control: 'start' } };
+type Start = ToSession & {
+  readonly kind: 'control';
+  readonly control: { readonly control: 'start' };
+};
 
 function isStart(message: ToSession): message is Start {
   return message.kind === 'control' && message.control.control === 'start';
@@ -63,7 +74,11 @@ function isStart(message: ToSession): message is Start {
 function needsLazyCode(message: ToSession): boolean {
   if (message.kind === 'command') return true;
   if (message.kind === 'query') return message.query.query === 'trial';
-  return isStart(message) && (message.control.run.inputs.length > 0 || bootsWithLazyCode(message.control.run));
+  return (
+    isStart(message) &&
+    (message.control.run.inputs.length > 0 || bootsWithLazyCode(message.control.run))
+  );
 }
 
-const bootsWithLazyCode = ({ preset, equipped = false }: Run): boolean => equipped || cloudPresets.includes(preset);
+const bootsWithLazyCode = ({ preset, equipped = false }: Run): boolean =>
+  equipped || cloudPresets.includes(preset);

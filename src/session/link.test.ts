@@ -11,9 +11,20 @@ const linked: LinkedRun = {
     seed: 7,
     epochMs: 1767225600000,
     inputs: [
-      { atMs: 60_000, command: { do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin: 'kind: Pod\n# 한글\n' } },
+      {
+        atMs: 60_000,
+        command: {
+          do: 'run',
+          machine: 'laptop',
+          line: 'kubectl apply -f -',
+          stdin: 'kind: Pod\n# 한글\n',
+        },
+      },
       { atMs: 61_000.25, command: { do: 'power', machine: 'w2-k8s', on: false } },
-      { atMs: 62_000, command: { do: 'fault', name: 'cut', rule: { kind: 'cut', from: ['m1-k8s'], to: ['*'] } } },
+      {
+        atMs: 62_000,
+        command: { do: 'fault', name: 'cut', rule: { kind: 'cut', from: ['m1-k8s'], to: ['*'] } },
+      },
     ],
   },
   momentMs: 61_500,
@@ -40,27 +51,61 @@ describe('a link', () => {
     ['a cut link', encodeLink(linked).slice(0, 60), 'link.damaged'],
     ['noise', 'A'.repeat(400), 'link.damaged'],
     ['a later version', encodeLink({ run: { ...linked.run, version: 99 } }), 'link.newer-version'],
-    ['an address for a release', encodeLink({ ...linked, release: '../../evil' }), 'link.not-a-run'],
-    ['another preset', encodeLink({ run: { ...linked.run, preset: 'mars' as never } }), 'link.not-a-run'],
+    [
+      'an address for a release',
+      encodeLink({ ...linked, release: '../../evil' }),
+      'link.not-a-run',
+    ],
+    [
+      'another preset',
+      encodeLink({ run: { ...linked.run, preset: 'mars' as never } }),
+      'link.not-a-run',
+    ],
     [
       'a command that does not exist',
-      encodeLink({ run: { ...linked.run, inputs: [{ atMs: 1, command: { do: 'format', machine: 'laptop' } as never }] } }),
+      encodeLink({
+        run: {
+          ...linked.run,
+          inputs: [{ atMs: 1, command: { do: 'format', machine: 'laptop' } as never }],
+        },
+      }),
       'link.not-a-run',
     ],
     [
       'a machine that its cluster does not have',
-      encodeLink({ run: { ...linked.run, inputs: [{ atMs: 1, command: { do: 'power', machine: 'w9-k8s', on: false } }] } }),
+      encodeLink({
+        run: {
+          ...linked.run,
+          inputs: [{ atMs: 1, command: { do: 'power', machine: 'w9-k8s', on: false } }],
+        },
+      }),
       'link.no-machine',
     ],
-    ['a moment that nobody can wait for', encodeLink({ ...linked, momentMs: 1e12 }), 'link.too-late'],
+    [
+      'a moment that nobody can wait for',
+      encodeLink({ ...linked, momentMs: 1e12 }),
+      'link.too-late',
+    ],
     [
       'an input that nobody can wait for',
       encodeLink({ run: { ...linked.run, inputs: [{ atMs: 1e12, command: { do: 'heal-all' } }] } }),
       'link.too-late',
     ],
-    ['more nodes than a page can show', encodeLink({ run: { ...linked.run, nodes: 5000 } }), 'link.too-many-nodes'],
-    ['no year of the calendar', encodeLink({ run: { ...linked.run, epochMs: 1e300 } }), 'link.not-a-run'],
-    ['a time that is none', encodeLink({ run: { ...linked.run, inputs: [{ atMs: -1, command: { do: 'heal-all' } }] } }), 'link.not-a-run'],
+    [
+      'more nodes than a page can show',
+      encodeLink({ run: { ...linked.run, nodes: 5000 } }),
+      'link.too-many-nodes',
+    ],
+    [
+      'no year of the calendar',
+      encodeLink({ run: { ...linked.run, epochMs: 1e300 } }),
+      'link.not-a-run',
+    ],
+    [
+      'a time that is none',
+      encodeLink({ run: { ...linked.run, inputs: [{ atMs: -1, command: { do: 'heal-all' } }] } }),
+      'link.not-a-run',
+    ],
   ])('that holds %s says what is wrong', (_what, link, key) => {
     const { value, problems } = decodeLink(link);
     expect(value).toBeUndefined();

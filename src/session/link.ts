@@ -1,5 +1,5 @@
-// Reads a run from a link: the user's settings, inputs and shown moment, as base64url of deflated JSON. Link contents are untrusted and
-// are validated before use.
+// Reads a run from a link: the user's settings, inputs and shown moment, as base64url of deflated
+// JSON. Link contents are untrusted and are validated before use.
 import { maxPageNodes } from './opening.ts';
 import { inflateSync, strFromU8 } from 'fflate';
 import * as v from 'valibot';
@@ -55,7 +55,8 @@ const maxBytes = 4 * 1024 * 1024;
 const maxDays = 7;
 const dayMs = 86_400_000;
 
-const smallCount = (from: number) => v.pipe(v.number(), v.integer(), v.minValue(from), v.maxValue(9));
+const smallCount = (from: number) =>
+  v.pipe(v.number(), v.integer(), v.minValue(from), v.maxValue(9));
 const shapeSchema = v.strictObject({
   masters: smallCount(1),
   etcdMachines: v.optional(smallCount(0)),
@@ -77,12 +78,23 @@ const runFields = {
   equipped: v.optional(v.boolean()),
   proxyMode: v.exactOptional(v.picklist(proxyModes)),
   runtime: v.exactOptional(v.picklist(runtimeNames)),
-  webhookPorts: v.exactOptional(v.pipe(v.array(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))), v.maxLength(100))),
+  webhookPorts: v.exactOptional(
+    v.pipe(
+      v.array(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(65_535))),
+      v.maxLength(100),
+    ),
+  ),
   shape: v.optional(shapeSchema),
   epochMs: v.pipe(v.number(), v.finite(), v.minValue(0), v.maxValue(latestEpochMs)),
 };
-const runSchema = v.strictObject({ ...runFields, inputs: v.pipe(v.array(inputSchema), v.maxLength(10_000)) });
-/** A saved run's settings. Its inputs are parsed one by one, so that a bad one does not affect the others. */
+const runSchema = v.strictObject({
+  ...runFields,
+  inputs: v.pipe(v.array(inputSchema), v.maxLength(10_000)),
+});
+/**
+ * A saved run's settings. Its inputs are parsed one by one, so that a bad one does not affect the
+ * others.
+ */
 const savedRunSchema = v.strictObject({ ...runFields, inputs: v.array(v.unknown()) });
 
 const index = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -112,26 +124,47 @@ const linkSchema = v.strictObject({
   view: v.optional(v.literal('apps')),
   release: v.optional(v.pipe(v.string(), v.regex(releasePattern))),
   landmark: v.optional(landmarkSchema),
-  /** The first links named their story by an event number, which means nothing in a later release. */
+  /**
+   * The first links named their story by an event number, which means nothing in a later release.
+   */
   story: v.optional(v.unknown()),
 });
 
-/** Removes what a chat or a sentence has stuck to the end of a link, such as `).` or a Korean particle. */
+/**
+ * Removes what a chat or a sentence has stuck to the end of a link, such as `).` or a Korean
+ * particle.
+ */
 export function trimLink(text: string): string {
   return /^([\w-]+)(?:%[0-9A-Fa-f]{2}|[^\w%-]){0,40}$/.exec(text)?.[1] ?? text;
 }
 
-export function decodeLink(text: string): { readonly value?: LinkedRun; readonly problems: readonly LinkProblem[] } {
-  const problem = (key: LinkProblem['key'], message: string, params: LinkProblem['params'] = {}) => ({
+export function decodeLink(text: string): {
+  readonly value?: LinkedRun;
+  readonly problems: readonly LinkProblem[];
+} {
+  const problem = (
+    key: LinkProblem['key'],
+    message: string,
+    params: LinkProblem['params'] = {},
+  ) => ({
     problems: [{ key, message, params }],
   });
   const link = trimLink(text);
   if (link === '' || !/^[A-Za-z0-9_-]+$/.test(link))
-    return problem('link.not-a-link', 'this is no link to a run: it holds other characters than a link does');
+    return problem(
+      'link.not-a-link',
+      'this is no link to a run: it holds other characters than a link does',
+    );
   if (link.length > maxCharacters)
-    return problem('link.too-long', `this link is too long: ${link.length} characters, at most ${maxCharacters}`);
-  const bytes = decodeBase64Bytes(link.replaceAll('-', '+').replaceAll('_', '/') + '='.repeat((4 - (link.length % 4)) % 4));
-  if (bytes === undefined) return problem('link.damaged', 'this link is damaged: a part of it is missing');
+    return problem(
+      'link.too-long',
+      `this link is too long: ${link.length} characters, at most ${maxCharacters}`,
+    );
+  const bytes = decodeBase64Bytes(
+    link.replaceAll('-', '+').replaceAll('_', '/') + '='.repeat((4 - (link.length % 4)) % 4),
+  );
+  if (bytes === undefined)
+    return problem('link.damaged', 'this link is damaged: a part of it is missing');
   let value: unknown;
   try {
     const room = new Uint8Array(maxBytes);
@@ -141,11 +174,18 @@ export function decodeLink(text: string): { readonly value?: LinkedRun; readonly
   }
   const version = (value as { readonly run?: { readonly version?: unknown } } | null)?.run?.version;
   if (typeof version === 'number' && version > protocolVersion)
-    return problem('link.newer-version', `this link was made by a newer version (${version}); this page knows ${protocolVersion}`);
+    return problem(
+      'link.newer-version',
+      `this link was made by a newer version (${version}); this page knows ${protocolVersion}`,
+    );
   const parsed = v.safeParse(linkSchema, value);
   if (!parsed.success) {
     const part = v.getDotPath(parsed.issues[0]) ?? 'it';
-    return problem('link.not-a-run', `this link holds no run: ${part}: ${parsed.issues[0].message}`, { part });
+    return problem(
+      'link.not-a-run',
+      `this link holds no run: ${part}: ${parsed.issues[0].message}`,
+      { part },
+    );
   }
   const linked = cleaned(parsed.output);
   const impossible = findImpossible(linked);
@@ -172,7 +212,11 @@ function findImpossible({ run, momentMs = 0 }: LinkedRun): LinkProblem | undefin
     };
   let topology = createTopology(run.shape ?? run.preset, run);
   if (new Set(topology.machines.map((machine) => machine.name)).size < topology.machines.length)
-    return { key: 'link.not-a-run', message: 'this link gives two machines the same name', params: { part: 'run.shape.workerPlans' } };
+    return {
+      key: 'link.not-a-run',
+      message: 'this link gives two machines the same name',
+      params: { part: 'run.shape.workerPlans' },
+    };
   for (const { command } of run.inputs) {
     if ('machine' in command && !topology.machines.some(({ name }) => name === command.machine))
       return {
@@ -180,28 +224,42 @@ function findImpossible({ run, momentMs = 0 }: LinkedRun): LinkProblem | undefin
         message: `this link does something on machine ${JSON.stringify(command.machine)}, which its cluster does not have`,
         params: { machine: command.machine.slice(0, 100) },
       };
-    if (command.do === 'add-worker') topology = withMachine(topology, spareWorker(topology, command));
-    if (command.do === 'remove-worker') topology = withMachinesWhere(topology, (name) => name !== command.machine);
+    if (command.do === 'add-worker')
+      topology = withMachine(topology, spareWorker(topology, command));
+    if (command.do === 'remove-worker')
+      topology = withMachinesWhere(topology, (name) => name !== command.machine);
   }
   return undefined;
 }
 
 /** Parses a saved run's settings. Use `readInput` on each of the returned inputs. */
-export function readRun(value: unknown): { readonly run?: Run; readonly inputs?: readonly unknown[]; readonly problem?: string } {
+export function readRun(value: unknown): {
+  readonly run?: Run;
+  readonly inputs?: readonly unknown[];
+  readonly problem?: string;
+} {
   const version = (value as { readonly version?: unknown } | null | undefined)?.version;
   if (typeof version === 'number' && version > protocolVersion)
-    return { problem: `it was made by a newer version (${version}); this one knows ${protocolVersion}` };
+    return {
+      problem: `it was made by a newer version (${version}); this one knows ${protocolVersion}`,
+    };
   const parsed = v.safeParse(savedRunSchema, value);
-  if (!parsed.success) return { problem: `${v.getDotPath(parsed.issues[0]) ?? 'it'}: ${parsed.issues[0].message}` };
+  if (!parsed.success)
+    return { problem: `${v.getDotPath(parsed.issues[0]) ?? 'it'}: ${parsed.issues[0].message}` };
   const { inputs, ...made } = parsed.output;
   return { run: cleaned({ run: { ...made, inputs: [] } }).run, inputs };
 }
 
-/** Parses a run that this browser saved, which may be longer than a link's. Undefined if any part of it is bad. */
+/**
+ * Parses a run that this browser saved, which may be longer than a link's. Undefined if any part of
+ * it is bad.
+ */
 export function readWholeRun(value: unknown): Run | undefined {
   const { run, inputs: stored = [] } = readRun(value);
   const inputs = stored.flatMap((each) => readInput(each).input ?? []);
-  return run === undefined || inputs.length < stored.length || (run.nodes ?? 0) > maxPageNodes ? undefined : { ...run, inputs };
+  return run === undefined || inputs.length < stored.length || (run.nodes ?? 0) > maxPageNodes
+    ? undefined
+    : { ...run, inputs };
 }
 
 /** Optional fields that are not there are left out, as the types want it. */

@@ -53,11 +53,15 @@ export class LiveRun extends RecordedRun {
         ...(plan?.provider === undefined ? {} : { provider: plan.provider }),
         on: machine.on,
         slot: plan?.slot ?? 0,
-        images: imagesOf(machine.listFiles('/var/lib/containerd/images'), (path) => machine.readFile(path)),
+        images: imagesOf(machine.listFiles('/var/lib/containerd/images'), (path) =>
+          machine.readFile(path),
+        ),
       };
     });
     const processes = world.machines.flatMap((machine) =>
-      machine.processes().map(({ name, program, pid }) => ({ machine: machine.name, name, program, pid })),
+      machine
+        .processes()
+        .map(({ name, program, pid }) => ({ machine: machine.name, name, program, pid })),
     );
     this.scene = new Scene({ epochMs: world.epochMs, machines: records, processes });
     const { scene } = this;
@@ -70,7 +74,8 @@ export class LiveRun extends RecordedRun {
     world.onTrace((event) => {
       scene.see(event);
       const { type } = event.data;
-      if (this.watchedFamily !== undefined && type === 'net.message') this.countDeparture(event.data as MessageEvent);
+      if (this.watchedFamily !== undefined && type === 'net.message')
+        this.countDeparture(event.data as MessageEvent);
       if (type === 'shell.done') this.linesDone++;
       if (type.startsWith('shell.') || type === 'editor.opened') terminals.see(event);
     });
@@ -78,7 +83,8 @@ export class LiveRun extends RecordedRun {
 
   /** The input that a root follows, and the root's place among those that follow it. */
   originOf(root: EventId): { readonly input: number; readonly line: number } | undefined {
-    for (const [input, roots] of this.rootsByInput) if (roots.includes(root)) return { input, line: roots.indexOf(root) };
+    for (const [input, roots] of this.rootsByInput)
+      if (roots.includes(root)) return { input, line: roots.indexOf(root) };
     return undefined;
   }
   rootOf(input: number, line: number): EventId | undefined {
@@ -89,14 +95,18 @@ export class LiveRun extends RecordedRun {
     if (family === this.watchedFamily && from.machine !== to.machine) this.departures++;
   }
 
-  /** Performs a command after all events that are due now, so that a replay has the same order. Throws if it is refused. */
+  /**
+   * Performs a command after all events that are due now, so that a replay has the same order.
+   * Throws if it is refused.
+   */
   override perform(command: Command): Performed {
     const { world, scene } = this;
     const atMs = this.record(command);
     const before = scene.trace.last;
     const mark = isAction(command) ? describeAction(world, command) : undefined;
     this.lastRoot = undefined;
-    // A typed line or a request takes effect when the shell or the gateway reads it; that event is the root.
+    // A typed line or a request takes effect when the shell or the gateway reads it; that event is
+    // the root.
     scene.inputOpen = !readLater.has(command.do);
     try {
       this.act(command);
@@ -119,7 +129,10 @@ export class LiveRun extends RecordedRun {
   }
 }
 
-function imagesOf(paths: readonly string[], read: (path: string) => unknown): MachineRecord['images'] {
+function imagesOf(
+  paths: readonly string[],
+  read: (path: string) => unknown,
+): MachineRecord['images'] {
   const prefix = '/var/lib/containerd/images/';
   return paths.map((path) => ({
     name: path.slice(prefix.length),

@@ -1,5 +1,5 @@
-// Turns the copy of a cluster into a run: a new cluster that gets the copy's files, then applies its objects. `own-copy.ts` exports a
-// simulated cluster for it, and `attach/copy.ts` a real one.
+// Turns the copy of a cluster into a run: a new cluster that gets the copy's files, then applies
+// its objects. `own-copy.ts` exports a simulated cluster for it, and `attach/copy.ts` a real one.
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
 import type { SavedFile } from '#kernel/world.ts';
@@ -25,21 +25,55 @@ export interface LoadedCopy {
 
 const apply = 'kubectl apply --server-side --force-conflicts -f';
 
-export function loadCopy({ settings, definitions, manifest, extendedResources = {}, files = {} }: ClusterCopy): LoadedCopy {
-  const commands = Object.entries(files).map(([machine, saved]): Command => ({ do: 'restore-files', machine, files: [...saved] }));
+export function loadCopy({
+  settings,
+  definitions,
+  manifest,
+  extendedResources = {},
+  files = {},
+}: ClusterCopy): LoadedCopy {
+  const commands = Object.entries(files).map(([machine, saved]): Command => ({
+    do: 'restore-files',
+    machine,
+    files: [...saved],
+  }));
   let line = `${apply} copy.yaml`;
   if (definitions !== undefined) {
-    commands.push({ do: 'restore-files', machine: 'laptop', files: [{ path: '/root/copy-crds.yaml', value: definitions }] });
+    commands.push({
+      do: 'restore-files',
+      machine: 'laptop',
+      files: [{ path: '/root/copy-crds.yaml', value: definitions }],
+    });
     line = `${apply} copy-crds.yaml && kubectl wait --for=condition=Established -f copy-crds.yaml; ${line}`;
   }
-  const nodes = Object.entries(extendedResources).filter(([, capacity]) => Object.keys(capacity).length > 0);
+  const nodes = Object.entries(extendedResources).filter(
+    ([, capacity]) => Object.keys(capacity).length > 0,
+  );
   if (nodes.length > 0) {
-    const items = nodes.map(([name, capacity]) => ({ apiVersion: 'v1', kind: 'Node', metadata: { name }, status: { capacity } }));
+    const items = nodes.map(([name, capacity]) => ({
+      apiVersion: 'v1',
+      kind: 'Node',
+      metadata: { name },
+      status: { capacity },
+    }));
     const value = JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
-    commands.push({ do: 'restore-files', machine: 'laptop', files: [{ path: '/root/copy-nodes.yaml', value }] });
+    commands.push({
+      do: 'restore-files',
+      machine: 'laptop',
+      files: [{ path: '/root/copy-nodes.yaml', value }],
+    });
     line = `${line}; ${apply} copy-nodes.yaml --subresource=status --field-manager=device-plugin`;
   }
-  if (manifest !== '') commands.push({ do: 'run', machine: 'laptop', line, file: { name: 'copy.yaml', text: manifest } });
+  if (manifest !== '')
+    commands.push({
+      do: 'run',
+      machine: 'laptop',
+      line,
+      file: { name: 'copy.yaml', text: manifest },
+    });
   const atMs = openingMs('default');
-  return { run: { ...settings, inputs: commands.map((command) => ({ atMs, command })) }, momentMs: atMs + 45_000 };
+  return {
+    run: { ...settings, inputs: commands.map((command) => ({ atMs, command })) },
+    momentMs: atMs + 45_000,
+  };
 }

@@ -19,7 +19,9 @@ it('lists the writes made after a snapshot, both before and after the disks are 
     live.advance(live.nowMs + ms);
   };
   const ask = (snapshot: string): LostWrites | undefined =>
-    answer(live, { query: 'lost-writes', machine: 'm-k8s', snapshot }, Infinity) as LostWrites | undefined;
+    answer(live, { query: 'lost-writes', machine: 'm-k8s', snapshot }, Infinity) as
+      | LostWrites
+      | undefined;
   const about = (found: LostWrites | undefined) =>
     found?.writes
       .filter(({ key }) => key.startsWith('/registry/configmaps/default/'))

@@ -1,4 +1,5 @@
-// Follows every row of docs/notes-coverage.md, step by step. The rows of one cluster build on each other.
+// Follows every row of docs/notes-coverage.md, step by step. The rows of one cluster build on each
+// other.
 import { existsSync, readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { applyAction } from '#actions/actions.ts';
@@ -9,7 +10,8 @@ import { protocolVersion, type Run } from '#actions/run.ts';
 const root = new URL('../../', import.meta.url);
 const page = readFileSync(new URL('docs/notes-coverage.md', root), 'utf8');
 const mission = new URL('../shared/design/mission.md', root);
-const rowsOf = (text: string): string[][] => (text.match(/(?<=^\| )00\d \|.*/gm) ?? []).map((row) => row.split(' | '));
+const rowsOf = (text: string): string[][] =>
+  (text.match(/(?<=^\| )00\d \|.*/gm) ?? []).map((row) => row.split(' | '));
 
 /** A number must be the whole output. Other text may stand anywhere, with any number of blanks. */
 function patternOf(expected: string): RegExp {
@@ -27,25 +29,38 @@ function follow({ world, sh, until }: Laptop, step: string): void {
 }
 
 for (const section of page.split('\n## Cluster ').slice(1)) {
-  const [title = '', preset, proxyMode, runtime] = /^(\w+)(?:, kube-proxy (\w+), runtime (\w+))?/.exec(section) ?? [];
+  const [title = '', preset, proxyMode, runtime] =
+    /^(\w+)(?:, kube-proxy (\w+), runtime (\w+))?/.exec(section) ?? [];
   describe(title, () => {
     let laptop: Laptop;
     beforeAll(() => {
-      const run = { version: protocolVersion, seed: 1, epochMs: 1_767_225_600_000, inputs: [], preset, proxyMode, runtime };
+      const run = {
+        version: protocolVersion,
+        seed: 1,
+        epochMs: 1_767_225_600_000,
+        inputs: [],
+        preset,
+        proxyMode,
+        runtime,
+      };
       laptop = laptopOf(openCluster(run as Run).world);
       laptop.pass(30);
     });
     it.each(rowsOf(section))('%s: %s', (_note, _statement, steps, lessons) => {
       for (const step of steps.split('<br>')) follow(laptop, step);
-      for (const [, id] of lessons.matchAll(/`(.*?)`/g)) expect(existsSync(new URL(`lessons/${id}`, root)), id).toBe(true);
+      for (const [, id] of lessons.matchAll(/`(.*?)`/g))
+        expect(existsSync(new URL(`lessons/${id}`, root)), id).toBe(true);
     });
   });
 }
 
-it.skipIf(!existsSync(mission))('each note has as many rows as statements (skipped without ../shared)', () => {
-  const notesOf = (text: string) =>
-    rowsOf(text)
-      .map(([note]) => note)
-      .sort();
-  expect(notesOf(page)).toEqual(notesOf(readFileSync(mission, 'utf8')));
-});
+it.skipIf(!existsSync(mission))(
+  'each note has as many rows as statements (skipped without ../shared)',
+  () => {
+    const notesOf = (text: string) =>
+      rowsOf(text)
+        .map(([note]) => note)
+        .sort();
+    expect(notesOf(page)).toEqual(notesOf(readFileSync(mission, 'utf8')));
+  },
+);

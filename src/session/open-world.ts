@@ -16,7 +16,9 @@ export interface OpenedWorld {
   readonly gateway: GatewayInbox;
   readonly webhooks: WebhookLine;
   readonly machines: readonly Pick<MachineRecord, 'name' | 'role' | 'slot' | 'provider'>[];
-  /** Machines that will be nodes, and whether the add-ons will be brought, when the cluster is up. */
+  /**
+   * Machines that will be nodes, and whether the add-ons will be brought, when the cluster is up.
+   */
   readonly nodes: readonly string[];
   readonly addons: boolean;
 }

@@ -1,5 +1,6 @@
-// The moment at which a new run is first shown. The build records the scene of the default cluster at that moment, so that the page's first
-// paint is a running cluster; the worker reaches the same moment by itself while the person reads.
+// The moment at which a new run is first shown. The build records the scene of the default cluster
+// at that moment, so that the page's first paint is a running cluster; the worker reaches the same
+// moment by itself while the person reads.
 import { protocolVersion, type PresetName, type Run } from '#actions/run.ts';
 import type { Apps } from '#scene/apps/apps.ts';
 import type { Moment } from '#scene/moments.ts';
@@ -15,7 +16,14 @@ export const maxPageNodes = 1000;
 export const maxPrintedLength = 2 * 1024 * 1024;
 
 export function newRun(preset: PresetName, seed = 1, nodes?: number): Run {
-  return { version: protocolVersion, preset, seed, epochMs, inputs: [], ...(nodes === undefined ? {} : { nodes }) };
+  return {
+    version: protocolVersion,
+    preset,
+    seed,
+    epochMs,
+    inputs: [],
+    ...(nodes === undefined ? {} : { nodes }),
+  };
 }
 
 /** Virtual milliseconds from the start. Bare machines have no cluster to wait for. */

@@ -1,4 +1,5 @@
-// Exports what a person has made of a simulated cluster: objects, the laptop's files, and the data of volumes (decision 413).
+// Exports what a person has made of a simulated cluster: objects, the laptop's files, and the data
+// of volumes (decision 413).
 import type { PersistentVolume, Pod } from '#api/generated/core-v1.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import type { SavedFile } from '#kernel/world.ts';
@@ -12,8 +13,12 @@ export interface OwnCopy extends ClusterCopy {
   readonly withoutData: readonly string[];
 }
 
-/** Namespaces come before their contents, and admission rules last, so that they do not wait for a webhook that has not started. */
-const rank = ({ kind }: Copied): number => (kind === 'Namespace' ? -1 : Number(/^(Mutating|Validating)/.test(kind)));
+/**
+ * Namespaces come before their contents, and admission rules last, so that they do not wait for a
+ * webhook that has not started.
+ */
+const rank = ({ kind }: Copied): number =>
+  kind === 'Namespace' ? -1 : Number(/^(Mutating|Validating)/.test(kind));
 
 /** Undefined on bare machines: a cluster that was built by hand is more than its objects. */
 export function copyOwnCluster(live: LiveRun): OwnCopy | undefined {
@@ -21,13 +26,22 @@ export function copyOwnCluster(live: LiveRun): OwnCopy | undefined {
   if (settings.preset === 'bare') return undefined;
   const changed = findChanged(live);
   // A cloud's disk is known only to its provider, so its claim gets a new, empty one.
-  const cloudVolumes = changed.filter((object) => object.kind === 'PersistentVolume' && volumeSpec(object).csi !== undefined);
-  const isCloudVolume = (name: unknown): boolean => cloudVolumes.some(({ metadata }) => metadata.name === name);
+  const cloudVolumes = changed.filter(
+    (object) => object.kind === 'PersistentVolume' && volumeSpec(object).csi !== undefined,
+  );
+  const isCloudVolume = (name: unknown): boolean =>
+    cloudVolumes.some(({ metadata }) => metadata.name === name);
   const objects = changed
     .filter((object) => !cloudVolumes.includes(object))
-    .map((object) => (isCloudVolume(object.spec?.['volumeName']) ? { ...object, spec: { ...object.spec, volumeName: undefined } } : object))
+    .map((object) =>
+      isCloudVolume(object.spec?.['volumeName'])
+        ? { ...object, spec: { ...object.spec, volumeName: undefined } }
+        : object,
+    )
     .sort((a, b) => rank(a) - rank(b));
-  const withoutData = cloudVolumes.map((volume) => volumeSpec(volume).claimRef?.name ?? volume.metadata.name);
+  const withoutData = cloudVolumes.map(
+    (volume) => volumeSpec(volume).claimRef?.name ?? volume.metadata.name,
+  );
 
   const files: Record<string, readonly SavedFile[]> = {};
   for (const [machine, found] of findFiles(live, objects)) {
@@ -40,10 +54,19 @@ export function copyOwnCluster(live: LiveRun): OwnCopy | undefined {
       .filter(({ kind }) => (kind === 'CustomResourceDefinition') === areDefinitions)
       .map((object) => printYaml(JSON.parse(JSON.stringify(object))))
       .join('---\n');
-  return { settings, definitions: print(true) || undefined, manifest: print(false), files, withoutData };
+  return {
+    settings,
+    definitions: print(true) || undefined,
+    manifest: print(false),
+    files,
+    withoutData,
+  };
 }
 
-/** The objects that were created or changed since the first input, oldest first. A new cluster brings the others itself. */
+/**
+ * The objects that were created or changed since the first input, oldest first. A new cluster
+ * brings the others itself.
+ */
 function findChanged({ run, scene: { keys } }: LiveRun): readonly Copied[] {
   const untouchedMs = run.inputs[0]?.atMs ?? Infinity;
   return [...keys.keysUnder('/registry/')].flatMap((key) => {
@@ -58,13 +81,25 @@ function findChanged({ run, scene: { keys } }: LiveRun): readonly Copied[] {
 
 const volumeSpec = ({ spec }: Copied) => spec as PersistentVolume['spec'];
 
-/** The laptop's home folder, and on each node the folders of persistent volumes and of pods' host paths. */
-function findFiles({ world, opened, scene }: LiveRun, objects: readonly Copied[]): ReadonlyMap<string, readonly SavedFile[]> {
+/**
+ * The laptop's home folder, and on each node the folders of persistent volumes and of pods' host
+ * paths.
+ */
+function findFiles(
+  { world, opened, scene }: LiveRun,
+  objects: readonly Copied[],
+): ReadonlyMap<string, readonly SavedFile[]> {
   const volumes = objects.filter(({ kind }) => kind === 'PersistentVolume').map(volumeSpec);
-  const pods = [...scene.keys.list('/registry/pods/', { atMs: Infinity })].map(({ value }) => value as Pod);
-  const hostPaths = pods.flatMap(({ spec }) => spec.volumes ?? []).map(({ hostPath }) => hostPath?.path);
+  const pods = [...scene.keys.list('/registry/pods/', { atMs: Infinity })].map(
+    ({ value }) => value as Pod,
+  );
+  const hostPaths = pods
+    .flatMap(({ spec }) => spec.volumes ?? [])
+    .map(({ hostPath }) => hostPath?.path);
   const paths = [...volumes.map(({ hostPath, local }) => (hostPath ?? local)?.path), ...hostPaths];
-  const folders = [...new Set(paths.flatMap((path) => path?.replace(/\/+$/, '') ?? []))].filter(isDataFolder);
+  const folders = [...new Set(paths.flatMap((path) => path?.replace(/\/+$/, '') ?? []))].filter(
+    isDataFolder,
+  );
   const found = new Map<string, readonly SavedFile[]>();
   for (const node of world.machines.filter(({ name }) => opened.nodes.includes(name))) {
     const all = folders.flatMap((folder) => node.saveFiles(folder));
@@ -78,14 +113,34 @@ function findFiles({ world, opened, scene }: LiveRun, objects: readonly Copied[]
   );
 }
 
-/** A pod may also mount these, or a folder above or below them. A new machine must not get them from an old one. */
+/**
+ * A pod may also mount these, or a folder above or below them. A new machine must not get them from
+ * an old one.
+ */
 const systemFolders = [
-  ...['/etc', '/usr', '/lib', '/bin', '/boot', '/dev', '/proc', '/sys', '/run', '/opt/cni', '/var/run', '/var/log'],
-  ...['etcd', 'kubelet', 'containerd', 'containers', 'docker', 'cni', 'calico'].map((name) => `/var/lib/${name}`),
+  ...[
+    '/etc',
+    '/usr',
+    '/lib',
+    '/bin',
+    '/boot',
+    '/dev',
+    '/proc',
+    '/sys',
+    '/run',
+    '/opt/cni',
+    '/var/run',
+    '/var/log',
+  ],
+  ...['etcd', 'kubelet', 'containerd', 'containers', 'docker', 'cni', 'calico'].map(
+    (name) => `/var/lib/${name}`,
+  ),
 ];
 
 function isDataFolder(folder: string): boolean {
-  return !systemFolders.some((system) => `${system}/`.startsWith(`${folder}/`) || folder.startsWith(`${system}/`));
+  return !systemFolders.some(
+    (system) => `${system}/`.startsWith(`${folder}/`) || folder.startsWith(`${system}/`),
+  );
 }
 
 /** Links and saved work are JSON. */
@@ -93,7 +148,9 @@ function isPlainData(file: SavedFile): boolean {
   let isPlain = true;
   JSON.stringify(file, (_key, value: unknown) => {
     const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
-    isPlain &&= isObject ? Object.getPrototypeOf(value) === Object.prototype : !['function', 'bigint'].includes(typeof value);
+    isPlain &&= isObject
+      ? Object.getPrototypeOf(value) === Object.prototype
+      : !['function', 'bigint'].includes(typeof value);
     return isPlain ? value : undefined;
   });
   return isPlain;

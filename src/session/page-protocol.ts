@@ -3,7 +3,11 @@ import type { ExternalResponse } from './protocol.ts';
 import type { ExternalCommand } from '#actions/command.ts';
 
 export type ToPage =
-  | { readonly kind: 'welcome'; /** For the person's own shell. */ readonly kubeconfig: string; readonly url: string }
+  | {
+      readonly kind: 'welcome';
+      /** For the person's own shell. */ readonly kubeconfig: string;
+      readonly url: string;
+    }
   | { readonly kind: 'command'; readonly command: ExternalCommand }
   /** Another tab has joined instead. */
   | { readonly kind: 'replaced' };

@@ -1,4 +1,5 @@
-// The player of a run: which moment is shown, and how it moves: playing, by steps, to the next hop or moment, back into the past.
+// The player of a run: which moment is shown, and how it moves: playing, by steps, to the next hop
+// or moment, back into the past.
 import type { EventId, TrafficClass } from '#kernel/host.ts';
 import type { Story } from '#scene/story/story.ts';
 import type { LiveRun } from './live-run.ts';
@@ -17,7 +18,12 @@ type Goal =
   /** Runs until a line that was typed during a pause has finished. */
   | { readonly kind: 'answer'; readonly count: number; readonly untilMs: number }
   | { readonly kind: 'message'; readonly count: number; readonly untilMs: number }
-  | { readonly kind: 'moment'; readonly count: number; readonly untilMs: number; readonly thenPlay: boolean };
+  | {
+      readonly kind: 'moment';
+      readonly count: number;
+      readonly untilMs: number;
+      readonly thenPlay: boolean;
+    };
 
 export interface PlayerOptions {
   readonly realMs: () => number;
@@ -113,7 +119,10 @@ export class Player {
 
   readonly findStory = (root: EventId): Story | undefined => this.live?.scene.story(root);
 
-  /** Tells a story from its first step, which may be past; undefined leaves the story, and the cluster goes on. */
+  /**
+   * Tells a story from its first step, which may be past; undefined leaves the story, and the
+   * cluster goes on.
+   */
   tell(root: EventId | undefined, step = 1): void {
     const { live, told } = this;
     told.begin(root);
@@ -127,7 +136,9 @@ export class Player {
     else this.nextStep();
   }
 
-  /** Shows the next step when it has happened already; else runs until it happens, and holds there. */
+  /**
+   * Shows the next step when it has happened already; else runs until it happens, and holds there.
+   */
   nextStep(): void {
     const { live, told } = this;
     const story = told.story(this.findStory);
@@ -173,8 +184,14 @@ export class Player {
     // In a story the next thing that happens is its next step.
     if (told.root !== undefined && !told.isAtEnd) return this.nextStep();
     const moments = live.scene.moments.all;
-    if (this.isPast) return this.showPast(moments.find((moment) => moment.atMs > this.shownMs)?.atMs);
-    this.goal = { kind: 'moment', count: moments.length, untilMs: live.nowMs + searchLimitMs, thenPlay: this.isPlaying };
+    if (this.isPast)
+      return this.showPast(moments.find((moment) => moment.atMs > this.shownMs)?.atMs);
+    this.goal = {
+      kind: 'moment',
+      count: moments.length,
+      untilMs: live.nowMs + searchLimitMs,
+      thenPlay: this.isPlaying,
+    };
   }
 
   /** To the next message of the family that leaves for another machine. */
@@ -229,7 +246,8 @@ export class Player {
   }
 
   private passLive(live: LiveRun, passedMs: number): void {
-    const factor = this.foldIdle && this.isIdle(live) ? Math.max(1, Math.min(idleFactor, 100 / this.speed)) : 1;
+    const factor =
+      this.foldIdle && this.isIdle(live) ? Math.max(1, Math.min(idleFactor, 100 / this.speed)) : 1;
     const stop = this.stopper();
     const { interesting } = live.scene;
     const untilMs = live.nowMs + passedMs * this.speed * factor;
@@ -256,9 +274,11 @@ export class Player {
     }[goal.kind];
     const isMet = (): boolean => reached() > goal.count;
     // A story that is over will have no further step. One that ends without any step disappears.
-    const isOver = (): boolean => goal.kind === 'story' && this.told.story(this.findStory)?.isOver !== false;
+    const isOver = (): boolean =>
+      goal.kind === 'story' && this.told.story(this.findStory)?.isOver !== false;
     live.advance(goal.untilMs, () => isMet() || isOver() || stop());
-    // Include all messages sent at this moment, so that the user can inspect and drop them together.
+    // Include all messages sent at this moment, so that the user can inspect and drop them
+    // together.
     if (goal.kind === 'message' && isMet()) live.advance(live.nowMs);
     this.shownMs = live.nowMs;
     this.touch();
@@ -275,7 +295,9 @@ export class Player {
     return true;
   }
 
-  /** Returns a check for whether the time budget is used up. It reads the clock only occasionally. */
+  /**
+   * Returns a check for whether the time budget is used up. It reads the clock only occasionally.
+   */
   stopper(budgetMs = this.options.budgetMs): () => boolean {
     const { realMs } = this.options;
     const until = realMs() + budgetMs;

@@ -16,7 +16,10 @@ const volatile = new RegExp(
 const maxMarks = 4000;
 
 export class PrintedSum {
-  /** The sum after each instant in which something was printed. Concurrent output may change its order, and a sum ignores that. */
+  /**
+   * The sum after each instant in which something was printed. Concurrent output may change its
+   * order, and a sum ignores that.
+   */
   private readonly marks = [{ atMs: -1, sum: 0 }];
 
   add(atMs: number, text: string): void {

@@ -1,4 +1,5 @@
-// Everything that passes between a page (or a test, or a bridge) and one running session. Plain data only: it crosses postMessage.
+// Everything that passes between a page (or a test, or a bridge) and one running session. Plain
+// data only: it crosses postMessage.
 import type { Command, TerminalPlace } from '#actions/command.ts';
 import type { Refusal } from '#actions/refusal.ts';
 import type { Run } from '#actions/run.ts';
@@ -9,7 +10,10 @@ import type { Story } from '#scene/story/story.ts';
 import type { Stored } from '#scene/folds/stored-object.ts';
 import type { Moment } from '#scene/moments.ts';
 
-/** A step of a story. Event numbers and step numbers change from release to release, so it uses neither. */
+/**
+ * A step of a story. Event numbers and step numbers change from release to release, so it uses
+ * neither.
+ */
 export interface StoryPlace {
   /** The input that began the story, as an index into the run's inputs. */
   readonly input: number;
@@ -25,7 +29,10 @@ export interface StoryPlace {
 
 export interface Landmark {
   readonly story?: StoryPlace | undefined;
-  /** Of the story's step if there is one, else of the moment shown. Absent if that moment is no longer known exactly. */
+  /**
+   * Of the story's step if there is one, else of the moment shown. Absent if that moment is no
+   * longer known exactly.
+   */
   readonly digest?: string | undefined;
 }
 
@@ -61,7 +68,10 @@ export type Control =
       /** Keeps a second world ready for Undo, which doubles the memory. */
       readonly keepsSpare?: boolean;
     }
-  /** After an Undo or a command in the past, the run stays as it was. After `start`, it pauses where the replay has got to. */
+  /**
+   * After an Undo or a command in the past, the run stays as it was. After `start`, it pauses where
+   * the replay has got to.
+   */
   | { readonly control: 'cancel-replay' }
   | { readonly control: 'play' }
   | { readonly control: 'pause' }
@@ -69,18 +79,25 @@ export type Control =
   | { readonly control: 'speed'; readonly speed: number }
   | { readonly control: 'step' }
   /**
-   * Tells the story that began with event `root`, from its first step or from `step` (counted from 1) if that has happened; undefined
-   * leaves the story, and the cluster goes on.
+   * Tells the story that began with event `root`, from its first step or from `step` (counted from
+   * 1) if that has happened; undefined leaves the story, and the cluster goes on.
    */
   | { readonly control: 'tell'; readonly root: EventId | undefined; readonly step?: number }
-  /** Runs to the story's next step and pauses there. After the last step, runs to the story's end. */
+  /**
+   * Runs to the story's next step and pauses there. After the last step, runs to the story's end.
+   */
   | { readonly control: 'next-step' }
   | { readonly control: 'previous-step' }
-  /** Until the next message of this family leaves (and whatever leaves with it), then pauses: it can be read, delayed or dropped. */
+  /**
+   * Until the next message of this family leaves (and whatever leaves with it), then pauses: it can
+   * be read, delayed or dropped.
+   */
   | { readonly control: 'next-message'; readonly family: TrafficClass }
   /** To the next moment that matters (idle time is skipped). */
   | { readonly control: 'next-moment' }
-  /** Shows the scene as it was; the present stays where it is until a Command forks the run there. */
+  /**
+   * Shows the scene as it was; the present stays where it is until a Command forks the run there.
+   */
   | { readonly control: 'seek'; readonly toMs: number }
   /** The same, counted from the moment shown now: several in a row add up. */
   | { readonly control: 'seek-by'; readonly byMs: number }
@@ -94,21 +111,46 @@ export type Control =
   | { readonly control: 'families'; readonly show: readonly TrafficClass[] };
 
 export type Query =
-  | { readonly query: 'object'; readonly apiVersion: string; readonly resource: string; readonly namespace: string; readonly name: string }
+  | {
+      readonly query: 'object';
+      readonly apiVersion: string;
+      readonly resource: string;
+      readonly namespace: string;
+      readonly name: string;
+    }
   /** The chain of events from `of` (a record id or event id) back to the user's input. */
   | { readonly query: 'why'; readonly of: string | EventId }
   | { readonly query: 'flow'; readonly root: EventId }
-  | { readonly query: 'logs'; readonly machine: string; readonly process: string; readonly tail: number }
+  | {
+      readonly query: 'logs';
+      readonly machine: string;
+      readonly process: string;
+      readonly tail: number;
+    }
   /**
-   * A view that a process exposes, like /debug: e.g. view 'raft' of process 'etcd', 'decisions' of kube-scheduler, 'rules' of kube-proxy.
+   * A view that a process exposes, like /debug: e.g. view 'raft' of process 'etcd', 'decisions' of
+   * kube-scheduler, 'rules' of kube-proxy.
    */
-  | { readonly query: 'view'; readonly machine: string; readonly process: string; readonly view: string }
-  | { readonly query: 'etcd-keys'; readonly prefix: string; readonly revision?: number; readonly limit: number }
-  /** Every version of one key that is kept, oldest first: a list of {revision, atMs, value} (value null: deleted). */
+  | {
+      readonly query: 'view';
+      readonly machine: string;
+      readonly process: string;
+      readonly view: string;
+    }
+  | {
+      readonly query: 'etcd-keys';
+      readonly prefix: string;
+      readonly revision?: number;
+      readonly limit: number;
+    }
+  /**
+   * Every version of one key that is kept, oldest first: a list of {revision, atMs, value} (value
+   * null: deleted).
+   */
   | { readonly query: 'key-history'; readonly key: string }
   /**
-   * The writes that a snapshot file lacks, up to the last loss of etcd's disks or up to now. Returns LostWrites, or undefined if the file
-   * is missing.
+   * The writes that a snapshot file lacks, up to the last loss of etcd's disks or up to now.
+   * Returns LostWrites, or undefined if the file is missing.
    */
   | { readonly query: 'lost-writes'; readonly machine: string; readonly snapshot: string }
   /** The stored objects, of these kinds or of all. */
@@ -117,20 +159,35 @@ export type Query =
   | { readonly query: 'files' }
   /** Whether the machine takes this host name for a part of the simulation. */
   | { readonly query: 'knows-host'; readonly machine: string; readonly name: string }
-  | (TerminalPlace & { readonly query: 'completions'; readonly line: string; readonly cursor: number })
+  | (TerminalPlace & {
+      readonly query: 'completions';
+      readonly line: string;
+      readonly cursor: number;
+    })
   | { readonly query: 'message'; readonly id: EventId }
-  /** Messages of a family that have left and not arrived, as of the run's end: a list of InFlightMessage. */
+  /**
+   * Messages of a family that have left and not arrived, as of the run's end: a list of
+   * InFlightMessage.
+   */
   | { readonly query: 'in-flight'; readonly family: TrafficClass }
   /** How a packet goes from a pod or machine to an address or Service name: DNS, rules, routes. */
   | { readonly query: 'path'; readonly from: string; readonly to: string }
   | { readonly query: 'check-yaml'; readonly text: string }
   /** Completions at this position (1-based): a list of {label, insert, detail?, documentation?}. */
-  | { readonly query: 'complete-yaml'; readonly text: string; readonly line: number; readonly column: number }
+  | {
+      readonly query: 'complete-yaml';
+      readonly text: string;
+      readonly line: number;
+      readonly column: number;
+    }
   /** The application's picture and its problems. */
   | ({ readonly query: 'apps' } & AppsQuestion)
   /** The permissions of a service account, a binding or a role. `of` is `Kind/namespace/name`. */
   | { readonly query: 'access'; readonly of: string }
-  /** Whether the line with this event has changed something or reached an application, so that its story is worth an offer. */
+  /**
+   * Whether the line with this event has changed something or reached an application, so that its
+   * story is worth an offer.
+   */
   | { readonly query: 'has-story'; readonly root: EventId }
   /** The whole story that began with this event. Asking does not tell it, so time goes on. */
   | { readonly query: 'story'; readonly root: EventId }
@@ -146,7 +203,10 @@ export type Query =
   /** The answer takes a while, and the run goes on meanwhile. */
   | { readonly query: 'trial'; readonly trial: Trial };
 
-/** Replays `run` up to `untilMs` in a world of its own, and tries things there. The run need not be the one that is shown. */
+/**
+ * Replays `run` up to `untilMs` in a world of its own, and tries things there. The run need not be
+ * the one that is shown.
+ */
 export interface Trial {
   readonly run: Run;
   readonly sinceMs: number;
@@ -198,7 +258,11 @@ export interface InFlightMessage {
 export interface LostWrites {
   /** The snapshot's revision. */
   readonly revision: number;
-  readonly writes: readonly { readonly key: string; readonly what: 'created' | 'changed' | 'deleted'; readonly revision: number }[];
+  readonly writes: readonly {
+    readonly key: string;
+    readonly what: 'created' | 'changed' | 'deleted';
+    readonly revision: number;
+  }[];
 }
 
 /** A message in flight or just landed, for the overlay. */
@@ -219,7 +283,10 @@ export interface Frame {
   readonly nowMs: number;
   /** The latest time that the run has reached. It is later than `nowMs` while the past is shown. */
   readonly endMs: number;
-  /** The earliest time that can still be shown. It is 0 or absent until a long run drops its oldest history. */
+  /**
+   * The earliest time that can still be shown. It is 0 or absent until a long run drops its oldest
+   * history.
+   */
   readonly oldestMs?: number;
   readonly playing: boolean;
   readonly speed: number;
@@ -230,7 +297,10 @@ export interface Frame {
   /** Set in the frame that ends "Skip the wait": the virtual time that was skipped. */
   readonly skippedMs?: number | undefined;
   readonly moments: readonly Moment[];
-  /** The current story, if it or its step has changed since the last frame; null if the story was left. */
+  /**
+   * The current story, if it or its step has changed since the last frame; null if the story was
+   * left.
+   */
   readonly story?: ShownStory | null;
 }
 
@@ -238,7 +308,10 @@ export interface Frame {
 export interface ShownStory {
   /** Holds the steps up to and including the current one. */
   readonly story: Story;
-  /** Virtual time that passed since the step before. At the end: the time that was skipped to get there. */
+  /**
+   * Virtual time that passed since the step before. At the end: the time that was skipped to get
+   * there.
+   */
   readonly sinceMs: number;
   /** The story's end is shown, no step any more. */
   readonly isAtEnd: boolean;
@@ -246,7 +319,10 @@ export interface ShownStory {
   readonly isSearching: boolean;
 }
 
-/** A program waits until the user has edited a text. It may run on another machine than its terminal. */
+/**
+ * A program waits until the user has edited a text. It may run on another machine than its
+ * terminal.
+ */
 export interface OpenEditor {
   readonly machine: string;
   /** The program's pid. */
@@ -259,8 +335,9 @@ export interface OpenEditor {
 
 export interface TerminalOutput extends TerminalPlace {
   /**
-   * line: the shell read this line at its prompt. typed: the user typed this into a running command. edit: a program waits for the user to
-   * edit `text`. written: the user wrote `text` and goes on editing. edited: the user closed that editor.
+   * line: the shell read this line at its prompt. typed: the user typed this into a running
+   * command. edit: a program waits for the user to edit `text`. written: the user wrote `text` and
+   * goes on editing. edited: the user closed that editor.
    */
   readonly kind: 'line' | 'typed' | 'stdout' | 'stderr' | 'exit' | 'edit' | 'written' | 'edited';
   readonly text: string;
@@ -279,8 +356,16 @@ export interface LeftOut {
 }
 
 export type ToSession =
-  /** `isTold`: its story begins at once, and the cluster stands still while the first sentence is read. */
-  | { readonly kind: 'command'; readonly id: number; readonly command: Command; readonly isTold?: boolean }
+  /**
+   * `isTold`: its story begins at once, and the cluster stands still while the first sentence is
+   * read.
+   */
+  | {
+      readonly kind: 'command';
+      readonly id: number;
+      readonly command: Command;
+      readonly isTold?: boolean;
+    }
   | { readonly kind: 'control'; readonly control: Control }
   | { readonly kind: 'query'; readonly id: number; readonly query: Query };
 
@@ -297,17 +382,36 @@ export type FromSession =
       readonly moments: readonly Moment[];
       readonly terminal: readonly TerminalOutput[];
       readonly nowMs: number;
-      /** Recorded inputs that could not be done when the run was played again; the run goes on without them. */
+      /**
+       * Recorded inputs that could not be done when the run was played again; the run goes on
+       * without them.
+       */
       readonly leftOut?: readonly LeftOut[];
     }
-  /** A replay has got to `nowMs` of `untilMs`, and may need `leftMs` of real time. It ends with `restart` or `replay-cancelled`. */
-  | { readonly kind: 'replaying'; readonly nowMs: number; readonly untilMs: number; readonly leftMs?: number }
+  /**
+   * A replay has got to `nowMs` of `untilMs`, and may need `leftMs` of real time. It ends with
+   * `restart` or `replay-cancelled`.
+   */
+  | {
+      readonly kind: 'replaying';
+      readonly nowMs: number;
+      readonly untilMs: number;
+      readonly leftMs?: number;
+    }
   | { readonly kind: 'replay-cancelled' }
-  /** Follows the `restart` of a run that was started with a landmark. `differs`: the replay shows something else. */
+  /**
+   * Follows the `restart` of a run that was started with a landmark. `differs`: the replay shows
+   * something else.
+   */
   | { readonly kind: 'arrived'; readonly differs: boolean }
   | { readonly kind: 'terminal'; readonly output: TerminalOutput }
   /** The command was recorded as event `event` (the root of its flow), or refused. */
-  | { readonly kind: 'accepted'; readonly id: number; readonly event: EventId; readonly atMs: number }
+  | {
+      readonly kind: 'accepted';
+      readonly id: number;
+      readonly event: EventId;
+      readonly atMs: number;
+    }
   | { readonly kind: 'refused'; readonly id: number; readonly refusal: Refusal }
   | { readonly kind: 'answer'; readonly id: number; readonly answer: unknown }
   | { readonly kind: 'outside'; readonly id: number; readonly answer: ExternalResponse }

@@ -23,7 +23,9 @@ import { completeYaml } from './yaml-completion.ts';
 
 /** A query that is answered at once. */
 type Question = Exclude<Query, { readonly query: 'trial' }>;
-type Answerers = { readonly [Q in Question as Q['query']]: (live: LiveRun, query: Q, atMs: number) => Answer<Q> };
+type Answerers = {
+  readonly [Q in Question as Q['query']]: (live: LiveRun, query: Q, atMs: number) => Answer<Q>;
+};
 
 const answerers: Answerers = {
   object: findObject,
@@ -40,9 +42,17 @@ const answerers: Answerers = {
   'lost-writes': findLost,
   objects: listObjects,
   files: readHome,
-  'knows-host': (live, { machine, name }) => isSimulatedName(live.world.machine(machine).readFile('/etc/hosts'), name),
+  'knows-host': (live, { machine, name }) =>
+    isSimulatedName(live.world.machine(machine).readFile('/etc/hosts'), name),
   completions: (live, query, atMs) =>
-    complete(live.world, query.machine, shellName(query), query.line, query.cursor, clusterNames(live.scene.keys, atMs)),
+    complete(
+      live.world,
+      query.machine,
+      shellName(query),
+      query.line,
+      query.cursor,
+      clusterNames(live.scene.keys, atMs),
+    ),
   message: (live, { id }) => readMessage(live, id),
   'in-flight': (live, { family }) => inFlight(live, family),
   path: (live, { from, to }) => packetPath(live, from, to),
@@ -52,10 +62,13 @@ const answerers: Answerers = {
     answerApps(scene.applicationAt(Math.min(atMs, nowMs)), question, (uid, container) =>
       scene.observations.historyOf(uid, container, atMs),
     ),
-  access: ({ scene, nowMs }, { of }, atMs) => answerAccess(scene.applicationAt(Math.min(atMs, nowMs)), of),
+  access: ({ scene, nowMs }, { of }, atMs) =>
+    answerAccess(scene.applicationAt(Math.min(atMs, nowMs)), of),
   'has-story': ({ scene }, { root }) => {
     const { steps = [], picture, title } = scene.story(root) ?? {};
-    return steps.some(({ beat }) => beat === 'record' || picture === 'apps' || title?.key === 'title.refused');
+    return steps.some(
+      ({ beat }) => beat === 'record' || picture === 'apps' || title?.key === 'title.refused',
+    );
   },
   story: ({ scene }, { root }) => scene.story(root),
   run: (live) => live.run,
@@ -68,29 +81,50 @@ const answerers: Answerers = {
 
 /** `atMs` is the moment shown, Infinity at the end of the run. */
 export function answer<Q extends Question>(live: LiveRun, query: Q, atMs: number): Answer<Q> {
-  return (answerers[query.query] as (live: LiveRun, query: Query, atMs: number) => Answer<Q>)(live, query, atMs);
+  return (answerers[query.query] as (live: LiveRun, query: Query, atMs: number) => Answer<Q>)(
+    live,
+    query,
+    atMs,
+  );
 }
 
-/** The relevant part of a file from `etcdctl snapshot save`. The path may also hold any other file. */
+/**
+ * The relevant part of a file from `etcdctl snapshot save`. The path may also hold any other file.
+ */
 interface SnapshotFile {
   readonly snapshot?: { readonly store?: { readonly revision?: number } };
 }
 
-function findLost(live: LiveRun, { machine, snapshot }: Query & { readonly query: 'lost-writes' }, atMs: number): LostWrites | undefined {
-  const file = live.world.machines.find((each) => each.name === machine)?.readFile(snapshot) as SnapshotFile | undefined;
+function findLost(
+  live: LiveRun,
+  { machine, snapshot }: Query & { readonly query: 'lost-writes' },
+  atMs: number,
+): LostWrites | undefined {
+  const file = live.world.machines.find((each) => each.name === machine)?.readFile(snapshot) as
+    | SnapshotFile
+    | undefined;
   const revision = file?.snapshot?.store?.revision;
   if (revision === undefined) return undefined;
   const { keys } = live.scene;
   const wiped = live.run.inputs
-    .filter(({ command, atMs: at }) => at <= atMs && command.do === 'wipe-disk' && '/var/lib/etcd'.startsWith(command.folder ?? '/'))
+    .filter(
+      ({ command, atMs: at }) =>
+        at <= atMs &&
+        command.do === 'wipe-disk' &&
+        '/var/lib/etcd'.startsWith(command.folder ?? '/'),
+    )
     .at(-1);
   const untilMs = Math.min(atMs, wiped?.atMs ?? Infinity);
-  const histories = [...keys.keysUnder('')].map((key) => [key, keys.versions(key).filter((version) => version.atMs <= untilMs)] as const);
+  const histories = [...keys.keysUnder('')].map(
+    (key) => [key, keys.versions(key).filter((version) => version.atMs <= untilMs)] as const,
+  );
   return { revision, writes: lostWrites(histories, revision) };
 }
 
 function inFlight(live: LiveRun, family: TrafficClass): readonly InFlightMessage[] {
-  const between = live.world.inFlight().filter((each) => each.family === family && each.from.machine !== each.to.machine);
+  const between = live.world
+    .inFlight()
+    .filter((each) => each.family === family && each.from.machine !== each.to.machine);
   return between.map(({ id, from, to, note, arriveMs }) => ({
     id,
     from,
@@ -101,7 +135,11 @@ function inFlight(live: LiveRun, family: TrafficClass): readonly InFlightMessage
   }));
 }
 
-function findObject(live: LiveRun, query: Query & { readonly query: 'object' }, atMs: number): Answers['object'] {
+function findObject(
+  live: LiveRun,
+  query: Query & { readonly query: 'object' },
+  atMs: number,
+): Answers['object'] {
   const { keys } = live.scene;
   const slash = query.apiVersion.indexOf('/');
   const group = slash < 0 ? '' : query.apiVersion.slice(0, slash);
@@ -112,36 +150,67 @@ function findObject(live: LiveRun, query: Query & { readonly query: 'object' }, 
     // An encrypted object is stored as text.
     if (typeof value !== 'object') continue;
     const parts = parseKey(key, value);
-    if (parts === undefined || parts.resource !== query.resource || parts.name !== query.name || parts.namespace !== query.namespace)
+    if (
+      parts === undefined ||
+      parts.resource !== query.resource ||
+      parts.name !== query.name ||
+      parts.namespace !== query.namespace
+    )
       continue;
     if (parts.group !== group && query.apiVersion !== '' && parts.group !== '') continue;
     const versions = keys.versions(key);
     let revision = 0;
     for (const version of versions) if (version.atMs <= atMs) revision = version.revision;
-    return plain({ ...value, metadata: { ...value.metadata, resourceVersion: String(revision) } }) as Answers['object'];
+    return plain({
+      ...value,
+      metadata: { ...value.metadata, resourceVersion: String(revision) },
+    }) as Answers['object'];
   }
   return undefined;
 }
 
-function listObjects(live: LiveRun, { kinds }: Query & { readonly query: 'objects' }, atMs: number): Answers['objects'] {
+function listObjects(
+  live: LiveRun,
+  { kinds }: Query & { readonly query: 'objects' },
+  atMs: number,
+): Answers['objects'] {
   const { keys } = live.scene;
-  const stored = [...keys.keysUnder('/registry/')].map((key) => keys.at(key, atMs) as Stored | undefined);
-  return plain(stored.filter((value) => value?.kind !== undefined && kinds?.includes(value.kind) !== false)) as Answers['objects'];
+  const stored = [...keys.keysUnder('/registry/')].map(
+    (key) => keys.at(key, atMs) as Stored | undefined,
+  );
+  return plain(
+    stored.filter((value) => value?.kind !== undefined && kinds?.includes(value.kind) !== false),
+  ) as Answers['objects'];
 }
 
-/** Disks have no history, so these are the files at the run's end. Hidden folders in the home folder belong to programs. */
+/**
+ * Disks have no history, so these are the files at the run's end. Hidden folders in the home folder
+ * belong to programs.
+ */
 function readHome(live: LiveRun): Answers['files'] {
   const laptop = live.world.machines.find(({ name }) => name === 'laptop');
-  const paths = laptop?.listFiles(home).filter((path) => !/^\/root\/\.[^/]+\//.test(path) && !path.endsWith('/.folder')) ?? [];
+  const paths =
+    laptop
+      ?.listFiles(home)
+      .filter((path) => !/^\/root\/\.[^/]+\//.test(path) && !path.endsWith('/.folder')) ?? [];
   const files = paths.map((path) => [path, laptop?.readFile(path)] as const);
-  return Object.fromEntries(files.filter((file): file is readonly [string, string] => typeof file[1] === 'string'));
+  return Object.fromEntries(
+    files.filter((file): file is readonly [string, string] => typeof file[1] === 'string'),
+  );
 }
 
-function listKeys(live: LiveRun, query: Query & { readonly query: 'etcd-keys' }, atMs: number): Answers['etcd-keys'] {
+function listKeys(
+  live: LiveRun,
+  query: Query & { readonly query: 'etcd-keys' },
+  atMs: number,
+): Answers['etcd-keys'] {
   const { keys } = live.scene;
   const found: KeyEntry[] = [];
   let more = false;
-  for (const entry of keys.list(query.prefix, { atMs, ...(query.revision === undefined ? {} : { revision: query.revision }) })) {
+  for (const entry of keys.list(query.prefix, {
+    atMs,
+    ...(query.revision === undefined ? {} : { revision: query.revision }),
+  })) {
     if (found.length >= query.limit) {
       more = true;
       break;
@@ -168,7 +237,12 @@ function readMessage(live: LiveRun, id: number): Answers['message'] {
 }
 
 /** Reads a container's log from the node's disk. Other processes have no log. */
-function readLogs(live: LiveRun, machine: string, process: string, tail: number): readonly LogLine[] {
+function readLogs(
+  live: LiveRun,
+  machine: string,
+  process: string,
+  tail: number,
+): readonly LogLine[] {
   const record = live.scene.store.get(`process:${machine}/${process}`);
   if (record?.table !== 'process' || record.pod === null) return [];
   const pod = live.scene.store.get(record.pod);
@@ -178,7 +252,9 @@ function readLogs(live: LiveRun, machine: string, process: string, tail: number)
   const wanted = `${pod.namespace}_${pod.name}_`;
   const files = host
     .listFiles('/var/log/pods')
-    .filter((path) => path.startsWith(`/var/log/pods/${wanted}`) && path.includes(`/${container}/`));
+    .filter(
+      (path) => path.startsWith(`/var/log/pods/${wanted}`) && path.includes(`/${container}/`),
+    );
   const newest = files.sort((a, b) => attemptOf(a) - attemptOf(b)).at(-1);
   const content = newest === undefined ? undefined : host.readFile(newest);
   return Array.isArray(content) ? (plain(content.slice(-tail)) as readonly LogLine[]) : [];
@@ -190,7 +266,10 @@ function attemptOf(path: string): number {
 
 const deepest = 40;
 
-/** A copy that can cross postMessage: functions are left out, maps and sets become objects and lists. */
+/**
+ * A copy that can cross postMessage: functions are left out, maps and sets become objects and
+ * lists.
+ */
 export function plain(value: unknown, depth = 0): unknown {
   if (value === null || typeof value !== 'object') {
     if (typeof value === 'function' || typeof value === 'symbol') return undefined;
@@ -198,7 +277,10 @@ export function plain(value: unknown, depth = 0): unknown {
   }
   if (depth > deepest) return undefined;
   if (Array.isArray(value)) return value.map((item) => plain(item, depth + 1));
-  if (value instanceof Map) return Object.fromEntries([...value].map(([key, item]) => [String(key), plain(item, depth + 1)]));
+  if (value instanceof Map)
+    return Object.fromEntries(
+      [...value].map(([key, item]) => [String(key), plain(item, depth + 1)]),
+    );
   if (value instanceof Set) return [...value].map((item) => plain(item, depth + 1));
   const copy: Record<string, unknown> = {};
   for (const [key, item] of Object.entries(value)) {

@@ -1,5 +1,5 @@
-// The schema of inputs in links and saved runs. It is checked both before recording and when reading, so every recorded command can be
-// read back.
+// The schema of inputs in links and saved runs. It is checked both before recording and when
+// reading, so every recorded command can be read back.
 import * as v from 'valibot';
 import { actionSchemas } from '#actions/actions.ts';
 import { ms, name, text } from '#actions/fields.ts';
@@ -7,7 +7,10 @@ import { isHomeName } from '#actions/home.ts';
 import type { Command, ExternalData, ExternalRequestHead } from '#actions/command.ts';
 import type { RecordedInput } from '#actions/run.ts';
 
-/** Makes the compiler reject a schema that lacks a protocol field, which would be recorded but never read back. */
+/**
+ * Makes the compiler reject a schema that lacks a protocol field, which would be recorded but never
+ * read back.
+ */
 type Fields<T> = Readonly<Record<keyof T, v.GenericSchema>>;
 
 const header = v.pipe(v.string(), v.maxLength(100_000));
@@ -18,7 +21,9 @@ const headSchema = v.strictObject({
   headers: v.record(v.string(), header),
   body: v.optional(text),
   bytes: v.optional(text),
-  unread: v.optional(v.strictObject({ problem: text, apiVersion: v.optional(text), kind: v.optional(text) })),
+  unread: v.optional(
+    v.strictObject({ problem: text, apiVersion: v.optional(text), kind: v.optional(text) }),
+  ),
   certificate: v.optional(text),
 } satisfies Fields<ExternalRequestHead>);
 const size = v.pipe(v.number(), v.finite());
@@ -29,12 +34,20 @@ const dataSchema = v.strictObject({
   resize: v.optional(v.strictObject({ width: size, height: size })),
   http: v.optional(headSchema),
   stream: v.optional(requestId),
-  tls: v.optional(v.union([v.strictObject({ serverName: name }), v.strictObject({ certificate: text })])),
+  tls: v.optional(
+    v.union([v.strictObject({ serverName: name }), v.strictObject({ certificate: text })]),
+  ),
   text: v.optional(text),
 } satisfies Fields<ExternalData>);
 
-const place = { machine: name, terminal: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(99))) };
-const fileSchema = v.strictObject({ name: v.pipe(name, v.check(isHomeName, 'is not a path below the home folder')), text });
+const place = {
+  machine: name,
+  terminal: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(99))),
+};
+const fileSchema = v.strictObject({
+  name: v.pipe(name, v.check(isHomeName, 'is not a path below the home folder')),
+  text,
+});
 
 export const commandSchema = v.variant('do', [
   v.strictObject({
@@ -54,7 +67,11 @@ export const commandSchema = v.variant('do', [
     text: v.optional(text),
     staysOpen: v.optional(v.literal(true)),
   }),
-  v.strictObject({ do: v.literal('save'), machine: name, files: v.pipe(v.array(fileSchema), v.maxLength(10_000)) }),
+  v.strictObject({
+    do: v.literal('save'),
+    machine: name,
+    files: v.pipe(v.array(fileSchema), v.maxLength(10_000)),
+  }),
   ...actionSchemas,
   v.strictObject({ do: v.literal('request'), id: requestId, request: headSchema }),
   v.strictObject({ do: v.literal('request-data'), id: requestId, data: dataSchema }),
@@ -62,7 +79,10 @@ export const commandSchema = v.variant('do', [
   v.strictObject({
     do: v.literal('webhook-answer'),
     id: requestId,
-    answer: v.union([v.strictObject({ status: size, body: text }), v.strictObject({ error: text })]),
+    answer: v.union([
+      v.strictObject({ status: size, body: text }),
+      v.strictObject({ error: text }),
+    ]),
   }),
 ]);
 
@@ -84,7 +104,12 @@ export function cleanInput({ atMs, command }: v.InferOutput<typeof inputSchema>)
 }
 
 /** One input that comes from a file. */
-export function readInput(value: unknown): { readonly input?: RecordedInput; readonly problem?: string } {
+export function readInput(value: unknown): {
+  readonly input?: RecordedInput;
+  readonly problem?: string;
+} {
   const parsed = v.safeParse(inputSchema, value);
-  return parsed.success ? { input: cleanInput(parsed.output) } : { problem: firstProblem(parsed.issues) };
+  return parsed.success
+    ? { input: cleanInput(parsed.output) }
+    : { problem: firstProblem(parsed.issues) };
 }

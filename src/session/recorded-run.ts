@@ -1,4 +1,5 @@
-// A world and its inputs with their virtual times, which can be saved and replayed. It has no scene; live-run.ts adds one.
+// A world and its inputs with their virtual times, which can be saved and replayed. It has no
+// scene; live-run.ts adds one.
 import { applyAction } from '#actions/actions.ts';
 import { home } from '#actions/home.ts';
 import type { World } from '#kernel/world.ts';
@@ -50,11 +51,16 @@ export class RecordedRun {
     const { world, machines, gateway } = this.opened;
     this.world = world;
     this.terminals = new Terminals(world);
-    this.gatewayClient = new GatewayClient(world, gateway, machines.find((machine) => machine.role === 'client')?.name ?? 'laptop');
+    this.gatewayClient = new GatewayClient(
+      world,
+      gateway,
+      machines.find((machine) => machine.role === 'client')?.name ?? 'laptop',
+    );
     this.gatewayClient.onOver = (id, bodyWasRead) => {
       const kept = this.openRequests.get(id);
       this.openRequests.delete(id);
-      if (!bodyWasRead && kept?.command.do === 'request') kept.command = { ...kept.command, request: withoutBody(kept.command.request) };
+      if (!bodyWasRead && kept?.command.do === 'request')
+        kept.command = { ...kept.command, request: withoutBody(kept.command.request) };
     };
   }
 
@@ -75,15 +81,23 @@ export class RecordedRun {
     return this.inputs.length;
   }
 
-  /** Makes `inputs` the inputs of this run. False if this world has already gone another way; nothing changes then. */
+  /**
+   * Makes `inputs` the inputs of this run. False if this world has already gone another way;
+   * nothing changes then.
+   */
   continueWith(inputs: readonly RecordedInput[]): boolean {
     const later = inputs.slice(this.inputs.length);
-    const isOnTheWay = this.inputs.every((input, at) => isSameInput(input, inputs[at])) && (later[0]?.atMs ?? Infinity) >= this.nowMs;
+    const isOnTheWay =
+      this.inputs.every((input, at) => isSameInput(input, inputs[at])) &&
+      (later[0]?.atMs ?? Infinity) >= this.nowMs;
     if (isOnTheWay) this.waiting = later;
     return isOnTheWay;
   }
 
-  /** Runs up to and including `untilMs`, with the inputs that fall into that time; `stopWhen` may end it earlier, anywhere. */
+  /**
+   * Runs up to and including `untilMs`, with the inputs that fall into that time; `stopWhen` may
+   * end it earlier, anywhere.
+   */
   advance(untilMs: number, stopWhen?: () => boolean): void {
     for (;;) {
       const next = this.waiting[0];
@@ -117,7 +131,10 @@ export class RecordedRun {
     }
   }
 
-  /** Performs a command after all events that are due now, so that a replay has the same order. Throws RefusedCommand. */
+  /**
+   * Performs a command after all events that are due now, so that a replay has the same order.
+   * Throws RefusedCommand.
+   */
   perform(command: Command): unknown {
     const { world } = this;
     this.record(command);
@@ -148,7 +165,8 @@ export class RecordedRun {
     switch (command.do) {
       case 'run':
         if (command.file !== undefined) this.save(command.machine, [command.file]);
-        for (const { url, text } of command.downloads ?? []) world.machine(command.machine).writeFile(downloadPath(url), text);
+        for (const { url, text } of command.downloads ?? [])
+          world.machine(command.machine).writeFile(downloadPath(url), text);
         return terminals.run(command, command.line, command.stdin);
       case 'input':
         return terminals.type(command, command.text);
@@ -170,16 +188,28 @@ export class RecordedRun {
   }
 
   private save(machine: string, files: readonly HomeFile[]): void {
-    for (const { name, text } of files) this.world.machine(machine).writeFile(`${home}/${name}`, text);
+    for (const { name, text } of files)
+      this.world.machine(machine).writeFile(`${home}/${name}`, text);
   }
 }
 
-/** Two worlds share their command objects, except that each drops the unread body of a request by itself. */
+/**
+ * Two worlds share their command objects, except that each drops the unread body of a request by
+ * itself.
+ */
 function isSameInput({ atMs, command }: RecordedInput, other: RecordedInput | undefined): boolean {
   if (other?.atMs !== atMs) return false;
-  return other.command === command || (command.do === 'request' && other.command.do === 'request' && other.command.id === command.id);
+  return (
+    other.command === command ||
+    (command.do === 'request' && other.command.do === 'request' && other.command.id === command.id)
+  );
 }
 
-function withoutBody({ body: _body, bytes: _bytes, unread: _unread, ...head }: ExternalRequestHead): ExternalRequestHead {
+function withoutBody({
+  body: _body,
+  bytes: _bytes,
+  unread: _unread,
+  ...head
+}: ExternalRequestHead): ExternalRequestHead {
   return head;
 }

@@ -1,4 +1,5 @@
-// The release that this code belongs to. Links name it, so that a later release can point to the one that made them.
+// The release that this code belongs to. Links name it, so that a later release can point to the
+// one that made them.
 
 /** The version in package.json; a test keeps the two equal. */
 export const release = '1.0.0';

@@ -4,7 +4,10 @@ import type { FromSession } from './protocol.ts';
 /** Real milliseconds between two reports. */
 const reportMs = 150;
 const reportsPerEstimate = 12;
-/** A cluster's start is far denser than its later life, so its pace says nothing about a long run. Virtual milliseconds. */
+/**
+ * A cluster's start is far denser than its later life, so its pace says nothing about a long run.
+ * Virtual milliseconds.
+ */
 const startMs = 60_000;
 
 export class ReplayProgress {
@@ -16,8 +19,16 @@ export class ReplayProgress {
     if (realMs - (reports.at(-1)?.realMs ?? -Infinity) < reportMs) return undefined;
     reports.push({ realMs, nowMs });
     const oldest = reports.length > reportsPerEstimate ? reports.shift() : undefined;
-    const isKnown = oldest !== undefined && oldest.nowMs < nowMs && oldest.nowMs >= Math.min(startMs, untilMs / 10);
+    const isKnown =
+      oldest !== undefined &&
+      oldest.nowMs < nowMs &&
+      oldest.nowMs >= Math.min(startMs, untilMs / 10);
     if (!isKnown) return { kind: 'replaying', nowMs, untilMs };
-    return { kind: 'replaying', nowMs, untilMs, leftMs: ((untilMs - nowMs) * (realMs - oldest.realMs)) / (nowMs - oldest.nowMs) };
+    return {
+      kind: 'replaying',
+      nowMs,
+      untilMs,
+      leftMs: ((untilMs - nowMs) * (realMs - oldest.realMs)) / (nowMs - oldest.nowMs),
+    };
   }
 }

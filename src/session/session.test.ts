@@ -9,7 +9,13 @@ import type { Run } from '#actions/run.ts';
 import { protocolVersion } from '#actions/run.ts';
 import { Driver } from './testing/drive.ts';
 
-const run: Run = { version: protocolVersion, preset: 'default', seed: 1, epochMs: 1767225600000, inputs: [] };
+const run: Run = {
+  version: protocolVersion,
+  preset: 'default',
+  seed: 1,
+  epochMs: 1767225600000,
+  inputs: [],
+};
 const upMs = 30_000;
 const yaml = `apiVersion: apps/v1
 kind: Deployment
@@ -44,13 +50,18 @@ function started(speed = 10): Driver {
 }
 
 function apply(driver: Driver, isTold = false): number {
-  const answer = driver.command({ do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin: yaml }, isTold);
+  const answer = driver.command(
+    { do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin: yaml },
+    isTold,
+  );
   if (answer.kind !== 'accepted') throw new Error(JSON.stringify(answer));
   return answer.event;
 }
 
 function pods(driver: Driver): PodRecord[] {
-  return [...driver.scene.values()].filter((record): record is PodRecord => record.table === 'pod' && record.namespace === 'default');
+  return [...driver.scene.values()].filter(
+    (record): record is PodRecord => record.table === 'pod' && record.namespace === 'default',
+  );
 }
 const ready = (driver: Driver) => pods(driver).filter((pod) => pod.mark === 'ready').length;
 
@@ -59,8 +70,14 @@ describe('a session', () => {
     const driver = started();
     expect(driver.restarts).toBe(1);
     expect(driver.run?.preset).toBe('default');
-    expect([...driver.scene.values()].filter((record) => record.table === 'node' && record.ready === 'True')).toHaveLength(4);
-    const used = [...driver.scene.values()].flatMap((record) => (record.table === 'node' ? [record] : []));
+    expect(
+      [...driver.scene.values()].filter(
+        (record) => record.table === 'node' && record.ready === 'True',
+      ),
+    ).toHaveLength(4);
+    const used = [...driver.scene.values()].flatMap((record) =>
+      record.table === 'node' ? [record] : [],
+    );
     for (const node of used) {
       // Of a node's processor and memory something is used, and not all.
       expect(node.used.memoryBytes).toBeGreaterThan(300 << 20);
@@ -85,8 +102,12 @@ describe('a session', () => {
     const text = driver.terminal.map((output) => output.text).join('\n');
     expect(text).toContain('deployment.apps/web created');
     expect(text).toContain('service/web created');
-    expect(driver.terminal.some((output) => output.kind === 'exit' && output.exitCode === 0)).toBe(true);
-    const stages = new Set((driver.query({ query: 'flow', root }) as readonly Hop[]).map((hop) => hop.stage));
+    expect(driver.terminal.some((output) => output.kind === 'exit' && output.exitCode === 0)).toBe(
+      true,
+    );
+    const stages = new Set(
+      (driver.query({ query: 'flow', root }) as readonly Hop[]).map((hop) => hop.stage),
+    );
     for (const stage of [
       'client',
       'authenticate',
@@ -117,7 +138,8 @@ describe('a session', () => {
   it('holds at each step of a story until the reader goes on, backwards too, and lets the cluster go on after the end', () => {
     const driver = started();
     const event = apply(driver, true);
-    const told = () => driver.frames.findLast((frame) => frame.story !== undefined)?.story ?? undefined;
+    const told = () =>
+      driver.frames.findLast((frame) => frame.story !== undefined)?.story ?? undefined;
     expect(told()?.story.root).toBe(event);
     expect(told()?.story.steps).toHaveLength(1);
     const heldMs = driver.frame.nowMs;
@@ -153,7 +175,8 @@ describe('a session', () => {
     expect(ready(driver)).toBe(2);
     driver.control({ control: 'pause' });
     driver.control({ control: 'seek', toMs: beforeMs });
-    for (const line of ['kubectl get pods', 'kubectl get nodes']) driver.command({ do: 'run', machine: 'laptop', line });
+    for (const line of ['kubectl get pods', 'kubectl get nodes'])
+      driver.command({ do: 'run', machine: 'laptop', line });
     driver.control({ control: 'undo' });
     expect(pods(driver)).toHaveLength(0);
     driver.control({ control: 'undo' });
@@ -203,7 +226,8 @@ describe('a session', () => {
     const driver = started();
     driver.control({ control: 'pause' });
     driver.control({ control: 'seek', toMs: 0 });
-    for (const byMs of [10_000, 10_000, -5000]) driver.session.receive({ kind: 'control', control: { control: 'seek-by', byMs } });
+    for (const byMs of [10_000, 10_000, -5000])
+      driver.session.receive({ kind: 'control', control: { control: 'seek-by', byMs } });
     expect(driver.frame.nowMs).toBe(15_000);
     driver.session.receive({ kind: 'control', control: { control: 'seek-by', byMs: -60_000 } });
     expect(driver.frame.nowMs).toBe(0);
@@ -228,10 +252,18 @@ describe('a session', () => {
     const forked = driver.query({ query: 'run' }) as Run;
     expect(forked.inputs.map((input) => input.command.do)).toEqual(['run', 'power']);
     const again = new Driver(openCluster);
-    again.control({ control: 'start', run: forked, untilMs: driver.frame.nowMs, playing: false, speed: 1 });
+    again.control({
+      control: 'start',
+      run: forked,
+      untilMs: driver.frame.nowMs,
+      playing: false,
+      speed: 1,
+    });
     expect(again.picture()).toEqual(driver.picture());
     expect(again.query({ query: 'hash' })).toBe(driver.query({ query: 'hash' }));
-    expect(again.terminal.map((output) => output.text).join('')).toBe(driver.terminal.map((output) => output.text).join(''));
+    expect(again.terminal.map((output) => output.text).join('')).toBe(
+      driver.terminal.map((output) => output.text).join(''),
+    );
   });
 
   it('takes the last input back, and all of them', () => {
@@ -257,7 +289,9 @@ describe('a session', () => {
       kind: 'refused',
       refusal: { key: 'no-machine', params: { machine: 'mars' } },
     });
-    expect(driver.command({ do: 'power', machine: 'w1-k8s', on: true })).toMatchObject({ kind: 'refused' });
+    expect(driver.command({ do: 'power', machine: 'w1-k8s', on: true })).toMatchObject({
+      kind: 'refused',
+    });
   });
 
   it('marks what a fault leads to, and goes to the next moment', () => {
@@ -272,8 +306,11 @@ describe('a session', () => {
 
   it('names the network policy that drops a packet', () => {
     const driver = started();
-    const coredns = [...driver.scene.values()].find((record) => record.table === 'pod' && record.name.startsWith('coredns-')) as PodRecord;
-    const way = () => driver.query({ query: 'path', from: coredns.id, to: '192.168.1.10:6443' }) as PacketPath;
+    const coredns = [...driver.scene.values()].find(
+      (record) => record.table === 'pod' && record.name.startsWith('coredns-'),
+    ) as PodRecord;
+    const way = () =>
+      driver.query({ query: 'path', from: coredns.id, to: '192.168.1.10:6443' }) as PacketPath;
     expect(way()).toMatchObject({ outcome: 'reached', process: 'kube-apiserver' });
     const policy = {
       apiVersion: 'networking.k8s.io/v1',
@@ -281,7 +318,12 @@ describe('a session', () => {
       metadata: { name: 'deny', namespace: 'kube-system' },
       spec: { podSelector: {}, policyTypes: ['Egress'] },
     };
-    driver.command({ do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin: JSON.stringify(policy) });
+    driver.command({
+      do: 'run',
+      machine: 'laptop',
+      line: 'kubectl apply -f -',
+      stdin: JSON.stringify(policy),
+    });
     driver.pass(1000);
     const { outcome, droppedBy, hops } = way();
     expect({ outcome, droppedBy, last: hops.at(-1) }).toMatchObject({
@@ -293,17 +335,35 @@ describe('a session', () => {
 
   it('answers about objects, keys, messages and YAML', () => {
     const driver = started();
-    expect(driver.query({ query: 'object', apiVersion: 'v1', resource: 'namespaces', namespace: '', name: 'default' })).toMatchObject({
+    expect(
+      driver.query({
+        query: 'object',
+        apiVersion: 'v1',
+        resource: 'namespaces',
+        namespace: '',
+        name: 'default',
+      }),
+    ).toMatchObject({
       kind: 'Namespace',
       metadata: { name: 'default' },
     });
-    expect(driver.query({ query: 'etcd-keys', prefix: '/registry/minions/', limit: 10 })).toMatchObject({
+    expect(
+      driver.query({ query: 'etcd-keys', prefix: '/registry/minions/', limit: 10 }),
+    ).toMatchObject({
       keys: [{ key: '/registry/minions/m-k8s' }, {}, {}, {}],
     });
-    expect(driver.query({ query: 'view', machine: 'm-k8s', process: 'etcd', view: 'raft' })).toMatchObject({ role: 'leader' });
+    expect(
+      driver.query({ query: 'view', machine: 'm-k8s', process: 'etcd', view: 'raft' }),
+    ).toMatchObject({ role: 'leader' });
     const way = (to: string) => driver.query({ query: 'path', from: 'w1-k8s', to }) as PacketPath;
-    expect(way('kube-dns.kube-system:53')).toMatchObject({ outcome: 'reached', process: expect.stringMatching(/^coredns\//) });
-    expect(way('kubernetes.default:443')).toMatchObject({ outcome: 'reached', process: 'kube-apiserver' });
+    expect(way('kube-dns.kube-system:53')).toMatchObject({
+      outcome: 'reached',
+      process: expect.stringMatching(/^coredns\//),
+    });
+    expect(way('kubernetes.default:443')).toMatchObject({
+      outcome: 'reached',
+      process: 'kube-apiserver',
+    });
     expect(way('kubernetes.default:443').hops.map((hop) => `${hop.machine} ${hop.kind}`)).toEqual([
       'w1-k8s dns',
       'w1-k8s nat',
@@ -318,7 +378,14 @@ describe('a session', () => {
     expect(way('nobody.default:80')).toMatchObject({ outcome: 'unknown', hops: [] });
     // Before anything was typed.
     const offered = (line: string) =>
-      (driver.query({ query: 'completions', machine: 'laptop', line, cursor: line.length }) as Completion).options.map((each) => each.text);
+      (
+        driver.query({
+          query: 'completions',
+          machine: 'laptop',
+          line,
+          cursor: line.length,
+        }) as Completion
+      ).options.map((each) => each.text);
     expect(offered('kubectl ge')).toEqual(['get']);
     expect(offered('k get dep')).toEqual(['deployments']);
     expect(offered('kubectl get nodes w')).toEqual(['w1-k8s', 'w2-k8s', 'w3-k8s']);

@@ -1,5 +1,6 @@
-// One session: a run and its playback, independent of Worker and page. The owner passes messages in and calls `advance` regularly; output
-// goes to `send`. `advance` returns after its time budget, so that new messages can be handled.
+// One session: a run and its playback, independent of Worker and page. The owner passes messages in
+// and calls `advance` regularly; output goes to `send`. `advance` returns after its time budget, so
+// that new messages can be handled.
 import { AssertionFailure } from '#kernel/assert.ts';
 import { Frames } from './frames.ts';
 import { findLandmark } from './landmark.ts';
@@ -27,13 +28,19 @@ export interface SessionOptions {
 
 /** Real time that passed unseen (a hidden tab, a debugger) counts for no more than this. */
 const maxPassMs = 100;
-/** The spare rests for so long after a command, so that it never delays the answer. Real milliseconds. */
+/**
+ * The spare rests for so long after a command, so that it never delays the answer. Real
+ * milliseconds.
+ */
 const spareRestMs = 1500;
 /** The spare's share of one `advance`, in real milliseconds. */
 const spareBudgetMs = 8;
 /** A trial's share of one `advance`. Somebody waits for it. */
 const trialBudgetMs = 30;
-/** A link's step may come later than it did in the release that made the link. The replay looks ahead for it, in virtual milliseconds. */
+/**
+ * A link's step may come later than it did in the release that made the link. The replay looks
+ * ahead for it, in virtual milliseconds.
+ */
 const lookAhead = { stepMs: 100, mostMs: 30_000 };
 
 interface ReplayHooks {
@@ -41,7 +48,10 @@ interface ReplayHooks {
   readonly then?: (live: LiveRun) => void;
   /** Asked at `untilMs`. While it says so, the replay goes a little further. */
   readonly mustGoOn?: (live: LiveRun) => boolean;
-  /** Called when the person cancels the replay, and the old run stays. Without it, the new run is shown as far as it has got. */
+  /**
+   * Called when the person cancels the replay, and the old run stays. Without it, the new run is
+   * shown as far as it has got.
+   */
   readonly onCancel?: () => void;
 }
 
@@ -76,7 +86,10 @@ export class Session {
   private replay: Replay | undefined;
   private ahead: { readonly run: Run; readonly live: LiveRun } | undefined;
   private spare: Spare | undefined;
-  /** The runs whose later part a command in the past has discarded, oldest first. Undo brings them back. */
+  /**
+   * The runs whose later part a command in the past has discarded, oldest first. Undo brings them
+   * back.
+   */
   private forks: Fork[] = [];
   private queued: ToSession[] = [];
   private readonly trials: { readonly id: number; readonly work: Work<TrialOutcome> }[] = [];
@@ -97,7 +110,8 @@ export class Session {
   // ------------------------------------------------------------ messages
 
   receive(message: ToSession): void {
-    const endsReplay = message.kind === 'control' && ['start', 'cancel-replay'].includes(message.control.control);
+    const endsReplay =
+      message.kind === 'control' && ['start', 'cancel-replay'].includes(message.control.control);
     if (this.replay !== undefined && !endsReplay && message.kind !== 'query') {
       this.queued.push(message);
       return;
@@ -114,13 +128,17 @@ export class Session {
     });
   }
 
-  /** Boots the cluster of a run that is about to start, up to its first input. Meanwhile the code for that input is still loading. */
+  /**
+   * Boots the cluster of a run that is about to start, up to its first input. Meanwhile the code
+   * for that input is still loading.
+   */
   bootAhead(run: Run): void {
     if (run.nodes !== undefined || run.shape !== undefined) return;
     this.guard(() => {
       const live = new LiveRun(this.open, { ...run, version: protocolVersion });
       const untilMs = Math.max(0, Math.min(openingMs(run.preset), (run.inputs[0]?.atMs ?? 0) - 1));
-      // This blocks the worker's timer. On a slow device the page would take the silence for a hang.
+      // This blocks the worker's timer. On a slow device the page would take the silence for a
+      // hang.
       for (let atMs = 0; atMs < untilMs; atMs += bootStepMs) {
         live.advance(atMs);
         this.send({ kind: 'alive' });
@@ -132,11 +150,17 @@ export class Session {
 
   /** Whether there is work to do without waiting for the next paint. */
   get busy(): boolean {
-    return !this.isDead && (this.replay !== undefined || this.player.isSearching || this.trials.length > 0);
+    return (
+      !this.isDead &&
+      (this.replay !== undefined || this.player.isSearching || this.trials.length > 0)
+    );
   }
   /** Whether time passes at all. */
   get running(): boolean {
-    return !this.isDead && (this.player.isPlaying || this.busy || this.player.isDirty || this.spare?.hasWork === true);
+    return (
+      !this.isDead &&
+      (this.player.isPlaying || this.busy || this.player.isDirty || this.spare?.hasWork === true)
+    );
   }
 
   private guard(work: () => void): void {
@@ -156,21 +180,27 @@ export class Session {
   private command(id: number, command: Command, isTold: boolean): void {
     const { player } = this;
     const { live } = player;
-    if (live === undefined) return this.send({ kind: 'refused', id, refusal: { key: 'no-run', params: {} } });
+    if (live === undefined)
+      return this.send({ kind: 'refused', id, refusal: { key: 'no-run', params: {} } });
     if (isOutside(command)) {
-      // External requests always go to the present. They neither fork the run nor speed up playback.
+      // External requests always go to the present. They neither fork the run nor speed up
+      // playback.
       if (player.isPast) player.toLive();
       return this.act(live, id, command, false);
     }
     if (player.isPast) {
       const untilMs = player.shownMs;
-      const run: Run = { ...live.run, inputs: live.run.inputs.filter((input) => input.atMs <= untilMs) };
+      const run: Run = {
+        ...live.run,
+        inputs: live.run.inputs.filter((input) => input.atMs <= untilMs),
+      };
       this.begin(run, untilMs, {
         then: (forked) => {
           this.forks.push({ run: live.run, endMs: live.nowMs, shared: run.inputs.length });
           this.act(forked, id, command, isTold);
         },
-        onCancel: () => this.send({ kind: 'refused', id, refusal: { key: 'cancelled', params: {} } }),
+        onCancel: () =>
+          this.send({ kind: 'refused', id, refusal: { key: 'cancelled', params: {} } }),
       });
       return;
     }
@@ -184,7 +214,8 @@ export class Session {
       this.refillSpare(live);
       this.send({ kind: 'accepted', id, event, atMs });
       if (isTold) this.player.tell(event);
-      else if (command.do === 'run' || (command.do === 'edit' && command.staysOpen === undefined)) this.player.answerLine();
+      else if (command.do === 'run' || (command.do === 'edit' && command.staysOpen === undefined))
+        this.player.answerLine();
     } catch (error) {
       if (!(error instanceof RefusedCommand)) throw error;
       this.send({ kind: 'refused', id, refusal: error.refusal });
@@ -193,13 +224,17 @@ export class Session {
   }
 
   private query(id: number, query: Query): void {
-    if (query.query === 'trial') return void this.trials.push({ id, work: runTrial(this.open, query.trial) });
+    if (query.query === 'trial')
+      return void this.trials.push({ id, work: runTrial(this.open, query.trial) });
     const { player } = this;
     const live = player.live ?? this.replay?.live;
     this.send({
       kind: 'answer',
       id,
-      answer: live === undefined ? undefined : answer(live, query, player.isPast ? player.shownMs : Infinity),
+      answer:
+        live === undefined
+          ? undefined
+          : answer(live, query, player.isPast ? player.shownMs : Infinity),
     });
   }
 
@@ -223,7 +258,9 @@ export class Session {
   }
 
   /** Applies a playback control to the current run. */
-  private turn(control: Exclude<Control, { readonly control: 'start' | 'undo' | 'reset' | 'cancel-replay' }>): void {
+  private turn(
+    control: Exclude<Control, { readonly control: 'start' | 'undo' | 'reset' | 'cancel-replay' }>,
+  ): void {
     const { player } = this;
     switch (control.control) {
       case 'play':
@@ -262,7 +299,14 @@ export class Session {
     }
   }
 
-  private start({ run, untilMs, playing, speed, landmark, keepsSpare }: Control & { readonly control: 'start' }): void {
+  private start({
+    run,
+    untilMs,
+    playing,
+    speed,
+    landmark,
+    keepsSpare,
+  }: Control & { readonly control: 'start' }): void {
     const { player } = this;
     this.isDead = false;
     this.replay = undefined;
@@ -278,7 +322,8 @@ export class Session {
 
   private arriveAt(landmark: Landmark, atMs: number): ReplayHooks {
     return {
-      mustGoOn: (live) => live.nowMs < atMs + lookAhead.mostMs && findLandmark(live, atMs, landmark).isStepAhead,
+      mustGoOn: (live) =>
+        live.nowMs < atMs + lookAhead.mostMs && findLandmark(live, atMs, landmark).isStepAhead,
       then: (live) => {
         const { told, differs } = findLandmark(live, atMs, landmark);
         this.send({ kind: 'arrived', differs });
@@ -287,20 +332,28 @@ export class Session {
     };
   }
 
-  /** Replays the run without its last input. If that input discarded a later part of the run, this part returns. */
+  /**
+   * Replays the run without its last input. If that input discarded a later part of the run, this
+   * part returns.
+   */
   private undo(): void {
     const run = this.player.live?.run;
     const fork = this.forks.at(-1);
     if (run !== undefined && fork !== undefined && run.inputs.length <= fork.shared + 1)
       return this.begin(fork.run, fork.endMs, { ...keepsOldRun, then: () => this.forks.pop() });
     const last = run?.inputs.at(-1);
-    if (run !== undefined && last !== undefined) this.begin({ ...run, inputs: run.inputs.slice(0, -1) }, last.atMs, keepsOldRun);
+    if (run !== undefined && last !== undefined)
+      this.begin({ ...run, inputs: run.inputs.slice(0, -1) }, last.atMs, keepsOldRun);
   }
 
   /** Restarts the run without inputs. */
   private reset(): void {
     const run = this.player.live?.run;
-    if (run !== undefined) this.begin({ ...run, inputs: [] }, run.inputs[0]?.atMs ?? 0, { ...keepsOldRun, then: () => (this.forks = []) });
+    if (run !== undefined)
+      this.begin({ ...run, inputs: [] }, run.inputs[0]?.atMs ?? 0, {
+        ...keepsOldRun,
+        then: () => (this.forks = []),
+      });
   }
 
   // ------------------------------------------------------------ from run to run
@@ -309,7 +362,8 @@ export class Session {
   private begin(given: Run, untilMs: number, hooks: ReplayHooks): void {
     this.player.leave();
     const run = { ...given, version: protocolVersion };
-    const ahead = this.ahead?.run === given && this.ahead.live.nowMs <= untilMs ? this.ahead.live : undefined;
+    const ahead =
+      this.ahead?.run === given && this.ahead.live.nowMs <= untilMs ? this.ahead.live : undefined;
     this.ahead = undefined;
     const live = ahead ?? this.spare?.take(run, untilMs) ?? new LiveRun(this.open, run);
     this.replay = { ...hooks, live, untilMs, progress: new ReplayProgress() };
@@ -343,7 +397,8 @@ export class Session {
   private endReplay({ live, then, untilMs }: Pick<Replay, 'live' | 'then' | 'untilMs'>): void {
     live.advance(Math.max(untilMs, live.nowMs));
     this.replay = undefined;
-    live.gatewayClient.onAnswer = (id, outside) => this.send({ kind: 'outside', id, answer: outside });
+    live.gatewayClient.onAnswer = (id, outside) =>
+      this.send({ kind: 'outside', id, answer: outside });
     this.frames.restart(live);
     this.player.enter(live);
     this.lastRealMs = this.realMs();
@@ -390,7 +445,11 @@ export class Session {
 
   private workTrial(): void {
     const untilMs = this.realMs() + trialBudgetMs;
-    for (let [trial] = this.trials; trial !== undefined && this.realMs() < untilMs; [trial] = this.trials) {
+    for (
+      let [trial] = this.trials;
+      trial !== undefined && this.realMs() < untilMs;
+      [trial] = this.trials
+    ) {
       const { done, value } = trial.work.next();
       if (done !== true) continue;
       this.trials.shift();
@@ -407,7 +466,12 @@ export class Session {
   private workSpare(): void {
     const { player, spare } = this;
     const isPlayerBusy = player.isSearching || (player.isPlaying && player.isBehind);
-    if (spare?.hasWork !== true || isPlayerBusy || this.realMs() - this.lastInputRealMs < spareRestMs) return;
+    if (
+      spare?.hasWork !== true ||
+      isPlayerBusy ||
+      this.realMs() - this.lastInputRealMs < spareRestMs
+    )
+      return;
     spare.work(player.stopper(spareBudgetMs));
   }
 

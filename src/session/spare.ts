@@ -1,5 +1,6 @@
-// A second world that waits just before the last input, so that Undo has nothing to replay. A world holds running generators and cannot
-// be copied, so the spare plays the same run again while the session has nothing else to do (decision 412).
+// A second world that waits just before the last input, so that Undo has nothing to replay. A world
+// holds running generators and cannot be copied, so the spare plays the same run again while the
+// session has nothing else to do (decision 412).
 import type { Run } from '#actions/run.ts';
 import { LiveRun } from './live-run.ts';
 import type { OpenWorld } from './open-world.ts';
@@ -16,10 +17,14 @@ export class Spare {
   }
 
   get hasWork(): boolean {
-    return this.changed !== undefined || (this.world !== undefined && this.world.nowMs < this.untilMs);
+    return (
+      this.changed !== undefined || (this.world !== undefined && this.world.nowMs < this.untilMs)
+    );
   }
 
-  /** Call after each input. `live` must be the same cluster as before: the same settings and seed. */
+  /**
+   * Call after each input. `live` must be the same cluster as before: the same settings and seed.
+   */
   follow(live: LiveRun): void {
     this.changed = live;
   }
@@ -40,6 +45,8 @@ export class Spare {
     const { world } = this;
     this.world = undefined;
     this.changed = undefined;
-    return world !== undefined && world.nowMs <= untilMs && world.continueWith(run.inputs) ? world : new LiveRun(this.open, run);
+    return world !== undefined && world.nowMs <= untilMs && world.continueWith(run.inputs)
+      ? world
+      : new LiveRun(this.open, run);
   }
 }

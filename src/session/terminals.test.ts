@@ -1,4 +1,5 @@
-// The desk as the session sees it: several terminals, Stop, editors, saved files and fetched addresses. One cluster, replayed at the end.
+// The desk as the session sees it: several terminals, Stop, editors, saved files and fetched
+// addresses. One cluster, replayed at the end.
 import { expect, test } from 'vitest';
 import type { Command, TerminalPlace } from '#actions/command.ts';
 import { protocolVersion, type Run } from '#actions/run.ts';
@@ -6,7 +7,13 @@ import { openCluster } from './open-cluster.ts';
 import type { TerminalOutput } from './protocol.ts';
 import { Driver } from './testing/drive.ts';
 
-const run: Run = { version: protocolVersion, preset: 'default', seed: 1, epochMs: 1767225600000, inputs: [] };
+const run: Run = {
+  version: protocolVersion,
+  preset: 'default',
+  seed: 1,
+  epochMs: 1767225600000,
+  inputs: [],
+};
 const driver = new Driver(openCluster);
 driver.control({ control: 'start', run, untilMs: 1000, playing: true, speed: 1 });
 
@@ -40,14 +47,26 @@ test('Stop ends a program that passes Ctrl-C on', () => {
   expect(printed(send({ do: 'input', ...first, text: 'alias k\n' }))).toContain('kubectl');
   expect(send({ do: 'interrupt', ...first }).map(({ kind }) => kind)).not.toContain('exit');
   driver.pass(1500);
-  expect(send({ do: 'interrupt', ...first, isForced: true }).at(-1)).toMatchObject({ kind: 'exit', exitCode: 130 });
+  expect(send({ do: 'interrupt', ...first, isForced: true }).at(-1)).toMatchObject({
+    kind: 'exit',
+    exitCode: 130,
+  });
 });
 
 test('vi on a node opens in the terminal of its ssh; :w writes, and :q! leaves the rest', () => {
-  const opened = send({ do: 'run', ...second, line: `ssh w1-k8s 'echo old > a; vi a; cat a'` }).at(-1);
-  expect(opened).toMatchObject({ ...second, kind: 'edit', text: 'old\n', edit: { machine: 'w1-k8s', what: 'a' } });
+  const opened = send({ do: 'run', ...second, line: `ssh w1-k8s 'echo old > a; vi a; cat a'` }).at(
+    -1,
+  );
+  expect(opened).toMatchObject({
+    ...second,
+    kind: 'edit',
+    text: 'old\n',
+    edit: { machine: 'w1-k8s', what: 'a' },
+  });
   const editor = { do: 'edit', machine: 'w1-k8s', editor: opened?.edit?.editor ?? 0 } as const;
-  expect(send({ ...editor, text: 'new\n', staysOpen: true })).toMatchObject([{ ...second, kind: 'written' }]);
+  expect(send({ ...editor, text: 'new\n', staysOpen: true })).toMatchObject([
+    { ...second, kind: 'written' },
+  ]);
   expect(type('ssh w1-k8s cat a')).toBe('new\n');
   expect(printed(send(editor))).toBe('new\n');
   expect(type('vi /etc')).toBe('vi: /etc: Is a directory\n');
@@ -58,11 +77,29 @@ test('vi in a container needs a terminal, and opens again with a text that it ca
   driver.pass(40_000);
   expect(type('kubectl exec box -- vi /tmp/a')).toContain('not a terminal');
   const write = (opened: TerminalOutput | undefined) =>
-    send({ do: 'edit', machine: opened?.edit?.machine ?? '', editor: opened?.edit?.editor ?? 0, text: 'mine\n' });
+    send({
+      do: 'edit',
+      machine: opened?.edit?.machine ?? '',
+      editor: opened?.edit?.editor ?? 0,
+      text: 'mine\n',
+    });
   type('kubectl exec -it box -- sh');
-  expect(printed(write(send({ do: 'input', ...first, text: 'vi /tmp/a; cat /tmp/a\n' }).at(-1)))).toContain('mine\n');
-  const again = write(send({ do: 'input', ...first, text: 'vi /var/run/secrets/kubernetes.io/serviceaccount/a\n' }).at(-1)).at(-1);
-  expect(again).toMatchObject({ ...first, kind: 'edit', text: 'mine\n', edit: { problem: 'Read-only file system' } });
+  expect(
+    printed(write(send({ do: 'input', ...first, text: 'vi /tmp/a; cat /tmp/a\n' }).at(-1))),
+  ).toContain('mine\n');
+  const again = write(
+    send({
+      do: 'input',
+      ...first,
+      text: 'vi /var/run/secrets/kubernetes.io/serviceaccount/a\n',
+    }).at(-1),
+  ).at(-1);
+  expect(again).toMatchObject({
+    ...first,
+    kind: 'edit',
+    text: 'mine\n',
+    edit: { problem: 'Read-only file system' },
+  });
   send({ do: 'interrupt', ...first, isForced: true });
 });
 
@@ -76,31 +113,52 @@ test.each([
   driver.pass(line.includes('run') ? 6000 : 1000);
   send({ do: 'input', ...first, text: 'sleep 999\n' });
   send({ do: 'interrupt', ...first });
-  expect(printed(send({ do: 'input', ...first, text: 'hostname\n' }))).toMatch(/^(box|b|w1-k8s|m-k8s)\n.*# $/);
-  expect(send({ do: 'interrupt', ...first, isForced: true }).at(-1)).toMatchObject({ kind: 'exit' });
+  expect(printed(send({ do: 'input', ...first, text: 'hostname\n' }))).toMatch(
+    /^(box|b|w1-k8s|m-k8s)\n.*# $/,
+  );
+  expect(send({ do: 'interrupt', ...first, isForced: true }).at(-1)).toMatchObject({
+    kind: 'exit',
+  });
 });
 
 test('saved files are the ones that the shell reads and writes, and stay in the home folder', () => {
   send({ do: 'save', machine: 'laptop', files: [{ name: '내 앱/a.yaml', text: 'a: 1\n' }] });
   type(`cat '내 앱/a.yaml' > b.yaml`);
-  expect(driver.query({ query: 'files' })).toMatchObject({ '/root/내 앱/a.yaml': 'a: 1\n', '/root/b.yaml': 'a: 1\n' });
+  expect(driver.query({ query: 'files' })).toMatchObject({
+    '/root/내 앱/a.yaml': 'a: 1\n',
+    '/root/b.yaml': 'a: 1\n',
+  });
   for (const name of ['../etc/hosts', '/etc/hosts', 'a//b', ''])
-    expect(driver.command({ do: 'save', machine: 'laptop', files: [{ name, text: '' }] })).toMatchObject({ kind: 'refused' });
+    expect(
+      driver.command({ do: 'save', machine: 'laptop', files: [{ name, text: '' }] }),
+    ).toMatchObject({ kind: 'refused' });
 });
 
 test('curl and wget read what the page has fetched, unless the simulation knows the name', () => {
   const url = 'https://files.example.org/x/c.txt';
   const line = `curl -sO ${url} && cat c.txt && wget -qO- ${url}`;
-  expect(printed(send({ do: 'run', ...first, line, downloads: [{ url, text: 'c\n' }] }))).toBe('c\nc\n');
+  expect(printed(send({ do: 'run', ...first, line, downloads: [{ url, text: 'c\n' }] }))).toBe(
+    'c\nc\n',
+  );
   expect(type(`curl -d x ${url}`)).toContain('Could not resolve host');
-  expect(type(`echo 127.0.0.1 files.example.org >> /etc/hosts; curl ${url}`)).toContain('Failed to connect');
-  expect(driver.query({ query: 'knows-host', machine: 'laptop', name: 'files.example.org' })).toBe(true);
+  expect(type(`echo 127.0.0.1 files.example.org >> /etc/hosts; curl ${url}`)).toContain(
+    'Failed to connect',
+  );
+  expect(driver.query({ query: 'knows-host', machine: 'laptop', name: 'files.example.org' })).toBe(
+    true,
+  );
 });
 
 test('all of it plays again as it was', () => {
   driver.control({ control: 'pause' });
   const again = new Driver(openCluster);
-  again.control({ control: 'start', run: driver.query({ query: 'run' }) as Run, untilMs: driver.frame.nowMs, playing: false, speed: 1 });
+  again.control({
+    control: 'start',
+    run: driver.query({ query: 'run' }) as Run,
+    untilMs: driver.frame.nowMs,
+    playing: false,
+    speed: 1,
+  });
   expect(again.query({ query: 'hash' })).toEqual(driver.query({ query: 'hash' }));
   expect(again.query({ query: 'files' })).toEqual(driver.query({ query: 'files' }));
 });

@@ -1,5 +1,6 @@
-// The shells that a person types into: one `shell-session` process per terminal, started at the first line, started again after a crash.
-// Input goes in as a terminal sends it: lines, then ^D at the end of input, ^C to interrupt, ^\ to end what runs.
+// The shells that a person types into: one `shell-session` process per terminal, started at the
+// first line, started again after a crash. Input goes in as a terminal sends it: lines, then ^D at
+// the end of input, ^C to interrupt, ^\ to end what runs.
 import type { Command, TerminalPlace } from '#actions/command.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Mailbox, ProcessHandle } from '#kernel/host.ts';
@@ -28,8 +29,10 @@ const maxJoinedLength = 100_000;
 const longRunningMs = 2000;
 
 /** The process name of a terminal's shell. */
-export const shellName = ({ terminal }: TerminalPlace): string => (terminal === undefined ? 'shell' : `terminal${terminal}`);
-const isSame = (a: TerminalPlace, b: TerminalPlace): boolean => a.machine === b.machine && a.terminal === b.terminal;
+export const shellName = ({ terminal }: TerminalPlace): string =>
+  terminal === undefined ? 'shell' : `terminal${terminal}`;
+const isSame = (a: TerminalPlace, b: TerminalPlace): boolean =>
+  a.machine === b.machine && a.terminal === b.terminal;
 
 export class Terminals {
   readonly outputs: TerminalOutput[] = [];
@@ -52,14 +55,22 @@ export class Terminals {
     return fresh;
   }
 
-  private show({ machine, terminal }: TerminalPlace, content: Omit<TerminalOutput, keyof TerminalPlace>): void {
+  private show(
+    { machine, terminal }: TerminalPlace,
+    content: Omit<TerminalOutput, keyof TerminalPlace>,
+  ): void {
     const isPrinted = content.kind === 'stdout' || content.kind === 'stderr';
     const text = isPrinted ? content.text.slice(-maxPrintedLength / 2) : content.text;
     const output = { machine, ...definedFields({ terminal }), ...content, text };
     this.printed.add(this.world.nowMs, text);
     this.length += text.length;
     const last = this.fresh.at(-1);
-    if (isPrinted && last?.kind === output.kind && isSame(last, output) && last.text.length < maxJoinedLength) {
+    if (
+      isPrinted &&
+      last?.kind === output.kind &&
+      isSame(last, output) &&
+      last.text.length < maxJoinedLength
+    ) {
       const joined = { ...last, text: last.text + text };
       this.fresh[this.fresh.length - 1] = joined;
       this.outputs[this.outputs.length - 1] = joined;
@@ -70,23 +81,34 @@ export class Terminals {
     if (this.outputs.length > maxOutputs || this.length > maxPrintedLength) this.dropOldest();
   }
 
-  /** Output that the page has not taken yet loses only printed text: the rest tells it the state of its terminals. */
+  /**
+   * Output that the page has not taken yet loses only printed text: the rest tells it the state of
+   * its terminals.
+   */
   private dropOldest(): void {
     const { outputs } = this;
     const dropped = new Set<TerminalOutput>();
     for (const output of outputs.slice(0, -1)) {
-      if (outputs.length - dropped.size <= 0.75 * maxOutputs && this.length <= 0.75 * maxPrintedLength) break;
+      if (
+        outputs.length - dropped.size <= 0.75 * maxOutputs &&
+        this.length <= 0.75 * maxPrintedLength
+      )
+        break;
       dropped.add(output);
       this.length -= output.text.length;
     }
     outputs.splice(0, dropped.size);
-    this.fresh = this.fresh.filter((output) => !dropped.has(output) || (output.kind !== 'stdout' && output.kind !== 'stderr'));
+    this.fresh = this.fresh.filter(
+      (output) => !dropped.has(output) || (output.kind !== 'stdout' && output.kind !== 'stderr'),
+    );
   }
 
   /** The terminal's own shell, or a new one beside it. */
   private shell(place: TerminalPlace, isBeside = false): Shell {
     const running = this.shells.filter(({ process }) => process.exit === undefined);
-    const own = isBeside ? undefined : running.find((each) => !each.isBeside && isSame(each.place, place));
+    const own = isBeside
+      ? undefined
+      : running.find((each) => !each.isBeside && isSame(each.place, place));
     const shell = own ?? this.start(place, isBeside);
     this.shells = [...running.filter((each) => each !== shell), shell];
     return shell;
@@ -99,15 +121,21 @@ export class Terminals {
       name: shellName(place),
       privileged: true,
       input,
-      env: { HOME: '/root', USER: 'root', HOSTNAME: place.machine, TERM: 'xterm', PATH: '/usr/local/bin:/usr/bin:/bin' },
+      env: {
+        HOME: '/root',
+        USER: 'root',
+        HOSTNAME: place.machine,
+        TERM: 'xterm',
+        PATH: '/usr/local/bin:/usr/bin:/bin',
+      },
       onOutput: (kind, text) => this.show(place, { kind, text }),
     });
     return { place, process, input, isBeside };
   }
 
   /**
-   * For how long the shell's present command has been running; undefined at the prompt. Asked of the world, so that a replay decides
-   * alike.
+   * For how long the shell's present command has been running; undefined at the prompt. Asked of
+   * the world, so that a replay decides alike.
    */
   private busyMs({ place, process }: Shell): number | undefined {
     const sinceMs = this.world.view(place.machine, process.name, 'busySinceMs');
@@ -115,8 +143,8 @@ export class Terminals {
   }
 
   /**
-   * Runs a line with optional stdin. If a long-running command (`kubectl get pods -w`) occupies the shell, the line runs beside it, as in
-   * a second window.
+   * Runs a line with optional stdin. If a long-running command (`kubectl get pods -w`) occupies the
+   * shell, the line runs beside it, as in a second window.
    */
   run(place: TerminalPlace, line: string, stdin: string | undefined): void {
     const busyMs = this.busyMs(this.shell(place));
@@ -131,11 +159,15 @@ export class Terminals {
     if (isBeside) input.close();
   }
 
-  /** The terminal echoes input to a running command. At the prompt, the shell echoes the line when it reads it. */
+  /**
+   * The terminal echoes input to a running command. At the prompt, the shell echoes the line when
+   * it reads it.
+   */
   type(place: TerminalPlace, text: string): void {
     const shell = this.shell(place);
     const shown = text.replaceAll(endOfInput, '');
-    if (shown !== '' && this.busyMs(shell) !== undefined) this.show(place, { kind: 'typed', text: shown });
+    if (shown !== '' && this.busyMs(shell) !== undefined)
+      this.show(place, { kind: 'typed', text: shown });
     shell.input.put(text);
   }
 
@@ -146,17 +178,23 @@ export class Terminals {
   /** Writes an editor's text, closes the editor, or both. */
   edit({ machine, editor, text, staysOpen }: Command & { readonly do: 'edit' }): void {
     findEditor(this.world, machine, editor)?.put(definedFields({ text, staysOpen }));
-    const opened = this.outputs.findLast(({ edit }) => edit?.machine === machine && edit.editor === editor);
-    if (opened !== undefined) this.show(opened, { kind: staysOpen === undefined ? 'edited' : 'written', text: text ?? '' });
+    const opened = this.outputs.findLast(
+      ({ edit }) => edit?.machine === machine && edit.editor === editor,
+    );
+    if (opened !== undefined)
+      this.show(opened, { kind: staysOpen === undefined ? 'edited' : 'written', text: text ?? '' });
   }
 
   see(event: TraceEvent): void {
     const data = event.data as ShellEvent | EditorEvent;
     if (data.type === 'editor.opened') return this.showEditor(event.machine, data);
-    const shell = this.shells.findLast(({ place, process }) => place.machine === event.machine && process.name === event.process);
+    const shell = this.shells.findLast(
+      ({ place, process }) => place.machine === event.machine && process.name === event.process,
+    );
     if (shell === undefined) return;
     const { place, isBeside } = shell;
-    const showLine = (text: string): void => this.show(place, { kind: 'line', text, ...(isBeside ? { isBeside } : {}) });
+    const showLine = (text: string): void =>
+      this.show(place, { kind: 'line', text, ...(isBeside ? { isBeside } : {}) });
     if (data.type === 'shell.line') showLine(data.line.slice(data.line.lastIndexOf('\n') + 1));
     else if (data.type === 'shell.more') {
       showLine(data.line);
@@ -165,10 +203,17 @@ export class Terminals {
       this.show(place, { kind: 'exit', text: '', exitCode: data.exitCode, prompt: data.prompt });
   }
 
-  /** An editor may run behind ssh or in a container, so its machine does not tell its terminal. It opens in the busy terminal that got input last. */
+  /**
+   * An editor may run behind ssh or in a container, so its machine does not tell its terminal. It
+   * opens in the busy terminal that got input last.
+   */
   private showEditor(machine: string, { editor, what, keys, text, problem }: EditorEvent): void {
     const shell = this.shells.findLast((each) => this.busyMs(each) !== undefined);
-    this.show(shell?.place ?? { machine }, { kind: 'edit', text, edit: { machine, editor, what, keys, ...definedFields({ problem }) } });
+    this.show(shell?.place ?? { machine }, {
+      kind: 'edit',
+      text,
+      edit: { machine, editor, what, keys, ...definedFields({ problem }) },
+    });
   }
 }
 

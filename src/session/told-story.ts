@@ -22,7 +22,10 @@ export class ToldStory {
     this.isAtEnd = false;
   }
 
-  /** Makes `step`, counted from 1, the next one. Of the steps that have not happened yet, only the first can be next. */
+  /**
+   * Makes `step`, counted from 1, the next one. Of the steps that have not happened yet, only the
+   * first can be next.
+   */
   placeBefore(step: number, find: FindStory): void {
     const happened = this.story(find)?.steps.length ?? 0;
     const passed = Math.min(step - 1, happened);
@@ -54,7 +57,10 @@ export class ToldStory {
     this.isAtEnd = true;
   }
 
-  /** Leaves the end, or goes back a step; returns the step to show, undefined when there is none before. */
+  /**
+   * Leaves the end, or goes back a step; returns the step to show, undefined when there is none
+   * before.
+   */
   back(find: FindStory): StoryStep | undefined {
     if (this.isAtEnd) this.isAtEnd = false;
     else if (this.at > 0) this.at--;
@@ -62,7 +68,10 @@ export class ToldStory {
     return this.story(find)?.steps[this.at];
   }
 
-  /** The update for the page: undefined if nothing changed since the last call, null if the story was left. */
+  /**
+   * The update for the page: undefined if nothing changed since the last call, null if the story
+   * was left.
+   */
   takeUpdate(find: FindStory, isSearching: boolean): ShownStory | null | undefined {
     const story = this.story(find);
     if (story === undefined) {
@@ -85,7 +94,12 @@ export class ToldStory {
     const beforeMs = steps.at(-2)?.atMs ?? nowMs;
     this.sent = {
       // Hide the later steps, and that the story is over, until the reader gets there.
-      story: { ...story, steps, isOver: story.isOver && steps.length === story.steps.length, rest: isAtEnd ? story.rest : [] },
+      story: {
+        ...story,
+        steps,
+        isOver: story.isOver && steps.length === story.steps.length,
+        rest: isAtEnd ? story.rest : [],
+      },
       sinceMs: isAtEnd ? this.waitedMs : nowMs - beforeMs,
       isAtEnd,
       isSearching,

@@ -1,5 +1,5 @@
-// Tries things on a copy of a run, for the judge of lessons. The copy is a replay, so the person's own cluster notices nothing, and the
-// same run always has the same outcome (decision 500).
+// Tries things on a copy of a run, for the judge of lessons. The copy is a replay, so the person's
+// own cluster notices nothing, and the same run always has the same outcome (decision 500).
 import { applyAction } from '#actions/actions.ts';
 import { home } from '#actions/home.ts';
 import type { Machine, SavedFile } from '#kernel/world.ts';
@@ -21,7 +21,10 @@ const learnerHome = '/home/learner';
 /** Yields between slices of work. */
 export type Work<T> = Generator<void, T>;
 
-export function* runTrial(open: OpenWorld, { run, sinceMs, untilMs, kinds, tries }: Trial): Work<TrialOutcome> {
+export function* runTrial(
+  open: OpenWorld,
+  { run, sinceMs, untilMs, kinds, tries }: Trial,
+): Work<TrialOutcome> {
   const copy = new Copy(open, run);
   const laptop = copy.world.machine('laptop');
   const untouched = laptop.saveFiles('/');
@@ -29,16 +32,26 @@ export function* runTrial(open: OpenWorld, { run, sinceMs, untilMs, kinds, tries
   const before = copy.objects(kinds);
   const visitors = copy.countVisitors('client');
   yield* copy.pass(untilMs + settleMs);
-  const found = { before, after: copy.objects(kinds), records: [...copy.scene.store.records()], served: visitors() };
+  const found = {
+    before,
+    after: copy.objects(kinds),
+    records: [...copy.scene.store.records()],
+    served: visitors(),
+  };
   renew(laptop, untouched);
   const tried: Tried[] = [];
   for (const each of tries) tried.push(yield* attempt(copy, each));
   return { ...found, tried };
 }
 
-/** Ends the person's processes and takes away their settings, so that no alias, kubeconfig or loop of theirs answers the judge. */
+/**
+ * Ends the person's processes and takes away their settings, so that no alias, kubeconfig or loop
+ * of theirs answers the judge.
+ */
 function renew(laptop: Machine, untouched: readonly SavedFile[]): void {
-  const theirs = laptop.saveFiles(home).map((file) => ({ ...file, path: learnerHome + file.path.slice(home.length) }));
+  const theirs = laptop
+    .saveFiles(home)
+    .map((file) => ({ ...file, path: learnerHome + file.path.slice(home.length) }));
   if (laptop.on) laptop.powerOff();
   laptop.wipeDisk();
   laptop.setSkew(0);
@@ -49,8 +62,10 @@ function renew(laptop: Machine, untouched: readonly SavedFile[]): void {
 function* attempt(copy: Copy, { script, limitMs, visitors }: Try): Work<Tried> {
   if (visitors === undefined) return yield* runScript(copy, script, limitMs);
   const { world } = copy;
-  const send = (ratePerSecond: number) => applyAction(world, { do: 'traffic', name: 'judge', target: visitors.target, ratePerSecond });
-  for (const machine of world.machines) if (machine.name === 'traffic' && !machine.on) machine.powerOn();
+  const send = (ratePerSecond: number) =>
+    applyAction(world, { do: 'traffic', name: 'judge', target: visitors.target, ratePerSecond });
+  for (const machine of world.machines)
+    if (machine.name === 'traffic' && !machine.on) machine.powerOn();
   send(visitors.rate);
   yield* copy.pass(world.nowMs + 1000);
   const served = copy.countVisitors('judge');
@@ -90,7 +105,9 @@ class Copy extends LiveRun {
 
   objects(kinds: readonly string[]): readonly Stored[] {
     const { keys } = this.scene;
-    const stored = [...keys.keysUnder('/registry/')].map((key) => keys.at(key, Infinity) as Stored | undefined);
+    const stored = [...keys.keysUnder('/registry/')].map(
+      (key) => keys.at(key, Infinity) as Stored | undefined,
+    );
     return stored.filter((each): each is Stored => kinds.includes(each?.kind ?? ''));
   }
 

@@ -12,7 +12,12 @@ import { copyOwnCluster } from './own-copy.ts';
 import { ReplayProgress } from './replay-progress.ts';
 import { Driver } from './testing/drive.ts';
 
-const line = (text: string, stdin?: string): Command => ({ do: 'run', machine: 'laptop', line: text, ...(stdin ? { stdin } : {}) });
+const line = (text: string, stdin?: string): Command => ({
+  do: 'run',
+  machine: 'laptop',
+  line: text,
+  ...(stdin ? { stdin } : {}),
+});
 
 it('undoes from the spare without replaying, to the history that a replay gives, and a cancelled replay changes nothing', () => {
   const worlds: World[] = [];
@@ -22,7 +27,14 @@ it('undoes from the spare without replaying, to the history that a replay gives,
     return opened;
   });
   const rest = (): void => driver.pass(Infinity, () => !driver.session.running);
-  driver.control({ control: 'start', run: newRun('single'), untilMs: 30_000, playing: false, speed: 1, keepsSpare: true });
+  driver.control({
+    control: 'start',
+    run: newRun('single'),
+    untilMs: 30_000,
+    playing: false,
+    speed: 1,
+    keepsSpare: true,
+  });
   driver.command(line('kubectl create ns first'));
   rest();
   driver.command(line('kubectl create ns second'));
@@ -31,7 +43,11 @@ it('undoes from the spare without replaying, to the history that a replay gives,
 
   driver.session.receive({ kind: 'control', control: { control: 'undo' } });
   driver.control({ control: 'cancel-replay' });
-  expect([driver.restarts, driver.query({ query: 'hash' }), driver.query({ query: 'run' })]).toEqual([1, hash, run]);
+  expect([
+    driver.restarts,
+    driver.query({ query: 'hash' }),
+    driver.query({ query: 'run' }),
+  ]).toEqual([1, hash, run]);
 
   rest();
   driver.command(line('kubectl create ns third'));
@@ -52,8 +68,14 @@ it('undoes from the spare without replaying, to the history that a replay gives,
 
 it('a cancelled start pauses where it is, and keeps the inputs that it has not reached', () => {
   const driver = new Driver(openCluster);
-  const run = { ...newRun('single'), inputs: [{ atMs: 3_600_000, command: line('kubectl get pods') }] };
-  driver.session.receive({ kind: 'control', control: { control: 'start', run, playing: true, speed: 1 } });
+  const run = {
+    ...newRun('single'),
+    inputs: [{ atMs: 3_600_000, command: line('kubectl get pods') }],
+  };
+  driver.session.receive({
+    kind: 'control',
+    control: { control: 'start', run, playing: true, speed: 1 },
+  });
   driver.control({ control: 'cancel-replay' });
   expect(driver.run).toEqual(run);
   expect(driver.frame).toMatchObject({ nowMs: 0, playing: false });
@@ -74,14 +96,24 @@ it('stops a rewind at the oldest moment that is kept, and shows what was true th
   const { nowMs, oldestMs } = driver.frame;
   expect(oldestMs).toBeGreaterThan(61_000);
   expect(nowMs).toBe(oldestMs);
-  expect([...driver.scene.values()]).toContainEqual(expect.objectContaining({ skewMs: nowMs / 1000 }));
+  expect([...driver.scene.values()]).toContainEqual(
+    expect.objectContaining({ skewMs: nowMs / 1000 }),
+  );
 });
 
 it('estimates a replay by its recent pace', () => {
   const progress = new ReplayProgress();
-  for (let at = 0; at < 20; at++) expect(progress.report(at * 200, at, 100_000)).not.toHaveProperty('leftMs');
-  const reports = Array.from({ length: 20 }, (_, at) => progress.report(4000 + at * 200, 61_000 + at * 1000, 100_000));
-  expect(reports.at(-1)).toEqual({ kind: 'replaying', nowMs: 80_000, untilMs: 100_000, leftMs: 4000 });
+  for (let at = 0; at < 20; at++)
+    expect(progress.report(at * 200, at, 100_000)).not.toHaveProperty('leftMs');
+  const reports = Array.from({ length: 20 }, (_, at) =>
+    progress.report(4000 + at * 200, 61_000 + at * 1000, 100_000),
+  );
+  expect(reports.at(-1)).toEqual({
+    kind: 'replaying',
+    nowMs: 80_000,
+    untilMs: 100_000,
+    leftMs: 4000,
+  });
 });
 
 const application = `
@@ -118,17 +150,34 @@ it("a copy has the person's objects and files and the data of volumes, and runs 
   };
   const original = new LiveRun(openCluster, { ...newRun('default'), equipped: true });
   original.advance(60_000);
-  type(original, 'kubectl create ns shop; kubectl create job once --image=busybox -- true; kubectl label node w1-k8s disk=ssd');
-  type(original, 'kubectl create job slow --image=busybox -- sleep 9999; kubectl run web --image=nginx --port=80 --expose');
+  type(
+    original,
+    'kubectl create ns shop; kubectl create job once --image=busybox -- true; kubectl label node w1-k8s disk=ssd',
+  );
+  type(
+    original,
+    'kubectl create job slow --image=busybox -- sleep 9999; kubectl run web --image=nginx --port=80 --expose',
+  );
   type(original, 'kubectl apply -f -', 30, application);
-  type(original, 'kubectl apply -f -', 3, '{ apiVersion: example.com/v1, kind: Cake, metadata: { name: plum }, layers: 3 }');
-  type(original, 'echo mine > notes.txt; kubectl -n shop exec db-0 -- sh -c "echo orders > /data/table; chmod 600 /data/table"');
+  type(
+    original,
+    'kubectl apply -f -',
+    3,
+    '{ apiVersion: example.com/v1, kind: Cake, metadata: { name: plum }, layers: 3 }',
+  );
+  type(
+    original,
+    'echo mine > notes.txt; kubectl -n shop exec db-0 -- sh -c "echo orders > /data/table; chmod 600 /data/table"',
+  );
   const copy = copyOwnCluster(original);
   if (copy === undefined) throw new Error('no copy');
   expect(copy.withoutData).toEqual([]);
 
   const { run, momentMs } = loadCopy(copy);
-  const second = new LiveRun(openCluster, decodeLink(encodeLink({ run })).value?.run ?? newRun('bare'));
+  const second = new LiveRun(
+    openCluster,
+    decodeLink(encodeLink({ run })).value?.run ?? newRun('bare'),
+  );
   second.advance(momentMs);
   expect(second.terminals.outputs.filter(({ kind }) => kind === 'stderr')).toEqual([]);
   const look = [
@@ -139,5 +188,7 @@ it("a copy has the person's objects and files and the data of volumes, and runs 
     'kubectl get nodes -l disk=ssd -o name',
     'kubectl get pod web -o jsonpath={.status.phase}',
   ];
-  expect(type(second, look.join('; '))).toBe('mine\norders\n600\n3\njob.batch/slow\nnode/w1-k8s\nRunning');
+  expect(type(second, look.join('; '))).toBe(
+    'mine\norders\n600\n3\njob.batch/slow\nnode/w1-k8s\nRunning',
+  );
 });

@@ -1,4 +1,5 @@
-// Validates YAML against the API's structure for the editor. `key` and `params` of a problem let the page translate it.
+// Validates YAML against the API's structure for the editor. `key` and `params` of a problem let
+// the page translate it.
 import { definitionOf, findDefinition, findKindDefinition } from '#api/meta/structure.ts';
 import { enumOf } from '#api/meta/structure-facts.ts';
 import { kinds } from '#api/registry.ts';
@@ -21,7 +22,10 @@ const maxProblems = 50;
 
 class Checker {
   readonly problems: YamlProblem[] = [];
-  /** The definitions that each node was checked against. An alias of it would only repeat the same problems. */
+  /**
+   * The definitions that each node was checked against. An alias of it would only repeat the same
+   * problems.
+   */
   private readonly checked = new Map<YamlNode, Set<Definition | 'document'>>();
 
   /** Whether this check could find new problems. */
@@ -59,11 +63,19 @@ class Checker {
   document(node: YamlNode): void {
     if (!this.isNew(node, 'document')) return;
     if (node.kind === 'scalar' && toValue(node) === null) return;
-    if (node.kind !== 'mapping') return this.add(node, 'yaml.not-an-object', 'an object is expected: apiVersion, kind, metadata', {});
+    if (node.kind !== 'mapping')
+      return this.add(
+        node,
+        'yaml.not-an-object',
+        'an object is expected: apiVersion, kind, metadata',
+        {},
+      );
     const apiVersion = textOf(child(node, 'apiVersion'));
     const kind = textOf(child(node, 'kind'));
-    if (apiVersion === undefined) this.add(node, 'yaml.missing-field', 'apiVersion is missing', { field: 'apiVersion' });
-    if (kind === undefined) this.add(node, 'yaml.missing-field', 'kind is missing', { field: 'kind' });
+    if (apiVersion === undefined)
+      this.add(node, 'yaml.missing-field', 'apiVersion is missing', { field: 'apiVersion' });
+    if (kind === undefined)
+      this.add(node, 'yaml.missing-field', 'kind is missing', { field: 'kind' });
     if (apiVersion === undefined || kind === undefined) return;
     if (kind === 'List') {
       const items = child(node, 'items');
@@ -83,11 +95,21 @@ class Checker {
     }
     this.struct(node, definition, '');
     const metadata = child(node, 'metadata');
-    const name = metadata === undefined ? undefined : (child(metadata, 'name') ?? child(metadata, 'generateName'));
-    if (name === undefined) this.add(metadata ?? node, 'yaml.missing-field', 'metadata.name is missing', { field: 'metadata.name' });
+    const name =
+      metadata === undefined
+        ? undefined
+        : (child(metadata, 'name') ?? child(metadata, 'generateName'));
+    if (name === undefined)
+      this.add(metadata ?? node, 'yaml.missing-field', 'metadata.name is missing', {
+        field: 'metadata.name',
+      });
   }
 
-  private struct(node: YamlNode & { readonly kind: 'mapping' }, definition: Definition, path: string): void {
+  private struct(
+    node: YamlNode & { readonly kind: 'mapping' },
+    definition: Definition,
+    path: string,
+  ): void {
     if (!this.isNew(node, definition)) return;
     const seen = new Set<string>();
     for (const { key, value } of node.entries) {
@@ -96,7 +118,8 @@ class Checker {
       if (name === '<<') continue;
       const field = definition.fields.get(name);
       const here = path === '' ? name : `${path}.${name}`;
-      if (seen.has(name)) this.add(key, 'yaml.duplicate-field', `key "${name}" already set in map`, { field: here });
+      if (seen.has(name))
+        this.add(key, 'yaml.duplicate-field', `key "${name}" already set in map`, { field: here });
       seen.add(name);
       if (field === undefined) {
         const near = closestField(name, definition.fields.keys());
@@ -124,9 +147,21 @@ class Checker {
   /** Only a warning: the API server has the last word. */
   private choice(node: YamlNode, allowed: readonly string[] | undefined, field: string): void {
     const value = node.kind === 'scalar' ? toValue(node) : undefined;
-    if (allowed === undefined || typeof value !== 'string' || value === '' || allowed.includes(value)) return;
+    if (
+      allowed === undefined ||
+      typeof value !== 'string' ||
+      value === '' ||
+      allowed.includes(value)
+    )
+      return;
     const params = { field, allowed: allowed.filter((each) => each !== '').join(', ') };
-    this.add(node, 'yaml.not-allowed', `${field} must be one of ${params.allowed}`, params, 'warning');
+    this.add(
+      node,
+      'yaml.not-allowed',
+      `${field} must be one of ${params.allowed}`,
+      params,
+      'warning',
+    );
   }
 
   private value(node: YamlNode, shape: Shape, path: string): void {
@@ -139,12 +174,14 @@ class Checker {
         return;
       }
       case 'list':
-        if (node.kind === 'sequence') node.items.forEach((item, index) => this.value(item, shape.items, `${path}[${index}]`));
+        if (node.kind === 'sequence')
+          node.items.forEach((item, index) => this.value(item, shape.items, `${path}[${index}]`));
         else this.wrong(node, path, 'list');
         return;
       case 'map':
         if (node.kind === 'mapping')
-          for (const { key, value } of node.entries) this.value(value, shape.values, `${path}.${key.kind === 'scalar' ? key.text : ''}`);
+          for (const { key, value } of node.entries)
+            this.value(value, shape.values, `${path}.${key.kind === 'scalar' ? key.text : ''}`);
         else this.wrong(node, path, 'object');
         return;
       default:
@@ -152,7 +189,11 @@ class Checker {
     }
   }
 
-  private scalar(node: YamlNode, kind: Exclude<Shape['kind'], 'struct' | 'list' | 'map'>, path: string): void {
+  private scalar(
+    node: YamlNode,
+    kind: Exclude<Shape['kind'], 'struct' | 'list' | 'map'>,
+    path: string,
+  ): void {
     if (kind === 'any' || kind === 'raw-extension' || kind === 'fields') return;
     const value = node.kind === 'scalar' ? toValue(node) : undefined;
     const type = typeof value;
@@ -176,7 +217,8 @@ class Checker {
         return;
       case 'quantity':
         if (type !== 'string' && !isNumber) this.wrong(node, path, 'quantity');
-        else if (!/^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$/.test(String(value))) this.wrong(node, path, 'quantity');
+        else if (!/^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$/.test(String(value)))
+          this.wrong(node, path, 'quantity');
         return;
       case 'int-or-string':
         if (type !== 'string' && !isNumber) this.wrong(node, path, 'integer or string');
@@ -202,7 +244,8 @@ function typeNameOf(value: unknown): string {
 
 function child(node: YamlNode, name: string): YamlNode | undefined {
   if (node.kind !== 'mapping') return undefined;
-  for (const { key, value } of node.entries) if (key.kind === 'scalar' && key.text === name) return value;
+  for (const { key, value } of node.entries)
+    if (key.kind === 'scalar' && key.text === name) return value;
   return undefined;
 }
 
@@ -230,7 +273,13 @@ function distance(a: string, b: string, limit: number): number {
   for (let i = 1; i <= a.length; i++) {
     const next = [i];
     for (let j = 1; j <= b.length; j++)
-      next.push(Math.min((row[j] as number) + 1, (next[j - 1] as number) + 1, (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1)));
+      next.push(
+        Math.min(
+          (row[j] as number) + 1,
+          (next[j - 1] as number) + 1,
+          (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1),
+        ),
+      );
     row = next;
   }
   return row[b.length] as number;

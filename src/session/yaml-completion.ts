@@ -31,7 +31,10 @@ function readLine(text: string): Line | undefined {
   };
 }
 
-/** Completions at a position. Uses the indentation of the lines above, because unfinished text may not parse. */
+/**
+ * Completions at a position. Uses the indentation of the lines above, because unfinished text may
+ * not parse.
+ */
 export function completeYaml(text: string, lineNumber: number, column: number): readonly Offer[] {
   const all = text.split('\n');
   let first = lineNumber - 1;
@@ -47,7 +50,10 @@ export function completeYaml(text: string, lineNumber: number, column: number): 
   const valueOf = /^\s*(?:-\s+)*([A-Za-z0-9_.$/-]+):\s+\S*$/.exec(current);
   const dash = /^(\s*)((?:-\s+)*)/.exec(current) as RegExpExecArray;
   const keyColumn = (dash[1] as string).length + (dash[2] as string).length;
-  const definition = apiVersion === undefined || kind === undefined ? undefined : findKindDefinition(apiVersion, kind);
+  const definition =
+    apiVersion === undefined || kind === undefined
+      ? undefined
+      : findKindDefinition(apiVersion, kind);
   const path = pathTo(lines, at, keyColumn, dash[2] !== '');
   const home = definition === undefined ? undefined : walk(definition, path);
   if (valueOf !== null) return offerValues(home, valueOf[1] as string, path.length === 0);
@@ -63,7 +69,9 @@ export function completeYaml(text: string, lineNumber: number, column: number): 
   if (home === undefined) return [];
   const used = siblings(lines, at, keyColumn);
   return [...home.fields.values()]
-    .filter((field) => !used.has(field.name) && field.name !== 'status' && field.name !== 'managedFields')
+    .filter(
+      (field) => !used.has(field.name) && field.name !== 'status' && field.name !== 'managedFields',
+    )
     .sort((a, b) => Number(b.required) - Number(a.required) || ascending(a.name, b.name))
     .map((field) => ({
       label: field.name,
@@ -73,9 +81,16 @@ export function completeYaml(text: string, lineNumber: number, column: number): 
 }
 
 /** Keys from the root of the document down to the map that column belongs to. */
-function pathTo(lines: readonly string[], at: number, keyColumn: number, isItem: boolean): readonly string[] {
+function pathTo(
+  lines: readonly string[],
+  at: number,
+  keyColumn: number,
+  isItem: boolean,
+): readonly string[] {
   const path: string[] = [];
-  let limit = isItem ? ((/^\s*/.exec(lines[at] ?? '') as RegExpExecArray)[0] ?? '').length + 0.5 : keyColumn;
+  let limit = isItem
+    ? ((/^\s*/.exec(lines[at] ?? '') as RegExpExecArray)[0] ?? '').length + 0.5
+    : keyColumn;
   for (let n = at - 1; n >= 0 && limit > 0; n--) {
     const line = readLine(lines[n] as string);
     if (line === undefined) continue;
@@ -119,10 +134,18 @@ function walk(root: Definition, path: readonly string[]): Definition | undefined
   return definition;
 }
 
-function offerValues(home: Definition | undefined, name: string, atRoot: boolean): readonly Offer[] {
-  if (atRoot && name === 'kind') return commonKinds.map(([kind]) => ({ label: kind, insert: kind }));
+function offerValues(
+  home: Definition | undefined,
+  name: string,
+  atRoot: boolean,
+): readonly Offer[] {
+  if (atRoot && name === 'kind')
+    return commonKinds.map(([kind]) => ({ label: kind, insert: kind }));
   if (atRoot && name === 'apiVersion')
-    return [...new Set(commonKinds.map(([, version]) => version))].map((version) => ({ label: version, insert: version }));
+    return [...new Set(commonKinds.map(([, version]) => version))].map((version) => ({
+      label: version,
+      insert: version,
+    }));
   const field = home?.fields.get(name);
   const values = home === undefined || field === undefined ? undefined : enumOf(home, field);
   if (values !== undefined) return values.map((value) => ({ label: value, insert: value }));
@@ -160,7 +183,8 @@ const commonKinds: readonly (readonly [kind: string, apiVersion: string])[] = [
 
 function insertOf(field: Field, keyColumn: number): string {
   const inner = ' '.repeat(keyColumn + 2);
-  if (field.shape.kind === 'struct' || field.shape.kind === 'map') return `${field.name}:\n${inner}`;
+  if (field.shape.kind === 'struct' || field.shape.kind === 'map')
+    return `${field.name}:\n${inner}`;
   if (field.shape.kind === 'list') return `${field.name}:\n${' '.repeat(keyColumn)}- `;
   return `${field.name}: `;
 }

@@ -1,4 +1,5 @@
-// The page's first script: it starts the simulation and renders the page. The first paint shows the cluster as the build recorded it.
+// The page's first script: it starts the simulation and renders the page. The first paint shows the
+// cluster as the build recorded it.
 import './design/base.css';
 import { t } from 'i18next';
 import { startTransition } from 'react';
@@ -32,8 +33,10 @@ followApps();
 
 async function start(): Promise<void> {
   const opening = openingRun();
-  // A first visit shows the recorded cluster, and a starting worker would only compete with that paint.
-  const isFirstVisit = !namesCluster && !keeper.remembersSomething && lessonStore.getState().progress.current === '';
+  // A first visit shows the recorded cluster, and a starting worker would only compete with that
+  // paint.
+  const isFirstVisit =
+    !namesCluster && !keeper.remembersSomething && lessonStore.getState().progress.current === '';
   try {
     connect(isFirstVisit ? firstPaint.then(workerPort) : workerPort());
   } catch {
@@ -58,9 +61,14 @@ async function start(): Promise<void> {
   });
 }
 
-/** Opens what this tab showed before its reload, or else the lesson that was left open, or else the cluster that was worked on last. */
+/**
+ * Opens what this tab showed before its reload, or else the lesson that was left open, or else the
+ * cluster that was worked on last.
+ */
 async function returnToWork(): Promise<boolean> {
-  const isReload = performance.getEntriesByType('navigation').some((entry) => 'type' in entry && entry.type === 'reload');
+  const isReload = performance
+    .getEntriesByType('navigation')
+    .some((entry) => 'type' in entry && entry.type === 'reload');
   const recalled = await keeper.recall(isReload);
   keepWork();
   if (namesCluster) return false;
@@ -76,7 +84,10 @@ async function returnToLesson(): Promise<boolean> {
   return (await import('./panels/lesson/lesson-store.ts')).continueAfterReload();
 }
 
-/** A picture reopens the run that it carries, and a saved cluster joins the others. Everything else lands on the laptop. */
+/**
+ * A picture reopens the run that it carries, and a saved cluster joins the others. Everything else
+ * lands on the laptop.
+ */
 function openDroppedFiles(): void {
   addEventListener('dragover', (event) => {
     if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
@@ -87,13 +98,17 @@ function openDroppedFiles(): void {
     if (file === undefined) return;
     event.preventDefault();
     if (dropped.length === 1 && file.type.startsWith('image/'))
-      return void import('./panels/share/open-picture.ts').then(({ openPicture }) => openPicture(file));
+      return void import('./panels/share/open-picture.ts').then(({ openPicture }) =>
+        openPicture(file),
+      );
     if (file.name.endsWith('.terrarium.json'))
       return void importCluster(file).then((isCluster) =>
         isCluster ? openDialog('clusters') : showProblem(t('bring.noCluster', { ns: 'desk' })),
       );
     // Folders can be read only by their entries, which the browser hands out only during the event.
-    const entries = [...(event.dataTransfer?.items ?? [])].flatMap((item) => item.webkitGetAsEntry() ?? []);
+    const entries = [...(event.dataTransfer?.items ?? [])].flatMap(
+      (item) => item.webkitGetAsEntry() ?? [],
+    );
     void import('./panels/editor/bring-files.ts').then(({ bringEntries, bringFiles }) =>
       entries.length > 0 ? bringEntries(entries) : bringFiles(dropped),
     );
@@ -104,7 +119,8 @@ function showHandedInReport(): void {
   if (location.hash.startsWith('#report=')) openDialog('class');
 }
 
-// A page that holds somebody's rights to a real cluster opens no links, lessons or files, and takes no messages.
+// A page that holds somebody's rights to a real cluster opens no links, lessons or files, and takes
+// no messages.
 const isOrdinary = embedOptions === undefined && !isAttached;
 // The page appears after its run was requested, so that no press comes before the run.
 const started = isOrdinary ? start() : undefined;

@@ -1,9 +1,12 @@
-// Lets a joining machine verify cluster-info: the controller manager signs it with each bootstrap token, and the machine may pin the CA's
-// public key. Both are simulated, not cryptographic (decision 2).
+// Lets a joining machine verify cluster-info: the controller manager signs it with each bootstrap
+// token, and the machine may pin the CA's public key. Both are simulated, not cryptographic
+// (decision 2).
 import { digest } from './tls-handshake.ts';
 import type { Certificate } from './tls.ts';
 
-/** The detached signature that stands under `jws-kubeconfig-<token id>` in kube-public/cluster-info. */
+/**
+ * The detached signature that stands under `jws-kubeconfig-<token id>` in kube-public/cluster-info.
+ */
 export function signClusterInfo(kubeconfig: string, tokenId: string, tokenSecret: string): string {
   return `eyJhbGciOiJIUzI1NiIsImtpZCI6${tokenId}..${digest(`${tokenId}.${tokenSecret} signs ${kubeconfig}`)}`;
 }

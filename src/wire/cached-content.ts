@@ -6,11 +6,17 @@ import { digest } from './tls-handshake.ts';
 /** A hash with the length and alphabet of the real server's SHA-512. */
 export function contentHash(text: string): string {
   const first = digest(text);
-  return [first, ...['1', '2', '3'].map((each) => digest(`${first} ${each}`))].join('').toUpperCase();
+  return [first, ...['1', '2', '3'].map((each) => digest(`${first} ${each}`))]
+    .join('')
+    .toUpperCase();
 }
 
 /** Discovery (apiserver's discovery/aggregated/etag.go): only an exact ETag matches. */
-export function withTag({ headers }: HttpRequest, hash: string, make: () => HttpResponse): HttpResponse {
+export function withTag(
+  { headers }: HttpRequest,
+  hash: string,
+  make: () => HttpResponse,
+): HttpResponse {
   const etag = `"${hash}"`;
   const own = { etag, vary: 'Accept', 'cache-control': 'public' };
   if (headers['if-none-match'] === etag) return { status: 304, headers: own };
@@ -18,21 +24,35 @@ export function withTag({ headers }: HttpRequest, hash: string, make: () => Http
   return { ...response, headers: { ...response.headers, ...own } };
 }
 
-/** Content as Go's http.ServeContent serves it: by its tag where the client names one, else by the time it was made. */
-export function serveContent({ headers: asked }: HttpRequest, hash: string, madeMs: number, response: HttpResponse): HttpResponse {
+/**
+ * Content as Go's http.ServeContent serves it: by its tag where the client names one, else by the
+ * time it was made.
+ */
+export function serveContent(
+  { headers: asked }: HttpRequest,
+  hash: string,
+  madeMs: number,
+  response: HttpResponse,
+): HttpResponse {
   const etag = `"${hash}"`;
   const lastModified = httpTime(madeMs);
   const tags = asked['if-none-match'];
   const same =
     tags === undefined
       ? asked['if-modified-since'] === lastModified
-      : tags.split(',').some((each) => each.trim() === '*' || each.trim().replace(/^W\//, '') === etag);
-  if (!same) return { ...response, headers: { ...response.headers, etag, 'last-modified': lastModified } };
+      : tags
+          .split(',')
+          .some((each) => each.trim() === '*' || each.trim().replace(/^W\//, '') === etag);
+  if (!same)
+    return { ...response, headers: { ...response.headers, etag, 'last-modified': lastModified } };
   const { 'content-type': _, ...headers } = response.headers;
   return { status: 304, headers: { ...headers, etag } };
 }
 
-/** Like kube-openapi's handler3: a request with the current hash may be cached forever; one with another hash is redirected. */
+/**
+ * Like kube-openapi's handler3: a request with the current hash may be cached forever; one with
+ * another hash is redirected.
+ */
 export function serveHashed(
   request: HttpRequest,
   url: string,
@@ -44,10 +64,18 @@ export function serveHashed(
   const asked = request.query.find(([key]) => key === 'hash')?.[1] ?? '';
   const headers = { ...response.headers, vary: 'Accept' };
   if (asked === '') return serveContent(request, hash, madeMs, { ...response, headers });
-  if (asked !== hash) return { status: 301, headers: { ...headers, etag: `"${hash}"`, location: `${url}?hash=${hash}` } };
+  if (asked !== hash)
+    return {
+      status: 301,
+      headers: { ...headers, etag: `"${hash}"`, location: `${url}?hash=${hash}` },
+    };
   return serveContent(request, hash, madeMs, {
     ...response,
-    headers: { ...headers, 'cache-control': 'public, immutable', expires: httpTime(aYearAfter(nowMs), 'UTC') },
+    headers: {
+      ...headers,
+      'cache-control': 'public, immutable',
+      expires: httpTime(aYearAfter(nowMs), 'UTC'),
+    },
   });
 }
 

@@ -1,4 +1,5 @@
-// The API of the simulated cloud: instances, one node group, load balancers and disks. Every call is `POST /<Action>` with a JSON body.
+// The API of the simulated cloud: instances, one node group, load balancers and disks. Every call
+// is `POST /<Action>` with a JSON body.
 import * as v from 'valibot';
 import type { Host } from '#kernel/host.ts';
 import { PlainError } from '#kernel/plain-error.ts';
@@ -8,7 +9,10 @@ import type { KeyPair } from './tls.ts';
 
 export const cloudApiAddress = '172.16.0.2';
 export const cloudApiPort = 8080;
-/** The account's quota of instances. The smallest pod network of the providers has room for 128 nodes. */
+/**
+ * The account's quota of instances. The smallest pod network of the providers has room for 128
+ * nodes.
+ */
 export const maxInstances = 100;
 
 export interface Instance {
@@ -23,7 +27,9 @@ export interface Instance {
   readonly state: 'pending' | 'running' | 'stopped';
 }
 
-/** The cloud keeps `size` instances. The cluster autoscaler moves `size` between `min` and `max`. */
+/**
+ * The cloud keeps `size` instances. The cluster autoscaler moves `size` between `min` and `max`.
+ */
 export interface NodeGroup {
   readonly name: string;
   readonly size: number;
@@ -44,14 +50,23 @@ const count = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 export const cloudRequests = {
   Describe: v.object({}),
-  /** `zones` says where the new instances start, one by one. Without it they fill the emptier zone. */
-  UpdateNodeGroup: v.object({ size: v.optional(count), min: v.optional(count), max: v.optional(count), zones: v.optional(v.array(name)) }),
+  /**
+   * `zones` says where the new instances start, one by one. Without it they fill the emptier zone.
+   */
+  UpdateNodeGroup: v.object({
+    size: v.optional(count),
+    min: v.optional(count),
+    max: v.optional(count),
+    zones: v.optional(v.array(name)),
+  }),
   /** Without `shrink` the group replaces the instance. */
   DeleteInstance: v.object({ name, shrink: v.boolean() }),
   EnsureLoadBalancer: v.object({
     name,
     isInternal: v.boolean(),
-    ports: v.array(v.object({ port: count, nodePort: count, transport: v.picklist(['tcp', 'udp']) })),
+    ports: v.array(
+      v.object({ port: count, nodePort: count, transport: v.picklist(['tcp', 'udp']) }),
+    ),
     healthPort: count,
     /** The CIDRs that may connect. None means all. */
     sourceRanges: v.array(v.string()),
@@ -63,13 +78,20 @@ export const cloudRequests = {
   CreateHttpBalancer: v.object({ name }),
   UpdateHttpBalancer: v.object({
     name,
-    /** A host may be `*` or begin with `*.`, and a path may end with `/*`. Every other character is literal. */
+    /**
+     * A host may be `*` or begin with `*.`, and a path may end with `/*`. Every other character is
+     * literal.
+     */
     rules: v.array(v.object({ host: v.string(), path: v.string(), backend: name })),
     defaultBackend: v.string(),
     /** `endpoints` are the `ip:port` of pods. */
     backends: v.array(v.object({ name, endpoints: v.array(v.string()), healthPath: v.string() })),
     allowsHttp: v.boolean(),
-    certificates: v.array(v.custom<KeyPair>((pair) => typeof (pair as Partial<KeyPair> | null)?.certificate === 'object')),
+    certificates: v.array(
+      v.custom<KeyPair>(
+        (pair) => typeof (pair as Partial<KeyPair> | null)?.certificate === 'object',
+      ),
+    ),
   }),
   DeleteHttpBalancer: v.object({ name }),
   /** The load balancers report the health checks that pass, each as `ip:port/path`. */
@@ -87,7 +109,10 @@ export type CloudRequest<A extends CloudAction> = v.InferOutput<(typeof cloudReq
 
 export interface CloudLoadBalancer extends CloudRequest<'EnsureLoadBalancer'> {
   readonly address: string;
-  /** Set if the provider publishes a name instead of the address. Such a load balancer is a proxy and hides the client's address. */
+  /**
+   * Set if the provider publishes a name instead of the address. Such a load balancer is a proxy
+   * and hides the client's address.
+   */
   readonly hostname: string | undefined;
 }
 
@@ -121,7 +146,11 @@ export class CloudClient {
   private readonly http: HttpClient;
 
   constructor(host: Host) {
-    this.http = new HttpClient(host, `${cloudApiAddress}:${cloudApiPort}`, { family: 'control', timeoutMs: 30_000, dialTimeoutMs: 5000 });
+    this.http = new HttpClient(host, `${cloudApiAddress}:${cloudApiPort}`, {
+      family: 'control',
+      timeoutMs: 30_000,
+      dialTimeoutMs: 5000,
+    });
   }
 
   /** Returns the account's state after the action. Throws CloudError or NetworkError. */

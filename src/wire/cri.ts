@@ -1,14 +1,24 @@
-// The container runtime interface (from the kubelet to the runtime's socket, see runtimes.ts), carried as HTTP requests
-// `POST /runtime.v1.RuntimeService/RunPodSandbox` and so on, with these bodies. Names as in cri-api v1, thinned to what is used.
+// The container runtime interface (from the kubelet to the runtime's socket, see runtimes.ts),
+// carried as HTTP requests `POST /runtime.v1.RuntimeService/RunPodSandbox` and so on, with these
+// bodies. Names as in cri-api v1, thinned to what is used.
 import { formatNanoTime } from '#api/meta/time.ts';
 
 export interface PodSandboxConfig {
-  readonly metadata: { readonly name: string; readonly namespace: string; readonly uid: string; readonly attempt: number };
+  readonly metadata: {
+    readonly name: string;
+    readonly namespace: string;
+    readonly uid: string;
+    readonly attempt: number;
+  };
   readonly hostname: string;
   readonly hostNetwork: boolean;
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
-  readonly dns?: { readonly servers: readonly string[]; readonly searches: readonly string[]; readonly options: readonly string[] };
+  readonly dns?: {
+    readonly servers: readonly string[];
+    readonly searches: readonly string[];
+    readonly options: readonly string[];
+  };
   /** The handler of the pod's RuntimeClass. */
   readonly runtimeHandler?: string;
   /** Sysctls of the sandbox's namespaces, e.g. `kernel.shm_rmid_forced`. */
@@ -82,9 +92,14 @@ export interface ContainerConfig {
   /** When present, the container finds them below /sys/fs/cgroup. */
   readonly resources?: ContainerResources;
   readonly logPath: string;
-  /** `io.kubernetes.container.ports` holds the container's ports as JSON; the runtime hands it on as TERRARIUM_PORTS. */
+  /**
+   * `io.kubernetes.container.ports` holds the container's ports as JSON; the runtime hands it on as
+   * TERRARIUM_PORTS.
+   */
   readonly annotations?: Readonly<Record<string, string>>;
-  /** The behaviour that the pod spec implies for an unknown image. Only stand-in programs read it. */
+  /**
+   * The behaviour that the pod spec implies for an unknown image. Only stand-in programs read it.
+   */
   readonly expected?: ExpectedProgram;
 }
 export interface ExpectedProgram {
@@ -110,7 +125,10 @@ export interface ExpectedProgram {
     readonly container: { readonly name: string; readonly isInit: boolean };
   };
 }
-/** The kubelet keeps all Services in this file of the node, and a container that may run a stand-in sees it at the same path. */
+/**
+ * The kubelet keeps all Services in this file of the node, and a container that may run a stand-in
+ * sees it at the same path.
+ */
 export const servicesFile = '/proc/terrarium/services';
 /** Resource settings in cgroup v2 terms. */
 export interface ContainerResources {
@@ -125,7 +143,11 @@ export interface ContainerStatus {
   readonly id: string;
   readonly podSandboxId: string;
   readonly metadata: ContainerConfig['metadata'];
-  readonly state: 'CONTAINER_CREATED' | 'CONTAINER_RUNNING' | 'CONTAINER_EXITED' | 'CONTAINER_UNKNOWN';
+  readonly state:
+    | 'CONTAINER_CREATED'
+    | 'CONTAINER_RUNNING'
+    | 'CONTAINER_EXITED'
+    | 'CONTAINER_UNKNOWN';
   readonly createdAtMs: number;
   readonly startedAtMs: number;
   readonly finishedAtMs: number;
@@ -157,7 +179,10 @@ export interface PullImageRequest {
   readonly auth?: { readonly username: string; readonly password: string };
 }
 
-/** One line of a container's log file on the node's disk (the log file is a Disk log of these records). */
+/**
+ * One line of a container's log file on the node's disk (the log file is a Disk log of these
+ * records).
+ */
 export interface LogRecord {
   readonly timeMs: number;
   readonly stream: 'stdout' | 'stderr';
@@ -167,36 +192,72 @@ export interface LogRecord {
 }
 
 /** The text that the container wrote, with its newline. */
-export const logText = (record: LogRecord): string => (record.partial === true ? record.text : `${record.text}\n`);
+export const logText = (record: LogRecord): string =>
+  record.partial === true ? record.text : `${record.text}\n`;
 
 /** Method -> [request, response]. Errors are HTTP status 500 with body RpcError. */
 export interface CriMethods {
-  'RuntimeService/Version': [object, { readonly runtimeName: string; readonly runtimeVersion: string }];
-  'RuntimeService/Status': [object, { readonly runtimeReady: boolean; readonly networkReady: boolean; readonly networkMessage: string }];
+  'RuntimeService/Version': [
+    object,
+    { readonly runtimeName: string; readonly runtimeVersion: string },
+  ];
+  'RuntimeService/Status': [
+    object,
+    {
+      readonly runtimeReady: boolean;
+      readonly networkReady: boolean;
+      readonly networkMessage: string;
+    },
+  ];
   'RuntimeService/UpdateRuntimeConfig': [{ readonly podCidr: string }, object];
-  'RuntimeService/RunPodSandbox': [{ readonly config: PodSandboxConfig }, { readonly podSandboxId: string }];
+  'RuntimeService/RunPodSandbox': [
+    { readonly config: PodSandboxConfig },
+    { readonly podSandboxId: string },
+  ];
   'RuntimeService/StopPodSandbox': [{ readonly podSandboxId: string }, object];
   'RuntimeService/RemovePodSandbox': [{ readonly podSandboxId: string }, object];
   'RuntimeService/ListPodSandbox': [object, { readonly items: readonly PodSandboxStatus[] }];
   'RuntimeService/CreateContainer': [
-    { readonly podSandboxId: string; readonly config: ContainerConfig; readonly sandboxConfig: PodSandboxConfig },
+    {
+      readonly podSandboxId: string;
+      readonly config: ContainerConfig;
+      readonly sandboxConfig: PodSandboxConfig;
+    },
     { readonly containerId: string },
   ];
   'RuntimeService/StartContainer': [{ readonly containerId: string }, object];
-  'RuntimeService/UpdateContainerResources': [{ readonly containerId: string; readonly resources: ContainerResources }, object];
-  'RuntimeService/StopContainer': [{ readonly containerId: string; readonly timeoutSeconds: number }, object];
+  'RuntimeService/UpdateContainerResources': [
+    { readonly containerId: string; readonly resources: ContainerResources },
+    object,
+  ];
+  'RuntimeService/StopContainer': [
+    { readonly containerId: string; readonly timeoutSeconds: number },
+    object,
+  ];
   'RuntimeService/RemoveContainer': [{ readonly containerId: string }, object];
   'RuntimeService/ListContainers': [object, { readonly containers: readonly ContainerStatus[] }];
   'RuntimeService/ExecSync': [
-    { readonly containerId: string; readonly cmd: readonly string[]; readonly timeoutSeconds: number },
+    {
+      readonly containerId: string;
+      readonly cmd: readonly string[];
+      readonly timeoutSeconds: number;
+    },
     { readonly stdout: string; readonly stderr: string; readonly exitCode: number },
   ];
   /** Open request: data frames {stdin} in, {stdout}|{stderr}|{exitCode} out. */
   'RuntimeService/Exec': [
-    { readonly containerId: string; readonly cmd: readonly string[]; readonly tty: boolean; readonly stdin: boolean },
+    {
+      readonly containerId: string;
+      readonly cmd: readonly string[];
+      readonly tty: boolean;
+      readonly stdin: boolean;
+    },
     object,
   ];
-  'RuntimeService/Attach': [{ readonly containerId: string; readonly tty: boolean; readonly stdin: boolean }, object];
+  'RuntimeService/Attach': [
+    { readonly containerId: string; readonly tty: boolean; readonly stdin: boolean },
+    object,
+  ];
   /** Open request: a raw message stream to a port inside the sandbox. */
   'RuntimeService/PortForward': [{ readonly podSandboxId: string; readonly port: number }, object];
   /** Open response: a data frame of ContainerEvent for every change. */
@@ -209,7 +270,10 @@ export interface CriMethods {
   'ImageService/RemoveImage': [{ readonly image: string }, object];
   'RuntimeService/ListContainerStats': [object, { readonly stats: readonly ContainerStats[] }];
 }
-export interface DockerContainer extends Pick<ContainerStatus, 'id' | 'image' | 'createdAtMs' | 'finishedAtMs' | 'exitCode' | 'logPath'> {
+export interface DockerContainer extends Pick<
+  ContainerStatus,
+  'id' | 'image' | 'createdAtMs' | 'finishedAtMs' | 'exitCode' | 'logPath'
+> {
   readonly name: string;
   readonly command: string;
   readonly isRunning: boolean;
@@ -227,7 +291,10 @@ export interface ContainerEvent {
   readonly containerId: string;
   readonly podSandboxId: string;
   readonly podUid: string;
-  /** As cri-api's ContainerEventResponse: the state after the change. A DELETED container has no status any more. */
+  /**
+   * As cri-api's ContainerEventResponse: the state after the change. A DELETED container has no
+   * status any more.
+   */
   readonly sandbox?: PodSandboxStatus;
   readonly container?: ContainerStatus;
 }

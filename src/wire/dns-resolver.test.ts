@@ -28,9 +28,12 @@ describe('the stub resolver', () => {
     expect(computeCandidates('docker.io.', config)).toEqual(['docker.io']);
   });
   it('reads hosts', () => {
-    expect(findInHosts('127.0.0.1 localhost\n192.168.2.10\tdocker.io registry-1.docker.io # hub\n', 'registry-1.docker.io')).toEqual([
-      '192.168.2.10',
-    ]);
+    expect(
+      findInHosts(
+        '127.0.0.1 localhost\n192.168.2.10\tdocker.io registry-1.docker.io # hub\n',
+        'registry-1.docker.io',
+      ),
+    ).toEqual(['192.168.2.10']);
   });
   it('reverses', () => expect(reverseName('10.244.1.4')).toBe('4.1.244.10.in-addr.arpa'));
 });

@@ -1,5 +1,5 @@
-// The stub resolver of every program: /etc/hosts, then the name servers of /etc/resolv.conf, with search domains, ndots, time-outs and
-// retries.
+// The stub resolver of every program: /etc/hosts, then the name servers of /etc/resolv.conf, with
+// search domains, ndots, time-outs and retries.
 import { memoize } from '#api/meta/memoize.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -11,7 +11,12 @@ export class DnsError extends Error {
   readonly isTimeout: boolean;
   /** Set if a server answered, but with a failure. */
   readonly status: DnsAnswer['status'] | undefined;
-  constructor(message: string, isNotFound: boolean, isTimeout: boolean, status?: DnsAnswer['status']) {
+  constructor(
+    message: string,
+    isNotFound: boolean,
+    isTimeout: boolean,
+    status?: DnsAnswer['status'],
+  ) {
     super(message);
     this.name = 'DnsError';
     this.isNotFound = isNotFound;
@@ -64,7 +69,8 @@ const parseHosts = memoize((text: string): ReadonlyMap<string, readonly string[]
   const addresses = new Map<string, readonly string[]>();
   for (const line of text.split('\n')) {
     const [address = '', ...names] = line.replace(/#.*$/, '').trim().split(/\s+/);
-    for (const name of new Set(names.map((each) => each.toLowerCase()))) addresses.set(name, [...(addresses.get(name) ?? []), address]);
+    for (const name of new Set(names.map((each) => each.toLowerCase())))
+      addresses.set(name, [...(addresses.get(name) ?? []), address]);
   }
   return addresses;
 });
@@ -78,7 +84,9 @@ export function computeCandidates(name: string, config: ResolverConfig): readonl
 }
 
 export function isAddress(text: string): boolean {
-  return /^\d{1,3}(\.\d{1,3}){3}$/.test(text) || (text.includes(':') && /^[0-9a-fA-F:.]+$/.test(text));
+  return (
+    /^\d{1,3}(\.\d{1,3}){3}$/.test(text) || (text.includes(':') && /^[0-9a-fA-F:.]+$/.test(text))
+  );
 }
 
 /** `10.244.1.4` -> `4.1.244.10.in-addr.arpa`. */
@@ -86,22 +94,38 @@ export function reverseName(address: string): string {
   return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 }
 
-/** The values of the records of `name`. Throws DnsError when there are none. An address resolves to itself. */
-export function* resolve(host: Host, name: string, type: DnsQuery['type'] = 'A'): Task<readonly string[]> {
+/**
+ * The values of the records of `name`. Throws DnsError when there are none. An address resolves to
+ * itself.
+ */
+export function* resolve(
+  host: Host,
+  name: string,
+  type: DnsQuery['type'] = 'A',
+): Task<readonly string[]> {
   return (yield* resolveFully(host, name, type)).values;
 }
 
 /** As `resolve`, with the full name that was found. */
-export function* resolveFully(host: Host, name: string, type: DnsQuery['type'] = 'A'): ReturnType<typeof lookUp> {
+export function* resolveFully(
+  host: Host,
+  name: string,
+  type: DnsQuery['type'] = 'A',
+): ReturnType<typeof lookUp> {
   if (type === 'A') {
-    const local = isAddress(name) ? [name] : findInHosts(host.disk.readText('/etc/hosts') ?? '', name);
+    const local = isAddress(name)
+      ? [name]
+      : findInHosts(host.disk.readText('/etc/hosts') ?? '', name);
     if (local.length > 0) return { fullName: name, values: local };
     if (name === 'localhost') return { fullName: name, values: ['127.0.0.1'] };
   }
   return yield* lookUp(host, name, type);
 }
 
-/** Asks the name servers, or only `only`, and also returns the full name that the search domains led to. Throws DnsError when there is no record. */
+/**
+ * Asks the name servers, or only `only`, and also returns the full name that the search domains led
+ * to. Throws DnsError when there is no record.
+ */
 export function* lookUp(
   host: Host,
   name: string,
@@ -110,7 +134,8 @@ export function* lookUp(
 ): Task<{ fullName: string; values: readonly string[] }> {
   const usual = parseResolvConf(host.disk.readText('/etc/resolv.conf') ?? '');
   const config = only === undefined ? usual : { ...usual, servers: [only] };
-  // A machine without name servers knows the whole outside world from its hosts file, so any other name does not exist.
+  // A machine without name servers knows the whole outside world from its hosts file, so any other
+  // name does not exist.
   if (config.servers.length === 0) throw new DnsError(`lookup ${name}: no such host`, true, false);
   let lastServer = '';
   for (const candidate of computeCandidates(name, config)) {
@@ -122,10 +147,22 @@ export function* lookUp(
   throw new DnsError(`lookup ${name} on ${lastServer}:53: no such host`, true, false);
 }
 
-/** Tries each server in turn. If none answers it throws, which ends the search for `name`, as in Go. */
-function* askServers(host: Host, config: ResolverConfig, name: string, query: Pick<DnsQuery, 'name' | 'type'>) {
+/**
+ * Tries each server in turn. If none answers it throws, which ends the search for `name`, as in Go.
+ */
+function* askServers(
+  host: Host,
+  config: ResolverConfig,
+  name: string,
+  query: Pick<DnsQuery, 'name' | 'type'>,
+) {
   const { servers } = config;
-  let last: { server: string | undefined; failure: string; timedOut: boolean; status?: DnsAnswer['status'] } = {
+  let last: {
+    server: string | undefined;
+    failure: string;
+    timedOut: boolean;
+    status?: DnsAnswer['status'];
+  } = {
     server: servers[0],
     failure: 'server misbehaving',
     timedOut: false,
@@ -133,14 +170,25 @@ function* askServers(host: Host, config: ResolverConfig, name: string, query: Pi
   for (let attempt = 0; attempt < config.attempts; attempt++) {
     for (const server of servers) {
       const got = yield* ask(host, server, query, config.timeoutMs);
-      if (got.answer === undefined) last = { server, failure: got.failure ?? 'server misbehaving', timedOut: got.timedOut };
+      if (got.answer === undefined)
+        last = { server, failure: got.failure ?? 'server misbehaving', timedOut: got.timedOut };
       else if (got.answer.status === 'SERVFAIL' || got.answer.status === 'REFUSED')
-        last = { server, failure: 'server misbehaving', timedOut: false, status: got.answer.status };
+        last = {
+          server,
+          failure: 'server misbehaving',
+          timedOut: false,
+          status: got.answer.status,
+        };
       else return { server, records: got.answer.records };
     }
   }
   // A machine without a name server knows only the names of its hosts file.
-  throw new DnsError(`lookup ${name} on ${last.server}:53: ${last.failure}`, config.servers.length === 0, last.timedOut, last.status);
+  throw new DnsError(
+    `lookup ${name} on ${last.server}:53: ${last.failure}`,
+    config.servers.length === 0,
+    last.timedOut,
+    last.status,
+  );
 }
 
 function* ask(
@@ -152,16 +200,28 @@ function* ask(
   const query: DnsQuery = { id: host.random.below(65536), ...question };
   const startedMs = host.clock.nowMs();
   try {
-    const connection = yield* host.network.dial(`${server}:53`, { transport: 'udp', family: 'dns', timeoutMs });
+    const connection = yield* host.network.dial(`${server}:53`, {
+      transport: 'udp',
+      family: 'dns',
+      timeoutMs,
+    });
     try {
       connection.send(query, `${query.type} ${query.name}`, 'dns');
       for (;;) {
         const leftMs = timeoutMs - (host.clock.nowMs() - startedMs);
-        const answer = (leftMs > 0 ? yield* connection.receive(leftMs) : undefined) as DnsAnswer | undefined;
+        const answer = (leftMs > 0 ? yield* connection.receive(leftMs) : undefined) as
+          | DnsAnswer
+          | undefined;
         if (answer === undefined) {
           if (!connection.open && connection.error !== undefined)
-            return { failure: `read udp ${connection.local}->${server}:53: read: connection refused`, timedOut: false };
-          return { failure: `read udp ${connection.local}->${server}:53: i/o timeout`, timedOut: true };
+            return {
+              failure: `read udp ${connection.local}->${server}:53: read: connection refused`,
+              timedOut: false,
+            };
+          return {
+            failure: `read udp ${connection.local}->${server}:53: i/o timeout`,
+            timedOut: true,
+          };
         }
         if (answer.id === query.id) return { answer, timedOut: false };
       }
@@ -173,8 +233,13 @@ function* ask(
     if (code === undefined) throw error;
     // UDP has no connect step, so Go reports the failure as a read from a local port.
     const own = `${server.startsWith('127.') ? '127.0.0.1' : host.network.address}:${32_768 + host.random.below(28_000)}`;
-    if (code === 'ECONNREFUSED') return { failure: `read udp ${own}->${server}:53: read: connection refused`, timedOut: false };
-    if (code === 'ETIMEDOUT') return { failure: `read udp ${own}->${server}:53: i/o timeout`, timedOut: true };
+    if (code === 'ECONNREFUSED')
+      return {
+        failure: `read udp ${own}->${server}:53: read: connection refused`,
+        timedOut: false,
+      };
+    if (code === 'ETIMEDOUT')
+      return { failure: `read udp ${own}->${server}:53: i/o timeout`, timedOut: true };
     return { failure: (error as Error).message, timedOut: false };
   }
 }

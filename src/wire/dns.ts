@@ -1,4 +1,5 @@
-// DNS questions and answers (udp port 53), as messages. The stub resolver that programs use is in dns-resolver.ts.
+// DNS questions and answers (udp port 53), as messages. The stub resolver that programs use is in
+// dns-resolver.ts.
 
 export interface DnsQuery {
   readonly id: number;
@@ -8,5 +9,10 @@ export interface DnsQuery {
 export interface DnsAnswer {
   readonly id: number;
   readonly status: 'NOERROR' | 'NXDOMAIN' | 'SERVFAIL' | 'REFUSED';
-  readonly records: readonly { readonly name: string; readonly type: DnsQuery['type']; readonly ttl: number; readonly value: string }[];
+  readonly records: readonly {
+    readonly name: string;
+    readonly type: DnsQuery['type'];
+    readonly ttl: number;
+    readonly value: string;
+  }[];
 }

@@ -1,4 +1,5 @@
-// The protocols of a DRA driver on its node: registration and claims with the kubelet, and CDI files for the container runtime.
+// The protocols of a DRA driver on its node: registration and claims with the kubelet, and CDI
+// files for the container runtime.
 import type { Connection, Host } from '#kernel/host.ts';
 import { PlainError } from '#kernel/plain-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -20,11 +21,17 @@ export interface PreparedDevice {
   readonly cdiDevices: readonly string[];
 }
 
-/** A file of the Container Device Interface. Of its edits, the runtime here applies only variables (`NAME=value`). */
+/**
+ * A file of the Container Device Interface. Of its edits, the runtime here applies only variables
+ * (`NAME=value`).
+ */
 export interface CdiSpec {
   readonly cdiVersion: string;
   readonly kind: string;
-  readonly devices: readonly { readonly name: string; readonly containerEdits: { readonly env: readonly string[] } }[];
+  readonly devices: readonly {
+    readonly name: string;
+    readonly containerEdits: { readonly env: readonly string[] };
+  }[];
 }
 
 /** A CSI driver registers in the same way. It adds the answer of its NodeGetInfo. */
@@ -33,9 +40,14 @@ export interface CsiNodeInfo {
   readonly topology: Readonly<Record<string, string>>;
 }
 
-/** The methods of a driver. They are idempotent and throw DeviceError. Unlike upstream's, a call carries one claim. */
+/**
+ * The methods of a driver. They are idempotent and throw DeviceError. Unlike upstream's, a call
+ * carries one claim.
+ */
 export interface DraPlugin {
-  GetInfo(request: undefined): Task<{ readonly name: string; readonly endpoint: string; readonly csi?: CsiNodeInfo }>;
+  GetInfo(
+    request: undefined,
+  ): Task<{ readonly name: string; readonly endpoint: string; readonly csi?: CsiNodeInfo }>;
   NodePrepareResources(claim: ClaimReference): Task<readonly PreparedDevice[]>;
   NodeUnprepareResources(claim: ClaimReference): Task<void>;
 }
@@ -55,10 +67,13 @@ export function* callPlugin<M extends keyof DraPlugin>(
   const connection = yield* host.network.dial(`unix:${socket}`, { family: 'runtime' });
   try {
     connection.send({ method, request }, method);
-    const reply = (yield* connection.receive(timeoutMs)) as { readonly result: Result<M>; readonly error?: string } | undefined;
+    const reply = (yield* connection.receive(timeoutMs)) as
+      | { readonly result: Result<M>; readonly error?: string }
+      | undefined;
     if (reply === undefined && connection.open)
       throw new DeviceError('rpc error: code = DeadlineExceeded desc = context deadline exceeded');
-    if (reply === undefined) throw new DeviceError('rpc error: code = Unavailable desc = error reading from server: EOF');
+    if (reply === undefined)
+      throw new DeviceError('rpc error: code = Unavailable desc = error reading from server: EOF');
     if (reply.error !== undefined) throw new DeviceError(reply.error);
     return reply.result;
   } finally {
@@ -75,9 +90,14 @@ export function* servePlugin(host: Host, socket: string, plugin: Partial<DraPlug
 }
 
 function* answer(peer: Connection, plugin: Partial<DraPlugin>): Task<void> {
-  const call = (yield* peer.receive()) as { readonly method: keyof DraPlugin; readonly request: never } | undefined;
+  const call = (yield* peer.receive()) as
+    | { readonly method: keyof DraPlugin; readonly request: never }
+    | undefined;
   try {
-    const task = call !== undefined && Object.hasOwn(plugin, call.method) ? plugin[call.method]?.(call.request) : undefined;
+    const task =
+      call !== undefined && Object.hasOwn(plugin, call.method)
+        ? plugin[call.method]?.(call.request)
+        : undefined;
     if (task !== undefined) peer.send({ result: yield* task });
   } catch (error) {
     if (!(error instanceof DeviceError)) throw error;

@@ -1,5 +1,5 @@
-// Lets a simulated program ask the user to edit a text. The program traces an event and waits; the session shows an editor, and hands
-// over what the user writes.
+// Lets a simulated program ask the user to edit a text. The program traces an event and waits; the
+// session shows an editor, and hands over what the user writes.
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { World } from '#kernel/world.ts';
@@ -29,10 +29,15 @@ export interface EditorStep {
 const view = 'editor';
 
 /**
- * Waits until the user closes the editor, and returns the text as it was last written. `write` is called each time it is written, and
- * returns why it could not: then the editor opens again with that text. A process can open one editor at a time.
+ * Waits until the user closes the editor, and returns the text as it was last written. `write` is
+ * called each time it is written, and returns why it could not: then the editor opens again with
+ * that text. A process can open one editor at a time.
  */
-export function* editText(host: Host, request: EditRequest, write?: (text: string) => string | undefined): Task<string> {
+export function* editText(
+  host: Host,
+  request: EditRequest,
+  write?: (text: string) => string | undefined,
+): Task<string> {
   const steps = host.tasks.mailbox<EditorStep>();
   host.trace.expose(view, () => steps);
   const open = (again?: Partial<EditorEvent>) =>
@@ -60,11 +65,16 @@ export function* editText(host: Host, request: EditRequest, write?: (text: strin
 }
 
 /** Where the user's steps go; undefined if no process waits there for a text. */
-export function findEditor(world: World, machine: string, editor: number): Mailbox<EditorStep> | undefined {
+export function findEditor(
+  world: World,
+  machine: string,
+  editor: number,
+): Mailbox<EditorStep> | undefined {
   const process = world
     .machine(machine)
     .processes()
     .find(({ pid }) => pid === editor);
-  const steps = process && (world.view(machine, process.name, view) as Mailbox<EditorStep> | undefined);
+  const steps =
+    process && (world.view(machine, process.name, view) as Mailbox<EditorStep> | undefined);
   return steps?.closed === false ? steps : undefined;
 }

@@ -1,6 +1,6 @@
-// etcd v3's RPCs as its clients use them. Carried as HTTP requests `POST /etcdserverpb.KV/Range` and so on, with these bodies; Watch and
-// LeaseKeepAlive are streams (open requests with data frames). Keys are strings; values are opaque to etcd (API servers store JSON
-// objects).
+// etcd v3's RPCs as its clients use them. Carried as HTTP requests `POST /etcdserverpb.KV/Range`
+// and so on, with these bodies; Watch and LeaseKeepAlive are streams (open requests with data
+// frames). Keys are strings; values are opaque to etcd (API servers store JSON objects).
 
 export interface ResponseHeader {
   readonly clusterId: string;
@@ -18,7 +18,10 @@ export interface KeyValue {
   readonly lease: string;
 }
 
-/** `rangeEnd`: undefined is the single key; '\0' is everything from `key` on; else the half-open interval. */
+/**
+ * `rangeEnd`: undefined is the single key; '\0' is everything from `key` on; else the half-open
+ * interval.
+ */
 export interface RangeRequest {
   readonly key: string;
   readonly rangeEnd?: string;
@@ -106,7 +109,10 @@ export type WatchRequest =
         readonly startRevision?: number;
         readonly prevKv?: boolean;
         readonly progressNotify?: boolean;
-        /** Kinds of change that are not told. */ readonly filters?: readonly ('NOPUT' | 'NODELETE')[];
+        /** Kinds of change that are not told. */ readonly filters?: readonly (
+          | 'NOPUT'
+          | 'NODELETE'
+        )[];
       };
     }
   | { readonly cancel: { readonly watchId: number } }
@@ -125,11 +131,17 @@ export interface WatchedEvent {
   readonly type: 'PUT' | 'DELETE';
   readonly kv: KeyValue;
   readonly prevKv?: KeyValue;
-  /** The trace event at which the member applied this revision. It is the cause of all reactions to the change. */
+  /**
+   * The trace event at which the member applied this revision. It is the cause of all reactions to
+   * the change.
+   */
   readonly cause: number;
 }
 
-/** The gRPC status of a failed call, sent as the response body, e.g. `etcdserver: request timed out`. */
+/**
+ * The gRPC status of a failed call, sent as the response body, e.g.
+ * `etcdserver: request timed out`.
+ */
 export interface RpcError {
   readonly code:
     | 'Unavailable'
@@ -147,7 +159,10 @@ export interface RpcError {
   readonly message: string;
 }
 
-/** A member as the Cluster service lists it. `id` is hexadecimal; `name` and `clientUrls` are empty until it has started. */
+/**
+ * A member as the Cluster service lists it. `id` is hexadecimal; `name` and `clientUrls` are empty
+ * until it has started.
+ */
 export interface EtcdMember {
   readonly id: string;
   readonly name: string;

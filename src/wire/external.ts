@@ -1,17 +1,22 @@
-// The interface between the session and the gateway, the program through which external requests enter the world.
+// The interface between the session and the gateway, the program through which external requests
+// enter the world.
 import type { Mailbox } from '#kernel/host.ts';
 import type { HttpRequest, HttpResponse } from './http.ts';
 
-/** One request of a client outside. The callbacks are called while the world runs, in order: respond, data..., end; or fail. */
+/**
+ * One request of a client outside. The callbacks are called while the world runs, in order:
+ * respond, data..., end; or fail.
+ */
 export interface ExternalRequest {
   readonly request: HttpRequest;
   /**
-   * The client certificate to show: 'kubeconfig' is the one of this machine's kubeconfig, other text is PEM whose key the client outside
-   * holds.
+   * The client certificate to show: 'kubeconfig' is the one of this machine's kubeconfig, other
+   * text is PEM whose key the client outside holds.
    */
   readonly certificate?: string | undefined;
   /**
-   * Data that the client sends after its request (exec's input, messages for a forwarded port, a ShownCertificate); closing it hangs up.
+   * Data that the client sends after its request (exec's input, messages for a forwarded port, a
+   * ShownCertificate); closing it hangs up.
    */
   readonly upstream: Mailbox<unknown>;
   respond(response: HttpResponse, streaming: boolean): void;

@@ -1,11 +1,20 @@
-// Serves the files below a folder as Go's http.FileServer does: a file's text, or a folder's names as links.
+// Serves the files below a folder as Go's http.FileServer does: a file's text, or a folder's names
+// as links.
 import type { Disk } from '#kernel/host.ts';
 import type { HttpResponse } from './http.ts';
 
 const plain = { 'content-type': 'text/plain; charset=utf-8' };
 
-/** `folder` without a slash at its end; '' is the root. `format` says how a record of a log file reads. */
-export function answerFile(disk: Disk, folder: string, path: string, format: (record: unknown) => string = formatRecord): HttpResponse {
+/**
+ * `folder` without a slash at its end; '' is the root. `format` says how a record of a log file
+ * reads.
+ */
+export function answerFile(
+  disk: Disk,
+  folder: string,
+  path: string,
+  format: (record: unknown) => string = formatRecord,
+): HttpResponse {
   const clean = path.replace(/\/+$/, '');
   const whole = `${folder}${clean}` || '/';
   const value = disk.read(whole);
@@ -13,11 +22,18 @@ export function answerFile(disk: Disk, folder: string, path: string, format: (re
     return {
       status: 200,
       headers: plain,
-      body: Array.isArray(value) ? value.map((record: unknown) => format(record)).join('') : String(value),
+      body: Array.isArray(value)
+        ? value.map((record: unknown) => format(record)).join('')
+        : String(value),
     };
-  if (whole !== '/' && !disk.exists(whole)) return { status: 404, headers: plain, body: '404 page not found\n' };
+  if (whole !== '/' && !disk.exists(whole))
+    return { status: 404, headers: plain, body: '404 page not found\n' };
   const below = disk.list(whole).map((each) => each.slice(whole === '/' ? 1 : whole.length + 1));
-  const names = [...new Set(below.map((each) => (each.includes('/') ? `${each.slice(0, each.indexOf('/'))}/` : each)))];
+  const names = [
+    ...new Set(
+      below.map((each) => (each.includes('/') ? `${each.slice(0, each.indexOf('/'))}/` : each)),
+    ),
+  ];
   return {
     status: 200,
     headers: { 'content-type': 'text/html; charset=utf-8' },
@@ -25,4 +41,5 @@ export function answerFile(disk: Disk, folder: string, path: string, format: (re
   };
 }
 
-const formatRecord = (record: unknown): string => `${String((record as { readonly text?: unknown }).text ?? record)}\n`;
+const formatRecord = (record: unknown): string =>
+  `${String((record as { readonly text?: unknown }).text ?? record)}\n`;

@@ -1,4 +1,5 @@
-// gzip, for chart archives, Helm's releases and `tar -z`. Contents pass as byte text (api/meta/byte-text.ts).
+// gzip, for chart archives, Helm's releases and `tar -z`. Contents pass as byte text
+// (api/meta/byte-text.ts).
 import { gunzipSync, gzipSync } from 'fflate';
 import { bytesOfText, textOfBytes } from '#api/meta/byte-text.ts';
 
@@ -7,14 +8,17 @@ const maxBytes = 64 * 1024 * 1024;
 export const isGzip = (text: string): boolean => text.startsWith('\x1f\udc8b');
 
 /** The header gets no time, so the same text always gives the same bytes. */
-export const gzip = (text: string): string => textOfBytes(gzipSync(bytesOfText(text), { mtime: 0 }));
+export const gzip = (text: string): string =>
+  textOfBytes(gzipSync(bytesOfText(text), { mtime: 0 }));
 
 /** Returns undefined if the data is damaged, or unpacks to more than 64 MiB. */
 export function gunzip(text: string): string | undefined {
   const bytes = bytesOfText(text);
   try {
     const size = new DataView(bytes.buffer, bytes.byteOffset).getUint32(bytes.length - 4, true);
-    return size > maxBytes ? undefined : textOfBytes(gunzipSync(bytes, { out: new Uint8Array(size) }));
+    return size > maxBytes
+      ? undefined
+      : textOfBytes(gunzipSync(bytes, { out: new Uint8Array(size) }));
   } catch {
     return undefined;
   }

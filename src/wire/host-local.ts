@@ -1,8 +1,12 @@
 // Chooses pod addresses from a node's subnet, as the CNI plugin host-local does. Pure.
 import { formatIpv4, parseCidr } from '#kernel/network/cidr.ts';
 
-/** The usable addresses of a subnet: without the network's, the gateway's (.1) and the broadcast's. */
-export function usableRange(subnet: string): { readonly first: number; readonly last: number } | undefined {
+/**
+ * The usable addresses of a subnet: without the network's, the gateway's (.1) and the broadcast's.
+ */
+export function usableRange(
+  subnet: string,
+): { readonly first: number; readonly last: number } | undefined {
   const cidr = parseCidr(subnet);
   if (cidr === undefined || cidr.bits < 8 || cidr.bits > 30) return undefined;
   return { first: cidr.base + 2, last: cidr.base + cidr.size - 2 };

@@ -1,4 +1,5 @@
-// Sends HTTP requests: many at once over one connection per target, dialled on first use and again after it was lost.
+// Sends HTTP requests: many at once over one connection per target, dialled on first use and again
+// after it was lost.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Connection, DialOptions, TrafficClass, Host, Mailbox } from '#kernel/host.ts';
@@ -11,7 +12,10 @@ import type { TlsIdentity } from './tls.ts';
 
 export interface HttpStream {
   readonly response: HttpResponse;
-  /** The next data frame; undefined at the end of the stream, or after `timeoutMs` (then `open` is still true). */
+  /**
+   * The next data frame; undefined at the end of the stream, or after `timeoutMs` (then `open` is
+   * still true).
+   */
   receive(timeoutMs?: number): Task<unknown>;
   send(data: unknown, note?: string): void;
   /** Ends the stream from this side; the other side sees its end. */
@@ -53,7 +57,10 @@ function isWhole(request: RequestCall): request is HttpRequest {
   return request.query !== undefined && request.headers !== undefined;
 }
 
-/** One request and its response. The caller waits on it, and the connection's reader task wakes the caller. */
+/**
+ * One request and its response. The caller waits on it, and the connection's reader task wakes the
+ * caller.
+ */
 class Exchange implements Wait {
   response: HttpResponse | undefined;
   failure: NetworkError | undefined;
@@ -143,10 +150,16 @@ export class HttpClient {
     }
     link.exchanges.delete(id);
     if (exchange.failure !== undefined) throw exchange.failure;
-    return { ...response, body: parts.every((part) => typeof part === 'string') ? parts.join('') : parts };
+    return {
+      ...response,
+      body: parts.every((part) => typeof part === 'string') ? parts.join('') : parts,
+    };
   }
 
-  /** Sends a request and returns its stream as soon as the response's head is there. Throws NetworkError. */
+  /**
+   * Sends a request and returns its stream as soon as the response's head is there. Throws
+   * NetworkError.
+   */
   *open(request: RequestCall, options: CallOptions = {}): Task<HttpStream> {
     const link = this.usableLink() ?? (yield* this.connect(options));
     const id = link.next;
@@ -199,7 +212,12 @@ export class HttpClient {
     return exchange;
   }
 
-  private *awaitAnswer(link: Link, id: number, exchange: Exchange, options: CallOptions): Task<void> {
+  private *awaitAnswer(
+    link: Link,
+    id: number,
+    exchange: Exchange,
+    options: CallOptions,
+  ): Task<void> {
     const timeoutMs = options.timeoutMs ?? this.options.timeoutMs;
     if (exchange.response === undefined && exchange.failure === undefined) {
       if (timeoutMs === undefined) yield exchange;
@@ -207,7 +225,10 @@ export class HttpClient {
         yield* this.host.tasks.within(timeoutMs, exchange);
         if (exchange.response === undefined && exchange.failure === undefined) {
           this.abandon(link, id, exchange);
-          throw new NetworkError('ETIMEDOUT', 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)');
+          throw new NetworkError(
+            'ETIMEDOUT',
+            'context deadline exceeded (Client.Timeout exceeded while awaiting headers)',
+          );
         }
       }
     }
@@ -220,7 +241,11 @@ export class HttpClient {
   private abandon(link: Link, id: number, exchange: Exchange): void {
     exchange.ended = true;
     link.exchanges.delete(id);
-    if (link.connection.open) link.connection.send({ kind: 'reset', stream: id, reason: 'CANCEL' } satisfies HttpFrame, 'cancel');
+    if (link.connection.open)
+      link.connection.send(
+        { kind: 'reset', stream: id, reason: 'CANCEL' } satisfies HttpFrame,
+        'cancel',
+      );
   }
 
   /** One dial at a time; others wait for it and then use its connection. */
@@ -231,7 +256,10 @@ export class HttpClient {
       if (link !== undefined) return link;
       const waiters = this.dialWaiters;
       if (waiters === undefined) break;
-      yield { arm: (waiter) => void waiters.add(waiter), disarm: (waiter) => void waiters.delete(waiter) };
+      yield {
+        arm: (waiter) => void waiters.add(waiter),
+        disarm: (waiter) => void waiters.delete(waiter),
+      };
     }
     const waiters = new Set<Waiter>();
     this.dialWaiters = waiters;
@@ -257,7 +285,8 @@ export class HttpClient {
         address = `${found}${target.slice(colon)}`;
       }
     }
-    const dialTimeoutMs = this.options.dialTimeoutMs ?? Math.min(options.timeoutMs ?? 30_000, 30_000);
+    const dialTimeoutMs =
+      this.options.dialTimeoutMs ?? Math.min(options.timeoutMs ?? 30_000, 30_000);
     const family = this.options.family;
     const connection = yield* host.network.dial(address, {
       timeoutMs: dialTimeoutMs,
@@ -272,7 +301,13 @@ export class HttpClient {
         if (!done) connection.close();
       }
     }
-    const link: Link = { connection, exchanges: new IdMap(), next: 1, draining: false, reader: undefined };
+    const link: Link = {
+      connection,
+      exchanges: new IdMap(),
+      next: 1,
+      draining: false,
+      reader: undefined,
+    };
     this.link = link;
     link.reader = host.tasks.spawn(`http ${target}`, this.read(link));
     return link;
@@ -282,7 +317,10 @@ export class HttpClient {
     const { host } = this;
     const { connection, exchanges } = link;
     for (;;) {
-      const frame = (yield* connection.receive()) as HttpFrame | undefined | { kind: 'tls-alert'; text: string };
+      const frame = (yield* connection.receive()) as
+        | HttpFrame
+        | undefined
+        | { kind: 'tls-alert'; text: string };
       if (frame === undefined) break;
       if (frame.kind === 'tls-alert') {
         this.fail(link, new NetworkError('EPROTO', `remote error: tls: ${frame.text}`));
@@ -298,7 +336,8 @@ export class HttpClient {
       if (exchange === undefined) continue;
       switch (frame.kind) {
         case 'response':
-          if (frame.open && exchange.inbox === undefined) exchange.inbox = host.tasks.mailbox<unknown>();
+          if (frame.open && exchange.inbox === undefined)
+            exchange.inbox = host.tasks.mailbox<unknown>();
           exchange.answer(frame.response, frame.open, host.trace.cause);
           break;
         case 'data':
@@ -312,7 +351,10 @@ export class HttpClient {
         case 'reset':
           exchanges.delete(frame.stream);
           exchange.fail(
-            new NetworkError('ECONNRESET', `stream error: stream ID ${frame.stream}; ${frame.reason}; received from peer`),
+            new NetworkError(
+              'ECONNRESET',
+              `stream error: stream ID ${frame.stream}; ${frame.reason}; received from peer`,
+            ),
             host.trace.cause,
           );
           break;
@@ -325,7 +367,12 @@ export class HttpClient {
       }
     }
     if (link.exchanges.size > 0)
-      this.fail(link, connection.error === undefined ? new NetworkError('ECONNRESET', 'EOF') : brokenConnection(connection));
+      this.fail(
+        link,
+        connection.error === undefined
+          ? new NetworkError('ECONNRESET', 'EOF')
+          : brokenConnection(connection),
+      );
     else if (this.link === link) this.link = undefined;
   }
 
@@ -369,13 +416,18 @@ class ClientStream implements HttpStream {
     const inbox = this.exchange.inbox;
     if (inbox === undefined) return undefined;
     const data: unknown = yield* inbox.take(timeoutMs);
-    if (data === undefined && this.exchange.failure !== undefined && inbox.size === 0) throw this.exchange.failure;
+    if (data === undefined && this.exchange.failure !== undefined && inbox.size === 0)
+      throw this.exchange.failure;
     return data;
   }
 
   send(data: unknown, note?: string): void {
     if (this.exchange.ended) return;
-    this.link.connection.send({ kind: 'data', stream: this.id, data } satisfies HttpFrame, note, this.family);
+    this.link.connection.send(
+      { kind: 'data', stream: this.id, data } satisfies HttpFrame,
+      note,
+      this.family,
+    );
   }
 
   close(): void {
@@ -383,6 +435,7 @@ class ClientStream implements HttpStream {
     this.exchange.ended = true;
     this.exchange.inbox?.close();
     this.link.exchanges.delete(this.id);
-    if (this.link.connection.open) this.link.connection.send({ kind: 'end', stream: this.id } satisfies HttpFrame, 'end');
+    if (this.link.connection.open)
+      this.link.connection.send({ kind: 'end', stream: this.id } satisfies HttpFrame, 'end');
   }
 }

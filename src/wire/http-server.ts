@@ -10,8 +10,8 @@ import { type ClientAuth, serverHandshake } from './tls-handshake.ts';
 import type { Certificate, TlsIdentity } from './tls.ts';
 
 /**
- * A response whose body is a stream: `run` sends and receives frames; when it returns, the stream ends. It is cancelled when the client
- * goes away.
+ * A response whose body is a stream: `run` sends and receives frames; when it returns, the stream
+ * ends. It is cancelled when the client goes away.
  */
 export interface StreamReply {
   readonly response: HttpResponse;
@@ -30,7 +30,10 @@ export interface ServeOptions {
   readonly tls?: (TlsIdentity & { readonly clientAuth?: ClientAuth }) | undefined;
   /** With `tls`: clients that speak plain HTTP are served too. */
   readonly acceptsPlain?: boolean;
-  /** Once set, connections are told to go away (open requests are still answered) and no new ones are accepted. */
+  /**
+   * Once set, connections are told to go away (open requests are still answered) and no new ones
+   * are accepted.
+   */
   readonly stopping?: Latch;
   /** Note for the picture of a response; default the status. */
   readonly note?: (request: HttpRequest, response: HttpResponse) => string;
@@ -41,9 +44,15 @@ export interface ServeOptions {
 }
 
 /** Serves until the listener is closed. */
-export function* serveHttp(host: Host, listener: Listener, handler: Handler, options: ServeOptions = {}): Task<void> {
+export function* serveHttp(
+  host: Host,
+  listener: Listener,
+  handler: Handler,
+  options: ServeOptions = {},
+): Task<void> {
   const open = new Set<Connection>();
-  if (options.stopping !== undefined) host.tasks.spawn('http goaway', sayGoAway(options.stopping, listener, open));
+  if (options.stopping !== undefined)
+    host.tasks.spawn('http goaway', sayGoAway(options.stopping, listener, open));
   for (;;) {
     const connection = yield* listener.accept();
     if (connection === undefined) return;
@@ -52,7 +61,11 @@ export function* serveHttp(host: Host, listener: Listener, handler: Handler, opt
   }
 }
 
-function* sayGoAway(stopping: Latch, listener: Listener, open: ReadonlySet<Connection>): Task<void> {
+function* sayGoAway(
+  stopping: Latch,
+  listener: Listener,
+  open: ReadonlySet<Connection>,
+): Task<void> {
   yield* stopping.wait();
   listener.close();
   for (const connection of open) connection.send({ kind: 'goaway' } satisfies HttpFrame, 'GOAWAY');
@@ -71,25 +84,37 @@ function* serveConnection(
   let first: unknown;
   try {
     if (options.tls !== undefined) {
-      const accepted = yield* serverHandshake(host, connection, options.tls, options.tls.clientAuth ?? 'none');
+      const accepted = yield* serverHandshake(
+        host,
+        connection,
+        options.tls,
+        options.tls.clientAuth ?? 'none',
+      );
       if (options.acceptsPlain === true) first = accepted.plain;
       if (!accepted.ok && first === undefined) {
         const plain = accepted.plain as HttpFrame | string | undefined;
         if (typeof plain === 'string') {
           if (/^(GET \/|HEAD |POST |PUT \/|OPTIO)/.test(plain))
-            connection.send('HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n', '400');
+            connection.send(
+              'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n',
+              '400',
+            );
         } else if (plain?.kind === 'request') {
           const response = {
             status: 400,
             headers: { 'content-type': 'text/plain' },
             body: 'Client sent an HTTP request to an HTTPS server.\n',
           };
-          connection.send({ kind: 'response', stream: plain.stream, response, open: false } satisfies HttpFrame, '400');
+          connection.send(
+            { kind: 'response', stream: plain.stream, response, open: false } satisfies HttpFrame,
+            '400',
+          );
         }
         options.onHandshakeError?.(connection.remote, accepted.problem ?? 'EOF');
         return;
       }
-      if (accepted.certificate !== undefined) peer = { remote: peer.remote, local: peer.local, certificate: accepted.certificate };
+      if (accepted.certificate !== undefined)
+        peer = { remote: peer.remote, local: peer.local, certificate: accepted.certificate };
     }
     for (;;) {
       const frame = (first ?? (yield* connection.receive())) as HttpFrame | string | undefined;
@@ -102,8 +127,19 @@ function* serveConnection(
       switch (frame.kind) {
         case 'request': {
           if (frame.open)
-            streams.set(frame.stream, new ServerStream(host, connection, frame.stream, options.streamFamily?.(frame.request)));
-          host.tasks.spawn('http request', serveRequest(host, connection, frame, handler, peer, options, streams));
+            streams.set(
+              frame.stream,
+              new ServerStream(
+                host,
+                connection,
+                frame.stream,
+                options.streamFamily?.(frame.request),
+              ),
+            );
+          host.tasks.spawn(
+            'http request',
+            serveRequest(host, connection, frame, handler, peer, options, streams),
+          );
           break;
         }
         case 'data':
@@ -134,7 +170,12 @@ function* serveConnection(
 }
 
 /** Answers a request typed as text. For a streaming response it returns only the head. */
-function* answerTyped(host: Host, handler: Handler, request: HttpRequest, peer: Peer): Task<HttpResponse> {
+function* answerTyped(
+  host: Host,
+  handler: Handler,
+  request: HttpRequest,
+  peer: Peer,
+): Task<HttpResponse> {
   try {
     const reply = yield* handler(request, peer);
     return 'run' in reply ? reply.response : reply;
@@ -146,7 +187,9 @@ function* answerTyped(host: Host, handler: Handler, request: HttpRequest, peer: 
 /** Turns an exception in a handler into a response, as net/http recovers from a panic. */
 function recover(host: Host, peer: Peer, error: unknown): HttpResponse {
   if (error instanceof AssertionFailure) throw error;
-  host.output.error(`http: panic serving ${peer.remote}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
+  host.output.error(
+    `http: panic serving ${peer.remote}: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`,
+  );
   const cause = error instanceof Error ? error.message : String(error);
   return {
     status: 500,
@@ -179,7 +222,9 @@ function* serveRequest(
     streams.delete(id);
     return;
   }
-  const stream = streams.get(id) ?? new ServerStream(host, connection, id, options.streamFamily?.(frame.request));
+  const stream =
+    streams.get(id) ??
+    new ServerStream(host, connection, id, options.streamFamily?.(frame.request));
   if (!connection.open || stream.dropped) return;
   streams.set(id, stream);
   stream.response = reply.response;
@@ -192,7 +237,8 @@ function* serveRequest(
   stream.runner = host.tasks.spawn('http stream', reply.run(stream));
   yield* stream.runner.join();
   streams.delete(id);
-  if (!stream.dropped) connection.send({ kind: 'end', stream: id } satisfies HttpFrame, 'end', stream.family);
+  if (!stream.dropped)
+    connection.send({ kind: 'end', stream: id } satisfies HttpFrame, 'end', stream.family);
 }
 
 class ServerStream implements HttpStream {
@@ -230,7 +276,11 @@ class ServerStream implements HttpStream {
 
   send(data: unknown, note?: string): void {
     if (this.dropped || this.ended) return;
-    this.connection.send({ kind: 'data', stream: this.id, data } satisfies HttpFrame, note, this.family);
+    this.connection.send(
+      { kind: 'data', stream: this.id, data } satisfies HttpFrame,
+      note,
+      this.family,
+    );
   }
 
   close(): void {

@@ -1,4 +1,5 @@
-// HTTP/1.1 as text on the wire: requests that a person types into `nc` or `telnet`, and how responses read there.
+// HTTP/1.1 as text on the wire: requests that a person types into `nc` or `telnet`, and how
+// responses read there.
 import type { Connection } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpRequest, HttpResponse } from './http.ts';
@@ -52,11 +53,19 @@ export type ParsedText =
   | { readonly kind: 'incomplete' }
   | { readonly kind: 'malformed'; readonly problem?: string }
   /** `rest` is the text after the request. */
-  | { readonly kind: 'request'; readonly request: HttpRequest; readonly closes: boolean; readonly rest: string };
+  | {
+      readonly kind: 'request';
+      readonly request: HttpRequest;
+      readonly closes: boolean;
+      readonly rest: string;
+    };
 
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'] as const;
 
-/** Parses the first request in `text`. An invalid request line fails at once, without waiting for more. */
+/**
+ * Parses the first request in `text`. An invalid request line fails at once, without waiting for
+ * more.
+ */
 function parseRequestText(text: string): ParsedText {
   const lineEnd = text.indexOf('\n');
   if (lineEnd < 0) return { kind: 'incomplete' };
@@ -73,7 +82,8 @@ function parseRequestText(text: string): ParsedText {
     headers[header.slice(0, colon).toLowerCase()] = header.slice(colon + 1).trim();
   }
   const isFirstVersion = line[3] === '0';
-  if (!isFirstVersion && headers['host'] === undefined) return { kind: 'malformed', problem: 'missing required Host header' };
+  if (!isFirstVersion && headers['host'] === undefined)
+    return { kind: 'malformed', problem: 'missing required Host header' };
   const bodyStart = headEnd.index + headEnd[0].length;
   const bodyEnd = bodyStart + (Number(headers['content-length'] ?? 0) || 0);
   if (text.length < bodyEnd) return { kind: 'incomplete' };
@@ -88,18 +98,31 @@ function parseRequestText(text: string): ParsedText {
         .filter((part) => part !== '')
         .map(
           (part) =>
-            [queryDecode(part.replace(/=.*$/, '')), part.includes('=') ? queryDecode(part.slice(part.indexOf('=') + 1)) : ''] as const,
+            [
+              queryDecode(part.replace(/=.*$/, '')),
+              part.includes('=') ? queryDecode(part.slice(part.indexOf('=') + 1)) : '',
+            ] as const,
         ),
       headers,
       ...(bodyEnd > bodyStart ? { body: text.slice(bodyStart, bodyEnd) } : {}),
     },
-    closes: headers['connection'] === undefined ? isFirstVersion : headers['connection'].toLowerCase() === 'close',
+    closes:
+      headers['connection'] === undefined
+        ? isFirstVersion
+        : headers['connection'].toLowerCase() === 'close',
     rest: text.slice(bodyEnd),
   };
 }
 
-/** Answers typed requests one after the other; returns when the connection is to be closed. `first` was already received. */
-export function* serveText(connection: Connection, first: string, answer: (request: HttpRequest) => Task<HttpResponse>): Task<void> {
+/**
+ * Answers typed requests one after the other; returns when the connection is to be closed. `first`
+ * was already received.
+ */
+export function* serveText(
+  connection: Connection,
+  first: string,
+  answer: (request: HttpRequest) => Task<HttpResponse>,
+): Task<void> {
   let text = first;
   for (;;) {
     const parsed = parseRequestText(text);
@@ -115,7 +138,11 @@ export function* serveText(connection: Connection, first: string, answer: (reque
     }
     const response = yield* answer(parsed.request);
     const body = formatBody(response.body);
-    const headers = { ...response.headers, 'content-length': String(body.length), ...(parsed.closes ? { connection: 'close' } : {}) };
+    const headers = {
+      ...response.headers,
+      'content-length': String(body.length),
+      ...(parsed.closes ? { connection: 'close' } : {}),
+    };
     const head = formatResponseHead({ ...response, headers });
     connection.send(parsed.request.method === 'HEAD' ? head : head + body, String(response.status));
     if (parsed.closes) return;

@@ -5,7 +5,12 @@ import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { HttpClient } from './http-client.ts';
 import { serveHttp } from './http-server.ts';
-import { issueCertificate, verifyPeer, encodeCertificate, decodeCertificates } from './tls-handshake.ts';
+import {
+  issueCertificate,
+  verifyPeer,
+  encodeCertificate,
+  decodeCertificates,
+} from './tls-handshake.ts';
 
 const epochMs = 1_767_225_600_000;
 const year = 365 * 86_400_000;
@@ -18,8 +23,16 @@ const dice = {
 const times = { notBeforeMs: epochMs - 1000, notAfterMs: epochMs + year };
 const ca = issueCertificate(dice, { commonName: 'kubernetes', isCa: true, ...times });
 const otherCa = issueCertificate(dice, { commonName: 'kubernetes', isCa: true, ...times });
-const server = issueCertificate(dice, { commonName: 'server', ipAddresses: ['10.0.0.1'], usages: ['server auth'], ...times }, ca);
-const client = issueCertificate(dice, { commonName: 'alice', organizations: ['dev'], usages: ['client auth'], ...times }, ca);
+const server = issueCertificate(
+  dice,
+  { commonName: 'server', ipAddresses: ['10.0.0.1'], usages: ['server auth'], ...times },
+  ca,
+);
+const client = issueCertificate(
+  dice,
+  { commonName: 'alice', organizations: ['dev'], usages: ['client auth'], ...times },
+  ca,
+);
 
 const serverProgram = (clientAuth: 'request' | 'require' | 'plain'): Program => ({
   name: 'server',
@@ -41,7 +54,11 @@ const serverProgram = (clientAuth: 'request' | 'require' | 'plain'): Program => 
             },
           };
         }
-        return { status: 200, headers: {}, body: { path: request.path, who: peer.certificate?.subject.commonName ?? '' } };
+        return {
+          status: 200,
+          headers: {},
+          body: { path: request.path, who: peer.certificate?.subject.commonName ?? '' },
+        };
       },
       clientAuth === 'plain' ? {} : { tls: { own: server, trust: [ca.certificate], clientAuth } },
     );
@@ -49,7 +66,10 @@ const serverProgram = (clientAuth: 'request' | 'require' | 'plain'): Program => 
   },
 });
 
-function run(clientAuth: 'request' | 'require' | 'plain', main: (host: Host) => Task<unknown>): unknown {
+function run(
+  clientAuth: 'request' | 'require' | 'plain',
+  main: (host: Host) => Task<unknown>,
+): unknown {
   let result: unknown = 'nothing';
   const world = createWorld({
     seed: 1,
@@ -70,8 +90,12 @@ function run(clientAuth: 'request' | 'require' | 'plain', main: (host: Host) => 
       },
     ],
   });
-  world.addMachine({ name: 'a', address: '10.0.0.1', units: [{ program: 'server', restart: false }] }).powerOn();
-  world.addMachine({ name: 'b', address: '10.0.0.2', units: [{ program: 'client', restart: false }] }).powerOn();
+  world
+    .addMachine({ name: 'a', address: '10.0.0.1', units: [{ program: 'server', restart: false }] })
+    .powerOn();
+  world
+    .addMachine({ name: 'b', address: '10.0.0.2', units: [{ program: 'client', restart: false }] })
+    .powerOn();
   world.run(60_000);
   return result;
 }
@@ -80,7 +104,9 @@ describe('http over the simulated network', () => {
   it('calls, with the certificate seen by the server', () => {
     expect(
       run('request', function* (host) {
-        const http = new HttpClient(host, '10.0.0.1:443', { tls: { own: client, trust: [ca.certificate] } });
+        const http = new HttpClient(host, '10.0.0.1:443', {
+          tls: { own: client, trust: [ca.certificate] },
+        });
         const first = yield* http.call({ method: 'GET', path: '/x' });
         const second = yield* http.call({ method: 'GET', path: '/y' });
         return [first.body, second.body];
@@ -116,10 +142,14 @@ describe('http over the simulated network', () => {
   it('refuses an unknown authority', () => {
     expect(
       run('request', function* (host) {
-        const http = new HttpClient(host, '10.0.0.1:443', { tls: { trust: [otherCa.certificate] } });
+        const http = new HttpClient(host, '10.0.0.1:443', {
+          tls: { trust: [otherCa.certificate] },
+        });
         yield* http.call({ method: 'GET', path: '/' });
       }),
-    ).toBe('EPROTO: tls: failed to verify certificate: x509: certificate signed by unknown authority');
+    ).toBe(
+      'EPROTO: tls: failed to verify certificate: x509: certificate signed by unknown authority',
+    );
   });
   it('demands a certificate', () => {
     expect(
@@ -138,7 +168,13 @@ describe('http over the simulated network', () => {
     ).toBe('Client sent an HTTP request to an HTTPS server.\n');
   });
   it.each([
-    ['what is no request', 'plain', 443, ['hostName\n'], 'HTTP/1.1 400 Bad Request | 400 Bad Request'],
+    [
+      'what is no request',
+      'plain',
+      443,
+      ['hostName\n'],
+      'HTTP/1.1 400 Bad Request | 400 Bad Request',
+    ],
     [
       'a request without Host',
       'plain',
@@ -146,7 +182,13 @@ describe('http over the simulated network', () => {
       ['GET / HTTP/1.1\r\n\r\n'],
       'HTTP/1.1 400 Bad Request: missing required Host header | 400 Bad Request: missing required Host header',
     ],
-    ['a request in two parts', 'plain', 443, ['GET /typed HTTP/1.0\r\n', '\r\n'], 'HTTP/1.1 200 OK | {"path":"/typed","who":""}'],
+    [
+      'a request in two parts',
+      'plain',
+      443,
+      ['GET /typed HTTP/1.0\r\n', '\r\n'],
+      'HTTP/1.1 200 OK | {"path":"/typed","who":""}',
+    ],
     [
       'a request before TLS',
       'request',
@@ -161,7 +203,10 @@ describe('http over the simulated network', () => {
       for (const line of lines) connection.send(line);
       const text = ((yield* connection.receive()) as string | undefined) ?? '';
       yield* connection.receive(1000);
-      return [`${text.split('\r\n')[0] ?? ''} | ${text.split('\r\n\r\n')[1] ?? ''}`, connection.open];
+      return [
+        `${text.split('\r\n')[0] ?? ''} | ${text.split('\r\n\r\n')[1] ?? ''}`,
+        connection.open,
+      ];
     });
     expect(output).toEqual([expected, false]);
   });
@@ -176,7 +221,10 @@ describe('http over the simulated network', () => {
 });
 
 describe('certificates', () => {
-  it('survive PEM', () => expect(decodeCertificates(encodeCertificate(client.certificate))).toEqual([client.certificate]));
+  it('survive PEM', () =>
+    expect(decodeCertificates(encodeCertificate(client.certificate))).toEqual([
+      client.certificate,
+    ]));
   it.each([
     ['good', ca.certificate, epochMs, '10.0.0.1', undefined],
     [
@@ -186,8 +234,21 @@ describe('certificates', () => {
       '10.0.0.1',
       'x509: certificate has expired or is not yet valid: current time 2028-01-01T00:00:00Z is after 2027-01-01T00:00:00Z',
     ],
-    ['wrong name', ca.certificate, epochMs, '10.0.0.9', 'x509: certificate is valid for 10.0.0.1, not 10.0.0.9'],
+    [
+      'wrong name',
+      ca.certificate,
+      epochMs,
+      '10.0.0.9',
+      'x509: certificate is valid for 10.0.0.1, not 10.0.0.9',
+    ],
   ])('%s', (_, authority, wallMs, serverName, problem) => {
-    expect(verifyPeer(server.certificate, { trust: [authority], wallMs, usage: 'server auth', serverName })).toBe(problem);
+    expect(
+      verifyPeer(server.certificate, {
+        trust: [authority],
+        wallMs,
+        usage: 'server auth',
+        serverName,
+      }),
+    ).toBe(problem);
   });
 });

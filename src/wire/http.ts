@@ -1,9 +1,13 @@
-// The types of simulated HTTP. As in HTTP/2, one connection carries many requests at once. Bodies are immutable JSON values or strings,
-// not bytes. http-client.ts and http-server.ts implement the two ends.
+// The types of simulated HTTP. As in HTTP/2, one connection carries many requests at once. Bodies
+// are immutable JSON values or strings, not bytes. http-client.ts and http-server.ts implement the
+// two ends.
 
 export interface HttpRequest {
   readonly method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE' | 'HEAD' | 'OPTIONS';
-  /** Path without query, e.g. `/api/v1/namespaces/default/pods`. Percent-decoded segment by segment by the receiver. */
+  /**
+   * Path without query, e.g. `/api/v1/namespaces/default/pods`. Percent-decoded segment by segment
+   * by the receiver.
+   */
   readonly path: string;
   /** Query parameters in order, decoded. */
   readonly query: readonly (readonly [string, string])[];
@@ -12,7 +16,10 @@ export interface HttpRequest {
   readonly body?: unknown;
 }
 
-/** An external client's body that could not be decoded: its first bytes, the error, and its declared type if any. */
+/**
+ * An external client's body that could not be decoded: its first bytes, the error, and its declared
+ * type if any.
+ */
 export class UnreadableBody {
   readonly start: readonly number[];
   readonly problem: string;
@@ -34,8 +41,8 @@ export interface HttpResponse {
 }
 
 /**
- * One message on an HTTP connection. `stream` numbers are chosen by the client. `data` frames carry watch events, log chunks, exec
- * channels, in both directions.
+ * One message on an HTTP connection. `stream` numbers are chosen by the client. `data` frames carry
+ * watch events, log chunks, exec channels, in both directions.
  */
 export type HttpFrame =
   | {
@@ -44,7 +51,12 @@ export type HttpFrame =
       readonly request: HttpRequest;
       /** more data frames will follow */ readonly open: boolean;
     }
-  | { readonly kind: 'response'; readonly stream: number; readonly response: HttpResponse; readonly open: boolean }
+  | {
+      readonly kind: 'response';
+      readonly stream: number;
+      readonly response: HttpResponse;
+      readonly open: boolean;
+    }
   | { readonly kind: 'data'; readonly stream: number; readonly data: unknown }
   | { readonly kind: 'end'; readonly stream: number }
   | { readonly kind: 'reset'; readonly stream: number; readonly reason: string }

@@ -12,6 +12,9 @@ describe('image names', () => {
     [`quay.io/x/y@${digest}`, `quay.io/x/y@${digest}`],
   ])('%s is %s', (text, canonical) => expect(parseImageName(text)).toMatchObject({ canonical }));
   it('refuses capitals in its own words', () =>
-    expect(parseImageName('NGINX')).toEqual({ problem: 'invalid reference format: repository name (library/NGINX) must be lowercase' }));
-  it('refuses nonsense', () => expect(parseImageName('a b')).toEqual({ problem: 'invalid reference format' }));
+    expect(parseImageName('NGINX')).toEqual({
+      problem: 'invalid reference format: repository name (library/NGINX) must be lowercase',
+    }));
+  it('refuses nonsense', () =>
+    expect(parseImageName('a b')).toEqual({ problem: 'invalid reference format' }));
 });

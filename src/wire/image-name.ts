@@ -1,4 +1,5 @@
-// Names of container images, normalised as docker and containerd do: `nginx` is `docker.io/library/nginx:latest`.
+// Names of container images, normalised as docker and containerd do: `nginx` is
+// `docker.io/library/nginx:latest`.
 import { memoize } from '#api/meta/memoize.ts';
 
 export interface ImageName {
@@ -35,13 +36,19 @@ function readImageName(text: string): ImageName | { readonly problem: string } {
   const slash = rest.indexOf('/');
   const first = slash < 0 ? '' : rest.slice(0, slash);
   const hasRegistry =
-    first !== '' && (first.includes('.') || first.includes(':') || first === 'localhost' || first.toLowerCase() !== first);
+    first !== '' &&
+    (first.includes('.') ||
+      first.includes(':') ||
+      first === 'localhost' ||
+      first.toLowerCase() !== first);
   let registry = hasRegistry ? first : 'docker.io';
   if (registry === 'index.docker.io' || registry === 'registry-1.docker.io') registry = 'docker.io';
   let repository = hasRegistry ? rest.slice(slash + 1) : rest;
   if (registry === 'docker.io' && !repository.includes('/')) repository = `library/${repository}`;
   if (repository.toLowerCase() !== repository)
-    return { problem: `invalid reference format: repository name (${repository}) must be lowercase` };
+    return {
+      problem: `invalid reference format: repository name (${repository}) must be lowercase`,
+    };
   if (!/^[a-z0-9]+((\.|_|__|-+)[a-z0-9]+)*(\/[a-z0-9]+((\.|_|__|-+)[a-z0-9]+)*)*$/.test(repository))
     return { problem: 'invalid reference format' };
   if (tag === undefined && digest === undefined) tag = 'latest';
@@ -49,8 +56,13 @@ function readImageName(text: string): ImageName | { readonly problem: string } {
   return { registry, repository, tag, digest, canonical };
 }
 
-/** The machine that answers for a registry. Docker Hub has one, Kubernetes and Google share one, and a third plays all other hosts. */
+/**
+ * The machine that answers for a registry. Docker Hub has one, Kubernetes and Google share one, and
+ * a third plays all other hosts.
+ */
 export function registryMachineOf(registry: string): string {
   if (registry === 'docker.io') return registry;
-  return /(^|\.)(registry\.k8s\.io|gcr\.io|pkg\.dev)$/.test(registry) ? 'registry.k8s.io' : 'quay.io';
+  return /(^|\.)(registry\.k8s\.io|gcr\.io|pkg\.dev)$/.test(registry)
+    ? 'registry.k8s.io'
+    : 'quay.io';
 }

@@ -1,4 +1,5 @@
-// The kernel's messages, a log file of the machine. The runtime writes it in the kernel's place, and dmesg reads it.
+// The kernel's messages, a log file of the machine. The runtime writes it in the kernel's place,
+// and dmesg reads it.
 
 export const kernelLog = '/var/log/kern.log';
 

@@ -35,8 +35,12 @@ describe('the text format of Prometheus', () => {
   });
 
   it('escapes line breaks and quotes', () => {
-    expect(metricsText([family('gauge', 'g', 'a\\b\nc', [{ labels: { path: 'a"b,c\\d\n' }, value: Infinity, atMs: 12.6 }])])).toBe(
-      '# HELP g a\\\\b\\nc\n# TYPE g gauge\ng{path="a\\"b,c\\\\d\\n"} +Inf 13\n',
-    );
+    expect(
+      metricsText([
+        family('gauge', 'g', 'a\\b\nc', [
+          { labels: { path: 'a"b,c\\d\n' }, value: Infinity, atMs: 12.6 },
+        ]),
+      ]),
+    ).toBe('# HELP g a\\\\b\\nc\n# TYPE g gauge\ng{path="a\\"b,c\\\\d\\n"} +Inf 13\n');
   });
 });

@@ -12,7 +12,9 @@ export class Counter {
   }
 
   samples(labels: readonly string[]): readonly Sample[] {
-    return [...this.counts].sort(byKey).map(([key, value]) => ({ labels: labelled(labels, key), value }));
+    return [...this.counts]
+      .sort(byKey)
+      .map(([key, value]) => ({ labels: labelled(labels, key), value }));
   }
 }
 
@@ -65,7 +67,10 @@ export function countUpTo(bucket: number, counts: readonly number[]): number {
 }
 
 /** The API server's latency buckets in seconds, for its own requests and for etcd's. */
-export const latencyBounds = [0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60];
+export const latencyBounds = [
+  0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45,
+  60,
+];
 
 /** Bounds that double from bucket to bucket. */
 export const doubling =
@@ -82,7 +87,11 @@ export interface Sample {
   /** The sample's timestamp. Default: now. */
   readonly atMs?: number;
   /** For a histogram. `value` is then the number of observations. */
-  readonly buckets?: { readonly bounds: readonly number[]; readonly counts: readonly number[]; readonly sum: number };
+  readonly buckets?: {
+    readonly bounds: readonly number[];
+    readonly counts: readonly number[];
+    readonly sum: number;
+  };
 }
 
 /** A metric family; omitted if it has no samples. */
@@ -93,31 +102,69 @@ export interface Family {
   readonly samples: readonly Sample[];
 }
 
-export function family(type: Family['type'], name: string, help: string, samples: readonly Sample[] | number): Family {
-  return { name, type, help, samples: typeof samples === 'number' ? [{ value: samples }] : samples };
+export function family(
+  type: Family['type'],
+  name: string,
+  help: string,
+  samples: readonly Sample[] | number,
+): Family {
+  return {
+    name,
+    type,
+    help,
+    samples: typeof samples === 'number' ? [{ value: samples }] : samples,
+  };
 }
 
 export function metricsText(families: readonly Family[]): string {
-  const nonEmpty = families.filter(({ samples }) => samples.length > 0).sort((a, b) => ascending(a.name, b.name));
+  const nonEmpty = families
+    .filter(({ samples }) => samples.length > 0)
+    .sort((a, b) => ascending(a.name, b.name));
   return nonEmpty
-    .map(({ name, type, help, samples }) => `# HELP ${name} ${escaped(help)}\n# TYPE ${name} ${type}\n${samplesText(name, samples)}`)
+    .map(
+      ({ name, type, help, samples }) =>
+        `# HELP ${name} ${escaped(help)}\n# TYPE ${name} ${type}\n${samplesText(name, samples)}`,
+    )
     .join('');
 }
 
 export function metricsAnswer(families: readonly Family[]): HttpResponse {
-  return { status: 200, headers: { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' }, body: metricsText(families) };
+  return {
+    status: 200,
+    headers: { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' },
+    body: metricsText(families),
+  };
 }
 
 /** The standard process_* metrics. `startedMs` is wall clock time. */
-export function processFamilies({ usage }: Pick<Host, 'usage'>, startedMs: number): readonly Family[] {
+export function processFamilies(
+  { usage }: Pick<Host, 'usage'>,
+  startedMs: number,
+): readonly Family[] {
   return [
-    family('counter', 'process_cpu_seconds_total', 'CPU time that the process has used, in seconds.', usage.cpuMs / 1000),
-    family('gauge', 'process_resident_memory_bytes', 'Memory that the process holds, in bytes.', usage.memoryBytes),
-    family('gauge', 'process_start_time_seconds', 'When the process started, in seconds since 1970.', startedMs / 1000),
+    family(
+      'counter',
+      'process_cpu_seconds_total',
+      'CPU time that the process has used, in seconds.',
+      usage.cpuMs / 1000,
+    ),
+    family(
+      'gauge',
+      'process_resident_memory_bytes',
+      'Memory that the process holds, in bytes.',
+      usage.memoryBytes,
+    ),
+    family(
+      'gauge',
+      'process_start_time_seconds',
+      'When the process started, in seconds since 1970.',
+      startedMs / 1000,
+    ),
   ];
 }
 
-const byKey = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number => ascending(a, b);
+const byKey = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number =>
+  ascending(a, b);
 
 function labelled(names: readonly string[], key: string): Readonly<Record<string, string>> {
   const values = key.split('\n');
@@ -137,7 +184,9 @@ function samplesText(name: string, samples: readonly Sample[]): string {
     }
     const bucket = `${name}_bucket{${pairs === '' ? '' : `${pairs},`}le="`;
     let below = 0;
-    buckets.bounds.forEach((bound, at) => (text += `${bucket}${bound}"} ${(below += buckets.counts[at] ?? 0)}\n`));
+    buckets.bounds.forEach(
+      (bound, at) => (text += `${bucket}${bound}"} ${(below += buckets.counts[at] ?? 0)}\n`),
+    );
     text += `${bucket}+Inf"} ${value}\n${name}_sum${braced} ${numberText(buckets.sum)}\n${name}_count${braced} ${value}\n`;
   }
   return text;

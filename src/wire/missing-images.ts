@@ -8,7 +8,8 @@ export interface MissingImage {
   readonly meant?: string;
 }
 
-const slips = (meant: string, ...names: readonly string[]): readonly MissingImage[] => names.map((name) => ({ name, meant }));
+const slips = (meant: string, ...names: readonly string[]): readonly MissingImage[] =>
+  names.map((name) => ({ name, meant }));
 
 export const missingImages: readonly MissingImage[] = [
   ...slips('nginx', 'ngnix', 'ngin', 'ngix', 'nignx', 'ninx', 'nginxx', 'ngninx', 'nginz'),
@@ -40,15 +41,29 @@ export const missingImages: readonly MissingImage[] = [
 /** Whether the row stands for a whole repository. */
 export const isWholeRepository = ({ name }: MissingImage): boolean => !/[:@][^/]*$/.test(name);
 
-/** The row that makes `image` missing. Its `meant` keeps the image's tag: `ngnix:1.27` gives `nginx:1.27`. */
+/**
+ * The row that makes `image` missing. Its `meant` keeps the image's tag: `ngnix:1.27` gives
+ * `nginx:1.27`.
+ */
 export function findMissingImage(image: string, table = missingImages): MissingImage | undefined {
   const asked = parseImageName(image);
   if ('problem' in asked) return undefined;
   const row = table.find((each) => {
     const listed = parseImageName(each.name);
-    if ('problem' in listed || listed.registry !== asked.registry || listed.repository !== asked.repository) return false;
+    if (
+      'problem' in listed ||
+      listed.registry !== asked.registry ||
+      listed.repository !== asked.repository
+    )
+      return false;
     return isWholeRepository(each) || listed.canonical === asked.canonical;
   });
-  if (row?.meant === undefined || !isWholeRepository(row) || asked.tag === undefined || asked.tag === 'latest') return row;
+  if (
+    row?.meant === undefined ||
+    !isWholeRepository(row) ||
+    asked.tag === undefined ||
+    asked.tag === 'latest'
+  )
+    return row;
   return { name: row.name, meant: `${row.meant}:${asked.tag}` };
 }

@@ -1,4 +1,5 @@
-// NFS, as far as pods on several nodes share a folder: a client keeps a copy, and both sides send each changed file (decision 451).
+// NFS, as far as pods on several nodes share a folder: a client keeps a copy, and both sides send
+// each changed file (decision 451).
 import type { Connection, Disk, Host, Mailbox } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
@@ -6,20 +7,28 @@ import { DnsError, resolve } from './dns-resolver.ts';
 
 export const nfsPort = 2049;
 
-/** `file` is relative to the mounted folder and begins with a slash. A removed file has no value. */
+/**
+ * `file` is relative to the mounted folder and begins with a slash. A removed file has no value.
+ */
 export interface FileChange {
   readonly file: string;
   readonly value: unknown;
 }
 
-/** The client sends the path to mount, and after that its changes. The server answers with this, and after that with updates. */
+/**
+ * The client sends the path to mount, and after that its changes. The server answers with this, and
+ * after that with updates.
+ */
 export type MountAnswer = { readonly refusal: string } | Mounted;
 interface Mounted {
   readonly files: readonly FileChange[];
   readonly isReadOnly: boolean;
 }
 
-/** The server reports every change, also to its author. `received` counts the changes that it has got from this client. */
+/**
+ * The server reports every change, also to its author. `received` counts the changes that it has
+ * got from this client.
+ */
 export interface FileUpdate extends FileChange {
   readonly received: number;
 }
@@ -52,21 +61,33 @@ function* connect(host: Host, server: string, path: string): Task<Session | stri
   try {
     const [address] = yield* resolve(host, server);
     const keepAlive = { idleMs: 30_000, timeoutMs: 15_000 };
-    const connection = yield* host.network.dial(`${address}:${nfsPort}`, { family: 'data', keepAlive });
+    const connection = yield* host.network.dial(`${address}:${nfsPort}`, {
+      family: 'data',
+      keepAlive,
+    });
     connection.send(path, `mount ${path}`);
     const answer = (yield* connection.receive()) as MountAnswer | undefined;
     if (answer !== undefined && 'files' in answer) return { ...answer, connection };
     connection.close();
     return answer?.refusal ?? 'Connection reset by peer';
   } catch (error) {
-    if (error instanceof DnsError) return `Failed to resolve server ${server}: Name or service not known`;
+    if (error instanceof DnsError)
+      return `Failed to resolve server ${server}: Name or service not known`;
     if (!(error instanceof NetworkError)) throw error;
     return error.code === 'ECONNREFUSED' ? 'Connection refused' : 'Connection timed out';
   }
 }
 
-/** Fills `folder` and keeps it like the server's. After a lost connection it dials again. Returns a text if the first attempt fails. */
-export function* mountNfs(host: Host, server: string, path: string, folder: string): Task<NfsMount | string> {
+/**
+ * Fills `folder` and keeps it like the server's. After a lost connection it dials again. Returns a
+ * text if the first attempt fails.
+ */
+export function* mountNfs(
+  host: Host,
+  server: string,
+  path: string,
+  folder: string,
+): Task<NfsMount | string> {
   const first = yield* connect(host, server, path);
   if (typeof first === 'string') return first;
   host.disk.remove(folder);
@@ -86,7 +107,10 @@ class Copy {
   private readonly host: Host;
   private readonly folder: string;
   private readonly changes: Mailbox<string>;
-  /** Each file as it was last sent or received. A file that differs has a change that is still to be sent. */
+  /**
+   * Each file as it was last sent or received. A file that differs has a change that is still to be
+   * sent.
+   */
   private readonly shared = new Map<string, unknown>();
 
   constructor(host: Host, folder: string) {
@@ -107,7 +131,8 @@ class Copy {
 
   adopt({ files }: Mounted): void {
     const values = new Map(files.map(({ file, value }) => [file, value]));
-    for (const file of new Set([...this.shared.keys(), ...values.keys()])) this.accept({ file, value: values.get(file) });
+    for (const file of new Set([...this.shared.keys(), ...values.keys()]))
+      this.accept({ file, value: values.get(file) });
   }
 
   /** Ends when the connection does. */
@@ -115,7 +140,10 @@ class Copy {
     this.adopt(session);
     const numberOfLast = new Map<string, number>();
     try {
-      yield* this.host.tasks.race(this.send(session.connection, numberOfLast), this.receive(session.connection, numberOfLast));
+      yield* this.host.tasks.race(
+        this.send(session.connection, numberOfLast),
+        this.receive(session.connection, numberOfLast),
+      );
     } finally {
       session.connection.close();
     }
@@ -123,7 +151,11 @@ class Copy {
 
   private *send(connection: Connection, numberOfLast: Map<string, number>): Task<void> {
     let sent = 0;
-    for (let path = yield* this.changes.take(); path !== undefined; path = yield* this.changes.take()) {
+    for (
+      let path = yield* this.changes.take();
+      path !== undefined;
+      path = yield* this.changes.take()
+    ) {
       const change = readChange(this.host.disk, this.folder, path);
       if (!this.isChanged(change.file)) continue;
       this.shared.set(change.file, change.value);
@@ -134,7 +166,11 @@ class Copy {
 
   /** An update that the server sent before it got our last change of that file is out of date. */
   private *receive(connection: Connection, numberOfLast: ReadonlyMap<string, number>): Task<void> {
-    for (let message = yield* connection.receive(); message !== undefined; message = yield* connection.receive()) {
+    for (
+      let message = yield* connection.receive();
+      message !== undefined;
+      message = yield* connection.receive()
+    ) {
       const update = message as FileUpdate;
       if (update.received >= (numberOfLast.get(update.file) ?? 0)) this.accept(update);
     }

@@ -1,4 +1,5 @@
-// The peer protocol of etcd (port 2380): batches of Raft messages, and snapshots. `raft/` defines the messages themselves.
+// The peer protocol of etcd (port 2380): batches of Raft messages, and snapshots. `raft/` defines
+// the messages themselves.
 
 export interface PeerBatch {
   readonly kind: 'raft';
@@ -27,7 +28,10 @@ export interface PeerMembers {
   /** EtcdMember values, opaque here. */
   readonly members: readonly unknown[];
 }
-/** A question that only the leader can answer (lease renewals), and its answer; each travels on the sender's stream. */
+/**
+ * A question that only the leader can answer (lease renewals), and its answer; each travels on the
+ * sender's stream.
+ */
 export interface PeerAsk {
   readonly kind: 'ask';
   readonly seq: number;
@@ -43,7 +47,10 @@ export interface PeerGone {
   readonly kind: 'gone';
 }
 
-/** First message on a connection that carries one snapshot, sent by the dialer piece by piece; each piece is answered with its number. */
+/**
+ * First message on a connection that carries one snapshot, sent by the dialer piece by piece; each
+ * piece is answered with its number.
+ */
 export interface PeerSnapshotHello {
   readonly kind: 'snapshot';
   readonly clusterId: string;

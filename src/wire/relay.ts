@@ -1,9 +1,13 @@
-// A layer 4 relay: passes the messages of each accepted connection to another address, and the answers back.
+// A layer 4 relay: passes the messages of each accepted connection to another address, and the
+// answers back.
 import type { Connection, DialOptions, Host, Listener } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 
-/** Runs until the listener closes. `targets` gives the addresses to try for a client, in order. If none answers, the client is closed. */
+/**
+ * Runs until the listener closes. `targets` gives the addresses to try for a client, in order. If
+ * none answers, the client is closed.
+ */
 export function* relay(
   host: Host,
   listener: Listener,
@@ -17,7 +21,12 @@ export function* relay(
   }
 }
 
-function* join(host: Host, client: Connection, targets: readonly string[], options: DialOptions): Task<void> {
+function* join(
+  host: Host,
+  client: Connection,
+  targets: readonly string[],
+  options: DialOptions,
+): Task<void> {
   for (const target of targets) {
     try {
       const server = yield* host.network.dial(target, options);
@@ -31,6 +40,7 @@ function* join(host: Host, client: Connection, targets: readonly string[], optio
 }
 
 function* copy(from: Connection, to: Connection): Task<void> {
-  for (let message = yield* from.receive(); message !== undefined; message = yield* from.receive()) to.send(message);
+  for (let message = yield* from.receive(); message !== undefined; message = yield* from.receive())
+    to.send(message);
   to.close();
 }

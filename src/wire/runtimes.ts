@@ -1,4 +1,5 @@
-// The three container runtimes as a node shows them (decision 221). Versions are those in use with Kubernetes 1.36.
+// The three container runtimes as a node shows them (decision 221). Versions are those in use with
+// Kubernetes 1.36.
 import type { Disk } from '#kernel/host.ts';
 
 export interface RuntimeFacts {
@@ -50,7 +51,9 @@ export type RuntimeName = keyof typeof runtimes;
 
 /** The runtime whose configuration file is on the disk. Default: containerd. */
 export const installedRuntime = (disk: Disk): RuntimeFacts =>
-  Object.values(runtimes).find(({ configPath }) => disk.read(configPath) !== undefined) ?? runtimes.containerd;
+  Object.values(runtimes).find(({ configPath }) => disk.read(configPath) !== undefined) ??
+  runtimes.containerd;
 
 /** The CRI socket as configuration files write it: `unix:///path`. */
-export const endpointOf = ({ criSocket }: RuntimeFacts): string => criSocket.replace('unix:', 'unix://');
+export const endpointOf = ({ criSocket }: RuntimeFacts): string =>
+  criSocket.replace('unix:', 'unix://');

@@ -1,5 +1,6 @@
-// Service account tokens: JSON web tokens in shape, signed by the key of --service-account-signing-key-file. Bound tokens expire with time
-// or with their object; legacy tokens are valid as long as their Secret exists.
+// Service account tokens: JSON web tokens in shape, signed by the key of
+// --service-account-signing-key-file. Bound tokens expire with time or with their object; legacy
+// tokens are valid as long as their Secret exists.
 import { decodeBase64Url, encodeBase64Url } from '#api/meta/base64.ts';
 import { publicKeyOf, sign, verifySignature } from './tls-handshake.ts';
 
@@ -43,8 +44,14 @@ export function encodeToken(claims: TokenClaims | LegacyClaims, privateKey: stri
   return `${content}.${sign(content, privateKey)}`;
 }
 
-/** The claims of a token that one of the keys signed; undefined for anything else. The caller checks expiry and bound objects. */
-export function decodeToken(token: string, publicKeys: readonly string[]): TokenClaims | LegacyClaims | undefined {
+/**
+ * The claims of a token that one of the keys signed; undefined for anything else. The caller checks
+ * expiry and bound objects.
+ */
+export function decodeToken(
+  token: string,
+  publicKeys: readonly string[],
+): TokenClaims | LegacyClaims | undefined {
   const last = token.lastIndexOf('.');
   const first = token.indexOf('.');
   if (first < 0 || last <= first) return undefined;

@@ -9,7 +9,10 @@ const rule: NatService = { ...common, address: '10.96.65.151:80', clusterCidr: '
 
 it.each([
   ['iptables', '-A KUBE-SVC-CNZCPOCNCNOROALA ! -s 10.244.0.0/16 -d 10.96.65.151/32 -p tcp'],
-  ['iptables', '-A KUBE-SEP-NBAMRQIHYPBRH37V -s 10.244.1.4/32 -m comment --comment "default/webpod" -j KUBE-MARK-MASQ\n'],
+  [
+    'iptables',
+    '-A KUBE-SEP-NBAMRQIHYPBRH37V -s 10.244.1.4/32 -m comment --comment "default/webpod" -j KUBE-MARK-MASQ\n',
+  ],
   ['nftables', '{ 10.96.65.151 . tcp . 80 : goto service-LRURN6NM-default/webpod/tcp/ }'],
   ['nftables', 'dnat ip to numgen random mod 2 map { 0 : 10.244.1.4 . 80, 1 : 10.244.2.7 . 80 }'],
   ['nftables', '{ 10.244.1.4 . 10.244.1.4 . tcp . 80 }'],
@@ -21,7 +24,10 @@ it('rounds probabilities as the kernel does', () => {
 });
 
 it('a node port leads to the same endpoint chains', () => {
-  const text = renderRules('iptables', [rule, { ...common, address: '192.168.1.101:30080', kind: 'node port', masquerade: true }]);
+  const text = renderRules('iptables', [
+    rule,
+    { ...common, address: '192.168.1.101:30080', kind: 'node port', masquerade: true },
+  ]);
   expect(text).toMatch(/-A KUBE-NODEPORTS -p tcp .* --dport 30080 -j KUBE-EXT-CNZCPOCNCNOROALA\n/);
   expect(text.match(/DNAT/g)).toHaveLength(2);
 });

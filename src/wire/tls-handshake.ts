@@ -1,5 +1,6 @@
-// The handshake: the first messages of a connection, so that a layer 4 load balancer passes them through. Also issues certificates and
-// keeps them as PEM text. The cryptography is simulated: signing needs the private key, verifying needs the CA's public key.
+// The handshake: the first messages of a connection, so that a layer 4 load balancer passes them
+// through. Also issues certificates and keeps them as PEM text. The cryptography is simulated:
+// signing needs the private key, verifying needs the CA's public key.
 import { hashBasis, mixHash } from '#kernel/hash.ts';
 import { memoize } from '#api/meta/memoize.ts';
 import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
@@ -9,10 +10,20 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Connection, Host, Random } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Certificate, KeyPair, TlsIdentity } from './tls.ts';
-import { foreignPublicKey, isForeignKey, readForeignCertificates, readForeignKey, verifyForeignSignature } from './x509.ts';
+import {
+  foreignPublicKey,
+  isForeignKey,
+  readForeignCertificates,
+  readForeignKey,
+  verifyForeignSignature,
+} from './x509.ts';
 
 export type TlsMessage =
-  | { readonly kind: 'tls-client-hello'; readonly serverName: string; readonly authorities?: string | undefined }
+  | {
+      readonly kind: 'tls-client-hello';
+      readonly serverName: string;
+      readonly authorities?: string | undefined;
+    }
   /** The server is outside the world. The relay makes the real handshake for each request. */
   | { readonly kind: 'tls-relayed' }
   | {
@@ -21,7 +32,11 @@ export type TlsMessage =
       readonly proof: string;
       readonly asksCertificate: boolean;
     }
-  | { readonly kind: 'tls-finished'; readonly certificate: Certificate | undefined; readonly proof: string }
+  | {
+      readonly kind: 'tls-finished';
+      readonly certificate: Certificate | undefined;
+      readonly proof: string;
+    }
   | { readonly kind: 'tls-alert'; readonly text: string };
 
 export type ClientAuth = 'none' | 'request' | 'require';
@@ -94,8 +109,15 @@ export interface Authority {
   readonly privateKey: string;
 }
 
-/** Signs a certificate; without `authority` it signs itself (a root). `random` makes the serial and the private key. */
-export function issueCertificate(random: Pick<Random, 'hex'>, request: CertificateRequest, authority?: Authority): KeyPair {
+/**
+ * Signs a certificate; without `authority` it signs itself (a root). `random` makes the serial and
+ * the private key.
+ */
+export function issueCertificate(
+  random: Pick<Random, 'hex'>,
+  request: CertificateRequest,
+  authority?: Authority,
+): KeyPair {
   const privateKey = request.publicKey === undefined ? random.hex(32) : '';
   const unsigned: Omit<Certificate, 'signature'> = {
     serial: random.hex(16),
@@ -109,7 +131,10 @@ export function issueCertificate(random: Pick<Random, 'hex'>, request: Certifica
     dnsNames: request.dnsNames ?? [],
     ipAddresses: request.ipAddresses ?? [],
   };
-  const certificate: Certificate = { ...unsigned, signature: sign(contentOf(unsigned), authority?.privateKey ?? privateKey) };
+  const certificate: Certificate = {
+    ...unsigned,
+    signature: sign(contentOf(unsigned), authority?.privateKey ?? privateKey),
+  };
   return { certificate, privateKey };
 }
 
@@ -135,7 +160,11 @@ function isSignedBy(certificate: Certificate, authority: Certificate): boolean {
       certificate.issuer === authority.subject.commonName &&
       (certificate.signedDigest === undefined
         ? verifySignature(contentOf(certificate), certificate.signature, authority.publicKey)
-        : verifyForeignSignature(certificate.signedDigest, certificate.signature, authority.publicKey));
+        : verifyForeignSignature(
+            certificate.signedDigest,
+            certificate.signature,
+            authority.publicKey,
+          ));
     known.set(authority, answer);
   }
   return answer;
@@ -153,30 +182,50 @@ function timeProblem({ notBeforeMs, notAfterMs }: Certificate, wallMs: number): 
 function nameProblem({ ipAddresses, dnsNames }: Certificate, name: string): string | undefined {
   if (/^[\d.]+$/.test(name) || name.includes(':')) {
     if (ipAddresses.includes(name)) return undefined;
-    if (ipAddresses.length === 0) return `x509: cannot validate certificate for ${name} because it doesn't contain any IP SANs`;
+    if (ipAddresses.length === 0)
+      return `x509: cannot validate certificate for ${name} because it doesn't contain any IP SANs`;
     return `x509: certificate is valid for ${ipAddresses.join(', ')}, not ${name}`;
   }
-  if (dnsNames.some((each) => each === name || (each.startsWith('*.') && name.slice(name.indexOf('.')) === each.slice(1))))
+  if (
+    dnsNames.some(
+      (each) =>
+        each === name || (each.startsWith('*.') && name.slice(name.indexOf('.')) === each.slice(1)),
+    )
+  )
     return undefined;
   return `x509: certificate is valid for ${dnsNames.join(', ')}, not ${name}`;
 }
 
-/** Whether a certificate is for `name`. Unlike Go, curl and nginx accept the common name if there are no alternative names. */
+/**
+ * Whether a certificate is for `name`. Unlike Go, curl and nginx accept the common name if there
+ * are no alternative names.
+ */
 export function coversName(certificate: Certificate, name: string): boolean {
   const hasNames = certificate.dnsNames.length + certificate.ipAddresses.length > 0;
-  return nameProblem(hasNames ? certificate : { ...certificate, dnsNames: [certificate.subject.commonName] }, name) === undefined;
+  return (
+    nameProblem(
+      hasNames ? certificate : { ...certificate, dnsNames: [certificate.subject.commonName] },
+      name,
+    ) === undefined
+  );
 }
 
 /**
- * Returns the `x509: ...` error for the peer's certificate, or undefined if it is valid. Like Go, checks times and name before the signer.
+ * Returns the `x509: ...` error for the peer's certificate, or undefined if it is valid. Like Go,
+ * checks times and name before the signer.
  */
-export function verifyPeer(certificate: Certificate, expected: PeerExpectation): string | undefined {
+export function verifyPeer(
+  certificate: Certificate,
+  expected: PeerExpectation,
+): string | undefined {
   const problem =
     timeProblem(certificate, expected.wallMs) ??
     (expected.serverName === undefined ? undefined : nameProblem(certificate, expected.serverName));
   if (problem !== undefined) return problem;
   const authority = expected.trust.find(
-    (each) => isSignedBy(certificate, each) || (each.serial === certificate.serial && each.signature === certificate.signature),
+    (each) =>
+      isSignedBy(certificate, each) ||
+      (each.serial === certificate.serial && each.signature === certificate.signature),
   );
   if (authority === undefined) return 'x509: certificate signed by unknown authority';
   const authorityProblem = timeProblem(authority, expected.wallMs);
@@ -198,7 +247,10 @@ export function encodePem(label: PemLabel, value: unknown): string {
   return `-----BEGIN ${label}-----\n${lines.join('\n')}\n-----END ${label}-----\n`;
 }
 
-/** Cache of parsed PEM. All programs read the same few CAs repeatedly, and the results are immutable. */
+/**
+ * Cache of parsed PEM. All programs read the same few CAs repeatedly, and the results are
+ * immutable.
+ */
 const read = new Map<PemLabel, Map<string, readonly unknown[]>>();
 const maxCachedPems = 256;
 
@@ -228,24 +280,33 @@ function readPem(label: PemLabel, text: string): readonly unknown[] {
   return found;
 }
 
-export const encodeCertificate = (certificate: Certificate): string => encodePem('CERTIFICATE', certificate);
+export const encodeCertificate = (certificate: Certificate): string =>
+  encodePem('CERTIFICATE', certificate);
 export const decodeCertificates = (text: string): readonly Certificate[] => {
   const ours = decodePem<Certificate>('CERTIFICATE', text);
   return ours.length > 0 ? ours : readForeignCertificates(text);
 };
-export const encodePrivateKey = (privateKey: string): string => encodePem('RSA PRIVATE KEY', { privateKey });
+export const encodePrivateKey = (privateKey: string): string =>
+  encodePem('RSA PRIVATE KEY', { privateKey });
 export const decodePrivateKey = (text: string): string | undefined =>
   decodePem<{ privateKey: string }>('RSA PRIVATE KEY', text)[0]?.privateKey ?? readForeignKey(text);
-export const encodePublicKey = (publicKey: string): string => encodePem('PUBLIC KEY', { publicKey });
-export const decodePublicKey = (text: string): string | undefined => decodePem<{ publicKey: string }>('PUBLIC KEY', text)[0]?.publicKey;
+export const encodePublicKey = (publicKey: string): string =>
+  encodePem('PUBLIC KEY', { publicKey });
+export const decodePublicKey = (text: string): string | undefined =>
+  decodePem<{ publicKey: string }>('PUBLIC KEY', text)[0]?.publicKey;
 
-/** Reads `certFile` and `keyFile` from the disk. Throws a plain Error with the message of Go's tls.LoadX509KeyPair. */
+/**
+ * Reads `certFile` and `keyFile` from the disk. Throws a plain Error with the message of Go's
+ * tls.LoadX509KeyPair.
+ */
 export function loadKeyPair(host: Pick<Host, 'disk'>, certFile: string, keyFile: string): KeyPair {
   const certificate = decodeCertificates(readFile(host, certFile))[0];
-  if (certificate === undefined) throw new Error('tls: failed to find any PEM data in certificate input');
+  if (certificate === undefined)
+    throw new Error('tls: failed to find any PEM data in certificate input');
   const privateKey = decodePrivateKey(readFile(host, keyFile));
   if (privateKey === undefined) throw new Error('tls: failed to find any PEM data in key input');
-  if (publicKeyOf(privateKey) !== certificate.publicKey) throw new Error('tls: private key does not match public key');
+  if (publicKeyOf(privateKey) !== certificate.publicKey)
+    throw new Error('tls: private key does not match public key');
   return { certificate, privateKey };
 }
 
@@ -284,7 +345,10 @@ export const finishedWith = (own: TlsIdentity['own']): TlsMessage => ({
 
 const handshakeTimeoutMs = 10_000;
 
-/** The dialer's part. Returns the server's certificate. Throws TlsError, or NetworkError when the connection broke. */
+/**
+ * The dialer's part. Returns the server's certificate. Throws TlsError, or NetworkError when the
+ * connection broke.
+ */
 export function* clientHandshake(
   host: Host,
   connection: Connection,
@@ -292,22 +356,38 @@ export function* clientHandshake(
   serverName: string,
 ): Task<Certificate | undefined> {
   const { authorities } = identity;
-  connection.send({ kind: 'tls-client-hello', serverName, ...definedFields({ authorities }) } satisfies TlsMessage, 'TLS client hello');
+  connection.send(
+    {
+      kind: 'tls-client-hello',
+      serverName,
+      ...definedFields({ authorities }),
+    } satisfies TlsMessage,
+    'TLS client hello',
+  );
   const answer = (yield* connection.receive(handshakeTimeoutMs)) as { kind?: string } | undefined;
   if (answer === undefined) {
     if (connection.open) throw new TlsError('net/http: TLS handshake timeout');
     throw brokenConnection(connection);
   }
-  if (answer.kind === 'tls-alert') throw new TlsError(`remote error: tls: ${(answer as TlsMessage & { kind: 'tls-alert' }).text}`);
+  if (answer.kind === 'tls-alert')
+    throw new TlsError(`remote error: tls: ${(answer as TlsMessage & { kind: 'tls-alert' }).text}`);
   if (answer.kind === 'tls-relayed') return undefined;
-  if (answer.kind === 'goaway') throw new TlsError('http: server gave HTTP response to HTTPS client');
-  if (answer.kind !== 'tls-server-hello') throw new TlsError('tls: first record does not look like a TLS handshake');
+  if (answer.kind === 'goaway')
+    throw new TlsError('http: server gave HTTP response to HTTPS client');
+  if (answer.kind !== 'tls-server-hello')
+    throw new TlsError('tls: first record does not look like a TLS handshake');
   const hello = answer as TlsMessage & { kind: 'tls-server-hello' };
   if (identity.trust !== undefined) {
     if (hello.certificate === undefined || hello.proof !== hello.certificate.publicKey)
       throw refuse(connection, 'bad certificate', 'tls: server did not present a certificate');
-    const problem = verifyPeer(hello.certificate, { trust: identity.trust, wallMs: host.clock.wallMs(), usage: 'server auth', serverName });
-    if (problem !== undefined) throw refuse(connection, 'bad certificate', `tls: failed to verify certificate: ${problem}`);
+    const problem = verifyPeer(hello.certificate, {
+      trust: identity.trust,
+      wallMs: host.clock.wallMs(),
+      usage: 'server auth',
+      serverName,
+    });
+    if (problem !== undefined)
+      throw refuse(connection, 'bad certificate', `tls: failed to verify certificate: ${problem}`);
   }
   if (hello.certificate !== undefined) identity.inspect?.(hello.certificate);
   connection.send(finishedWith(hello.asksCertificate ? identity.own : undefined), 'TLS finished');
@@ -329,14 +409,23 @@ export interface Accepted {
 }
 
 /**
- * The acceptor's part. With clientAuth 'request' a certificate that is not trusted is passed on too: the caller judges it (as the API
- * server does).
+ * The acceptor's part. With clientAuth 'request' a certificate that is not trusted is passed on
+ * too: the caller judges it (as the API server does).
  */
-export function* serverHandshake(host: Host, connection: Connection, identity: TlsIdentity, clientAuth: ClientAuth): Task<Accepted> {
+export function* serverHandshake(
+  host: Host,
+  connection: Connection,
+  identity: TlsIdentity,
+  clientAuth: ClientAuth,
+): Task<Accepted> {
   const hello = (yield* connection.receive(handshakeTimeoutMs)) as TlsMessage | undefined;
   if (hello === undefined) return { ok: false, problem: 'EOF' };
   if (hello.kind !== 'tls-client-hello')
-    return { ok: false, plain: hello, problem: 'tls: first record does not look like a TLS handshake' };
+    return {
+      ok: false,
+      plain: hello,
+      problem: 'tls: first record does not look like a TLS handshake',
+    };
   const own = identity.ownFor?.(hello.serverName) ?? identity.own;
   connection.send(
     {
@@ -349,18 +438,28 @@ export function* serverHandshake(host: Host, connection: Connection, identity: T
   );
   const finished = (yield* connection.receive(handshakeTimeoutMs)) as TlsMessage | undefined;
   if (finished === undefined) return { ok: false, problem: 'EOF' };
-  if (finished.kind === 'tls-alert') return { ok: false, problem: `remote error: tls: ${finished.text}` };
+  if (finished.kind === 'tls-alert')
+    return { ok: false, problem: `remote error: tls: ${finished.text}` };
   if (finished.kind !== 'tls-finished') return { ok: false, problem: 'tls: unexpected message' };
   const certificate = finished.certificate;
   if (certificate === undefined || clientAuth === 'none') {
     if (clientAuth !== 'require') return { ok: true };
-    connection.send({ kind: 'tls-alert', text: 'certificate required' } satisfies TlsMessage, 'TLS alert: certificate required');
+    connection.send(
+      { kind: 'tls-alert', text: 'certificate required' } satisfies TlsMessage,
+      'TLS alert: certificate required',
+    );
     return { ok: false, problem: "tls: client didn't provide a certificate" };
   }
   let problem: string | undefined =
-    finished.proof === certificate.publicKey ? undefined : 'tls: invalid signature by the client certificate';
+    finished.proof === certificate.publicKey
+      ? undefined
+      : 'tls: invalid signature by the client certificate';
   if (problem === undefined && clientAuth === 'require' && identity.trust !== undefined) {
-    problem = verifyPeer(certificate, { trust: identity.trust, wallMs: host.clock.wallMs(), usage: 'client auth' });
+    problem = verifyPeer(certificate, {
+      trust: identity.trust,
+      wallMs: host.clock.wallMs(),
+      usage: 'client auth',
+    });
     if (problem !== undefined) problem = `tls: failed to verify certificate: ${problem}`;
   }
   if (problem === undefined) return { ok: true, certificate };

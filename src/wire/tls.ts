@@ -1,5 +1,5 @@
-// Simulated TLS identities. Certificates are plain data without real cryptography, but chain, expiry, names and usage are all verified.
-// The handshake is in tls-handshake.ts.
+// Simulated TLS identities. Certificates are plain data without real cryptography, but chain,
+// expiry, names and usage are all verified. The handshake is in tls-handshake.ts.
 
 export interface Certificate {
   readonly serial: string;
@@ -35,12 +35,22 @@ export interface VouchedCertificate {
 /** One side's certificate and trusted CAs. */
 export interface TlsIdentity {
   readonly own?: KeyPair | VouchedCertificate;
-  /** Certificates of authorities that are trusted for the peer; undefined: the peer is not verified. */
+  /**
+   * Certificates of authorities that are trusted for the peer; undefined: the peer is not verified.
+   */
   readonly trust?: readonly Certificate[];
-  /** For clients: `trust` as PEM. It goes with the hello, so that a relay can check a real server's certificate by it. */
+  /**
+   * For clients: `trust` as PEM. It goes with the hello, so that a relay can check a real server's
+   * certificate by it.
+   */
   readonly authorities?: string;
-  /** For servers: the certificate for the name that the client asks for (SNI). Undefined falls back to `own`. */
+  /**
+   * For servers: the certificate for the name that the client asks for (SNI). Undefined falls back
+   * to `own`.
+   */
   readonly ownFor?: (serverName: string) => KeyPair | undefined;
-  /** For clients with their own rules: receives the server's certificate, and throws to refuse it. */
+  /**
+   * For clients with their own rules: receives the server's certificate, and throws to refuse it.
+   */
   readonly inspect?: (certificate: Certificate) => void;
 }

@@ -1,19 +1,24 @@
-// The way out of the world for calls to webhooks on the user's own machine (decision 530). The relay program calls; the world's owner
-// answers with a recorded input. Nobody answers in a replay, except the recording.
+// The way out of the world for calls to webhooks on the user's own machine (decision 530). The
+// relay program calls; the world's owner answers with a recorded input. Nobody answers in a replay,
+// except the recording.
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpRequest } from './http.ts';
 
 export interface WebhookCall {
   readonly port: number;
-  /** The real server's certificate must name `serverName` and lead to one of `authorities` (PEM). */
+  /**
+   * The real server's certificate must name `serverName` and lead to one of `authorities` (PEM).
+   */
   readonly serverName: string;
   readonly authorities: string;
   readonly request: HttpRequest;
 }
 
 /** `error` is worded as Go words it. */
-export type WebhookAnswer = { readonly status: number; readonly body: string } | { readonly error: string };
+export type WebhookAnswer =
+  | { readonly status: number; readonly body: string }
+  | { readonly error: string };
 
 export class WebhookLine {
   onCall: ((id: number, call: WebhookCall) => void) | undefined;

@@ -28,17 +28,33 @@ describe.each(['rsa', 'ec'] as const)('certificates made outside: %s', (kind) =>
   });
   it('are trusted by their authority alone', () => {
     expect(check()).toBeUndefined();
-    expect(verifyPeer(certificate as NonNullable<typeof certificate>, { trust: other, wallMs, usage: 'server auth' })).toBe(
+    expect(
+      verifyPeer(certificate as NonNullable<typeof certificate>, {
+        trust: other,
+        wallMs,
+        usage: 'server auth',
+      }),
+    ).toBe('x509: certificate signed by unknown authority');
+    expect(check({ signedDigest: '0'.repeat(64) })).toBe(
       'x509: certificate signed by unknown authority',
     );
-    expect(check({ signedDigest: '0'.repeat(64) })).toBe('x509: certificate signed by unknown authority');
-    expect(check({ signature: certificate?.signature.replace(/..$/, '00') })).toBe('x509: certificate signed by unknown authority');
+    expect(check({ signature: certificate?.signature.replace(/..$/, '00') })).toBe(
+      'x509: certificate signed by unknown authority',
+    );
     expect(check({ notAfterMs: wallMs - 1 })).toContain('expired');
   });
 });
 
 it('a malformed certificate is rejected', () => {
-  expect(decodeCertificates('-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n')).toEqual([]);
-  expect(decodeCertificates(foreignPairs.rsa.certificate.slice(0, 300) + '\n-----END CERTIFICATE-----\n')).toEqual([]);
-  expect(decodePrivateKey('-----BEGIN RSA PRIVATE KEY-----\nMIIB\n-----END RSA PRIVATE KEY-----\n')).toBeUndefined();
+  expect(
+    decodeCertificates('-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n'),
+  ).toEqual([]);
+  expect(
+    decodeCertificates(
+      foreignPairs.rsa.certificate.slice(0, 300) + '\n-----END CERTIFICATE-----\n',
+    ),
+  ).toEqual([]);
+  expect(
+    decodePrivateKey('-----BEGIN RSA PRIVATE KEY-----\nMIIB\n-----END RSA PRIVATE KEY-----\n'),
+  ).toBeUndefined();
 });

@@ -1,5 +1,6 @@
-// Certificates and keys that were made outside: a real client's PEM files in a Secret, its caBundle in a webhook's configuration. They are
-// converted to simulated certificates; their signatures (RSA with PKCS #1 v1.5 or ECDSA on P-256, both over SHA-256) are really checked.
+// Certificates and keys that were made outside: a real client's PEM files in a Secret, its caBundle
+// in a webhook's configuration. They are converted to simulated certificates; their signatures (RSA
+// with PKCS #1 v1.5 or ECDSA on P-256, both over SHA-256) are really checked.
 import { pow } from '@noble/curves/abstract/modular.js';
 import { p256 } from '@noble/curves/nist.js';
 import { hexToBytes } from '@noble/hashes/utils.js';
@@ -9,18 +10,26 @@ import { sha256HexOf } from '#api/meta/sha256.ts';
 import { fromCivil } from '#api/meta/time.ts';
 import type { Certificate } from './tls.ts';
 
-/** `rsa:<modulus>:<exponent>` or `p256:<point>`, in hexadecimal; a private key has its secret's digest behind it. */
-export const isForeignKey = (key: string): boolean => key.startsWith('rsa:') || key.startsWith('p256:');
+/**
+ * `rsa:<modulus>:<exponent>` or `p256:<point>`, in hexadecimal; a private key has its secret's
+ * digest behind it.
+ */
+export const isForeignKey = (key: string): boolean =>
+  key.startsWith('rsa:') || key.startsWith('p256:');
 export const foreignPublicKey = (privateKey: string): string => privateKey.replace(/\/.*$/, '');
 
-const hex = (bytes: readonly number[]): string => bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('');
-const trimmed = (bytes: readonly number[]): readonly number[] => (bytes[0] === 0 ? bytes.slice(1) : bytes);
+const hex = (bytes: readonly number[]): string =>
+  bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('');
+const trimmed = (bytes: readonly number[]): readonly number[] =>
+  bytes[0] === 0 ? bytes.slice(1) : bytes;
 
 /** The DER of every PEM block whose label fits. */
 function blocks(label: RegExp, text: string): readonly (readonly number[])[] {
   const found: (readonly number[])[] = [];
   for (const match of text.matchAll(/-----BEGIN ([A-Z ]+)-----([^-]*)-----END \1-----/g)) {
-    const bytes = label.test(match[1] ?? '') ? decodeBase64Bytes((match[2] ?? '').replace(/\s+/g, '')) : undefined;
+    const bytes = label.test(match[1] ?? '')
+      ? decodeBase64Bytes((match[2] ?? '').replace(/\s+/g, ''))
+      : undefined;
     if (bytes !== undefined && bytes[0] === derTag.sequence) found.push(bytes);
   }
   return found;
@@ -40,9 +49,12 @@ export function readForeignKey(text: string): string | undefined {
   for (const bytes of blocks(/PRIVATE KEY$/, text)) {
     const outer = derParts(readDer(bytes)?.[0]);
     const inner =
-      outer[1]?.tag === derTag.sequence && outer[2]?.tag === derTag.octetString ? derParts(readDer(outer[2].bytes)?.[0]) : outer;
+      outer[1]?.tag === derTag.sequence && outer[2]?.tag === derTag.octetString
+        ? derParts(readDer(outer[2].bytes)?.[0])
+        : outer;
     const secret = sha256HexOf(bytes).slice(0, 16);
-    if (inner.length >= 9) return `rsa:${hex(trimmed(inner[1]?.bytes ?? []))}:${hex(inner[2]?.bytes ?? [])}/${secret}`;
+    if (inner.length >= 9)
+      return `rsa:${hex(trimmed(inner[1]?.bytes ?? []))}:${hex(inner[2]?.bytes ?? [])}/${secret}`;
     const point = derParts(inner.find((part) => part.tag === 0xa1))[0];
     if (point !== undefined) return `p256:${hex(point.bytes.slice(1))}/${secret}`;
   }
@@ -57,12 +69,21 @@ function readCertificate(bytes: readonly number[]): Certificate | undefined {
   const [serial, , issuer, validity, subject, key, ...rest] = parts;
   const publicKey = readPublicKey(key);
   const [notBefore, notAfter] = derParts(validity);
-  if (serial === undefined || publicKey === undefined || notBefore === undefined || notAfter === undefined) return undefined;
+  if (
+    serial === undefined ||
+    publicKey === undefined ||
+    notBefore === undefined ||
+    notAfter === undefined
+  )
+    return undefined;
   const named = readName(subject);
   const extensions = readExtensions(rest.find((part) => part.tag === 0xa3));
   return {
     serial: hex(serial.bytes),
-    subject: { commonName: named.get('2.5.4.3')?.[0] ?? '', organizations: named.get('2.5.4.10') ?? [] },
+    subject: {
+      commonName: named.get('2.5.4.3')?.[0] ?? '',
+      organizations: named.get('2.5.4.10') ?? [],
+    },
     issuer: readName(issuer).get('2.5.4.3')?.[0] ?? '',
     signature: hex(signature.bytes.slice(1)),
     signedDigest: sha256HexOf(encodedFirst(bytes)),
@@ -107,7 +128,9 @@ function readPublicKey(value: DerValue | undefined): string | undefined {
   const content = bits.bytes.slice(1);
   if (derOid(type) === '1.2.840.10045.2.1') return `p256:${hex(content)}`;
   const [modulus, exponent] = derParts(readDer(content)?.[0]);
-  return modulus === undefined || exponent === undefined ? undefined : `rsa:${hex(trimmed(modulus.bytes))}:${hex(exponent.bytes)}`;
+  return modulus === undefined || exponent === undefined
+    ? undefined
+    : `rsa:${hex(trimmed(modulus.bytes))}:${hex(exponent.bytes)}`;
 }
 
 /** UTCTime (two digits of the year) or GeneralizedTime. */
@@ -120,8 +143,15 @@ function readTime({ tag, bytes }: DerValue): number {
   return fromCivil(year, month, day, hour, minute, second);
 }
 
-function readExtensions(value: DerValue | undefined): Pick<Certificate, 'isCa' | 'usages' | 'dnsNames' | 'ipAddresses'> {
-  const found = { isCa: false, usages: [] as Certificate['usages'][number][], dnsNames: [] as string[], ipAddresses: [] as string[] };
+function readExtensions(
+  value: DerValue | undefined,
+): Pick<Certificate, 'isCa' | 'usages' | 'dnsNames' | 'ipAddresses'> {
+  const found = {
+    isCa: false,
+    usages: [] as Certificate['usages'][number][],
+    dnsNames: [] as string[],
+    ipAddresses: [] as string[],
+  };
   for (const extension of derParts(derParts(value)[0])) {
     const parts = derParts(extension);
     const type = parts[0];
@@ -141,7 +171,8 @@ function readExtensions(value: DerValue | undefined): Pick<Certificate, 'isCa' |
       case '2.5.29.17':
         for (const name of derParts(inner)) {
           if (name.tag === 0x82) found.dnsNames.push(decodeUtf8(name.bytes));
-          if (name.tag === 0x87 && name.bytes.length === 4) found.ipAddresses.push(name.bytes.join('.'));
+          if (name.tag === 0x87 && name.bytes.length === 4)
+            found.ipAddresses.push(name.bytes.join('.'));
         }
     }
   }
@@ -153,13 +184,23 @@ function readExtensions(value: DerValue | undefined): Pick<Certificate, 'isCa' |
 /** The head that PKCS #1 puts before a SHA-256 digest. */
 const digestHead = '3031300d060960864801650304020105000420';
 
-export function verifyForeignSignature(digest: string, signature: string, publicKey: string): boolean {
+export function verifyForeignSignature(
+  digest: string,
+  signature: string,
+  publicKey: string,
+): boolean {
   const [kind, first = '', exponent = ''] = publicKey.split(':');
   if (kind === 'rsa') {
     const modulus = BigInt(`0x${first}`);
-    const padding = 'ff'.repeat(Math.max(0, first.length / 2 - 3 - (digestHead.length + digest.length) / 2));
+    const padding = 'ff'.repeat(
+      Math.max(0, first.length / 2 - 3 - (digestHead.length + digest.length) / 2),
+    );
     const padded = `0001${padding}00${digestHead}${digest}`;
-    return modulus > 1n && pow(BigInt(`0x${signature || '0'}`) % modulus, BigInt(`0x${exponent}`), modulus) === BigInt(`0x${padded}`);
+    return (
+      modulus > 1n &&
+      pow(BigInt(`0x${signature || '0'}`) % modulus, BigInt(`0x${exponent}`), modulus) ===
+        BigInt(`0x${padded}`)
+    );
   }
   return kind === 'p256' && verifyEcdsa(digest, signature, first);
 }
@@ -167,7 +208,11 @@ export function verifyForeignSignature(digest: string, signature: string, public
 function verifyEcdsa(digest: string, signature: string, point: string): boolean {
   try {
     // X.509 allows both values of s; the library's default accepts only the lower one.
-    return p256.verify(hexToBytes(signature), hexToBytes(digest), hexToBytes(point), { format: 'der', prehash: false, lowS: false });
+    return p256.verify(hexToBytes(signature), hexToBytes(digest), hexToBytes(point), {
+      format: 'der',
+      prehash: false,
+      lowS: false,
+    });
   } catch {
     // A malformed signature or key.
     return false;

@@ -1,4 +1,5 @@
-// The Web Worker's entry point: messages in, messages out, and real time. Nothing of the simulation knows that it runs in a worker.
+// The Web Worker's entry point: messages in, messages out, and real time. Nothing of the simulation
+// knows that it runs in a worker.
 import { assembleCluster, type FindTool } from '#cluster/assemble-cluster.ts';
 import type { Job, Trial, Trials } from '#drill/trial.ts';
 import { assert } from '#kernel/assert.ts';
@@ -7,7 +8,10 @@ import type { FromSession, ToSession } from '#session/protocol.ts';
 import { Session } from '#session/session.ts';
 import { LazyCodeGate } from '#session/lazy-code-gate.ts';
 
-/** The page starts further workers for drills. They get only jobs, so the simulation is bundled and downloaded once. */
+/**
+ * The page starts further workers for drills. They get only jobs, so the simulation is bundled and
+ * downloaded once.
+ */
 export type ToWorker = ToSession | { readonly kind: 'job'; readonly job: Job };
 export type FromWorker = FromSession | { readonly kind: 'trial'; readonly trial: Trial };
 
@@ -68,14 +72,20 @@ soon.port1.onmessage = tick;
 
 let trials: Trials | undefined;
 async function runJob(job: Job): Promise<void> {
-  const [drill, loaded] = await Promise.all([import('#drill/trial.ts'), import('#cluster/tools.ts')]);
+  const [drill, loaded] = await Promise.all([
+    import('#drill/trial.ts'),
+    import('#cluster/tools.ts'),
+  ]);
   tools = loaded.findTool;
   trials ??= new drill.Trials(open);
   scope.postMessage({ kind: 'trial', trial: trials.run(job) });
 }
 
 scope.onmessage = ({ data }) => {
-  if (data.kind === 'job') return void runJob(data.job).catch((error: unknown) => send({ kind: 'crashed', message: String(error) }));
+  if (data.kind === 'job')
+    return void runJob(data.job).catch((error: unknown) =>
+      send({ kind: 'crashed', message: String(error) }),
+    );
   gate.receive(data);
   schedule();
 };
@@ -89,6 +99,9 @@ import('#cluster/tools.ts')
       tools = module.findTool;
       gate.open();
     },
-    (error: unknown) => gate.fail(`a part of the page could not be loaded: ${error instanceof Error ? error.message : String(error)}`),
+    (error: unknown) =>
+      gate.fail(
+        `a part of the page could not be loaded: ${error instanceof Error ? error.message : String(error)}`,
+      ),
   )
   .then(schedule);

@@ -6,7 +6,11 @@ import { createCluster } from '#cluster/create-cluster.ts';
 /** The command's output on the laptop. */
 function kubectl(world: World, ...args: string[]): string {
   let text = '';
-  const process = world.spawn('laptop', { program: 'kubectl', args, onOutput: (_, part) => (text += part) });
+  const process = world.spawn('laptop', {
+    program: 'kubectl',
+    args,
+    onOutput: (_, part) => (text += part),
+  });
   world.run(world.nowMs + 20_000, () => process.exit !== undefined);
   expect(process.exit?.code, `kubectl ${args.join(' ')}: ${text}`).toBe(0);
   return text;
@@ -23,7 +27,11 @@ function rows(table: string): string[][] {
 
 const cases = [
   { preset: 'default', masters: ['m-k8s'], workers: ['w1-k8s', 'w2-k8s', 'w3-k8s'] },
-  { preset: 'ha', masters: ['m1-k8s', 'm2-k8s', 'm3-k8s'], workers: ['w1-k8s', 'w2-k8s', 'w3-k8s'] },
+  {
+    preset: 'ha',
+    masters: ['m1-k8s', 'm2-k8s', 'm3-k8s'],
+    workers: ['w1-k8s', 'w2-k8s', 'w3-k8s'],
+  },
 ] as const;
 
 describe('a cluster after its boot', () => {
@@ -38,7 +46,9 @@ describe('a cluster after its boot', () => {
 
       const pods = rows(kubectl(world, 'get', 'pods', '-n', 'kube-system'));
       const hashless = pods.map(([name]) =>
-        (name ?? '').replace(/^(coredns)-[a-z0-9]+-[a-z0-9]{5}$/, '$1').replace(/^(kube-proxy|calico-node)-[a-z0-9]{5}$/, '$1'),
+        (name ?? '')
+          .replace(/^(coredns)-[a-z0-9]+-[a-z0-9]{5}$/, '$1')
+          .replace(/^(kube-proxy|calico-node)-[a-z0-9]{5}$/, '$1'),
       );
       const wanted = [
         ...['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].flatMap((name) =>
@@ -46,10 +56,13 @@ describe('a cluster after its boot', () => {
         ),
         'coredns',
         'coredns',
-        ...['kube-proxy', 'calico-node'].flatMap((name) => [...masters, ...workers].map(() => name)),
+        ...['kube-proxy', 'calico-node'].flatMap((name) =>
+          [...masters, ...workers].map(() => name),
+        ),
       ];
       expect(hashless.sort()).toEqual(wanted.sort());
-      for (const [name, ready, status] of pods) expect(`${name} ${ready} ${status}`).toBe(`${name} 1/1 Running`);
+      for (const [name, ready, status] of pods)
+        expect(`${name} ${ready} ${status}`).toBe(`${name} 1/1 Running`);
     });
   }
 });

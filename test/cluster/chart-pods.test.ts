@@ -1,4 +1,5 @@
-// Databases as Helm charts and tutorials set them up: start scripts, probes, init scripts, password files, and their tools.
+// Databases as Helm charts and tutorials set them up: start scripts, probes, init scripts, password
+// files, and their tools.
 import { beforeAll, expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { laptopOf } from '../testing/laptop.ts';
@@ -8,12 +9,15 @@ const { world, sh, ask, pass, apply } = laptopOf(createCluster('default', { seed
 const files = {
   password: 'secret\n',
   'redis.conf': 'dir /data\nmaxmemory 2mb',
-  'start.sh': '#!/bin/bash\nA=(--requirepass "$(< /conf/password)")\nA+=(--include /conf/redis.conf)\nexec redis-server "${A[@]}"',
-  'ping.sh': '#!/bin/bash\n[ "$(REDISCLI_AUTH=$(< "$(dirname "$0")/password") timeout -s 15 $1 redis-cli ping)" = PONG ]',
+  'start.sh':
+    '#!/bin/bash\nA=(--requirepass "$(< /conf/password)")\nA+=(--include /conf/redis.conf)\nexec redis-server "${A[@]}"',
+  'ping.sh':
+    '#!/bin/bash\n[ "$(REDISCLI_AUTH=$(< "$(dirname "$0")/password") timeout -s 15 $1 redis-cli ping)" = PONG ]',
   'mongo.sh': `#!/usr/bin/env bash\n. /opt/bitnami/scripts/libos.sh && exec mongosh --eval 'if (!(db.hello().isWritablePrimary || db.hello().secondary)) { throw new Error("no") }'`,
 };
 const initScripts = {
-  '1.sql': "/* start */ CREATE TABLE cats (id INT, name varchar(9));\nINSERT INTO cats VALUES (1, 'O''Hara');",
+  '1.sql':
+    "/* start */ CREATE TABLE cats (id INT, name varchar(9));\nINSERT INTO cats VALUES (1, 'O''Hara');",
   '2.js': 'db.cats.insertOne({ name: "Tom" })',
 };
 const volumes = [
@@ -22,7 +26,14 @@ const volumes = [
   { name: 'data', emptyDir: {} },
 ];
 
-function pod(name: string, image: string, env: object, probe: readonly string[], dataFolder = '/data', more = {}) {
+function pod(
+  name: string,
+  image: string,
+  env: object,
+  probe: readonly string[],
+  dataFolder = '/data',
+  more = {},
+) {
   const mounts = { conf: '/conf', init: '/docker-entrypoint-initdb.d', data: dataFolder };
   const container = {
     name: 'c',
@@ -30,18 +41,39 @@ function pod(name: string, image: string, env: object, probe: readonly string[],
     env: Object.entries(env).map(([key, value]) => ({ name: key, value })),
     readinessProbe: { exec: { command: probe } },
     securityContext: { readOnlyRootFilesystem: image.includes('bitnami') },
-    volumeMounts: Object.entries(mounts).map(([volume, mountPath]) => ({ name: volume, mountPath })),
+    volumeMounts: Object.entries(mounts).map(([volume, mountPath]) => ({
+      name: volume,
+      mountPath,
+    })),
     ...more,
   };
-  return { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers: [container], volumes } };
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name },
+    spec: { containers: [container], volumes },
+  };
 }
 
 const passwordFile = '/conf/password';
 const isReady = ['sh', '-c', '-e', 'exec pg_isready -h 127.0.0.1'];
 const charts = [
-  pod('redis', 'bitnami/redis:7.4.1-debian-12-r0', {}, ['/conf/ping.sh', '1'], '/data', { command: ['bash', '-ec', '/conf/start.sh'] }),
-  pod('bpg', 'bitnamilegacy/postgresql:17', { POSTGRES_PASSWORD_FILE: passwordFile }, isReady, '/bitnami/postgresql'),
-  pod('pg', 'public.ecr.aws/docker/library/postgres:16', { POSTGRES_PASSWORD_FILE: passwordFile }, isReady),
+  pod('redis', 'bitnami/redis:7.4.1-debian-12-r0', {}, ['/conf/ping.sh', '1'], '/data', {
+    command: ['bash', '-ec', '/conf/start.sh'],
+  }),
+  pod(
+    'bpg',
+    'bitnamilegacy/postgresql:17',
+    { POSTGRES_PASSWORD_FILE: passwordFile },
+    isReady,
+    '/bitnami/postgresql',
+  ),
+  pod(
+    'pg',
+    'public.ecr.aws/docker/library/postgres:16',
+    { POSTGRES_PASSWORD_FILE: passwordFile },
+    isReady,
+  ),
   pod(
     'mysql',
     'bitnami/mysql:8.4',
@@ -49,10 +81,30 @@ const charts = [
     ['mysqladmin', 'status', '-px'],
     '/bitnami/mysql',
   ),
-  pod('mongo', 'bitnami/mongodb', { MONGODB_ROOT_PASSWORD: 'x' }, ['/conf/mongo.sh'], '/bitnami/mongodb'),
-  pod('rabbit', 'mirror.gcr.io/rabbitmq:4', {}, ['curl', '-f', '--user', 'a:b', '127.0.0.1:15672/api/health/checks/alarms']),
-  pod('nginx', 'registry-1.docker.io/bitnami/nginx', {}, ['curl', '-f', 'localhost:8080'], '/opt/bitnami/nginx/tmp'),
-  pod('unknown', 'acme/api', {}, ['/health'], '/data', { command: ['sh', '-ec', '. /etc/api/env.sh; exec /api'] }),
+  pod(
+    'mongo',
+    'bitnami/mongodb',
+    { MONGODB_ROOT_PASSWORD: 'x' },
+    ['/conf/mongo.sh'],
+    '/bitnami/mongodb',
+  ),
+  pod('rabbit', 'mirror.gcr.io/rabbitmq:4', {}, [
+    'curl',
+    '-f',
+    '--user',
+    'a:b',
+    '127.0.0.1:15672/api/health/checks/alarms',
+  ]),
+  pod(
+    'nginx',
+    'registry-1.docker.io/bitnami/nginx',
+    {},
+    ['curl', '-f', 'localhost:8080'],
+    '/opt/bitnami/nginx/tmp',
+  ),
+  pod('unknown', 'acme/api', {}, ['/health'], '/data', {
+    command: ['sh', '-ec', '. /etc/api/env.sh; exec /api'],
+  }),
   pod('whoami', 'traefik/whoami', {}, ['true']),
   pod('echo', 'registry.k8s.io/echoserver:1.10', {}, ['true']),
 ];
@@ -69,17 +121,40 @@ beforeAll(() => {
   pass(50);
 });
 
-it('all become ready', () => expect(sh('kubectl get pods --no-headers').match(/1\/1 +Running +0 /g)).toHaveLength(charts.length));
+it('all become ready', () =>
+  expect(sh('kubectl get pods --no-headers').match(/1\/1 +Running +0 /g)).toHaveLength(
+    charts.length,
+  ));
 
 const mongosh = 'mongosh -u root -p x --eval';
 it.each([
-  ['redis', 'redis-cli ping; redis-cli --no-auth-warning -a secret config get maxmemory', /^NOAUTH.*\nmaxmemory\n2097152\n$/],
-  ['redis', String.raw`printf '*2\r\n$4\r\nAUTH\r\n$6\r\nsecret\r\nPING\r\n' | telnet localhost 6379`, /^Connected.*\n\+OK\r\n\+PONG\r\n$/],
-  ['redis', 'export REDISCLI_AUTH=secret; redis-cli set a 1 ex 2; sleep 3; redis-cli exists a', /^OK\n0\n$/],
+  [
+    'redis',
+    'redis-cli ping; redis-cli --no-auth-warning -a secret config get maxmemory',
+    /^NOAUTH.*\nmaxmemory\n2097152\n$/,
+  ],
+  [
+    'redis',
+    String.raw`printf '*2\r\n$4\r\nAUTH\r\n$6\r\nsecret\r\nPING\r\n' | telnet localhost 6379`,
+    /^Connected.*\n\+OK\r\n\+PONG\r\n$/,
+  ],
+  [
+    'redis',
+    'export REDISCLI_AUTH=secret; redis-cli set a 1 ex 2; sleep 3; redis-cli exists a',
+    /^OK\n0\n$/,
+  ],
   ['redis', 'top -bn1', /%CPU COMMAND\n[^]* 8m .* redis-server /],
   ['bpg', 'psql -U postgres -c "select 1"', /fe_sendauth: no password supplied/],
-  ['pg', 'psql -U postgres -h localhost -tAc "select name from cats"; psql --version', /^O'Hara\npsql \(PostgreSQL\) 16\n$/],
-  ['pg', 'PGPASSWORD=wrong psql -U postgres -h $(hostname -i) -c "select 1"', /password authentication failed for user "postgres"/],
+  [
+    'pg',
+    'psql -U postgres -h localhost -tAc "select name from cats"; psql --version',
+    /^O'Hara\npsql \(PostgreSQL\) 16\n$/,
+  ],
+  [
+    'pg',
+    'PGPASSWORD=wrong psql -U postgres -h $(hostname -i) -c "select 1"',
+    /password authentication failed for user "postgres"/,
+  ],
   [
     'pg',
     `psql -U postgres -c "create user ann password 'p'"; psql postgres://ann:p@$(hostname -i)/postgres -tAc "select user"`,
@@ -92,7 +167,11 @@ it.each([
     psql b -qc 'insert into t values (2); insert into t values (1)'; psql b -tAc 'select count(*) from t'`,
     /^Terrarium does not simulate the statement "begin"\..*\n1\nERROR: {2}duplicate key .* "t_pkey"\nDETAIL.*\n1\n$/,
   ],
-  ['pg', 'psql --csv -U postgres; echo $?', /^psql: Terrarium does not simulate the option --csv\..*\n2\n$/],
+  [
+    'pg',
+    'psql --csv -U postgres; echo $?',
+    /^psql: Terrarium does not simulate the option --csv\..*\n2\n$/,
+  ],
   [
     'mysql',
     `export MYSQL_PWD=x; mysql shop -e 'insert into cats values (7, "Kit")'; mysql -sNe 'select * from shop.cats'; mysqldump shop`,
@@ -108,16 +187,39 @@ it.each([
     `mongosh --eval 'db.cats.find()'; mongosh --eval 'quit(db.runCommand({ping: 1}).ok ? 7 : 2)'; echo $?`,
     /requires authentication\n7\n$/,
   ],
-  ['rabbit', 'curl -X PUT localhost:15672/api/queues/%2f/jobs; rabbitmqctl list_queues', /\nname\tmessages\njobs\t0\n$/],
-  ['whoami', 'curl -s localhost', /HTTP\/1.1\nHost: localhost\nUser-Agent: curl.*\nAccept: \*\/\*\n$/],
+  [
+    'rabbit',
+    'curl -X PUT localhost:15672/api/queues/%2f/jobs; rabbitmqctl list_queues',
+    /\nname\tmessages\njobs\t0\n$/,
+  ],
+  [
+    'whoami',
+    'curl -s localhost',
+    /HTTP\/1.1\nHost: localhost\nUser-Agent: curl.*\nAccept: \*\/\*\n$/,
+  ],
   ['echo', 'curl -s $(hostname -i):8080', /client_address=[\d.]+\n/],
-  ['mongo', `mongosh --eval "$(seq 20000 | sed 's/.*/[/')"; echo $?`, /^Terrarium does not simulate the statement .*\n1\n$/],
-  ['echo', 'curl https://kubernetes.io; wget nope', /^curl: \(6\) .*\nTerrarium has no internet.*\nwget: bad address 'nope'\ncommand/],
-])('in %s: %s', (name, script, expected) => expect(ask(`kubectl exec -i ${name} -- sh <<'EOF'\n${script}\nEOF\n`)).toMatch(expected));
+  [
+    'mongo',
+    `mongosh --eval "$(seq 20000 | sed 's/.*/[/')"; echo $?`,
+    /^Terrarium does not simulate the statement .*\n1\n$/,
+  ],
+  [
+    'echo',
+    'curl https://kubernetes.io; wget nope',
+    /^curl: \(6\) .*\nTerrarium has no internet.*\nwget: bad address 'nope'\ncommand/,
+  ],
+])('in %s: %s', (name, script, expected) =>
+  expect(ask(`kubectl exec -i ${name} -- sh <<'EOF'\n${script}\nEOF\n`)).toMatch(expected),
+);
 
 it('a script on a volume needs the right to be executed', () => {
   sh(`kubectl create configmap plain --from-literal='a.sh=#!/bin/sh'`);
-  const container = { name: 'c', image: 'busybox', command: ['/s/a.sh'], volumeMounts: [{ name: 's', mountPath: '/s' }] };
+  const container = {
+    name: 'c',
+    image: 'busybox',
+    command: ['/s/a.sh'],
+    volumeMounts: [{ name: 's', mountPath: '/s' }],
+  };
   const spec = { containers: [container], volumes: [{ name: 's', configMap: { name: 'plain' } }] };
   apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'plain' }, spec }));
   pass(10);
@@ -126,6 +228,8 @@ it('a script on a volume needs the right to be executed', () => {
 
 it('a server that a start script replaced itself with gets SIGTERM', () => {
   const startedMs = world.nowMs;
-  expect(sh('kubectl logs -f redis & sleep 1; kubectl delete pod redis; wait')).toContain('ready to exit, bye bye');
+  expect(sh('kubectl logs -f redis & sleep 1; kubectl delete pod redis; wait')).toContain(
+    'ready to exit, bye bye',
+  );
   expect(world.nowMs - startedMs).toBeLessThan(10_000);
 });

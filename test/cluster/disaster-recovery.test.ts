@@ -1,5 +1,6 @@
-// All etcd disks are lost, and the cluster is restored from a CronJob's snapshot as the official guides describe. Later writes are lost
-// and reported. Pods that only kubelets know are removed; pods that only the snapshot knows are kept.
+// All etcd disks are lost, and the cluster is restored from a CronJob's snapshot as the official
+// guides describe. Later writes are lost and reported. Pods that only kubelets know are removed;
+// pods that only the snapshot knows are kept.
 import { expect, it } from 'vitest';
 import type { TraceEvent, World } from '#kernel/world.ts';
 import { createCluster } from '#cluster/create-cluster.ts';
@@ -15,13 +16,20 @@ function run(
   limitMs = 30_000,
 ): { readonly code: number | undefined; readonly text: string } {
   let text = '';
-  const process = world.spawn(machine, { program, args, privileged: true, onOutput: (_, part) => (text += part) });
+  const process = world.spawn(machine, {
+    program,
+    args,
+    privileged: true,
+    onOutput: (_, part) => (text += part),
+  });
   world.run(world.nowMs + limitMs, () => process.exit !== undefined);
   return { code: process.exit?.code, text };
 }
 
 /** Every member tells of every revision; once is enough. */
-function historiesOf(events: readonly TraceEvent[]): ReadonlyMap<string, readonly WrittenVersion[]> {
+function historiesOf(
+  events: readonly TraceEvent[],
+): ReadonlyMap<string, readonly WrittenVersion[]> {
   const histories = new Map<string, WrittenVersion[]>();
   for (const { data } of events) {
     const { revision, changes } = data as EtcdEvent & { readonly type: 'etcd.revision' };
@@ -64,23 +72,39 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
     }
   };
   const ready = (replicas: number): boolean =>
-    run(world, 'laptop', 'kubectl', ['get', 'deployment', 'web', '--no-headers'], 60_000).text.includes(`${replicas}/${replicas}`);
+    run(
+      world,
+      'laptop',
+      'kubectl',
+      ['get', 'deployment', 'web', '--no-headers'],
+      60_000,
+    ).text.includes(`${replicas}/${replicas}`);
 
   world.run(45_000);
   kubectl('create deployment web --image=nginx:1.27 --replicas=2');
   kubectl('create configmap before --from-literal=a=1');
   until('web is ready', () => ready(2));
   const laptop = world.machine('laptop');
-  laptop.writeFile(backupManifestPath, String(laptop.readFile(backupManifestPath)).replace('*/5 *', '* *'));
+  laptop.writeFile(
+    backupManifestPath,
+    String(laptop.readFile(backupManifestPath)).replace('*/5 *', '* *'),
+  );
   kubectl(`apply -f ${backupManifestPath}`);
   until(
     'the CronJob has made a snapshot',
-    () => masters.some((name) => world.machine(name).readFile(`${backupFolder}/snapshot.db`) !== undefined),
+    () =>
+      masters.some(
+        (name) => world.machine(name).readFile(`${backupFolder}/snapshot.db`) !== undefined,
+      ),
     400_000,
   );
-  until('the backup is done', () => /Complete/.test(kubectl('get jobs -n kube-system --no-headers')));
+  until('the backup is done', () =>
+    /Complete/.test(kubectl('get jobs -n kube-system --no-headers')),
+  );
   kubectl('delete cronjob etcd-backup -n kube-system');
-  const keeper = masters.find((name) => world.machine(name).readFile(`${backupFolder}/snapshot.db`) !== undefined) as string;
+  const keeper = masters.find(
+    (name) => world.machine(name).readFile(`${backupFolder}/snapshot.db`) !== undefined,
+  ) as string;
   const status = shell(keeper, `etcdutl snapshot status ${backupFolder}/snapshot.db`);
   const snapshotRevision = Number(status.split(', ')[1]);
   expect(snapshotRevision).toBeGreaterThan(100);
@@ -89,7 +113,9 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
   kubectl('delete configmap before');
   kubectl('scale deployment web --replicas=4');
   until('web has grown', () => ready(4));
-  const before = Number(kubectl('get --raw /api/v1/namespaces/default').match(/"resourceVersion":"(\d+)"/)?.[1] ?? 0);
+  const before = Number(
+    kubectl('get --raw /api/v1/namespaces/default').match(/"resourceVersion":"(\d+)"/)?.[1] ?? 0,
+  );
 
   // The disaster: no power, and nothing of etcd left on any disk.
   for (const name of masters) {
@@ -97,16 +123,29 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
     world.machine(name).wipeDisk('/var/lib/etcd');
   }
   const lost = lostWrites(historiesOf(events), snapshotRevision);
-  expect(lost).toContainEqual(expect.objectContaining({ key: '/registry/configmaps/default/after', what: 'created' }));
-  expect(lost).toContainEqual(expect.objectContaining({ key: '/registry/configmaps/default/before', what: 'deleted' }));
-  expect(lost).toContainEqual(expect.objectContaining({ key: '/registry/deployments/default/web', what: 'changed' }));
-  expect(lost.filter(({ key, what }) => key.startsWith('/registry/pods/default/web-') && what === 'created')).toHaveLength(2);
+  expect(lost).toContainEqual(
+    expect.objectContaining({ key: '/registry/configmaps/default/after', what: 'created' }),
+  );
+  expect(lost).toContainEqual(
+    expect.objectContaining({ key: '/registry/configmaps/default/before', what: 'deleted' }),
+  );
+  expect(lost).toContainEqual(
+    expect.objectContaining({ key: '/registry/deployments/default/web', what: 'changed' }),
+  );
+  expect(
+    lost.filter(
+      ({ key, what }) => key.startsWith('/registry/pods/default/web-') && what === 'created',
+    ),
+  ).toHaveLength(2);
 
   // Nothing may start on empty disks: the static pods are put aside as soon as there is power.
   const snapshot = world.machine(keeper).readFile(`${backupFolder}/snapshot.db`);
   for (const name of masters) {
     world.machine(name).powerOn();
-    shell(name, 'systemctl stop kubelet; mkdir -p /root/manifests && mv /etc/kubernetes/manifests/*.yaml /root/manifests/');
+    shell(
+      name,
+      'systemctl stop kubelet; mkdir -p /root/manifests && mv /etc/kubernetes/manifests/*.yaml /root/manifests/',
+    );
     // The snapshot is copied to every master.
     world.machine(name).writeFile(`${backupFolder}/snapshot.db`, snapshot);
   }
@@ -121,7 +160,12 @@ it('every etcd disk is lost, and the cluster is restored from the snapshot of a 
     expect(text).toContain('restored snapshot');
   }
   for (const name of masters) shell(name, 'mv /root/manifests/*.yaml /etc/kubernetes/manifests/');
-  until('the API answers', () => run(world, 'laptop', 'kubectl', ['get', '--raw', '/readyz', '--request-timeout=5s']).text === 'ok');
+  until(
+    'the API answers',
+    () =>
+      run(world, 'laptop', 'kubectl', ['get', '--raw', '/readyz', '--request-timeout=5s']).text ===
+      'ok',
+  );
 
   // The revision was bumped far beyond any that a client had seen.
   const after = Number(kubectl('create configmap fresh -o jsonpath={.metadata.resourceVersion}'));

@@ -1,11 +1,14 @@
-// kubeadm's life cycle on machines of a whole cluster: tokens, joining, leaving, certificates that expire.
+// kubeadm's life cycle on machines of a whole cluster: tokens, joining, leaving, certificates that
+// expire.
 import { describe, expect, it } from 'vitest';
 import type { World } from '#kernel/world.ts';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { run, words, type Outcome } from '../testing/commands.ts';
 
-const kubectl = (world: World, line: string): string => run(world, 'laptop', 'kubectl', words(line)).text;
-const kubeadm = (world: World, machine: string, line: string): Outcome => run(world, machine, 'kubeadm', words(line));
+const kubectl = (world: World, line: string): string =>
+  run(world, 'laptop', 'kubectl', words(line)).text;
+const kubeadm = (world: World, machine: string, line: string): Outcome =>
+  run(world, machine, 'kubeadm', words(line));
 
 /** Waits until the command's output matches. */
 function eventually(world: World, line: string, pattern: RegExp, timeoutMs = 120_000): void {
@@ -41,7 +44,11 @@ describe('kubeadm', () => {
     const { world } = createCluster('default', { seed: 2 });
     world.run(60_000);
     expect(
-      kubeadm(world, 'w1-k8s', 'join 192.168.1.10:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification').text,
+      kubeadm(
+        world,
+        'w1-k8s',
+        'join 192.168.1.10:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification',
+      ).text,
     ).toContain('[ERROR Port-10250]: Port 10250 is in use');
     kubeadm(world, 'w1-k8s', 'reset --force');
     const unknown = kubeadm(
@@ -79,14 +86,24 @@ describe('kubeadm', () => {
     expect(members().trim().split('\n')).toHaveLength(2);
     kubectl(world, 'delete node m3-k8s');
     const key = 'a'.repeat(64);
-    const uploaded = kubeadm(world, 'm1-k8s', `init phase upload-certs --upload-certs --certificate-key ${key}`);
+    const uploaded = kubeadm(
+      world,
+      'm1-k8s',
+      `init phase upload-certs --upload-certs --certificate-key ${key}`,
+    );
     expect(uploaded, uploaded.text).toMatchObject({ code: 0 });
-    const command = kubeadm(world, 'm1-k8s', `token create --print-join-command --certificate-key ${key}`).text;
+    const command = kubeadm(
+      world,
+      'm1-k8s',
+      `token create --print-join-command --certificate-key ${key}`,
+    ).text;
     expect(command).toContain('--control-plane --certificate-key');
     const joined = run(world, 'm3-k8s', 'kubeadm', words(command).slice(1), 240_000);
     expect(joined, joined.text).toMatchObject({ code: 0 });
     world.run(world.nowMs + 5000);
-    expect(members()).toMatch(/started, m3-k8s, https:\/\/192\.168\.1\.13:2380, https:\/\/192\.168\.1\.13:2379, false/);
+    expect(members()).toMatch(
+      /started, m3-k8s, https:\/\/192\.168\.1\.13:2380, https:\/\/192\.168\.1\.13:2379, false/,
+    );
     eventually(world, 'get nodes', /m3-k8s +Ready +control-plane/);
     eventually(world, 'get pods -n kube-system', /kube-apiserver-m3-k8s +1\/1 +Running/);
   });
@@ -98,8 +115,9 @@ describe('kubeadm', () => {
     expect(table).toMatch(/^apiserver +Jan 01, 2027 00:00 UTC +364d +ca +no$/m);
     expect(table).toMatch(/^etcd-ca +Dec 30, 2035 00:00 UTC +9y +no$/m);
 
-    // The machine's clock jumps: to itself, its certificate is too old; to the API server the machine is as trustworthy as before, so the
-    // kubelet is given a certificate that has run out instead.
+    // The machine's clock jumps: to itself, its certificate is too old; to the API server the
+    // machine is as trustworthy as before, so the kubelet is given a certificate that has run out
+    // instead.
     const expired = run(world, 'm-k8s', 'kubeadm', [
       'kubeconfig',
       'user',
@@ -113,7 +131,12 @@ describe('kubeadm', () => {
     world.machine('w1-k8s').kill('kubelet');
     world.run(world.nowMs + 60_000);
     expect(kubectl(world, 'get nodes')).toMatch(/w1-k8s +NotReady/);
-    const fresh = run(world, 'm-k8s', 'kubeadm', ['kubeconfig', 'user', '--org=system:nodes', '--client-name=system:node:w1-k8s']);
+    const fresh = run(world, 'm-k8s', 'kubeadm', [
+      'kubeconfig',
+      'user',
+      '--org=system:nodes',
+      '--client-name=system:node:w1-k8s',
+    ]);
     world.machine('w1-k8s').writeFile('/etc/kubernetes/kubelet.conf', fresh.stdout);
     eventually(world, 'get nodes', /w1-k8s +Ready/);
   });
@@ -124,30 +147,53 @@ describe('kubeadm', () => {
     const yearMs = 366 * 86_400_000;
     for (const machine of world.machines) machine.setSkew(yearMs);
     world.run(world.nowMs + 120_000);
-    expect(run(world, 'm-k8s', 'kubectl', ['get', 'nodes']).text).toMatch(/certificate has expired or is not yet valid/);
-    expect(kubeadm(world, 'm-k8s', 'certs check-expiration').text).toMatch(/^apiserver +.*<invalid>/m);
+    expect(run(world, 'm-k8s', 'kubectl', ['get', 'nodes']).text).toMatch(
+      /certificate has expired or is not yet valid/,
+    );
+    expect(kubeadm(world, 'm-k8s', 'certs check-expiration').text).toMatch(
+      /^apiserver +.*<invalid>/m,
+    );
     const renewed = kubeadm(world, 'm-k8s', 'certs renew all');
     expect(renewed, renewed.text).toMatchObject({ code: 0 });
-    expect(kubeadm(world, 'm-k8s', 'certs check-expiration').text).toMatch(/^apiserver +Jan 02, 2028 .*364d/m);
+    expect(kubeadm(world, 'm-k8s', 'certs check-expiration').text).toMatch(
+      /^apiserver +Jan 02, 2028 .*364d/m,
+    );
     // As the command says: the control plane restarts to take them up.
     for (const process of world.machine('m-k8s').processes())
-      if (/^(etcd|kube-)/.test(process.program) && process.program !== 'kube-proxy') world.machine('m-k8s').kill(process.pid);
-    const fresh = run(world, 'm-k8s', 'kubeadm', ['kubeconfig', 'user', '--org=system:nodes', '--client-name=system:node:m-k8s']);
+      if (/^(etcd|kube-)/.test(process.program) && process.program !== 'kube-proxy')
+        world.machine('m-k8s').kill(process.pid);
+    const fresh = run(world, 'm-k8s', 'kubeadm', [
+      'kubeconfig',
+      'user',
+      '--org=system:nodes',
+      '--client-name=system:node:m-k8s',
+    ]);
     world.machine('m-k8s').writeFile('/etc/kubernetes/kubelet.conf', fresh.stdout);
     world.machine('m-k8s').kill('kubelet');
-    world.machine('laptop').writeFile('/root/.kube/config', world.machine('m-k8s').readFile('/etc/kubernetes/admin.conf'));
+    world
+      .machine('laptop')
+      .writeFile(
+        '/root/.kube/config',
+        world.machine('m-k8s').readFile('/etc/kubernetes/admin.conf'),
+      );
     eventually(world, 'get nodes', /m-k8s +Ready/, 300_000);
   });
 
   it('makes a cluster of bare machines: init, a network, two more masters, a worker', () => {
     const { world } = createCluster('bare', { seed: 6 });
     world.run(5000);
-    const made = kubeadm(world, 'm1-k8s', 'init --control-plane-endpoint=192.168.1.9:6443 --pod-network-cidr=10.244.0.0/16 --upload-certs');
+    const made = kubeadm(
+      world,
+      'm1-k8s',
+      'init --control-plane-endpoint=192.168.1.9:6443 --pod-network-cidr=10.244.0.0/16 --upload-certs',
+    );
     expect(made, made.text).toMatchObject({ code: 0 });
     const onMaster = (...args: string[]): string =>
       run(world, 'm1-k8s', 'kubectl', ['--kubeconfig=/etc/kubernetes/admin.conf', ...args]).text;
     expect(onMaster('get', 'nodes')).toMatch(/m1-k8s +NotReady +control-plane/);
-    expect(onMaster('apply', '-f', '/root/calico.yaml')).toContain('daemonset.apps/calico-node created');
+    expect(onMaster('apply', '-f', '/root/calico.yaml')).toContain(
+      'daemonset.apps/calico-node created',
+    );
     const [forMasters = '', command = ''] = made.text.match(/kubeadm join .*/g) ?? [];
     for (const master of ['m2-k8s', 'm3-k8s']) {
       const joined = run(world, master, 'kubeadm', words(forMasters).slice(1), 240_000);
@@ -157,7 +203,8 @@ describe('kubeadm', () => {
     expect(worker, worker.text).toMatchObject({ code: 0 });
     world.run(world.nowMs + 60_000);
     const nodes = onMaster('get', 'nodes');
-    for (const node of ['m1-k8s', 'm2-k8s', 'm3-k8s', 'w1-k8s']) expect(nodes).toMatch(new RegExp(`${node} +Ready`));
+    for (const node of ['m1-k8s', 'm2-k8s', 'm3-k8s', 'w1-k8s'])
+      expect(nodes).toMatch(new RegExp(`${node} +Ready`));
     expect(onMaster('get', 'pods', '-n', 'kube-system')).toMatch(/etcd-m3-k8s +1\/1 +Running/);
     // A second init is refused before it changes anything.
     const again = kubeadm(world, 'm1-k8s', 'init');

@@ -7,7 +7,12 @@ let world: World;
 
 function shell(line: string, maxMs = 60_000): string {
   let output = '';
-  const process = world.spawn('laptop', { program: 'sh', args: ['-c', line], privileged: true, onOutput: (_, part) => (output += part) });
+  const process = world.spawn('laptop', {
+    program: 'sh',
+    args: ['-c', line],
+    privileged: true,
+    onOutput: (_, part) => (output += part),
+  });
   world.run(world.nowMs + maxMs, () => process.exit !== undefined);
   return output;
 }
@@ -15,23 +20,37 @@ function shell(line: string, maxMs = 60_000): string {
 beforeAll(() => {
   world = createCluster('default', { seed: 4, nodes: 2 }).world;
   world.run(60_000);
-  shell('kubectl run box --image=busybox --command -- sleep 100000 && kubectl wait --for=condition=Ready pod/box');
+  shell(
+    'kubectl run box --image=busybox --command -- sleep 100000 && kubectl wait --for=condition=Ready pod/box',
+  );
 });
 
 describe('kubectl cp', () => {
   it('brings a folder into a container and back', () => {
-    shell('mkdir -p /root/site/css/empty && echo hello > /root/site/index.html && echo red > /root/site/css/a.css');
-    expect(shell('cd /root && kubectl cp site box:/tmp && kubectl exec box -- cat /tmp/site/index.html /tmp/site/css/a.css')).toBe(
-      'hello\nred\n',
+    shell(
+      'mkdir -p /root/site/css/empty && echo hello > /root/site/index.html && echo red > /root/site/css/a.css',
     );
-    expect(shell('kubectl exec box -- sh -c "test -d /tmp/site/css/empty && echo there"')).toBe('there\n');
-    expect(shell('kubectl cp box:/tmp/site /root/back && cat /root/back/index.html /root/back/css/a.css && ls /root/back/css')).toBe(
-      "tar: removing leading '/' from member names\nhello\nred\na.css  empty\n",
+    expect(
+      shell(
+        'cd /root && kubectl cp site box:/tmp && kubectl exec box -- cat /tmp/site/index.html /tmp/site/css/a.css',
+      ),
+    ).toBe('hello\nred\n');
+    expect(shell('kubectl exec box -- sh -c "test -d /tmp/site/css/empty && echo there"')).toBe(
+      'there\n',
     );
+    expect(
+      shell(
+        'kubectl cp box:/tmp/site /root/back && cat /root/back/index.html /root/back/css/a.css && ls /root/back/css',
+      ),
+    ).toBe("tar: removing leading '/' from member names\nhello\nred\na.css  empty\n");
   });
 
   it('creates a missing target folder, and copies a single file', () => {
-    expect(shell('cd /root && kubectl cp site box:/tmp/other && kubectl exec box -- cat /tmp/other/index.html')).toBe('hello\n');
+    expect(
+      shell(
+        'cd /root && kubectl cp site box:/tmp/other && kubectl exec box -- cat /tmp/other/index.html',
+      ),
+    ).toBe('hello\n');
     expect(
       shell(
         'cd /root && kubectl cp --no-preserve site/index.html default/box:/tmp/one.html -c box && kubectl cp box:/tmp/one.html ./one && cat one',
@@ -40,12 +59,18 @@ describe('kubectl cp', () => {
   });
 
   it('says what is wrong', () => {
-    expect(shell('kubectl cp /root/nothing box:/tmp')).toBe("error: /root/nothing doesn't exist in local filesystem\n");
+    expect(shell('kubectl cp /root/nothing box:/tmp')).toBe(
+      "error: /root/nothing doesn't exist in local filesystem\n",
+    );
     expect(shell('kubectl cp box:/nothing /root/x')).toMatch(
       /tar: \/nothing: No such file or directory\n.*command terminated with exit code 1\n$/s,
     );
-    expect(shell('cd /root && kubectl cp box:/tmp/one.html .')).toMatch(/error: open \.: is a directory\n$/);
-    expect(shell('kubectl cp box:/a box:/b')).toBe('error: one of src or dest must be a local file specification\n');
+    expect(shell('cd /root && kubectl cp box:/tmp/one.html .')).toMatch(
+      /error: open \.: is a directory\n$/,
+    );
+    expect(shell('kubectl cp box:/a box:/b')).toBe(
+      'error: one of src or dest must be a local file specification\n',
+    );
   });
 });
 
@@ -75,7 +100,11 @@ describe('kubectl proxy', () => {
 
 describe('kubectl', () => {
   it('notes the command line where --record asks for it', () => {
-    expect(shell('kubectl create deployment noted --image=nginx && kubectl set image deploy/noted nginx=nginx:1.27 --record')).toMatch(
+    expect(
+      shell(
+        'kubectl create deployment noted --image=nginx && kubectl set image deploy/noted nginx=nginx:1.27 --record',
+      ),
+    ).toMatch(
       /Flag --record has been deprecated, --record will be removed in the future\n.*image updated\n$/s,
     );
     expect(shell('kubectl rollout history deploy/noted')).toContain(
@@ -89,7 +118,9 @@ describe('kubectl', () => {
         'kubectl create configmap once --from-literal=a=b -o yaml > /root/once.yaml; kubectl delete cm once; kubectl create -f /root/once.yaml; kubectl get cm once -o jsonpath="{.metadata.managedFields[*].manager}"',
       ),
     ).toMatch(/configmap\/once created\nkubectl-create$/);
-    expect(shell('kubectl create -f /root/once.yaml -l no=such')).toBe('error: no objects passed to create\n');
+    expect(shell('kubectl create -f /root/once.yaml -l no=such')).toBe(
+      'error: no objects passed to create\n',
+    );
   });
 
   it('applies the other member of a union, and replaces whatever the version', () => {
@@ -106,13 +137,19 @@ describe('kubectl', () => {
             metadata: { labels: { a: 'b' } },
             spec: {
               containers: [{ name: 'c', image: 'nginx' }],
-              volumes: [strategy === 'Recreate' ? { name: 'v', hostPath: { path: '/data' } } : { name: 'v', emptyDir: {} }],
+              volumes: [
+                strategy === 'Recreate'
+                  ? { name: 'v', hostPath: { path: '/data' } }
+                  : { name: 'v', emptyDir: {} },
+              ],
             },
           },
         },
       });
     expect(
-      shell(`echo '${deployment('RollingUpdate')}' | kubectl apply -f - && echo '${deployment('Recreate')}' | kubectl apply -f -`),
+      shell(
+        `echo '${deployment('RollingUpdate')}' | kubectl apply -f - && echo '${deployment('Recreate')}' | kubectl apply -f -`,
+      ),
     ).toBe('deployment.apps/union created\ndeployment.apps/union configured\n');
     expect(
       shell(
@@ -127,8 +164,14 @@ describe('kubectl', () => {
   });
 
   it('patches without a server', () => {
-    expect(shell('kubectl patch --local -f /root/once.yaml -p \'{"data":{"z":"y"}}\' -o jsonpath="{.data}"')).toBe('{"a":"b","z":"y"}');
-    expect(shell('kubectl run x --image=InvalidName')).toBe('error: Invalid image name "InvalidName": invalid reference format\n');
+    expect(
+      shell(
+        'kubectl patch --local -f /root/once.yaml -p \'{"data":{"z":"y"}}\' -o jsonpath="{.data}"',
+      ),
+    ).toBe('{"a":"b","z":"y"}');
+    expect(shell('kubectl run x --image=InvalidName')).toBe(
+      'error: Invalid image name "InvalidName": invalid reference format\n',
+    );
   });
 
   it('keeps each entry of several kubeconfigs in its file', () => {
@@ -160,15 +203,19 @@ describe('kubectl', () => {
     shell(
       'mkdir /root/some && echo \'{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"fine"}}\' > /root/some/a.json && echo \'{"apiVersion":"v1"}\' > /root/some/b.json && kubectl apply -f /root/some/a.json',
     );
-    expect(shell('kubectl get -f /root/some -o name')).toMatch(/^configmap\/fine\n(error: )?unable to decode/);
+    expect(shell('kubectl get -f /root/some -o name')).toMatch(
+      /^configmap\/fine\n(error: )?unable to decode/,
+    );
     expect(
       shell(
         'echo \'{"apiVersion":"v1","kind":"Pod","metadata":{"name":"nowhere","labels":{"a":"b"}},"spec":{"containers":[]}}\' | kubectl expose --port=80 -f -',
       ),
     ).toBe('service/nowhere exposed\n');
-    expect(shell('kubectl set selector svc nowhere c=d --resource-version=1; kubectl set selector svc nowhere c=d')).toMatch(
-      /^Error from server \(Conflict\).*\nservice\/nowhere selector updated\n$/,
-    );
+    expect(
+      shell(
+        'kubectl set selector svc nowhere c=d --resource-version=1; kubectl set selector svc nowhere c=d',
+      ),
+    ).toMatch(/^Error from server \(Conflict\).*\nservice\/nowhere selector updated\n$/);
   });
 });
 
@@ -190,8 +237,14 @@ describe('kubectl config', () => {
     `echo '${JSON.stringify(config)}' > config`,
   ].join('; ');
   it.each([
-    ['c view -o jsonpath={.users[0].user.token}; c view --raw -o jsonpath={.users[0].user.token}', 'REDACTEDabc'],
-    ['c view extra', "error: unexpected arguments: [extra]\nSee 'kubectl config view -h' for help and examples\n"],
+    [
+      'c view -o jsonpath={.users[0].user.token}; c view --raw -o jsonpath={.users[0].user.token}',
+      'REDACTEDabc',
+    ],
+    [
+      'c view extra',
+      "error: unexpected arguments: [extra]\nSee 'kubectl config view -h' for help and examples\n",
+    ],
     ['c view --minify --context=nope', 'error: cannot locate context nope\n'],
     [
       'c unset current-context; c current-context; c view --minify; c set-context --current',
@@ -217,7 +270,10 @@ describe('kubectl config', () => {
       "c set-context b; c rename-context work b; c rename-context nope c; c rename-context work ''",
       'Context "b" created.\nerror: cannot rename the context "work", the context "b" already exists in /tmp/cfg/config\nerror: cannot rename the context "nope", it\'s not in /tmp/cfg/config\nerror: You must specify a new non-empty context name\n',
     ],
-    ["c use-context ''; c use-context a b > /dev/null", 'error: empty context names are not allowed\nerror: Unexpected args: [a b]\n'],
+    [
+      "c use-context ''; c use-context a b > /dev/null",
+      'error: empty context names are not allowed\nerror: Unexpected args: [a b]\n',
+    ],
     [
       'c get-contexts -o wide',
       'error: --output wide is not available in kubectl config get-contexts; resetting to default output format\n',
@@ -271,7 +327,10 @@ describe('kubectl config', () => {
       'c set-credentials ann --username=u --password=p; user; c set-credentials ann --token=new; user',
       'User "ann" set.\n{"password":"p","username":"u"}\nUser "ann" set.\n{"token":"new"}\n',
     ],
-    ['c set-credentials ann --client-key=pem --embed-certs; user', 'User "ann" set.\n{"client-key-data":"c2VjcmV0Cg==","token":"abc"}\n'],
+    [
+      'c set-credentials ann --client-key=pem --embed-certs; user',
+      'User "ann" set.\n{"client-key-data":"c2VjcmV0Cg==","token":"abc"}\n',
+    ],
     [
       'c set-credentials ann --auth-provider=oidc --auth-provider-arg=a=1,b=2; c set-credentials ann --auth-provider-arg=a-; user',
       'User "ann" set.\nUser "ann" set.\n{"auth-provider":{"config":{"b":"2"},"name":"oidc"},"token":"abc"}\n',
@@ -298,7 +357,12 @@ describe('the logs of a pod with two containers, and of a Deployment', () => {
       { name: 'a', image: 'busybox', command: ['sh', '-c', 'echo one; echo two'] },
       { name: 'b', image: 'busybox', command: ['echo', 'three'] },
     ];
-    const pod = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'duo' }, spec: { restartPolicy: 'Never', containers } });
+    const pod = JSON.stringify({
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'duo' },
+      spec: { restartPolicy: 'Never', containers },
+    });
     shell(
       `kubectl create namespace talk; echo '${pod}' | kubectl -n talk create -f -; ` +
         'kubectl -n talk create deployment echo --image=busybox --replicas=2 -- sh -c "echo hi; sleep 100000"; ' +
@@ -310,19 +374,33 @@ describe('the logs of a pod with two containers, and of a Deployment', () => {
     ['duo a --prefix', /^\[pod\/duo\/a\] one\n\[pod\/duo\/a\] two\n$/],
     ['duo a --limit-bytes=5', /^one\nt$/],
     ['duo -c b -f', /^three\n$/],
-    ['duo --all-containers -f --prefix | sort', /^\[pod\/duo\/a\] one\n\[pod\/duo\/a\] two\n\[pod\/duo\/b\] three\n$/],
+    [
+      'duo --all-containers -f --prefix | sort',
+      /^\[pod\/duo\/a\] one\n\[pod\/duo\/a\] two\n\[pod\/duo\/b\] three\n$/,
+    ],
     ['deploy/echo --all-pods', /^(\[pod\/echo-[\w-]+\/busybox\] hi\n){2}$/],
     [
       'duo --all-containers -f --max-log-requests=1',
       /^error: you are attempting to follow 2 log streams, but maximum allowed concurrency is 1,/,
     ],
     ['duo -c c', /^error: container c is not valid for pod duo/],
-    ['deploy/echo -p --ignore-errors; echo $?', /previous terminated container "busybox" in pod "echo-[\w-]+" not found\n0\n$/],
+    [
+      'deploy/echo -p --ignore-errors; echo $?',
+      /previous terminated container "busybox" in pod "echo-[\w-]+" not found\n0\n$/,
+    ],
     ['duo -l app=echo', /^error: only a selector \(-l\) or a POD name is allowed\n/],
-    ['duo --all-containers -c a', /^error: --all-containers=true should not be specified with container name a\n$/],
-    ['duo a --since=1m --since-time=2026-01-01T00:00:00Z', /^error: at most one of `sinceTime` or `sinceSeconds` may be specified\n$/],
+    [
+      'duo --all-containers -c a',
+      /^error: --all-containers=true should not be specified with container name a\n$/,
+    ],
+    [
+      'duo a --since=1m --since-time=2026-01-01T00:00:00Z',
+      /^error: at most one of `sinceTime` or `sinceSeconds` may be specified\n$/,
+    ],
     ['duo a --tail=-2', /^error: --tail must be greater than or equal to -1\n$/],
-  ])('kubectl logs %s', (line, text) => expect(shell(`kubectl -n talk logs ${line}`)).toMatch(text));
+  ])('kubectl logs %s', (line, text) =>
+    expect(shell(`kubectl -n talk logs ${line}`)).toMatch(text),
+  );
 
   it.each([
     [
@@ -337,7 +415,12 @@ describe('the logs of a pod with two containers, and of a Deployment', () => {
       '--namespaces=talk --output-directory=/tmp/dump; cd /tmp/dump; jq -r .items[].metadata.name talk/deployments.json; grep -v = talk/duo/logs.txt',
       /^Cluster info dumped to \/tmp\/dump\necho\none\ntwo\nthree\n$/,
     ],
-    ['-n talk --output-directory=/tmp/usual > /dev/null; ls /tmp/usual | xargs', /^kube-system nodes.json talk\n$/],
+    [
+      '-n talk --output-directory=/tmp/usual > /dev/null; ls /tmp/usual | xargs',
+      /^kube-system nodes.json talk\n$/,
+    ],
     ['-o nonsense', /^error: unable to match a printer suitable for the output format "nonsense"/],
-  ])('kubectl cluster-info dump %s', (line, text) => expect(shell(`kubectl cluster-info dump ${line}`)).toMatch(text));
+  ])('kubectl cluster-info dump %s', (line, text) =>
+    expect(shell(`kubectl cluster-info dump ${line}`)).toMatch(text),
+  );
 });

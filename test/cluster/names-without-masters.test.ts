@@ -1,12 +1,19 @@
-// On `ha` a Service is found by its name whichever control plane machine is off: CoreDNS came in after the machines had joined, and its
-// anti-affinity spread it.
+// On `ha` a Service is found by its name whichever control plane machine is off: CoreDNS came in
+// after the machines had joined, and its anti-affinity spread it.
 import { expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import type { World } from '#kernel/world.ts';
 
-function kubectl(world: World, ...args: string[]): { readonly code: number | undefined; readonly text: string } {
+function kubectl(
+  world: World,
+  ...args: string[]
+): { readonly code: number | undefined; readonly text: string } {
   let text = '';
-  const process = world.spawn('laptop', { program: 'kubectl', args, onOutput: (_, part) => (text += part) });
+  const process = world.spawn('laptop', {
+    program: 'kubectl',
+    args,
+    onOutput: (_, part) => (text += part),
+  });
   world.run(world.nowMs + 60_000, () => process.exit !== undefined);
   return { code: process.exit?.code, text };
 }
@@ -50,7 +57,14 @@ it('traffic by name goes on with two masters off, with all off, and after', () =
   for (const master of ['m1-k8s', 'm2-k8s']) world.machine(master).powerOff();
   const before = ok;
   world.run(world.nowMs + 120_000);
-  const refused = kubectl(world, 'create', 'deployment', 'late', '--image=nginx', '--request-timeout=5s');
+  const refused = kubectl(
+    world,
+    'create',
+    'deployment',
+    'late',
+    '--image=nginx',
+    '--request-timeout=5s',
+  );
   expect(refused.code).not.toBe(0);
   expect(refused.text).toMatch(/^(error|Error from server|Unable to connect)/m);
   world.machine('m3-k8s').powerOff();
@@ -59,5 +73,7 @@ it('traffic by name goes on with two masters off, with all off, and after', () =
   for (const master of ['m1-k8s', 'm2-k8s', 'm3-k8s']) world.machine(master).powerOn();
   world.run(world.nowMs + 60_000);
   expect(failed).toBe(0);
-  expect(kubectl(world, 'create', 'deployment', 'late', '--image=nginx').text).toBe('deployment.apps/late created\n');
+  expect(kubectl(world, 'create', 'deployment', 'late', '--image=nginx').text).toBe(
+    'deployment.apps/late created\n',
+  );
 });

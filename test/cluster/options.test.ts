@@ -1,4 +1,5 @@
-// No command skips an option that it does not know, and each accepts the lines that Kubernetes' own tests run in pods.
+// No command skips an option that it does not know, and each accepts the lines that Kubernetes' own
+// tests run in pods.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { shellPrograms } from '#programs/tools/shell/main.ts';
@@ -11,22 +12,58 @@ const { world, sh, ask, pass, until } = laptopOf(createCluster('single', { seed:
 beforeAll(() => pass(30));
 
 /** The real ones take such a word as text. `shell-session` is the terminal itself. */
-const withoutOptions = ['[', 'echo', 'expr', 'false', 'printf', 'shell-session', 'test', 'true', 'yes'];
+const withoutOptions = [
+  '[',
+  'echo',
+  'expr',
+  'false',
+  'printf',
+  'shell-session',
+  'test',
+  'true',
+  'yes',
+];
 /** These refuse every line but a few, with a message that names those. */
 const withFewForms = ['apt', 'apt-get', 'git', 'ipset', 'ipvsadm', 'nft'];
 
 it('every command refuses an option that it does not know', () => {
   const lines = [
     ...shellPrograms.map(({ name }) => name).filter((name) => !withoutOptions.includes(name)),
-    ...['aws ec2 describe-volumes', 'az disk list', 'gcloud compute disks list', 'docker images', 'podman images', 'etcdctl get a'],
-    ...['etcdutl snapshot status a', 'helm list', 'kubeadm token list', 'kubectl get pods', 'minikube status', 'apt-get install a'],
-    ...['coredns', 'metrics-server', 'etcd', 'kubelet', 'kube-apiserver', 'kube-controller-manager', 'kube-proxy', 'kube-scheduler'],
-    ...['psql', 'pg_isready', 'mysql', 'mysqladmin', 'mongosh', 'redis-cli', 'podcli', 'wp'].map((name) => `images/${name}`),
+    ...[
+      'aws ec2 describe-volumes',
+      'az disk list',
+      'gcloud compute disks list',
+      'docker images',
+      'podman images',
+      'etcdctl get a',
+    ],
+    ...[
+      'etcdutl snapshot status a',
+      'helm list',
+      'kubeadm token list',
+      'kubectl get pods',
+      'minikube status',
+      'apt-get install a',
+    ],
+    ...[
+      'coredns',
+      'metrics-server',
+      'etcd',
+      'kubelet',
+      'kube-apiserver',
+      'kube-controller-manager',
+      'kube-proxy',
+      'kube-scheduler',
+    ],
+    ...['psql', 'pg_isready', 'mysql', 'mysqladmin', 'mongosh', 'redis-cli', 'podcli', 'wp'].map(
+      (name) => `images/${name}`,
+    ),
   ];
   const careless = lines.flatMap((line) => {
     const [program = '', ...args] = words(line);
     const { code, text } = run(world, 'laptop', program, [...args, '--no-such-option'], 1000);
-    const isRefused = (code ?? 0) !== 0 && (text.includes('no-such-option') || withFewForms.includes(line));
+    const isRefused =
+      (code ?? 0) !== 0 && (text.includes('no-such-option') || withFewForms.includes(line));
     return isRefused ? [] : `${line}: ${code} ${text}`;
   });
   expect(careless).toEqual([]);
@@ -49,7 +86,9 @@ it.each([
   ['dd if=/dev/zero of=a count=1 seek=9', 'seek=9'],
   ['aws ec2 describe-instances --query a', 'the option --query'],
 ])('%s is not simulated', (line, what) =>
-  expect(ask(`${line} || echo failed`)).toMatch(new RegExp(`simulate .*${what.replace('+', '\\+')}[^]*failed`)),
+  expect(ask(`${line} || echo failed`)).toMatch(
+    new RegExp(`simulate .*${what.replace('+', '\\+')}[^]*failed`),
+  ),
 );
 
 it.each([
@@ -61,40 +100,78 @@ it.each([
 
 describe("what Kubernetes' own tests run in a pod", () => {
   beforeAll(() => {
-    sh(`kubectl run net --image=${agnhost} --port=8080 --expose -- netexec --http-port=8080 --udp-port=8081`);
+    sh(
+      `kubectl run net --image=${agnhost} --port=8080 --expose -- netexec --http-port=8080 --udp-port=8081`,
+    );
     sh('kubectl wait --for=condition=Ready pod/net; sleep 2');
   });
 
   it.each([
-    ['curl -g -q -s --max-time 15 --connect-timeout 1 http://net:8080/hostName | grep -v "^\\s*$"', 'net'],
+    [
+      'curl -g -q -s --max-time 15 --connect-timeout 1 http://net:8080/hostName | grep -v "^\\s*$"',
+      'net',
+    ],
     ['curl -g --connect-timeout 5 --interface $(hostname -i) http://net:8080/hostname', 'net'],
-    ['for i in $(seq 0 1); do echo; curl -q -s --connect-timeout 2 http://net:8080/hostname; done', 'net\nnet'],
+    [
+      'for i in $(seq 0 1); do echo; curl -q -s --connect-timeout 2 http://net:8080/hostname; done',
+      'net\nnet',
+    ],
     ['echo hostName | nc -v -t -w 2 net 8080', 'open'],
     ['echo hostName | nc -w 1 -u $(hostname -i) 8081', 'net'],
     ['nc -vuz -w 5 $(hostname -i) 8081', 'open'],
     ['wget -O- --post-data=a http://net:8080/hostname', 'net'],
-    ['dig +notcp +noall +answer +search net A; dig +tcp +noall +answer +search kubernetes.default A', '10.96.0.1'],
-    ['dig +short net.default.svc.cluster.local CNAME; getent hosts net; nslookup kubernetes.default', '10.96.0.1'],
-    ['mount -t cgroup2; head -n 1 /sys/fs/cgroup/memory.max; cat /proc/1/oom_score_adj', 'max\n1000'],
-    ['touch /tmp/a; mv -v /tmp/a /tmp/b; ls -idlh /tmp; wc -l /tmp/b | awk {"print \\$1"}; rm -rf /tmp/b', '\n0\n'],
-    ['dd if=/dev/zero of=/tmp/go bs=1 count=1 conv=fsync; if [[ -r /tmp/go ]]; then expr 3 % 2; fi', 'out\n1\n'],
+    [
+      'dig +notcp +noall +answer +search net A; dig +tcp +noall +answer +search kubernetes.default A',
+      '10.96.0.1',
+    ],
+    [
+      'dig +short net.default.svc.cluster.local CNAME; getent hosts net; nslookup kubernetes.default',
+      '10.96.0.1',
+    ],
+    [
+      'mount -t cgroup2; head -n 1 /sys/fs/cgroup/memory.max; cat /proc/1/oom_score_adj',
+      'max\n1000',
+    ],
+    [
+      'touch /tmp/a; mv -v /tmp/a /tmp/b; ls -idlh /tmp; wc -l /tmp/b | awk {"print \\$1"}; rm -rf /tmp/b',
+      '\n0\n',
+    ],
+    [
+      'dd if=/dev/zero of=/tmp/go bs=1 count=1 conv=fsync; if [[ -r /tmp/go ]]; then expr 3 % 2; fi',
+      'out\n1\n',
+    ],
     ['curl -g -q -s -o /dev/null -w %{http_code} http://net:8080/healthz', '200'],
     ['id -u; id -g; id -G; env; /bin/echo -n DONE', 'DONE'],
     ['ip link add dummy0 type dummy || true', 'Operation not permitted'],
     ['netstat -na | grep LISTEN; ss -ant46 "sport = :8080" | tail -n +2', 'LISTEN'],
   ])('%s', (line, output) => {
-    const { code, text } = run(world, 'laptop', 'kubectl', ['exec', 'net', '--', '/bin/sh', '-e', '-c', line]);
+    const { code, text } = run(world, 'laptop', 'kubectl', [
+      'exec',
+      'net',
+      '--',
+      '/bin/sh',
+      '-e',
+      '-c',
+      line,
+    ]);
     expect(text).not.toContain('does not simulate');
     expect([code, text]).toEqual([0, expect.stringContaining(output)]);
   });
 });
 
 it("the inspector's lines reach the stand-ins of a Deployment and of a single pod", () => {
-  sh('kubectl create deployment shop --image=shop:1; kubectl run alone --image=shop:1; kubectl wait --for=condition=Ready pod/alone');
+  sh(
+    'kubectl create deployment shop --image=shop:1; kubectl run alone --image=shop:1; kubectl wait --for=condition=Ready pod/alone',
+  );
   const set = { kind: 'ReplicaSet', name: 'shop-1', uid: 'set' };
   const objects = [{ uid: 'set', owner: { kind: 'Deployment', name: 'shop', uid: 'top' } }];
   for (const owner of [set, null])
-    sh(tellingLine(findTemplateOwner({ name: 'alone', owner }, objects), 'default', { 'exit-code': '3', calls: '' }) ?? 'false');
+    sh(
+      tellingLine(findTemplateOwner({ name: 'alone', owner }, objects), 'default', {
+        'exit-code': '3',
+        calls: '',
+      }) ?? 'false',
+    );
   until('kubectl get pods -o jsonpath={..lastState.terminated.exitCode}', /^3 3$/);
 });
 
@@ -106,6 +183,10 @@ it("Helm checks a chart's schema, and names the keywords that it leaves out", ()
     unset: { not: {} },
   };
   sh(`helm create s; echo '${JSON.stringify({ properties })}' > s/values.schema.json`);
-  expect(ask('helm template s --set a=abc,b=1')).toMatch(/^Error.*\ns:\n.*maxLength: got 3, want 2\n.*subschemas 0, 1 matched\n/);
-  expect(sh('helm template s --set "c={1,1}" > /dev/null')).toContain('simulate these parts of values.schema.json: uniqueItems.');
+  expect(ask('helm template s --set a=abc,b=1')).toMatch(
+    /^Error.*\ns:\n.*maxLength: got 3, want 2\n.*subschemas 0, 1 matched\n/,
+  );
+  expect(sh('helm template s --set "c={1,1}" > /dev/null')).toContain(
+    'simulate these parts of values.schema.json: uniqueItems.',
+  );
 });

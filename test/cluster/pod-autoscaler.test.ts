@@ -1,12 +1,15 @@
-// The walk through autoscaling of Kubernetes' documentation, in a whole cluster: load comes, pods follow; it goes, and five minutes later
-// so do they.
+// The walk through autoscaling of Kubernetes' documentation, in a whole cluster: load comes, pods
+// follow; it goes, and five minutes later so do they.
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { metrics as metricsServer } from '#api/add-ons/metrics.ts';
 import { createCluster } from '#cluster/create-cluster.ts';
 import { sh } from '../testing/commands.ts';
 
-const example = readFileSync(new URL('../../src/ui/panels/editor/examples/autoscaling.yaml', import.meta.url), 'utf8');
+const example = readFileSync(
+  new URL('../../src/ui/panels/editor/examples/autoscaling.yaml', import.meta.url),
+  'utf8',
+);
 
 describe('horizontal pod autoscaling', () => {
   it('reports missing metrics, then follows the load', () => {
@@ -17,7 +20,9 @@ describe('horizontal pod autoscaling', () => {
     const [generator = '', ...quiet] = example.split('---\n').toReversed();
     shell(`kubectl apply -f - <<'EOF'\n${quiet.join('---\n')}EOF`);
     wait(30);
-    expect(shell('kubectl get hpa --no-headers')).toMatch(/^thumbnails +Deployment\/thumbnails +cpu: <unknown>\/60% +1 +8 +1 +\d+s\n$/);
+    expect(shell('kubectl get hpa --no-headers')).toMatch(
+      /^thumbnails +Deployment\/thumbnails +cpu: <unknown>\/60% +1 +8 +1 +\d+s\n$/,
+    );
     expect(shell('kubectl describe hpa thumbnails')).toContain(
       'failed to get cpu utilization: unable to get metrics for resource cpu: unable to fetch metrics from resource metrics API: the server could not find the requested resource (get pods.metrics.k8s.io)',
     );
@@ -26,7 +31,8 @@ describe('horizontal pod autoscaling', () => {
     expect(shell('kubectl get hpa --no-headers')).toMatch(/cpu: 0%\/60% +1 +8 +1 /);
     shell(`kubectl apply -f - <<'EOF'\n${generator}EOF`);
     wait(180);
-    const [, use = '', replicas = ''] = /cpu: (\d+)%\/60% +1 +8 +(\d+) /.exec(shell('kubectl get hpa --no-headers')) ?? [];
+    const [, use = '', replicas = ''] =
+      /cpu: (\d+)%\/60% +1 +8 +(\d+) /.exec(shell('kubectl get hpa --no-headers')) ?? [];
     expect([Number(use) > 40 && Number(use) < 80, Number(replicas) > 3]).toEqual([true, true]);
     expect(shell('kubectl get events --field-selector reason=SuccessfulRescale')).toMatch(
       /New size: \d; reason: cpu resource utilization \(percentage of request\) above target/,

@@ -1,4 +1,5 @@
-// Every topology that can be chosen elects one leader, serves, and outlives what its majority allows.
+// Every topology that can be chosen elects one leader, serves, and outlives what its majority
+// allows.
 import { describe, expect, it } from 'vitest';
 import type { World } from '#kernel/world.ts';
 import type { RaftView } from '#programs/control-plane/etcd/views.ts';
@@ -11,12 +12,21 @@ const viewsOf = (world: World, topology: Topology): (RaftView | undefined)[] =>
       .machine(machine.name)
       .processes()
       .find((each) => each.program === 'etcd');
-    return process === undefined ? undefined : (world.view(machine.name, process.name, 'raft') as RaftView | undefined);
+    return process === undefined
+      ? undefined
+      : (world.view(machine.name, process.name, 'raft') as RaftView | undefined);
   });
 
-function kubectl(world: World, ...args: string[]): { readonly code: number | undefined; readonly text: string } {
+function kubectl(
+  world: World,
+  ...args: string[]
+): { readonly code: number | undefined; readonly text: string } {
   let text = '';
-  const process = world.spawn('laptop', { program: 'kubectl', args, onOutput: (_, part) => (text += part) });
+  const process = world.spawn('laptop', {
+    program: 'kubectl',
+    args,
+    onOutput: (_, part) => (text += part),
+  });
   world.run(world.nowMs + 30_000, () => process.exit !== undefined);
   return { code: process.exit?.code, text };
 }
@@ -26,7 +36,11 @@ describe('topologies', () => {
     const { world, topology } = createCluster('external-etcd', { seed: 1, nodes: 1 });
     world.run(45_000);
     const views = viewsOf(world, topology);
-    expect(etcdMachinesOf(topology).map((each) => each.name)).toEqual(['e1-k8s', 'e2-k8s', 'e3-k8s']);
+    expect(etcdMachinesOf(topology).map((each) => each.name)).toEqual([
+      'e1-k8s',
+      'e2-k8s',
+      'e3-k8s',
+    ]);
     expect(views.filter((view) => view?.role === 'leader')).toHaveLength(1);
     expect(
       world
@@ -50,7 +64,14 @@ describe('topologies', () => {
   it('stretched: zones as node labels, and a commit costs a round trip between them', () => {
     const { world, topology } = createCluster('stretched', { seed: 1 });
     world.run(45_000);
-    const zones = kubectl(world, 'get', 'nodes', '--no-headers', '-L', 'topology.kubernetes.io/zone')
+    const zones = kubectl(
+      world,
+      'get',
+      'nodes',
+      '--no-headers',
+      '-L',
+      'topology.kubernetes.io/zone',
+    )
       .text.trim()
       .split('\n')
       .map((line) => line.split(/\s+/).at(-1));

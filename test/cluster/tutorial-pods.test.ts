@@ -10,11 +10,14 @@ let count = 0;
 function start(container: object, volumes: readonly object[] = []): string {
   const name = `pod-${++count}`;
   const spec = { restartPolicy: 'Never', containers: [{ name: 'c', ...container }], volumes };
-  expect(apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec }))).toContain('created');
+  expect(
+    apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec })),
+  ).toContain('created');
   pass(30);
   return name;
 }
-const statusOf = (pod: string) => sh(`kubectl get pod ${pod} --no-headers`).split(/\s+/).slice(1, 3).join(' ');
+const statusOf = (pod: string) =>
+  sh(`kubectl get pod ${pod} --no-headers`).split(/\s+/).slice(1, 3).join(' ');
 const inBox = (script: string) => ask(`kubectl exec -i box -- sh <<'EOF'\n${script}\nEOF\n`);
 
 beforeAll(() => {
@@ -35,12 +38,32 @@ it.each([
 
 const hardened = { runAsUser: 1000, readOnlyRootFilesystem: true };
 it.each([
-  ['nginx', { runAsUser: 1000 }, [], 'mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)'],
-  ['nginx', { readOnlyRootFilesystem: true }, [], 'mkdir() "/var/cache/nginx/client_temp" failed (30: Read-only file system)'],
-  ['nginx', hardened, ['/var/cache/nginx'], 'open() "/run/nginx.pid" failed (30: Read-only file system)'],
+  [
+    'nginx',
+    { runAsUser: 1000 },
+    [],
+    'mkdir() "/var/cache/nginx/client_temp" failed (13: Permission denied)',
+  ],
+  [
+    'nginx',
+    { readOnlyRootFilesystem: true },
+    [],
+    'mkdir() "/var/cache/nginx/client_temp" failed (30: Read-only file system)',
+  ],
+  [
+    'nginx',
+    hardened,
+    ['/var/cache/nginx'],
+    'open() "/run/nginx.pid" failed (30: Read-only file system)',
+  ],
   ['nginx', hardened, ['/var/cache/nginx', '/var/run'], 'ready for start up'],
   ['nginxinc/nginx-unprivileged', { runAsUser: 1000 }, [], 'ready for start up'],
-  ['nginxinc/nginx-unprivileged', hardened, [], 'mkdir() "/tmp/proxy_temp" failed (30: Read-only file system)'],
+  [
+    'nginxinc/nginx-unprivileged',
+    hardened,
+    [],
+    'mkdir() "/tmp/proxy_temp" failed (30: Read-only file system)',
+  ],
   ['nginxinc/nginx-unprivileged', hardened, ['/tmp'], 'ready for start up'],
 ])('%s with %j and volumes at %j logs %s', (image, securityContext, paths, log) => {
   const volumeMounts = paths.map((mountPath, at) => ({ name: `v${at}`, mountPath }));
@@ -53,17 +76,30 @@ it.each([
 });
 
 it("an ordinary user cannot write to the system's folders of an image that is made for root", () => {
-  const script = 'touch /a; for f in /etc/passwd /usr/a /tmp/a /etc/mine/a; do touch $f && echo $f; done';
+  const script =
+    'touch /a; for f in /etc/passwd /usr/a /tmp/a /etc/mine/a; do touch $f && echo $f; done';
   const volumeMounts = [{ name: 'v', mountPath: '/etc/mine' }];
-  const container = { image: 'busybox', securityContext: { runAsUser: 1000 }, command: ['sh', '-c', script], volumeMounts };
+  const container = {
+    image: 'busybox',
+    securityContext: { runAsUser: 1000 },
+    command: ['sh', '-c', script],
+    volumeMounts,
+  };
   const log = sh(`kubectl logs ${start(container, [{ name: 'v', emptyDir: {} }])}`);
-  const refusals = ['/a', '/etc/passwd', '/usr/a'].map((path) => `touch: ${path}: Permission denied\n`);
+  const refusals = ['/a', '/etc/passwd', '/usr/a'].map(
+    (path) => `touch: ${path}: Permission denied\n`,
+  );
   expect(log).toBe(`${refusals.join('')}/tmp/a\n/etc/mine/a\n`);
 });
 
 it('etcd passes the gRPC probe of the documentation', () => {
-  const command = 'etcd --data-dir /var/lib/etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://127.0.0.1:2379';
-  const pod = start({ image: 'registry.k8s.io/etcd:3.5.1-0', command: command.split(' '), readinessProbe: { grpc: { port: 2379 } } });
+  const command =
+    'etcd --data-dir /var/lib/etcd --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://127.0.0.1:2379';
+  const pod = start({
+    image: 'registry.k8s.io/etcd:3.5.1-0',
+    command: command.split(' '),
+    readinessProbe: { grpc: { port: 2379 } },
+  });
   expect(statusOf(pod)).toBe('1/1 Running');
 });
 
@@ -75,7 +111,8 @@ it('exec finds the programs that the probes and hooks of an unknown image name, 
   });
   for (const command of ['nodetool status', 'sh -c "nodetool status"', '/opt/bin/ready'])
     expect(ask(`kubectl exec ${pod} -- ${command} 2>&1; echo $?`)).toMatch(/^stand-in: .*\n0\n$/);
-  for (const command of ['drain', 'sh -c drain']) expect(ask(`kubectl exec ${pod} -- ${command}`)).toContain('not found');
+  for (const command of ['drain', 'sh -c drain'])
+    expect(ask(`kubectl exec ${pod} -- ${command}`)).toContain('not found');
 });
 
 it.each([
@@ -98,24 +135,40 @@ it.each([
   ['find / -maxdepth 1', '-maxdepth'],
   ['read -n 1 key', '-n'],
 ])('%s is refused', (line, option) =>
-  expect(inBox(`${line}; echo $?`)).toMatch(new RegExp(`^.*: Terrarium does not simulate the option ${option}\\..*\n2\n$`)),
+  expect(inBox(`${line}; echo $?`)).toMatch(
+    new RegExp(`^.*: Terrarium does not simulate the option ${option}\\..*\n2\n$`),
+  ),
 );
 
 it('curl retries, for at most --retry-max-time', () =>
-  expect(inBox('curl --retry 9 --retry-connrefused --retry-delay 2 --retry-max-time 5 localhost:81 2>&1 | grep -c "(7)"')).toBe('4\n'));
+  expect(
+    inBox(
+      'curl --retry 9 --retry-connrefused --retry-delay 2 --retry-max-time 5 localhost:81 2>&1 | grep -c "(7)"',
+    ),
+  ).toBe('4\n'));
 
 it('/proc/meminfo agrees with free', () =>
-  expect(inBox("awk '/^MemTotal:/ { print $2 }' /proc/meminfo; free | awk '/^Mem:/ { print $2 }'")).toMatch(/^(\d{6,})\n\1\n$/));
+  expect(
+    inBox("awk '/^MemTotal:/ { print $2 }' /proc/meminfo; free | awk '/^Mem:/ { print $2 }'"),
+  ).toMatch(/^(\d{6,})\n\1\n$/));
 
 it('truncate cuts a file, extends it, and frees its space', () => {
-  expect(inBox('echo hello > /tmp/t; truncate -s 2 /tmp/t; cat /tmp/t; truncate -s 1K /tmp/t; wc -c < /tmp/t')).toBe('he1024\n');
-  expect(inBox('fallocate -l 1G /tmp/u; truncate -s 8M /tmp/u; du /tmp/u; truncate -s 0 /tmp/u; du /tmp/u')).toBe(
-    '8192\t/tmp/u\n0\t/tmp/u\n',
-  );
+  expect(
+    inBox(
+      'echo hello > /tmp/t; truncate -s 2 /tmp/t; cat /tmp/t; truncate -s 1K /tmp/t; wc -c < /tmp/t',
+    ),
+  ).toBe('he1024\n');
+  expect(
+    inBox(
+      'fallocate -l 1G /tmp/u; truncate -s 8M /tmp/u; du /tmp/u; truncate -s 0 /tmp/u; du /tmp/u',
+    ),
+  ).toBe('8192\t/tmp/u\n0\t/tmp/u\n');
 });
 
 it("another vendor's build of a known server listens on its usual port", () =>
-  expect(sh(`kubectl logs ${start({ image: 'cimg/postgres:16.4', restartPolicy: 'Always' })}`)).toContain('listens on 5432\n'));
+  expect(
+    sh(`kubectl logs ${start({ image: 'cimg/postgres:16.4', restartPolicy: 'Always' })}`),
+  ).toContain('listens on 5432\n'));
 
 it.each([
   { image: 'busybox', args: ['sh', '-c', 'tail /dev/zero'] },
@@ -123,21 +176,35 @@ it.each([
 ])('$args is killed at its memory limit', (container) => {
   const pod = start({ ...container, resources: { limits: { memory: '100Mi' } } });
   expect(statusOf(pod)).toBe('0/1 OOMKilled');
-  expect(sh(`ssh $(kubectl get pod ${pod} -o jsonpath={.spec.nodeName}) dmesg`)).toMatch(/\] Memory cgroup out of memory: Killed process/);
+  expect(sh(`ssh $(kubectl get pod ${pod} -o jsonpath={.spec.nodeName}) dmesg`)).toMatch(
+    /\] Memory cgroup out of memory: Killed process/,
+  );
 });
 
 it.each([
   ['httpd', 'httpd', /^Server version: Apache\/2\.4/],
   ['wordpress', 'php', /^PHP 8\./],
-])('%s has %s -v', (image, program, text) => expect(sh(`kubectl logs ${start({ image, command: [program, '-v'] })}`)).toMatch(text));
+])('%s has %s -v', (image, program, text) =>
+  expect(sh(`kubectl logs ${start({ image, command: [program, '-v'] })}`)).toMatch(text),
+);
 
 it("nginx's entry point runs the pod's arguments", () =>
-  expect(sh(`kubectl logs ${start({ image: 'nginx', args: ['/bin/sh', '-c', 'echo mine; sleep 999'] })}`)).toBe('mine\n'));
+  expect(
+    sh(
+      `kubectl logs ${start({ image: 'nginx', args: ['/bin/sh', '-c', 'echo mine; sleep 999'] })}`,
+    ),
+  ).toBe('mine\n'));
 
 it('a container starts in its workingDir, and a volume in memory gets full', () => {
-  const container = { image: 'busybox', args: ['sleep', '999'], workingDir: '/m', volumeMounts: [{ name: 'm', mountPath: '/m' }] };
+  const container = {
+    image: 'busybox',
+    args: ['sleep', '999'],
+    workingDir: '/m',
+    volumeMounts: [{ name: 'm', mountPath: '/m' }],
+  };
   const pod = start(container, [{ name: 'm', emptyDir: { medium: 'Memory', sizeLimit: '10Mi' } }]);
-  const write = (file: string) => ask(`kubectl exec ${pod} -- dd if=/dev/zero of=${file} bs=1M count=6`);
+  const write = (file: string) =>
+    ask(`kubectl exec ${pod} -- dd if=/dev/zero of=${file} bs=1M count=6`);
   expect(write('a')).toContain('6+0 records out');
   expect(write('b')).toContain('No space left on device');
   expect(sh(`kubectl exec ${pod} -- du -sh /m`)).toBe('10.0M\t/m\n');
@@ -161,12 +228,30 @@ it.each([
   ['timeout -s 15 1 sleep 5; echo $?; timeout -k 1 5 echo done', '124\ndone\n'],
   ["echo a.b:c | tr '.:' '--'", 'a-b-c\n'],
   ['echo -n abc | md5sum', '900150983cd24fb0d6963f7d28e17f72  -\n'],
-  ['cd /tmp; echo a > a; echo b > b; diff a a && diff a b; echo $?', '--- a\n+++ b\n@@ -1 +1 @@\n-a\n+b\n1\n'],
-  ['mkdir /www; echo hi > /www/index.html; httpd -p 8080 -h /www; sleep 1; wget -qO- localhost:8080', 'hi\n'],
-  ['nslookup kubernetes.default', 'Name:\tkubernetes.default.svc.cluster.local\nAddress: 10.96.0.1\n'],
-  ['host kubernetes; host no-such', 'kubernetes.default.svc.cluster.local has address 10.96.0.1\nHost no-such not found: 3(NXDOMAIN)\n'],
-  ['curl -sS https://localhost:8080', 'curl: (35) TLS connect error: error:0A00010B:SSL routines::wrong version number'],
-  ['dig +search kubernetes', 'status: NOERROR\n\n;; QUESTION SECTION:\n;kubernetes.default.svc.cluster.local.\tIN\tA\n'],
+  [
+    'cd /tmp; echo a > a; echo b > b; diff a a && diff a b; echo $?',
+    '--- a\n+++ b\n@@ -1 +1 @@\n-a\n+b\n1\n',
+  ],
+  [
+    'mkdir /www; echo hi > /www/index.html; httpd -p 8080 -h /www; sleep 1; wget -qO- localhost:8080',
+    'hi\n',
+  ],
+  [
+    'nslookup kubernetes.default',
+    'Name:\tkubernetes.default.svc.cluster.local\nAddress: 10.96.0.1\n',
+  ],
+  [
+    'host kubernetes; host no-such',
+    'kubernetes.default.svc.cluster.local has address 10.96.0.1\nHost no-such not found: 3(NXDOMAIN)\n',
+  ],
+  [
+    'curl -sS https://localhost:8080',
+    'curl: (35) TLS connect error: error:0A00010B:SSL routines::wrong version number',
+  ],
+  [
+    'dig +search kubernetes',
+    'status: NOERROR\n\n;; QUESTION SECTION:\n;kubernetes.default.svc.cluster.local.\tIN\tA\n',
+  ],
 ])('%s', (script, output) => expect(inBox(script)).toContain(output));
 
 it('timeout ends the program that it started', () => {
@@ -186,12 +271,18 @@ it('python says under exec that it cannot run the code', () => {
 
 it("curl's image runs a command, and fetches any other argument", () => {
   expect(statusOf(start({ image: 'curlimages/curl', args: ['sleep', '999'] }))).toBe('1/1 Running');
-  expect(sh(`kubectl logs ${start({ image: 'curlimages/curl', args: ['nginx'] })}`)).toContain('Could not resolve host: nginx');
+  expect(sh(`kubectl logs ${start({ image: 'curlimages/curl', args: ['nginx'] })}`)).toContain(
+    'Could not resolve host: nginx',
+  );
 });
 
 it('a memory limit counts the children of the main process, and what exec starts', () => {
   const limited = (script: string) =>
-    start({ image: 'polinux/stress', command: ['sh', '-c', script], resources: { limits: { memory: '100Mi' } } });
+    start({
+      image: 'polinux/stress',
+      command: ['sh', '-c', script],
+      resources: { limits: { memory: '100Mi' } },
+    });
   expect(statusOf(limited('stress -m 2 --vm-bytes 60M; echo done'))).toBe('0/1 OOMKilled');
   const pod = limited('sleep 999');
   sh(`kubectl exec ${pod} -- stress -m 1 --vm-bytes 60M -t 3`);
@@ -200,7 +291,11 @@ it('a memory limit counts the children of the main process, and what exec starts
 });
 
 it('a busy loop uses the processor up to its limit', () => {
-  const pod = start({ image: 'busybox', args: ['sh', '-c', 'while true; do :; done'], resources: { limits: { cpu: '250m' } } });
+  const pod = start({
+    image: 'busybox',
+    args: ['sh', '-c', 'while true; do :; done'],
+    resources: { limits: { cpu: '250m' } },
+  });
   const metrics = `kubectl get --raw /api/v1/nodes/$(kubectl get pod ${pod} -o jsonpath={.spec.nodeName})/proxy/metrics/resource`;
   const seconds = () => Number(sh(`${metrics} | awk '/^container_cpu.*"${pod}"/ { print $2 }'`));
   const before = seconds();
@@ -210,6 +305,11 @@ it('a busy loop uses the processor up to its limit', () => {
 });
 
 it('attach to a terminal delivers errors on its one stream', () => {
-  const pod = start({ image: 'busybox', stdin: true, tty: true, args: ['sh', '-c', 'sleep 33; echo wrong >&2'] });
+  const pod = start({
+    image: 'busybox',
+    stdin: true,
+    tty: true,
+    args: ['sh', '-c', 'sleep 33; echo wrong >&2'],
+  });
   expect(ask(`sleep 9 | kubectl attach -i ${pod} 2>/dev/null`)).toContain('wrong');
 });

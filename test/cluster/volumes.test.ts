@@ -50,7 +50,9 @@ describe('volumes', () => {
         `${local('small', '1Gi', 'w2-k8s')}${local('large', '5Gi', 'w3-k8s')}${claim('data', 'storageClassName: local')}`,
     );
     world.run(world.nowMs + 5000);
-    expect(shell('kubectl get pvc --no-headers')).toMatch(/^data +Pending +local +<unset> +\d+s\n$/);
+    expect(shell('kubectl get pvc --no-headers')).toMatch(
+      /^data +Pending +local +<unset> +\d+s\n$/,
+    );
     expect(messages('PersistentVolumeClaim', 'data')).toBe(
       'WaitForFirstConsumer: waiting for first consumer to be created before binding\n',
     );
@@ -62,18 +64,27 @@ describe('volumes', () => {
     shell('kubectl cordon w2-k8s');
     apply(pod('web', 'data') + claim('second', 'storageClassName: local') + pod('late', 'second'));
     world.run(world.nowMs + 20_000);
-    expect(shell('kubectl get pod web -o jsonpath="{.status.phase} {.spec.nodeName}"')).toBe('Running w3-k8s');
-    expect(shell('kubectl get pvc data -o jsonpath="{.status.phase} {.spec.volumeName}"')).toBe('Bound large');
+    expect(shell('kubectl get pod web -o jsonpath="{.status.phase} {.spec.nodeName}"')).toBe(
+      'Running w3-k8s',
+    );
+    expect(shell('kubectl get pvc data -o jsonpath="{.status.phase} {.spec.volumeName}"')).toBe(
+      'Bound large',
+    );
     expect(messages('Pod', 'late')).toMatch(
       /^FailedScheduling: 0\/4 nodes are available: 1 node\(s\) had untolerated taint\(s\), 1 node\(s\) were unschedulable, 2 node\(s\) didn't find available persistent volumes to bind\./,
     );
     shell('kubectl uncordon w2-k8s');
     world.run(world.nowMs + 20_000);
-    expect(shell('kubectl get pod late -o jsonpath="{.status.phase} {.spec.nodeName}"')).toBe('Running w2-k8s');
+    expect(shell('kubectl get pod late -o jsonpath="{.status.phase} {.spec.nodeName}"')).toBe(
+      'Running w2-k8s',
+    );
   });
 
   it('that a claim names must suit it', () => {
-    apply(claim('picky', 'storageClassName: other, volumeName: spare') + local('spare', '2Gi', 'w1-k8s'));
+    apply(
+      claim('picky', 'storageClassName: other, volumeName: spare') +
+        local('spare', '2Gi', 'w1-k8s'),
+    );
     world.run(world.nowMs + 5000);
     expect(messages('PersistentVolumeClaim', 'picky')).toBe(
       'VolumeMismatch: Cannot bind to requested volume "spare": storageClassName does not match\n',
@@ -88,9 +99,13 @@ describe('volumes', () => {
     expect(messages('PersistentVolumeClaim', 'data-postgres-0')).toMatch(
       /^(?:WaitFor.*\n)*(?:Provisioning: External provisioner is provisioning volume for claim "default\/data-postgres-0"|ExternalProvisioning: Waiting for a volume to be created either by the external provisioner 'rancher.io\/local-path'.*)\n/,
     );
-    const folder = shell(`kubectl get pv -o jsonpath='{.items[?(@.spec.storageClassName=="local-path")].spec.hostPath.path}'`);
+    const folder = shell(
+      `kubectl get pv -o jsonpath='{.items[?(@.spec.storageClassName=="local-path")].spec.hostPath.path}'`,
+    );
     expect(folder).toMatch(/^\/opt\/local-path-provisioner\/pvc-[\w-]+_default_data-postgres-0$/);
-    shell('kubectl exec postgres-0 -- sh -c "echo kept > /var/lib/postgresql/note"; kubectl delete pod postgres-0');
+    shell(
+      'kubectl exec postgres-0 -- sh -c "echo kept > /var/lib/postgresql/note"; kubectl delete pod postgres-0',
+    );
     world.run(world.nowMs + 60_000);
     expect(shell('kubectl exec postgres-0 -- cat /var/lib/postgresql/note')).toBe('kept\n');
     expect(shell('kubectl get pod postgres-0 -o jsonpath={.spec.nodeName}')).toBe(node);
@@ -112,9 +127,13 @@ spec:
 `);
     world.run(world.nowMs + 60_000);
     expect(shell('kubectl get pod scratch --no-headers')).toMatch(/Running/);
-    expect(shell('kubectl get pvc -l of=scratch --no-headers')).toMatch(/^scratch-tmp +Bound +pvc-/);
+    expect(shell('kubectl get pvc -l of=scratch --no-headers')).toMatch(
+      /^scratch-tmp +Bound +pvc-/,
+    );
     shell('kubectl delete pod scratch');
     world.run(world.nowMs + 60_000);
-    expect(shell('kubectl get pvc -l of=scratch --no-headers')).toBe('No resources found in default namespace.\n');
+    expect(shell('kubectl get pvc -l of=scratch --no-headers')).toBe(
+      'No resources found in default namespace.\n',
+    );
   });
 });

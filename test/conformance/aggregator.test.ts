@@ -1,5 +1,5 @@
-// The essence of sig-api-machinery's Aggregator test: the sample API server runs in a pod with an etcd of its own, behind the aggregator,
-// with a certificate that a real client made.
+// The essence of sig-api-machinery's Aggregator test: the sample API server runs in a pod with an
+// etcd of its own, behind the aggregator, with a certificate that a real client made.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { foreignPairs } from '#wire/testing/foreign-certificates.ts';
 import { ConformanceBench, type Json, type TestObject } from '../testing/conformance-bench.ts';
@@ -39,7 +39,8 @@ const registration = (version: string): Json => ({
 });
 
 let bench: ConformanceBench;
-const names = (list: unknown): string[] => (list as { readonly items: readonly TestObject[] }).items.map(({ metadata }) => metadata.name);
+const names = (list: unknown): string[] =>
+  (list as { readonly items: readonly TestObject[] }).items.map(({ metadata }) => metadata.name);
 
 beforeAll(() => {
   bench = new ConformanceBench('default');
@@ -74,7 +75,13 @@ beforeAll(() => {
               {
                 name: 'sample-apiserver',
                 image: 'registry.k8s.io/e2e-test-images/sample-apiserver:1.33.8',
-                volumeMounts: [{ name: 'certs', readOnly: true, mountPath: '/apiserver.local.config/certificates' }],
+                volumeMounts: [
+                  {
+                    name: 'certs',
+                    readOnly: true,
+                    mountPath: '/apiserver.local.config/certificates',
+                  },
+                ],
                 args: [
                   `--etcd-servers=${etcdUrl}`,
                   '--tls-cert-file=/apiserver.local.config/certificates/tls.crt',
@@ -83,12 +90,22 @@ beforeAll(() => {
                   '--audit-log-maxage=0',
                   '--audit-log-maxbackup=0',
                 ],
-                readinessProbe: { httpGet: { scheme: 'HTTPS', port: 443, path: '/readyz' }, initialDelaySeconds: 20, periodSeconds: 1 },
+                readinessProbe: {
+                  httpGet: { scheme: 'HTTPS', port: 443, path: '/readyz' },
+                  initialDelaySeconds: 20,
+                  periodSeconds: 1,
+                },
               },
               {
                 name: 'etcd',
                 image: 'registry.k8s.io/etcd:3.6.8-0',
-                command: ['/usr/local/bin/etcd', '--listen-client-urls', etcdUrl, '--advertise-client-urls', etcdUrl],
+                command: [
+                  '/usr/local/bin/etcd',
+                  '--listen-client-urls',
+                  etcdUrl,
+                  '--advertise-client-urls',
+                  etcdUrl,
+                ],
               },
             ],
           },
@@ -105,11 +122,18 @@ beforeAll(() => {
       apiVersion: 'rbac.authorization.k8s.io/v1',
       kind: 'RoleBinding',
       metadata: { name: 'wardler-auth-reader', namespace: 'kube-system' },
-      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name: 'extension-apiserver-authentication-reader' },
+      roleRef: {
+        apiGroup: 'rbac.authorization.k8s.io',
+        kind: 'Role',
+        name: 'extension-apiserver-authentication-reader',
+      },
       subjects: account,
     },
   );
-  bench.until(() => bench.value('deployment sample-apiserver-deployment', '.status.availableReplicas'), '1');
+  bench.until(
+    () => bench.value('deployment sample-apiserver-deployment', '.status.availableReplicas'),
+    '1',
+  );
   bench.ok('POST', apiServices, registration('v1alpha1'));
   bench.until(() => String(bench.ask('GET', flunders).status), '200', 60_000);
 });
@@ -125,7 +149,9 @@ describe('the sample API server behind the aggregator', () => {
       status: {},
     });
     expect(names(bench.ok('GET', flunders))).toEqual(['rest']);
-    expect(bench.done('PATCH', `${flunders}/rest`, { spec: { reference: 'other' } }, 'merge').spec).toEqual({
+    expect(
+      bench.done('PATCH', `${flunders}/rest`, { spec: { reference: 'other' } }, 'merge').spec,
+    ).toEqual({
       reference: 'other',
       referenceType: 'Flunder',
     });
@@ -139,17 +165,37 @@ describe('the sample API server behind the aggregator', () => {
     // The objects are stored only in the sample server's own etcd.
     const pod = bench.value('pods -l app=sample-apiserver', '.items[0].metadata.name');
     bench.done('POST', flunders, flunder('kept'));
-    expect(bench.kubectl('exec', pod, '-c', 'etcd', '--', 'etcdctl', 'get', '--prefix', '--keys-only', '/registry/').text.trim()).toBe(
-      '/registry/wardle.example.com/wardle.example.com/flunders/default/kept',
-    );
+    expect(
+      bench
+        .kubectl(
+          'exec',
+          pod,
+          '-c',
+          'etcd',
+          '--',
+          'etcdctl',
+          'get',
+          '--prefix',
+          '--keys-only',
+          '/registry/',
+        )
+        .text.trim(),
+    ).toBe('/registry/wardle.example.com/wardle.example.com/flunders/default/kept');
     bench.ok('DELETE', `${flunders}/kept`);
   });
 
   it('is discovered, receives the identity of the caller, and returns its own errors', () => {
     const discovered = bench.ok('GET', '/apis', undefined, {
       accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList',
-    }) as unknown as { readonly items: readonly { readonly metadata: { readonly name: string }; readonly versions: readonly unknown[] }[] };
-    expect(discovered.items.find(({ metadata }) => metadata.name === 'wardle.example.com')?.versions).toMatchObject([
+    }) as unknown as {
+      readonly items: readonly {
+        readonly metadata: { readonly name: string };
+        readonly versions: readonly unknown[];
+      }[];
+    };
+    expect(
+      discovered.items.find(({ metadata }) => metadata.name === 'wardle.example.com')?.versions,
+    ).toMatchObject([
       {
         version: 'v1alpha1',
         freshness: 'Current',
@@ -159,10 +205,12 @@ describe('the sample API server behind the aggregator', () => {
         ],
       },
     ]);
-    expect(bench.kubectl('api-resources --api-group=wardle.example.com --no-headers -o name').text.trim().split('\n')).toEqual([
-      'fischers.wardle.example.com',
-      'flunders.wardle.example.com',
-    ]);
+    expect(
+      bench
+        .kubectl('api-resources --api-group=wardle.example.com --no-headers -o name')
+        .text.trim()
+        .split('\n'),
+    ).toEqual(['fischers.wardle.example.com', 'flunders.wardle.example.com']);
     expect(bench.kubectl('get flunders --as=somebody').text).toContain(
       'flunders.wardle.example.com is forbidden: User "somebody" cannot list resource "flunders" in API group "wardle.example.com" in the namespace "default"',
     );
@@ -177,19 +225,32 @@ describe('the sample API server behind the aggregator', () => {
         apiVersion: 'rbac.authorization.k8s.io/v1',
         kind: 'ClusterRoleBinding',
         metadata: { name: 'somebody' },
-        roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'flunder-reader' },
+        roleRef: {
+          apiGroup: 'rbac.authorization.k8s.io',
+          kind: 'ClusterRole',
+          name: 'flunder-reader',
+        },
         subjects: [{ kind: 'User', name: 'somebody', apiGroup: 'rbac.authorization.k8s.io' }],
       },
     );
-    bench.until(() => bench.kubectl('get flunders --as=somebody').text, 'No resources found in default namespace.\n', 30_000);
-    bench.done('POST', `${group}/v1alpha1/fischers`, { metadata: { name: 'ban' }, disallowedFlunders: ['bad'] });
+    bench.until(
+      () => bench.kubectl('get flunders --as=somebody').text,
+      'No resources found in default namespace.\n',
+      30_000,
+    );
+    bench.done('POST', `${group}/v1alpha1/fischers`, {
+      metadata: { name: 'ban' },
+      disallowedFlunders: ['bad'],
+    });
     expect(bench.refused('POST', flunders, flunder('bad'))).toContain(
       '403: flunders.wardle.example.com "bad" is forbidden: this name may not be used, please change the resource name',
     );
-    expect(bench.refused('POST', `${group}/v1alpha1/namespaces/nowhere/flunders`, flunder('a'))).toBe(
-      '404: namespaces "nowhere" not found',
-    );
-    expect(bench.refused('POST', flunders, flunder('a', { spec: { referenceType: 'Fischer' } }))).toBe(
+    expect(
+      bench.refused('POST', `${group}/v1alpha1/namespaces/nowhere/flunders`, flunder('a')),
+    ).toBe('404: namespaces "nowhere" not found');
+    expect(
+      bench.refused('POST', flunders, flunder('a', { spec: { referenceType: 'Fischer' } })),
+    ).toBe(
       '422: Flunder.wardle.example.com "a" is invalid: spec.fischerReference: Invalid value: "": cannot be empty if referenceType is Fischer',
     );
     expect(bench.refused('POST', flunders, flunder('a', { spec: { reference: 1 } }))).toContain(
@@ -199,7 +260,11 @@ describe('the sample API server behind the aggregator', () => {
 
   it('serves another version of the same objects', () => {
     bench.ok('POST', apiServices, registration('v1beta1'));
-    bench.done('POST', flunders, flunder('both', { spec: { reference: 'ban', referenceType: 'Fischer' } }));
+    bench.done(
+      'POST',
+      flunders,
+      flunder('both', { spec: { reference: 'ban', referenceType: 'Fischer' } }),
+    );
     bench.until(
       () => bench.kubectl('get flunders.v1beta1.wardle.example.com both -o jsonpath={.spec}').text,
       '{"fischerReference":"ban","referenceType":"Fischer"}',
@@ -207,18 +272,24 @@ describe('the sample API server behind the aggregator', () => {
     );
     // Both say that they are kept as v1alpha1.
     const hashOf = (version: string): unknown =>
-      (bench.ok('GET', `${group}/${version}`).resources as readonly Json[]).find((each) => each['name'] === 'flunders')?.[
-        'storageVersionHash'
-      ];
+      (bench.ok('GET', `${group}/${version}`).resources as readonly Json[]).find(
+        (each) => each['name'] === 'flunders',
+      )?.['storageVersionHash'];
     expect(hashOf('v1beta1')).toBe(hashOf('v1alpha1'));
-    expect(Object.keys(bench.ok('GET', '/openapi/v3').paths as Json).filter((path) => path.includes('wardle'))).toEqual([
+    expect(
+      Object.keys(bench.ok('GET', '/openapi/v3').paths as Json).filter((path) =>
+        path.includes('wardle'),
+      ),
+    ).toEqual([
       'apis/wardle.example.com',
       'apis/wardle.example.com/v1alpha1',
       'apis/wardle.example.com/v1beta1',
     ]);
-    expect(bench.kubectl('explain flunders.spec.fischerReference --api-version=wardle.example.com/v1beta1').text).toContain(
-      'FIELD: fischerReference <string>',
-    );
+    expect(
+      bench.kubectl(
+        'explain flunders.spec.fischerReference --api-version=wardle.example.com/v1beta1',
+      ).text,
+    ).toContain('FIELD: fischerReference <string>');
     bench.ok('DELETE', `${flunders}/both`);
   });
 
@@ -226,22 +297,49 @@ describe('the sample API server behind the aggregator', () => {
     expect(bench.done('GET', `${apiService}/status`).status).toMatchObject({
       conditions: [{ type: 'Available', message: 'all checks passed' }],
     });
-    expect(bench.done('PATCH', apiService, { spec: { versionPriority: 400 } }, 'merge').spec['versionPriority']).toBe(400);
+    expect(
+      bench.done('PATCH', apiService, { spec: { versionPriority: 400 } }, 'merge').spec[
+        'versionPriority'
+      ],
+    ).toBe(400);
     expect(names(bench.ok('GET', apiServices))).toContain('v1alpha1.wardle.example.com');
-    bench.done('PATCH', apiService, { metadata: { labels: { 'e2e-apiservice': 'patched' } } }, 'strategic-merge');
+    bench.done(
+      'PATCH',
+      apiService,
+      { metadata: { labels: { 'e2e-apiservice': 'patched' } } },
+      'strategic-merge',
+    );
     const withCondition = (type: string): Json => {
       const { status } = bench.done('GET', `${apiService}/status`);
       return {
-        conditions: [...(status['conditions'] as readonly Json[]), { type, status: 'True', reason: 'E2E', message: 'Set from e2e test' }],
+        conditions: [
+          ...(status['conditions'] as readonly Json[]),
+          { type, status: 'True', reason: 'E2E', message: 'Set from e2e test' },
+        ],
       };
     };
-    bench.done('PUT', `${apiService}/status`, { ...bench.done('GET', apiService), status: withCondition('StatusUpdated') });
-    bench.done('PATCH', `${apiService}/status`, { status: withCondition('StatusPatched') }, 'merge');
+    bench.done('PUT', `${apiService}/status`, {
+      ...bench.done('GET', apiService),
+      status: withCondition('StatusUpdated'),
+    });
+    bench.done(
+      'PATCH',
+      `${apiService}/status`,
+      { status: withCondition('StatusPatched') },
+      'merge',
+    );
     expect(
-      (bench.done('GET', `${apiService}/status`).status['conditions'] as readonly { readonly type: string }[]).map(({ type }) => type),
+      (
+        bench.done('GET', `${apiService}/status`).status['conditions'] as readonly {
+          readonly type: string;
+        }[]
+      ).map(({ type }) => type),
     ).toEqual(['Available', 'StatusUpdated', 'StatusPatched']);
     const current = bench.done('GET', apiService);
-    bench.done('PUT', apiService, { ...current, metadata: { ...current.metadata, labels: { 'v1alpha1.wardle.example.com': 'updated' } } });
+    bench.done('PUT', apiService, {
+      ...current,
+      metadata: { ...current.metadata, labels: { 'v1alpha1.wardle.example.com': 'updated' } },
+    });
     bench.ok('DELETE', `${apiServices}?labelSelector=v1alpha1.wardle.example.com%3Dupdated`);
     expect(names(bench.ok('GET', apiServices))).not.toContain('v1alpha1.wardle.example.com');
     expect(bench.ask('GET', flunders).status).toBe(404);

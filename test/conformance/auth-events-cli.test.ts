@@ -1,7 +1,13 @@
 // Our versions of the conformance tests for service accounts, certificates, Events and kubectl.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Body } from '../testing/api-test-client.ts';
-import { agnhost, busybox, ConformanceBench, type Json, podOf } from '../testing/conformance-bench.ts';
+import {
+  agnhost,
+  busybox,
+  ConformanceBench,
+  type Json,
+  podOf,
+} from '../testing/conformance-bench.ts';
 
 let bench: ConformanceBench;
 beforeAll(() => {
@@ -14,28 +20,47 @@ describe('sig-auth', () => {
   it('ServiceAccounts: lifecycle, automounting and opting out, token reviews, the root certificate', () => {
     const path = bench.namespace('accounts');
     const accounts = `${path}/serviceaccounts`;
-    const made = ok('POST', accounts, { metadata: { name: 'testserviceaccount', labels: { life: 'true' } } });
+    const made = ok('POST', accounts, {
+      metadata: { name: 'testserviceaccount', labels: { life: 'true' } },
+    });
     expect(ok('GET', `${accounts}/testserviceaccount`).metadata.uid).toBe(made.metadata.uid);
-    const watch = bench.watch(`${accounts}?watch=true&labelSelector=life%3Dtrue&timeoutSeconds=180`);
-    ok('PATCH', `${accounts}/testserviceaccount`, { metadata: {}, automountServiceAccountToken: false }, strategic);
+    const watch = bench.watch(
+      `${accounts}?watch=true&labelSelector=life%3Dtrue&timeoutSeconds=180`,
+    );
+    ok(
+      'PATCH',
+      `${accounts}/testserviceaccount`,
+      { metadata: {}, automountServiceAccountToken: false },
+      strategic,
+    );
     expect(
-      ok('GET', '/api/v1/serviceaccounts?labelSelector=life%3Dtrue').items.map((each: Body) => each.automountServiceAccountToken),
+      ok('GET', '/api/v1/serviceaccounts?labelSelector=life%3Dtrue').items.map(
+        (each: Body) => each.automountServiceAccountToken,
+      ),
     ).toEqual([false]);
     const found = ok('GET', `${accounts}/testserviceaccount`);
-    expect(ok('PUT', `${accounts}/testserviceaccount`, { ...found, automountServiceAccountToken: true }).automountServiceAccountToken).toBe(
-      true,
-    );
+    expect(
+      ok('PUT', `${accounts}/testserviceaccount`, { ...found, automountServiceAccountToken: true })
+        .automountServiceAccountToken,
+    ).toBe(true);
 
     ok('POST', accounts, { metadata: { name: 'mount' } });
     ok('POST', accounts, { metadata: { name: 'nomount' }, automountServiceAccountToken: false });
-    const mounts = (name: string, serviceAccountName: string, automountServiceAccountToken?: boolean): number => {
+    const mounts = (
+      name: string,
+      serviceAccountName: string,
+      automountServiceAccountToken?: boolean,
+    ): number => {
       const pod = ok(
         'POST',
         `${path}/pods?dryRun=All`,
         podOf(
           name,
           { 'token-test': { args: ['pause'] } },
-          { serviceAccountName, ...(automountServiceAccountToken === undefined ? {} : { automountServiceAccountToken }) },
+          {
+            serviceAccountName,
+            ...(automountServiceAccountToken === undefined ? {} : { automountServiceAccountToken }),
+          },
         ),
       );
       return (pod.spec.containers[0].volumeMounts ?? []).filter(
@@ -55,7 +80,10 @@ describe('sig-auth', () => {
       apiVersion: 'authentication.k8s.io/v1',
       kind: 'TokenRequest',
       metadata: { name: 'mount', namespace: 'accounts' },
-      spec: { audiences: ['https://kubernetes.default.svc.cluster.local'], expirationSeconds: 7200 },
+      spec: {
+        audiences: ['https://kubernetes.default.svc.cluster.local'],
+        expirationSeconds: 7200,
+      },
     }).status;
     expect(
       ok('POST', '/apis/authentication.k8s.io/v1/tokenreviews', {
@@ -63,12 +91,21 @@ describe('sig-auth', () => {
         kind: 'TokenReview',
         spec: { token },
       }).status,
-    ).toMatchObject({ authenticated: true, user: { username: 'system:serviceaccount:accounts:mount' } });
-    expect(bench.ask('GET', '/api/v1/namespaces', undefined, { authorization: `Bearer ${token}` }).status).not.toBe(401);
+    ).toMatchObject({
+      authenticated: true,
+      user: { username: 'system:serviceaccount:accounts:mount' },
+    });
+    expect(
+      bench.ask('GET', '/api/v1/namespaces', undefined, { authorization: `Bearer ${token}` })
+        .status,
+    ).not.toBe(401);
 
     ok('DELETE', accounts);
     bench.sleep(500);
-    expect(watch.said().slice(0, 2)).toEqual(['ADDED testserviceaccount', 'MODIFIED testserviceaccount']);
+    expect(watch.said().slice(0, 2)).toEqual([
+      'ADDED testserviceaccount',
+      'MODIFIED testserviceaccount',
+    ]);
     expect(watch.said().at(-1)).toBe('DELETED testserviceaccount');
 
     const root = `${path}/configmaps/kube-root-ca.crt`;
@@ -87,8 +124,16 @@ describe('sig-auth', () => {
         name,
         {
           validator: {
-            args: ['test-service-account-issuer-discovery', '--token-path', '/var/run/secrets/tokens/sa-token', '--audience', audience],
-            volumeMounts: [{ mountPath: '/var/run/secrets/tokens', name: 'sa-token', readOnly: true }],
+            args: [
+              'test-service-account-issuer-discovery',
+              '--token-path',
+              '/var/run/secrets/tokens/sa-token',
+              '--audience',
+              audience,
+            ],
+            volumeMounts: [
+              { mountPath: '/var/run/secrets/tokens', name: 'sa-token', readOnly: true },
+            ],
           },
         },
         {
@@ -97,7 +142,15 @@ describe('sig-auth', () => {
             {
               name: 'sa-token',
               projected: {
-                sources: [{ serviceAccountToken: { path: 'sa-token', expirationSeconds: 600, audience: 'oidc-discovery-test' } }],
+                sources: [
+                  {
+                    serviceAccountToken: {
+                      path: 'sa-token',
+                      expirationSeconds: 600,
+                      audience: 'oidc-discovery-test',
+                    },
+                  },
+                ],
               },
             },
           ],
@@ -114,7 +167,10 @@ describe('sig-auth', () => {
     ] as const) {
       ok('POST', `${path}/pods`, pod(name, audience));
       bench.until(() => ok('GET', `${path}/pods/${name}`).status.phase, /Succeeded|Failed/, 60_000);
-      expect(ok('GET', `${path}/pods/${name}`).status.phase, bench.kubectl('logs', name, '-n', 'oidc').text).toBe(phase);
+      expect(
+        ok('GET', `${path}/pods/${name}`).status.phase,
+        bench.kubectl('logs', name, '-n', 'oidc').text,
+      ).toBe(phase);
     }
   });
 
@@ -122,9 +178,18 @@ describe('sig-auth', () => {
     const path = bench.namespace('reviews');
     const account = ok('POST', `${path}/serviceaccounts`, { metadata: { name: 'e2e' } });
     const user = 'system:serviceaccount:reviews:e2e';
-    const groups = ['system:authenticated', 'system:serviceaccounts', 'system:serviceaccounts:reviews'];
+    const groups = [
+      'system:authenticated',
+      'system:serviceaccounts',
+      'system:serviceaccounts:reviews',
+    ];
     const spec = {
-      resourceAttributes: { verb: 'list', resource: 'configmaps', namespace: 'reviews', version: 'v1' },
+      resourceAttributes: {
+        verb: 'list',
+        resource: 'configmaps',
+        namespace: 'reviews',
+        version: 'v1',
+      },
       user,
       groups,
       uid: account.metadata.uid,
@@ -136,9 +201,12 @@ describe('sig-auth', () => {
         'impersonate-group': groups.join(','),
       }).status;
     const reviewed = (): readonly boolean[] => [
-      ok('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', { metadata: {}, spec }).status.allowed,
-      ok('POST', '/apis/authorization.k8s.io/v1/namespaces/reviews/localsubjectaccessreviews', { metadata: { namespace: 'reviews' }, spec })
+      ok('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', { metadata: {}, spec })
         .status.allowed,
+      ok('POST', '/apis/authorization.k8s.io/v1/namespaces/reviews/localsubjectaccessreviews', {
+        metadata: { namespace: 'reviews' },
+        spec,
+      }).status.allowed,
     ];
     expect([listed(), ...reviewed()]).toEqual([403, false, false]);
     ok('POST', '/apis/rbac.authorization.k8s.io/v1/namespaces/reviews/rolebindings', {
@@ -176,14 +244,22 @@ describe('Events', () => {
     });
     const constant = 'labelSelector=constant%3Dtrue';
     ok('POST', events, event('event-test', 'constant'));
-    for (const path of [events, '/apis/events.k8s.io/v1/events']) expect(ok('GET', `${path}?${constant}`).items).toHaveLength(1);
-    expect(ok('GET', `${core}?fieldSelector=source%3Dtest-controller`).items.map((each: Body) => each.metadata.name)).toEqual([
-      'event-test',
-    ]);
+    for (const path of [events, '/apis/events.k8s.io/v1/events'])
+      expect(ok('GET', `${path}?${constant}`).items).toHaveLength(1);
     expect(
-      ok('GET', `${events}?fieldSelector=reportingController%3Dtest-controller`).items.map((each: Body) => each.metadata.name),
+      ok('GET', `${core}?fieldSelector=source%3Dtest-controller`).items.map(
+        (each: Body) => each.metadata.name,
+      ),
     ).toEqual(['event-test']);
-    const own = ({ metadata: { resourceVersion: _r, managedFields: _m, ...metadata }, ...rest }: Body): Body => ({ metadata, ...rest });
+    expect(
+      ok('GET', `${events}?fieldSelector=reportingController%3Dtest-controller`).items.map(
+        (each: Body) => each.metadata.name,
+      ),
+    ).toEqual(['event-test']);
+    const own = ({
+      metadata: { resourceVersion: _r, managedFields: _m, ...metadata },
+      ...rest
+    }: Body): Body => ({ metadata, ...rest });
     const before = ok('GET', `${events}/event-test`);
     const repeated = { series: { count: 2, lastObservedTime: '2017-09-19T13:49:11.000000Z' } };
     ok('PATCH', `${events}/event-test`, repeated, strategic);
@@ -201,12 +277,19 @@ describe('Events', () => {
     const patched = ok('GET', `${core}/old-test`);
     expect(patched.message).toBe('This is a test event - patched');
     // The lifecycle test sets a series of the old kind.
-    ok('PUT', `${core}/old-test`, { ...patched, series: { count: 100, lastObservedTime: '2017-09-19T13:49:16.000000Z' } });
+    ok('PUT', `${core}/old-test`, {
+      ...patched,
+      series: { count: 100, lastObservedTime: '2017-09-19T13:49:16.000000Z' },
+    });
     expect(ok('GET', `${core}/old-test`).series.count).toBe(100);
     ok('DELETE', `${core}/old-test`);
     expect(ok('GET', `/api/v1/events?${constant}`).items).toHaveLength(0);
     for (const name of ['1', '2', '3'])
-      ok('POST', name === '3' ? core : events, name === '3' ? old(`test-event-${name}`, 'set') : event(`test-event-${name}`, 'set'));
+      ok(
+        'POST',
+        name === '3' ? core : events,
+        name === '3' ? old(`test-event-${name}`, 'set') : event(`test-event-${name}`, 'set'),
+      );
     expect(ok('GET', `${events}?labelSelector=set%3Dtrue`).items).toHaveLength(3);
     ok('DELETE', `${events}?labelSelector=set%3Dtrue`);
     expect(ok('GET', `${core}?labelSelector=set%3Dtrue`).items).toHaveLength(0);
@@ -216,7 +299,11 @@ describe('Events', () => {
 describe('sig-cli', () => {
   const httpd = 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4';
   const k = (...words: string[]): string => {
-    const output = bench.kubectl('-n', 'cli', ...(words.length === 1 ? (words[0] as string).split(' ') : words));
+    const output = bench.kubectl(
+      '-n',
+      'cli',
+      ...(words.length === 1 ? (words[0] as string).split(' ') : words),
+    );
     expect(output.code, output.text).toBe(0);
     return output.text;
   };
@@ -224,7 +311,11 @@ describe('sig-cli', () => {
   const shows = (text: string, ...wanted: readonly (readonly string[])[]): void => {
     for (const words of wanted)
       expect(
-        text.split('\n').some((line) => words.reduce((at, word) => (at < 0 ? at : line.indexOf(word, at)), 0) >= 0),
+        text
+          .split('\n')
+          .some(
+            (line) => words.reduce((at, word) => (at < 0 ? at : line.indexOf(word, at)), 0) >= 0,
+          ),
         `${words.join(' ')} in\n${text}`,
       ).toBe(true);
   };
@@ -243,7 +334,15 @@ describe('sig-cli', () => {
             selector: labels,
             template: {
               metadata: { labels },
-              spec: { containers: [{ name: 'agnhost-primary', image: agnhost, ports: [{ name: 'agnhost-server', containerPort: 6379 }] }] },
+              spec: {
+                containers: [
+                  {
+                    name: 'agnhost-primary',
+                    image: agnhost,
+                    ports: [{ name: 'agnhost-server', containerPort: 6379 }],
+                  },
+                ],
+              },
             },
           },
         }),
@@ -309,7 +408,13 @@ describe('sig-cli', () => {
       ['Kubelet Version:'],
       ['Pods:'],
     );
-    shows(k('describe namespace cli'), ['Name:', 'cli'], ['Labels:'], ['Annotations:'], ['Status:', 'Active']);
+    shows(
+      k('describe namespace cli'),
+      ['Name:', 'cli'],
+      ['Labels:'],
+      ['Annotations:'],
+      ['Status:', 'Active'],
+    );
     bench.until(() => k(`logs ${pod}`), /Paused/, 20_000);
     k('expose rc agnhost-primary --name=rm2 --port=1234 --target-port=6379');
     k('expose service rm2 --name=rm3 --port=2345 --target-port=6379');
@@ -318,11 +423,17 @@ describe('sig-cli', () => {
       ['rm3', 2345],
     ] as const) {
       bench.until(
-        () => JSON.stringify(bench.ask('GET', `/api/v1/namespaces/cli/endpoints/${name}`).body.subsets?.[0].ports[0].port),
+        () =>
+          JSON.stringify(
+            bench.ask('GET', `/api/v1/namespaces/cli/endpoints/${name}`).body.subsets?.[0].ports[0]
+              .port,
+          ),
         '6379',
         30_000,
       );
-      expect(ok('GET', `/api/v1/namespaces/cli/services/${name}`).spec.ports).toMatchObject([{ port, targetPort: 6379 }]);
+      expect(ok('GET', `/api/v1/namespaces/cli/services/${name}`).spec.ports).toMatchObject([
+        { port, targetPort: 6379 },
+      ]);
     }
     k('patch', pod, '-p', '{"metadata":{"annotations":{"x":"y"}}}');
     expect(k('get', pod, '-o', 'jsonpath={.metadata.annotations.x}')).toBe('y');
@@ -334,13 +445,16 @@ describe('sig-cli', () => {
     k(`run e2e-test-httpd-pod --image=${httpd} --labels=run=e2e-test-httpd-pod`);
     k('wait pod e2e-test-httpd-pod --for=condition=Ready --timeout=60s');
     const replaced = bench.file(k('get pod e2e-test-httpd-pod -o json').replace(httpd, busybox));
-    const image = (): string => k('get', 'pod', 'e2e-test-httpd-pod', '-o', 'jsonpath={.spec.containers[0].image}');
+    const image = (): string =>
+      k('get', 'pod', 'e2e-test-httpd-pod', '-o', 'jsonpath={.spec.containers[0].image}');
     k(`replace -f ${replaced} --dry-run=server`);
     expect(image()).toBe(httpd);
     k(`replace -f ${bench.file(k('get pod e2e-test-httpd-pod -o json').replace(httpd, busybox))}`);
     expect(image()).toBe(busybox);
     k(`run once --restart=Never --image=${httpd}`);
-    expect(k('get', 'pod', 'once', '-o', 'jsonpath={.spec.containers[0].image} {.spec.restartPolicy}')).toBe(`${httpd} Never`);
+    expect(
+      k('get', 'pod', 'once', '-o', 'jsonpath={.spec.containers[0].image} {.spec.restartPolicy}'),
+    ).toBe(`${httpd} Never`);
     k('delete pods e2e-test-httpd-pod once --grace-period=0 --force');
 
     const deployment = (of: string): string =>
@@ -351,7 +465,10 @@ describe('sig-cli', () => {
         spec: {
           replicas: 3,
           selector: { matchLabels: { app: 'httpd' } },
-          template: { metadata: { labels: { app: 'httpd' } }, spec: { containers: [{ name: 'httpd', image: of }] } },
+          template: {
+            metadata: { labels: { app: 'httpd' } },
+            spec: { containers: [{ name: 'httpd', image: of }] },
+          },
         },
       });
     k(`create -f ${deployment(httpd)}`);

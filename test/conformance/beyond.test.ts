@@ -1,4 +1,5 @@
-// Our versions of official e2e tests that are not conformance tests, but cover behaviour that clients rely on.
+// Our versions of official e2e tests that are not conformance tests, but cover behaviour that
+// clients rely on.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ConformanceBench, type Json, podOf } from '../testing/conformance-bench.ts';
 
@@ -12,7 +13,12 @@ describe('kubectl', () => {
   const run = (line: string): string => {
     let text = '';
     const { world } = bench;
-    const process = world.spawn('laptop', { program: 'bash', privileged: true, args: ['-c', line], onOutput: (_, part) => (text += part) });
+    const process = world.spawn('laptop', {
+      program: 'bash',
+      privileged: true,
+      args: ['-c', line],
+      onOutput: (_, part) => (text += part),
+    });
     world.run(world.nowMs + 120_000, () => process.exit !== undefined);
     return `${process.exit?.code} ${text}`;
   };
@@ -20,7 +26,9 @@ describe('kubectl', () => {
   it('run --attach --stdin --leave-stdin-open: leaves once its own input ends, and the container goes on', () => {
     const script = `sh -c 'cat && echo stdin closed'`;
     const command = (name: string, flags: string): string =>
-      run(`echo abcd1234 | kubectl run ${name} --image=busybox:1.36 --restart=Never --attach --stdin ${flags} -- ${script}`);
+      run(
+        `echo abcd1234 | kubectl run ${name} --image=busybox:1.36 --restart=Never --attach --stdin ${flags} -- ${script}`,
+      );
     expect(command('open', '--leave-stdin-open')).toMatch(/^0 /);
     bench.sleep(5000);
     expect(bench.value('pod open', '.status.phase')).toBe('Running');
@@ -29,18 +37,32 @@ describe('kubectl', () => {
   });
 
   it('port-forward: to a server that listens on localhost alone, and speaks no HTTP', () => {
-    const env = { BIND_PORT: '80', EXPECTED_CLIENT_DATA: 'abc', CHUNKS: '3', CHUNK_SIZE: '10', CHUNK_INTERVAL: '100' };
+    const env = {
+      BIND_PORT: '80',
+      EXPECTED_CLIENT_DATA: 'abc',
+      CHUNKS: '3',
+      CHUNK_SIZE: '10',
+      CHUNK_INTERVAL: '100',
+    };
     const listens = ['sh', '-c', 'netstat -na | grep LISTEN | grep -v 8080 | grep 80'];
     bench.create(
       podOf('forwarded', {
-        readiness: { args: ['netexec'], readinessProbe: { exec: { command: listens }, periodSeconds: 1 } },
-        tester: { args: ['port-forward-tester'], env: Object.entries(env).map(([name, value]) => ({ name, value })) },
+        readiness: {
+          args: ['netexec'],
+          readinessProbe: { exec: { command: listens }, periodSeconds: 1 },
+        },
+        tester: {
+          args: ['port-forward-tester'],
+          env: Object.entries(env).map(([name, value]) => ({ name, value })),
+        },
       }),
     );
     bench.ready('forwarded');
-    expect(run('kubectl port-forward forwarded 5555:80 >/dev/null & sleep 2; printf abc | nc -w 3 localhost 5555; kill %1')).toBe(
-      `0 ${'x'.repeat(30)}`,
-    );
+    expect(
+      run(
+        'kubectl port-forward forwarded 5555:80 >/dev/null & sleep 2; printf abc | nc -w 3 localhost 5555; kill %1',
+      ),
+    ).toBe(`0 ${'x'.repeat(30)}`);
     bench.sleep(2000);
     expect(bench.logs('forwarded', '-c', 'tester')).toBe(
       'Accepted client connection\nReceived expected client data\nShutting down connection\nDone\n',
@@ -48,10 +70,13 @@ describe('kubectl', () => {
   });
 
   it('port-forward: the server learns that a client left without a word', () => {
-    const env = Object.entries({ BIND_PORT: '80', EXPECTED_CLIENT_DATA: 'abc' }).map(([name, value]) => ({ name, value }));
+    const env = Object.entries({ BIND_PORT: '80', EXPECTED_CLIENT_DATA: 'abc' }).map(
+      ([name, value]) => ({ name, value }),
+    );
     bench.create(podOf('silent', { tester: { args: ['port-forward-tester'], env } }));
     bench.ready('silent');
-    const line = 'kubectl port-forward silent 5556:80 >/dev/null & sleep 2; nc -z localhost 5556; sleep 2; kubectl logs silent; kill %1';
+    const line =
+      'kubectl port-forward silent 5556:80 >/dev/null & sleep 2; nc -z localhost 5556; sleep 2; kubectl logs silent; kill %1';
     expect(run(line)).toContain('Expected to read 3 bytes from client, but got 0 instead');
   });
 });
@@ -72,7 +97,12 @@ describe('Services', () => {
     const ports = [{ port: 80 }];
     bench.create(
       podOf('client', { client: { args: ['pause'] } }),
-      podOf('slow', { slow: server }, { terminationGracePeriodSeconds: 100 }, { labels: { app: 'slow' } }),
+      podOf(
+        'slow',
+        { slow: server },
+        { terminationGracePeriodSeconds: 100 },
+        { labels: { app: 'slow' } },
+      ),
       service('slow', { ports }),
       service('slow-local', { ports, type: 'LoadBalancer', externalTrafficPolicy: 'Local' }),
     );
@@ -80,8 +110,10 @@ describe('Services', () => {
     bench.ready('client');
     bench.sleep(2000);
     const healthPort = bench.value('service slow-local', '.spec.healthCheckNodePort');
-    const ask = (url: string): string => bench.exec('client', 'curl', '-s', '-m', '5', '-w', ' %{http_code}', url).text;
-    const health = (node: string): string => ask(`http://${bench.value(`node ${node}`, '.status.addresses[0].address')}:${healthPort}/`);
+    const ask = (url: string): string =>
+      bench.exec('client', 'curl', '-s', '-m', '5', '-w', ' %{http_code}', url).text;
+    const health = (node: string): string =>
+      ask(`http://${bench.value(`node ${node}`, '.status.addresses[0].address')}:${healthPort}/`);
     const node = bench.value('pod slow', '.spec.nodeName');
     const other = node === 'w1-k8s' ? 'w2-k8s' : 'w1-k8s';
     expect(JSON.parse(health(node).replace(/ 200$/, ''))).toEqual({
@@ -100,7 +132,12 @@ describe('Services', () => {
 
 describe('nodes', () => {
   it.each([
-    ['windows', { os: { name: 'windows' } }, 'PodOSNotSupported', "Failed to admit pod as the OS field doesn't match node OS"],
+    [
+      'windows',
+      { os: { name: 'windows' } },
+      'PodOSNotSupported',
+      "Failed to admit pod as the OS field doesn't match node OS",
+    ],
     [
       'unsafe',
       { securityContext: { sysctls: [{ name: 'kernel.msgmax', value: '10000' }] } },
@@ -110,14 +147,20 @@ describe('nodes', () => {
   ])('refuse a pod that they cannot run: %s', (name, spec, reason, message) => {
     bench.create(podOf(name, { pause: { args: ['pause'] } }, spec));
     bench.phase(name, 'Failed');
-    expect(bench.get(`pod ${name}`)['status']).toMatchObject({ reason, message: expect.stringContaining(message) as string });
+    expect(bench.get(`pod ${name}`)['status']).toMatchObject({
+      reason,
+      message: expect.stringContaining(message) as string,
+    });
   });
 
   it('list the pods that run, as the runtime sees them', () => {
     bench.create(podOf('listed', { main: { args: ['pause'] } }, { nodeName: 'w1-k8s' }));
     bench.ready('listed');
-    const listed = (): string => JSON.stringify(bench.ok('GET', '/api/v1/nodes/w1-k8s:10250/proxy/runningpods/'));
-    expect(listed()).toMatch(/"name":"listed","namespace":"default",[^}]*},"spec":{"containers":\[{"name":"main"/);
+    const listed = (): string =>
+      JSON.stringify(bench.ok('GET', '/api/v1/nodes/w1-k8s:10250/proxy/runningpods/'));
+    expect(listed()).toMatch(
+      /"name":"listed","namespace":"default",[^}]*},"spec":{"containers":\[{"name":"main"/,
+    );
     bench.kubectl('delete pod listed');
     expect(listed()).not.toContain('"listed"');
   });
@@ -125,13 +168,21 @@ describe('nodes', () => {
   it('follow redirects of a probe that stay on its host, and warn of others', () => {
     const probe = (to: string): Json => ({
       args: ['liveness'],
-      livenessProbe: { httpGet: { path: `/redirect?loc=${encodeURIComponent(to)}`, port: 8080 }, periodSeconds: 2, failureThreshold: 1 },
+      livenessProbe: {
+        httpGet: { path: `/redirect?loc=${encodeURIComponent(to)}`, port: 8080 },
+        periodSeconds: 2,
+        failureThreshold: 1,
+      },
     });
     bench.create(
       podOf('near', { liveness: probe('/healthz') }, { restartPolicy: 'Always' }),
       podOf('away', { liveness: probe('http://0.0.0.0/') }, { restartPolicy: 'Always' }),
     );
-    bench.until(() => bench.value('pod near', '.status.containerStatuses[0].restartCount'), /^[1-9]/, 60_000);
+    bench.until(
+      () => bench.value('pod near', '.status.containerStatuses[0].restartCount'),
+      /^[1-9]/,
+      60_000,
+    );
     expect(bench.value('pod away', '.status.containerStatuses[0].restartCount')).toBe('0');
     expect(bench.kubectl('get events --field-selector involvedObject.name=away').text).toMatch(
       /ProbeWarning .*Liveness probe warning: Probe terminated redirects, Response body: <a href="http:..0.0.0.0.">Found<.a>\./,
@@ -141,7 +192,18 @@ describe('nodes', () => {
 
 describe('volumes', () => {
   const run = (name: string, args: readonly string[], spec: Json): string => {
-    bench.create(podOf(name, { test: { args: ['mounttest', ...args], volumeMounts: [{ name: 'v', mountPath: '/test-volume' }] } }, spec));
+    bench.create(
+      podOf(
+        name,
+        {
+          test: {
+            args: ['mounttest', ...args],
+            volumeMounts: [{ name: 'v', mountPath: '/test-volume' }],
+          },
+        },
+        spec,
+      ),
+    );
     bench.phase(name, 'Succeeded');
     return bench.logs(name);
   };
@@ -150,7 +212,10 @@ describe('volumes', () => {
   it.each([0, 1001])('new files have the group of fsGroup, made by user %i', (runAsUser) => {
     const volumes = [{ name: 'v', emptyDir: { medium: 'Memory' } }];
     const flags = [`--new_file_0660=${file}`, `--file_perm=${file}`, `--file_owner=${file}`];
-    const text = run(`group-${runAsUser}`, flags, { volumes, securityContext: { fsGroup: 123, runAsUser } });
+    const text = run(`group-${runAsUser}`, flags, {
+      volumes,
+      securityContext: { fsGroup: 123, runAsUser },
+    });
     expect(text).toContain(`perms of file "${file}": -rw-rw----\n`);
     expect(text).toContain(`owner UID of "${file}": ${runAsUser}\nowner GID of "${file}": 123\n`);
   });
@@ -160,15 +225,29 @@ describe('volumes', () => {
     ["its pod's limit", {}, { limits: { memory: '64Mi' } }, '65536'],
   ])('one in memory is as large as %s', (_, emptyDir, resources, size) => {
     const name = `memory-${size}`;
-    const container = { args: ['pause'], resources, volumeMounts: [{ name: 'v', mountPath: '/cache' }] };
-    bench.create(podOf(name, { pause: container }, { volumes: [{ name: 'v', emptyDir: { medium: 'Memory', ...emptyDir } }] }));
+    const container = {
+      args: ['pause'],
+      resources,
+      volumeMounts: [{ name: 'v', mountPath: '/cache' }],
+    };
+    bench.create(
+      podOf(
+        name,
+        { pause: container },
+        { volumes: [{ name: 'v', emptyDir: { medium: 'Memory', ...emptyDir } }] },
+      ),
+    );
     bench.ready(name);
-    expect(bench.exec(name, 'sh', '-c', "df | grep /cache | awk '{print $2}'").text.trim()).toBe(size);
+    expect(bench.exec(name, 'sh', '-c', "df | grep /cache | awk '{print $2}'").text.trim()).toBe(
+      size,
+    );
   });
 
   it('a hostPath has the mode of its folder', () => {
     const volumes = [{ name: 'v', hostPath: { path: '/tmp' } }];
-    expect(run('host-mode', ['--file_mode=/test-volume'], { volumes })).toContain('mode of file "/test-volume": dtrwxrwxrwx\n');
+    expect(run('host-mode', ['--file_mode=/test-volume'], { volumes })).toContain(
+      'mode of file "/test-volume": dtrwxrwxrwx\n',
+    );
   });
 });
 
@@ -180,30 +259,55 @@ describe('API', () => {
   ])('Server request timeout: %s', (timeout, status) => {
     const { status: code, body } = bench.ask('GET', `/version?timeout=${timeout}`);
     expect(code).toBe(status);
-    if (status === 400) expect(body.message).toBe('invalid timeout specified in the request URL - time: invalid duration "xyz"');
+    if (status === 400)
+      expect(body.message).toBe(
+        'invalid timeout specified in the request URL - time: invalid duration "xyz"',
+      );
   });
 
   it('Servers with support for Table transformation: v1beta1 too', () => {
     const ask = (as: string) =>
-      bench.ok('GET', '/api/v1/namespaces/default', undefined, { accept: `application/json;as=${as};v=v1beta1;g=meta.k8s.io` });
+      bench.ok('GET', '/api/v1/namespaces/default', undefined, {
+        accept: `application/json;as=${as};v=v1beta1;g=meta.k8s.io`,
+      });
     const apiVersion = 'meta.k8s.io/v1beta1';
-    expect(ask('Table')).toMatchObject({ kind: 'Table', apiVersion, rows: [{ object: { kind: 'PartialObjectMetadata', apiVersion } }] });
-    expect(ask('PartialObjectMetadata')).toMatchObject({ kind: 'PartialObjectMetadata', apiVersion, metadata: { name: 'default' } });
-    expect(bench.ask('GET', '/api/v1/namespaces', undefined, { accept: 'application/json;as=Table;v=v2;g=meta.k8s.io' }).status).toBe(406);
+    expect(ask('Table')).toMatchObject({
+      kind: 'Table',
+      apiVersion,
+      rows: [{ object: { kind: 'PartialObjectMetadata', apiVersion } }],
+    });
+    expect(ask('PartialObjectMetadata')).toMatchObject({
+      kind: 'PartialObjectMetadata',
+      apiVersion,
+      metadata: { name: 'default' },
+    });
+    expect(
+      bench.ask('GET', '/api/v1/namespaces', undefined, {
+        accept: 'application/json;as=Table;v=v2;g=meta.k8s.io',
+      }).status,
+    ).toBe(406);
   });
 
   it('the API server says how its health checks come out', () => {
     bench.ok('GET', '/livez');
     const { body } = bench.ask('GET', '/metrics/slis');
     expect(body).toContain('kubernetes_healthcheck{name="ping",type="livez"} 1\n');
-    expect(body).toMatch(/kubernetes_healthchecks_total\{name="etcd",status="success",type="(livez|readyz)"\} [1-9]/);
+    expect(body).toMatch(
+      /kubernetes_healthchecks_total\{name="etcd",status="success",type="(livez|readyz)"\} [1-9]/,
+    );
   });
 
   it('Proxy: the log files of a node', () => {
     const logs = (path: string) => bench.ask('GET', `/api/v1/nodes/w1-k8s/proxy/logs/${path}`);
-    expect(logs('')).toMatchObject({ status: 200, body: expect.stringContaining('<a href="pods/">pods/</a>') as string });
-    const folder = /href="(kube-system_calico-node[^"]+)"/.exec(String(logs('pods/').body))?.[1] ?? '';
-    expect(logs(`pods/${folder}calico-node/0.log`).body).toMatch(/^\S+Z stdout F \[INFO\]\[startup\] Starting node w1-k8s/);
+    expect(logs('')).toMatchObject({
+      status: 200,
+      body: expect.stringContaining('<a href="pods/">pods/</a>') as string,
+    });
+    const folder =
+      /href="(kube-system_calico-node[^"]+)"/.exec(String(logs('pods/').body))?.[1] ?? '';
+    expect(logs(`pods/${folder}calico-node/0.log`).body).toMatch(
+      /^\S+Z stdout F \[INFO\]\[startup\] Starting node w1-k8s/,
+    );
     expect(logs('nothing').status).toBe(404);
   });
 
@@ -212,20 +316,33 @@ describe('API', () => {
     for (const scopeName of ['Terminating', 'NotTerminating'])
       bench.ok('POST', `${path}/resourcequotas`, {
         metadata: { name: scopeName.toLowerCase() },
-        spec: { hard: { pods: '1', 'requests.cpu': '1' }, scopeSelector: { matchExpressions: [{ scopeName, operator: 'Exists' }] } },
+        spec: {
+          hard: { pods: '1', 'requests.cpu': '1' },
+          scopeSelector: { matchExpressions: [{ scopeName, operator: 'Exists' }] },
+        },
       });
     const used = (): string =>
       ['terminating', 'notterminating']
-        .map((name) => bench.done('GET', `${path}/resourcequotas/${name}`).status['used'] as Json | undefined)
+        .map(
+          (name) =>
+            bench.done('GET', `${path}/resourcequotas/${name}`).status['used'] as Json | undefined,
+        )
         .map((each) => `${String(each?.['pods'])} ${String(each?.['requests.cpu'])}`)
         .join(', ');
     const pod = (name: string, more: Json = {}): Json =>
-      podOf(name, { pause: { args: ['pause'], resources: { requests: { cpu: '500m' } } } }, { nodeSelector: { no: 'where' }, ...more }, {});
+      podOf(
+        name,
+        { pause: { args: ['pause'], resources: { requests: { cpu: '500m' } } } },
+        { nodeSelector: { no: 'where' }, ...more },
+        {},
+      );
     bench.until(used, '0 0, 0 0');
     bench.ok('POST', `${path}/pods`, pod('first'));
     bench.until(used, '0 0, 1 500m');
     bench.ok('PATCH', `${path}/pods/first`, { spec: { activeDeadlineSeconds: 3600 } });
-    expect(bench.refused('POST', `${path}/pods`, pod('second', { activeDeadlineSeconds: 3600 }))).toMatch(
+    expect(
+      bench.refused('POST', `${path}/pods`, pod('second', { activeDeadlineSeconds: 3600 })),
+    ).toMatch(
       /^403: .*exceeded quota: terminating, requested: pods=1, used: pods=1, limited: pods=1/,
     );
     bench.until(used, '1 500m, 0 0');

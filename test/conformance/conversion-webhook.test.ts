@@ -49,8 +49,17 @@ for (const [preset, kind] of [
                       '--port=9444',
                     ],
                     ports: [{ containerPort: 9444 }],
-                    volumeMounts: [{ name: 'certs', mountPath: '/webhook.local.config/certificates', readOnly: true }],
-                    readinessProbe: { httpGet: { scheme: 'HTTPS', port: 9444, path: '/readyz' }, periodSeconds: 1 },
+                    volumeMounts: [
+                      {
+                        name: 'certs',
+                        mountPath: '/webhook.local.config/certificates',
+                        readOnly: true,
+                      },
+                    ],
+                    readinessProbe: {
+                      httpGet: { scheme: 'HTTPS', port: 9444, path: '/readyz' },
+                      periodSeconds: 1,
+                    },
                   },
                 ],
               },
@@ -61,26 +70,50 @@ for (const [preset, kind] of [
           apiVersion: 'v1',
           kind: 'Service',
           metadata: { name: 'e2e-test-crd-conversion-webhook' },
-          spec: { selector: { app: 'sample-crd-conversion-webhook' }, ports: [{ port: 9443, targetPort: 9444 }] },
+          spec: {
+            selector: { app: 'sample-crd-conversion-webhook' },
+            ports: [{ port: 9443, targetPort: 9444 }],
+          },
         },
       );
-      bench.until(() => bench.value('deployment sample-crd-conversion-webhook-deployment', '.status.readyReplicas'), '1');
+      bench.until(
+        () =>
+          bench.value(
+            'deployment sample-crd-conversion-webhook-deployment',
+            '.status.readyReplicas',
+          ),
+        '1',
+      );
       const text = { type: 'string' };
       const version = (name: string, storage: boolean, fields: readonly string[]): Json => ({
         name,
         served: true,
         storage,
-        schema: { openAPIV3Schema: { type: 'object', properties: Object.fromEntries(fields.map((each) => [each, text])) } },
+        schema: {
+          openAPIV3Schema: {
+            type: 'object',
+            properties: Object.fromEntries(fields.map((each) => [each, text])),
+          },
+        },
         selectableFields: fields.map((each) => ({ jsonPath: `.${each}` })),
       });
-      const definition = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/hosts.stable.example.com';
+      const definition =
+        '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/hosts.stable.example.com';
       // The test certificate is valid only for this Service name.
-      const service = { namespace: 'default', name: 'e2e-test-webhook', path: '/crdconvert', port: 9443 };
+      const service = {
+        namespace: 'default',
+        name: 'e2e-test-webhook',
+        path: '/crdconvert',
+        port: 9443,
+      };
       bench.create({
         apiVersion: 'v1',
         kind: 'Service',
         metadata: { name: service.name },
-        spec: { selector: { app: 'sample-crd-conversion-webhook' }, ports: [{ port: 9443, targetPort: 9444 }] },
+        spec: {
+          selector: { app: 'sample-crd-conversion-webhook' },
+          ports: [{ port: 9443, targetPort: 9444 }],
+        },
       });
       bench.create({
         apiVersion: 'apiextensions.k8s.io/v1',
@@ -94,11 +127,16 @@ for (const [preset, kind] of [
           versions: [version('v1', true, ['hostPort']), version('v2', false, ['host', 'port'])],
           conversion: {
             strategy: 'Webhook',
-            webhook: { conversionReviewVersions: ['v1', 'v1beta1'], clientConfig: { service, caBundle: base64(pair.ca) } },
+            webhook: {
+              conversionReviewVersions: ['v1', 'v1beta1'],
+              clientConfig: { service, caBundle: base64(pair.ca) },
+            },
           },
         },
       });
-      const [v1, v2] = ['v1', 'v2'].map((each) => `/apis/stable.example.com/${each}/namespaces/default/hosts`) as [string, string];
+      const [v1, v2] = ['v1', 'v2'].map(
+        (each) => `/apis/stable.example.com/${each}/namespaces/default/hosts`,
+      ) as [string, string];
       bench.until(() => String(bench.ask('GET', v2).status), '200', 20_000);
       const hostOf = (path: string, name: string, fields: Json): Json => ({
         apiVersion: path.split('/').slice(2, 4).join('/'),
@@ -107,13 +145,21 @@ for (const [preset, kind] of [
         ...fields,
       });
       bench.until(
-        () => String(bench.ask('POST', `${v2}?dryRun=All`, hostOf(v2, 'marker', { host: 'h', port: '1' })).status),
+        () =>
+          String(
+            bench.ask('POST', `${v2}?dryRun=All`, hostOf(v2, 'marker', { host: 'h', port: '1' }))
+              .status,
+          ),
         '201',
         30_000,
       );
 
       const names = (list: string): readonly string[] =>
-        bench.ok('GET', list).items.map((each: { readonly metadata: { readonly name: string } }) => each.metadata.name);
+        bench
+          .ok('GET', list)
+          .items.map(
+            (each: { readonly metadata: { readonly name: string } }) => each.metadata.name,
+          );
       const host1 = bench.watch(`${v2}?watch=true&fieldSelector=host%3Dhost1`);
       const port80 = bench.watch(`${v2}?watch=true&fieldSelector=host%3Dhost1%2Cport%3D80`);
       const old80 = bench.watch(`${v1}?watch=true&fieldSelector=hostPort%3Dhost1%3A80`);
@@ -128,7 +174,11 @@ for (const [preset, kind] of [
       expect(names(`${v1}?fieldSelector=hostPort%3Dhost1%3A80`)).toEqual(['cr-a']);
       expect(names(`${v1}?fieldSelector=hostPort%3Dhost1%3A8080`)).toEqual(['cr-b']);
       bench.sleep(500);
-      expect([host1.said(), port80.said(), old80.said()]).toEqual([['ADDED cr-a', 'ADDED cr-b'], ['ADDED cr-a'], ['ADDED cr-a']]);
+      expect([host1.said(), port80.said(), old80.said()]).toEqual([
+        ['ADDED cr-a', 'ADDED cr-b'],
+        ['ADDED cr-a'],
+        ['ADDED cr-a'],
+      ]);
       bench.ok('DELETE', `${v2}?fieldSelector=host%3Dhost1%2Cport%3D80`, { gracePeriodSeconds: 0 });
       bench.ok('PUT', `${v2}/cr-b`, { ...bench.ok('GET', `${v2}/cr-b`), host: 'host2' });
       expect(names(`${v2}?fieldSelector=host%3Dhost1`)).toEqual([]);
@@ -141,11 +191,18 @@ for (const [preset, kind] of [
 
       // A list of objects that are stored in both versions: the stored one was changed in between.
       bench.ok('POST', v1, hostOf(v1, 'name1', { hostPort: 'localhost:8080' }));
-      expect(bench.ok('GET', `${v2}/name1`)).toMatchObject({ apiVersion: 'stable.example.com/v2', host: 'localhost', port: '8080' });
+      expect(bench.ok('GET', `${v2}/name1`)).toMatchObject({
+        apiVersion: 'stable.example.com/v2',
+        host: 'localhost',
+        port: '8080',
+      });
       const found = bench.ok('GET', definition);
       bench.ok('PUT', definition, {
         ...found,
-        spec: { ...found.spec, versions: [version('v1', false, ['hostPort']), version('v2', true, ['host', 'port'])] },
+        spec: {
+          ...found.spec,
+          versions: [version('v1', false, ['hostPort']), version('v2', true, ['host', 'port'])],
+        },
       });
       bench.ok('POST', v2, hostOf(v2, 'name2', { host: 'localhost', port: '9090' }));
       bench.sleep(1000);

@@ -1,6 +1,12 @@
 // Our versions of the conformance tests for DaemonSets and StatefulSets (sig-apps).
 import { beforeAll, describe, expect, it } from 'vitest';
-import { agnhost, busybox, ConformanceBench, type Json, type TestObject } from '../testing/conformance-bench.ts';
+import {
+  agnhost,
+  busybox,
+  ConformanceBench,
+  type Json,
+  type TestObject,
+} from '../testing/conformance-bench.ts';
 import { httpd, apps, core, template, set, conditionsOf } from './testing/workloads.ts';
 
 const sorted = (value: unknown): unknown => {
@@ -19,14 +25,19 @@ describe('workloads', () => {
   const get = (path: string): TestObject => bench.done('GET', path);
   const items = (path: string): readonly TestObject[] =>
     (bench.done('GET', path) as unknown as { readonly items: readonly TestObject[] }).items;
-  const pods = (selector: string): readonly TestObject[] => items(`${core}/pods?labelSelector=${selector}`);
+  const pods = (selector: string): readonly TestObject[] =>
+    items(`${core}/pods?labelSelector=${selector}`);
   const running = (selector: string): number =>
-    pods(selector).filter(({ metadata, status }) => metadata.deletionTimestamp === undefined && status['phase'] === 'Running').length;
+    pods(selector).filter(
+      ({ metadata, status }) =>
+        metadata.deletionTimestamp === undefined && status['phase'] === 'Running',
+    ).length;
   const field =
     (path: string, name: string): (() => string) =>
     () =>
       String(get(path).status[name] ?? 0);
-  const gone = (path: string): void => bench.until(() => String(bench.ask('GET', path).status), '404');
+  const gone = (path: string): void =>
+    bench.until(() => String(bench.ask('GET', path).status), '404');
   beforeAll(() => {
     bench = new ConformanceBench();
   });
@@ -37,28 +48,45 @@ describe('workloads', () => {
         .filter(({ spec }) => ((spec['taints'] ?? []) as readonly Json[]).length === 0)
         .map(({ metadata }) => metadata.name);
     const daemons = (name: string): readonly TestObject[] =>
-      pods(`daemonset-name=${name}`).filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+      pods(`daemonset-name=${name}`).filter(
+        ({ metadata }) => metadata.deletionTimestamp === undefined,
+      );
     const onNodes = (name: string): string =>
       daemons(name)
-        .filter((pod) => conditionsOf(pod).some(({ type, status }) => type === 'Ready' && status === 'True'))
+        .filter((pod) =>
+          conditionsOf(pod).some(({ type, status }) => type === 'Ready' && status === 'True'),
+        )
         .map(({ spec }) => String(spec['nodeName']))
         .sort()
         .join();
-    const everywhere = (name: string): void => bench.until(() => onNodes(name), [...nodes()].sort().join());
-    const revisions = (name: string): readonly TestObject[] => items(`${apps}/controllerrevisions?labelSelector=daemonset-name%3D${name}`);
-    /** The one whose data are, byte for byte, what the DaemonSet's template would be written as by Go. */
+    const everywhere = (name: string): void =>
+      bench.until(() => onNodes(name), [...nodes()].sort().join());
+    const revisions = (name: string): readonly TestObject[] =>
+      items(`${apps}/controllerrevisions?labelSelector=daemonset-name%3D${name}`);
+    /**
+     * The one whose data are, byte for byte, what the DaemonSet's template would be written as by
+     * Go.
+     */
     const current = (name: string): TestObject => {
       const { spec } = get(`${apps}/daemonsets/${name}`);
-      const wanted = JSON.stringify(sorted({ spec: { template: { ...(spec['template'] as Json), $patch: 'replace' } } }));
+      const wanted = JSON.stringify(
+        sorted({ spec: { template: { ...(spec['template'] as Json), $patch: 'replace' } } }),
+      );
       const found = revisions(name).filter(({ data }) => JSON.stringify(data) === wanted);
       expect(found).toHaveLength(1);
       return found[0] as TestObject;
     };
     const make = (name: string, more: Json = {}): void => {
-      bench.done('POST', `${apps}/daemonsets`, set('DaemonSet', name, { 'daemonset-name': name }, more));
+      bench.done(
+        'POST',
+        `${apps}/daemonsets`,
+        set('DaemonSet', name, { 'daemonset-name': name }, more),
+      );
     };
     const labelNode = (node: string, color: string | null): void => {
-      bench.done('PATCH', `/api/v1/nodes/${node}`, { metadata: { labels: { 'daemonset-color': color } } });
+      bench.done('PATCH', `/api/v1/nodes/${node}`, {
+        metadata: { labels: { 'daemonset-color': color } },
+      });
     };
 
     it('runs and stops a simple daemon, retries failed pods, updates pods when the template changes', () => {
@@ -77,17 +105,32 @@ describe('workloads', () => {
       const first = current('simple');
       expect(first['revision']).toBe(1);
       const hashes = (): string =>
-        [...new Set(daemons('simple').map(({ metadata }) => metadata.labels?.['controller-revision-hash']))].join();
+        [
+          ...new Set(
+            daemons('simple').map(({ metadata }) => metadata.labels?.['controller-revision-hash']),
+          ),
+        ].join();
       expect(hashes()).toBe(first.metadata.labels?.['controller-revision-hash']);
       bench.done('PATCH', `${apps}/daemonsets/simple`, {
-        spec: { template: { spec: { containers: [{ name: 'app', image: agnhost, args: ['serve-hostname'] }] } } },
+        spec: {
+          template: {
+            spec: { containers: [{ name: 'app', image: agnhost, args: ['serve-hostname'] }] },
+          },
+        },
       });
       bench.until(
         () => {
           const all = pods('daemonset-name=simple');
-          const away = all.filter((pod) => !conditionsOf(pod).some(({ type, status }) => type === 'Ready' && status === 'True')).length;
+          const away = all.filter(
+            (pod) =>
+              !conditionsOf(pod).some(({ type, status }) => type === 'Ready' && status === 'True'),
+          ).length;
           expect(away).toBeLessThan(2);
-          return all.map(({ spec }) => (spec['containers'] as readonly { readonly image: string }[])[0]?.image).join();
+          return all
+            .map(
+              ({ spec }) => (spec['containers'] as readonly { readonly image: string }[])[0]?.image,
+            )
+            .join();
         },
         nodes()
           .map(() => agnhost)
@@ -102,7 +145,11 @@ describe('workloads', () => {
 
     it('runs and stops a complex daemon, where node labels say; is rolled back without restarts', () => {
       const node = nodes()[0] as string;
-      make('complex', { template: template({ 'daemonset-name': 'complex' }, httpd, { nodeSelector: { 'daemonset-color': 'blue' } }) });
+      make('complex', {
+        template: template({ 'daemonset-name': 'complex' }, httpd, {
+          nodeSelector: { 'daemonset-color': 'blue' },
+        }),
+      });
       bench.sleep(5000);
       expect(onNodes('complex')).toBe('');
       labelNode(node, 'blue');
@@ -110,7 +157,10 @@ describe('workloads', () => {
       labelNode(node, 'green');
       bench.until(() => String(daemons('complex').length), '0');
       bench.done('PATCH', `${apps}/daemonsets/complex`, {
-        spec: { template: { spec: { nodeSelector: { 'daemonset-color': 'green' } } }, updateStrategy: { type: 'RollingUpdate' } },
+        spec: {
+          template: { spec: { nodeSelector: { 'daemonset-color': 'green' } } },
+          updateStrategy: { type: 'RollingUpdate' },
+        },
       });
       bench.until(() => onNodes('complex'), node);
       labelNode(node, null);
@@ -122,12 +172,18 @@ describe('workloads', () => {
       });
       const imagesOf = (): readonly string[] =>
         daemons('back').map(
-          ({ metadata, spec }) => `${metadata.name} ${(spec['containers'] as readonly { readonly image: string }[])[0]?.image ?? ''}`,
+          ({ metadata, spec }) =>
+            `${metadata.name} ${(spec['containers'] as readonly { readonly image: string }[])[0]?.image ?? ''}`,
         );
-      bench.until(() => String(imagesOf().filter((each) => each.endsWith('foo:non-existent')).length), '1');
+      bench.until(
+        () => String(imagesOf().filter((each) => each.endsWith('foo:non-existent')).length),
+        '1',
+      );
       const kept = imagesOf().filter((each) => each.endsWith(httpd));
       expect(kept).toHaveLength(nodes().length - 1);
-      bench.done('PATCH', `${apps}/daemonsets/back`, { spec: { template: { spec: { containers: [{ name: 'app', image: httpd }] } } } });
+      bench.done('PATCH', `${apps}/daemonsets/back`, {
+        spec: { template: { spec: { containers: [{ name: 'app', image: httpd }] } } },
+      });
       everywhere('back');
       expect(imagesOf()).toEqual(expect.arrayContaining([...kept]));
     });
@@ -171,18 +227,34 @@ describe('workloads', () => {
       bench.done('DELETE', `${apps}/controllerrevisions?labelSelector=updated%3Dupdated`);
       bench.sleep(3000);
       expect(revisions('history').map((each) => each['revision'])).toEqual([3]);
-      for (const name of ['history', 'simple', 'complex', 'back']) bench.done('DELETE', `${apps}/daemonsets/${name}`);
-      bench.until(() => String(['history', 'simple', 'complex', 'back'].flatMap(daemons).length), '0');
+      for (const name of ['history', 'simple', 'complex', 'back'])
+        bench.done('DELETE', `${apps}/daemonsets/${name}`);
+      bench.until(
+        () => String(['history', 'simple', 'complex', 'back'].flatMap(daemons).length),
+        '0',
+      );
     });
   });
 
   it('StatefulSet: recreates a pod that its node refused', () => {
-    const node = items('/api/v1/nodes').find(({ spec }) => spec['taints'] === undefined)?.metadata.name ?? '';
+    const node =
+      items('/api/v1/nodes').find(({ spec }) => spec['taints'] === undefined)?.metadata.name ?? '';
     const conflicting = {
       nodeName: node,
-      containers: [{ name: 'webserver', image: httpd, ports: [{ containerPort: 21017, hostPort: 21017, name: 'conflict' }] }],
+      containers: [
+        {
+          name: 'webserver',
+          image: httpd,
+          ports: [{ containerPort: 21017, hostPort: 21017, name: 'conflict' }],
+        },
+      ],
     };
-    bench.done('POST', `${core}/pods`, { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'test-pod' }, spec: conflicting });
+    bench.done('POST', `${core}/pods`, {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: { name: 'test-pod' },
+      spec: conflicting,
+    });
     bench.phase('test-pod', 'Running');
     const seen = bench.watch(`${core}/pods?watch=true&labelSelector=app%3Devicted`).events;
     bench.done(
@@ -192,7 +264,11 @@ describe('workloads', () => {
         'StatefulSet',
         'evicted',
         { app: 'evicted' },
-        { replicas: 1, serviceName: 'none', template: { metadata: { labels: { app: 'evicted' } }, spec: conflicting } },
+        {
+          replicas: 1,
+          serviceName: 'none',
+          template: { metadata: { labels: { app: 'evicted' } }, spec: conflicting },
+        },
       ),
     );
     bench.until(() => (seen.some(({ type }) => type === 'DELETED') ? 'deleted' : ''), 'deleted');
@@ -212,24 +288,46 @@ describe('workloads', () => {
         'StatefulSet',
         'phases',
         { app: 'phases' },
-        { replicas: 3, serviceName: 'none', updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 3 } } },
+        {
+          replicas: 3,
+          serviceName: 'none',
+          updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 3 } },
+        },
       ),
     );
     bench.until(field(path, 'readyReplicas'), '3');
     const first = get(path).status;
-    expect([first['currentRevision'], first['currentReplicas']]).toEqual([first['updateRevision'], 3]);
+    expect([first['currentRevision'], first['currentReplicas']]).toEqual([
+      first['updateRevision'],
+      3,
+    ]);
     const hashes = (): string =>
       [0, 1, 2]
         .map((n) =>
-          get(`${core}/pods/phases-${n}`).metadata.labels?.['controller-revision-hash'] === first['currentRevision'] ? 'old' : 'new',
+          get(`${core}/pods/phases-${n}`).metadata.labels?.['controller-revision-hash'] ===
+          first['currentRevision']
+            ? 'old'
+            : 'new',
         )
         .join();
     bench.done('PATCH', path, {
-      spec: { template: { spec: { containers: [{ name: 'app', image: 'registry.k8s.io/e2e-test-images/httpd:2.4.39-4' }] } } },
+      spec: {
+        template: {
+          spec: {
+            containers: [{ name: 'app', image: 'registry.k8s.io/e2e-test-images/httpd:2.4.39-4' }],
+          },
+        },
+      },
     });
-    bench.until(() => (get(path).status['updateRevision'] === first['currentRevision'] ? 'same' : 'other'), 'other');
+    bench.until(
+      () => (get(path).status['updateRevision'] === first['currentRevision'] ? 'same' : 'other'),
+      'other',
+    );
     bench.sleep(10_000);
-    expect([hashes(), get(path).status['currentRevision']]).toEqual(['old,old,old', first['currentRevision']]);
+    expect([hashes(), get(path).status['currentRevision']]).toEqual([
+      'old,old,old',
+      first['currentRevision'],
+    ]);
     bench.done('PATCH', path, { spec: { updateStrategy: { rollingUpdate: { partition: 2 } } } });
     bench.until(() => `${hashes()} ${field(path, 'readyReplicas')()}`, 'old,old,new 3');
     for (const n of [0, 2]) bench.done('DELETE', `${core}/pods/phases-${n}`);
@@ -237,25 +335,48 @@ describe('workloads', () => {
     bench.until(() => `${field(path, 'readyReplicas')()} ${field(path, 'replicas')()}`, '3 3');
     expect(hashes()).toBe('old,old,new');
     const now = get(path).status;
-    expect([now['currentReplicas'], now['updatedReplicas'], now['currentRevision']]).toEqual([2, 1, first['currentRevision']]);
+    expect([now['currentReplicas'], now['updatedReplicas'], now['currentRevision']]).toEqual([
+      2,
+      1,
+      first['currentRevision'],
+    ]);
     bench.done('PATCH', path, { spec: { updateStrategy: { rollingUpdate: { partition: 0 } } } });
     bench.until(() => `${hashes()} ${field(path, 'readyReplicas')()}`, 'new,new,new 3');
-    bench.until(() => (get(path).status['currentRevision'] === get(path).status['updateRevision'] ? 'same' : 'other'), 'same');
+    bench.until(
+      () =>
+        get(path).status['currentRevision'] === get(path).status['updateRevision']
+          ? 'same'
+          : 'other',
+      'same',
+    );
     bench.done('PATCH', path, {
       spec: {
         updateStrategy: { $retainKeys: ['type'], type: 'OnDelete' },
-        template: { spec: { containers: [{ name: 'app', image: 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4' }] } },
+        template: {
+          spec: {
+            containers: [{ name: 'app', image: 'registry.k8s.io/e2e-test-images/httpd:2.4.38-4' }],
+          },
+        },
       },
     });
     bench.sleep(5000);
     const images = (): string =>
       [0, 1, 2]
-        .map((n) => /:(.*)$/.exec((get(`${core}/pods/phases-${n}`).spec['containers'] as { image: string }[])[0]?.image ?? '')?.[1])
+        .map(
+          (n) =>
+            /:(.*)$/.exec(
+              (get(`${core}/pods/phases-${n}`).spec['containers'] as { image: string }[])[0]
+                ?.image ?? '',
+            )?.[1],
+        )
         .join();
     expect(images()).toBe('2.4.39-4,2.4.39-4,2.4.39-4');
     bench.done('DELETE', `${core}/pods/phases-1`);
     bench.sleep(3000);
-    bench.until(() => `${images()} ${field(path, 'readyReplicas')()}`, '2.4.39-4,2.4.38-4,2.4.39-4 3');
+    bench.until(
+      () => `${images()} ${field(path, 'readyReplicas')()}`,
+      '2.4.39-4,2.4.38-4,2.4.39-4 3',
+    );
     bench.done('PATCH', `${path}/scale`, { spec: { replicas: 0 } });
     bench.until(field(path, 'replicas'), '0');
     const added = seen
@@ -286,7 +407,8 @@ describe('workloads', () => {
         hostPath: { path: '/tmp/kept' },
       },
     });
-    const node = items('/api/v1/nodes').find(({ spec }) => spec['taints'] === undefined)?.metadata.name ?? '';
+    const node =
+      items('/api/v1/nodes').find(({ spec }) => spec['taints'] === undefined)?.metadata.name ?? '';
     const spec = {
       nodeName: node,
       containers: [
@@ -313,13 +435,18 @@ describe('workloads', () => {
           volumeClaimTemplates: [
             {
               metadata: { name: 'data' },
-              spec: { accessModes: ['ReadWriteOnce'], storageClassName: 'manual', resources: { requests: { storage: '1Mi' } } },
+              spec: {
+                accessModes: ['ReadWriteOnce'],
+                storageClassName: 'manual',
+                resources: { requests: { storage: '1Mi' } },
+              },
             },
           ],
         },
       ),
     );
-    const output = (): string => (running('app=keeper') === 1 ? bench.exec('keeper-0', 'cat', '/data/log').text : '');
+    const output = (): string =>
+      running('app=keeper') === 1 ? bench.exec('keeper-0', 'cat', '/data/log').text : '';
     bench.until(output, 'again\n');
     bench.done('DELETE', `${core}/persistentvolumeclaims/data-keeper-0`);
     bench.sleep(2000);

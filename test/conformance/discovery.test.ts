@@ -15,19 +15,32 @@ describe('discovery', () => {
   const offered = (path: string): readonly string[] =>
     ok('GET', path, undefined, accept).items.flatMap((group: Body) =>
       group.versions.flatMap((version: Body) =>
-        version.resources.map((each: Body) => `${group.metadata?.name ?? ''}/${version.version}/${each.resource}`),
+        version.resources.map(
+          (each: Body) => `${group.metadata?.name ?? ''}/${version.version}/${each.resource}`,
+        ),
       ),
     );
   it('every group has its versions, its preferred one, and its resources; aggregated too; custom ones within seconds', () => {
     const groups = ok('GET', '/apis').groups;
     for (const group of groups) {
       const own = ok('GET', `/apis/${group.name}`);
-      expect(own).toMatchObject({ kind: 'APIGroup', name: group.name, preferredVersion: group.preferredVersion, versions: group.versions });
-      expect(group.versions.map((each: Body) => each.groupVersion)).toContain(group.preferredVersion.groupVersion);
+      expect(own).toMatchObject({
+        kind: 'APIGroup',
+        name: group.name,
+        preferredVersion: group.preferredVersion,
+        versions: group.versions,
+      });
+      expect(group.versions.map((each: Body) => each.groupVersion)).toContain(
+        group.preferredVersion.groupVersion,
+      );
       for (const { groupVersion } of group.versions)
-        expect(ok('GET', `/apis/${groupVersion}`)).toMatchObject({ kind: 'APIResourceList', groupVersion });
+        expect(ok('GET', `/apis/${groupVersion}`)).toMatchObject({
+          kind: 'APIResourceList',
+          groupVersion,
+        });
     }
-    const named = (list: string): readonly string[] => ok('GET', list).resources.map((each: Body) => each.name);
+    const named = (list: string): readonly string[] =>
+      ok('GET', list).resources.map((each: Body) => each.name);
     expect(named('/apis/apiextensions.k8s.io/v1')).toEqual(
       expect.arrayContaining(['customresourcedefinitions', 'customresourcedefinitions/status']),
     );
@@ -53,7 +66,9 @@ describe('discovery', () => {
         'apiregistration.k8s.io/v1/apiservices',
       ]),
     );
-    const { name } = define(bench, 'group7xq.example.com', 'testcrds', anything, { scope: 'Namespaced' });
+    const { name } = define(bench, 'group7xq.example.com', 'testcrds', anything, {
+      scope: 'Namespaced',
+    });
     bench.until(
       () =>
         offered('/apis')

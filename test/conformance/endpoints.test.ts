@@ -2,7 +2,12 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ConformanceBench, type Json, podOf } from '../testing/conformance-bench.ts';
 
-const service = (name: string, spec: Json): Json => ({ apiVersion: 'v1', kind: 'Service', metadata: { name }, spec });
+const service = (name: string, spec: Json): Json => ({
+  apiVersion: 'v1',
+  kind: 'Service',
+  metadata: { name },
+  spec,
+});
 
 for (const preset of ['default', 'conformance'] as const) {
   describe(`endpoints, ${preset}`, () => {
@@ -10,7 +15,14 @@ for (const preset of ['default', 'conformance'] as const) {
 
     beforeAll(() => {
       bench = new ConformanceBench(preset);
-      bench.create(podOf('netserver', { webserver: { args: ['netexec'] } }, {}, { labels: { app: 'netserver' } }));
+      bench.create(
+        podOf(
+          'netserver',
+          { webserver: { args: ['netexec'] } },
+          {},
+          { labels: { app: 'netserver' } },
+        ),
+      );
       bench.ready('netserver');
     });
 
@@ -18,10 +30,21 @@ for (const preset of ['default', 'conformance'] as const) {
       const nginx = 'registry.k8s.io/e2e-test-images/nginx:1.14-4';
       const ported = (name: string, labels: Json, ports: readonly Json[]): Json =>
         podOf(name, { container1: { image: nginx, ports } }, {}, { labels });
-      const open = (name: string, selector: Json, targetPort: number | string, port = 'http'): Json =>
-        service(name, { selector, publishNotReadyAddresses: true, ports: [{ name: port, port: 80, targetPort, protocol: 'TCP' }] });
+      const open = (
+        name: string,
+        selector: Json,
+        targetPort: number | string,
+        port = 'http',
+      ): Json =>
+        service(name, {
+          selector,
+          publishNotReadyAddresses: true,
+          ports: [{ name: port, port: 80, targetPort, protocol: 'TCP' }],
+        });
       bench.create(
-        ported('sliced-1', { one: 'on', shared: 'on' }, [{ name: 'example-name', containerPort: 3000 }]),
+        ported('sliced-1', { one: 'on', shared: 'on' }, [
+          { name: 'example-name', containerPort: 3000 },
+        ]),
         ported('sliced-2', { two: 'on', shared: 'on' }, [
           { name: 'example-name', containerPort: 3001 },
           { name: 'other-port', containerPort: 3002 },
@@ -38,15 +61,22 @@ for (const preset of ['default', 'conformance'] as const) {
           readonly targetRef?: { readonly kind: string; readonly name: string };
           readonly nodeName?: string;
         }[];
-        readonly ports?: readonly { readonly name: string; readonly port: number; readonly protocol: string }[];
+        readonly ports?: readonly {
+          readonly name: string;
+          readonly port: number;
+          readonly protocol: string;
+        }[];
       }
       const slices = (name: string): readonly Slice[] =>
-        bench.get<{ readonly items: readonly Slice[] }>(`endpointslices -l kubernetes.io/service-name=${name}`).items;
+        bench.get<{ readonly items: readonly Slice[] }>(
+          `endpointslices -l kubernetes.io/service-name=${name}`,
+        ).items;
       const targetsOf = (name: string): string =>
         slices(name)
           .flatMap(({ endpoints, ports }) =>
             (endpoints ?? []).map(
-              (each) => `${each.targetRef?.name ?? each.addresses[0] ?? ''}:${ports?.map(({ port }) => port).join() ?? ''}`,
+              (each) =>
+                `${each.targetRef?.name ?? each.addresses[0] ?? ''}:${ports?.map(({ port }) => port).join() ?? ''}`,
             ),
           )
           .sort()
@@ -61,11 +91,15 @@ for (const preset of ['default', 'conformance'] as const) {
         ]),
       ).toEqual([[[], 'endpointslice-controller.k8s.io']]);
       interface Subset {
-        readonly addresses: readonly { readonly ip: string; readonly targetRef: { readonly name: string } }[];
+        readonly addresses: readonly {
+          readonly ip: string;
+          readonly targetRef: { readonly name: string };
+        }[];
         readonly ports: readonly { readonly port: number }[];
       }
       const subsets = (name: string): readonly Subset[] =>
-        (bench.done('GET', `/api/v1/namespaces/default/endpoints/${name}`)['subsets'] ?? []) as readonly Subset[];
+        (bench.done('GET', `/api/v1/namespaces/default/endpoints/${name}`)['subsets'] ??
+          []) as readonly Subset[];
       bench.until(
         () =>
           subsets('example-named-port')
@@ -82,7 +116,8 @@ for (const preset of ['default', 'conformance'] as const) {
       bench.until(() => targetsOf('example-named-port'), 'sliced-1:3000 sliced-2:3001');
       bench.kubectl('delete service example-no-match');
       bench.until(
-        () => `${bench.kubectl('get endpoints example-no-match').code ?? ''} ${slices('example-no-match').length}`,
+        () =>
+          `${bench.kubectl('get endpoints example-no-match').code ?? ''} ${slices('example-no-match').length}`,
         '1 0',
         90_000,
       );
@@ -104,12 +139,22 @@ for (const preset of ['default', 'conformance'] as const) {
 
     it('thirty new Services all get their endpoints soon', () => {
       const names = Array.from({ length: 30 }, (_, n) => `latency-svc-${n}`);
-      bench.create(...names.map((name) => service(name, { selector: { app: 'netserver' }, ports: [{ port: 9376, protocol: 'TCP' }] })));
+      bench.create(
+        ...names.map((name) =>
+          service(name, {
+            selector: { app: 'netserver' },
+            ports: [{ port: 9376, protocol: 'TCP' }],
+          }),
+        ),
+      );
       const servicesWithEndpoints = (): string =>
         String(
           names.filter(
             (name) =>
-              ((bench.done('GET', `/api/v1/namespaces/default/endpoints/${name}`)['subsets'] ?? []) as readonly unknown[]).length > 0,
+              (
+                (bench.done('GET', `/api/v1/namespaces/default/endpoints/${name}`)['subsets'] ??
+                  []) as readonly unknown[]
+              ).length > 0,
           ).length,
         );
       bench.sleep(3000);

@@ -1,11 +1,36 @@
-// Our versions of the conformance tests for volumes: the content, mode and owner of files, and their updates (sig-storage).
+// Our versions of the conformance tests for volumes: the content, mode and owner of files, and
+// their updates (sig-storage).
 import { beforeAll, describe, expect, it } from 'vitest';
-import { busybox, checkEnd, ConformanceBench, createAll, type Json, podOf, shell } from '../testing/conformance-bench.ts';
-import { configMap, secret, at, objects, volumeRows, emptyDirRows, downwardRows, combined, subPathRows } from './testing/volume-cases.ts';
+import {
+  busybox,
+  checkEnd,
+  ConformanceBench,
+  createAll,
+  type Json,
+  podOf,
+  shell,
+} from '../testing/conformance-bench.ts';
+import {
+  configMap,
+  secret,
+  at,
+  objects,
+  volumeRows,
+  emptyDirRows,
+  downwardRows,
+  combined,
+  subPathRows,
+} from './testing/volume-cases.ts';
 
 for (const preset of ['default', 'conformance'] as const) {
   describe(`files in pods, ${preset}`, () => {
-    const rows = [...volumeRows(), ...emptyDirRows(), ...downwardRows(), combined, ...subPathRows()];
+    const rows = [
+      ...volumeRows(),
+      ...emptyDirRows(),
+      ...downwardRows(),
+      combined,
+      ...subPathRows(),
+    ];
     let bench: ConformanceBench;
     beforeAll(() => {
       bench = new ConformanceBench(preset);
@@ -18,14 +43,20 @@ for (const preset of ['default', 'conformance'] as const) {
       const many = Array.from({ length: 50 }, (_, n) => `racey-configmap-${n}`);
       bench.create(
         { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'elsewhere' } },
-        { ...secret('secret', { 'data-1': 'other' }), metadata: { name: 'secret', namespace: 'elsewhere' } },
+        {
+          ...secret('secret', { 'data-1': 'other' }),
+          metadata: { name: 'secret', namespace: 'elsewhere' },
+        },
         ...many.map((name) => configMap(name, { 'data-1': name })),
         podOf(
           'wrappers',
           {
             c: {
               ...shell('cat /etc/secret-volume/data-1 /etc/configmap-volume/data-1'),
-              volumeMounts: [at('s', '/etc/secret-volume', { readOnly: true }), at('c', '/etc/configmap-volume')],
+              volumeMounts: [
+                at('s', '/etc/secret-volume', { readOnly: true }),
+                at('c', '/etc/configmap-volume'),
+              ],
             },
           },
           {
@@ -46,7 +77,10 @@ for (const preset of ['default', 'conformance'] as const) {
             },
             {
               terminationGracePeriodSeconds: 0,
-              volumes: many.map((name) => ({ name, configMap: { name, items: [{ key: 'data-1', path: 'data-1' }] } })),
+              volumes: many.map((name) => ({
+                name,
+                configMap: { name, items: [{ key: 'data-1', path: 'data-1' }] },
+              })),
             },
           ),
         ),
@@ -61,8 +95,16 @@ for (const preset of ['default', 'conformance'] as const) {
       const of = (name: string, reference: string, more: Json = {}): Json =>
         podOf(
           name,
-          { 'test-container': { ...shell('while true; do echo test; sleep 1; done'), volumeMounts: [at('volume', '/volume', more)] } },
-          { restartPolicy: 'Always', volumes: [{ name: 'volume', image: { reference, pullPolicy: 'Always' } }] },
+          {
+            'test-container': {
+              ...shell('while true; do echo test; sleep 1; done'),
+              volumeMounts: [at('volume', '/volume', more)],
+            },
+          },
+          {
+            restartPolicy: 'Always',
+            volumes: [{ name: 'volume', image: { reference, pullPolicy: 'Always' } }],
+          },
         );
       bench.create(
         of('image-volume', image),
@@ -71,10 +113,18 @@ for (const preset of ['default', 'conformance'] as const) {
       );
       bench.ready('image-volume');
       bench.ready('image-below');
-      expect(bench.exec('image-volume', '/bin/cat', '/volume/data.json').text).toContain('kitten.jpg');
-      expect(bench.exec('image-volume', '/bin/cat', '/volume/etc/os-release').text).toContain('Alpine Linux');
-      expect(bench.exec('image-below', '/bin/cat', '/volume/os-release').text).toContain('Alpine Linux');
-      expect(bench.exec('image-volume', '/bin/sh', '-c', 'echo x > /volume/x').text).toContain('Read-only file system');
+      expect(bench.exec('image-volume', '/bin/cat', '/volume/data.json').text).toContain(
+        'kitten.jpg',
+      );
+      expect(bench.exec('image-volume', '/bin/cat', '/volume/etc/os-release').text).toContain(
+        'Alpine Linux',
+      );
+      expect(bench.exec('image-below', '/bin/cat', '/volume/os-release').text).toContain(
+        'Alpine Linux',
+      );
+      expect(bench.exec('image-volume', '/bin/sh', '-c', 'echo x > /volume/x').text).toContain(
+        'Read-only file system',
+      );
       if (preset === 'default')
         bench.until(
           () => bench.value('pod image-none', '.status.containerStatuses[0].state.waiting.reason'),
@@ -89,26 +139,49 @@ for (const preset of ['default', 'conformance'] as const) {
         { name: 'empty', emptyDir: {} },
         { name: 'host', hostPath: { path: '/tmp/of-root', type: 'DirectoryOrCreate' } },
       ];
-      const seen = { ...shell('sleep 3600'), volumeMounts: volumes.map(({ name }) => at(name, `/${name}`)) };
+      const seen = {
+        ...shell('sleep 3600'),
+        volumeMounts: volumes.map(({ name }) => at(name, `/${name}`)),
+      };
       const as = (name: string, securityContext: Json): Json =>
         podOf(name, { c: seen }, { volumes, securityContext, terminationGracePeriodSeconds: 0 });
-      bench.create(as('as-user', { runAsUser: 1000 }), as('as-group', { runAsUser: 1000, fsGroup: 2000 }), as('as-root', {}));
+      bench.create(
+        as('as-user', { runAsUser: 1000 }),
+        as('as-group', { runAsUser: 1000, fsGroup: 2000 }),
+        as('as-root', {}),
+      );
       for (const name of ['as-user', 'as-group', 'as-root']) bench.ready(name);
       const say = (pod: string, script: string): string =>
-        bench.exec(pod, 'sh', '-c', script).text.replace('command terminated with exit code 1\n', '').trim();
+        bench
+          .exec(pod, 'sh', '-c', script)
+          .text.replace('command terminated with exit code 1\n', '')
+          .trim();
       expect(say('as-user', 'cat /hidden/data-1')).toBe('cat: /hidden/data-1: Permission denied');
       expect(say('as-user', 'wc -l < /hidden/data-1')).toContain('Permission denied');
-      expect(say('as-user', '[ -r /hidden/data-1 ] || echo no; [ -e /hidden/data-1 ] && cat /open/data-1')).toBe('no\nvalue-1');
-      expect(say('as-user', 'echo mine > /empty/file; cat /empty/file; echo more >> /empty/file; cat /empty/file')).toBe(
-        'mine\nmine\nmore',
-      );
+      expect(
+        say(
+          'as-user',
+          '[ -r /hidden/data-1 ] || echo no; [ -e /hidden/data-1 ] && cat /open/data-1',
+        ),
+      ).toBe('no\nvalue-1');
+      expect(
+        say(
+          'as-user',
+          'echo mine > /empty/file; cat /empty/file; echo more >> /empty/file; cat /empty/file',
+        ),
+      ).toBe('mine\nmine\nmore');
       expect(say('as-user', 'echo x > /host/file')).toContain('Permission denied');
       expect(say('as-user', 'touch /host/file')).toBe('touch: /host/file: Permission denied');
       expect(say('as-group', 'cat /hidden/data-1')).toBe('value-1');
       expect(say('as-root', 'cat /hidden/data-1; echo > /host/file; ls /host')).toBe('value-1file');
       // Tokens are for whom the containers run as, and for the pod's group.
-      const token = (pod: string): string => say(pod, 'stat -L -c "%A %u %g" /var/run/secrets/kubernetes.io/serviceaccount/token');
-      expect(['as-user', 'as-group', 'as-root'].map(token)).toEqual(['-rw------- 1000 0', '-rw-r----- 1000 2000', '-rw-r--r-- 0 0']);
+      const token = (pod: string): string =>
+        say(pod, 'stat -L -c "%A %u %g" /var/run/secrets/kubernetes.io/serviceaccount/token');
+      expect(['as-user', 'as-group', 'as-root'].map(token)).toEqual([
+        '-rw------- 1000 0',
+        '-rw-r----- 1000 2000',
+        '-rw-r--r-- 0 0',
+      ]);
       // There are limits to read where none were set, too.
       expect(say('as-root', 'cat /sys/fs/cgroup/memory.max')).toBe('max');
     });
@@ -125,10 +198,20 @@ for (const preset of ['default', 'conformance'] as const) {
             changed: { ...shell(loop('/vol/data-1')), volumeMounts: [at('changing', '/vol')] },
             gone: { ...shell(loop('/vol/data-1')), volumeMounts: [at('going', '/vol')] },
             made: { ...shell(loop('/vol/data-1')), volumeMounts: [at('making', '/vol')] },
-            labels: { ...shell(loop('/vol/labels; cat /vol/annotations')), volumeMounts: [at('podinfo', '/vol')] },
-            writer: { ...shell('echo shared > /shared/file; sleep 3600'), volumeMounts: [at('empty', '/shared')] },
+            labels: {
+              ...shell(loop('/vol/labels; cat /vol/annotations')),
+              volumeMounts: [at('podinfo', '/vol')],
+            },
+            writer: {
+              ...shell('echo shared > /shared/file; sleep 3600'),
+              volumeMounts: [at('empty', '/shared')],
+            },
             reader: { ...shell(loop('/shared/file')), volumeMounts: [at('empty', '/shared')] },
-            dump: { ...shell('hexdump -C /vol/dump.bin; sleep 3600'), image: busybox, volumeMounts: [at('binary', '/vol')] },
+            dump: {
+              ...shell('hexdump -C /vol/dump.bin; sleep 3600'),
+              image: busybox,
+              volumeMounts: [at('binary', '/vol')],
+            },
           },
           {
             volumes: [
@@ -159,7 +242,10 @@ for (const preset of ['default', 'conformance'] as const) {
       bench.kubectl('label pod updates key3=value3');
       bench.kubectl('annotate --overwrite pod updates builder=foo');
       const says = (container: string, text: string | RegExp): void =>
-        bench.until(() => bench.logs('updates', '-c', container, '--tail=4'), typeof text === 'string' ? new RegExp(text) : text);
+        bench.until(
+          () => bench.logs('updates', '-c', container, '--tail=4'),
+          typeof text === 'string' ? new RegExp(text) : text,
+        );
       says('changed', 'value-2');
       says('gone', "can't open|No such file");
       says('made', 'value-3');

@@ -1,4 +1,5 @@
-// Our versions of the garbage collector's conformance tests: which dependents are deleted with their owner, and when.
+// Our versions of the garbage collector's conformance tests: which dependents are deleted with
+// their owner, and when.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Body } from '../testing/api-test-client.ts';
 import { ConformanceBench, type Json, podOf } from '../testing/conformance-bench.ts';
@@ -26,7 +27,12 @@ const deployment = (name: string, replicas = 1): Json => ({
 describe('Garbage collector', () => {
   const owned = (
     namespaced: string,
-  ): { readonly rcs: string; readonly pods: string; readonly deployments: string; readonly sets: string } => ({
+  ): {
+    readonly rcs: string;
+    readonly pods: string;
+    readonly deployments: string;
+    readonly sets: string;
+  } => ({
     rcs: `${namespaced}/replicationcontrollers`,
     pods: `${namespaced}/pods`,
     deployments: `${namespaced.replace('/api/v1', '/apis/apps/v1')}/deployments`,
@@ -39,7 +45,10 @@ describe('Garbage collector', () => {
       selector: { app: name },
       template: {
         metadata: { labels: { app: name } },
-        spec: { terminationGracePeriodSeconds: 0, containers: [{ name: 'nginx', image: 'registry.k8s.io/pause:3.10.1' }] },
+        spec: {
+          terminationGracePeriodSeconds: 0,
+          containers: [{ name: 'nginx', image: 'registry.k8s.io/pause:3.10.1' }],
+        },
       },
     },
   });
@@ -55,7 +64,11 @@ describe('Garbage collector', () => {
     const { rcs, pods, deployments, sets } = owned(namespace('gc'));
     const rc = (name: string, replicas: number): Body => {
       const made = ok('POST', rcs, controller(name, replicas));
-      bench.until(() => String(ok('GET', `${rcs}/${name}`).status.replicas), String(replicas), 30_000);
+      bench.until(
+        () => String(ok('GET', `${rcs}/${name}`).status.replicas),
+        String(replicas),
+        30_000,
+      );
       return made;
     };
     const gone = rc('gone', 2);
@@ -66,7 +79,9 @@ describe('Garbage collector', () => {
     ok('DELETE', `${rcs}/orphaning`, options('Orphan', orphaning.metadata.uid));
     bench.until(() => String(count(rcs)), '0', 120_000);
     bench.sleep(30_000);
-    expect(ok('GET', pods).items.map((each: Body) => each.metadata.ownerReferences)).toEqual(Array.from({ length: 5 }, () => undefined));
+    expect(ok('GET', pods).items.map((each: Body) => each.metadata.ownerReferences)).toEqual(
+      Array.from({ length: 5 }, () => undefined),
+    );
     ok('DELETE', `${pods}?gracePeriodSeconds=0`);
 
     const foreground = rc('foreground', 4);
@@ -95,15 +110,27 @@ describe('Garbage collector', () => {
         'PATCH',
         `${pods}/${name}`,
         {
-          metadata: { ownerReferences: [{ apiVersion: 'v1', kind: 'ReplicationController', name: 'staying', uid: staying.metadata.uid }] },
+          metadata: {
+            ownerReferences: [
+              {
+                apiVersion: 'v1',
+                kind: 'ReplicationController',
+                name: 'staying',
+                uid: staying.metadata.uid,
+              },
+            ],
+          },
         },
         strategic,
       );
     ok('DELETE', `${rcs}/dying`, options('Foreground', dying.metadata.uid));
     bench.until(() => String(bench.ask('GET', `${rcs}/dying`).status), '404', 60_000);
-    expect(ok('GET', pods).items.map((each: Body) => [each.metadata.name, each.metadata.deletionTimestamp])).toEqual(
-      half.map((name: string) => [name, undefined]),
-    );
+    expect(
+      ok('GET', pods).items.map((each: Body) => [
+        each.metadata.name,
+        each.metadata.deletionTimestamp,
+      ]),
+    ).toEqual(half.map((name: string) => [name, undefined]));
 
     const first = ok('POST', deployments, deployment('first', 2));
     bench.until(() => String(count(sets)), '1', 60_000);
@@ -114,7 +141,9 @@ describe('Garbage collector', () => {
     ok('DELETE', `${deployments}/second`, options('Orphan', second.metadata.uid));
     bench.until(() => String(count(deployments)), '0', 60_000);
     bench.sleep(5000);
-    expect(ok('GET', sets).items.map((each: Body) => each.metadata.ownerReferences)).toEqual([undefined]);
+    expect(ok('GET', sets).items.map((each: Body) => each.metadata.ownerReferences)).toEqual([
+      undefined,
+    ]);
   });
 
   it('is not blocked by a circle of owners', () => {

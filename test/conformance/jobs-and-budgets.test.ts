@@ -1,6 +1,12 @@
 // Our versions of the conformance tests for Jobs, CronJobs and PodDisruptionBudgets (sig-apps).
 import { beforeAll, describe, expect, it } from 'vitest';
-import { agnhost, busybox, ConformanceBench, type Json, type TestObject } from '../testing/conformance-bench.ts';
+import {
+  agnhost,
+  busybox,
+  ConformanceBench,
+  type Json,
+  type TestObject,
+} from '../testing/conformance-bench.ts';
 import { apps, core, set, conditionsOf } from './testing/workloads.ts';
 
 const batch = '/apis/batch/v1/namespaces/default';
@@ -11,14 +17,19 @@ describe('workloads', () => {
   const get = (path: string): TestObject => bench.done('GET', path);
   const items = (path: string): readonly TestObject[] =>
     (bench.done('GET', path) as unknown as { readonly items: readonly TestObject[] }).items;
-  const pods = (selector: string): readonly TestObject[] => items(`${core}/pods?labelSelector=${selector}`);
+  const pods = (selector: string): readonly TestObject[] =>
+    items(`${core}/pods?labelSelector=${selector}`);
   const running = (selector: string): number =>
-    pods(selector).filter(({ metadata, status }) => metadata.deletionTimestamp === undefined && status['phase'] === 'Running').length;
+    pods(selector).filter(
+      ({ metadata, status }) =>
+        metadata.deletionTimestamp === undefined && status['phase'] === 'Running',
+    ).length;
   const field =
     (path: string, name: string): (() => string) =>
     () =>
       String(get(path).status[name] ?? 0);
-  const gone = (path: string): void => bench.until(() => String(bench.ask('GET', path).status), '404');
+  const gone = (path: string): void =>
+    bench.until(() => String(bench.ask('GET', path).status), '404');
   beforeAll(() => {
     bench = new ConformanceBench();
   });
@@ -32,7 +43,10 @@ describe('workloads', () => {
         parallelism: 2,
         completions: 4,
         ...spec,
-        template: { metadata: { labels: { job: name } }, spec: { restartPolicy, terminationGracePeriodSeconds: 1, ...pod } },
+        template: {
+          metadata: { labels: { job: name } },
+          spec: { restartPolicy, terminationGracePeriodSeconds: 1, ...pod },
+        },
       },
     });
     const pause = { containers: [{ name: 'c', image: agnhost, args: ['pause'] }] };
@@ -47,13 +61,17 @@ describe('workloads', () => {
       );
 
     it('a pod failure policy ignores a disruption', () => {
-      const node = items('/api/v1/nodes').find(({ spec }) => spec['taints'] === undefined)?.metadata.name ?? '';
+      const node =
+        items('/api/v1/nodes').find(({ spec }) => spec['taints'] === undefined)?.metadata.name ??
+        '';
       const script =
         '\n\t\t\tif [[ -r /data/foo ]]\n\t\t\tthen\n\t\t\t\texit 0\n\t\t\telif [[ $JOB_COMPLETION_INDEX -eq 0 ]]\n' +
         '\t\t\tthen\n\t\t\t\ttouch /data/foo\n\t\t\t\tsleep 1000000\n\t\t\telse\n\t\t\t\texit 1\n\t\t\tfi\n\t\t';
       const pod = {
         nodeSelector: { 'kubernetes.io/hostname': node },
-        volumes: [{ name: 'data', hostPath: { path: '/tmp/job-e2e/abc', type: 'DirectoryOrCreate' } }],
+        volumes: [
+          { name: 'data', hostPath: { path: '/tmp/job-e2e/abc', type: 'DirectoryOrCreate' } },
+        ],
         containers: [
           {
             name: 'c',
@@ -72,7 +90,11 @@ describe('workloads', () => {
       bench.done(
         'POST',
         `${batch}/jobs`,
-        job('disrupted', { completionMode: 'Indexed', backoffLimit: 0, podFailurePolicy: { rules } }, pod),
+        job(
+          'disrupted',
+          { completionMode: 'Indexed', backoffLimit: 0, podFailurePolicy: { rules } },
+          pod,
+        ),
       );
       const phases = (): string =>
         pods('job=disrupted')
@@ -81,7 +103,9 @@ describe('workloads', () => {
           .sort()
           .join();
       bench.until(phases, 'Running,Succeeded,Succeeded,Succeeded');
-      const victim = pods('job=disrupted').find(({ status }) => status['phase'] === 'Running')?.metadata.name ?? '';
+      const victim =
+        pods('job=disrupted').find(({ status }) => status['phase'] === 'Running')?.metadata.name ??
+        '';
       bench.done('POST', `${core}/pods/${victim}/eviction`, {
         apiVersion: 'policy/v1',
         kind: 'Eviction',
@@ -95,12 +119,25 @@ describe('workloads', () => {
       bench.done('POST', `${batch}/jobs`, job('adopt', { parallelism: 2, completions: 2 }, pause));
       bench.until(() => String(running('job=adopt')), '2');
       const pod = pods('job=adopt')[0] as TestObject;
-      const owner = (): string => (get(`${core}/pods/${pod.metadata.name}`).metadata.ownerReferences ?? []).map((each) => each.name).join();
+      const owner = (): string =>
+        (get(`${core}/pods/${pod.metadata.name}`).metadata.ownerReferences ?? [])
+          .map((each) => each.name)
+          .join();
       // Nothing goes on that would make the Job look at its pods for another reason.
       bench.sleep(5000);
-      bench.done('PATCH', `${core}/pods/${pod.metadata.name}`, { metadata: { ownerReferences: null } }, 'merge');
+      bench.done(
+        'PATCH',
+        `${core}/pods/${pod.metadata.name}`,
+        { metadata: { ownerReferences: null } },
+        'merge',
+      );
       bench.until(owner, 'adopt');
-      bench.done('PATCH', `${core}/pods/${pod.metadata.name}`, { metadata: { labels: null } }, 'merge');
+      bench.done(
+        'PATCH',
+        `${core}/pods/${pod.metadata.name}`,
+        { metadata: { labels: null } },
+        'merge',
+      );
       bench.until(owner, '');
       expect(get(`${core}/pods/${pod.metadata.name}`).metadata.finalizers).toBeUndefined();
       bench.done('POST', `${batch}/jobs`, job('left', { parallelism: 1, completions: 1 }, pause));
@@ -111,9 +148,16 @@ describe('workloads', () => {
       );
       gone(`${batch}/jobs/left`);
       bench.sleep(5000);
-      expect([running('job=left'), pods('job=left')[0]?.metadata.ownerReferences]).toEqual([1, undefined]);
+      expect([running('job=left'), pods('job=left')[0]?.metadata.ownerReferences]).toEqual([
+        1,
+        undefined,
+      ]);
       bench.done('DELETE', `${core}/pods?labelSelector=job%3Dleft`);
-      bench.done('DELETE', `${batch}/jobs/adopt`, { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Foreground' });
+      bench.done('DELETE', `${batch}/jobs/adopt`, {
+        kind: 'DeleteOptions',
+        apiVersion: 'v1',
+        propagationPolicy: 'Foreground',
+      });
       gone(`${batch}/jobs/adopt`);
       expect(pods('job=adopt')).toHaveLength(0);
 
@@ -129,7 +173,10 @@ describe('workloads', () => {
       until('indexed', 'Complete');
       expect(
         pods('job=indexed')
-          .map(({ metadata, spec }) => [metadata.annotations?.['batch.kubernetes.io/job-completion-index'], spec['hostname']])
+          .map(({ metadata, spec }) => [
+            metadata.annotations?.['batch.kubernetes.io/job-completion-index'],
+            spec['hostname'],
+          ])
           .sort(),
       ).toEqual([0, 1, 2, 3].map((n) => [String(n), `indexed-${n}`]));
     });
@@ -147,7 +194,10 @@ describe('workloads', () => {
         ),
       );
       until('manage', 'Suspended');
-      expect(bench.done('PATCH', path, { metadata: { labels: { 'e2e-job-label': 'manage' } } }).metadata.labels).toMatchObject({
+      expect(
+        bench.done('PATCH', path, { metadata: { labels: { 'e2e-job-label': 'manage' } } }).metadata
+          .labels,
+      ).toMatchObject({
         'e2e-job-label': 'manage',
       });
       const made = get(path);
@@ -155,7 +205,10 @@ describe('workloads', () => {
         bench.done('PUT', path, {
           ...made,
           spec: { ...made.spec, suspend: false },
-          metadata: { ...made.metadata, annotations: { ...made.metadata.annotations, updated: 'true' } },
+          metadata: {
+            ...made.metadata,
+            annotations: { ...made.metadata.annotations, updated: 'true' },
+          },
         }).spec['suspend'],
       ).toBe(false);
       until('manage', 'Complete');
@@ -169,7 +222,11 @@ describe('workloads', () => {
       expect([...new Set(seen.map(({ type }) => type))]).toEqual(['ADDED', 'MODIFIED', 'DELETED']);
 
       const status = `${batch}/jobs/by-hand/status`;
-      bench.done('POST', `${batch}/jobs`, job('by-hand', { parallelism: 1, completions: 1, backoffLimit: 2 }, pause));
+      bench.done(
+        'POST',
+        `${batch}/jobs`,
+        job('by-hand', { parallelism: 1, completions: 1, backoffLimit: 2 }, pause),
+      );
       bench.until(field(`${batch}/jobs/by-hand`, 'active'), '1');
       const patched = bench.done(
         'PATCH',
@@ -177,7 +234,14 @@ describe('workloads', () => {
         {
           metadata: { annotations: { patchedstatus: 'true' } },
           status: {
-            conditions: [{ type: 'CustomConditionType', status: 'True', reason: 'E2E', lastTransitionTime: '2027-03-01T00:00:00Z' }],
+            conditions: [
+              {
+                type: 'CustomConditionType',
+                status: 'True',
+                reason: 'E2E',
+                lastTransitionTime: '2027-03-01T00:00:00Z',
+              },
+            ],
           },
         },
         'merge',
@@ -185,15 +249,32 @@ describe('workloads', () => {
       expect(patched.metadata.annotations).toMatchObject({ patchedstatus: 'true' });
       const now = get(status);
       const later = conditionsOf(now).map((condition) =>
-        condition.type === 'CustomConditionType' ? { ...condition, lastTransitionTime: '2027-03-01T00:01:01Z' } : condition,
+        condition.type === 'CustomConditionType'
+          ? { ...condition, lastTransitionTime: '2027-03-01T00:01:01Z' }
+          : condition,
       );
-      const updated = bench.done('PUT', status, { ...now, status: { ...now.status, conditions: later } });
+      const updated = bench.done('PUT', status, {
+        ...now,
+        status: { ...now.status, conditions: later },
+      });
       expect(conditionsOf(updated)).toContainEqual(
-        expect.objectContaining({ type: 'CustomConditionType', lastTransitionTime: '2027-03-01T00:01:01Z' }),
+        expect.objectContaining({
+          type: 'CustomConditionType',
+          lastTransitionTime: '2027-03-01T00:01:01Z',
+        }),
       );
       // A Job that runs does not begin anew.
-      expect(bench.ask('PUT', status, { ...updated, status: { ...updated.status, startTime: '2027-03-01T00:01:01Z' } }).status).toBe(422);
-      bench.done('DELETE', `${batch}/jobs/by-hand`, { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' });
+      expect(
+        bench.ask('PUT', status, {
+          ...updated,
+          status: { ...updated.status, startTime: '2027-03-01T00:01:01Z' },
+        }).status,
+      ).toBe(422);
+      bench.done('DELETE', `${batch}/jobs/by-hand`, {
+        kind: 'DeleteOptions',
+        apiVersion: 'v1',
+        propagationPolicy: 'Background',
+      });
     });
 
     it('CronJobs are concurrent, suspended, forbidden, replaced', () => {
@@ -211,7 +292,10 @@ describe('workloads', () => {
               completions: 1,
               template: {
                 metadata: { labels: { cron: name } },
-                spec: { restartPolicy: 'OnFailure', containers: [{ name: 'c', image: busybox, command: ['sleep', '300'] }] },
+                spec: {
+                  restartPolicy: 'OnFailure',
+                  containers: [{ name: 'c', image: busybox, command: ['sleep', '300'] }],
+                },
               },
             },
           },
@@ -225,17 +309,33 @@ describe('workloads', () => {
       ] as const)
         bench.done('POST', `${batch}/cronjobs`, cron(name, rule, more));
       const active = (name: string): readonly { readonly name: string }[] =>
-        (get(`${batch}/cronjobs/${name}`).status['active'] ?? []) as readonly { readonly name: string }[];
-      const counts = (): string => ['concurrent', 'suspended', 'forbid', 'replace'].map((name) => active(name).length).join();
+        (get(`${batch}/cronjobs/${name}`).status['active'] ?? []) as readonly {
+          readonly name: string;
+        }[];
+      const counts = (): string =>
+        ['concurrent', 'suspended', 'forbid', 'replace'].map((name) => active(name).length).join();
       bench.until(counts, '1,0,1,1', 90_000);
       const [forbidden, replaced] = [active('forbid')[0]?.name, active('replace')[0]?.name];
       bench.until(counts, '2,0,1,1', 90_000);
-      bench.until(() => String(bench.ask('GET', `${batch}/jobs/${replaced ?? ''}`).status), '404', 30_000);
+      bench.until(
+        () => String(bench.ask('GET', `${batch}/jobs/${replaced ?? ''}`).status),
+        '404',
+        30_000,
+      );
       expect(active('forbid')[0]?.name).toBe(forbidden);
       for (const name of ['concurrent', 'suspended', 'forbid', 'replace'])
-        bench.done('DELETE', `${batch}/cronjobs/${name}`, { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' });
+        bench.done('DELETE', `${batch}/cronjobs/${name}`, {
+          kind: 'DeleteOptions',
+          apiVersion: 'v1',
+          propagationPolicy: 'Background',
+        });
       bench.until(
-        () => String(items(`${batch}/jobs`).filter(({ metadata }) => /^(concurrent|forbid|replace)-/.test(metadata.name)).length),
+        () =>
+          String(
+            items(`${batch}/jobs`).filter(({ metadata }) =>
+              /^(concurrent|forbid|replace)-/.test(metadata.name),
+            ).length,
+          ),
         '0',
       );
     });
@@ -248,7 +348,8 @@ describe('workloads', () => {
       metadata: { name, labels },
       spec: { selector: { matchLabels: { pdb: name } }, ...spec },
     });
-    const replicas = (name: string, count: number): Json => set('ReplicaSet', `pdb-${name}`, { pdb: name }, { replicas: count });
+    const replicas = (name: string, count: number): Json =>
+      set('ReplicaSet', `pdb-${name}`, { pdb: name }, { replicas: count });
     const evict = (name: string): ReturnType<ConformanceBench['ask']> =>
       bench.ask('POST', `${core}/pods/${name}/eviction`, {
         apiVersion: 'policy/v1',
@@ -270,7 +371,15 @@ describe('workloads', () => {
           `${path}/one/status`,
           {
             status: {
-              conditions: [{ type: 'TestPatched', status: 'True', reason: 'E2E', message: '', lastTransitionTime: '2027-03-01T00:00:00Z' }],
+              conditions: [
+                {
+                  type: 'TestPatched',
+                  status: 'True',
+                  reason: 'E2E',
+                  message: '',
+                  lastTransitionTime: '2027-03-01T00:00:00Z',
+                },
+              ],
               disruptedPods: { one: '2027-03-01T00:00:00Z' },
             },
           },
@@ -279,8 +388,10 @@ describe('workloads', () => {
       ).toEqual({ one: '2027-03-01T00:00:00Z' });
       const now = get(`${path}/one`);
       expect(
-        bench.done('PUT', `${path}/one/status`, { ...now, status: { ...now.status, disruptedPods: { two: '2027-03-01T00:00:00Z' } } })
-          .status['disruptedPods'],
+        bench.done('PUT', `${path}/one/status`, {
+          ...now,
+          status: { ...now.status, disruptedPods: { two: '2027-03-01T00:00:00Z' } },
+        }).status['disruptedPods'],
       ).toEqual({ two: '2027-03-01T00:00:00Z' });
       bench.done('POST', path, budget('two', { maxUnavailable: 1 }, { e2e: 'pdb' }));
       expect(items('/apis/policy/v1/poddisruptionbudgets?labelSelector=e2e%3Dpdb')).toHaveLength(2);
@@ -302,7 +413,9 @@ describe('workloads', () => {
       bench.until(() => String(evict(name).status), '201', 30_000);
       bench.done('PATCH', path, { spec: { minAvailable: 3 } });
       bench.until(field(path, 'currentHealthy'), '3');
-      const other = pods('pdb=block').find(({ metadata }) => metadata.deletionTimestamp === undefined)?.metadata.name ?? '';
+      const other =
+        pods('pdb=block').find(({ metadata }) => metadata.deletionTimestamp === undefined)?.metadata
+          .name ?? '';
       expect(evict(other).status).toBe(429);
       bench.done('DELETE', path);
       bench.until(() => String(evict(other).status), '201', 30_000);

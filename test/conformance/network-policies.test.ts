@@ -1,5 +1,5 @@
-// NetworkPolicies on a whole cluster, as a shop's manifest has them: time-outs where a policy closes, names that no longer resolve, and
-// what the trace says.
+// NetworkPolicies on a whole cluster, as a shop's manifest has them: time-outs where a policy
+// closes, names that no longer resolve, and what the trace says.
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { TraceEvent } from '#kernel/world.ts';
 import { ConformanceBench, type Json, podOf } from '../testing/conformance-bench.ts';
@@ -26,7 +26,8 @@ describe('network policies', () => {
   let bench: ConformanceBench;
   const drops: TraceEvent[] = [];
   const address = (pod: string): string => bench.value(`pod ${pod} -n shop`, '.status.podIP');
-  const exec = (pod: string, ...command: string[]): string => bench.kubectl('exec', '-n', 'shop', pod, '--', ...command).text.trim();
+  const exec = (pod: string, ...command: string[]): string =>
+    bench.kubectl('exec', '-n', 'shop', pod, '--', ...command).text.trim();
   /** `open`, or the first word that agnhost says of a connection that did not come about. */
   const connect = (from: string, target: string): string => {
     const text = exec(from, '/agnhost', 'connect', target, '--timeout=1s');
@@ -45,27 +46,47 @@ describe('network policies', () => {
     bench = new ConformanceBench('default');
     bench.world.onTrace((event) => void (event.data.type === 'net.dropped' && drops.push(event)));
     bench.namespace('shop');
-    const server = { args: ['netexec', '--http-port=80'], ports: [{ name: 'web', containerPort: 80 }] };
+    const server = {
+      args: ['netexec', '--http-port=80'],
+      ports: [{ name: 'web', containerPort: 80 }],
+    };
     const names = ['front-end', 'cart', 'carts-db', 'orders'];
-    bench.create(...names.map((name) => podOf(name, { [name]: server }, {}, { namespace: 'shop', labels: { name } })), {
-      apiVersion: 'v1',
-      kind: 'Service',
-      metadata: { name: 'carts-db', namespace: 'shop' },
-      spec: { selector: { name: 'carts-db' }, ports: [{ port: 27_017, targetPort: 80 }] },
-    });
+    bench.create(
+      ...names.map((name) =>
+        podOf(name, { [name]: server }, {}, { namespace: 'shop', labels: { name } }),
+      ),
+      {
+        apiVersion: 'v1',
+        kind: 'Service',
+        metadata: { name: 'carts-db', namespace: 'shop' },
+        spec: { selector: { name: 'carts-db' }, ports: [{ port: 27_017, targetPort: 80 }] },
+      },
+    );
     for (const name of names) bench.ready(`${name} -n shop`);
     bench.sleep(3000);
   });
 
   it('close a pod to all but those that its rules name; a Service is judged by its pod and that port', () => {
-    expect(['cart', 'orders'].map((from) => connect(from, 'carts-db:27017'))).toEqual(['open', 'open']);
+    expect(['cart', 'orders'].map((from) => connect(from, 'carts-db:27017'))).toEqual([
+      'open',
+      'open',
+    ]);
     apply(fromPods('carts-db', ['cart'], 80));
-    expect(['cart', 'orders'].map((from) => connect(from, 'carts-db:27017'))).toEqual(['open', 'TIMEOUT']);
+    expect(['cart', 'orders'].map((from) => connect(from, 'carts-db:27017'))).toEqual([
+      'open',
+      'TIMEOUT',
+    ]);
     expect(connect('cart', `${address('carts-db')}:81`)).toBe('TIMEOUT');
-    const fell = drops.find(({ data }) => (data as { readonly source?: string }).source === address('orders'));
+    const fell = drops.find(
+      ({ data }) => (data as { readonly source?: string }).source === address('orders'),
+    );
     expect(fell).toMatchObject({
       machine: bench.value('pod carts-db -n shop', '.spec.nodeName'),
-      data: { target: `${address('carts-db')}:80`, direction: 'ingress', policies: ['shop/carts-db-access'] },
+      data: {
+        target: `${address('carts-db')}:80`,
+        direction: 'ingress',
+        policies: ['shop/carts-db-access'],
+      },
     });
     clear();
     expect(connect('orders', 'carts-db:27017')).toBe('open');
@@ -73,9 +94,19 @@ describe('network policies', () => {
 
   it('are additive: one denies all, others allow their peers, and probes still arrive', () => {
     apply(fromPods('all', ['cortex']), fromPods('cart', ['front-end', 'orders'], 80));
-    const seen = ['front-end', 'orders', 'carts-db'].map((from) => connect(from, `${address('cart')}:80`));
-    expect([...seen, connect('cart', `${address('orders')}:80`)]).toEqual(['open', 'open', 'TIMEOUT', 'TIMEOUT']);
-    const probed = { args: ['netexec', '--http-port=80'], readinessProbe: { httpGet: { path: '/healthz', port: 80 }, periodSeconds: 1 } };
+    const seen = ['front-end', 'orders', 'carts-db'].map((from) =>
+      connect(from, `${address('cart')}:80`),
+    );
+    expect([...seen, connect('cart', `${address('orders')}:80`)]).toEqual([
+      'open',
+      'open',
+      'TIMEOUT',
+      'TIMEOUT',
+    ]);
+    const probed = {
+      args: ['netexec', '--http-port=80'],
+      readinessProbe: { httpGet: { path: '/healthz', port: 80 }, periodSeconds: 1 },
+    };
     bench.create(podOf('probed', { probed }, {}, { namespace: 'shop' }));
     bench.ready('probed -n shop');
     clear();
@@ -93,7 +124,13 @@ describe('network policies', () => {
         policyTypes: ['Egress'],
         egress: [
           {
-            to: [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' } } }],
+            to: [
+              {
+                namespaceSelector: {
+                  matchLabels: { 'kubernetes.io/metadata.name': 'kube-system' },
+                },
+              },
+            ],
             ports: [{ protocol: 'UDP', port: 53 }],
           },
         ],
@@ -105,7 +142,15 @@ describe('network policies', () => {
   });
 
   it('that name a protocol without a port close the other protocol', () => {
-    const askByUdp = (): string => exec('cart', '/agnhost', 'connect', `${address('orders')}:8081`, '--protocol=udp', '--timeout=1s');
+    const askByUdp = (): string =>
+      exec(
+        'cart',
+        '/agnhost',
+        'connect',
+        `${address('orders')}:8081`,
+        '--protocol=udp',
+        '--timeout=1s',
+      );
     expect(askByUdp()).toBe('');
     apply(policy('tcp', { podSelector: {}, ingress: [{ ports: [{ protocol: 'TCP' }] }] }));
     expect(connect('cart', `${address('orders')}:80`)).toBe('open');

@@ -1,6 +1,12 @@
-// Our versions of the conformance tests for predicates, preemption, LimitRanges, taints and RuntimeClasses.
+// Our versions of the conformance tests for predicates, preemption, LimitRanges, taints and
+// RuntimeClasses.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { ConformanceBench, type Json, podOf, type TestObject } from '../testing/conformance-bench.ts';
+import {
+  ConformanceBench,
+  type Json,
+  podOf,
+  type TestObject,
+} from '../testing/conformance-bench.ts';
 
 const core = '/api/v1/namespaces/default';
 const apps = '/apis/apps/v1/namespaces/default';
@@ -17,7 +23,8 @@ describe('scheduling', () => {
   let bench: ConformanceBench;
   let nodes: readonly string[];
   const get = (path: string): TestObject => bench.done('GET', path);
-  const items = (path: string): readonly TestObject[] => (get(path) as unknown as { readonly items: readonly TestObject[] }).items;
+  const items = (path: string): readonly TestObject[] =>
+    (get(path) as unknown as { readonly items: readonly TestObject[] }).items;
   const status = (pod: string): string => {
     const { status: code, body } = bench.ask('GET', `${core}/pods/${pod}`);
     if (code === 404) return 'gone';
@@ -25,10 +32,17 @@ describe('scheduling', () => {
     return String((body as TestObject).status['phase']);
   };
   const condition = (pod: string, type: string): string => {
-    const found = ((get(`${core}/pods/${pod}`).status['conditions'] ?? []) as readonly Condition[]).find((each) => each.type === type);
+    const found = (
+      (get(`${core}/pods/${pod}`).status['conditions'] ?? []) as readonly Condition[]
+    ).find((each) => each.type === type);
     return found === undefined ? '' : `${found.status} ${found.reason ?? ''}`;
   };
-  const pausePod = (name: string, more: Json = {}, resources: Json = {}, labels: Json = { name }): Json => ({
+  const pausePod = (
+    name: string,
+    more: Json = {},
+    resources: Json = {},
+    labels: Json = { name },
+  ): Json => ({
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name, labels },
@@ -39,7 +53,9 @@ describe('scheduling', () => {
     affinity: {
       nodeAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: {
-          nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }],
+          nodeSelectorTerms: [
+            { matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] },
+          ],
         },
       },
     },
@@ -49,12 +65,18 @@ describe('scheduling', () => {
   };
   const remove = (...names: readonly string[]): void => {
     for (const name of names)
-      bench.ask('DELETE', `${core}/pods/${name}`, { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0 });
+      bench.ask('DELETE', `${core}/pods/${name}`, {
+        kind: 'DeleteOptions',
+        apiVersion: 'v1',
+        gracePeriodSeconds: 0,
+      });
     for (const name of names) bench.until(() => status(name), 'gone');
   };
   /** Set only the capacity. The kubelet computes allocatable. */
   const advertise = (node: string, name: string, amount: string): void => {
-    bench.done('PATCH', `/api/v1/nodes/${node}/status`, { status: { capacity: { [name]: amount } } });
+    bench.done('PATCH', `/api/v1/nodes/${node}/status`, {
+      status: { capacity: { [name]: amount } },
+    });
   };
 
   beforeAll(() => {
@@ -84,34 +106,52 @@ describe('scheduling', () => {
   it.each([
     ['high', 'default'],
     ['system-cluster-critical', 'kube-system'],
-  ])('a pod of priority %s preempts the lowest one, and no other', (priorityClassName, namespace) => {
-    for (const node of nodes) advertise(node, resource, '3');
-    nodes.forEach((node, index) =>
-      post(pausePod(`pod${index}`, { priorityClassName: index === 0 ? 'low' : 'medium', ...on(node) }, both({ [resource]: '2' }))),
-    );
-    nodes.forEach((_, index) => bench.phase(`pod${index}`, 'Running'));
-    bench.done('POST', `/api/v1/namespaces/${namespace}/pods`, pausePod('preemptor', { priorityClassName }, both({ [resource]: '2' })));
-    bench.until(() => bench.value(`pod preemptor -n ${namespace}`, '.status.phase'), 'Running');
-    expect(status('pod0')).toMatch(/gone|leaving/);
-    nodes.slice(1).forEach((_, index) => expect(status(`pod${index + 1}`)).toBe('Running'));
-    bench.done('DELETE', `/api/v1/namespaces/${namespace}/pods/preemptor`, {
-      kind: 'DeleteOptions',
-      apiVersion: 'v1',
-      gracePeriodSeconds: 0,
-    });
-    remove(...nodes.map((_, index) => `pod${index}`));
-  });
+  ])(
+    'a pod of priority %s preempts the lowest one, and no other',
+    (priorityClassName, namespace) => {
+      for (const node of nodes) advertise(node, resource, '3');
+      nodes.forEach((node, index) =>
+        post(
+          pausePod(
+            `pod${index}`,
+            { priorityClassName: index === 0 ? 'low' : 'medium', ...on(node) },
+            both({ [resource]: '2' }),
+          ),
+        ),
+      );
+      nodes.forEach((_, index) => bench.phase(`pod${index}`, 'Running'));
+      bench.done(
+        'POST',
+        `/api/v1/namespaces/${namespace}/pods`,
+        pausePod('preemptor', { priorityClassName }, both({ [resource]: '2' })),
+      );
+      bench.until(() => bench.value(`pod preemptor -n ${namespace}`, '.status.phase'), 'Running');
+      expect(status('pod0')).toMatch(/gone|leaving/);
+      nodes.slice(1).forEach((_, index) => expect(status(`pod${index + 1}`)).toBe('Running'));
+      bench.done('DELETE', `/api/v1/namespaces/${namespace}/pods/preemptor`, {
+        kind: 'DeleteOptions',
+        apiVersion: 'v1',
+        gracePeriodSeconds: 0,
+      });
+      remove(...nodes.map((_, index) => `pod${index}`));
+    },
+  );
 
   it('pod disruption condition is added to the preempted pod', () => {
     const node = nodes[0] as string;
     advertise(node, resource, '1');
-    bench.until(() => String((get(`/api/v1/nodes/${node}`).status['allocatable'] as Json)[resource]), '1');
+    bench.until(
+      () => String((get(`/api/v1/nodes/${node}`).status['allocatable'] as Json)[resource]),
+      '1',
+    );
     post({
       ...pausePod('victim', { priorityClassName: 'low', ...on(node) }, both({ [resource]: '1' })),
       metadata: { name: 'victim', finalizers: ['example.com/test-finalizer'] },
     });
     bench.phase('victim', 'Running');
-    post(pausePod('preemptor', { priorityClassName: 'high', ...on(node) }, both({ [resource]: '1' })));
+    post(
+      pausePod('preemptor', { priorityClassName: 'high', ...on(node) }, both({ [resource]: '1' })),
+    );
     bench.until(() => condition('victim', 'DisruptionTarget'), 'True PreemptionByScheduler');
     bench.done('PATCH', `${core}/pods/victim`, { metadata: { finalizers: null } }, 'merge');
     remove('victim', 'preemptor');
@@ -135,7 +175,13 @@ describe('scheduling', () => {
             metadata: { labels: { rs: `pod${index + 1}` } },
             spec: {
               priorityClassName: `p${index + 1}`,
-              containers: [{ name: 'c', image: pause, resources: both({ 'example.com/fakecpu': String(amount) }) }],
+              containers: [
+                {
+                  name: 'c',
+                  image: pause,
+                  resources: both({ 'example.com/fakecpu': String(amount) }),
+                },
+              ],
               ...here,
             },
           },
@@ -143,12 +189,25 @@ describe('scheduling', () => {
       }),
     );
     for (const [index] of amounts.entries())
-      bench.until(() => String(get(`${apps}/replicasets/rs-pod${index + 1}`).status['availableReplicas'] ?? 0), '1');
-    post(pausePod('pod4', { priorityClassName: 'p4', ...here }, both({ 'example.com/fakecpu': '500' })));
+      bench.until(
+        () =>
+          String(get(`${apps}/replicasets/rs-pod${index + 1}`).status['availableReplicas'] ?? 0),
+        '1',
+      );
+    post(
+      pausePod(
+        'pod4',
+        { priorityClassName: 'p4', ...here },
+        both({ 'example.com/fakecpu': '500' }),
+      ),
+    );
     bench.until(() => String(get(`${core}/pods/pod4`).spec['nodeName'] ?? ''), node);
     bench.sleep(10_000);
     const made = (index: number): number =>
-      seen.filter(({ type, object }) => type === 'ADDED' && object.metadata.name.startsWith(`rs-pod${index}-`)).length;
+      seen.filter(
+        ({ type, object }) =>
+          type === 'ADDED' && object.metadata.name.startsWith(`rs-pod${index}-`),
+      ).length;
     expect([1, 2, 3].map(made)).toEqual([2, 2, 1]);
     bench.done('DELETE', `${apps}/replicasets`);
     remove('pod4');
@@ -156,12 +215,16 @@ describe('scheduling', () => {
 
   it('PriorityClass endpoints: the value is fixed, the description is not', () => {
     const path = '/apis/scheduling.k8s.io/v1/priorityclasses';
-    expect(bench.refused('PATCH', `${path}/p1`, { value: 10 })).toMatch(/^422: .*value: Forbidden: may not be changed in an update/);
+    expect(bench.refused('PATCH', `${path}/p1`, { value: 10 })).toMatch(
+      /^422: .*value: Forbidden: may not be changed in an update/,
+    );
     const p2 = get(`${path}/p2`);
     expect(bench.refused('PUT', `${path}/p2`, { ...p2, value: 20 })).toMatch(/^422/);
     bench.done('PATCH', `${path}/p1`, { description: 'updated description' });
     bench.done('PUT', `${path}/p2`, { ...p2, description: 'updated description' });
-    expect([get(`${path}/p1`), get(`${path}/p2`)].map((each) => [each['value'], each['description']])).toEqual([
+    expect(
+      [get(`${path}/p1`), get(`${path}/p2`)].map((each) => [each['value'], each['description']]),
+    ).toEqual([
       [1, 'updated description'],
       [2, 'updated description'],
     ]);
@@ -170,24 +233,40 @@ describe('scheduling', () => {
   it('SchedulerPredicates: resources, node selectors and host ports', () => {
     const waits = (name: string): void => {
       bench.until(() => condition(name, 'PodScheduled'), 'False Unschedulable', 20_000);
-      expect(bench.kubectl(`get events --field-selector involvedObject.name=${name},reason=FailedScheduling -o name`).text).toContain(
-        'event/',
-      );
+      expect(
+        bench.kubectl(
+          `get events --field-selector involvedObject.name=${name},reason=FailedScheduling -o name`,
+        ).text,
+      ).toContain('event/');
     };
     const free = (node: string): number => {
       const used = items('/api/v1/pods')
         .filter(({ spec }) => spec['nodeName'] === node)
-        .flatMap(({ spec }) => spec['containers'] as readonly { readonly resources?: { readonly requests?: { readonly cpu?: string } } }[]);
+        .flatMap(
+          ({ spec }) =>
+            spec['containers'] as readonly {
+              readonly resources?: { readonly requests?: { readonly cpu?: string } };
+            }[],
+        );
       const milli = (text: string | undefined): number => {
         if (text === undefined) return 0;
         return text.endsWith('m') ? Number(text.slice(0, -1)) : Number(text) * 1000;
       };
       return (
-        milli((get(`/api/v1/nodes/${node}`).status['allocatable'] as { readonly cpu: string }).cpu) -
-        used.reduce((sum, each) => sum + milli(each.resources?.requests?.cpu), 0)
+        milli(
+          (get(`/api/v1/nodes/${node}`).status['allocatable'] as { readonly cpu: string }).cpu,
+        ) - used.reduce((sum, each) => sum + milli(each.resources?.requests?.cpu), 0)
       );
     };
-    nodes.forEach((node, index) => post(pausePod(`filler-${index}`, on(node), both({ cpu: `${Math.floor((free(node) * 7) / 10)}m` }))));
+    nodes.forEach((node, index) =>
+      post(
+        pausePod(
+          `filler-${index}`,
+          on(node),
+          both({ cpu: `${Math.floor((free(node) * 7) / 10)}m` }),
+        ),
+      ),
+    );
     nodes.forEach((_, index) => bench.phase(`filler-${index}`, 'Running'));
     post(pausePod('additional-pod', {}, both({ cpu: '2' })));
     post(pausePod('restricted-pod', { nodeSelector: { label: 'nonempty' } }));
@@ -195,7 +274,9 @@ describe('scheduling', () => {
     waits('restricted-pod');
     remove('additional-pod', 'restricted-pod', ...nodes.map((_, index) => `filler-${index}`));
     const node = nodes[2] as string;
-    bench.done('PATCH', `/api/v1/nodes/${node}`, { metadata: { labels: { 'kubernetes.io/e2e-random': '42' } } });
+    bench.done('PATCH', `/api/v1/nodes/${node}`, {
+      metadata: { labels: { 'kubernetes.io/e2e-random': '42' } },
+    });
     post(pausePod('with-labels', { nodeSelector: { 'kubernetes.io/e2e-random': '42' } }));
     bench.phase('with-labels', 'Running');
     expect(get(`${core}/pods/with-labels`).spec['nodeName']).toBe(node);
@@ -248,8 +329,15 @@ describe('scheduling', () => {
       ],
     });
     for (const name of ['limited', 'limited-2']) {
-      bench.done('POST', '/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
-      bench.until(() => String(bench.ask('GET', `/api/v1/namespaces/${name}/serviceaccounts/default`).status), '200');
+      bench.done('POST', '/api/v1/namespaces', {
+        apiVersion: 'v1',
+        kind: 'Namespace',
+        metadata: { name },
+      });
+      bench.until(
+        () => String(bench.ask('GET', `/api/v1/namespaces/${name}/serviceaccounts/default`).status),
+        '200',
+      );
       bench.done('POST', `/api/v1/namespaces/${name}/limitranges`, {
         apiVersion: 'v1',
         kind: 'LimitRange',
@@ -259,7 +347,8 @@ describe('scheduling', () => {
     }
     const path = '/api/v1/namespaces/limited/limitranges';
     const make = (name: string, resources: Json): Json => pausePod(name, {}, resources);
-    const resourcesOf = (pod: TestObject): unknown => (pod.spec['containers'] as readonly { readonly resources: unknown }[])[0]?.resources;
+    const resourcesOf = (pod: TestObject): unknown =>
+      (pod.spec['containers'] as readonly { readonly resources: unknown }[])[0]?.resources;
     const pods = '/api/v1/namespaces/limited/pods';
     bench.sleep(1000);
     expect(resourcesOf(bench.done('POST', pods, make('none', {})))).toEqual({
@@ -267,7 +356,13 @@ describe('scheduling', () => {
       limits: list('500m', '500Mi', '500Gi'),
     });
     expect(
-      resourcesOf(bench.done('POST', pods, make('partial', { requests: list('', '150Mi', '150Gi'), limits: list('300m', '', '') }))),
+      resourcesOf(
+        bench.done(
+          'POST',
+          pods,
+          make('partial', { requests: list('', '150Mi', '150Gi'), limits: list('300m', '', '') }),
+        ),
+      ),
     ).toEqual({ requests: list('300m', '150Mi', '150Gi'), limits: list('300m', '500Mi', '500Gi') });
     const [small, large] = [
       make('small', { requests: list('10m', '50Mi', '50Gi') }),
@@ -294,11 +389,26 @@ describe('scheduling', () => {
 
   it('NoExecuteTaintManager: evicts each pod when its toleration ends, unless the taint is removed first', () => {
     const node = nodes[0] as string;
-    const taint = { key: 'kubernetes.io/e2e-evict-taint-key', value: 'evictTaintVal', effect: 'NoExecute' };
+    const taint = {
+      key: 'kubernetes.io/e2e-evict-taint-key',
+      value: 'evictTaintVal',
+      effect: 'NoExecute',
+    };
     const tolerate = (seconds: number): Json => ({
-      tolerations: [{ key: taint.key, value: taint.value, effect: taint.effect, operator: 'Equal', tolerationSeconds: seconds }],
+      tolerations: [
+        {
+          key: taint.key,
+          value: taint.value,
+          effect: taint.effect,
+          operator: 'Equal',
+          tolerationSeconds: seconds,
+        },
+      ],
     });
-    const here = { nodeSelector: { 'kubernetes.io/hostname': node }, terminationGracePeriodSeconds: 0 };
+    const here = {
+      nodeSelector: { 'kubernetes.io/hostname': node },
+      terminationGracePeriodSeconds: 0,
+    };
     post(pausePod('no-toleration', here));
     post(pausePod('five', { ...here, ...tolerate(5) }));
     post(pausePod('long', { ...here, ...tolerate(60) }));
@@ -306,7 +416,11 @@ describe('scheduling', () => {
     const other = (get(`/api/v1/nodes/${node}`).spec['taints'] ?? []) as readonly Json[];
     bench.done('PATCH', `/api/v1/nodes/${node}`, { spec: { taints: [...other, taint] } });
     bench.sleep(2000);
-    expect([status('no-toleration'), status('five'), status('long')]).toEqual(['gone', 'Running', 'Running']);
+    expect([status('no-toleration'), status('five'), status('long')]).toEqual([
+      'gone',
+      'Running',
+      'Running',
+    ]);
     bench.sleep(6000);
     expect([status('five'), status('long')]).toEqual(['gone', 'Running']);
     bench.sleep(20_000);
@@ -323,24 +437,29 @@ describe('scheduling', () => {
       kind: 'Node',
       metadata: { name, labels: { [name]: 'created' } },
       spec: { unschedulable: true },
-      status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True', message: 'Set from e2e test' }] },
+      status: {
+        phase: 'Running',
+        conditions: [{ type: 'Ready', status: 'True', message: 'Set from e2e test' }],
+      },
     };
     bench.done('POST', '/api/v1/nodes', fake);
-    expect(bench.done('PATCH', `/api/v1/nodes/${name}`, { metadata: { labels: { [name]: 'patched' } } }).metadata.labels?.[name]).toBe(
-      'patched',
-    );
+    expect(
+      bench.done('PATCH', `/api/v1/nodes/${name}`, { metadata: { labels: { [name]: 'patched' } } })
+        .metadata.labels?.[name],
+    ).toBe('patched');
     let now = get(`/api/v1/nodes/${name}`);
     now = bench.done('PUT', `/api/v1/nodes/${name}`, {
       ...now,
       metadata: { ...now.metadata, labels: { ...now.metadata.labels, [name]: 'updated' } },
     });
     expect(now.metadata.labels?.[name]).toBe('updated');
-    const statusOf = (patch: Json): TestObject => bench.done('PATCH', `/api/v1/nodes/${name}/status`, patch, 'strategic-merge');
+    const statusOf = (patch: Json): TestObject =>
+      bench.done('PATCH', `/api/v1/nodes/${name}/status`, patch, 'strategic-merge');
     expect(
       (
-        statusOf({ status: { conditions: [{ type: 'E2E', status: 'True', message: 'Set from e2e test' }] } }).status[
-          'conditions'
-        ] as readonly Condition[]
+        statusOf({
+          status: { conditions: [{ type: 'E2E', status: 'True', message: 'Set from e2e test' }] },
+        }).status['conditions'] as readonly Condition[]
       ).map(({ type }) => type),
     ).toContain('E2E');
     now = get(`/api/v1/nodes/${name}`);
@@ -354,7 +473,11 @@ describe('scheduling', () => {
         ],
       },
     });
-    expect((now.status['conditions'] as readonly Condition[]).find(({ type }) => type === 'StatusUpdate')).toMatchObject({
+    expect(
+      (now.status['conditions'] as readonly Condition[]).find(
+        ({ type }) => type === 'StatusUpdate',
+      ),
+    ).toMatchObject({
       status: 'True',
       reason: 'E2E',
     });
@@ -364,7 +487,12 @@ describe('scheduling', () => {
 
   it('RuntimeClass: pods get its overhead; one that does not exist, or no longer does, is refused', () => {
     const path = '/apis/node.k8s.io/v1/runtimeclasses';
-    bench.done('POST', path, { apiVersion: 'node.k8s.io/v1', kind: 'RuntimeClass', metadata: { name: 'plain' }, handler: 'test-handler' });
+    bench.done('POST', path, {
+      apiVersion: 'node.k8s.io/v1',
+      kind: 'RuntimeClass',
+      metadata: { name: 'plain' },
+      handler: 'test-handler',
+    });
     bench.done('POST', path, {
       apiVersion: 'node.k8s.io/v1',
       kind: 'RuntimeClass',
@@ -373,18 +501,27 @@ describe('scheduling', () => {
       overhead: { podFixed: { cpu: '10m', memory: '1Mi' } },
     });
     bench.sleep(500);
-    expect(bench.done('POST', `${core}/pods`, pausePod('plain', { runtimeClassName: 'plain' })).spec['overhead']).toBeUndefined();
-    expect(bench.done('POST', `${core}/pods`, pausePod('heavy', { runtimeClassName: 'heavy' })).spec['overhead']).toEqual({
+    expect(
+      bench.done('POST', `${core}/pods`, pausePod('plain', { runtimeClassName: 'plain' })).spec[
+        'overhead'
+      ],
+    ).toBeUndefined();
+    expect(
+      bench.done('POST', `${core}/pods`, pausePod('heavy', { runtimeClassName: 'heavy' })).spec[
+        'overhead'
+      ],
+    ).toEqual({
       cpu: '10m',
       memory: '1Mi',
     });
-    for (const name of ['plain', 'heavy']) bench.until(() => condition(name, 'PodScheduled'), /^True/);
+    for (const name of ['plain', 'heavy'])
+      bench.until(() => condition(name, 'PodScheduled'), /^True/);
     bench.done('DELETE', `${path}/plain`);
     bench.sleep(500);
     for (const name of ['plain', 'never-was'])
-      expect(bench.refused('POST', `${core}/pods`, pausePod('rejected', { runtimeClassName: name }))).toMatch(
-        /^403: .*pod rejected: RuntimeClass "(plain|never-was)" not found/,
-      );
+      expect(
+        bench.refused('POST', `${core}/pods`, pausePod('rejected', { runtimeClassName: name })),
+      ).toMatch(/^403: .*pod rejected: RuntimeClass "(plain|never-was)" not found/);
     remove('plain', 'heavy');
   });
 });

@@ -1,4 +1,5 @@
-// Our versions of the conformance tests for admission webhooks. The webhook runs in a pod, with certificates made by a real client.
+// Our versions of the conformance tests for admission webhooks. The webhook runs in a pod, with
+// certificates made by a real client.
 import { beforeAll, describe, expect, it } from 'vitest';
 import { foreignPairs } from '#wire/testing/foreign-certificates.ts';
 import { agnhost, ConformanceBench, type Json, podOf } from '../testing/conformance-bench.ts';
@@ -12,27 +13,62 @@ for (const [preset, kind] of [
   describe(`webhooks, ${preset}`, () => {
     let bench: ConformanceBench;
     const pair = foreignPairs[kind];
-    const hook = (name: string, path: string, resources: readonly string[], more: Json = {}): Json => ({
+    const hook = (
+      name: string,
+      path: string,
+      resources: readonly string[],
+      more: Json = {},
+    ): Json => ({
       name: `${name}.k8s.io`,
       sideEffects: 'None',
       admissionReviewVersions: ['v1'],
-      clientConfig: { service: { namespace: 'default', name: 'e2e-test-webhook', path, port: 8443 }, caBundle: base64(pair.ca) },
-      rules: [{ apiGroups: ['', 'stable.example.com'], apiVersions: ['v1'], operations: ['*'], resources }],
+      clientConfig: {
+        service: { namespace: 'default', name: 'e2e-test-webhook', path, port: 8443 },
+        caBundle: base64(pair.ca),
+      },
+      rules: [
+        {
+          apiGroups: ['', 'stable.example.com'],
+          apiVersions: ['v1'],
+          operations: ['*'],
+          resources,
+        },
+      ],
       namespaceSelector: { matchLabels: { hooked: 'yes' } },
       ...more,
     });
-    const configure = (type: 'Validating' | 'Mutating', name: string, ...webhooks: readonly Json[]): void =>
-      bench.create({ apiVersion: 'admissionregistration.k8s.io/v1', kind: `${type}WebhookConfiguration`, metadata: { name }, webhooks });
+    const configure = (
+      type: 'Validating' | 'Mutating',
+      name: string,
+      ...webhooks: readonly Json[]
+    ): void =>
+      bench.create({
+        apiVersion: 'admissionregistration.k8s.io/v1',
+        kind: `${type}WebhookConfiguration`,
+        metadata: { name },
+        webhooks,
+      });
     const forget = (type: 'validating' | 'mutating', name: string): string =>
       bench.kubectl(`delete ${type}webhookconfiguration ${name}`).text;
     const config = (name: string, data: Json): string =>
-      bench.kubectl(`create -n hooked -f ${bench.file({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data })}`).text;
+      bench.kubectl(
+        `create -n hooked -f ${bench.file({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data })}`,
+      ).text;
 
     beforeAll(() => {
       bench = new ConformanceBench(preset);
       bench.create(
-        { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'hooked', labels: { hooked: 'yes' } } },
-        { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'certs' }, stringData: { 'tls.crt': pair.certificate, 'tls.key': pair.key } },
+        {
+          apiVersion: 'v1',
+          kind: 'Namespace',
+          metadata: { name: 'hooked', labels: { hooked: 'yes' } },
+        },
+        {
+          apiVersion: 'v1',
+          kind: 'Secret',
+          metadata: { name: 'certs' },
+          stringData: { 'tls.crt': pair.certificate, 'tls.key': pair.key },
+        },
         {
           apiVersion: 'apps/v1',
           kind: 'Deployment',
@@ -56,8 +92,17 @@ for (const [preset, kind] of [
                       '--port=8444',
                     ],
                     ports: [{ containerPort: 8444 }],
-                    volumeMounts: [{ name: 'certs', mountPath: '/webhook.local.config/certificates', readOnly: true }],
-                    readinessProbe: { httpGet: { scheme: 'HTTPS', port: 8444, path: '/readyz' }, periodSeconds: 1 },
+                    volumeMounts: [
+                      {
+                        name: 'certs',
+                        mountPath: '/webhook.local.config/certificates',
+                        readOnly: true,
+                      },
+                    ],
+                    readinessProbe: {
+                      httpGet: { scheme: 'HTTPS', port: 8444, path: '/readyz' },
+                      periodSeconds: 1,
+                    },
                   },
                 ],
               },
@@ -108,7 +153,12 @@ for (const [preset, kind] of [
     });
 
     it('pods and ConfigMaps are denied; a ConfigMap is mutated twice; attaching is denied; a webhook can be changed and forgotten', () => {
-      configure('Validating', 'deny', hook('deny-pods', '/pods', ['pods']), hook('deny-configmaps', '/configmaps', ['configmaps']));
+      configure(
+        'Validating',
+        'deny',
+        hook('deny-pods', '/pods', ['pods']),
+        hook('deny-configmaps', '/configmaps', ['configmaps']),
+      );
       configure(
         'Mutating',
         'change',
@@ -125,26 +175,44 @@ for (const [preset, kind] of [
         bench.kubectl(
           'create -n hooked -f ' +
             bench.file(
-              podOf('bad', { 'webhook-disallow': { args: ['pause'] } }, {}, { labels: { 'webhook-e2e-test': 'webhook-disallow' } }),
+              podOf(
+                'bad',
+                { 'webhook-disallow': { args: ['pause'] } },
+                {},
+                { labels: { 'webhook-e2e-test': 'webhook-disallow' } },
+              ),
             ),
         ).text,
-      ).toMatch(/denied the request: the pod contains unwanted label; the pod contains unwanted container name;/);
+      ).toMatch(
+        /denied the request: the pod contains unwanted label; the pod contains unwanted container name;/,
+      );
       expect(config('good', { 'mutation-start': 'yes' })).toContain('created');
       expect(bench.value('configmap good -n hooked', '.data')).toBe(
         '{"mutation-stage-1":"yes","mutation-stage-2":"yes","mutation-start":"yes"}',
       );
       expect(
-        bench.kubectl('patch configmap good -n hooked --type=merge -p {"data":{"webhook-e2e-test":"webhook-disallow"}}').text,
+        bench.kubectl(
+          'patch configmap good -n hooked --type=merge -p {"data":{"webhook-e2e-test":"webhook-disallow"}}',
+        ).text,
       ).toContain('unwanted key and value');
-      bench.kubectl(`create -n hooked -f ${bench.file(podOf('to-be-attached-pod', { container1: { args: ['pause'] } }))}`);
-      bench.until(() => bench.value('pod to-be-attached-pod -n hooked', '.status.phase'), 'Running');
+      bench.kubectl(
+        `create -n hooked -f ${bench.file(podOf('to-be-attached-pod', { container1: { args: ['pause'] } }))}`,
+      );
+      bench.until(
+        () => bench.value('pod to-be-attached-pod -n hooked', '.status.phase'),
+        'Running',
+      );
       expect(bench.kubectl('attach to-be-attached-pod -n hooked -i -c=container1').text).toContain(
         "attaching to pod 'to-be-attached-pod' is not allowed",
       );
       bench.kubectl(
         'patch validatingwebhookconfiguration deny --type=json -p [{"op":"replace","path":"/webhooks/1/rules/0/operations","value":["UPDATE"]}]',
       );
-      bench.until(() => config('later', { 'webhook-e2e-test': 'webhook-disallow' }), /created|exists/, 20_000);
+      bench.until(
+        () => config('later', { 'webhook-e2e-test': 'webhook-disallow' }),
+        /created|exists/,
+        20_000,
+      );
       for (const name of ['deny', 'attach']) forget('validating', name);
       forget('mutating', 'change');
       bench.until(() => config('last', { 'mutation-start': 'yes' }), /created|exists/, 20_000);
@@ -157,28 +225,56 @@ for (const [preset, kind] of [
       configure('Validating', 'crds', {
         ...hook('crds', '/crd', ['customresourcedefinitions'], { namespaceSelector: {} }),
         rules: [
-          { apiGroups: ['apiextensions.k8s.io'], apiVersions: ['*'], operations: ['CREATE'], resources: ['customresourcedefinitions'] },
+          {
+            apiGroups: ['apiextensions.k8s.io'],
+            apiVersions: ['*'],
+            operations: ['CREATE'],
+            resources: ['customresourcedefinitions'],
+          },
         ],
       });
       const test = (name: string, data: Json): string =>
-        bench.kubectl(`create -n hooked -f ${bench.file({ apiVersion: 'stable.example.com/v1', kind: 'Test', metadata: { name }, data })}`)
-          .text;
-      bench.until(() => test('bad', { 'webhook-e2e-test': 'webhook-disallow' }), /the custom resource contains unwanted data/, 20_000);
+        bench.kubectl(
+          `create -n hooked -f ${bench.file({ apiVersion: 'stable.example.com/v1', kind: 'Test', metadata: { name }, data })}`,
+        ).text;
+      bench.until(
+        () => test('bad', { 'webhook-e2e-test': 'webhook-disallow' }),
+        /the custom resource contains unwanted data/,
+        20_000,
+      );
       expect(test('good', { 'mutation-start': 'yes' })).toContain('created');
-      expect(bench.value('tests.stable.example.com good -n hooked', '.data')).toBe('{"mutation-stage-1":"yes","mutation-start":"yes"}');
+      expect(bench.value('tests.stable.example.com good -n hooked', '.data')).toBe(
+        '{"mutation-stage-1":"yes","mutation-start":"yes"}',
+      );
       const crd = {
         apiVersion: 'apiextensions.k8s.io/v1',
         kind: 'CustomResourceDefinition',
-        metadata: { name: 'others.stable.example.com', labels: { 'webhook-e2e-test': 'webhook-disallow' } },
+        metadata: {
+          name: 'others.stable.example.com',
+          labels: { 'webhook-e2e-test': 'webhook-disallow' },
+        },
         spec: {
           group: 'stable.example.com',
           scope: 'Namespaced',
           names: { plural: 'others', kind: 'Other' },
-          versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }],
+          versions: [
+            {
+              name: 'v1',
+              served: true,
+              storage: true,
+              schema: { openAPIV3Schema: { type: 'object' } },
+            },
+          ],
         },
       };
-      bench.until(() => bench.kubectl(`create -f ${bench.file(crd)}`).text, /the crd contains unwanted label/, 20_000);
-      bench.kubectl(`create -n hooked -f ${bench.file(podOf('webhook-to-be-mutated', { example: { args: ['pause'] } }))}`);
+      bench.until(
+        () => bench.kubectl(`create -f ${bench.file(crd)}`).text,
+        /the crd contains unwanted label/,
+        20_000,
+      );
+      bench.kubectl(
+        `create -n hooked -f ${bench.file(podOf('webhook-to-be-mutated', { example: { args: ['pause'] } }))}`,
+      );
       expect(
         bench.value(
           'pod webhook-to-be-mutated -n hooked',
@@ -190,11 +286,17 @@ for (const [preset, kind] of [
     });
 
     it('time limits, failure policies, match conditions, and configurations that no webhook may touch', () => {
-      const conditions = [{ name: 'select-specific', expression: "object.metadata.name == 'slow'" }];
+      const conditions = [
+        { name: 'select-specific', expression: "object.metadata.name == 'slow'" },
+      ];
       configure(
         'Validating',
         'slow',
-        hook('slow', '/always-allow-delay-5s', ['configmaps'], { timeoutSeconds: 1, failurePolicy: 'Fail', matchConditions: conditions }),
+        hook('slow', '/always-allow-delay-5s', ['configmaps'], {
+          timeoutSeconds: 1,
+          failurePolicy: 'Fail',
+          matchConditions: conditions,
+        }),
       );
       bench.until(() => config('slow', {}), /context deadline exceeded|Client.Timeout/, 30_000);
       expect(config('quick', {})).toContain('created');
@@ -219,20 +321,33 @@ for (const [preset, kind] of [
       configure('Validating', 'closed', {
         ...hook('closed', '/configmaps', ['configmaps']),
         failurePolicy: 'Fail',
-        clientConfig: { service: { namespace: 'default', name: 'missing', path: '/configmaps', port: 8443 }, caBundle: base64(pair.ca) },
+        clientConfig: {
+          service: { namespace: 'default', name: 'missing', path: '/configmaps', port: 8443 },
+          caBundle: base64(pair.ca),
+        },
       });
       bench.until(() => config('refused', {}), /failed calling webhook/, 20_000);
       configure('Validating', 'all', {
         ...hook('all', '/always-deny', ['*']),
         namespaceSelector: {},
-        rules: [{ apiGroups: ['admissionregistration.k8s.io'], apiVersions: ['*'], operations: ['*'], resources: ['*'] }],
+        rules: [
+          {
+            apiGroups: ['admissionregistration.k8s.io'],
+            apiVersions: ['*'],
+            operations: ['*'],
+            resources: ['*'],
+          },
+        ],
       });
-      for (const name of ['slow', 'closed', 'all']) expect(forget('validating', name)).toContain('deleted');
+      for (const name of ['slow', 'closed', 'all'])
+        expect(forget('validating', name)).toContain('deleted');
     });
 
     it('lists and deletes webhook collections, skips unmatched requests, and mutates objects of any stored version', () => {
       const conditional = hook('all', '/add-label', ['configmaps'], {
-        objectSelector: { matchExpressions: [{ key: 'skip-me', operator: 'NotIn', values: ['yes'] }] },
+        objectSelector: {
+          matchExpressions: [{ key: 'skip-me', operator: 'NotIn', values: ['yes'] }],
+        },
       });
       for (const [type, path] of [
         ['Mutating', 'mutating'],
@@ -263,7 +378,10 @@ for (const [preset, kind] of [
         expect(bench.ok('GET', listed).items).toHaveLength(2);
         const data = type === 'Mutating' ? {} : { 'webhook-e2e-test': 'webhook-disallow' };
         const made = (labels: Json): string => {
-          const answer = bench.ask('POST', '/api/v1/namespaces/hooked/configmaps', { metadata: { generateName: 'listed-', labels }, data });
+          const answer = bench.ask('POST', '/api/v1/namespaces/hooked/configmaps', {
+            metadata: { generateName: 'listed-', labels },
+            data,
+          });
           return `${answer.status} ${answer.body.metadata?.labels?.['added-label'] ?? ''}`;
         };
         bench.until(() => made({ a: 'b' }), type === 'Mutating' ? '201 yes' : '400 ', 20_000);
@@ -279,12 +397,18 @@ for (const [preset, kind] of [
             served: true,
             storage: name === storage,
             schema: {
-              openAPIV3Schema: { type: 'object', properties: { data: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } } },
+              openAPIV3Schema: {
+                type: 'object',
+                properties: {
+                  data: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
+                },
+              },
             },
           })),
         },
       });
-      const definition = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/versioneds.stable.example.com';
+      const definition =
+        '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/versioneds.stable.example.com';
       bench.create({
         apiVersion: 'apiextensions.k8s.io/v1',
         kind: 'CustomResourceDefinition',
@@ -298,7 +422,11 @@ for (const [preset, kind] of [
       });
       const path = '/apis/stable.example.com/v1/namespaces/hooked/versioneds';
       bench.until(() => String(bench.ask('GET', path).status), '200', 20_000);
-      configure('Mutating', 'versioned', hook('versioned', '/mutating-custom-resource', ['versioneds']));
+      configure(
+        'Mutating',
+        'versioned',
+        hook('versioned', '/mutating-custom-resource', ['versioneds']),
+      );
       bench.until(
         () =>
           bench.ok('POST', `${path}?dryRun=All`, {
@@ -316,14 +444,21 @@ for (const [preset, kind] of [
         metadata: { name: 'cr-instance-1' },
         data: { 'mutation-start': 'yes' },
       });
-      bench.ok('PATCH', definition, properties('v2'), { 'content-type': 'application/merge-patch+json' });
+      bench.ok('PATCH', definition, properties('v2'), {
+        'content-type': 'application/merge-patch+json',
+      });
       const patched = bench.ok(
         'PATCH',
         `${path}/cr-instance-1`,
         { data: { 'mutation-start': 'yes', dummy: 'test' } },
         { 'content-type': 'application/merge-patch+json' },
       );
-      expect(patched.data).toEqual({ 'mutation-start': 'yes', 'mutation-stage-1': 'yes', 'mutation-stage-2': 'yes', dummy: 'test' });
+      expect(patched.data).toEqual({
+        'mutation-start': 'yes',
+        'mutation-stage-1': 'yes',
+        'mutation-stage-2': 'yes',
+        dummy: 'test',
+      });
       forget('mutating', 'versioned');
       bench.ok('DELETE', definition);
     });
@@ -333,7 +468,12 @@ for (const [preset, kind] of [
       configure('Validating', 'wrong', {
         ...hook('wrong', '/configmaps', ['configmaps']),
         clientConfig: {
-          service: { namespace: 'default', name: 'e2e-test-webhook', path: '/configmaps', port: 8443 },
+          service: {
+            namespace: 'default',
+            name: 'e2e-test-webhook',
+            path: '/configmaps',
+            port: 8443,
+          },
           caBundle: base64(other),
         },
       });

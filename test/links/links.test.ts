@@ -28,13 +28,18 @@ function releaseWith(first: (host: Host) => Task<void>): OpenWorld {
   return openWith((what, options) => createCluster(what, { ...options, extraPrograms: [changed] }));
 }
 
-const chosen = committedLinks.filter(({ name }) => ['a pod deleted by name, on ha', 'the middle of an apply'].includes(name));
+const chosen = committedLinks.filter(({ name }) =>
+  ['a pod deleted by name, on ha', 'the middle of an apply'].includes(name),
+);
 
 describe.each(chosen)('"$name" in a later release', ({ link, outcome }) => {
   it('shows the same after a harmless extra request', () => {
     let answered = 0;
     function* askOnce(host: Host): Task<void> {
-      const client = createApiClient(host, { ...loadKubeconfig(host, '/etc/kubernetes/kubelet.conf'), userAgent: 'kubelet' });
+      const client = createApiClient(host, {
+        ...loadKubeconfig(host, '/etc/kubernetes/kubelet.conf'),
+        userAgent: 'kubelet',
+      });
       yield* host.clock.sleep(20_000 * (1 + host.random.next()));
       yield* client.get(refs.nodes, '', host.machine);
       answered++;

@@ -20,13 +20,18 @@ export interface Outcome {
 
 export interface CommittedLink {
   readonly name: string;
-  /** The text after `#run=`, or what carries it: an address, an embed's HTML or an SVG picture. Or a teacher's `#lesson-files=`. */
+  /**
+   * The text after `#run=`, or what carries it: an address, an embed's HTML or an SVG picture. Or a
+   * teacher's `#lesson-files=`.
+   */
   readonly link: string;
   readonly outcome: Outcome;
 }
 
 export const linksFile = 'test/links/links.json';
-export const committedLinks = JSON.parse(readFileSync(linksFile, 'utf8')) as readonly CommittedLink[];
+export const committedLinks = JSON.parse(
+  readFileSync(linksFile, 'utf8'),
+) as readonly CommittedLink[];
 
 /** The run that a link carries, as it follows `#run=`. */
 export function packedIn(link: string): string {
@@ -59,5 +64,9 @@ export function outcomeOf(link: string, open: OpenWorld): Outcome {
   const story = driver.frames.findLast((frame) => frame.story)?.story?.story;
   const told = story && { root: story.root, step: story.steps.length };
   const shown = driver.query({ query: 'landmark', atMs: momentMs, told }) as Landmark;
-  return { differs: driver.differs === true, tells: shown.story?.tells ?? '', digest: shown.digest ?? '' };
+  return {
+    differs: driver.differs === true,
+    tells: shown.story?.tells ?? '',
+    digest: shown.digest ?? '',
+  };
 }

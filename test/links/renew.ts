@@ -1,5 +1,6 @@
-// `npm run links` renews the outcomes in links.json. A link of an older release, or one without a digest, never changes. A link of the
-// release that is being worked on is made again, with the same run and moment.
+// `npm run links` renews the outcomes in links.json. A link of an older release, or one without a
+// digest, never changes. A link of the release that is being worked on is made again, with the same
+// run and moment.
 import { writeFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { encodeLink } from '#session/encode-link.ts';
@@ -7,7 +8,14 @@ import { makeLandmark } from '#session/landmark.ts';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import { release } from '#session/release.ts';
-import { committedLinks, linksFile, outcomeOf, packedIn, readLink, type CommittedLink } from './outcome.ts';
+import {
+  committedLinks,
+  linksFile,
+  outcomeOf,
+  packedIn,
+  readLink,
+  type CommittedLink,
+} from './outcome.ts';
 
 /** A link with a story gets the last step that the story has at the link's moment. */
 function makeAgain(name: string, link: string): string {
@@ -17,14 +25,20 @@ function makeAgain(name: string, link: string): string {
   live.advance(linked.momentMs ?? 0);
   const place = linked.landmark.story;
   const root = place && live.rootOf(place.input, place.line);
-  const landmark = makeLandmark(live, live.nowMs, root === undefined ? undefined : { root, step: Infinity });
-  if (place !== undefined && landmark.story === undefined) throw new Error(`${name}: its story is gone`);
+  const landmark = makeLandmark(
+    live,
+    live.nowMs,
+    root === undefined ? undefined : { root, step: Infinity },
+  );
+  if (place !== undefined && landmark.story === undefined)
+    throw new Error(`${name}: its story is gone`);
   return link.replace(packedIn(link), encodeLink({ ...linked, landmark }));
 }
 
 function renew(committed: CommittedLink): CommittedLink {
   const { name } = committed;
-  if (isDeepStrictEqual(outcomeOf(committed.link, openCluster), committed.outcome)) return committed;
+  if (isDeepStrictEqual(outcomeOf(committed.link, openCluster), committed.outcome))
+    return committed;
   console.log(`changed: ${name}`);
   const link = makeAgain(name, committed.link);
   return { name, link, outcome: outcomeOf(link, openCluster) };

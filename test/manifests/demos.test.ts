@@ -1,18 +1,34 @@
-// The demonstrations that people begin with, as published: they come up whole, and do what they are for.
+// The demonstrations that people begin with, as published: they come up whole, and do what they are
+// for.
 import { expect, it } from 'vitest';
 import { sh } from '../testing/commands.ts';
-import { applyPublished, describeManifests, expectAllReady, startCluster } from '../testing/published-manifests.ts';
+import {
+  applyPublished,
+  describeManifests,
+  expectAllReady,
+  startCluster,
+} from '../testing/published-manifests.ts';
 
 describeManifests('published demonstrations', () => {
   it('voting app: votes go through Redis and the worker to the database', () => {
     const world = startCluster();
     applyPublished(world, 'voting-app');
     expectAllReady(world, 'default', 5);
-    sh(world, 'laptop', 'for vote in a b a; do curl -s -d vote=$vote http://192.168.1.101:31000/ >/dev/null; done; sleep 3');
-    expect(sh(world, 'laptop', 'curl -s http://192.168.1.102:31001/')).toContain('<div>Cats 2</div>\n<div>Dogs 1</div>\n');
-    expect(sh(world, 'laptop', 'kubectl exec deploy/db -- psql -U postgres -c "select count(*) from votes"')).toBe(
-      ' count \n-------\n     3\n(1 row)\n\n',
+    sh(
+      world,
+      'laptop',
+      'for vote in a b a; do curl -s -d vote=$vote http://192.168.1.101:31000/ >/dev/null; done; sleep 3',
     );
+    expect(sh(world, 'laptop', 'curl -s http://192.168.1.102:31001/')).toContain(
+      '<div>Cats 2</div>\n<div>Dogs 1</div>\n',
+    );
+    expect(
+      sh(
+        world,
+        'laptop',
+        'kubectl exec deploy/db -- psql -U postgres -c "select count(*) from votes"',
+      ),
+    ).toBe(' count \n-------\n     3\n(1 row)\n\n');
     sh(world, 'laptop', 'kubectl delete deployments,services --all');
 
     // The guestbook: the followers return the data written to the leader.
@@ -35,7 +51,11 @@ describeManifests('published demonstrations', () => {
     applyPublished(world, 'wordpress');
     expectAllReady(world, 'default', 2);
     const visit = (): string =>
-      sh(world, 'laptop', 'curl -si http://192.168.1.101:$(kubectl get svc wordpress -o jsonpath={.spec.ports[0].nodePort})/ | head -n 4');
+      sh(
+        world,
+        'laptop',
+        'curl -si http://192.168.1.101:$(kubectl get svc wordpress -o jsonpath={.spec.ports[0].nodePort})/ | head -n 4',
+      );
     expect(visit()).toContain('302 Found');
     sh(world, 'laptop', 'kubectl scale deployment wordpress-mysql --replicas=0; sleep 5');
     expect(visit()).toContain('500 Internal Server Error');

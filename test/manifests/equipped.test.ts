@@ -1,7 +1,13 @@
-// Manifests that need volumes on demand or kubelets with signed certificates, in a cluster as `npm run serve` makes it.
+// Manifests that need volumes on demand or kubelets with signed certificates, in a cluster as
+// `npm run serve` makes it.
 import { expect, it } from 'vitest';
 import { sh } from '../testing/commands.ts';
-import { applyPublished, describeManifests, expectAllReady, startCluster } from '../testing/published-manifests.ts';
+import {
+  applyPublished,
+  describeManifests,
+  expectAllReady,
+  startCluster,
+} from '../testing/published-manifests.ts';
 
 describeManifests('published manifests for an equipped cluster', () => {
   it('ZooKeeper, podinfo and metrics-server become ready', () => {
@@ -13,7 +19,9 @@ describeManifests('published manifests for an equipped cluster', () => {
     expectAllReady(world, 'dev', 7, 240_000);
     expectAllReady(world, 'kube-system', 10);
     expect(sh(world, 'laptop', 'kubectl get pvc --no-headers').match(/ Bound /g)).toHaveLength(3);
-    expect(sh(world, 'laptop', 'kubectl top nodes --no-headers').trim().split('\n')).toHaveLength(4);
+    expect(sh(world, 'laptop', 'kubectl top nodes --no-headers').trim().split('\n')).toHaveLength(
+      4,
+    );
     sh(world, 'laptop', 'kubectl exec zk-0 -- zkCli.sh create /hello world');
     expect(sh(world, 'laptop', 'kubectl exec zk-2 -- zkCli.sh get /hello')).toContain('\nworld\n');
   });

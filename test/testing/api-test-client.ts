@@ -1,4 +1,5 @@
-// Requests to a cluster's API server with any header and any body, one at a time: `ask` returns what was answered, refusals too.
+// Requests to a cluster's API server with any header and any body, one at a time: `ask` returns
+// what was answered, refusals too.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { isApiError } from '#client/api-error.ts';
 import type { ApiStream } from '#client/contract.ts';
@@ -41,13 +42,18 @@ export class ApiTestClient {
   private job: ((client: ClosableApiClient, host: Host) => Task<unknown>) | undefined;
 
   constructor() {
-    const take = (): ((client: ClosableApiClient, host: Host) => Task<unknown>) | undefined => this.job;
+    const take = (): ((client: ClosableApiClient, host: Host) => Task<unknown>) | undefined =>
+      this.job;
     this.program = {
       name: 'asker',
       *main(host) {
         const work = take();
         const config = loadKubeconfig(host, '/root/.kube/config');
-        const client = createApiClient(host, { server: config.server, tls: config.tls, userAgent: 'e2e.test/v1.36' });
+        const client = createApiClient(host, {
+          server: config.server,
+          tls: config.tls,
+          userAgent: 'e2e.test/v1.36',
+        });
         if (work !== undefined) yield* work(client, host);
         client.close();
         return 0;
@@ -56,7 +62,11 @@ export class ApiTestClient {
   }
 
   /** Runs `main` on the laptop to its end. */
-  run<T>(world: World, main: (client: ClosableApiClient, host: Host) => Task<T>, maxMs = 120_000): T {
+  run<T>(
+    world: World,
+    main: (client: ClosableApiClient, host: Host) => Task<T>,
+    maxMs = 120_000,
+  ): T {
     let result: { readonly value: T } | undefined;
     this.job = function* (client, host) {
       result = { value: yield* main(client, host) };
@@ -67,7 +77,12 @@ export class ApiTestClient {
     return result.value;
   }
 
-  ask(world: World, method: string, path: string, { body, headers }: TestRequestOptions = {}): Answer {
+  ask(
+    world: World,
+    method: string,
+    path: string,
+    { body, headers }: TestRequestOptions = {},
+  ): Answer {
     return this.run(world, function* (client) {
       try {
         const options = definedFields({ body, headers });
@@ -103,7 +118,8 @@ export class ApiTestClient {
       events,
       said: () =>
         events.map(
-          ({ type, object }) => `${type} ${String((object as { readonly metadata?: { readonly name?: string } }).metadata?.name)}`,
+          ({ type, object }) =>
+            `${type} ${String((object as { readonly metadata?: { readonly name?: string } }).metadata?.name)}`,
         ),
       get ended() {
         return ended;

@@ -10,7 +10,13 @@ export interface Outcome {
 }
 
 /** Runs a program on a machine to its end. */
-export function run(world: World, machine: string, program: string, args: readonly string[], timeoutMs = 120_000): Outcome {
+export function run(
+  world: World,
+  machine: string,
+  program: string,
+  args: readonly string[],
+  timeoutMs = 120_000,
+): Outcome {
   let text = '';
   let stdout = '';
   const onOutput = (stream: 'stdout' | 'stderr', part: string): void => {

@@ -1,11 +1,17 @@
-// A cluster on which the essence of official conformance tests is run: objects go in and are looked at through kubectl on the laptop, as a
-// person would.
+// A cluster on which the essence of official conformance tests is run: objects go in and are looked
+// at through kubectl on the laptop, as a person would.
 import { expect } from 'vitest';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { World } from '#kernel/world.ts';
 import type { PresetName } from '#actions/run.ts';
 import { createCluster } from '#cluster/create-cluster.ts';
-import { type Answer, ApiTestClient, type TestRequestOptions, type Body, type OpenWatch } from './api-test-client.ts';
+import {
+  type Answer,
+  ApiTestClient,
+  type TestRequestOptions,
+  type Body,
+  type OpenWatch,
+} from './api-test-client.ts';
 
 export const agnhost = 'registry.k8s.io/e2e-test-images/agnhost:2.59';
 export const busybox = 'registry.k8s.io/e2e-test-images/busybox:1.37.0-9';
@@ -13,7 +19,8 @@ export const busybox = 'registry.k8s.io/e2e-test-images/busybox:1.37.0-9';
 export type PatchKind = 'json' | 'merge' | 'strategic-merge' | 'apply';
 
 const patchAs = (kind: PatchKind): Readonly<Record<string, string>> => ({
-  'content-type': kind === 'apply' ? 'application/apply-patch+yaml' : `application/${kind}-patch+json`,
+  'content-type':
+    kind === 'apply' ? 'application/apply-patch+yaml' : `application/${kind}-patch+json`,
 });
 
 /** An object of the API, as loosely as a test looks at it. */
@@ -48,7 +55,11 @@ export interface CommandResult {
 export type Json = Readonly<Record<string, unknown>>;
 
 /** A test pod's container: image, args or command, and any other fields. */
-export type ContainerSpec = Json & { readonly image?: string; readonly args?: readonly string[]; readonly command?: readonly string[] };
+export type ContainerSpec = Json & {
+  readonly image?: string;
+  readonly args?: readonly string[];
+  readonly command?: readonly string[];
+};
 
 export class ConformanceBench {
   readonly world: World;
@@ -65,10 +76,15 @@ export class ConformanceBench {
   }
 
   /**
-   * One request to the API server as administrator; a refusal is an answer, too. A patch is a strategic merge unless the headers say
-   * otherwise.
+   * One request to the API server as administrator; a refusal is an answer, too. A patch is a
+   * strategic merge unless the headers say otherwise.
    */
-  ask(method: string, path: string, body?: unknown, headers?: TestRequestOptions['headers']): Answer {
+  ask(
+    method: string,
+    path: string,
+    body?: unknown,
+    headers?: TestRequestOptions['headers'],
+  ): Answer {
     const wanted = headers ?? (method === 'PATCH' ? patchAs('strategic-merge') : undefined);
     return this.#apiClient.ask(this.world, method, path, definedFields({ body, headers: wanted }));
   }
@@ -88,11 +104,21 @@ export class ConformanceBench {
 
   /** The object of an answer that is as it should be. */
   done(method: string, path: string, body?: unknown, patch?: PatchKind): TestObject {
-    return this.ok(method, path, body, patch === undefined ? undefined : patchAs(patch)) as TestObject;
+    return this.ok(
+      method,
+      path,
+      body,
+      patch === undefined ? undefined : patchAs(patch),
+    ) as TestObject;
   }
 
   /** `403: pods "a" is forbidden: ...` */
-  refused(method: string, path: string, body?: unknown, headers?: TestRequestOptions['headers']): string {
+  refused(
+    method: string,
+    path: string,
+    body?: unknown,
+    headers?: TestRequestOptions['headers'],
+  ): string {
     const { status, body: result } = this.ask(method, path, body, headers);
     expect(status, JSON.stringify(result)).toBeGreaterThanOrEqual(400);
     return `${status}: ${String(result.message)}`;
@@ -102,7 +128,11 @@ export class ConformanceBench {
   namespace(name: string, labels: Json = {}): string {
     const path = `/api/v1/namespaces/${name}`;
     this.ok('POST', '/api/v1/namespaces', { metadata: { name, labels } });
-    this.until(() => String(this.ask('GET', `${path}/serviceaccounts/default`).status), '200', 30_000);
+    this.until(
+      () => String(this.ask('GET', `${path}/serviceaccounts/default`).status),
+      '200',
+      30_000,
+    );
     return path;
   }
 
@@ -110,7 +140,10 @@ export class ConformanceBench {
     return this.#apiClient.watch(this.world, path, headers);
   }
 
-  /** Compacts etcd up to this revision, as an API server does every five minutes. For the preset `conformance`. */
+  /**
+   * Compacts etcd up to this revision, as an API server does every five minutes. For the preset
+   * `conformance`.
+   */
   compact(revision: number): void {
     const pki = '/etc/kubernetes/pki/etcd';
     const process = this.world.spawn('control-plane', {
@@ -136,19 +169,27 @@ export class ConformanceBench {
   kubectl(...words: string[]): CommandResult {
     const args = words.length === 1 ? (words[0] as string).split(' ') : words;
     let text = '';
-    const process = this.world.spawn('laptop', { program: 'kubectl', args, onOutput: (_, part) => (text += part) });
+    const process = this.world.spawn('laptop', {
+      program: 'kubectl',
+      args,
+      onOutput: (_, part) => (text += part),
+    });
     this.world.run(this.world.nowMs + 120_000, () => process.exit !== undefined);
     return { code: process.exit?.code, text };
   }
 
   file(content: unknown): string {
     const path = `/tmp/objects-${++this.#files}.json`;
-    this.world.machine('laptop').writeFile(path, typeof content === 'string' ? content : JSON.stringify(content));
+    this.world
+      .machine('laptop')
+      .writeFile(path, typeof content === 'string' ? content : JSON.stringify(content));
     return path;
   }
 
   create(...objects: readonly Json[]): void {
-    const result = this.kubectl(`create -f ${this.file({ apiVersion: 'v1', kind: 'List', items: objects })}`);
+    const result = this.kubectl(
+      `create -f ${this.file({ apiVersion: 'v1', kind: 'List', items: objects })}`,
+    );
     expect(result.code, result.text).toBe(0);
   }
 
@@ -166,7 +207,8 @@ export class ConformanceBench {
   until(see: () => string, expected: RegExp | string, timeoutMs = 180_000): void {
     const end = this.world.nowMs + timeoutMs;
     let seen = see();
-    const fits = (): boolean => (typeof expected === 'string' ? seen === expected : expected.test(seen));
+    const fits = (): boolean =>
+      typeof expected === 'string' ? seen === expected : expected.test(seen);
     while (!fits() && this.world.nowMs < end) {
       this.world.run(this.world.nowMs + 1000);
       seen = see();
@@ -180,7 +222,10 @@ export class ConformanceBench {
   }
 
   ready(pod: string): void {
-    this.until(() => this.value(`pod ${pod}`, '.status.conditions[?(@.type=="Ready")].status'), 'True');
+    this.until(
+      () => this.value(`pod ${pod}`, '.status.conditions[?(@.type=="Ready")].status'),
+      'True',
+    );
   }
 
   logs(pod: string, ...more: string[]): string {
@@ -193,7 +238,12 @@ export class ConformanceBench {
 }
 
 /** A pod that is run once. `containers` by name. */
-export function podOf(name: string, containers: Readonly<Record<string, ContainerSpec>>, more: Json = {}, metadata: Json = {}): Json {
+export function podOf(
+  name: string,
+  containers: Readonly<Record<string, ContainerSpec>>,
+  more: Json = {},
+  metadata: Json = {},
+): Json {
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -201,13 +251,22 @@ export function podOf(name: string, containers: Readonly<Record<string, Containe
     spec: {
       restartPolicy: 'Never',
       ...more,
-      containers: Object.entries(containers).map(([each, spec]) => ({ name: each, image: agnhost, ...spec })),
+      containers: Object.entries(containers).map(([each, spec]) => ({
+        name: each,
+        image: agnhost,
+        ...spec,
+      })),
     },
   };
 }
 
-export const mounttest = (...flags: readonly string[]): ContainerSpec => ({ args: ['mounttest', ...flags] });
-export const shell = (script: string): ContainerSpec => ({ image: busybox, command: ['sh', '-c', script] });
+export const mounttest = (...flags: readonly string[]): ContainerSpec => ({
+  args: ['mounttest', ...flags],
+});
+export const shell = (script: string): ContainerSpec => ({
+  image: busybox,
+  command: ['sh', '-c', script],
+});
 
 /** One row: a pod that comes to an end, and what its log says. */
 export interface RunToEnd {
@@ -228,7 +287,9 @@ export function checkEnd(bench: ConformanceBench, row: RunToEnd): void {
   const pod = (row.pod['metadata'] as { readonly name: string }).name;
   bench.phase(pod, /Succeeded|Failed/);
   const text = bench.logs(pod, '--all-containers');
-  expect({ phase: bench.value(`pod ${pod}`, '.status.phase'), text }, row.test).toMatchObject({ phase: row.phase ?? 'Succeeded' });
+  expect({ phase: bench.value(`pod ${pod}`, '.status.phase'), text }, row.test).toMatchObject({
+    phase: row.phase ?? 'Succeeded',
+  });
   for (const result of row.says) {
     if (typeof result === 'string') expect(text, row.test).toContain(result);
     else expect(text, row.test).toMatch(result);

@@ -1,4 +1,5 @@
-// A user at the laptop of a running cluster, for tests that type commands and wait for their effects.
+// A user at the laptop of a running cluster, for tests that type commands and wait for their
+// effects.
 import { expect } from 'vitest';
 import type { World } from '#kernel/world.ts';
 import { run, sh } from './commands.ts';
@@ -14,8 +15,12 @@ export function laptopOf(world: World) {
     /** The output of a command line that must succeed. */
     sh: (line: string): string => sh(world, 'laptop', line),
     /** Applies YAML and returns kubectl's output, also its errors. */
-    apply: (yaml: string, flags = ''): string => ask(`kubectl apply ${flags} -f - <<'END-OF-YAML'\n${yaml}\nEND-OF-YAML\n`),
-    /** Repeats a command line until its output matches, for at most `seconds` of simulated time. Returns that output. */
+    apply: (yaml: string, flags = ''): string =>
+      ask(`kubectl apply ${flags} -f - <<'END-OF-YAML'\n${yaml}\nEND-OF-YAML\n`),
+    /**
+     * Repeats a command line until its output matches, for at most `seconds` of simulated time.
+     * Returns that output.
+     */
     until(line: string, pattern: RegExp, seconds = 120): string {
       const endMs = world.nowMs + seconds * 1000;
       let text = ask(line);

@@ -1,5 +1,5 @@
-// Clusters into which tests apply manifests as their projects publish them, from ../shared/manifests; where that is not there, such tests
-// are skipped.
+// Clusters into which tests apply manifests as their projects publish them, from
+// ../shared/manifests; where that is not there, such tests are skipped.
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect } from 'vitest';
@@ -12,7 +12,10 @@ const hasManifests = existsSync(folder);
 
 /** As `describe`; skipped, and saying why, without the manifests. */
 export function describeManifests(name: string, tests: () => void): void {
-  describe.skipIf(!hasManifests)(hasManifests ? name : `${name}: skipped, for ../shared/manifests is not there`, tests);
+  describe.skipIf(!hasManifests)(
+    hasManifests ? name : `${name}: skipped, for ../shared/manifests is not there`,
+    tests,
+  );
 }
 
 export function startCluster(options: Partial<ClusterOptions> = {}): World {
@@ -34,13 +37,25 @@ interface PodRow {
 }
 
 function podsOf(world: World, namespace: string): readonly PodRow[] {
-  const lines = run(world, 'laptop', 'kubectl', ['get', 'pods', '-n', namespace, '--no-headers']).stdout.trim().split('\n');
-  return lines.map((line) => line.split(/\s+/)).map(([name = '', ready = '', status = '']) => ({ name, ready, status }));
+  const lines = run(world, 'laptop', 'kubectl', ['get', 'pods', '-n', namespace, '--no-headers'])
+    .stdout.trim()
+    .split('\n');
+  return lines
+    .map((line) => line.split(/\s+/))
+    .map(([name = '', ready = '', status = '']) => ({ name, ready, status }));
 }
 
-/** Waits until every pod of the namespace is ready or has completed; fails with those that are not. */
-export function expectAllReady(world: World, namespace: string, count: number, withinMs = 120_000): void {
-  const isUp = ({ ready, status }: PodRow): boolean => status === 'Completed' || (status === 'Running' && /^(\d+)\/\1$/.test(ready));
+/**
+ * Waits until every pod of the namespace is ready or has completed; fails with those that are not.
+ */
+export function expectAllReady(
+  world: World,
+  namespace: string,
+  count: number,
+  withinMs = 120_000,
+): void {
+  const isUp = ({ ready, status }: PodRow): boolean =>
+    status === 'Completed' || (status === 'Running' && /^(\d+)\/\1$/.test(ready));
   const endMs = world.nowMs + withinMs;
   let pods = podsOf(world, namespace);
   while (world.nowMs < endMs && (pods.length < count || !pods.every(isUp))) {

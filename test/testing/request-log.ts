@@ -1,4 +1,5 @@
-// Every request that the API servers of a run answered: user, action, time, result, and which request led to it.
+// Every request that the API servers of a run answered: user, action, time, result, and which
+// request led to it.
 import type { TraceEvent } from '#kernel/world.ts';
 import type { ApiserverEvent } from '#programs/control-plane/kube-apiserver/events.ts';
 
@@ -7,7 +8,10 @@ export interface LoggedRequest {
   /** The user that was authenticated. */
   readonly user: string;
   readonly verb: string;
-  /** As the audit log writes it: `apps/deployments/status`, `pods`; '' for paths outside the resources. */
+  /**
+   * As the audit log writes it: `apps/deployments/status`, `pods`; '' for paths outside the
+   * resources.
+   */
   readonly resource: string;
   readonly namespace: string;
   readonly name: string;
@@ -20,14 +24,19 @@ export class RequestLog {
   private readonly causes: number[] = [];
   private readonly open = new Map<
     number,
-    { readonly received: Extract<ApiserverEvent, { type: 'apiserver.received' }>; readonly atMs: number; user: string }
+    {
+      readonly received: Extract<ApiserverEvent, { type: 'apiserver.received' }>;
+      readonly atMs: number;
+      user: string;
+    }
   >();
   readonly requests: LoggedRequest[] = [];
 
   see(event: TraceEvent): void {
     this.causes[event.id] = event.cause;
     const data = event.data as ApiserverEvent;
-    if (data.type === 'apiserver.received') this.open.set(event.id, { received: data, atMs: event.atMs, user: '' });
+    if (data.type === 'apiserver.received')
+      this.open.set(event.id, { received: data, atMs: event.atMs, user: '' });
     else if (data.type === 'apiserver.authenticated') {
       const request = this.open.get(event.cause);
       if (request !== undefined) request.user = data.user;

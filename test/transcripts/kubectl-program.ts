@@ -3,20 +3,35 @@ import { execFile, spawnSync } from 'node:child_process';
 import { dirname, resolve } from 'node:path';
 import type { Printed, Step } from './transcript.ts';
 
-/** `$KUBECTL`, else the kubectl 1.36 that scripts/get-kubectl fetches. Undefined where there is neither. */
+/**
+ * `$KUBECTL`, else the kubectl 1.36 that scripts/get-kubectl fetches. Undefined where there is
+ * neither.
+ */
 export function findRealKubectl(): string | undefined {
   if (process.env['KUBECTL']) return process.env['KUBECTL'];
-  const { status, stdout } = spawnSync('scripts/get-kubectl', ['.cache/kubectl'], { encoding: 'utf8' });
+  const { status, stdout } = spawnSync('scripts/get-kubectl', ['.cache/kubectl'], {
+    encoding: 'utf8',
+  });
   return status === 0 ? stdout.trim() : undefined;
 }
 
-/** kubectl keeps its caches and files beside the kubeconfig. A command that takes two minutes is killed. */
-export function runKubectl(program: string, kubeconfig: string, { args, stdin }: Step): Promise<Printed> {
+/**
+ * kubectl keeps its caches and files beside the kubeconfig. A command that takes two minutes is
+ * killed.
+ */
+export function runKubectl(
+  program: string,
+  kubeconfig: string,
+  { args, stdin }: Step,
+): Promise<Printed> {
   const home = dirname(kubeconfig);
   const env = { PATH: process.env['PATH'], KUBECONFIG: kubeconfig, HOME: home };
   return new Promise((done) => {
-    const child = execFile(resolve(program), args, { env, cwd: home, timeout: 120_000, maxBuffer: Infinity }, (_error, stdout, stderr) =>
-      done({ stdout, stderr, exitCode: child.exitCode ?? 124 }),
+    const child = execFile(
+      resolve(program),
+      args,
+      { env, cwd: home, timeout: 120_000, maxBuffer: Infinity },
+      (_error, stdout, stderr) => done({ stdout, stderr, exitCode: child.exitCode ?? 124 }),
     );
     // A command may end without reading its input.
     child.stdin?.on('error', () => undefined).end(stdin);

@@ -1,16 +1,31 @@
-// The real kubectl and bin/kubectl, as programs against `npm run serve`, print what the real one printed on a real cluster.
+// The real kubectl and bin/kubectl, as programs against `npm run serve`, print what the real one
+// printed on a real cluster.
 import { execFileSync, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, it, type TestContext } from 'vitest';
 import { findRealKubectl, runKubectl } from './kubectl-program.ts';
-import { actualOf, converges, expectedOf, placeOf, readTranscript, transcriptsOf } from './transcript.ts';
+import {
+  actualOf,
+  converges,
+  expectedOf,
+  placeOf,
+  readTranscript,
+  transcriptsOf,
+} from './transcript.ts';
 
 const maxAttempts = 120;
 
 /** Serves a cluster until the test ends, and returns the path of its kubeconfig. */
 async function serve({ onTestFinished }: TestContext): Promise<string> {
-  const args = ['scripts/run.mjs', 'src/server/cli/serve.ts', '--preset', 'conformance', '--port', '0'];
+  const args = [
+    'scripts/run.mjs',
+    'src/server/cli/serve.ts',
+    '--preset',
+    'conformance',
+    '--port',
+    '0',
+  ];
   const server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'ignore'] });
   onTestFinished(() => void server.kill());
   for await (const line of createInterface(server.stdout)) return line.replace('KUBECONFIG=', '');
@@ -22,23 +37,33 @@ async function replay(program: string, path: string, context: TestContext): Prom
   for (const step of readTranscript(path)) {
     const attempt = async () => actualOf(step, await runKubectl(program, kubeconfig, step));
     let actual = await attempt();
-    for (let left = converges(step) ? maxAttempts : 0; left > 0 && actual !== expectedOf(step); left--)
+    for (
+      let left = converges(step) ? maxAttempts : 0;
+      left > 0 && actual !== expectedOf(step);
+      left--
+    )
       actual = await sleep(500).then(attempt);
     context.expect.soft(actual, placeOf(path, step)).toBe(expectedOf(step));
   }
 }
 
-/** terminal.test.ts and the built page replay all transcripts. Through these programs, only `npm run test:long` does. */
-const chosen = (names: RegExp) => transcriptsOf('v1.36').filter((path) => process.env['LONG_TESTS'] === '1' || names.test(path));
+/**
+ * terminal.test.ts and the built page replay all transcripts. Through these programs, only
+ * `npm run test:long` does.
+ */
+const chosen = (names: RegExp) =>
+  transcriptsOf('v1.36').filter((path) => process.env['LONG_TESTS'] === '1' || names.test(path));
 
 const real = findRealKubectl() ?? '';
 describe.skipIf(real === '')('the real kubectl (skipped where 1.36 cannot be had)', () => {
-  it.concurrent.for(chosen(/output-formats|apply-merge|server-side-apply|rolling-update|rbac|custom-resources/))('%s', (path, context) =>
-    replay(real, path, context),
-  );
+  it.concurrent.for(
+    chosen(/output-formats|apply-merge|server-side-apply|rolling-update|rbac|custom-resources/),
+  )('%s', (path, context) => replay(real, path, context));
 });
 
 describe('bin/kubectl', () => {
   beforeAll(() => void execFileSync(process.execPath, ['scripts/build-kubectl.mjs']));
-  it.concurrent.for(chosen(/pod-lifecycle|patch-and-edit/))('%s', (path, context) => replay('bin/kubectl', path, context));
+  it.concurrent.for(chosen(/pod-lifecycle|patch-and-edit/))('%s', (path, context) =>
+    replay('bin/kubectl', path, context),
+  );
 });

@@ -1,11 +1,18 @@
-// A real control plane for recordings: etcd, kube-apiserver, kube-controller-manager and kube-scheduler as processes of this machine.
-// Its three nodes have no kubelet. This file reports them ready, and reports every pod as running at once.
+// A real control plane for recordings: etcd, kube-apiserver, kube-controller-manager and
+// kube-scheduler as processes of this machine. Its three nodes have no kubelet. This file reports
+// them ready, and reports every pod as running at once.
 import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { CoreV1Api, KubeConfig, type V1Node, type V1Pod, type V1PodStatus } from '@kubernetes/client-node';
+import {
+  CoreV1Api,
+  KubeConfig,
+  type V1Node,
+  type V1Pod,
+  type V1PodStatus,
+} from '@kubernetes/client-node';
 
 export interface RealCluster {
   readonly kubeconfig: string;
@@ -15,24 +22,56 @@ export interface RealCluster {
 function nodeOf(number: number): V1Node {
   const name = `node-${number}`;
   const capacity = { cpu: '1', memory: '3840Mi', pods: '110' };
-  const ready = { type: 'Ready', status: 'True', reason: 'KubeletReady', lastHeartbeatTime: new Date() };
+  const ready = {
+    type: 'Ready',
+    status: 'True',
+    reason: 'KubeletReady',
+    lastHeartbeatTime: new Date(),
+  };
   return {
-    metadata: { name, labels: { 'kubernetes.io/hostname': name, 'kubernetes.io/os': 'linux', 'kubernetes.io/arch': 'amd64' } },
-    status: { capacity, conditions: [ready], addresses: [{ type: 'InternalIP', address: `192.168.1.10${number}` }] },
+    metadata: {
+      name,
+      labels: {
+        'kubernetes.io/hostname': name,
+        'kubernetes.io/os': 'linux',
+        'kubernetes.io/arch': 'amd64',
+      },
+    },
+    status: {
+      capacity,
+      conditions: [ready],
+      addresses: [{ type: 'InternalIP', address: `192.168.1.10${number}` }],
+    },
   };
 }
 
 function runningStatus({ spec, status }: V1Pod, podIP: string): V1PodStatus {
   const now = new Date();
-  const reached = ['PodReadyToStartContainers', 'Initialized', 'Ready', 'ContainersReady', 'PodScheduled'];
-  const running = { ready: true, started: true, restartCount: 0, imageID: '', state: { running: { startedAt: now } } };
+  const reached = [
+    'PodReadyToStartContainers',
+    'Initialized',
+    'Ready',
+    'ContainersReady',
+    'PodScheduled',
+  ];
+  const running = {
+    ready: true,
+    started: true,
+    restartCount: 0,
+    imageID: '',
+    state: { running: { startedAt: now } },
+  };
   return {
     ...status,
     phase: 'Running',
     podIP,
     startTime: now,
     conditions: reached.map((type) => ({ type, status: 'True', lastTransitionTime: now })),
-    containerStatuses: (spec?.containers ?? []).map(({ name, image = '' }) => ({ name, image, ...running })),
+    containerStatuses: (spec?.containers ?? []).map(({ name, image = '' }) => ({
+      name,
+      image,
+      ...running,
+    })),
   };
 }
 
@@ -42,7 +81,8 @@ async function playKubelets(api: CoreV1Api, signal: AbortSignal): Promise<void> 
     const { items } = await api.listPodForAllNamespaces({ fieldSelector: 'spec.nodeName!=' });
     const writes = items.map((pod) => {
       const { name = '', namespace = '', deletionTimestamp } = pod.metadata ?? {};
-      if (deletionTimestamp !== undefined) return api.deleteNamespacedPod({ name, namespace, gracePeriodSeconds: 0 });
+      if (deletionTimestamp !== undefined)
+        return api.deleteNamespacedPod({ name, namespace, gracePeriodSeconds: 0 });
       if (pod.status?.phase !== 'Pending') return undefined;
       const status = runningStatus(pod, `172.16.0.${(started++ % 250) + 1}`);
       return api.replaceNamespacedPodStatus({ name, namespace, body: { ...pod, status } });
@@ -62,17 +102,29 @@ async function retry(attempt: () => Promise<unknown>): Promise<void> {
     }
 }
 
-/** `programs` is the folder of the binaries. The cluster listens on loopback, on `port` and the two ports after it. */
+/**
+ * `programs` is the folder of the binaries. The cluster listens on loopback, on `port` and the two
+ * ports after it.
+ */
 export async function startRealCluster(programs: string, port: number): Promise<RealCluster> {
   const cwd = mkdtempSync(join(tmpdir(), 'real-cluster-'));
   const address = '192.168.1.10';
   const certificates = `init phase certs all --kubernetes-version=v1.34.0 --apiserver-advertise-address=${address}`;
-  execFileSync(join(programs, 'kubeadm'), [...certificates.split(' '), '--apiserver-cert-extra-sans=127.0.0.1', `--cert-dir=${cwd}`]);
+  execFileSync(join(programs, 'kubeadm'), [
+    ...certificates.split(' '),
+    '--apiserver-cert-extra-sans=127.0.0.1',
+    `--cert-dir=${cwd}`,
+  ]);
 
   const token = crypto.randomUUID();
   writeFileSync(join(cwd, 'tokens.csv'), `${token},kubernetes-admin,,system:masters\n`);
   const config = new KubeConfig();
-  const cluster = { name: 'kubernetes', server: `https://127.0.0.1:${port}`, caFile: join(cwd, 'ca.crt'), skipTLSVerify: false };
+  const cluster = {
+    name: 'kubernetes',
+    server: `https://127.0.0.1:${port}`,
+    caFile: join(cwd, 'ca.crt'),
+    skipTLSVerify: false,
+  };
   config.loadFromClusterAndUser(cluster, { name: 'kubernetes-admin', token });
   const kubeconfig = join(cwd, 'kubeconfig');
   writeFileSync(kubeconfig, config.exportConfig());
@@ -80,7 +132,8 @@ export async function startRealCluster(programs: string, port: number): Promise<
   const etcd = `http://127.0.0.1:${port + 1}`;
   const client = '--kubeconfig=kubeconfig --secure-port=0 --leader-elect=false';
   const children: ChildProcess[] = [];
-  const start = (name: string, flags: string) => children.push(spawn(join(programs, name), flags.split(/\s+/), { cwd, stdio: 'ignore' }));
+  const start = (name: string, flags: string) =>
+    children.push(spawn(join(programs, name), flags.split(/\s+/), { cwd, stdio: 'ignore' }));
   const killAll = () => children.forEach((child) => child.kill('SIGKILL'));
   process.once('exit', killAll);
   start(
@@ -104,7 +157,9 @@ export async function startRealCluster(programs: string, port: number): Promise<
     --cluster-signing-key-file=ca.key --node-monitor-grace-period=1h --kube-api-qps=200`,
   );
   await retry(() => api.readNamespacedServiceAccount({ name: 'default', namespace: 'default' }));
-  await retry(() => api.readNamespacedConfigMap({ name: 'kube-root-ca.crt', namespace: 'default' }));
+  await retry(() =>
+    api.readNamespacedConfigMap({ name: 'kube-root-ca.crt', namespace: 'default' }),
+  );
 
   const leaving = new AbortController();
   const kubelets = playKubelets(api, leaving.signal);

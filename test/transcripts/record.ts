@@ -1,5 +1,6 @@
-// `npm run record -- PROGRAMS [FILE...]` runs the commands of transcripts on a real control plane and writes its answers into the files.
-// PROGRAMS is the folder of Kubernetes' and etcd's binaries. Without files, it records all of v1.34/. See README.md.
+// `npm run record -- PROGRAMS [FILE...]` runs the commands of transcripts on a real control plane
+// and writes its answers into the files. PROGRAMS is the folder of Kubernetes' and etcd's binaries.
+// Without files, it records all of v1.34/. See README.md.
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -20,7 +21,9 @@ const record = async (path: string, port: number): Promise<void> => {
   const cluster = await startRealCluster(resolve(programs), port);
   let text = '';
   for (const step of readTranscript(path)) {
-    await sleep(converges(step) ? 1000 * Number(step.directives.get('record-only') ?? 8) : settleMs);
+    await sleep(
+      converges(step) ? 1000 * Number(step.directives.get('record-only') ?? 8) : settleMs,
+    );
     text += printStep(step, actualOf(step, await runKubectl(kubectl, cluster.kubeconfig, step)));
   }
   await cluster.stop();
@@ -31,6 +34,7 @@ const record = async (path: string, port: number): Promise<void> => {
 const waiting = named.length > 0 ? named : transcriptsOf('v1.34');
 await Promise.all(
   Array.from({ length: clustersAtOnce }, async (_, slot) => {
-    for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) await record(path, 26_443 + 10 * slot);
+    for (let path = waiting.shift(); path !== undefined; path = waiting.shift())
+      await record(path, 26_443 + 10 * slot);
   }),
 );

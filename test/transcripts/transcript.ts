@@ -1,4 +1,5 @@
-// Reads, compares and rewrites transcripts: kubectl commands, each followed by what it printed. README.md describes the format.
+// Reads, compares and rewrites transcripts: kubectl commands, each followed by what it printed.
+// README.md describes the format.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -34,7 +35,8 @@ function wordsOf(command: string): string[] {
   return [...command.matchAll(/(?:\\.|[^\s'"\\]|'[^']*'|"(?:\\.|[^"\\])*")+/g)].map(([word]) =>
     word.replace(
       /\\(.)|'([^']*)'|"((?:\\.|[^"\\])*)"/g,
-      (_all, escaped?: string, single?: string, double = '') => escaped ?? single ?? double.replace(/\\(.)/g, '$1'),
+      (_all, escaped?: string, single?: string, double = '') =>
+        escaped ?? single ?? double.replace(/\\(.)/g, '$1'),
     ),
   );
 }
@@ -51,7 +53,8 @@ export function readTranscript(path: string): Step[] {
     const [, command, delimiter] = /^\$ (.*?)(?:\s<<'?(\w+)'?\s*)?$/.exec(lines[at] ?? '') ?? [];
     if (command === undefined) break;
     const last = delimiter === undefined ? at : find(at, (line) => line === delimiter);
-    if (last === lines.length) throw new Error(`${path}:${at + 1}: the line ${delimiter} is missing`);
+    if (last === lines.length)
+      throw new Error(`${path}:${at + 1}: the line ${delimiter} is missing`);
     const end = find(last + 1, (line) => /^[#$]/.test(line));
     const directives = [
       ...lines
@@ -79,7 +82,10 @@ export function readTranscript(path: string): Step[] {
 function mask(text: string): string {
   return text
     .replace(/\r/g, '')
-    .replace(/(?<![0-9a-f])[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}(?![0-9a-f])/g, 'UID')
+    .replace(
+      /(?<![0-9a-f])[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}(?![0-9a-f])/g,
+      'UID',
+    )
     .replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z\b/g, 'TIME')
     .replace(/\b\d{4}-\d\d-\d\d \d\d:\d\d:\d\d [+-]\d{4} UTC\b/g, 'TIME')
     .replace(/\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun), \d\d \w{3} \d{4} \d\d:\d\d:\d\d [+-]\d{4}/g, 'TIME')
@@ -114,12 +120,17 @@ export const expectedOf = (step: Step): string => compared(step.expected, step);
 export function actualOf(step: Step, { stdout, stderr, exitCode }: Printed): string {
   // Terrarium's warnings about its own limits have no counterpart in a recording.
   const errors = stderr.replace(/^Warning: .*Terrarium does not simulate .*\n/gm, '');
-  const parts = [mask(stdout), errors.trim() && mask(errors).replace(/^/gm, '! '), exitCode === 0 ? '' : `? ${exitCode}`];
+  const parts = [
+    mask(stdout),
+    errors.trim() && mask(errors).replace(/^/gm, '! '),
+    exitCode === 0 ? '' : `? ${exitCode}`,
+  ];
   return compared(parts.filter((part) => part !== '').join('\n'), step);
 }
 
 /** Whether a replay repeats the command until its output matches. */
-export const converges = ({ directives }: Step): boolean => directives.has('retry') || directives.has('record-only');
+export const converges = ({ directives }: Step): boolean =>
+  directives.has('retry') || directives.has('record-only');
 
 /** The step as its file shows it, with this output. */
 export function printStep(step: Step, output: string): string {
@@ -127,4 +138,5 @@ export function printStep(step: Step, output: string): string {
 }
 
 /** Names a step in the message of a failed test. */
-export const placeOf = (path: string, { line, args }: Step): string => `${path}:${line} kubectl ${args.join(' ')}`;
+export const placeOf = (path: string, { line, args }: Step): string =>
+  `${path}:${line} kubectl ${args.join(' ')}`;

@@ -3,7 +3,14 @@ import { protocolVersion } from '#actions/run.ts';
 import { encodeLink } from '#session/encode-link.ts';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
-import { actualOf, converges, expectedOf, readTranscript, type Printed, type Step } from './transcript.ts';
+import {
+  actualOf,
+  converges,
+  expectedOf,
+  readTranscript,
+  type Printed,
+  type Step,
+} from './transcript.ts';
 
 const epochMs = 1_767_225_600_000;
 const convergeMs = 60_000;
@@ -17,12 +24,18 @@ export interface TypedTranscript {
   /** Opens the same run in the page. */
   readonly link: string;
   /** Everything that the terminal shows, repeated commands included. */
-  readonly commands: readonly { readonly line: number; readonly typed: string; readonly output: string }[];
+  readonly commands: readonly {
+    readonly line: number;
+    readonly typed: string;
+    readonly output: string;
+  }[];
 }
 
 /** Quotes a step for the shell, which has more special characters than a transcript. */
 function commandLine({ args, stdin }: Step): string {
-  const quoted = args.map((arg) => (/^[\w./:=,@%+-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", `'\\''`)}'`));
+  const quoted = args.map((arg) =>
+    /^[\w./:=,@%+-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", `'\\''`)}'`,
+  );
   const line = ['kubectl', ...quoted].join(' ');
   return stdin === undefined ? line : `${line} <<'EOF'\n${stdin}EOF`;
 }
@@ -46,11 +59,25 @@ function type(live: LiveRun, line: string): Printed & { readonly output: string 
       .join('');
   const exitCode = outputs.at(-1)?.exitCode;
   if (exitCode === undefined) throw new Error(`no end within ${commandMs / 1000} s: ${line}`);
-  return { stdout: textOf('stdout'), stderr: textOf('stderr'), output: textOf('stdout', 'stderr'), exitCode };
+  return {
+    stdout: textOf('stdout'),
+    stderr: textOf('stderr'),
+    output: textOf('stdout', 'stderr'),
+    exitCode,
+  };
 }
 
-export function typeTranscript(path: string, preset: 'conformance' | 'default' = 'conformance'): TypedTranscript {
-  const live = new LiveRun(openCluster, { version: protocolVersion, preset, seed: 1, epochMs, inputs: [] });
+export function typeTranscript(
+  path: string,
+  preset: 'conformance' | 'default' = 'conformance',
+): TypedTranscript {
+  const live = new LiveRun(openCluster, {
+    version: protocolVersion,
+    preset,
+    seed: 1,
+    epochMs,
+    inputs: [],
+  });
   live.advance(30_000);
   const commands: TypedTranscript['commands'][number][] = [];
   const answers = readTranscript(path).map((step) => {

@@ -1,14 +1,25 @@
-// Creates or removes a file so large that the kubelet reports DiskPressure. Unlike `fill-disk`, it leaves room for writes.
+// Creates or removes a file so large that the kubelet reports DiskPressure. Unlike `fill-disk`, it
+// leaves room for writes.
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requirePower } from '../checks.ts';
 import * as field from '../fields.ts';
 
-const schema = v.strictObject({ do: v.literal('big-file'), machine: field.name, exists: v.boolean() });
+const schema = v.strictObject({
+  do: v.literal('big-file'),
+  machine: field.name,
+  exists: v.boolean(),
+});
 
 const texts = {
-  'input.big-file': { en: 'A 50 GB file nearly fills the disk of {{machine}}.', ko: '50GB 파일이 {{machine}}의 디스크를 거의 채웠어요.' },
-  'input.no-big-file': { en: 'You deleted the big file on {{machine}}.', ko: '{{machine}}의 큰 파일을 지웠어요.' },
+  'input.big-file': {
+    en: 'A 50 GB file nearly fills the disk of {{machine}}.',
+    ko: '50GB 파일이 {{machine}}의 디스크를 거의 채웠어요.',
+  },
+  'input.no-big-file': {
+    en: 'You deleted the big file on {{machine}}.',
+    ko: '{{machine}}의 큰 파일을 지웠어요.',
+  },
   'disk.big-file': { en: 'Nearly fill it with a big file', ko: '큰 파일로 거의 채우기' },
   'disk.no-big-file': { en: 'Delete the big file', ko: '큰 파일 지우기' },
 };

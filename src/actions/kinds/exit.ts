@@ -1,10 +1,16 @@
-// Ends a process with an exit code, as if its program had decided so. Tests finish or crash a container this way.
+// Ends a process with an exit code, as if its program had decided so. Tests finish or crash a
+// container this way.
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requireProcess } from '../checks.ts';
 import * as field from '../fields.ts';
 
-const schema = v.strictObject({ do: v.literal('exit'), machine: field.name, process: field.name, code: field.exitCode });
+const schema = v.strictObject({
+  do: v.literal('exit'),
+  machine: field.name,
+  process: field.name,
+  code: field.exitCode,
+});
 
 const texts = {
   'input.exit': {
@@ -18,5 +24,9 @@ export const exit: ActionKind<typeof schema, typeof texts> = {
   texts,
   validate: (world, { machine, process }) => requireProcess(world, machine, process),
   apply: (world, { machine, process, code }) => world.machine(machine).exit(process, code),
-  describe: ({ machine, process, code }) => ({ level: code === 0 ? 'info' : 'bad', key: 'input.exit', params: { machine, process, code } }),
+  describe: ({ machine, process, code }) => ({
+    level: code === 0 ? 'info' : 'bad',
+    key: 'input.exit',
+    params: { machine, process, code },
+  }),
 };

@@ -1,4 +1,5 @@
-// Ends the passwords of everyone who has logged in to a registry. Pull secrets that hold them stop working.
+// Ends the passwords of everyone who has logged in to a registry. Pull secrets that hold them stop
+// working.
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requirePower } from '../checks.ts';
@@ -20,8 +21,18 @@ export const expirePasswords: ActionKind<typeof schema, typeof texts> = {
   validate: (world, { machine }) => requirePower(world, machine),
   apply(world, { machine }) {
     // programs/outside/registry/accounts.ts reads these folders.
-    world.spawn(machine, { program: 'sh', args: ['-c', 'cd /etc/registry; mkdir -p expired; mv accounts/* expired'], privileged: true });
+    world.spawn(machine, {
+      program: 'sh',
+      args: ['-c', 'cd /etc/registry; mkdir -p expired; mv accounts/* expired'],
+      privileged: true,
+    });
   },
   describe: ({ machine }) => ({ level: 'bad', key: 'input.expire-passwords', params: { machine } }),
-  menu: ({ machine }) => [{ submenu: 'registry', label: 'registry.expire', actions: [{ do: 'expire-passwords', machine }] }],
+  menu: ({ machine }) => [
+    {
+      submenu: 'registry',
+      label: 'registry.expire',
+      actions: [{ do: 'expire-passwords', machine }],
+    },
+  ],
 };

@@ -1,13 +1,22 @@
-// Makes every write below a folder fail (default: the whole disk), until the action is repeated with `full: false`.
+// Makes every write below a folder fail (default: the whole disk), until the action is repeated
+// with `full: false`.
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { etcdDataFolder } from '../etcd-member.ts';
 import * as field from '../fields.ts';
 
-const schema = v.strictObject({ do: v.literal('fill-disk'), machine: field.name, folder: v.optional(field.name), full: v.boolean() });
+const schema = v.strictObject({
+  do: v.literal('fill-disk'),
+  machine: field.name,
+  folder: v.optional(field.name),
+  full: v.boolean(),
+});
 
 const texts = {
-  'input.fill-disk': { en: 'The disk of {{machine}} is full: {{folder}}', ko: '{{machine}}의 디스크가 가득 찼어요: {{folder}}' },
+  'input.fill-disk': {
+    en: 'The disk of {{machine}} is full: {{folder}}',
+    ko: '{{machine}}의 디스크가 가득 찼어요: {{folder}}',
+  },
   'input.free-disk': {
     en: 'The disk of {{machine}} has free space again: {{folder}}',
     ko: '{{machine}}의 디스크에 다시 여유가 생겼어요: {{folder}}',

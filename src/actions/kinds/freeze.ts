@@ -5,20 +5,32 @@ import { processState, requireProcess } from '../checks.ts';
 import * as field from '../fields.ts';
 import type { thaw } from './thaw.ts';
 
-const schema = v.strictObject({ do: v.literal('freeze'), machine: field.name, process: field.name });
+const schema = v.strictObject({
+  do: v.literal('freeze'),
+  machine: field.name,
+  process: field.name,
+});
 
 const texts = {
-  'input.freeze': { en: 'You froze {{process}} on {{machine}}.', ko: '{{machine}}의 {{process, 을}} 일시 정지했어요.' },
+  'input.freeze': {
+    en: 'You froze {{process}} on {{machine}}.',
+    ko: '{{machine}}의 {{process, 을}} 일시 정지했어요.',
+  },
 };
 
 export const freeze: ActionKind<typeof schema, typeof texts, ActionOf<typeof thaw>> = {
   schema,
   texts,
   validate(world, { machine, process }) {
-    if (processState(world, machine, process) === 'frozen') return { key: 'frozen-already', params: { process } };
+    if (processState(world, machine, process) === 'frozen')
+      return { key: 'frozen-already', params: { process } };
     return requireProcess(world, machine, process);
   },
   apply: (world, { machine, process }) => world.machine(machine).freeze(process),
   undo: (action) => ({ ...action, do: 'thaw' }),
-  describe: ({ machine, process }) => ({ level: 'bad', key: 'input.freeze', params: { machine, process } }),
+  describe: ({ machine, process }) => ({
+    level: 'bad',
+    key: 'input.freeze',
+    params: { machine, process },
+  }),
 };

@@ -8,7 +8,10 @@ const schema = v.strictObject({ do: v.literal('fsync'), machine: field.name, ms:
 const texts = {
   'disk.slow': { en: 'Slow it down (a sync takes 500 ms)', ko: '느리게 (동기화에 500ms)' },
   'disk.fast': { en: 'Back to normal speed', ko: '원래 속도로' },
-  'input.slow-disk': { en: 'A disk sync on {{machine}} takes {{ms}} ms now.', ko: '이제 {{machine}}의 디스크 동기화에 {{ms}}ms가 걸려요.' },
+  'input.slow-disk': {
+    en: 'A disk sync on {{machine}} takes {{ms}} ms now.',
+    ko: '이제 {{machine}}의 디스크 동기화에 {{ms}}ms가 걸려요.',
+  },
 };
 
 const normalMs = 1;
@@ -22,7 +25,11 @@ export const fsync: ActionKind<typeof schema, typeof texts> = {
   texts,
   apply: (world, { machine, ms }) => world.machine(machine).setFsync(ms),
   undo: (action) => ({ ...action, ms: normalMs }),
-  describe: ({ machine, ms }) => ({ level: ms > 10 ? 'bad' : 'good', key: 'input.slow-disk', params: { machine, ms } }),
+  describe: ({ machine, ms }) => ({
+    level: ms > 10 ? 'bad' : 'good',
+    key: 'input.slow-disk',
+    params: { machine, ms },
+  }),
   menu: ({ machine }) =>
     choices.map(({ label, ms }) => ({
       submenu: 'disk',

@@ -12,7 +12,8 @@ const texts = {
 export const heal: ActionKind<typeof schema, typeof texts> = {
   schema,
   texts,
-  validate: (world, { name }) => (world.faults.has(name) ? undefined : { key: 'no-fault', params: { name } }),
+  validate: (world, { name }) =>
+    world.faults.has(name) ? undefined : { key: 'no-fault', params: { name } },
   apply: (world, { name }) => world.removeFault(name),
   describe: ({ name }) => ({ level: 'good', key: 'input.heal', params: { name } }),
 };

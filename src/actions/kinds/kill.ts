@@ -7,7 +7,10 @@ import * as field from '../fields.ts';
 const schema = v.strictObject({ do: v.literal('kill'), machine: field.name, process: field.name });
 
 const texts = {
-  'input.kill': { en: 'You killed {{process}} on {{machine}}.', ko: '{{machine}}의 {{process, 을}} 강제 종료했어요.' },
+  'input.kill': {
+    en: 'You killed {{process}} on {{machine}}.',
+    ko: '{{machine}}의 {{process, 을}} 강제 종료했어요.',
+  },
 };
 
 export const kill: ActionKind<typeof schema, typeof texts> = {
@@ -15,5 +18,9 @@ export const kill: ActionKind<typeof schema, typeof texts> = {
   texts,
   validate: (world, { machine, process }) => requireProcess(world, machine, process),
   apply: (world, { machine, process }) => world.machine(machine).kill(process),
-  describe: ({ machine, process }) => ({ level: 'bad', key: 'input.kill', params: { machine, process } }),
+  describe: ({ machine, process }) => ({
+    level: 'bad',
+    key: 'input.kill',
+    params: { machine, process },
+  }),
 };

@@ -29,7 +29,9 @@ export const message: ActionKind<typeof schema, typeof texts> = {
   validate(world, fault) {
     if (fault.action === 'delay' && (fault.delayMs <= 0 || fault.delayMs > maxDelayMs))
       return { key: 'delay-range', params: { most: maxDelayMs } };
-    return world.inFlight().some((each) => each.id === fault.id) ? undefined : { key: 'arrived', params: {} };
+    return world.inFlight().some((each) => each.id === fault.id)
+      ? undefined
+      : { key: 'arrived', params: {} };
   },
   apply(world, fault) {
     if (fault.action === 'drop') world.dropMessage(fault.id);

@@ -1,4 +1,5 @@
-// Adds an image to those that no registry has, so that its pull fails. A name without a tag stands for the whole repository.
+// Adds an image to those that no registry has, so that its pull fails. A name without a tag stands
+// for the whole repository.
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
@@ -6,7 +7,10 @@ import * as field from '../fields.ts';
 const schema = v.strictObject({ do: v.literal('missing-image'), image: field.name });
 
 const texts = {
-  'input.missing-image': { en: 'No registry has the image {{image}}.', ko: '{{image}} 이미지는 어느 레지스트리에도 없어요.' },
+  'input.missing-image': {
+    en: 'No registry has the image {{image}}.',
+    ko: '{{image}} 이미지는 어느 레지스트리에도 없어요.',
+  },
 };
 
 /** programs/outside/registry reads this file. */
@@ -16,7 +20,9 @@ export const missingImage: ActionKind<typeof schema, typeof texts> = {
   schema,
   texts,
   apply(world, { image }) {
-    for (const machine of world.machines.filter((each) => each.units().some(({ name }) => name === 'registry'))) {
+    for (const machine of world.machines.filter((each) =>
+      each.units().some(({ name }) => name === 'registry'),
+    )) {
       const before = machine.readFile(path);
       machine.writeFile(path, `${typeof before === 'string' ? before : ''}${image}\n`);
     }

@@ -11,11 +11,29 @@ const ruleSchema = v.strictObject({
   from: machines,
   to: machines,
   oneWay: v.optional(v.boolean()),
-  family: v.optional(v.picklist(['client', 'watch', 'etcd', 'raft', 'kubelet', 'data', 'probe', 'dns', 'runtime', 'image', 'control'])),
+  family: v.optional(
+    v.picklist([
+      'client',
+      'watch',
+      'etcd',
+      'raft',
+      'kubelet',
+      'data',
+      'probe',
+      'dns',
+      'runtime',
+      'image',
+      'control',
+    ]),
+  ),
   delayMs: v.optional(field.ms),
   probability: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
 } satisfies Record<keyof FaultRule, v.GenericSchema>);
-const schema = v.strictObject({ do: v.literal('fault'), name: field.name, rule: ruleSchema as v.GenericSchema<unknown, FaultRule> });
+const schema = v.strictObject({
+  do: v.literal('fault'),
+  name: field.name,
+  rule: ruleSchema as v.GenericSchema<unknown, FaultRule>,
+});
 
 const texts = {
   'input.slow': {
@@ -26,19 +44,39 @@ const texts = {
     en: '{{percent}}% of the messages between {{from}} and {{to}} are lost now.',
     ko: '{{from, 과}} {{to}} 사이에서 메시지의 {{percent}}%가 유실돼요.',
   },
-  'input.cut-off': { en: 'You cut {{from}} off from the network.', ko: '{{from, 을}} 네트워크에서 고립시켰어요.' },
-  'input.cut-one-way': { en: 'You cut the way from {{from}} to {{to}}.', ko: '{{from}}에서 {{to, 으로}} 가는 길을 끊었어요.' },
-  'input.cut': { en: 'You cut the connection between {{from}} and {{to}}.', ko: '{{from, 과}} {{to}} 사이의 연결을 끊었어요.' },
+  'input.cut-off': {
+    en: 'You cut {{from}} off from the network.',
+    ko: '{{from, 을}} 네트워크에서 고립시켰어요.',
+  },
+  'input.cut-one-way': {
+    en: 'You cut the way from {{from}} to {{to}}.',
+    ko: '{{from}}에서 {{to, 으로}} 가는 길을 끊었어요.',
+  },
+  'input.cut': {
+    en: 'You cut the connection between {{from}} and {{to}}.',
+    ko: '{{from, 과}} {{to}} 사이의 연결을 끊었어요.',
+  },
 };
 
 /** Describes a rule, for the timeline and for lists of active faults. */
-export function faultSentence(name: string, rule: FaultRule): Omit<Mark<keyof typeof texts>, 'level'> {
+export function faultSentence(
+  name: string,
+  rule: FaultRule,
+): Omit<Mark<keyof typeof texts>, 'level'> {
   const from = rule.from.join(', ');
   const to = rule.to.join(', ');
-  if (rule.kind === 'slow') return { key: 'input.slow', params: { name, from, to, ms: rule.delayMs ?? 0 } };
-  if (rule.kind === 'lossy') return { key: 'input.lossy', params: { name, from, to, percent: Math.round((rule.probability ?? 0) * 100) } };
+  if (rule.kind === 'slow')
+    return { key: 'input.slow', params: { name, from, to, ms: rule.delayMs ?? 0 } };
+  if (rule.kind === 'lossy')
+    return {
+      key: 'input.lossy',
+      params: { name, from, to, percent: Math.round((rule.probability ?? 0) * 100) },
+    };
   if (rule.to.includes('*')) return { key: 'input.cut-off', params: { name, from } };
-  return { key: rule.oneWay === true ? 'input.cut-one-way' : 'input.cut', params: { name, from, to } };
+  return {
+    key: rule.oneWay === true ? 'input.cut-one-way' : 'input.cut',
+    params: { name, from, to },
+  };
 }
 
 export const networkFault: ActionKind<typeof schema, typeof texts, ActionOf<typeof heal>> = {

@@ -1,4 +1,5 @@
-// Turns a machine off or on. A power cut ends all its processes and loses writes that were not synced.
+// Turns a machine off or on. A power cut ends all its processes and loses writes that were not
+// synced.
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
@@ -17,7 +18,12 @@ export const power: ActionKind<typeof schema, typeof texts> = {
     if (world.machine(machine).on !== on) return undefined;
     return { key: on ? 'on-already' : 'off-already', params: { machine } };
   },
-  apply: (world, { machine, on }) => (on ? world.machine(machine).powerOn() : world.machine(machine).powerOff()),
+  apply: (world, { machine, on }) =>
+    on ? world.machine(machine).powerOn() : world.machine(machine).powerOff(),
   undo: (action) => ({ ...action, on: true }),
-  describe: ({ machine, on }) => ({ level: on ? 'good' : 'bad', key: on ? 'input.power-on' : 'input.power-off', params: { machine } }),
+  describe: ({ machine, on }) => ({
+    level: on ? 'good' : 'bad',
+    key: on ? 'input.power-on' : 'input.power-off',
+    params: { machine },
+  }),
 };

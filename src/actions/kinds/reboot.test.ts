@@ -7,7 +7,13 @@ import { openCluster } from '#session/open-cluster.ts';
 import { protocolVersion } from '../run.ts';
 
 it('a reboot restarts every process, is marked on the timeline, and survives in a link', () => {
-  const live = new LiveRun(openCluster, { version: protocolVersion, preset: 'default', seed: 1, epochMs: 1_767_225_600_000, inputs: [] });
+  const live = new LiveRun(openCluster, {
+    version: protocolVersion,
+    preset: 'default',
+    seed: 1,
+    epochMs: 1_767_225_600_000,
+    inputs: [],
+  });
   live.advance(30_000);
   const command = { do: 'reboot', machine: 'w1-k8s' } as const;
   live.perform(command);
@@ -16,5 +22,7 @@ it('a reboot restarts every process, is marked on the timeline, and survives in 
   expect(processes.map(({ program }) => program)).toContain('kube-proxy');
   expect(processes.filter(({ startedMs }) => startedMs < 30_000)).toEqual([]);
   expect(live.scene.moments.all.map(({ sentence }) => sentence.key)).toContain('input.reboot');
-  expect(decodeLink(encodeLink({ run: live.run, momentMs: live.nowMs }))).toMatchObject({ value: { run: { inputs: [{ command }] } } });
+  expect(decodeLink(encodeLink({ run: live.run, momentMs: live.nowMs }))).toMatchObject({
+    value: { run: { inputs: [{ command }] } },
+  });
 });

@@ -1,4 +1,5 @@
-// Presses a machine's reset button: all processes end, writes that were not synced are lost, and the machine boots at once.
+// Presses a machine's reset button: all processes end, writes that were not synced are lost, and
+// the machine boots at once.
 import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import { requirePower } from '../checks.ts';
@@ -22,6 +23,12 @@ export const reboot: ActionKind<typeof schema, typeof texts> = {
   describe: ({ machine }) => ({ level: 'bad', key: 'input.reboot', params: { machine } }),
   menu({ machine, on }) {
     if (!on) return [];
-    return [{ label: 'machine.reboot', shellLine: `ssh ${machine} 'echo b > /proc/sysrq-trigger'`, actions: [{ do: 'reboot', machine }] }];
+    return [
+      {
+        label: 'machine.reboot',
+        shellLine: `ssh ${machine} 'echo b > /proc/sysrq-trigger'`,
+        actions: [{ do: 'reboot', machine }],
+      },
+    ];
   },
 };

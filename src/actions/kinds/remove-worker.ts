@@ -6,13 +6,17 @@ import * as field from '../fields.ts';
 const schema = v.strictObject({ do: v.literal('remove-worker'), machine: field.name });
 
 const texts = {
-  'input.remove-worker': { en: 'You removed the worker {{machine}}.', ko: '워커 {{machine, 을}} 없앴어요.' },
+  'input.remove-worker': {
+    en: 'You removed the worker {{machine}}.',
+    ko: '워커 {{machine, 을}} 없앴어요.',
+  },
 };
 
 export const removeWorker: ActionKind<typeof schema, typeof texts> = {
   schema,
   texts,
-  validate: (world, { machine }) => (world.isRemovable(machine) ? undefined : { key: 'not-removable', params: { machine } }),
+  validate: (world, { machine }) =>
+    world.isRemovable(machine) ? undefined : { key: 'not-removable', params: { machine } },
   apply: (world, { machine }) => world.removeMachine(machine),
   describe: ({ machine }) => ({ level: 'info', key: 'input.remove-worker', params: { machine } }),
 };

@@ -20,10 +20,17 @@ const file = v.strictObject({
   records: v.exactOptional(v.pipe(v.array(v.unknown()), v.readonly())),
   attributes: v.exactOptional(attributes),
 });
-const schema = v.strictObject({ do: v.literal('restore-files'), machine: field.name, files: v.array(file) });
+const schema = v.strictObject({
+  do: v.literal('restore-files'),
+  machine: field.name,
+  files: v.array(file),
+});
 
 const texts = {
-  'input.restore-files': { en: 'The copied files are put on {{machine}}.', ko: '복사해 둔 파일을 {{machine}}에 넣었어요.' },
+  'input.restore-files': {
+    en: 'The copied files are put on {{machine}}.',
+    ko: '복사해 둔 파일을 {{machine}}에 넣었어요.',
+  },
 };
 
 export const restoreFiles: ActionKind<typeof schema, typeof texts> = {

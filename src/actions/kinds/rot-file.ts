@@ -15,7 +15,10 @@ const schema = v.strictObject({
 });
 
 const texts = {
-  'input.rot-file': { en: 'One bit of {{path}} on {{machine}} flipped.', ko: '{{machine}}에서 {{path}} 파일의 비트 하나가 뒤집혔어요.' },
+  'input.rot-file': {
+    en: 'One bit of {{path}} on {{machine}} flipped.',
+    ko: '{{machine}}에서 {{path}} 파일의 비트 하나가 뒤집혔어요.',
+  },
   'disk.rot': { en: "Flip a bit in etcd's log", ko: 'etcd 로그의 비트 뒤집기' },
 };
 
@@ -32,7 +35,11 @@ export const rotFile: ActionKind<typeof schema, typeof texts, ActionOf<typeof ki
     const file = disk.readFile(path) === undefined ? disk.listFiles(path).at(-1) : path;
     disk.rotFile(file ?? path, record);
   },
-  describe: ({ machine, path }) => ({ level: 'bad', key: 'input.rot-file', params: { machine, path } }),
+  describe: ({ machine, path }) => ({
+    level: 'bad',
+    key: 'input.rot-file',
+    params: { machine, path },
+  }),
   menu(target) {
     const { machine, etcd } = target;
     if (etcd === undefined) return [];

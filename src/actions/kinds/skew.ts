@@ -3,14 +3,24 @@ import * as v from 'valibot';
 import type { ActionKind } from '../action-kind.ts';
 import * as field from '../fields.ts';
 
-const schema = v.strictObject({ do: v.literal('skew'), machine: field.name, ms: v.pipe(v.number(), v.finite()) });
+const schema = v.strictObject({
+  do: v.literal('skew'),
+  machine: field.name,
+  ms: v.pipe(v.number(), v.finite()),
+});
 
 const texts = {
   'clock.minute': { en: 'Set it a minute ahead', ko: '1분 앞으로' },
   'clock.year': { en: 'Set it a year ahead', ko: '1년 앞으로' },
   'clock.right': { en: 'Set it right', ko: '다시 맞추기' },
-  'input.clock-right': { en: 'You set the clock of {{machine}} right.', ko: '{{machine}}의 시계를 바로 맞췄어요.' },
-  'input.skew': { en: 'You set the clock of {{machine}} wrong by {{days}} days.', ko: '{{machine}}의 시계를 {{days}}일 어긋나게 했어요.' },
+  'input.clock-right': {
+    en: 'You set the clock of {{machine}} right.',
+    ko: '{{machine}}의 시계를 바로 맞췄어요.',
+  },
+  'input.skew': {
+    en: 'You set the clock of {{machine}} wrong by {{days}} days.',
+    ko: '{{machine}}의 시계를 {{days}}일 어긋나게 했어요.',
+  },
   'input.skew-seconds': {
     en: 'You set the clock of {{machine}} wrong by {{seconds}} seconds.',
     ko: '{{machine}}의 시계를 {{seconds}}초 어긋나게 했어요.',
@@ -33,7 +43,11 @@ export const skew: ActionKind<typeof schema, typeof texts> = {
     if (ms === 0) return { level: 'good', key: 'input.clock-right', params: { machine } };
     const days = Math.round(ms / dayMs);
     if (days !== 0) return { level: 'bad', key: 'input.skew', params: { machine, days } };
-    return { level: 'bad', key: 'input.skew-seconds', params: { machine, seconds: Math.round(ms / 100) / 10 } };
+    return {
+      level: 'bad',
+      key: 'input.skew-seconds',
+      params: { machine, seconds: Math.round(ms / 100) / 10 },
+    };
   },
   menu: ({ machine }) =>
     choices.map(({ label, ms }) => ({

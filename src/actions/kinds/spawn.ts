@@ -12,19 +12,30 @@ const schema = v.strictObject({
 });
 
 const texts = {
-  'input.spawn': { en: 'You started {{program}} on {{machine}}.', ko: '{{machine}}에서 {{program, 을}} 실행했어요.' },
+  'input.spawn': {
+    en: 'You started {{program}} on {{machine}}.',
+    ko: '{{machine}}에서 {{program, 을}} 실행했어요.',
+  },
 };
 
-/** The programs of simulated seeds, and the shell in which a lesson's setup runs without a terminal. */
+/**
+ * The programs of simulated seeds, and the shell in which a lesson's setup runs without a terminal.
+ */
 const allowedPrograms = new Set(['bash', 'checker-client', 'kubectl', 'member-replacer']);
 
 export const spawn: ActionKind<typeof schema, typeof texts> = {
   schema,
   texts,
   validate: (world, { machine, program }) =>
-    allowedPrograms.has(program) ? requirePower(world, machine) : { key: 'shell-only', params: { program } },
+    allowedPrograms.has(program)
+      ? requirePower(world, machine)
+      : { key: 'shell-only', params: { program } },
   apply(world, { machine, program, args }) {
     world.spawn(machine, { program, args, privileged: true });
   },
-  describe: ({ machine, program }) => ({ level: 'info', key: 'input.spawn', params: { machine, program } }),
+  describe: ({ machine, program }) => ({
+    level: 'info',
+    key: 'input.spawn',
+    params: { machine, program },
+  }),
 };

@@ -7,7 +7,10 @@ import * as field from '../fields.ts';
 const schema = v.strictObject({ do: v.literal('thaw'), machine: field.name, process: field.name });
 
 const texts = {
-  'input.thaw': { en: 'You unfroze {{process}} on {{machine}}.', ko: '{{machine}}의 {{process, 을}} 재개했어요.' },
+  'input.thaw': {
+    en: 'You unfroze {{process}} on {{machine}}.',
+    ko: '{{machine}}의 {{process, 을}} 재개했어요.',
+  },
 };
 
 export const thaw: ActionKind<typeof schema, typeof texts> = {
@@ -18,5 +21,9 @@ export const thaw: ActionKind<typeof schema, typeof texts> = {
     return requireProcess(world, machine, process) ?? { key: 'not-frozen', params: { process } };
   },
   apply: (world, { machine, process }) => world.machine(machine).thaw(process),
-  describe: ({ machine, process }) => ({ level: 'good', key: 'input.thaw', params: { machine, process } }),
+  describe: ({ machine, process }) => ({
+    level: 'good',
+    key: 'input.thaw',
+    params: { machine, process },
+  }),
 };

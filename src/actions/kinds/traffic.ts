@@ -26,13 +26,15 @@ export const traffic: ActionKind<typeof schema, typeof texts> = {
   schema,
   texts,
   apply(world, { name, target, ratePerSecond, protocol }) {
-    const machine = world.machines.find((each) => each.name === 'traffic') ?? world.machine('laptop');
+    const machine =
+      world.machines.find((each) => each.name === 'traffic') ?? world.machine('laptop');
     const process = `traffic/${name}`;
     // A new rate needs a new process.
     if (machine.processes().some((each) => each.name === process)) machine.kill(process);
     const args = [`--name=${name}`, `--target=${target}`, `--rate=${ratePerSecond}`];
     if (protocol !== undefined) args.push(`--protocol=${protocol}`);
-    if (ratePerSecond > 0) world.spawn(machine.name, { program: 'traffic', name: process, args, privileged: true });
+    if (ratePerSecond > 0)
+      world.spawn(machine.name, { program: 'traffic', name: process, args, privileged: true });
   },
   describe({ name, target, ratePerSecond }) {
     if (ratePerSecond === 0) return { level: 'info', key: 'input.stop-traffic', params: { name } };

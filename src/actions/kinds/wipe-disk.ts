@@ -5,10 +5,17 @@ import { etcdDataFolder, restartEtcd } from '../etcd-member.ts';
 import * as field from '../fields.ts';
 import type { kill } from './kill.ts';
 
-const schema = v.strictObject({ do: v.literal('wipe-disk'), machine: field.name, folder: v.optional(field.name) });
+const schema = v.strictObject({
+  do: v.literal('wipe-disk'),
+  machine: field.name,
+  folder: v.optional(field.name),
+});
 
 const texts = {
-  'input.wipe-disk': { en: 'You deleted {{folder}} on {{machine}}.', ko: '{{machine}}의 {{folder}} 폴더를 지웠어요.' },
+  'input.wipe-disk': {
+    en: 'You deleted {{folder}} on {{machine}}.',
+    ko: '{{machine}}의 {{folder}} 폴더를 지웠어요.',
+  },
   'disk.loseEtcd': { en: "Delete etcd's data", ko: 'etcd 데이터 지우기' },
 };
 
@@ -16,7 +23,11 @@ export const wipeDisk: ActionKind<typeof schema, typeof texts, ActionOf<typeof k
   schema,
   texts,
   apply: (world, { machine, folder }) => world.machine(machine).wipeDisk(folder),
-  describe: ({ machine, folder = '/' }) => ({ level: 'bad', key: 'input.wipe-disk', params: { machine, folder } }),
+  describe: ({ machine, folder = '/' }) => ({
+    level: 'bad',
+    key: 'input.wipe-disk',
+    params: { machine, folder },
+  }),
   menu(target) {
     const { machine, etcd } = target;
     if (etcd === undefined) return [];

@@ -1,4 +1,5 @@
-// The add-ons that the page offers, minikube enables and an equipped cluster starts with. Each manifest is written once, in this folder.
+// The add-ons that the page offers, minikube enables and an equipped cluster starts with. Each
+// manifest is written once, in this folder.
 import { ingress } from './ingress.ts';
 import { loadBalancer, loadBalancerKinds } from './load-balancer.ts';
 import { metrics } from './metrics.ts';
@@ -6,8 +7,12 @@ import { storage } from './storage.ts';
 
 export type AddOn = 'ingress' | 'metrics' | 'storage' | 'load-balancer';
 
-/** `kinds` must be applied first: kubectl has to know a kind before it reads an object of that kind. */
-export const addOns: Readonly<Record<AddOn, { readonly manifest: string; readonly kinds?: string }>> = {
+/**
+ * `kinds` must be applied first: kubectl has to know a kind before it reads an object of that kind.
+ */
+export const addOns: Readonly<
+  Record<AddOn, { readonly manifest: string; readonly kinds?: string }>
+> = {
   ingress: { manifest: ingress },
   metrics: { manifest: metrics },
   storage: { manifest: storage },

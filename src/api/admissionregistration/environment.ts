@@ -8,8 +8,16 @@ import type { PolicySpec } from './types.ts';
 
 const record = (name: string, fields: Readonly<Record<string, CelType>>): CelType =>
   objectOf(name, (field) => (Object.hasOwn(fields, field) ? fields[field] : undefined));
-const kindType = record('kubernetes.GroupVersionKind', { group: string, version: string, kind: string });
-const resourceType = record('kubernetes.GroupVersionResource', { group: string, version: string, resource: string });
+const kindType = record('kubernetes.GroupVersionKind', {
+  group: string,
+  version: string,
+  kind: string,
+});
+const resourceType = record('kubernetes.GroupVersionResource', {
+  group: string,
+  version: string,
+  resource: string,
+});
 const userType = record('kubernetes.UserInfo', {
   username: string,
   uid: string,
@@ -76,9 +84,14 @@ export function environmentOf({
       request: requestType,
       namespaceObject: namespaceType,
       ...definedFields({ params: hasParams ? paramsType : undefined }),
-      ...(hasAuthorizer ? { authorizer: authorizerType, 'authorizer.requestResource': resourceCheckType } : {}),
+      ...(hasAuthorizer
+        ? { authorizer: authorizerType, 'authorizer.requestResource': resourceCheckType }
+        : {}),
       ...definedFields({
-        variables: variables === undefined ? undefined : objectOf('kubernetes.variables', (name) => variables.get(name)),
+        variables:
+          variables === undefined
+            ? undefined
+            : objectOf('kubernetes.variables', (name) => variables.get(name)),
       }),
     },
     libraries: [authorizerLibrary, ...libraries],
@@ -89,7 +102,9 @@ export function environmentOf({
 /** The compile error as the API reports it, or undefined. */
 export const compileProblem = (compiled: Compiled): string | undefined => {
   if (compiled.error === undefined) return undefined;
-  return compiled.error.startsWith('ERROR:') ? `compilation failed: ${compiled.error}` : compiled.error;
+  return compiled.error.startsWith('ERROR:')
+    ? `compilation failed: ${compiled.error}`
+    : compiled.error;
 };
 
 /** Each variable may refer to the ones before it. */
@@ -105,7 +120,11 @@ export function compileVariables(
   const types = new Map<string, CelType>();
   const problems: (string | undefined)[] = [];
   for (const { name = '', expression = '' } of spec.variables ?? []) {
-    const result = environmentOf({ ...parts, hasParams: spec.paramKind !== undefined, variables: new Map(types) }).compile(expression);
+    const result = environmentOf({
+      ...parts,
+      hasParams: spec.paramKind !== undefined,
+      variables: new Map(types),
+    }).compile(expression);
     if (result.program !== undefined) programs.set(name, result.program);
     types.set(name, result.program?.type ?? dyn);
     problems.push(result.error);

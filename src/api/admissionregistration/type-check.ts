@@ -1,8 +1,21 @@
-// Type checking of a ValidatingAdmissionPolicy: its expressions against the fields of the kinds that it matches. Problems become warnings
-// in the policy's status, as k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go writes them.
+// Type checking of a ValidatingAdmissionPolicy: its expressions against the fields of the kinds
+// that it matches. Problems become warnings in the policy's status, as
+// k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go writes them.
 import { ascending } from '../meta/order.ts';
 import type { Compiled } from '../cel/environment.ts';
-import { bool, bytes, double, dyn, int, listOf, mapOf, objectOf, string, timestamp, type CelType } from '../cel/types.ts';
+import {
+  bool,
+  bytes,
+  double,
+  dyn,
+  int,
+  listOf,
+  mapOf,
+  objectOf,
+  string,
+  timestamp,
+  type CelType,
+} from '../cel/types.ts';
 import type { ExpressionWarning } from '../generated/admissionregistration-v1.ts';
 import { definitionOf, findKindDefinition } from '../meta/structure.ts';
 import { findResource } from '../registry.ts';
@@ -21,7 +34,11 @@ interface CheckedType {
 export function typeCheck({ spec = {} }: AdmissionPolicy): readonly ExpressionWarning[] {
   const types = matchedTypes(spec);
   const warnings: ExpressionWarning[] = [];
-  const check = (fieldRef: string, expression: string | undefined, hasAuthorizer: boolean): void => {
+  const check = (
+    fieldRef: string,
+    expression: string | undefined,
+    hasAuthorizer: boolean,
+  ): void => {
     if ((expression ?? '').trim() === '') return;
     const found = types.flatMap(({ text, type }) => {
       const { error } = compileFor(spec, type, expression as string, hasAuthorizer);
@@ -29,7 +46,9 @@ export function typeCheck({ spec = {} }: AdmissionPolicy): readonly ExpressionWa
     });
     if (found.length > 0) warnings.push({ fieldRef, warning: found.join('\n') });
   };
-  spec.variables?.forEach(({ expression }, index) => check(`spec.variables[${index}].expression`, expression, true));
+  spec.variables?.forEach(({ expression }, index) =>
+    check(`spec.variables[${index}].expression`, expression, true),
+  );
   spec.validations?.forEach(({ expression, messageExpression }, index) => {
     check(`spec.validations[${index}].expression`, expression, true);
     check(`spec.validations[${index}].messageExpression`, messageExpression, false);
@@ -37,22 +56,40 @@ export function typeCheck({ spec = {} }: AdmissionPolicy): readonly ExpressionWa
   return warnings;
 }
 
-function compileFor(spec: PolicySpec, objectType: CelType, expression: string, hasAuthorizer: boolean): Compiled {
+function compileFor(
+  spec: PolicySpec,
+  objectType: CelType,
+  expression: string,
+  hasAuthorizer: boolean,
+): Compiled {
   const { apiVersion = '', kind = '' } = spec.paramKind ?? {};
   const param = spec.paramKind === undefined ? undefined : findKindDefinition(apiVersion, kind);
-  const parts = { objectType, ...(param === undefined ? {} : { paramsType: typeOfDefinition(param) }) };
+  const parts = {
+    objectType,
+    ...(param === undefined ? {} : { paramsType: typeOfDefinition(param) }),
+  };
   const { types } = compileVariables(spec, parts);
-  return environmentOf({ ...parts, hasParams: spec.paramKind !== undefined, hasAuthorizer, variables: types }).compile(expression);
+  return environmentOf({
+    ...parts,
+    hasParams: spec.paramKind !== undefined,
+    hasAuthorizer,
+    variables: types,
+  }).compile(expression);
 }
 
 /** Kinds that the rules name without wildcards. */
 function matchedTypes(spec: PolicySpec): readonly CheckedType[] {
   const found = new Map<string, CheckedType>();
-  for (const { apiGroups = [], apiVersions = [], resources = [] } of spec.matchConstraints?.resourceRules ?? []) {
+  for (const { apiGroups = [], apiVersions = [], resources = [] } of spec.matchConstraints
+    ?.resourceRules ?? []) {
     for (const group of apiGroups)
       for (const version of apiVersions)
         for (const resource of resources) {
-          if ([group, version, resource].some((each) => each.includes('*')) || resource.includes('/')) continue;
+          if (
+            [group, version, resource].some((each) => each.includes('*')) ||
+            resource.includes('/')
+          )
+            continue;
           const apiVersion = group === '' ? version : `${group}/${version}`;
           const kind = findResource(apiVersion, resource)?.kind;
           const definition = kind === undefined ? undefined : findKindDefinition(apiVersion, kind);

@@ -1,4 +1,5 @@
-// Validating and mutating admission share most of their code. These types cover both variants of each object.
+// Validating and mutating admission share most of their code. These types cover both variants of
+// each object.
 import type {
   MutatingAdmissionPolicySpec,
   MutatingWebhook,
@@ -15,7 +16,8 @@ export interface WebhookConfiguration extends ApiObject {
   readonly webhooks?: readonly Webhook[];
 }
 
-export type PolicySpec = ValidatingAdmissionPolicySpec & Pick<MutatingAdmissionPolicySpec, 'mutations' | 'reinvocationPolicy'>;
+export type PolicySpec = ValidatingAdmissionPolicySpec &
+  Pick<MutatingAdmissionPolicySpec, 'mutations' | 'reinvocationPolicy'>;
 
 export interface AdmissionPolicy extends ApiObject {
   readonly spec?: PolicySpec;

@@ -1,10 +1,22 @@
 // MutatingWebhookConfiguration and ValidatingWebhookConfiguration.
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import { age } from '../printing/cells.ts';
-import { checkOneOf, duplicate, forbidden, invalid, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkOneOf,
+  duplicate,
+  forbidden,
+  invalid,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { validateLabelSelector } from '../validation/selector.ts';
 import { validateWebhookClient } from '../validation/webhook-client.ts';
-import { validateFullName, validateMatchConditions, validateReviewVersions, validateRule } from './match-validation.ts';
+import {
+  validateFullName,
+  validateMatchConditions,
+  validateReviewVersions,
+  validateRule,
+} from './match-validation.ts';
 import type { Webhook, WebhookConfiguration } from './types.ts';
 
 function defaultWebhook(webhook: Webhook, mutating: boolean): Webhook {
@@ -17,7 +29,9 @@ function defaultWebhook(webhook: Webhook, mutating: boolean): Webhook {
     ...(mutating ? { reinvocationPolicy: 'Never' } : {}),
   });
   next = mapField(next, 'rules', (rules) => mapSame(rules, (rule) => fill(rule, { scope: '*' })));
-  return mapField(next, 'clientConfig', (config) => mapField(config, 'service', (service) => fill(service, { port: 443 })));
+  return mapField(next, 'clientConfig', (config) =>
+    mapField(config, 'service', (service) => fill(service, { port: 443 })),
+  );
 }
 
 function validateWebhook(errors: FieldErrors, webhook: Webhook, at: string): void {
@@ -25,11 +39,18 @@ function validateWebhook(errors: FieldErrors, webhook: Webhook, at: string): voi
   webhook.rules?.forEach((rule, index) => validateRule(errors, rule, `${at}.rules[${index}]`));
   checkOneOf(errors, webhook.failurePolicy, `${at}.failurePolicy`, ['Fail', 'Ignore']);
   checkOneOf(errors, webhook.matchPolicy, `${at}.matchPolicy`, ['Equivalent', 'Exact']);
-  if (webhook.sideEffects === undefined) errors.push(required(`${at}.sideEffects`, 'must specify one of None, NoneOnDryRun'));
+  if (webhook.sideEffects === undefined)
+    errors.push(required(`${at}.sideEffects`, 'must specify one of None, NoneOnDryRun'));
   else checkOneOf(errors, webhook.sideEffects, `${at}.sideEffects`, ['None', 'NoneOnDryRun']);
   const timeout = webhook.timeoutSeconds;
   if (timeout !== undefined && (timeout < 1 || timeout > 30))
-    errors.push(invalid(`${at}.timeoutSeconds`, timeout, 'the timeout value must be between 1 and 30 seconds'));
+    errors.push(
+      invalid(
+        `${at}.timeoutSeconds`,
+        timeout,
+        'the timeout value must be between 1 and 30 seconds',
+      ),
+    );
   validateLabelSelector(errors, webhook.namespaceSelector, `${at}.namespaceSelector`);
   validateLabelSelector(errors, webhook.objectSelector, `${at}.objectSelector`);
   checkOneOf(errors, webhook.reinvocationPolicy, `${at}.reinvocationPolicy`, ['IfNeeded', 'Never']);
@@ -47,7 +68,12 @@ const configuration = (kind: string, resource: string, mutating: boolean) => {
       if (names.has(webhook.name)) errors.push(duplicate(`webhooks[${index}].name`, webhook.name));
       names.add(webhook.name);
       if (!mutating && webhook.reinvocationPolicy !== undefined)
-        errors.push(forbidden(`webhooks[${index}].reinvocationPolicy`, 'may not be set on a validating webhook'));
+        errors.push(
+          forbidden(
+            `webhooks[${index}].reinvocationPolicy`,
+            'may not be set on a validating webhook',
+          ),
+        );
     });
     return errors;
   };
@@ -60,12 +86,27 @@ const configuration = (kind: string, resource: string, mutating: boolean) => {
     storagePrefix: resource,
     definition: `io.k8s.api.admissionregistration.v1.${kind}`,
     generation: true,
-    defaults: (object) => mapField(object, 'webhooks', (webhooks) => mapSame(webhooks, (webhook) => defaultWebhook(webhook, mutating))),
+    defaults: (object) =>
+      mapField(object, 'webhooks', (webhooks) =>
+        mapSame(webhooks, (webhook) => defaultWebhook(webhook, mutating)),
+      ),
     validate,
     columns: columns('Name Webhooks# Age'),
-    row: (object, nowMs) => [object.metadata.name, (object.webhooks ?? []).length, age(object, nowMs)],
+    row: (object, nowMs) => [
+      object.metadata.name,
+      (object.webhooks ?? []).length,
+      age(object, nowMs),
+    ],
   });
 };
 
-export const mutatingWebhookConfigurationKind = configuration('MutatingWebhookConfiguration', 'mutatingwebhookconfigurations', true);
-export const validatingWebhookConfigurationKind = configuration('ValidatingWebhookConfiguration', 'validatingwebhookconfigurations', false);
+export const mutatingWebhookConfigurationKind = configuration(
+  'MutatingWebhookConfiguration',
+  'mutatingwebhookconfigurations',
+  true,
+);
+export const validatingWebhookConfigurationKind = configuration(
+  'ValidatingWebhookConfiguration',
+  'validatingwebhookconfigurations',
+  false,
+);

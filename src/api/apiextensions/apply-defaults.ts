@@ -1,6 +1,13 @@
 // Fills in the schema's defaults for missing fields. Copies only the parts that change.
 import type { Json } from '../meta/object.ts';
-import { isList, isObject, own, withField, type JsonObject, type SchemaNode } from './schema-node.ts';
+import {
+  isList,
+  isObject,
+  own,
+  withField,
+  type JsonObject,
+  type SchemaNode,
+} from './schema-node.ts';
 
 export function applyDefaults(value: Json, schema: SchemaNode | undefined): Json {
   if (schema === undefined) return value;
@@ -10,7 +17,10 @@ export function applyDefaults(value: Json, schema: SchemaNode | undefined): Json
     let changed: Json[] | undefined;
     value.forEach((item, index) => {
       // A null in a non-nullable item becomes the default.
-      const given = item === null && items.props.nullable !== true && items.props.default !== undefined ? items.props.default : item;
+      const given =
+        item === null && items.props.nullable !== true && items.props.default !== undefined
+          ? items.props.default
+          : item;
       const next = applyDefaults(given, items);
       if (next === item) return;
       changed ??= [...value];
@@ -33,7 +43,8 @@ function objectDefaults(value: JsonObject, schema: SchemaNode): Json {
       continue;
     }
     if (old === undefined) {
-      if (fallback !== undefined) result = withField(result, name, applyDefaults(fallback, property));
+      if (fallback !== undefined)
+        result = withField(result, name, applyDefaults(fallback, property));
       continue;
     }
     if (!property.hasDefaults) continue;
@@ -46,7 +57,9 @@ function objectDefaults(value: JsonObject, schema: SchemaNode): Json {
       if (schema.properties.has(name)) continue;
       const old = value[name] as Json;
       const given =
-        old === null && additional.props.nullable !== true && additional.props.default !== undefined ? additional.props.default : old;
+        old === null && additional.props.nullable !== true && additional.props.default !== undefined
+          ? additional.props.default
+          : old;
       const next = applyDefaults(given, additional);
       if (next !== old) result = withField(result, name, next);
     }

@@ -1,9 +1,19 @@
-// Objects of a schema as CEL sees them: typed fields, escaped names, ints by the schema, sets and maps by their list type.
+// Objects of a schema as CEL sees them: typed fields, escaped names, ints by the schema, sets and
+// maps by their list type.
 import { decodeBase64Bytes } from '../meta/base64.ts';
 import * as types from '../cel/types.ts';
 import type { CelType } from '../cel/types.ts';
 import { parseDuration, parseTimestamp } from '../cel/time.ts';
-import { Bytes, CelError, CelList, Duration, fromJson, Timestamp, type CelMap, type CelValue } from '../cel/values.ts';
+import {
+  Bytes,
+  CelError,
+  CelList,
+  Duration,
+  fromJson,
+  Timestamp,
+  type CelMap,
+  type CelValue,
+} from '../cel/values.ts';
 import type { Json } from '../meta/object.ts';
 import { isList, isObject, own, SchemaNode, type JsonObject } from './schema-node.ts';
 
@@ -31,7 +41,10 @@ const keywords = new Set([
   'while',
 ]);
 
-/** The name under which expressions know a property: `__namespace__`, `foo__dot__bar`; undefined when they cannot. */
+/**
+ * The name under which expressions know a property: `__namespace__`, `foo__dot__bar`; undefined
+ * when they cannot.
+ */
 function escapeName(name: string): string | undefined {
   if (!/^[A-Za-z_.\-/][A-Za-z0-9_.\-/]*$/.test(name)) return undefined;
   if (keywords.has(name)) return `__${name}__`;
@@ -42,7 +55,10 @@ function escapeName(name: string): string | undefined {
   });
 }
 
-const metadataNode = new SchemaNode({ type: 'object', properties: { name: { type: 'string' }, generateName: { type: 'string' } } });
+const metadataNode = new SchemaNode({
+  type: 'object',
+  properties: { name: { type: 'string' }, generateName: { type: 'string' } },
+});
 const stringNode = new SchemaNode({ type: 'string' });
 
 /** The fields of an object, with those that every resource has. */
@@ -53,7 +69,8 @@ export function celFieldsOf(
   const fields = new Map<string, { readonly name: string; readonly node: SchemaNode }>();
   for (const [name, property] of node.properties) {
     const escaped = escapeName(name);
-    if (escaped !== undefined && celTypeOf(property) !== undefined) fields.set(escaped, { name, node: property });
+    if (escaped !== undefined && celTypeOf(property) !== undefined)
+      fields.set(escaped, { name, node: property });
   }
   if (isResource) {
     fields.set('apiVersion', { name: 'apiVersion', node: stringNode });
@@ -186,7 +203,9 @@ export function toCel(json: Json, node: SchemaNode, isRoot = false): CelValue {
     case 'object': {
       if (!isObject(json)) return fromJson(json);
       if (node.additional instanceof SchemaNode) return new SchemaMap(json, node.additional);
-      return node.additional === true ? fromJson(json) : new SchemaObject(json, shapeOf(node, isRoot));
+      return node.additional === true
+        ? fromJson(json)
+        : new SchemaObject(json, shapeOf(node, isRoot));
     }
     default:
       return fromJson(json);

@@ -1,4 +1,5 @@
-// Builds a kind declaration for each served version of a CustomResourceDefinition, from that version's schema.
+// Builds a kind declaration for each served version of a CustomResourceDefinition, from that
+// version's schema.
 import type { Column, FieldError, KindDeclaration } from '../contract.ts';
 import { runtimeCostBudget } from '../cel/limits.ts';
 import type {
@@ -13,7 +14,11 @@ import { sameJson } from '../meta/equality.ts';
 import type { ApiObject, Json } from '../meta/object.ts';
 import { translateTimestampSince } from '../meta/time.ts';
 import type { FieldErrors } from '../validation/field-error.ts';
-import { standardFinalizers, validateMetadata, validateMetadataUpdate } from '../validation/metadata.ts';
+import {
+  standardFinalizers,
+  validateMetadata,
+  validateMetadataUpdate,
+} from '../validation/metadata.ts';
 import { applyDefaults } from './apply-defaults.ts';
 import { customOpenApi } from './custom-openapi.ts';
 import { readEmbedded, UnreadablePart } from './embedded.ts';
@@ -28,7 +33,16 @@ import { validatePart, validateValue, type Old } from './validate-value.ts';
 
 type Custom = ApiObject & { readonly [field: string]: unknown };
 /** In the order of the discovery document. */
-const customVerbs: readonly string[] = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
+const customVerbs: readonly string[] = [
+  'delete',
+  'deletecollection',
+  'get',
+  'list',
+  'patch',
+  'create',
+  'update',
+  'watch',
+];
 const asJson = (object: ApiObject): JsonObject => object as unknown as JsonObject;
 
 /** `com.example.stable.v1.CronTab`, as OpenAPI names the kinds of `stable.example.com`. */
@@ -38,7 +52,9 @@ const customDefinitionName = (group: string, version: string, kind: string): str
 export function customKinds(definition: CustomResourceDefinition): readonly KindDeclaration[] {
   const versions = definition.spec.versions ?? [];
   const storage = versions.find((each) => each.storage)?.name ?? versions[0]?.name ?? 'v1';
-  return versions.filter((each) => each.served).map((version) => customKind(definition, version, storage));
+  return versions
+    .filter((each) => each.served)
+    .map((version) => customKind(definition, version, storage));
 }
 
 function customKind(
@@ -51,7 +67,12 @@ function customKind(
   const { kind } = names;
   const groupVersion = `${group}/${version.name}`;
   const namespaced = definition.spec.scope === 'Namespaced';
-  const root = new SchemaNode(version.schema?.openAPIV3Schema ?? { type: 'object', 'x-kubernetes-preserve-unknown-fields': true });
+  const root = new SchemaNode(
+    version.schema?.openAPIV3Schema ?? {
+      type: 'object',
+      'x-kubernetes-preserve-unknown-fields': true,
+    },
+  );
   const hasStatus = version.subresources?.status !== undefined;
   const scale = version.subresources?.scale;
   const printed = version.additionalPrinterColumns ?? [ageColumn];
@@ -67,9 +88,21 @@ function customKind(
   ): readonly FieldError[] => {
     const errors = [...metadataOf(object, old)];
     if (!isStatus) adviseFinalizers(object, old, warn);
-    validateContent(root, asJson(object), old === undefined ? undefined : { value: asJson(old) }, errors, isStatus);
+    validateContent(
+      root,
+      asJson(object),
+      old === undefined ? undefined : { value: asJson(old) },
+      errors,
+      isStatus,
+    );
     if (scale !== undefined) validateScale(asJson(object), scale, errors, isStatus);
-    validateStructure(root, asJson(object), old === undefined ? undefined : { value: asJson(old) }, errors, warn);
+    validateStructure(
+      root,
+      asJson(object),
+      old === undefined ? undefined : { value: asJson(old) },
+      errors,
+      warn,
+    );
     return errors;
   };
   const selectable = (version.selectableFields ?? []).map(
@@ -85,11 +118,14 @@ function customKind(
     categories: names.categories ?? [],
     namespaced,
     verbs: customVerbs,
-    subresources: [hasStatus && 'status', scale !== undefined && 'scale'].filter((name) => name !== false),
+    subresources: [hasStatus && 'status', scale !== undefined && 'scale'].filter(
+      (name) => name !== false,
+    ),
     storagePrefix: `${group}/${names.plural}`,
     definition: customDefinitionName(group, version.name, kind),
     nameRule: 'subdomain',
-    defaults: (object) => (root.hasDefaults ? (applyDefaults(asJson(object), root) as unknown as ApiObject) : object),
+    defaults: (object) =>
+      root.hasDefaults ? (applyDefaults(asJson(object), root) as unknown as ApiObject) : object,
     validate: (object, warn) => check(object, undefined, warn),
     validateUpdate: (object, old, warn) => check(object, old, warn),
     validateSubresourceUpdate: (_, object, old, warn) => check(object, old, warn, true),
@@ -102,14 +138,24 @@ function customKind(
       const before = old.metadata.generation ?? 0;
       return withGeneration(next, sameContent(next, old, hasStatus) ? before : before + 1);
     },
-    ...definedFields({ prepareForStatusUpdate: hasStatus ? (object: ApiObject, old: ApiObject) => statusOf(object, old) : undefined }),
+    ...definedFields({
+      prepareForStatusUpdate: hasStatus
+        ? (object: ApiObject, old: ApiObject) => statusOf(object, old)
+        : undefined,
+    }),
     columns: [column('Name', 'string', 0, 'name'), ...printed.map(columnOf)],
-    row: (object, nowMs) => [object.metadata.name, ...printed.map((each) => cell(object, each, nowMs))],
+    row: (object, nowMs) => [
+      object.metadata.name,
+      ...printed.map((each) => cell(object, each, nowMs)),
+    ],
     ...definedFields({
       selectableFields:
         selectable.length === 0
           ? undefined
-          : (object: ApiObject) => Object.fromEntries(selectable.map(([name, path]) => [name, textOf(valueAt(asJson(object), path))])),
+          : (object: ApiObject) =>
+              Object.fromEntries(
+                selectable.map(([name, path]) => [name, textOf(valueAt(asJson(object), path))]),
+              ),
     }),
     custom: {
       decode: (value) => decodeCustom(value, root),
@@ -117,10 +163,18 @@ function customKind(
       storageVersion: `${group}/${storageVersion}`,
       patchSchema: customPatchSchema(root),
       listKind: names.listKind ?? `${kind}List`,
-      openApi: (dialect) => customOpenApi(version.schema?.openAPIV3Schema, { group, version: version.name, kind }, dialect),
+      openApi: (dialect) =>
+        customOpenApi(
+          version.schema?.openAPIV3Schema,
+          { group, version: version.name, kind },
+          dialect,
+        ),
       ...definedFields({
         scale,
-        deprecation: version.deprecated === true ? (version.deprecationWarning ?? `${groupVersion} ${kind} is deprecated`) : undefined,
+        deprecation:
+          version.deprecated === true
+            ? (version.deprecationWarning ?? `${groupVersion} ${kind} is deprecated`)
+            : undefined,
       }),
     },
   };
@@ -142,7 +196,8 @@ function decodeCustom(value: object, root: SchemaNode): Decoded<ApiObject> {
   try {
     object = readEmbedded(object, root, parts) as JsonObject;
   } catch (problem) {
-    if (problem instanceof UnreadablePart) return { object: object as unknown as ApiObject, strict, error: problem.message };
+    if (problem instanceof UnreadablePart)
+      return { object: object as unknown as ApiObject, strict, error: problem.message };
     throw problem;
   }
   unknown.push(...parts.sort());
@@ -150,8 +205,11 @@ function decodeCustom(value: object, root: SchemaNode): Decoded<ApiObject> {
   const given = object['metadata'];
   if (given !== undefined && given !== null) {
     const metadata = decodeObject<Json>(given, 'meta.v1.ObjectMeta');
-    if (metadata.error !== undefined) return { object: object as unknown as ApiObject, strict, error: metadata.error };
-    strict.push(...metadata.strict.map((text) => text.replace('unknown field "', 'unknown field "metadata.')));
+    if (metadata.error !== undefined)
+      return { object: object as unknown as ApiObject, strict, error: metadata.error };
+    strict.push(
+      ...metadata.strict.map((text) => text.replace('unknown field "', 'unknown field "metadata.')),
+    );
     if (metadata.object !== given) object = { ...object, metadata: metadata.object };
   }
   strict.push(...unknown.map((path) => `unknown field ${JSON.stringify(path)}`));
@@ -164,7 +222,8 @@ function servedForm(root: SchemaNode, groupVersion: string): (object: ApiObject)
   return (object) => {
     let served = known.get(object);
     if (served === undefined) {
-      const versioned = object.apiVersion === groupVersion ? object : { ...object, apiVersion: groupVersion };
+      const versioned =
+        object.apiVersion === groupVersion ? object : { ...object, apiVersion: groupVersion };
       served = applyDefaults(prune(asJson(versioned), root, true), root) as unknown as ApiObject;
       known.set(object, served);
     }
@@ -175,7 +234,9 @@ function servedForm(root: SchemaNode, groupVersion: string): (object: ApiObject)
 // ---------------------------------------------------------------- writing
 
 function withGeneration(object: ApiObject, generation: number): ApiObject {
-  return object.metadata.generation === generation ? object : { ...object, metadata: { ...object.metadata, generation } };
+  return object.metadata.generation === generation
+    ? object
+    : { ...object, metadata: { ...object.metadata, generation } };
 }
 
 function withStatusOf(object: ApiObject, old: ApiObject): ApiObject {
@@ -199,14 +260,24 @@ function sameContent(a: ApiObject, b: ApiObject, hasStatus: boolean): boolean {
   const left = a as Custom;
   const right = b as Custom;
   for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
-    if (key === 'metadata' || (hasStatus && key === 'status') || key === 'apiVersion' || key === 'kind') continue;
+    if (
+      key === 'metadata' ||
+      (hasStatus && key === 'status') ||
+      key === 'apiVersion' ||
+      key === 'kind'
+    )
+      continue;
     if (!sameJson(left[key], right[key])) return false;
   }
   return true;
 }
 
 /** Warns about new finalizers whose names could collide with others. */
-function adviseFinalizers({ metadata }: ApiObject, old: ApiObject | undefined, warn: (text: string) => void): void {
+function adviseFinalizers(
+  { metadata }: ApiObject,
+  old: ApiObject | undefined,
+  warn: (text: string) => void,
+): void {
   const known = [...(old?.metadata.finalizers ?? []), ...standardFinalizers];
   for (const name of new Set([...(metadata.finalizers ?? [])].sort())) {
     if (known.includes(name) || name.includes('/')) continue;
@@ -217,16 +288,29 @@ function adviseFinalizers({ metadata }: ApiObject, old: ApiObject | undefined, w
   }
 }
 
-const blockingErrorTypes = new Set<FieldError['type']>(['Required', 'NotSupported', 'TooLong', 'TooMany', 'TypeInvalid']);
+const blockingErrorTypes = new Set<FieldError['type']>([
+  'Required',
+  'NotSupported',
+  'TooLong',
+  'TooMany',
+  'TypeInvalid',
+]);
 const unchecked: FieldError = {
   type: 'Invalid',
   field: '<nil>',
   value: null,
-  detail: 'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
+  detail:
+    'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation',
 };
 
 /** The whole object, or its status alone. */
-function validateContent(root: SchemaNode, value: JsonObject, before: Old | undefined, errors: FieldErrors, isStatus: boolean): void {
+function validateContent(
+  root: SchemaNode,
+  value: JsonObject,
+  before: Old | undefined,
+  errors: FieldErrors,
+  isStatus: boolean,
+): void {
   if (!isStatus) return void errors.push(...validateValue(value, root, '', before));
   const schema = root.properties.get('status');
   const { status } = value;
@@ -235,7 +319,10 @@ function validateContent(root: SchemaNode, value: JsonObject, before: Old | unde
   errors.push(...validatePart(status, schema, 'status', { value: old?.['status'] }));
 }
 
-/** Checks beyond the JSON schema: duplicates in lists, embedded resources, and CEL rules, which run only on an otherwise valid object. */
+/**
+ * Checks beyond the JSON schema: duplicates in lists, embedded resources, and CEL rules, which run
+ * only on an otherwise valid object.
+ */
 function validateStructure(
   root: SchemaNode,
   value: JsonObject,
@@ -253,19 +340,30 @@ function validateStructure(
 
 // ---------------------------------------------------------------- printing
 
-const ageColumn: CustomResourceColumnDefinition = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp', description: '' };
+const ageColumn: CustomResourceColumnDefinition = {
+  name: 'Age',
+  type: 'date',
+  jsonPath: '.metadata.creationTimestamp',
+  description: '',
+};
 
 function columnOf(given: CustomResourceColumnDefinition): Column {
   return {
     name: given.name,
     type: given.type as Column['type'],
     ...(given.format === undefined ? {} : { format: given.format }),
-    description: given.description || `Custom resource definition column (in JSONPath format): ${given.jsonPath}`,
+    description:
+      given.description ||
+      `Custom resource definition column (in JSONPath format): ${given.jsonPath}`,
     priority: (given.priority ?? 0) > 0 ? 1 : 0,
   };
 }
 
-function cell(object: ApiObject, { type, jsonPath }: CustomResourceColumnDefinition, nowMs: number): Json {
+function cell(
+  object: ApiObject,
+  { type, jsonPath }: CustomResourceColumnDefinition,
+  nowMs: number,
+): Json {
   const steps = parseJsonPath(jsonPath);
   if (typeof steps === 'string') return null;
   const value = findValues(asJson(object), steps)[0];

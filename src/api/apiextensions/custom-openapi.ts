@@ -1,5 +1,5 @@
-// A custom resource's schema as OpenAPI publishes it: with apiVersion, kind and metadata, and in version 2 without the features that it
-// lacks.
+// A custom resource's schema as OpenAPI publishes it: with apiVersion, kind and metadata, and in
+// version 2 without the features that it lacks.
 import type { JSONSchemaProps } from '../generated/apiextensions-v1.ts';
 import { definedFields } from '../meta/defined-fields.ts';
 
@@ -12,7 +12,8 @@ interface Identity {
 }
 
 const metaName = 'io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta';
-// The opening words match the real descriptions, because the conformance suite looks for them in `kubectl explain`.
+// The opening words match the real descriptions, because the conformance suite looks for them in
+// `kubectl explain`.
 const texts = {
   apiVersion:
     'APIVersion defines which schema this object has. Servers turn known schemas into their newest form, and refuse those that they do not know.',
@@ -20,13 +21,23 @@ const texts = {
   metadata: "Standard object's metadata: name, labels and whatever else every object has.",
 };
 
-export function customOpenApi(schema: JSONSchemaProps | undefined, identity: Identity, dialect: 'v2' | 'v3'): Node {
+export function customOpenApi(
+  schema: JSONSchemaProps | undefined,
+  identity: Identity,
+  dialect: 'v2' | 'v3',
+): Node {
   const ref = dialect === 'v2' ? `#/definitions/${metaName}` : `#/components/schemas/${metaName}`;
   const gvk = { 'x-kubernetes-group-version-kind': [identity] };
-  if (schema === undefined || (schema['x-kubernetes-preserve-unknown-fields'] === true && dialect === 'v2'))
+  if (
+    schema === undefined ||
+    (schema['x-kubernetes-preserve-unknown-fields'] === true && dialect === 'v2')
+  )
     return {
       type: 'object',
-      ...definedFields({ description: schema?.description, 'x-kubernetes-preserve-unknown-fields': schema === undefined || undefined }),
+      ...definedFields({
+        description: schema?.description,
+        'x-kubernetes-preserve-unknown-fields': schema === undefined || undefined,
+      }),
       ...gvk,
     };
   const shown = publish(schema, dialect) as { readonly properties?: Node };
@@ -36,13 +47,19 @@ export function customOpenApi(schema: JSONSchemaProps | undefined, identity: Ide
       ...shown.properties,
       apiVersion: { description: texts.apiVersion, type: 'string' },
       kind: { description: texts.kind, type: 'string' },
-      metadata: dialect === 'v2' ? { description: texts.metadata, $ref: ref } : { description: texts.metadata, allOf: [{ $ref: ref }] },
+      metadata:
+        dialect === 'v2'
+          ? { description: texts.metadata, $ref: ref }
+          : { description: texts.metadata, allOf: [{ $ref: ref }] },
     },
     ...gvk,
   };
 }
 
-/** OpenAPI v3 gets the schema unchanged. v2 lacks nullable, combinations, defaults and an "any" type. */
+/**
+ * OpenAPI v3 gets the schema unchanged. v2 lacks nullable, combinations, defaults and an "any"
+ * type.
+ */
 function publish(schema: JSONSchemaProps, dialect: 'v2' | 'v3'): Node {
   if (dialect === 'v3') return schema as Node;
   const {
@@ -57,7 +74,10 @@ function publish(schema: JSONSchemaProps, dialect: 'v2' | 'v3'): Node {
     additionalProperties,
     ...rest
   } = schema;
-  if (schema['x-kubernetes-int-or-string'] === true || (schema['x-kubernetes-preserve-unknown-fields'] === true && dialect === 'v2')) {
+  if (
+    schema['x-kubernetes-int-or-string'] === true ||
+    (schema['x-kubernetes-preserve-unknown-fields'] === true && dialect === 'v2')
+  ) {
     const { type: _type, ...untyped } = rest;
     return untyped as Node;
   }
@@ -71,11 +91,16 @@ function publish(schema: JSONSchemaProps, dialect: 'v2' | 'v3'): Node {
       properties:
         properties === undefined
           ? undefined
-          : Object.fromEntries(Object.entries(properties).map(([name, each]) => [name, publish(each, dialect)])),
+          : Object.fromEntries(
+              Object.entries(properties).map(([name, each]) => [name, publish(each, dialect)]),
+            ),
       items: items === undefined ? undefined : publish(items as JSONSchemaProps, dialect),
     }),
     ...(additionalProperties === undefined || additionalProperties === false
       ? {}
-      : { additionalProperties: additionalProperties === true ? true : publish(additionalProperties, dialect) }),
+      : {
+          additionalProperties:
+            additionalProperties === true ? true : publish(additionalProperties, dialect),
+        }),
   };
 }

@@ -2,7 +2,11 @@
 import type { CustomResourceDefinition } from '../generated/apiextensions-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import type { FieldErrors } from '../validation/field-error.ts';
-import { validateDefinition, validateDefinitionUpdate, validateNames } from './validate-definition.ts';
+import {
+  validateDefinition,
+  validateDefinitionUpdate,
+  validateNames,
+} from './validate-definition.ts';
 
 const storedVersion = ({ spec }: CustomResourceDefinition): readonly string[] =>
   (spec.versions ?? []).filter((version) => version.storage).map((version) => version.name);
@@ -18,24 +22,39 @@ export const customResourceDefinitionKind = declareKind<CustomResourceDefinition
   storagePrefix: 'apiextensions.k8s.io/customresourcedefinitions',
   definition: 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition',
   generation: true,
-  initialStatus: (definition) => ({ conditions: null, acceptedNames: { plural: '', kind: '' }, storedVersions: storedVersion(definition) }),
+  initialStatus: (definition) => ({
+    conditions: null,
+    acceptedNames: { plural: '', kind: '' },
+    storedVersions: storedVersion(definition),
+  }),
   defaults: (definition) => {
     // Use empty values for missing parts, so that validation reports their required fields.
     const spec = definition.spec ?? ({ group: '', scope: '' } as CustomResourceDefinition['spec']);
     const names = spec.names ?? { plural: '', kind: '' };
-    const named = fill(names, { singular: (names.kind ?? '').toLowerCase(), listKind: names.kind ? `${names.kind}List` : '' });
-    const filled = fill(named === spec.names ? spec : { ...spec, names: named }, { conversion: { strategy: 'None' } });
+    const named = fill(names, {
+      singular: (names.kind ?? '').toLowerCase(),
+      listKind: names.kind ? `${names.kind}List` : '',
+    });
+    const filled = fill(named === spec.names ? spec : { ...spec, names: named }, {
+      conversion: { strategy: 'None' },
+    });
     return filled === definition.spec ? definition : { ...definition, spec: filled };
   },
   // Adds the new storage version to status.storedVersions.
   prepareForUpdate: (definition) => {
     const stored = definition.status?.storedVersions ?? [];
     const missing = storedVersion(definition).filter((each) => !stored.includes(each));
-    return missing.length === 0 ? definition : { ...definition, status: { ...definition.status, storedVersions: [...stored, ...missing] } };
+    return missing.length === 0
+      ? definition
+      : {
+          ...definition,
+          status: { ...definition.status, storedVersions: [...stored, ...missing] },
+        };
   },
   validateStatus: ({ status }) => {
     const errors: FieldErrors = [];
-    if (status?.acceptedNames !== undefined) validateNames(status.acceptedNames, 'status.acceptedNames', errors);
+    if (status?.acceptedNames !== undefined)
+      validateNames(status.acceptedNames, 'status.acceptedNames', errors);
     return errors;
   },
   validate: validateDefinition,

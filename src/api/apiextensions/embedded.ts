@@ -1,26 +1,51 @@
-// Embedded resources must have apiVersion and kind. Their metadata is decoded like any other object's.
+// Embedded resources must have apiVersion and kind. Their metadata is decoded like any other
+// object's.
 import { validateName } from '../meta/names.ts';
 import { decodeObject } from '../meta/decode.ts';
 import type { Json, ObjectMeta } from '../meta/object.ts';
-import { formatFieldError, invalid, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  formatFieldError,
+  invalid,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { validateMetadata } from '../validation/metadata.ts';
-import { childPath, isList, isObject, own, withField, type JsonObject, type SchemaNode } from './schema-node.ts';
+import {
+  childPath,
+  isList,
+  isObject,
+  own,
+  withField,
+  type JsonObject,
+  type SchemaNode,
+} from './schema-node.ts';
 
 /** Thrown to stop decoding at an unreadable part. */
 export class UnreadablePart extends Error {}
 
 /** `unknown` collects the fields that no metadata has. */
-export function readEmbedded(value: Json, schema: SchemaNode | undefined, unknown: string[], path = '', isRoot = true): Json {
+export function readEmbedded(
+  value: Json,
+  schema: SchemaNode | undefined,
+  unknown: string[],
+  path = '',
+  isRoot = true,
+): Json {
   if (schema?.hasStructure !== true) return value;
   if (isList(value)) {
-    const items = value.map((item, index) => readEmbedded(item, schema.items, unknown, `${path}[${index}]`, false));
+    const items = value.map((item, index) =>
+      readEmbedded(item, schema.items, unknown, `${path}[${index}]`, false),
+    );
     return items.every((item, index) => item === value[index]) ? value : items;
   }
   if (!isObject(value)) return value;
   let result: JsonObject = value;
   for (const name of Object.keys(value)) {
     const before = value[name] as Json;
-    const after = schema.embedded && !isRoot ? readIdentity(name, before, unknown, childPath(path, name)) : before;
+    const after =
+      schema.embedded && !isRoot
+        ? readIdentity(name, before, unknown, childPath(path, name))
+        : before;
     const next = readEmbedded(after, schema.field(name), unknown, childPath(path, name), false);
     if (next !== before) result = withField(result, name, next);
   }
@@ -31,7 +56,8 @@ function readIdentity(name: string, value: Json, unknown: string[], path: string
   const refuse = (problem: string): never => {
     throw new UnreadablePart(formatFieldError(invalid(path, value, problem)));
   };
-  if ((name === 'apiVersion' || name === 'kind') && typeof value !== 'string') return refuse('must be a string');
+  if ((name === 'apiVersion' || name === 'kind') && typeof value !== 'string')
+    return refuse('must be a string');
   if (name !== 'metadata') return value;
   const metadata = decodeObject<Json>(value, 'meta.v1.ObjectMeta');
   if (metadata.error !== undefined) return refuse(metadata.error);
@@ -44,13 +70,25 @@ export function checkEmbedded(value: JsonObject, path: string, errors: FieldErro
   if (own(value, 'apiVersion') === undefined) errors.push(required(`${path}.apiVersion`));
   else if (apiVersion === '') errors.push(invalid(`${path}.apiVersion`, '', 'must not be empty'));
   else if (String(apiVersion).split('/').length > 2)
-    errors.push(invalid(`${path}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${String(apiVersion)}`));
+    errors.push(
+      invalid(
+        `${path}.apiVersion`,
+        apiVersion,
+        `unexpected GroupVersion string: ${String(apiVersion)}`,
+      ),
+    );
   if (own(value, 'kind') === undefined) errors.push(required(`${path}.kind`));
   else if (kind === '') errors.push(invalid(`${path}.kind`, '', 'must not be empty'));
   else {
     const problems = validateName('label1035', String(kind).toLowerCase());
     if (problems.length > 0)
-      errors.push(invalid(`${path}.kind`, kind, `may have mixed case, but should otherwise match: ${problems.join(',')}`));
+      errors.push(
+        invalid(
+          `${path}.kind`,
+          kind,
+          `may have mixed case, but should otherwise match: ${problems.join(',')}`,
+        ),
+      );
   }
   const metadata = own(value, 'metadata');
   if (!isObject(metadata)) return;

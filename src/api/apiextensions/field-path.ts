@@ -1,5 +1,5 @@
-// The simple paths that definitions use (`.spec.replicas`, `.metadata.labels['a.b']`) and the JSONPath subset of printer columns (filters,
-// indexes, slices).
+// The simple paths that definitions use (`.spec.replicas`, `.metadata.labels['a.b']`) and the
+// JSONPath subset of printer columns (filters, indexes, slices).
 import type { Json } from '../meta/object.ts';
 import { isList, isObject, own } from './schema-node.ts';
 
@@ -8,7 +8,9 @@ export function parseFieldPath(path: string): readonly string[] | undefined {
   const parts: string[] = [];
   let rest = path;
   while (rest !== '') {
-    const match = /^\.([A-Za-z_][\w-]*)|^\['((?:[^'\\]|\\.)+)'\]|^\.((?:\\.|[^.[\]\\])+)/.exec(rest);
+    const match = /^\.([A-Za-z_][\w-]*)|^\['((?:[^'\\]|\\.)+)'\]|^\.((?:\\.|[^.[\]\\])+)/.exec(
+      rest,
+    );
     if (match === null) return undefined;
     parts.push((match[1] ?? match[2] ?? match[3] ?? '').replace(/\\(.)/g, '$1'));
     rest = rest.slice(match[0].length);
@@ -45,7 +47,12 @@ type Step =
   | { readonly kind: 'index'; readonly index: number }
   | { readonly kind: 'slice'; readonly start: number; readonly end: number | undefined }
   | { readonly kind: 'all' }
-  | { readonly kind: 'filter'; readonly path: readonly string[]; readonly operator: string | undefined; readonly value: Json };
+  | {
+      readonly kind: 'filter';
+      readonly path: readonly string[];
+      readonly operator: string | undefined;
+      readonly value: Json;
+    };
 
 const parsed = new Map<string, readonly Step[] | string>();
 const parsedLimit = 4096;
@@ -66,7 +73,9 @@ function readSteps(path: string): readonly Step[] | string {
   // A dot before a bracket means nothing: `.conditions.[0]`.
   let rest = path.replace(/(?<!\\)\.\[/g, '[');
   while (rest !== '' && rest !== '.') {
-    const field = /^\.((?:\\.|[^.[\]\\ ])+)|^\['((?:[^'\\]|\\.)*)'\]|^\["((?:[^"\\]|\\.)*)"\]/.exec(rest);
+    const field = /^\.((?:\\.|[^.[\]\\ ])+)|^\['((?:[^'\\]|\\.)*)'\]|^\["((?:[^"\\]|\\.)*)"\]/.exec(
+      rest,
+    );
     const index = /^\[(-?\d+)\]/.exec(rest);
     const slice = /^\[(-?\d+)?:(-?\d+)?\]/.exec(rest);
     const all = /^\[\*?:?\]|^\.\*/.exec(rest);
@@ -78,13 +87,20 @@ function readSteps(path: string): readonly Step[] | string {
       steps.push({ kind: 'all' });
       rest = rest.slice(all[0].length);
     } else if (field !== null) {
-      steps.push({ kind: 'field', name: (field[1] ?? field[2] ?? field[3] ?? '').replace(/\\(.)/g, '$1') });
+      steps.push({
+        kind: 'field',
+        name: (field[1] ?? field[2] ?? field[3] ?? '').replace(/\\(.)/g, '$1'),
+      });
       rest = rest.slice(field[0].length);
     } else if (index !== null) {
       steps.push({ kind: 'index', index: Number(index[1]) });
       rest = rest.slice(index[0].length);
     } else if (slice !== null) {
-      steps.push({ kind: 'slice', start: Number(slice[1] ?? 0), end: slice[2] === undefined ? undefined : Number(slice[2]) });
+      steps.push({
+        kind: 'slice',
+        start: Number(slice[1] ?? 0),
+        end: slice[2] === undefined ? undefined : Number(slice[2]),
+      });
       rest = rest.slice(slice[0].length);
     } else if (filter !== null) {
       const literal = filter[3];
@@ -133,13 +149,16 @@ function next(value: Json, step: Step): readonly Json[] {
       if (isList(value)) return value;
       return isObject(value) ? Object.values(value) : [];
     case 'filter':
-      return isList(value) ? value.filter((item) => passes(valueAt(item, step.path), step.operator, step.value)) : [];
+      return isList(value)
+        ? value.filter((item) => passes(valueAt(item, step.path), step.operator, step.value))
+        : [];
   }
 }
 
 function passes(found: Json | undefined, operator: string | undefined, wanted: Json): boolean {
   if (operator === undefined) return found !== undefined;
-  if (found === undefined || found === null || wanted === null || typeof found === 'object') return false;
+  if (found === undefined || found === null || wanted === null || typeof found === 'object')
+    return false;
   switch (operator) {
     case '==':
       return found === wanted;

@@ -1,4 +1,5 @@
-// The formats that schemas may ask for, as go-openapi's strfmt and Kubernetes know them. Unknown formats are not checked.
+// The formats that schemas may ask for, as go-openapi's strfmt and Kubernetes know them. Unknown
+// formats are not checked.
 import { readDuration } from '../cel/time.ts';
 import { decodeBase64Bytes } from '../meta/base64.ts';
 import { isDns1123Label, isDns1123Subdomain } from '../meta/names.ts';
@@ -8,7 +9,10 @@ import { parseUrl } from '../cel/url.ts';
 
 const isUuid = (text: string, version?: string): boolean => {
   const variant = version === '4' || version === '5' ? '[89ab]' : '[0-9a-f]';
-  return new RegExp(`^[0-9a-f]{8}-?[0-9a-f]{4}-?${version ?? '[0-9a-f]'}[0-9a-f]{3}-?${variant}[0-9a-f]{3}-?[0-9a-f]{12}$`, 'i').test(text);
+  return new RegExp(
+    `^[0-9a-f]{8}-?[0-9a-f]{4}-?${version ?? '[0-9a-f]'}[0-9a-f]{3}-?${variant}[0-9a-f]{3}-?[0-9a-f]{12}$`,
+    'i',
+  ).test(text);
 };
 
 const formats: Readonly<Record<string, (text: string) => boolean>> = {
@@ -16,10 +20,13 @@ const formats: Readonly<Record<string, (text: string) => boolean>> = {
   'date-time': (text) => parseTime(text) !== undefined,
   datetime: (text) => parseTime(text) !== undefined,
   duration: (text) =>
-    typeof readDuration(text) !== 'string' || /^\d+ ?(ns|us|µs|ms|s|sec|second|m|min|minute|h|hr|hour|d|day|w|wk|week)s?$/i.test(text),
+    typeof readDuration(text) !== 'string' ||
+    /^\d+ ?(ns|us|µs|ms|s|sec|second|m|min|minute|h|hr|hour|d|day|w|wk|week)s?$/i.test(text),
   email: (text) => /^[^\s@<>]+@[^\s@<>]+$/.test(text),
   hostname: (text) =>
-    /^(?=.{1,255}$)[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?(\.[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?)*\.?$/.test(text),
+    /^(?=.{1,255}$)[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?(\.[A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?)*\.?$/.test(
+      text,
+    ),
   ipv4: (text) => parseIp(text)?.family === 4,
   ipv6: (text) => parseIp(text)?.family === 6,
   cidr: (text) => parseCidr(text) !== undefined,
@@ -38,8 +45,16 @@ const formats: Readonly<Record<string, (text: string) => boolean>> = {
 };
 
 /** Known formats that accept any text here. */
-const uncheckedFormats: readonly string[] = ['bsonobjectid', 'isbn', 'isbn10', 'isbn13', 'rgbcolor', 'password'];
-export const isKnownFormat = (format: string): boolean => Object.hasOwn(formats, format) || uncheckedFormats.includes(format);
+const uncheckedFormats: readonly string[] = [
+  'bsonobjectid',
+  'isbn',
+  'isbn10',
+  'isbn13',
+  'rgbcolor',
+  'password',
+];
+export const isKnownFormat = (format: string): boolean =>
+  Object.hasOwn(formats, format) || uncheckedFormats.includes(format);
 
 export function fitsFormat(format: string, text: string): boolean {
   const check = Object.hasOwn(formats, format) ? formats[format] : undefined;

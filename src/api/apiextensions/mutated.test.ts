@@ -1,5 +1,5 @@
-// Definitions and objects with anything anywhere: every one is refused or taken, none ends in an exception, and what is taken makes a kind
-// that works.
+// Definitions and objects with anything anywhere: every one is refused or taken, none ends in an
+// exception, and what is taken makes a kind that works.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import '../cel/provide.ts';
@@ -24,7 +24,10 @@ const definition: Json = {
         name: 'v1',
         served: true,
         storage: true,
-        subresources: { status: {}, scale: { specReplicasPath: '.spec.n', statusReplicasPath: '.status.n' } },
+        subresources: {
+          status: {},
+          scale: { specReplicasPath: '.spec.n', statusReplicasPath: '.status.n' },
+        },
         additionalPrinterColumns: [{ name: 'N', type: 'integer', jsonPath: '.spec.n' }],
         selectableFields: [{ jsonPath: '.spec.s' }],
         schema: {
@@ -44,14 +47,21 @@ const definition: Json = {
                     items: {
                       type: 'object',
                       required: ['k'],
-                      properties: { k: { type: 'string' }, v: { 'x-kubernetes-int-or-string': true } },
+                      properties: {
+                        k: { type: 'string' },
+                        v: { 'x-kubernetes-int-or-string': true },
+                      },
                     },
                   },
                   m: { type: 'object', additionalProperties: { type: 'number' } },
                 },
                 oneOf: [{ required: ['n'] }, { required: ['s'] }],
                 'x-kubernetes-validations': [
-                  { rule: 'self.n >= 0 && (!has(self.l) || self.l.all(x, x.k != ""))', message: 'no', fieldPath: '.n' },
+                  {
+                    rule: 'self.n >= 0 && (!has(self.l) || self.l.all(x, x.k != ""))',
+                    message: 'no',
+                    fieldPath: '.n',
+                  },
                 ],
               },
               status: { type: 'object', properties: { n: { type: 'integer' } } },
@@ -98,9 +108,13 @@ const strange: fc.Arbitrary<Json> = fc.oneof(
 );
 
 /** Every place in a value. */
-function places(value: Json, path: readonly (string | number)[] = []): (readonly (string | number)[])[] {
+function places(
+  value: Json,
+  path: readonly (string | number)[] = [],
+): (readonly (string | number)[])[] {
   let below: (readonly (string | number)[])[] = [];
-  if (Array.isArray(value)) below = (value as readonly Json[]).flatMap((each, index) => places(each, [...path, index]));
+  if (Array.isArray(value))
+    below = (value as readonly Json[]).flatMap((each, index) => places(each, [...path, index]));
   else if (typeof value === 'object' && value !== null)
     below = Object.entries(value).flatMap(([name, each]) => places(each, [...path, name]));
   return [path, ...below];
@@ -109,7 +123,10 @@ function places(value: Json, path: readonly (string | number)[] = []): (readonly
 function changed(value: Json, path: readonly (string | number)[], to: Json | undefined): Json {
   const [first, ...rest] = path;
   if (first === undefined) return to ?? null;
-  if (Array.isArray(value)) return (value as readonly Json[]).map((each, index) => (index === first ? changed(each, rest, to) : each));
+  if (Array.isArray(value))
+    return (value as readonly Json[]).map((each, index) =>
+      index === first ? changed(each, rest, to) : each,
+    );
   const record = value as { readonly [name: string]: Json };
   const entries = Object.entries(record).flatMap(([name, each]): [string, Json][] => {
     if (name !== first) return [[name, each]];
@@ -120,7 +137,10 @@ function changed(value: Json, path: readonly (string | number)[], to: Json | und
 
 const mutations = (of: Json, length: number): fc.Arbitrary<Json> =>
   fc
-    .array(fc.tuple(fc.constantFrom(...places(of).slice(1)), fc.option(strange, { nil: undefined })), { minLength: 1, maxLength: length })
+    .array(
+      fc.tuple(fc.constantFrom(...places(of).slice(1)), fc.option(strange, { nil: undefined })),
+      { minLength: 1, maxLength: length },
+    )
     .map((edits) =>
       edits.reduce((value, [path, to]) => {
         try {
@@ -133,7 +153,10 @@ const mutations = (of: Json, length: number): fc.Arbitrary<Json> =>
     );
 
 function take(given: Json): CustomResourceDefinition | string {
-  const decoded = decodeObject<CustomResourceDefinition>(given, customResourceDefinitionKind.definition);
+  const decoded = decodeObject<CustomResourceDefinition>(
+    given,
+    customResourceDefinitionKind.definition,
+  );
   if (decoded.error !== undefined) return decoded.error;
   const whole = { ...decoded.object, metadata: decoded.object.metadata ?? { name: '' } };
   const kind = customResourceDefinitionKind;
@@ -150,7 +173,10 @@ function tryObject(kinds: readonly KindDeclaration[], given: Json): void {
     if (typeof given !== 'object' || given === null || Array.isArray(given)) continue;
     const decoded = kind.custom?.decode(given);
     if (decoded === undefined || decoded.error !== undefined) continue;
-    const whole = kind.defaults({ ...decoded.object, metadata: decoded.object.metadata ?? { name: '' } });
+    const whole = kind.defaults({
+      ...decoded.object,
+      metadata: decoded.object.metadata ?? { name: '' },
+    });
     kind.validate(kind.prepareForCreate?.(whole) ?? whole).map(formatFieldError);
     kind.validateUpdate?.(kind.prepareForUpdate?.(whole, whole) ?? whole, whole);
     kind.row(whole, 0);

@@ -1,19 +1,28 @@
-// Pruning: removes and reports fields that the schema does not know. Copies only the parts that change.
+// Pruning: removes and reports fields that the schema does not know. Copies only the parts that
+// change.
 import type { Json } from '../meta/object.ts';
 import { isList, isObject, withField, type JsonObject, type SchemaNode } from './schema-node.ts';
 
 const neverPruned = new Set(['apiVersion', 'kind', 'metadata']);
 
 /**
- * `unknown` collects the removed paths: `spec.a.b`, `spec.list[0].c`. At the root and in embedded resources the type and metadata stay.
+ * `unknown` collects the removed paths: `spec.a.b`, `spec.list[0].c`. At the root and in embedded
+ * resources the type and metadata stay.
  */
-export function prune(value: Json, schema: SchemaNode | undefined, isRoot: boolean, unknown: string[] = [], path = ''): Json {
+export function prune(
+  value: Json,
+  schema: SchemaNode | undefined,
+  isRoot: boolean,
+  unknown: string[] = [],
+  path = '',
+): Json {
   if (schema === undefined) return value;
   if (isList(value)) {
     const { items } = schema;
     let changed: Json[] | undefined;
     value.forEach((item, index) => {
-      const next = items === undefined ? item : prune(item, items, false, unknown, `${path}[${index}]`);
+      const next =
+        items === undefined ? item : prune(item, items, false, unknown, `${path}[${index}]`);
       if (next === item) return;
       changed ??= [...value];
       changed[index] = next;
@@ -24,7 +33,13 @@ export function prune(value: Json, schema: SchemaNode | undefined, isRoot: boole
   return pruneObject(value, schema, isRoot || schema.embedded, unknown, path);
 }
 
-function pruneObject(value: JsonObject, schema: SchemaNode, isResource: boolean, unknown: string[], path: string): Json {
+function pruneObject(
+  value: JsonObject,
+  schema: SchemaNode,
+  isResource: boolean,
+  unknown: string[],
+  path: string,
+): Json {
   let result = value;
   for (const key of Object.keys(value)) {
     if (isResource && neverPruned.has(key)) continue;
@@ -32,14 +47,20 @@ function pruneObject(value: JsonObject, schema: SchemaNode, isResource: boolean,
     const where = path === '' ? key : `${path}.${key}`;
     const property = schema.properties.get(key);
     const fieldSchema = schema.field(key)?.props;
-    if (old === null && fieldSchema !== undefined && fieldSchema.nullable !== true && fieldSchema.default === undefined) {
+    if (
+      old === null &&
+      fieldSchema !== undefined &&
+      fieldSchema.nullable !== true &&
+      fieldSchema.default === undefined
+    ) {
       // As in Go, drop the null. A null with a default is replaced during defaulting.
       result = withField(result, key, undefined);
     } else if (property !== undefined) {
       const next = prune(old, property, false, unknown, where);
       if (next !== old) result = withField(result, key, next);
     } else if (schema.additional !== undefined) {
-      const next = schema.additional === true ? old : prune(old, schema.additional, false, unknown, where);
+      const next =
+        schema.additional === true ? old : prune(old, schema.additional, false, unknown, where);
       if (next !== old) result = withField(result, key, next);
     } else if (!schema.preserve) {
       unknown.push(where);

@@ -1,4 +1,5 @@
-// Estimated rule costs. The figures are those of apiextensions-apiserver's own test of its estimates (compilation_test.go).
+// Estimated rule costs. The figures are those of apiextensions-apiserver's own test of its
+// estimates (compilation_test.go).
 import '../cel/provide.ts';
 import { describe, expect, it } from 'vitest';
 import type { JSONSchemaProps } from '../generated/apiextensions-v1.ts';
@@ -9,20 +10,34 @@ import { SchemaNode } from './schema-node.ts';
 type Make = (max: number | undefined) => JSONSchemaProps;
 
 const primitive = (type: string, format = ''): JSONSchemaProps =>
-  type === 'int-or-string' ? { 'x-kubernetes-int-or-string': true } : { type, ...(format === '' ? {} : { format }) };
+  type === 'int-or-string'
+    ? { 'x-kubernetes-int-or-string': true }
+    : { type, ...(format === '' ? {} : { format }) };
 /** `date` and the like are texts of that format. */
 const scalar = (type: string): JSONSchemaProps =>
-  ['date', 'date-time', 'duration', 'byte'].includes(type) ? primitive('string', type) : primitive(type);
-const ended = (name: 'maxItems' | 'maxLength' | 'maxProperties', max: number | undefined): JSONSchemaProps =>
-  max === undefined ? {} : { [name]: max };
-const arrayOf = (items: JSONSchemaProps, max?: number): JSONSchemaProps => ({ type: 'array', items, ...ended('maxItems', max) });
+  ['date', 'date-time', 'duration', 'byte'].includes(type)
+    ? primitive('string', type)
+    : primitive(type);
+const ended = (
+  name: 'maxItems' | 'maxLength' | 'maxProperties',
+  max: number | undefined,
+): JSONSchemaProps => (max === undefined ? {} : { [name]: max });
+const arrayOf = (items: JSONSchemaProps, max?: number): JSONSchemaProps => ({
+  type: 'array',
+  items,
+  ...ended('maxItems', max),
+});
 const mapOf = (values: JSONSchemaProps, max?: number): JSONSchemaProps => ({
   type: 'object',
   additionalProperties: values,
   ...ended('maxProperties', max),
 });
 const text = (max?: number): JSONSchemaProps => ({ type: 'string', ...ended('maxLength', max) });
-const two: JSONSchemaProps = { type: 'object', required: ['required'], properties: { required: text(), optional: text() } };
+const two: JSONSchemaProps = {
+  type: 'object',
+  required: ['required'],
+  properties: { required: text(), optional: text() },
+};
 const array =
   (type: string): Make =>
   (max) =>
@@ -37,7 +52,14 @@ describe('the estimated cost of a rule', () => {
     ['numbers, all', array('number'), 'self.all(x, true)', 4718591, 10, 32],
     ['texts, all', array('string'), 'self.all(x, true)', 3145727, 20, 62],
     ['booleans, all', array('boolean'), 'self.all(x, true)', 1887437, 5, 17],
-    ['lists, all', (max) => arrayOf(arrayOf(primitive('number'), max), max), 'self.all(x, true)', 3145727, 100, 302],
+    [
+      'lists, all',
+      (max) => arrayOf(arrayOf(primitive('number'), max), max),
+      'self.all(x, true)',
+      3145727,
+      100,
+      302,
+    ],
     ['objects, all', (max) => arrayOf(two, max), 'self.all(x, true)', 555128, 50, 152],
     ['a map of numbers, all', map('number'), 'self.all(x, true)', 1348169, 10, 32],
     ['a map of texts, all', map('string'), 'self.all(x, true)', 1179647, 3, 11],
@@ -51,10 +73,31 @@ describe('the estimated cost of a rule', () => {
     ['a pattern', text, 'self.matches("x")', 314574, 50, 22],
     ['a pattern on nothing', text, '"".matches("(((((((((())))))))))[0-9]")', 7, 10, 7],
     ['no pattern', text, 'self.matches("")', 1, 100, 1],
-    ['values by their keys', (max) => mapOf(text(max), max), 'self.all(x, x.contains(self[x]))', 2752507, 10, 72],
+    [
+      'values by their keys',
+      (max) => mapOf(text(max), max),
+      'self.all(x, x.contains(self[x]))',
+      2752507,
+      10,
+      72,
+    ],
     ['an empty text', text, 'self == "x"', 2, 0, 1],
-    ['empty bytes', (max) => ({ ...scalar('byte'), ...ended('maxLength', max) }), 'self == b"x"', 2, 0, 1],
-    ['more than a request holds', array('number'), 'self.all(x, x == 0.0)', 6291454, 3 * 1024 * 2048, 25165826],
+    [
+      'empty bytes',
+      (max) => ({ ...scalar('byte'), ...ended('maxLength', max) }),
+      'self == b"x"',
+      2,
+      0,
+      1,
+    ],
+    [
+      'more than a request holds',
+      array('number'),
+      'self.all(x, x == 0.0)',
+      6291454,
+      3 * 1024 * 2048,
+      25165826,
+    ],
     [
       'maps in a list',
       (max) => arrayOf(mapOf({ ...two, ...ended('maxProperties', max) }, max), max),
@@ -66,9 +109,30 @@ describe('the estimated cost of a rule', () => {
     ['ints or texts, all', array('int-or-string'), 'self.all(x, true)', 4718591, 10, 32],
     ['an int or text', array('int-or-string'), 'self[0] == 5', 3, 10, 3],
     ['a boolean of a list', array('boolean'), 'self[0] == false', 2, 25, 2],
-    ['a list of a list', (max) => arrayOf(arrayOf(primitive('number'), max), max), 'self[0][0] == -1.0', 3, 51, 3],
-    ['maps of numbers in a list', (max) => arrayOf(mapOf(primitive('number')), max), 'self.all(x, x.y == 25.2)', 6291452, 12, 74],
-    ['a map of numbers of a list', (max) => arrayOf(mapOf(primitive('number')), max), 'self[0].x > 2.0', 4, 3000, 4],
+    [
+      'a list of a list',
+      (max) => arrayOf(arrayOf(primitive('number'), max), max),
+      'self[0][0] == -1.0',
+      3,
+      51,
+      3,
+    ],
+    [
+      'maps of numbers in a list',
+      (max) => arrayOf(mapOf(primitive('number')), max),
+      'self.all(x, x.y == 25.2)',
+      6291452,
+      12,
+      74,
+    ],
+    [
+      'a map of numbers of a list',
+      (max) => arrayOf(mapOf(primitive('number')), max),
+      'self[0].x > 2.0',
+      4,
+      3000,
+      4,
+    ],
     ['durations, all', array('duration'), 'self.all(x, true)', 2359295, 5, 17],
     ['a duration', array('duration'), 'self[0].getHours() == 2', 4, 525, 4],
     ['dates, all', array('date'), 'self.all(x, true)', 725936, 15, 47],
@@ -83,7 +147,10 @@ describe('the estimated cost of a rule', () => {
     ['isSorted', (max) => arrayOf(text(max), max), 'self.isSorted() == true', 329854432052, 10, 52],
     [
       'replace',
-      (max) => ({ type: 'object', properties: { str: text(max), before: text(2), after: text(4) } }),
+      (max) => ({
+        type: 'object',
+        properties: { str: text(max), before: text(2), after: text(4) },
+      }),
       "self.str.replace(self.before, self.after) == 'does not matter'",
       629154,
       4,
@@ -109,19 +176,28 @@ describe('the estimated cost of a rule', () => {
       1000,
       401,
     ],
-    ['a quantity', (max) => ({ 'x-kubernetes-int-or-string': true, ...ended('maxLength', max) }), 'isQuantity(self)', 314574, 20, 9],
+    [
+      'a quantity',
+      (max) => ({ 'x-kubernetes-int-or-string': true, ...ended('maxLength', max) }),
+      'isQuantity(self)',
+      314574,
+      20,
+      9,
+    ],
   ])('%s', (_, make, rule, without, max, withEnds) => {
-    expect([ruleCost(new SchemaNode(make(undefined)), { rule }), ruleCost(new SchemaNode(make(max)), { rule })]).toEqual([
-      without,
-      withEnds,
-    ]);
+    expect([
+      ruleCost(new SchemaNode(make(undefined)), { rule }),
+      ruleCost(new SchemaNode(make(max)), { rule }),
+    ]).toEqual([without, withEnds]);
   });
 
   it.each<[string, number]>([
     ['self.all(x, self.all(y, true))', 352],
     ['self.all(x, self.all(y, self.all(z, true)))', 3552],
   ])('of nested loops: %s', (rule, cost) => {
-    expect(ruleCost(new SchemaNode(array('number')(undefined)), { rule })).toBeGreaterThan(10_000_000);
+    expect(ruleCost(new SchemaNode(array('number')(undefined)), { rule })).toBeGreaterThan(
+      10_000_000,
+    );
     expect(ruleCost(new SchemaNode(array('number')(10)), { rule })).toBe(cost);
   });
 });
@@ -134,7 +210,10 @@ describe('rules that cost too much', () => {
     checkRuleCosts(new SchemaNode(schema), 'schema', errors);
     return errors.map(formatFieldError);
   };
-  const withRule = (schema: JSONSchemaProps, rule: string): JSONSchemaProps => ({ ...schema, 'x-kubernetes-validations': [{ rule }] });
+  const withRule = (schema: JSONSchemaProps, rule: string): JSONSchemaProps => ({
+    ...schema,
+    'x-kubernetes-validations': [{ rule }],
+  });
 
   it('report by how much they exceed the budget', () => {
     const of = (rule: string, max: number): readonly string[] =>
@@ -148,7 +227,10 @@ describe('rules that cost too much', () => {
   });
 
   it('are multiplied by the maximum number of items, from maxItems or the request size', () => {
-    const place = withRule({ type: 'object', properties: { a: text(), b: text() } }, 'self.a == self.b');
+    const place = withRule(
+      { type: 'object', properties: { a: text(), b: text() } },
+      'self.a == self.b',
+    );
     expect(refused({ type: 'object', properties: { list: arrayOf(place) } })[0]).toBe(
       `schema.properties[list].items.x-kubernetes-validations[0].rule: Forbidden: estimated rule cost exceeds budget by factor of more than 100x ${advice}`,
     );
@@ -165,12 +247,22 @@ describe('rules that cost too much', () => {
       'x-kubernetes-validations': [{ rule: 'self.attempts >= 0', messageExpression }],
     });
     const at = 'schema.properties[config].x-kubernetes-validations[0].messageExpression';
-    expect(refused({ type: 'object', properties: { config: place("'invalid attempts: ' + string(self.attempts)") } })).toEqual([
+    expect(
+      refused({
+        type: 'object',
+        properties: { config: place("'invalid attempts: ' + string(self.attempts)") },
+      }),
+    ).toEqual([
       `${at}: Forbidden: estimated messageExpression cost exceeds budget by factor of more than 100x ${advice}`,
       `${at}: Forbidden: contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema`,
       `schema: Forbidden: x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema exceeds budget by factor of more than 100x ${advice}`,
     ]);
-    expect(refused({ type: 'object', properties: { config: place("'invalid attempts: %d'.format([self.attempts])") } })).toEqual([]);
+    expect(
+      refused({
+        type: 'object',
+        properties: { config: place("'invalid attempts: %d'.format([self.attempts])") },
+      }),
+    ).toEqual([]);
   });
 
   it('may exceed the budget only in sum', () => {

@@ -1,5 +1,5 @@
-// Rejects a CRD whose rules could cost too much. The schema and the request size limit bound the size of values (apiserver's
-// cel/common/schemas.go, apiextensions' validation.go).
+// Rejects a CRD whose rules could cost too much. The schema and the request size limit bound the
+// size of values (apiserver's cel/common/schemas.go, apiextensions' validation.go).
 import type { Extent } from '../cel/estimate.ts';
 import type { ValidationRule } from '../generated/apiextensions-v1.ts';
 import { forbidden, type FieldErrors } from '../validation/field-error.ts';
@@ -11,7 +11,8 @@ const requestBytes = 3 * 1024 * 1024;
 /** Cost limits for one expression and for a whole schema. */
 const ruleLimit = 10_000_000;
 const schemaLimit = 100_000_000;
-const advice = '(try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)';
+const advice =
+  '(try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)';
 
 /** How large a value may become, and the fewest bytes that it takes in a request. */
 interface Measure extends Extent {
@@ -24,7 +25,9 @@ const known = new WeakMap<SchemaNode, Measure>();
 function measureOf(node: SchemaNode, isRoot = false): Measure {
   const memo = isRoot ? undefined : known.get(node);
   if (memo !== undefined) return memo;
-  const measure = node.intOrString ? { max: textMax(node, requestBytes - 2), minBytes: 1 } : measureByType(node, isRoot);
+  const measure = node.intOrString
+    ? { max: textMax(node, requestBytes - 2), minBytes: 1 }
+    : measureByType(node, isRoot);
   if (!isRoot) known.set(node, measure);
   return measure;
 }
@@ -38,13 +41,23 @@ function measureByType(node: SchemaNode, isRoot: boolean): Measure {
   switch (node.type) {
     case 'array': {
       const item = node.items === undefined ? undefined : measureOf(node.items);
-      return { max: Math.max(0, props.maxItems ?? Math.floor((requestBytes - 2) / ((item?.minBytes ?? 0) + 1))), minBytes: 2, item };
+      return {
+        max: Math.max(
+          0,
+          props.maxItems ?? Math.floor((requestBytes - 2) / ((item?.minBytes ?? 0) + 1)),
+        ),
+        minBytes: 2,
+        item,
+      };
     }
     case 'object': {
       if (node.additional instanceof SchemaNode) {
         const item = measureOf(node.additional);
         return {
-          max: Math.max(0, props.maxProperties ?? Math.floor((requestBytes - 2) / (item.minBytes + 6))),
+          max: Math.max(
+            0,
+            props.maxProperties ?? Math.floor((requestBytes - 2) / (item.minBytes + 6)),
+          ),
           minBytes: 2,
           key: stringKey,
           item,
@@ -63,7 +76,11 @@ function objectMeasure(node: SchemaNode, isRoot: boolean): Measure {
   let minBytes = 2;
   for (const name of node.props.required ?? []) {
     const property = node.properties.get(name);
-    if (property !== undefined && property.props.default === undefined && celTypeOf(property) !== undefined)
+    if (
+      property !== undefined &&
+      property.props.default === undefined &&
+      celTypeOf(property) !== undefined
+    )
       minBytes += name.length + 4 + measureOf(property).minBytes;
   }
   const fields = celFieldsOf(node, isRoot || node.embedded);
@@ -93,7 +110,9 @@ function stringMeasure(node: SchemaNode): Measure {
         max: textMax(
           node,
           (values ?? []).length > 0
-            ? Math.max(...(values ?? []).map((each) => (typeof each === 'string' ? each.length : 0)))
+            ? Math.max(
+                ...(values ?? []).map((each) => (typeof each === 'string' ? each.length : 0)),
+              )
             : requestBytes - 2,
         ),
         minBytes: 2,
@@ -118,11 +137,25 @@ export function checkRuleCosts(root: SchemaNode, path: string, errors: FieldErro
   const total = costs.reduce((sum, each) => sum + each.cost, 0);
   if (total <= schemaLimit) return;
   // The few that cost most, if they matter at all.
-  const expensive = costs.filter(({ cost }) => cost >= schemaLimit / 100).sort((a, b) => b.cost - a.cost);
+  const expensive = costs
+    .filter(({ cost }) => cost >= schemaLimit / 100)
+    .sort((a, b) => b.cost - a.cost);
   for (const { at } of expensive.slice(0, 4))
-    errors.push(forbidden(at, 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema'));
+    errors.push(
+      forbidden(
+        at,
+        'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema',
+      ),
+    );
   errors.push(
-    forbidden(path, exceeds('x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema', total, schemaLimit)),
+    forbidden(
+      path,
+      exceeds(
+        'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema',
+        total,
+        schemaLimit,
+      ),
+    ),
   );
 }
 
@@ -132,14 +165,30 @@ function exceeds(what: string, cost: number, limit: number): string {
 }
 
 /** `times`: how often the place may occur in one object; undefined when its lists have no end. */
-function collect(node: SchemaNode, path: string, times: number | undefined, isRoot: boolean, costs: RuleCost[], errors: FieldErrors): void {
+function collect(
+  node: SchemaNode,
+  path: string,
+  times: number | undefined,
+  isRoot: boolean,
+  costs: RuleCost[],
+  errors: FieldErrors,
+): void {
   if (!node.hasRules) return;
   const within = (limit: number | undefined): number | undefined =>
     times === undefined || limit === undefined ? undefined : times * Math.max(0, limit);
-  for (const [name, each] of node.properties) collect(each, `${path}.properties[${name}]`, times, false, costs, errors);
-  if (node.items !== undefined) collect(node.items, `${path}.items`, within(node.props.maxItems), false, costs, errors);
+  for (const [name, each] of node.properties)
+    collect(each, `${path}.properties[${name}]`, times, false, costs, errors);
+  if (node.items !== undefined)
+    collect(node.items, `${path}.items`, within(node.props.maxItems), false, costs, errors);
   if (node.additional instanceof SchemaNode)
-    collect(node.additional, `${path}.additionalProperties`, within(node.props.maxProperties), false, costs, errors);
+    collect(
+      node.additional,
+      `${path}.additionalProperties`,
+      within(node.props.maxProperties),
+      false,
+      costs,
+      errors,
+    );
   const rules = node.props['x-kubernetes-validations'] ?? [];
   if (rules.length === 0) return;
   const measure = measureOf(node, isRoot);
@@ -147,12 +196,16 @@ function collect(node: SchemaNode, path: string, times: number | undefined, isRo
   rules.forEach((rule, index) => {
     const note = (part: string, cost: number): void => {
       const at = `${path}.x-kubernetes-validations[${index}].${part}`;
-      if (cost > ruleLimit) errors.push(forbidden(at, exceeds(`estimated ${part} cost`, cost, ruleLimit)));
+      if (cost > ruleLimit)
+        errors.push(forbidden(at, exceeds(`estimated ${part} cost`, cost, ruleLimit)));
       costs.push({ at, cost });
     };
     note('rule', ruleCost(node, rule, isRoot) * occurs);
     const { messageExpression } = rule;
     if (messageExpression !== undefined && messageExpression !== '')
-      note('messageExpression', ruleEnvironment(node, rule, isRoot)?.estimate(messageExpression, measure) ?? 0);
+      note(
+        'messageExpression',
+        ruleEnvironment(node, rule, isRoot)?.estimate(messageExpression, measure) ?? 0,
+      );
   });
 }

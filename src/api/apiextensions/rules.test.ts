@@ -8,13 +8,25 @@ import { compileRules, runRules, type RuleRun } from './rules.ts';
 import { SchemaNode } from './schema-node.ts';
 
 const string: JSONSchemaProps = { type: 'string' };
-const object = (properties: Record<string, JSONSchemaProps>): JSONSchemaProps => ({ type: 'object', properties });
+const object = (properties: Record<string, JSONSchemaProps>): JSONSchemaProps => ({
+  type: 'object',
+  properties,
+});
 const listOf = (items: JSONSchemaProps): JSONSchemaProps => ({ type: 'array', items });
 const filters = listOf(object({ type: string, name: string }));
 const listeners = listOf(
-  object({ name: string, port: { type: 'integer' }, protocol: string, hostname: string, tls: object({ mode: string }) }),
+  object({
+    name: string,
+    port: { type: 'integer' },
+    protocol: string,
+    hostname: string,
+    tls: object({ mode: string }),
+  }),
 );
-const path = object({ type: { ...string, enum: ['Exact', 'PathPrefix', 'RegularExpression'] }, value: string });
+const path = object({
+  type: { ...string, enum: ['Exact', 'PathPrefix', 'RegularExpression'] },
+  value: string,
+});
 
 function judge(schema: JSONSchemaProps, rule: string, value: Json): boolean | string {
   const node = new SchemaNode({ ...schema, 'x-kubernetes-validations': [{ rule }] });
@@ -82,22 +94,42 @@ describe('rules of the field', () => {
       { group: '', kind: 'Service', port: 1 },
       { group: '', kind: 'Service' },
     ],
-    ['[has(self.a),has(self.b)].filter(x,x==true).size() == 1', object({ a: string, b: string }), { a: '' }, { a: '', b: '' }],
-    ['[has(self.a), has(self.b)].exists_one(x, x)', object({ a: string, b: string }), { b: '' }, {}],
+    [
+      '[has(self.a),has(self.b)].filter(x,x==true).size() == 1',
+      object({ a: string, b: string }),
+      { a: '' },
+      { a: '', b: '' },
+    ],
+    [
+      '[has(self.a), has(self.b)].exists_one(x, x)',
+      object({ a: string, b: string }),
+      { b: '' },
+      {},
+    ],
     [
       "type(self.q) == string ? quantity(self.q).isGreaterThan(quantity('0')) : self.q > 0",
       object({ q: { 'x-kubernetes-int-or-string': true } }),
       { q: '100m' },
       { q: 0 },
     ],
-    ["self.timeout == '' || duration(self.timeout) >= duration('1s')", object({ timeout: string }), { timeout: '' }, { timeout: '10ms' }],
+    [
+      "self.timeout == '' || duration(self.timeout) >= duration('1s')",
+      object({ timeout: string }),
+      { timeout: '' },
+      { timeout: '10ms' },
+    ],
     [
       "self.labels.all(k, k.startsWith('x/') && self.labels[k].size() > 0)",
       object({ labels: { type: 'object', additionalProperties: string } }),
       { labels: { 'x/a': 'b' } },
       { labels: { 'y/a': 'b' } },
     ],
-    ['self.metadata.name.size() <= 5', object({}), { metadata: { name: 'short' } }, { metadata: { name: 'longer' } }],
+    [
+      'self.metadata.name.size() <= 5',
+      object({}),
+      { metadata: { name: 'short' } },
+      { metadata: { name: 'longer' } },
+    ],
     [
       'self.items.map(i, i.name).isSorted() && self.items.map(i, i.n).sum() < 10',
       object({ items: listOf(object({ name: string, n: { type: 'integer' } })) }),
@@ -115,8 +147,18 @@ describe('rules of the field', () => {
       },
     ],
     ["self.?mode.orValue('fast') == 'fast'", object({ mode: string }), {}, { mode: 'slow' }],
-    ['self.min <= self.max', object({ min: { type: 'integer' }, max: { type: 'integer' } }), { min: 1, max: 2 }, { min: 2, max: 1 }],
-    ['self.ratio >= 0.5 && self.ratio < 1.0', object({ ratio: { type: 'number' } }), { ratio: 0.5 }, { ratio: 1 }],
+    [
+      'self.min <= self.max',
+      object({ min: { type: 'integer' }, max: { type: 'integer' } }),
+      { min: 1, max: 2 },
+      { min: 2, max: 1 },
+    ],
+    [
+      'self.ratio >= 0.5 && self.ratio < 1.0',
+      object({ ratio: { type: 'number' } }),
+      { ratio: 0.5 },
+      { ratio: 1 },
+    ],
     ['int(self.n) % 2 == 0', object({ n: string }), { n: '4' }, { n: '5' }],
     [
       'self.cidrs.all(c, isCIDR(c) && cidr(c).prefixLength() <= 24)',
@@ -130,8 +172,18 @@ describe('rules of the field', () => {
       { rules: [{ verbs: ['*'] }] },
       { rules: [{ verbs: ['*'] }, { verbs: [] }] },
     ],
-    ['has(self.a) != has(self.b) || (has(self.a) && self.a == self.b)', object({ a: string, b: string }), { a: 'x' }, {}],
-    ['self.replicas in [1, 3, 5]', object({ replicas: { type: 'integer' } }), { replicas: 3 }, { replicas: 2 }],
+    [
+      'has(self.a) != has(self.b) || (has(self.a) && self.a == self.b)',
+      object({ a: string, b: string }),
+      { a: 'x' },
+      {},
+    ],
+    [
+      'self.replicas in [1, 3, 5]',
+      object({ replicas: { type: 'integer' } }),
+      { replicas: 3 },
+      { replicas: 2 },
+    ],
     [
       "self.urls.all(u, url(u).getScheme() == 'https')",
       object({ urls: listOf(string) }),
@@ -178,13 +230,24 @@ describe('the total cost of the rules of one object', () => {
       'x-kubernetes-validations': [{ rule: 'self.n > 1', message: 'is small' }],
     };
     const given: RuleRun = { errors: [], warnings: [], budget: { left } };
-    runRules({ items: [{ n: 1 }, { n: 0 }, { n: 2 }] }, new SchemaNode(object({ items: listOf(item) })), '', given, undefined, true);
+    runRules(
+      { items: [{ n: 1 }, { n: 0 }, { n: 2 }] },
+      new SchemaNode(object({ items: listOf(item) })),
+      '',
+      given,
+      undefined,
+      true,
+    );
     return given.errors.map(formatFieldError);
   };
-  const spent = 'Invalid value: "object": validation failed due to running out of cost budget, no further validation rules will be run';
+  const spent =
+    'Invalid value: "object": validation failed due to running out of cost budget, no further validation rules will be run';
 
   it('is reported when it exceeds the budget, and stops validation', () => {
-    expect(run(1000)).toEqual(['items[0]: Invalid value: is small', 'items[1]: Invalid value: is small']);
+    expect(run(1000)).toEqual([
+      'items[0]: Invalid value: is small',
+      'items[1]: Invalid value: is small',
+    ]);
     expect(run(1)).toEqual([`items[0]: ${spent}`]);
     expect(run(5)).toEqual(['items[0]: Invalid value: is small', `items[1]: ${spent}`]);
     expect(run(3)).toEqual(['items[0]: Invalid value: is small', `items[1]: ${spent}`]);

@@ -49,11 +49,17 @@ export function compileRules(node: SchemaNode, isRoot: boolean): CompiledRules {
 }
 
 /** The CEL environment for a rule on this node; undefined if CEL cannot represent its type. */
-export function ruleEnvironment(node: SchemaNode, rule: ValidationRule, isRoot: boolean): Environment | undefined {
+export function ruleEnvironment(
+  node: SchemaNode,
+  rule: ValidationRule,
+  isRoot: boolean,
+): Environment | undefined {
   const self = celTypeOf(node, isRoot);
   return self === undefined
     ? undefined
-    : cel().environment({ variables: { self, oldSelf: rule.optionalOldSelf === true ? types.optionalOf(self) : self } });
+    : cel().environment({
+        variables: { self, oldSelf: rule.optionalOldSelf === true ? types.optionalOf(self) : self },
+      });
 }
 
 function compileAll(node: SchemaNode, isRoot: boolean): CompiledRules {
@@ -62,9 +68,11 @@ function compileAll(node: SchemaNode, isRoot: boolean): CompiledRules {
   const rules: CompiledRule[] = [];
   const problems: RuleProblem[] = [];
   given.forEach((rule, index) => {
-    const fail = (part: string, detail: string, missing = false): void => void problems.push({ rule, index, part, detail, missing });
+    const fail = (part: string, detail: string, missing = false): void =>
+      void problems.push({ rule, index, part, detail, missing });
     const environment = ruleEnvironment(node, rule, isRoot);
-    if (environment === undefined) return fail('rule', 'the schema of this value does not allow rules');
+    if (environment === undefined)
+      return fail('rule', 'the schema of this value does not allow rules');
     if ((rule.rule ?? '').trim() === '') return fail('rule', 'rule is not specified', true);
     const program = environment.compile(rule.rule);
     if (program.program === undefined) return fail('rule', `compilation failed: ${program.error}`);
@@ -72,10 +80,13 @@ function compileAll(node: SchemaNode, isRoot: boolean): CompiledRules {
       return fail('rule', 'cel expression must evaluate to a bool');
     let message: Program | undefined;
     if (rule.messageExpression !== undefined && rule.messageExpression !== '') {
-      if (rule.messageExpression.trim() === '') return fail('messageExpression', 'messageExpression must be non-empty if specified', true);
+      if (rule.messageExpression.trim() === '')
+        return fail('messageExpression', 'messageExpression must be non-empty if specified', true);
       const text = environment.compile(rule.messageExpression);
-      if (text.program === undefined) return fail('messageExpression', `messageExpression compilation failed: ${text.error}`);
-      if (text.program.type.kind !== 'string') return fail('messageExpression', 'messageExpression must evaluate to a string');
+      if (text.program === undefined)
+        return fail('messageExpression', `messageExpression compilation failed: ${text.error}`);
+      if (text.program.type.kind !== 'string')
+        return fail('messageExpression', 'messageExpression must evaluate to a string');
       message = text.program;
     }
     const isTransition = program.program.names.has('oldSelf');
@@ -93,7 +104,10 @@ export interface RuleRun {
   readonly budget: Budget;
 }
 
-/** With `old`, transition rules run too, and values that did not change are only warned about. False when the budget is spent. */
+/**
+ * With `old`, transition rules run too, and values that did not change are only warned about. False
+ * when the budget is spent.
+ */
 export function runRules(
   value: Json,
   node: SchemaNode | undefined,
@@ -103,12 +117,15 @@ export function runRules(
   isRoot: boolean,
 ): boolean {
   if (node === undefined || !node.hasRules || value === null) return true;
-  for (const rule of compileRules(node, isRoot).rules) if (!runRule(rule, value, node, path, run, old, isRoot)) return false;
+  for (const rule of compileRules(node, isRoot).rules)
+    if (!runRule(rule, value, node, path, run, old, isRoot)) return false;
   if (isList(value)) {
     const { items } = node;
     if (items === undefined) return true;
     const before = old === undefined ? undefined : oldItems(node, old.value);
-    return value.every((item, index) => runRules(item, items, `${path}[${index}]`, run, before?.(item), false));
+    return value.every((item, index) =>
+      runRules(item, items, `${path}[${index}]`, run, before?.(item), false),
+    );
   }
   if (!isObject(value)) return true;
   const before = oldFieldsOf(old);
@@ -170,19 +187,26 @@ function runRule(
     const text = message === undefined ? undefined : messageOf(message, rule, names, run.budget);
     problem = failed(rule, text?.text, path, shown, value);
     if (text?.refused !== undefined) {
-      run.errors.push({ type: 'Invalid', field: problem.field, value: node.type ?? '', detail: text.refused });
+      run.errors.push({
+        type: 'Invalid',
+        field: problem.field,
+        value: node.type ?? '',
+        detail: text.refused,
+      });
       return false;
     }
   }
   if (problem === undefined) return true;
   // An unchanged value only causes a warning (ratcheting).
-  if (!isTransition && before !== undefined && sameJson(before, value)) run.warnings.push(formatFieldError(problem));
+  if (!isTransition && before !== undefined && sameJson(before, value))
+    run.warnings.push(formatFieldError(problem));
   else run.errors.push(problem);
   return true;
 }
 
 /** Rules are named in messages by their message, else by themselves. */
-const ruleText = (rule: ValidationRule): string => (rule.message !== undefined && rule.message !== '' ? rule.message : rule.rule.trim());
+const ruleText = (rule: ValidationRule): string =>
+  rule.message !== undefined && rule.message !== '' ? rule.message : rule.rule.trim();
 
 /** Evaluates a rule's messageExpression. The result is a text, nothing usable, or a cost error. */
 function messageOf(
@@ -193,7 +217,10 @@ function messageOf(
 ): { readonly text?: string; readonly refused?: string } {
   const result = cel().evaluate(message, names, budget);
   if (budget.left < 0)
-    return { refused: 'messageExpression evaluation failed due to running out of cost budget, no further validation rules will be run' };
+    return {
+      refused:
+        'messageExpression evaluation failed due to running out of cost budget, no further validation rules will be run',
+    };
   if (result.value === undefined)
     return result.exceeded
       ? {
@@ -211,8 +238,13 @@ function failed(
   shown: { readonly valueText?: string; readonly value?: Json },
   value: Json,
 ): FieldError {
-  const detail = text ?? (rule.message !== undefined && rule.message !== '' ? rule.message.trim() : `failed rule: ${rule.rule.trim()}`);
-  const field = rule.fieldPath === undefined || rule.fieldPath === '' ? path : joinPath(path, rule.fieldPath);
+  const detail =
+    text ??
+    (rule.message !== undefined && rule.message !== ''
+      ? rule.message.trim()
+      : `failed rule: ${rule.rule.trim()}`);
+  const field =
+    rule.fieldPath === undefined || rule.fieldPath === '' ? path : joinPath(path, rule.fieldPath);
   const at = field === '' ? '<nil>' : field;
   switch (rule.reason) {
     case 'FieldValueRequired':
@@ -228,11 +260,16 @@ function failed(
 
 /** `.spec.foo`, `['a.b']`, `[0]` below a path. */
 function joinPath(path: string, below: string): string {
-  const joined = below.replace(/\['((?:[^'\\]|\\.)*)'\]/g, (_, name: string) => (/^[A-Za-z_]\w*$/.test(name) ? `.${name}` : `[${name}]`));
+  const joined = below.replace(/\['((?:[^'\\]|\\.)*)'\]/g, (_, name: string) =>
+    /^[A-Za-z_]\w*$/.test(name) ? `.${name}` : `[${name}]`,
+  );
   return path === '' ? joined.replace(/^\./, '') : `${path}${joined}`;
 }
 
-function describeFailure(result: { readonly error: string; readonly exceeded?: boolean }, about: string): string {
+function describeFailure(
+  result: { readonly error: string; readonly exceeded?: boolean },
+  about: string,
+): string {
   if (result.exceeded)
     return `'${result.error}': no further validation rules will be run due to call cost exceeds limit for rule: ${about}`;
   if (result.error === 'no such overload')

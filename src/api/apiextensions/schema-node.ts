@@ -34,8 +34,13 @@ export class SchemaNode {
     const props: JSONSchemaProps = fallback === null ? plain : given;
     this.props = props;
     this.type = props.type === '' ? undefined : props.type;
-    this.properties = new Map(Object.entries(props.properties ?? {}).map(([name, each]) => [name, new SchemaNode(each)]));
-    this.items = props.items === undefined || Array.isArray(props.items) ? undefined : new SchemaNode(props.items as JSONSchemaProps);
+    this.properties = new Map(
+      Object.entries(props.properties ?? {}).map(([name, each]) => [name, new SchemaNode(each)]),
+    );
+    this.items =
+      props.items === undefined || Array.isArray(props.items)
+        ? undefined
+        : new SchemaNode(props.items as JSONSchemaProps);
     const additional = props.additionalProperties;
     if (additional === undefined || additional === false) this.additional = undefined;
     else if (additional === true) this.additional = true;
@@ -48,20 +53,28 @@ export class SchemaNode {
     this.listKeys = props['x-kubernetes-list-map-keys'] ?? [];
     const pattern = props.pattern === undefined ? undefined : compileRegex(props.pattern);
     this.pattern = pattern === undefined || 'problem' in pattern ? undefined : pattern;
-    const many = (list: readonly JSONSchemaProps[] | undefined): readonly SchemaNode[] => (list ?? []).map((each) => new SchemaNode(each));
+    const many = (list: readonly JSONSchemaProps[] | undefined): readonly SchemaNode[] =>
+      (list ?? []).map((each) => new SchemaNode(each));
     this.allOf = many(props.allOf);
     this.anyOf = many(props.anyOf);
     this.oneOf = many(props.oneOf);
     this.not = props.not === undefined ? undefined : new SchemaNode(props.not);
-    const below = [...this.properties.values(), this.items, this.additional].filter((each) => each instanceof SchemaNode);
+    const below = [...this.properties.values(), this.items, this.additional].filter(
+      (each) => each instanceof SchemaNode,
+    );
     this.hasDefaults = props.default !== undefined || below.some((each) => each.hasDefaults);
-    this.hasRules = (props['x-kubernetes-validations'] ?? []).length > 0 || below.some((each) => each.hasRules);
-    this.hasStructure = this.embedded || this.listType !== 'atomic' || below.some((each) => each.hasStructure);
+    this.hasRules =
+      (props['x-kubernetes-validations'] ?? []).length > 0 || below.some((each) => each.hasRules);
+    this.hasStructure =
+      this.embedded || this.listType !== 'atomic' || below.some((each) => each.hasStructure);
   }
 
   /** The schema of a field or of a map's value. */
   field(name: string): SchemaNode | undefined {
-    return this.properties.get(name) ?? (this.additional instanceof SchemaNode ? this.additional : undefined);
+    return (
+      this.properties.get(name) ??
+      (this.additional instanceof SchemaNode ? this.additional : undefined)
+    );
   }
 }
 
@@ -70,21 +83,34 @@ export type JsonObject = { readonly [key: string]: Json };
 export const isObject = (value: Json | undefined): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 export const isList = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
-export const own = (object: JsonObject, key: string): Json | undefined => (Object.hasOwn(object, key) ? object[key] : undefined);
+export const own = (object: JsonObject, key: string): Json | undefined =>
+  Object.hasOwn(object, key) ? object[key] : undefined;
 
 /** A changed copy; `undefined` takes the field away. `__proto__` is a name like any other. */
 export function withField(object: JsonObject, key: string, value: Json | undefined): JsonObject {
   const copy: { [key: string]: Json } = { ...object };
   if (value === undefined) delete copy[key];
-  else Object.defineProperty(copy, key, { value, enumerable: true, configurable: true, writable: true });
+  else
+    Object.defineProperty(copy, key, {
+      value,
+      enumerable: true,
+      configurable: true,
+      writable: true,
+    });
   return copy;
 }
 
-/** The fields of an object before an update: none if it had another type, undefined if there is no old value. */
-export function oldFieldsOf(old: { readonly value: Json | undefined } | undefined): JsonObject | undefined {
+/**
+ * The fields of an object before an update: none if it had another type, undefined if there is no
+ * old value.
+ */
+export function oldFieldsOf(
+  old: { readonly value: Json | undefined } | undefined,
+): JsonObject | undefined {
   if (old === undefined) return undefined;
   return isObject(old.value) ? old.value : {};
 }
 
 /** The path of a field, as errors print it: `spec.replicas`. */
-export const childPath = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
+export const childPath = (path: string, name: string): string =>
+  path === '' ? name : `${path}.${name}`;

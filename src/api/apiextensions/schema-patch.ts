@@ -1,4 +1,5 @@
-// A custom resource's schema, as patches and server-side apply ask for it: list maps by their keys, sets, atomic maps.
+// A custom resource's schema, as patches and server-side apply ask for it: list maps by their keys,
+// sets, atomic maps.
 import { omitEmpty } from '../meta/defined-fields.ts';
 import type { PatchSchema } from '../meta/patch/schema.ts';
 import { patchSchemaOf } from '../meta/patch/structure-schema.ts';
@@ -35,7 +36,12 @@ const valueTypes: Readonly<Record<string, PatchSchema['takes']>> = {
   array: 'list',
   object: 'map',
 };
-const text: PatchSchema = { patchStrategy: [], takes: 'string', field: () => undefined, item: () => undefined };
+const text: PatchSchema = {
+  patchStrategy: [],
+  takes: 'string',
+  field: () => undefined,
+  item: () => undefined,
+};
 
 function schemaOf(node: SchemaNode): PatchSchema {
   let schema = known.get(node);
@@ -65,7 +71,12 @@ function makeSchema(node: SchemaNode): PatchSchema {
     item: () => (node.items === undefined ? undefined : schemaOf(node.items)),
     ...(isList
       ? { listType: node.listType }
-      : { mapType: node.props['x-kubernetes-map-type'] === 'atomic' ? ('atomic' as const) : ('granular' as const) }),
+      : {
+          mapType:
+            node.props['x-kubernetes-map-type'] === 'atomic'
+              ? ('atomic' as const)
+              : ('granular' as const),
+        }),
     ...omitEmpty({ listMapKeys: node.listKeys, keyDefaults: defaults }),
   };
 }

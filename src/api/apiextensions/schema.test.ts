@@ -13,16 +13,29 @@ import { validateLists } from './validate-lists.ts';
 import { validateValue } from './validate-value.ts';
 
 const string: JSONSchemaProps = { type: 'string' };
-const object = (properties: Record<string, JSONSchemaProps>, more: JSONSchemaProps = {}): JSONSchemaProps => ({
+const object = (
+  properties: Record<string, JSONSchemaProps>,
+  more: JSONSchemaProps = {},
+): JSONSchemaProps => ({
   type: 'object',
   properties,
   ...more,
 });
-const listOf = (items: JSONSchemaProps, more: JSONSchemaProps = {}): JSONSchemaProps => ({ type: 'array', items, ...more });
+const listOf = (items: JSONSchemaProps, more: JSONSchemaProps = {}): JSONSchemaProps => ({
+  type: 'array',
+  items,
+  ...more,
+});
 
 describe('pruning', () => {
   it.each<[string, JSONSchemaProps, Json, Json, string[]]>([
-    ['unknown fields', object({ a: string }), { a: 'x', b: 1, c: { d: 1 } }, { a: 'x' }, ['b', 'c']],
+    [
+      'unknown fields',
+      object({ a: string }),
+      { a: 'x', b: 1, c: { d: 1 } },
+      { a: 'x' },
+      ['b', 'c'],
+    ],
     [
       'what every object has',
       object({}),
@@ -46,7 +59,9 @@ describe('pruning', () => {
     ],
     [
       'not what is to be preserved',
-      object({ a: object({ b: object({ c: string }) }, { 'x-kubernetes-preserve-unknown-fields': true }) }),
+      object({
+        a: object({ b: object({ c: string }) }, { 'x-kubernetes-preserve-unknown-fields': true }),
+      }),
       { a: { x: 1, b: { y: 2 } } },
       { a: { x: 1, b: {} } },
       ['a.b.y'],
@@ -73,20 +88,40 @@ describe('pruning', () => {
 
   it('does not copy unchanged values', () => {
     const value = { a: { b: ['x'] } };
-    expect(prune(value, new SchemaNode(object({ a: object({ b: listOf(string) }) })), true)).toBe(value);
+    expect(prune(value, new SchemaNode(object({ a: object({ b: listOf(string) }) })), true)).toBe(
+      value,
+    );
   });
 });
 
 describe('defaulting', () => {
   it.each<[string, JSONSchemaProps, Json, Json]>([
-    ['fills in', object({ a: { ...string, default: 'x' }, b: { type: 'integer', default: 0 } }), {}, { a: 'x', b: 0 }],
-    ['not below what is not there', object({ a: object({ b: { ...string, default: 'x' } }) }), {}, {}],
-    ['below what a default brings', object({ a: object({ b: { ...string, default: 'x' } }, { default: {} }) }), {}, { a: { b: 'x' } }],
+    [
+      'fills in',
+      object({ a: { ...string, default: 'x' }, b: { type: 'integer', default: 0 } }),
+      {},
+      { a: 'x', b: 0 },
+    ],
+    [
+      'not below what is not there',
+      object({ a: object({ b: { ...string, default: 'x' } }) }),
+      {},
+      {},
+    ],
+    [
+      'below what a default brings',
+      object({ a: object({ b: { ...string, default: 'x' } }, { default: {} }) }),
+      {},
+      { a: { b: 'x' } },
+    ],
     [
       'items and map values',
       object({
         l: listOf(object({ p: { ...string, default: 'TCP' } })),
-        m: { type: 'object', additionalProperties: object({ q: { type: 'boolean', default: false } }) },
+        m: {
+          type: 'object',
+          additionalProperties: object({ q: { type: 'boolean', default: false } }),
+        },
       }),
       { l: [{}, { p: 'UDP' }], m: { x: {} } },
       { l: [{ p: 'TCP' }, { p: 'UDP' }], m: { x: { q: false } } },
@@ -121,23 +156,52 @@ describe('validation', () => {
         '<nil>: Invalid value: "": Checked value must be of type integer (default format) in a',
       ],
     ],
-    ['null', object({ a: string }), { a: null }, ['a: Invalid value: "null": a in body must be of type string: "null"']],
+    [
+      'null',
+      object({ a: string }),
+      { a: null },
+      ['a: Invalid value: "null": a in body must be of type string: "null"'],
+    ],
     ['nullable', object({ a: { ...string, nullable: true } }), { a: null }, []],
     [
       'range',
-      object({ a: { type: 'integer', minimum: 2, exclusiveMinimum: true }, b: { type: 'number', maximum: 0.5 } }),
+      object({
+        a: { type: 'integer', minimum: 2, exclusiveMinimum: true },
+        b: { type: 'number', maximum: 0.5 },
+      }),
       { a: 2, b: 0.6 },
-      ['b: Invalid value: 0.6: b in body should be less than or equal to 0.5', 'a: Invalid value: 2: a in body should be greater than 2'],
+      [
+        'b: Invalid value: 0.6: b in body should be less than or equal to 0.5',
+        'a: Invalid value: 2: a in body should be greater than 2',
+      ],
     ],
-    ['multiple', object({ a: { type: 'integer', multipleOf: 5 } }), { a: 7 }, ['a: Invalid value: 7: a in body should be a multiple of 5']],
+    [
+      'multiple',
+      object({ a: { type: 'integer', multipleOf: 5 } }),
+      { a: 7 },
+      ['a: Invalid value: 7: a in body should be a multiple of 5'],
+    ],
     [
       'length',
       object({ a: { ...string, minLength: 3 }, b: { ...string, maxLength: 2 } }),
       { a: '한글', b: 'abc' },
-      ['b: Too long: may not be more than 2 bytes', 'a: Invalid value: "한글": a in body should be at least 3 chars long'],
+      [
+        'b: Too long: may not be more than 2 bytes',
+        'a: Invalid value: "한글": a in body should be at least 3 chars long',
+      ],
     ],
-    ['pattern', object({ a: { ...string, pattern: '^x+$' } }), { a: 'y' }, ['a: Invalid value: "y": a in body should match \'^x+$\'']],
-    ['enum', object({ a: { type: 'integer', enum: [1, 2] } }), { a: 3 }, ['a: Unsupported value: 3: supported values: "1", "2"']],
+    [
+      'pattern',
+      object({ a: { ...string, pattern: '^x+$' } }),
+      { a: 'y' },
+      ['a: Invalid value: "y": a in body should match \'^x+$\''],
+    ],
+    [
+      'enum',
+      object({ a: { type: 'integer', enum: [1, 2] } }),
+      { a: 3 },
+      ['a: Unsupported value: 3: supported values: "1", "2"'],
+    ],
     [
       'of length and pattern the first',
       object({ a: { ...string, minLength: 2, pattern: '^x+$' } }),
@@ -148,7 +212,10 @@ describe('validation', () => {
       'type and enum',
       object({ a: { ...string, enum: ['x'] } }),
       { a: 3 },
-      ['a: Invalid value: "integer": a in body must be of type string: "integer"', 'a: Unsupported value: 3: supported values: "x"'],
+      [
+        'a: Invalid value: "integer": a in body must be of type string: "integer"',
+        'a: Unsupported value: 3: supported values: "x"',
+      ],
     ],
     [
       'a null in an enum',
@@ -158,15 +225,26 @@ describe('validation', () => {
     ],
     [
       'the nearest of several',
-      object({ a: { 'x-kubernetes-preserve-unknown-fields': true, anyOf: [{ required: ['x'] }, { properties: { k: { enum: ['y'] } } }] } }),
+      object({
+        a: {
+          'x-kubernetes-preserve-unknown-fields': true,
+          anyOf: [{ required: ['x'] }, { properties: { k: { enum: ['y'] } } }],
+        },
+      }),
       { a: { k: 'z' } },
-      ['<nil>: Invalid value: "": "a" must validate at least one schema (anyOf)', 'a.k: Unsupported value: "z": supported values: "y"'],
+      [
+        '<nil>: Invalid value: "": "a" must validate at least one schema (anyOf)',
+        'a.k: Unsupported value: "z": supported values: "y"',
+      ],
     ],
     [
       'items',
       object({ a: listOf(string, { minItems: 2 }), b: listOf(string, { maxItems: 1 }) }),
       { a: ['x'], b: ['x', 'y'] },
-      ['b: Too many: 2: must have at most 1 item', 'a: Invalid value: 1: a in body should have at least 2 items'],
+      [
+        'b: Too many: 2: must have at most 1 item',
+        'a: Invalid value: 1: a in body should have at least 2 items',
+      ],
     ],
     [
       'properties',
@@ -176,7 +254,11 @@ describe('validation', () => {
     ],
     [
       'formats',
-      object({ a: { ...string, format: 'date-time' }, b: { ...string, format: 'ipv4' }, c: { ...string, format: 'unheard-of' } }),
+      object({
+        a: { ...string, format: 'date-time' },
+        b: { ...string, format: 'ipv4' },
+        c: { ...string, format: 'unheard-of' },
+      }),
       { a: 'x', b: '1.2.3.400', c: 'y' },
       [
         'b: Invalid value: "1.2.3.400": b in body must be of type ipv4: "1.2.3.400"',
@@ -191,9 +273,17 @@ describe('validation', () => {
     ],
     [
       'one of',
-      object({ a: { type: 'object', properties: { x: string, y: string }, oneOf: [{ required: ['x'] }, { required: ['y'] }] } }),
+      object({
+        a: {
+          type: 'object',
+          properties: { x: string, y: string },
+          oneOf: [{ required: ['x'] }, { required: ['y'] }],
+        },
+      }),
       { a: { x: '', y: '' } },
-      ['<nil>: Invalid value: "": "a" must validate one and only one schema (oneOf). Found 2 valid alternatives'],
+      [
+        '<nil>: Invalid value: "": "a" must validate one and only one schema (oneOf). Found 2 valid alternatives',
+      ],
     ],
     [
       'none of',
@@ -225,7 +315,12 @@ describe('validation', () => {
     ],
     [
       'embedded resources',
-      object({ a: object({}, { 'x-kubernetes-embedded-resource': true, 'x-kubernetes-preserve-unknown-fields': true }) }),
+      object({
+        a: object(
+          {},
+          { 'x-kubernetes-embedded-resource': true, 'x-kubernetes-preserve-unknown-fields': true },
+        ),
+      }),
       { a: { kind: 'Pod' } },
       ['a.apiVersion: Required value'],
     ],
@@ -256,13 +351,22 @@ describe('validation', () => {
         old,
       ),
     ).toEqual(['a: Too long: may not be more than 1 bytes']);
-    expect(problems(schema, { a: 'long', l: [{ k: 'x', v: 'other' }] }, old)).toEqual(['l[0].v: Too long: may not be more than 1 bytes']);
+    expect(problems(schema, { a: 'long', l: [{ k: 'x', v: 'other' }] }, old)).toEqual([
+      'l[0].v: Too long: may not be more than 1 bytes',
+    ]);
   });
 });
 
 function rules(schema: JSONSchemaProps, value: Json, old?: Json): RuleRun {
   const run: RuleRun = { errors: [], warnings: [], budget: { left: 10_000_000 } };
-  runRules(value, new SchemaNode(schema), '', run, old === undefined ? undefined : { value: old }, true);
+  runRules(
+    value,
+    new SchemaNode(schema),
+    '',
+    run,
+    old === undefined ? undefined : { value: old },
+    true,
+  );
   return run;
 }
 const ruled = (
@@ -280,7 +384,10 @@ describe('rules', () => {
     ],
     [
       'names with signs',
-      ruled({ 'a-b': string, namespace: string }, { rule: "self.a__dash__b == 'x' && self.__namespace__ == 'y'", message: 'no' }),
+      ruled(
+        { 'a-b': string, namespace: string },
+        { rule: "self.a__dash__b == 'x' && self.__namespace__ == 'y'", message: 'no' },
+      ),
       { spec: { 'a-b': 'x', namespace: 'y' } },
       [],
     ],
@@ -295,13 +402,19 @@ describe('rules', () => {
     ],
     [
       'sets in any order',
-      ruled({ l: listOf(string, { 'x-kubernetes-list-type': 'set' }) }, { rule: "self.l == ['b', 'a']" }),
+      ruled(
+        { l: listOf(string, { 'x-kubernetes-list-type': 'set' }) },
+        { rule: "self.l == ['b', 'a']" },
+      ),
       { spec: { l: ['a', 'b'] } },
       [],
     ],
     [
       'int or string',
-      ruled({ p: { 'x-kubernetes-int-or-string': true } }, { rule: "type(self.p) == int ? self.p > 0 : self.p != ''" }),
+      ruled(
+        { p: { 'x-kubernetes-int-or-string': true } },
+        { rule: "type(self.p) == int ? self.p > 0 : self.p != ''" },
+      ),
       { spec: { p: 80 } },
       [],
     ],
@@ -313,19 +426,39 @@ describe('rules', () => {
     ],
     [
       'below items',
-      object({ l: listOf(object({ n: { type: 'integer', 'x-kubernetes-validations': [{ rule: 'self % 2 == 0', message: 'even' }] } })) }),
+      object({
+        l: listOf(
+          object({
+            n: {
+              type: 'integer',
+              'x-kubernetes-validations': [{ rule: 'self % 2 == 0', message: 'even' }],
+            },
+          }),
+        ),
+      }),
       { l: [{ n: 2 }, { n: 3 }] },
       ['l[1].n: Invalid value: 3: even'],
     ],
     [
       'reasons and places',
-      ruled({ a: string, b: string }, { rule: 'has(self.a)', reason: 'FieldValueForbidden', fieldPath: '.b', message: 'not without a' }),
+      ruled(
+        { a: string, b: string },
+        {
+          rule: 'has(self.a)',
+          reason: 'FieldValueForbidden',
+          fieldPath: '.b',
+          message: 'not without a',
+        },
+      ),
       { spec: { b: '' } },
       ['spec.b: Forbidden: not without a'],
     ],
     [
       'too much work',
-      ruled({ l: listOf({ type: 'integer' }) }, { rule: 'self.l.all(a, self.l.all(b, self.l.all(c, a + b + c >= 0)))' }),
+      ruled(
+        { l: listOf({ type: 'integer' }) },
+        { rule: 'self.l.all(a, self.l.all(b, self.l.all(c, a + b + c >= 0)))' },
+      ),
       { spec: { l: Array.from({ length: 100 }, (_, i) => i) } },
       [
         'spec: Invalid value: "object": \'operation cancelled: actual cost limit exceeded\': no further validation rules will be run due to call cost exceeds limit for rule: self.l.all(a, self.l.all(b, self.l.all(c, a + b + c >= 0)))',
@@ -333,7 +466,14 @@ describe('rules', () => {
     ],
     [
       'of the whole object',
-      object({}, { 'x-kubernetes-validations': [{ rule: "self.metadata.name.startsWith('a')", message: 'begins with a' }] }),
+      object(
+        {},
+        {
+          'x-kubernetes-validations': [
+            { rule: "self.metadata.name.startsWith('a')", message: 'begins with a' },
+          ],
+        },
+      ),
       { metadata: { name: 'b' } },
       ['<nil>: Invalid value: begins with a'],
     ],
@@ -342,24 +482,36 @@ describe('rules', () => {
   });
 
   it('can read oldSelf', () => {
-    const fixed = ruled({ a: { ...string, 'x-kubernetes-validations': [{ rule: 'self == oldSelf', message: 'fixed' }] } });
+    const fixed = ruled({
+      a: { ...string, 'x-kubernetes-validations': [{ rule: 'self == oldSelf', message: 'fixed' }] },
+    });
     expect(rules(fixed, { spec: { a: 'x' } }).errors).toEqual([]);
     expect(rules(fixed, { spec: { a: 'x' } }, { spec: {} }).errors).toEqual([]);
-    expect(rules(fixed, { spec: { a: 'x' } }, { spec: { a: 'y' } }).errors.map(formatFieldError)).toEqual([
-      'spec.a: Invalid value: "x": fixed',
-    ]);
+    expect(
+      rules(fixed, { spec: { a: 'x' } }, { spec: { a: 'y' } }).errors.map(formatFieldError),
+    ).toEqual(['spec.a: Invalid value: "x": fixed']);
     const optional = ruled({
       a: {
         ...string,
-        'x-kubernetes-validations': [{ rule: "oldSelf.hasValue() || self == 'first'", optionalOldSelf: true, message: 'first' }],
+        'x-kubernetes-validations': [
+          {
+            rule: "oldSelf.hasValue() || self == 'first'",
+            optionalOldSelf: true,
+            message: 'first',
+          },
+        ],
       },
     });
-    expect(rules(optional, { spec: { a: 'x' } }).errors.map(formatFieldError)).toEqual(['spec.a: Invalid value: "x": first']);
+    expect(rules(optional, { spec: { a: 'x' } }).errors.map(formatFieldError)).toEqual([
+      'spec.a: Invalid value: "x": first',
+    ]);
     expect(rules(optional, { spec: { a: 'x' } }, { spec: { a: 'first' } }).errors).toEqual([]);
   });
 
   it('only warn about values that were invalid before', () => {
-    const schema = ruled({ a: { ...string, 'x-kubernetes-validations': [{ rule: "self != 'x'", message: 'not x' }] } });
+    const schema = ruled({
+      a: { ...string, 'x-kubernetes-validations': [{ rule: "self != 'x'", message: 'not x' }] },
+    });
     const run = rules(schema, { spec: { a: 'x' } }, { spec: { a: 'x' } });
     expect([run.errors, run.warnings]).toEqual([[], ['spec.a: Invalid value: "x": not x']]);
   });
@@ -370,7 +522,9 @@ describe('paths', () => {
     expect(parseFieldPath('.spec.replicas')).toEqual(['spec', 'replicas']);
     expect(parseFieldPath("['a.b'].c")).toEqual(['a.b', 'c']);
     expect(parseFieldPath('.spec..x')).toBeUndefined();
-    expect(withValueAt({ spec: { a: 1 } }, ['spec', 'b', 'c'], 2)).toEqual({ spec: { a: 1, b: { c: 2 } } });
+    expect(withValueAt({ spec: { a: 1 } }, ['spec', 'b', 'c'], 2)).toEqual({
+      spec: { a: 1, b: { c: 2 } },
+    });
     const find = (path: string, value: Json): readonly Json[] | string => {
       const steps = parseJsonPath(path);
       return typeof steps === 'string' ? steps : findValues(value, steps);
@@ -387,7 +541,11 @@ describe('paths', () => {
     expect(find('.conditions[-1:].type', status)).toEqual(['Old']);
     expect(find('.conditions.[:1].type', status)).toEqual(['Ready']);
     expect(find('.conditions[?(@.n>2)].type', status)).toEqual(['Ready']);
-    expect(find('.metadata.annotations.example\\.com/x', { metadata: { annotations: { 'example.com/x': 'y' } } })).toEqual(['y']);
+    expect(
+      find('.metadata.annotations.example\\.com/x', {
+        metadata: { annotations: { 'example.com/x': 'y' } },
+      }),
+    ).toEqual(['y']);
     expect(find('.conditions[', status)).toBe('unterminated array');
   });
 });

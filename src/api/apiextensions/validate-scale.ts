@@ -23,8 +23,10 @@ export function validateScale(
 function checkCount(object: JsonObject, path: string, errors: FieldErrors): void {
   const found = read(object, path, 'int64');
   if ('problem' in found) errors.push(invalid(path, 0, found.problem));
-  else if (Number(found.value ?? 0) < 0) errors.push(invalid(path, found.value, 'should be a non-negative integer'));
-  else if (Number(found.value ?? 0) > largest) errors.push(invalid(path, found.value, `should be less than or equal to ${largest}`));
+  else if (Number(found.value ?? 0) < 0)
+    errors.push(invalid(path, found.value, 'should be a non-negative integer'));
+  else if (Number(found.value ?? 0) > largest)
+    errors.push(invalid(path, found.value, `should be less than or equal to ${largest}`));
 }
 
 /** Reads a nested field like apimachinery's Nested functions, with their errors. */
@@ -43,7 +45,9 @@ function read(
     if (!isObject(value)) return problem(index + 1, value, 'map[string]interface{}');
     value = own(value, name);
   }
-  return value === undefined || goTypeOf(value) === type ? { value } : problem(names.length, value, type);
+  return value === undefined || goTypeOf(value) === type
+    ? { value }
+    : problem(names.length, value, type);
 }
 
 function goTypeOf(value: Json): string {

@@ -1,10 +1,26 @@
-// Validates values against their schema, with kube-openapi's messages: types, required fields, ranges, patterns, formats and enums.
+// Validates values against their schema, with kube-openapi's messages: types, required fields,
+// ranges, patterns, formats and enums.
 import type { FieldError } from '../contract.ts';
 import { sameJson } from '../meta/equality.ts';
 import type { Json } from '../meta/object.ts';
-import { invalid, notSupported, required, tooLong, tooMany, type FieldErrors } from '../validation/field-error.ts';
+import {
+  invalid,
+  notSupported,
+  required,
+  tooLong,
+  tooMany,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { fitsFormat, isKnownFormat } from './formats.ts';
-import { childPath, isList, isObject, oldFieldsOf, own, type JsonObject, type SchemaNode } from './schema-node.ts';
+import {
+  childPath,
+  isList,
+  isObject,
+  oldFieldsOf,
+  own,
+  type JsonObject,
+  type SchemaNode,
+} from './schema-node.ts';
 
 /** The previous value in an update. Unchanged values are not validated again. */
 export interface Old {
@@ -29,14 +45,24 @@ const inBody = (path: string): string => (path === '' ? ' in body' : `${path} in
 const index = (path: string, at: number): string => `${path}[${at}]`;
 
 /** With `old`, parts that are the same as before are left alone (ratcheting). */
-export function validateValue(value: Json, schema: SchemaNode, path: string, old?: Old): FieldErrors {
+export function validateValue(
+  value: Json,
+  schema: SchemaNode,
+  path: string,
+  old?: Old,
+): FieldErrors {
   const errors: FieldErrors = [];
   check(value, schema, path, errors, old);
   return errors;
 }
 
 /** Validates one part, such as the status, against its own sub-schema. */
-export function validatePart(value: Json, schema: SchemaNode, part: string, old?: Old): FieldErrors {
+export function validatePart(
+  value: Json,
+  schema: SchemaNode,
+  part: string,
+  old?: Old,
+): FieldErrors {
   return validateValue(value, schema, '', old).map((each) => ({
     ...each,
     field: each.field === '' || each.field === nilPath ? part : `${part}.${each.field}`,
@@ -44,10 +70,16 @@ export function validatePart(value: Json, schema: SchemaNode, part: string, old?
 }
 
 /**
- * Runs every applicable validator, even if the type is wrong. Returns the number that passed, which kube-openapi uses to pick the closest
- * alternative.
+ * Runs every applicable validator, even if the type is wrong. Returns the number that passed, which
+ * kube-openapi uses to pick the closest alternative.
  */
-function check(value: Json, schema: SchemaNode, path: string, errors: FieldErrors, old: Old | undefined): number {
+function check(
+  value: Json,
+  schema: SchemaNode,
+  path: string,
+  errors: FieldErrors,
+  old: Old | undefined,
+): number {
   if (old !== undefined && old.value !== undefined && sameExactly(value, old.value)) return 1;
   let count = checkType(value, schema, path, errors);
   if (value === null) {
@@ -66,12 +98,17 @@ function check(value: Json, schema: SchemaNode, path: string, errors: FieldError
   return count;
 }
 
-const sameExactly = (a: Json, b: Json): boolean => a === b || (typeof a === typeof b && sameJson(a, b));
+const sameExactly = (a: Json, b: Json): boolean =>
+  a === b || (typeof a === typeof b && sameJson(a, b));
 
 function checkType(value: Json, schema: SchemaNode, path: string, errors: FieldErrors): number {
   const type = schema.intOrString ? 'integer,string' : schema.type;
   if (type === undefined) return 0;
-  if ((value === null && schema.props.nullable === true) || type.split(',').some((each) => fitsType(value, each))) return 2;
+  if (
+    (value === null && schema.props.nullable === true) ||
+    type.split(',').some((each) => fitsType(value, each))
+  )
+    return 2;
   errors.push(typeError(path, value, type));
   return 1;
 }
@@ -87,11 +124,20 @@ function typeError(path: string, value: Json, type: string): FieldError {
 }
 
 /** Reports only the first length or pattern error. */
-function checkString(value: string, { props, pattern }: SchemaNode, path: string, errors: FieldErrors): number {
-  const length = props.minLength === undefined && props.maxLength === undefined ? 0 : [...value].length;
-  if (props.maxLength !== undefined && length > props.maxLength) errors.push(tooLong(path, props.maxLength));
+function checkString(
+  value: string,
+  { props, pattern }: SchemaNode,
+  path: string,
+  errors: FieldErrors,
+): number {
+  const length =
+    props.minLength === undefined && props.maxLength === undefined ? 0 : [...value].length;
+  if (props.maxLength !== undefined && length > props.maxLength)
+    errors.push(tooLong(path, props.maxLength));
   else if (props.minLength !== undefined && length < props.minLength)
-    errors.push(invalid(path, value, `${inBody(path)} should be at least ${props.minLength} chars long`));
+    errors.push(
+      invalid(path, value, `${inBody(path)} should be at least ${props.minLength} chars long`),
+    );
   else if (pattern !== undefined && !pattern.test(value))
     errors.push(invalid(path, value, `${inBody(path)} should match '${props.pattern ?? ''}'`));
   if (props.format === undefined || !isKnownFormat(props.format)) return 0;
@@ -105,11 +151,20 @@ function checkString(value: string, { props, pattern }: SchemaNode, path: string
   return 1;
 }
 
-function checkNumber(value: number, { props, type }: SchemaNode, path: string, errors: FieldErrors): void {
+function checkNumber(
+  value: number,
+  { props, type }: SchemaNode,
+  path: string,
+  errors: FieldErrors,
+): void {
   const { minimum, maximum, multipleOf } = props;
   const inRange = (number: number, what: string): void => {
     const format = props.format === 'int32' || props.format === 'int64' ? props.format : undefined;
-    if (type !== 'integer' || (Number.isInteger(number) && (format !== 'int32' || Math.abs(number + 0.5) < 2 ** 31))) return;
+    if (
+      type !== 'integer' ||
+      (Number.isInteger(number) && (format !== 'int32' || Math.abs(number + 0.5) < 2 ** 31))
+    )
+      return;
     errors.push(
       invalid(
         nilPath,
@@ -128,20 +183,32 @@ function checkNumber(value: number, { props, type }: SchemaNode, path: string, e
     inRange(minimum, 'Minimum boundary');
     if (props.exclusiveMinimum === true ? value <= minimum : value < minimum)
       errors.push(
-        invalid(path, value, `${inBody(path)} should be greater than ${props.exclusiveMinimum === true ? '' : 'or equal to '}${minimum}`),
+        invalid(
+          path,
+          value,
+          `${inBody(path)} should be greater than ${props.exclusiveMinimum === true ? '' : 'or equal to '}${minimum}`,
+        ),
       );
   }
   if (maximum === undefined) return;
   inRange(maximum, 'Maximum boundary');
   if (props.exclusiveMaximum === true ? value >= maximum : value > maximum)
     errors.push(
-      invalid(path, value, `${inBody(path)} should be less than ${props.exclusiveMaximum === true ? '' : 'or equal to '}${maximum}`),
+      invalid(
+        path,
+        value,
+        `${inBody(path)} should be less than ${props.exclusiveMaximum === true ? '' : 'or equal to '}${maximum}`,
+      ),
     );
 }
 
 function checkEnum(value: Json, { props }: SchemaNode, path: string, errors: FieldErrors): void {
   // Null never matches an enum, even if it is listed.
-  if (props.enum === undefined || props.enum.length === 0 || (value !== null && props.enum.some((each) => sameExactly(each, value))))
+  if (
+    props.enum === undefined ||
+    props.enum.length === 0 ||
+    (value !== null && props.enum.some((each) => sameExactly(each, value)))
+  )
     return;
   errors.push(
     notSupported(
@@ -152,17 +219,28 @@ function checkEnum(value: Json, { props }: SchemaNode, path: string, errors: Fie
   );
 }
 
-function checkList(value: readonly Json[], schema: SchemaNode, path: string, errors: FieldErrors, old: Old | undefined): number {
+function checkList(
+  value: readonly Json[],
+  schema: SchemaNode,
+  path: string,
+  errors: FieldErrors,
+  old: Old | undefined,
+): number {
   const { minItems, maxItems } = schema.props;
   let count = 0;
   const { items } = schema;
   if (items !== undefined) {
     const before = old === undefined ? undefined : oldItems(schema, old.value);
-    value.forEach((item, at) => (count += check(item, items, index(path, at), errors, before?.(item))));
+    value.forEach(
+      (item, at) => (count += check(item, items, index(path, at), errors, before?.(item))),
+    );
   }
   if (minItems !== undefined && value.length < minItems)
-    errors.push(invalid(path, value.length, `${inBody(path)} should have at least ${minItems} items`));
-  if (maxItems !== undefined && value.length > maxItems) errors.push(tooMany(path, value.length, maxItems));
+    errors.push(
+      invalid(path, value.length, `${inBody(path)} should have at least ${minItems} items`),
+    );
+  if (maxItems !== undefined && value.length > maxItems)
+    errors.push(tooMany(path, value.length, maxItems));
   return count;
 }
 
@@ -172,20 +250,40 @@ export function oldItems(schema: SchemaNode, old: Json | undefined): (item: Json
   if (before === undefined || schema.listType !== 'map') return () => ({ value: undefined });
   const keyOf = (item: Json): string =>
     JSON.stringify(
-      schema.listKeys.map((key) => (isObject(item) ? (own(item, key) ?? schema.items?.properties.get(key)?.props.default ?? null) : null)),
+      schema.listKeys.map((key) =>
+        isObject(item)
+          ? (own(item, key) ?? schema.items?.properties.get(key)?.props.default ?? null)
+          : null,
+      ),
     );
   const known = new Map(before.map((item) => [keyOf(item), item]));
   return (item) => ({ value: known.get(keyOf(item)) });
 }
 
-function checkObject(value: JsonObject, schema: SchemaNode, path: string, errors: FieldErrors, old: Old | undefined): number {
+function checkObject(
+  value: JsonObject,
+  schema: SchemaNode,
+  path: string,
+  errors: FieldErrors,
+  old: Old | undefined,
+): number {
   const { props } = schema;
   let found = 0;
   const before = oldFieldsOf(old);
-  const count = props.minProperties === undefined && props.maxProperties === undefined ? 0 : Object.keys(value).length;
+  const count =
+    props.minProperties === undefined && props.maxProperties === undefined
+      ? 0
+      : Object.keys(value).length;
   if (props.minProperties !== undefined && count < props.minProperties)
-    errors.push(invalid(path, count, `${inBody(path)} should have at least ${props.minProperties} properties`));
-  if (props.maxProperties !== undefined && count > props.maxProperties) errors.push(tooMany(path, count, props.maxProperties));
+    errors.push(
+      invalid(
+        path,
+        count,
+        `${inBody(path)} should have at least ${props.minProperties} properties`,
+      ),
+    );
+  if (props.maxProperties !== undefined && count > props.maxProperties)
+    errors.push(tooMany(path, count, props.maxProperties));
   // Upstream visits fields in random map order. Here the order is fixed.
   for (const name of Object.keys(value).sort().reverse()) {
     const schemaOf = schema.field(name);
@@ -198,7 +296,8 @@ function checkObject(value: JsonObject, schema: SchemaNode, path: string, errors
       before === undefined ? undefined : { value: own(before, name) },
     );
   }
-  for (const name of props.required ?? []) if (own(value, name) === undefined) errors.push(required(childPath(path, name)));
+  for (const name of props.required ?? [])
+    if (own(value, name) === undefined) errors.push(required(childPath(path, name)));
   return found;
 }
 
@@ -207,16 +306,29 @@ interface Attempt {
   readonly count: number;
 }
 
-/** A failed combination is reported without a path, followed by the errors of the closest alternative. */
-function checkCombinations(value: Json, schema: SchemaNode, path: string, errors: FieldErrors, old: Old | undefined): number {
+/**
+ * A failed combination is reported without a path, followed by the errors of the closest
+ * alternative.
+ */
+function checkCombinations(
+  value: Json,
+  schema: SchemaNode,
+  path: string,
+  errors: FieldErrors,
+  old: Old | undefined,
+): number {
   const { allOf, anyOf, oneOf, not } = schema;
   if (allOf.length + anyOf.length + oneOf.length === 0 && not === undefined) return 0;
   const quoted = JSON.stringify(path);
-  const tell = (problem: string): void => void errors.push(invalid(nilPath, '', `${quoted} must ${problem}`));
+  const tell = (problem: string): void =>
+    void errors.push(invalid(nilPath, '', `${quoted} must ${problem}`));
   const attempt = (each: SchemaNode): Attempt => {
     const found: FieldErrors = [];
     const { value: before } = old ?? {};
-    return { count: check(value, each, path, found, before === undefined ? undefined : { value: before }), errors: found };
+    return {
+      count: check(value, each, path, found, before === undefined ? undefined : { value: before }),
+      errors: found,
+    };
   };
   let count = 0;
   const take = (found: Attempt): void => {
@@ -241,9 +353,11 @@ function checkCombinations(value: Json, schema: SchemaNode, path: string, errors
   }
   const attempts = allOf.map(attempt);
   attempts.forEach(take);
-  if (!attempts.every(isFit)) tell(`validate all the schemas (allOf)${attempts.some(isFit) ? '' : '. None validated'}`);
+  if (!attempts.every(isFit))
+    tell(`validate all the schemas (allOf)${attempts.some(isFit) ? '' : '. None validated'}`);
   if (not !== undefined && isFit(attempt(not))) tell('not validate the schema (not)');
   return count;
 }
 
-const bestAttempt = (attempts: readonly Attempt[]): Attempt => attempts.reduce((best, each) => (each.count > best.count ? each : best));
+const bestAttempt = (attempts: readonly Attempt[]): Attempt =>
+  attempts.reduce((best, each) => (each.count > best.count ? each : best));

@@ -1,4 +1,5 @@
-// ControllerRevision: an immutable snapshot of a template, for rollbacks of StatefulSets and DaemonSets.
+// ControllerRevision: an immutable snapshot of a template, for rollbacks of StatefulSets and
+// DaemonSets.
 import type { ControllerRevision } from '../generated/apps-v1.ts';
 import { columns, declareKind } from '../kind.ts';
 import { age, none } from '../printing/cells.ts';
@@ -13,7 +14,8 @@ export const controllerRevisionKind = declareKind<ControllerRevision>({
   definition: 'io.k8s.api.apps.v1.ControllerRevision',
   validate: (revision) => {
     const errors: FieldErrors = [];
-    if (revision.data === undefined || revision.data === null) errors.push(required('data', 'data is mandatory'));
+    if (revision.data === undefined || revision.data === null)
+      errors.push(required('data', 'data is mandatory'));
     checkNonNegative(errors, revision.revision, 'revision');
     return errors;
   },

@@ -7,14 +7,28 @@ import { formatLabelSelector } from '../meta/labels.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { templateGenerationAnnotation } from '../meta/well-known.ts';
 import { age, containerCells, formatLabels } from '../printing/cells.ts';
-import { checkNonNegative, invalid, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkNonNegative,
+  invalid,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { immutableField } from '../validation/metadata.ts';
-import { checkNotOver100, checkNumberOrPercent, isZeroAmount, unknownStrategy, validateSelectorAndTemplate } from './workload.ts';
+import {
+  checkNotOver100,
+  checkNumberOrPercent,
+  isZeroAmount,
+  unknownStrategy,
+  validateSelectorAndTemplate,
+} from './workload.ts';
 import { statusCounts } from '../validation/status.ts';
 
 function defaultStrategy(strategy: DaemonSetUpdateStrategy | undefined): DaemonSetUpdateStrategy {
   const next = fill(strategy ?? {}, { type: 'RollingUpdate' });
-  if (next.type !== 'RollingUpdate') return mapField(next, 'rollingUpdate', (update) => fill(update, { maxUnavailable: 0, maxSurge: 0 }));
+  if (next.type !== 'RollingUpdate')
+    return mapField(next, 'rollingUpdate', (update) =>
+      fill(update, { maxUnavailable: 0, maxSurge: 0 }),
+    );
   const rollingUpdate = fill(next.rollingUpdate ?? {}, { maxUnavailable: 1, maxSurge: 0 });
   return rollingUpdate === next.rollingUpdate ? next : { ...next, rollingUpdate };
 }
@@ -23,7 +37,10 @@ function defaultDaemonSet(set: DaemonSet): DaemonSet {
   const filled = fill(set.spec ?? ({} as DaemonSetSpec), { revisionHistoryLimit: 10 });
   const updateStrategy = defaultStrategy(filled.updateStrategy);
   const template = defaultTemplate(filled.template);
-  const spec = updateStrategy === filled.updateStrategy && template === filled.template ? filled : { ...filled, updateStrategy, template };
+  const spec =
+    updateStrategy === filled.updateStrategy && template === filled.template
+      ? filled
+      : { ...filled, updateStrategy, template };
   return spec === set.spec ? set : { ...set, spec };
 }
 
@@ -42,10 +59,13 @@ function validateDaemonSet({ spec }: DaemonSet): readonly FieldError[] {
     checkNotOver100(errors, maxUnavailable, `${at}.maxUnavailable`);
     checkNotOver100(errors, maxSurge, `${at}.maxSurge`);
     if (!isZeroAmount(maxUnavailable) && !isZeroAmount(maxSurge))
-      errors.push(invalid(`${at}.maxSurge`, maxSurge, 'may not be set when maxUnavailable is non-zero'));
+      errors.push(
+        invalid(`${at}.maxSurge`, maxSurge, 'may not be set when maxUnavailable is non-zero'),
+      );
     if (isZeroAmount(maxUnavailable) && isZeroAmount(maxSurge))
       errors.push(required(`${at}.maxUnavailable`, 'cannot be 0 when maxSurge is 0'));
-  } else if (strategy?.type !== 'OnDelete') errors.push(unknownStrategy('spec.updateStrategy', strategy, ['RollingUpdate', 'OnDelete']));
+  } else if (strategy?.type !== 'OnDelete')
+    errors.push(unknownStrategy('spec.updateStrategy', strategy, ['RollingUpdate', 'OnDelete']));
   return errors;
 }
 
@@ -53,7 +73,13 @@ function validateDaemonSet({ spec }: DaemonSet): readonly FieldError[] {
 function withTemplateGeneration(set: DaemonSet, generation: number): DaemonSet {
   return {
     ...set,
-    metadata: { ...set.metadata, annotations: { ...set.metadata.annotations, [templateGenerationAnnotation]: String(generation) } },
+    metadata: {
+      ...set.metadata,
+      annotations: {
+        ...set.metadata.annotations,
+        [templateGenerationAnnotation]: String(generation),
+      },
+    },
   };
 }
 
@@ -70,10 +96,18 @@ export const daemonSetKind = declareKind<DaemonSet>({
   storagePrefix: 'daemonsets',
   definition: 'io.k8s.api.apps.v1.DaemonSet',
   generation: true,
-  initialStatus: () => ({ currentNumberScheduled: 0, numberMisscheduled: 0, desiredNumberScheduled: 0, numberReady: 0 }),
+  initialStatus: () => ({
+    currentNumberScheduled: 0,
+    numberMisscheduled: 0,
+    desiredNumberScheduled: 0,
+    numberReady: 0,
+  }),
   prepareForCreate: (set) => withTemplateGeneration(set, templateGenerationOf(set)),
   prepareForUpdate: (next, old) =>
-    withTemplateGeneration(next, templateGenerationOf(old) + (sameJson(next.spec.template, old.spec.template) ? 0 : 1)),
+    withTemplateGeneration(
+      next,
+      templateGenerationOf(old) + (sameJson(next.spec.template, old.spec.template) ? 0 : 1),
+    ),
   defaults: defaultDaemonSet,
   validate: validateDaemonSet,
   validateStatus: statusCounts(
@@ -84,7 +118,10 @@ export const daemonSetKind = declareKind<DaemonSet>({
     immutableField(errors, next.spec.selector, old.spec.selector, 'spec.selector');
     return errors;
   },
-  columns: columns('Name Desired# Current# Ready# Up-to-date# Available# Node_Selector Age', 'Containers Images Selector'),
+  columns: columns(
+    'Name Desired# Current# Ready# Up-to-date# Available# Node_Selector Age',
+    'Containers Images Selector',
+  ),
   row: (set, nowMs) => {
     const { spec, status } = set;
     return [

@@ -5,9 +5,20 @@ import { columns, declareKind, fill } from '../kind.ts';
 import { formatLabelSelector } from '../meta/labels.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { age, containerCells } from '../printing/cells.ts';
-import { checkNonNegative, forbidden, invalid, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkNonNegative,
+  forbidden,
+  invalid,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { immutableField } from '../validation/metadata.ts';
-import { checkNotOver100, checkNumberOrPercent, isZeroAmount, unknownStrategy, validateSelectorAndTemplate } from './workload.ts';
+import {
+  checkNotOver100,
+  checkNumberOrPercent,
+  isZeroAmount,
+  unknownStrategy,
+  validateSelectorAndTemplate,
+} from './workload.ts';
 import { statusCounts } from '../validation/status.ts';
 
 function defaultStrategy(strategy: DeploymentStrategy | undefined): DeploymentStrategy {
@@ -19,10 +30,17 @@ function defaultStrategy(strategy: DeploymentStrategy | undefined): DeploymentSt
 
 function defaultDeployment(deployment: Deployment): Deployment {
   const given = deployment.spec ?? ({} as DeploymentSpec);
-  const filled = fill(given, { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600 });
+  const filled = fill(given, {
+    replicas: 1,
+    revisionHistoryLimit: 10,
+    progressDeadlineSeconds: 600,
+  });
   const strategy = defaultStrategy(filled.strategy);
   const template = defaultTemplate(filled.template);
-  const spec = strategy === filled.strategy && template === filled.template ? filled : { ...filled, strategy, template };
+  const spec =
+    strategy === filled.strategy && template === filled.template
+      ? filled
+      : { ...filled, strategy, template };
   return spec === deployment.spec ? deployment : { ...deployment, spec };
 }
 
@@ -30,13 +48,21 @@ function validateStrategy(errors: FieldErrors, strategy: DeploymentStrategy | un
   const at = 'spec.strategy';
   if (strategy?.type === 'Recreate') {
     if (strategy.rollingUpdate !== undefined)
-      errors.push(forbidden(`${at}.rollingUpdate`, "may not be specified when strategy `type` is 'Recreate'"));
+      errors.push(
+        forbidden(`${at}.rollingUpdate`, "may not be specified when strategy `type` is 'Recreate'"),
+      );
   } else if (strategy?.type === 'RollingUpdate') {
     const { maxUnavailable, maxSurge } = strategy.rollingUpdate ?? {};
     checkNumberOrPercent(errors, maxUnavailable, `${at}.rollingUpdate.maxUnavailable`);
     checkNumberOrPercent(errors, maxSurge, `${at}.rollingUpdate.maxSurge`);
     if (isZeroAmount(maxUnavailable) && isZeroAmount(maxSurge))
-      errors.push(invalid(`${at}.rollingUpdate.maxUnavailable`, maxUnavailable, 'may not be 0 when `maxSurge` is 0'));
+      errors.push(
+        invalid(
+          `${at}.rollingUpdate.maxUnavailable`,
+          maxUnavailable,
+          'may not be 0 when `maxSurge` is 0',
+        ),
+      );
     checkNotOver100(errors, maxUnavailable, `${at}.rollingUpdate.maxUnavailable`);
   } else errors.push(unknownStrategy(at, strategy, ['Recreate', 'RollingUpdate']));
 }
@@ -51,7 +77,13 @@ function validateDeployment({ spec }: Deployment): readonly FieldError[] {
   if (spec.progressDeadlineSeconds !== undefined) {
     checkNonNegative(errors, spec.progressDeadlineSeconds, 'spec.progressDeadlineSeconds');
     if (spec.progressDeadlineSeconds <= (spec.minReadySeconds ?? 0)) {
-      errors.push(invalid('spec.progressDeadlineSeconds', spec.progressDeadlineSeconds, 'must be greater than minReadySeconds'));
+      errors.push(
+        invalid(
+          'spec.progressDeadlineSeconds',
+          spec.progressDeadlineSeconds,
+          'must be greater than minReadySeconds',
+        ),
+      );
     }
   }
   return errors;
@@ -80,7 +112,10 @@ export const deploymentKind = declareKind<Deployment>({
   },
   prepareForStatusUpdate: (next, old) => ({
     ...next,
-    metadata: { ...next.metadata, ...(old.metadata.labels === undefined ? {} : { labels: old.metadata.labels }) },
+    metadata: {
+      ...next.metadata,
+      ...(old.metadata.labels === undefined ? {} : { labels: old.metadata.labels }),
+    },
   }),
   columns: columns('Name Ready Up-to-date# Available# Age', 'Containers Images Selector'),
   row: (deployment, nowMs) => {

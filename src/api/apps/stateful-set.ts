@@ -6,7 +6,15 @@ import { sameJson } from '../meta/equality.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { defaultClaimSpec, validateClaimSpec } from '../core/persistent-volume-claim.ts';
 import { age, containerCells } from '../printing/cells.ts';
-import { checkNonNegative, checkText, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkNonNegative,
+  checkText,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { validateSelectorAndTemplate } from './workload.ts';
 import { statusCounts } from '../validation/status.ts';
 import { invalidGoStruct } from '../core/go-dump.ts';
@@ -21,12 +29,19 @@ function defaultStatefulSet(set: StatefulSet): StatefulSet {
     updateStrategy: { type: 'RollingUpdate', rollingUpdate: { partition: 0 } },
     persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Retain', whenScaled: 'Retain' },
   });
-  spec = mapField(spec, 'persistentVolumeClaimRetentionPolicy', (policy) => fill(policy, { whenDeleted: 'Retain', whenScaled: 'Retain' }));
+  spec = mapField(spec, 'persistentVolumeClaimRetentionPolicy', (policy) =>
+    fill(policy, { whenDeleted: 'Retain', whenScaled: 'Retain' }),
+  );
   spec = mapField(spec, 'ordinals', (ordinals) => fill(ordinals, { start: 0 }));
   spec = mapField(spec, 'updateStrategy', (strategy) => {
     // A strategy that names its type gets no rollingUpdate.
-    const next = strategy.type === undefined ? fill(strategy, { type: 'RollingUpdate', rollingUpdate: {} }) : strategy;
-    return next.type === 'RollingUpdate' ? mapField(next, 'rollingUpdate', (update) => fill(update, { partition: 0 })) : next;
+    const next =
+      strategy.type === undefined
+        ? fill(strategy, { type: 'RollingUpdate', rollingUpdate: {} })
+        : strategy;
+    return next.type === 'RollingUpdate'
+      ? mapField(next, 'rollingUpdate', (update) => fill(update, { partition: 0 }))
+      : next;
   });
   const template = defaultTemplate(spec.template);
   if (template !== spec.template) spec = { ...spec, template };
@@ -50,20 +65,34 @@ function defaultStatefulSet(set: StatefulSet): StatefulSet {
   return spec === set.spec ? set : { ...set, spec };
 }
 
-/** The template as the controller completes it: each claim template is a volume, and the host name is the controller's own. */
-function completedTemplate({ template, volumeClaimTemplates = [] }: StatefulSetSpec): StatefulSetSpec['template'] {
+/**
+ * The template as the controller completes it: each claim template is a volume, and the host name
+ * is the controller's own.
+ */
+function completedTemplate({
+  template,
+  volumeClaimTemplates = [],
+}: StatefulSetSpec): StatefulSetSpec['template'] {
   if (template.spec === undefined) return template;
   const names = [...new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''))];
   const { hostname: _hostname, subdomain: _subdomain, volumes = [], ...spec } = template.spec;
   const claimed = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
-  return { ...template, spec: { ...spec, volumes: [...claimed, ...volumes.filter(({ name }) => !names.includes(name))] } };
+  return {
+    ...template,
+    spec: {
+      ...spec,
+      volumes: [...claimed, ...volumes.filter(({ name }) => !names.includes(name))],
+    },
+  };
 }
 
 /** Only a new StatefulSet gets the checks of the fields that cannot change. */
 function validateNewStatefulSet(set: StatefulSet): readonly FieldError[] {
   const errors: FieldErrors = [];
   const { serviceName, volumeClaimTemplates } = set.spec;
-  volumeClaimTemplates?.forEach(({ spec = {} }, index) => validateClaimSpec(errors, spec, `spec.volumeClaimTemplates[${index}].spec`));
+  volumeClaimTemplates?.forEach(({ spec = {} }, index) =>
+    validateClaimSpec(errors, spec, `spec.volumeClaimTemplates[${index}].spec`),
+  );
   if (serviceName) checkText(errors, serviceName, 'spec.serviceName', isDns1123Label);
   return [...errors, ...validateStatefulSet(set)];
 }
@@ -73,7 +102,9 @@ function validateStatefulSet({ spec }: StatefulSet): readonly FieldError[] {
   const policy = spec.podManagementPolicy;
   if (!policy) errors.push(required('spec.podManagementPolicy'));
   else if (policy !== 'OrderedReady' && policy !== 'Parallel')
-    errors.push(invalid('spec.podManagementPolicy', policy, "must be 'OrderedReady' or 'Parallel'"));
+    errors.push(
+      invalid('spec.podManagementPolicy', policy, "must be 'OrderedReady' or 'Parallel'"),
+    );
   const strategy = spec.updateStrategy;
   if (!strategy?.type) errors.push(required('spec.updateStrategy'));
   else if (strategy.type === 'OnDelete') {
@@ -87,12 +118,29 @@ function validateStatefulSet({ spec }: StatefulSet): readonly FieldError[] {
         ),
       );
   } else if (strategy.type === 'RollingUpdate')
-    checkNonNegative(errors, strategy.rollingUpdate?.partition, 'spec.updateStrategy.rollingUpdate.partition');
-  else errors.push(invalidGoStruct('spec.updateStrategy', 'StatefulSetStrategy', strategy, "must be 'RollingUpdate' or 'OnDelete'"));
+    checkNonNegative(
+      errors,
+      strategy.rollingUpdate?.partition,
+      'spec.updateStrategy.rollingUpdate.partition',
+    );
+  else
+    errors.push(
+      invalidGoStruct(
+        'spec.updateStrategy',
+        'StatefulSetStrategy',
+        strategy,
+        "must be 'RollingUpdate' or 'OnDelete'",
+      ),
+    );
   for (const name of ['whenDeleted', 'whenScaled'] as const) {
     const value = spec.persistentVolumeClaimRetentionPolicy?.[name];
     if (value !== undefined && value !== 'Retain' && value !== 'Delete')
-      errors.push(notSupported(`spec.persistentVolumeClaimRetentionPolicy.${name}`, value, ['Retain', 'Delete']));
+      errors.push(
+        notSupported(`spec.persistentVolumeClaimRetentionPolicy.${name}`, value, [
+          'Retain',
+          'Delete',
+        ]),
+      );
   }
   checkNonNegative(errors, spec.replicas, 'spec.replicas');
   checkNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
@@ -134,7 +182,8 @@ export const statefulSetKind = declareKind<StatefulSet>({
   ),
   validateUpdate: (next, old) => {
     const errors: FieldErrors = [...validateStatefulSet(next)];
-    const fixed = (spec: StatefulSetSpec): object => Object.fromEntries(Object.entries(spec).filter(([key]) => !mutable.includes(key)));
+    const fixed = (spec: StatefulSetSpec): object =>
+      Object.fromEntries(Object.entries(spec).filter(([key]) => !mutable.includes(key)));
     if (!sameJson(fixed(next.spec), fixed(old.spec))) errors.push(forbidden('spec', immutableText));
     return errors;
   },

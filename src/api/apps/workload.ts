@@ -4,11 +4,20 @@ import type { PodTemplateSpec } from '../generated/core-v1.ts';
 import type { LabelSelector } from '../generated/meta-v1.ts';
 import { matchesLabelSelector } from '../meta/labels.ts';
 import { validateTemplate } from '../core/pod-validation.ts';
-import { forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { isEmptySelector, validateLabelSelector } from '../validation/selector.ts';
 import { goStruct } from '../core/go-dump.ts';
 
-/** Selector and template of a workload: the selector must pick the template's labels, and the pods must restart always. */
+/**
+ * Selector and template of a workload: the selector must pick the template's labels, and the pods
+ * must restart always.
+ */
 export function validateSelectorAndTemplate(
   errors: FieldErrors,
   kind: string,
@@ -22,12 +31,25 @@ export function validateSelectorAndTemplate(
     errors.push(invalid('spec.selector', selector, `empty selector is invalid for ${kind}`));
   if (selector === undefined && kind !== 'daemonset') errors.push(required('spec.selector'));
   // Validate the template only if the selector is valid, except for DaemonSets.
-  if (isSound || kind === 'daemonset') validateWorkloadTemplate(errors, selector, template, templateOwners[kind] ?? 'ReplicaSet', isSound);
-  else errors.push(invalid('spec.selector', selector, kind === 'statefulset' ? '' : 'invalid label selector'));
+  if (isSound || kind === 'daemonset')
+    validateWorkloadTemplate(
+      errors,
+      selector,
+      template,
+      templateOwners[kind] ?? 'ReplicaSet',
+      isSound,
+    );
+  else
+    errors.push(
+      invalid('spec.selector', selector, kind === 'statefulset' ? '' : 'invalid label selector'),
+    );
 }
 
 /** The kinds that errors name. A Deployment's template is checked as that of a ReplicaSet. */
-const templateOwners: Readonly<Record<string, string>> = { statefulset: 'StatefulSet', daemonset: 'DaemonSet' };
+const templateOwners: Readonly<Record<string, string>> = {
+  statefulset: 'StatefulSet',
+  daemonset: 'DaemonSet',
+};
 
 function validateWorkloadTemplate(
   errors: FieldErrors,
@@ -41,15 +63,32 @@ function validateWorkloadTemplate(
     return;
   }
   // No selector at all selects nothing, so the labels do not match it either.
-  if (compares && (selector === undefined || (!isEmptySelector(selector) && !matchesLabelSelector(selector, template.metadata?.labels)))) {
-    errors.push(invalid('spec.template.metadata.labels', template.metadata?.labels ?? null, '`selector` does not match template `labels`'));
+  if (
+    compares &&
+    (selector === undefined ||
+      (!isEmptySelector(selector) && !matchesLabelSelector(selector, template.metadata?.labels)))
+  ) {
+    errors.push(
+      invalid(
+        'spec.template.metadata.labels',
+        template.metadata?.labels ?? null,
+        '`selector` does not match template `labels`',
+      ),
+    );
   }
   validateTemplate(errors, template, 'spec.template');
   if (template.spec?.restartPolicy !== undefined && template.spec.restartPolicy !== 'Always') {
-    errors.push(notSupported('spec.template.spec.restartPolicy', template.spec.restartPolicy, ['Always']));
+    errors.push(
+      notSupported('spec.template.spec.restartPolicy', template.spec.restartPolicy, ['Always']),
+    );
   }
   if (template.spec?.activeDeadlineSeconds !== undefined)
-    errors.push(forbidden('spec.template.spec.activeDeadlineSeconds', `activeDeadlineSeconds in ${owner} is not Supported`));
+    errors.push(
+      forbidden(
+        'spec.template.spec.activeDeadlineSeconds',
+        `activeDeadlineSeconds in ${owner} is not Supported`,
+      ),
+    );
 }
 
 /** A strategy of no known type is quoted whole. */
@@ -65,7 +104,11 @@ export const unknownStrategy = (
 const percentage = /^[0-9]+%$/;
 
 /** `25%` or a number that is not negative. */
-export function checkNumberOrPercent(errors: FieldErrors, value: number | string | undefined, field: string): void {
+export function checkNumberOrPercent(
+  errors: FieldErrors,
+  value: number | string | undefined,
+  field: string,
+): void {
   if (value === undefined) return;
   if (typeof value === 'number') {
     if (value < 0) errors.push(invalid(field, value, 'must be greater than or equal to 0'));
@@ -84,8 +127,13 @@ export function checkNumberOrPercent(errors: FieldErrors, value: number | string
 const percentOf = (value: number | string | undefined): number | undefined =>
   typeof value === 'string' && percentage.test(value) ? Number(value.slice(0, -1)) : undefined;
 
-export function checkNotOver100(errors: FieldErrors, value: number | string | undefined, field: string): void {
-  if ((percentOf(value) ?? 0) > 100) errors.push(invalid(field, value, 'must not be greater than 100%'));
+export function checkNotOver100(
+  errors: FieldErrors,
+  value: number | string | undefined,
+  field: string,
+): void {
+  if ((percentOf(value) ?? 0) > 100)
+    errors.push(invalid(field, value, 'must not be greater than 100%'));
 }
 
 /** Zero, as a number or a percentage. A text that is neither counts as zero. */

@@ -15,14 +15,25 @@ import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import type { ApiObject } from '../meta/object.ts';
 import { quantityOf } from '../meta/quantity.ts';
 import { age } from '../printing/cells.ts';
-import { checkOneOf, checkText, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkOneOf,
+  checkText,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { checkSegment } from '../validation/metadata.ts';
 import { statusCounts } from '../validation/status.ts';
 import { isDns1123Label } from '../meta/names.ts';
 import { checkContainerResourceName } from '../core/resource-validation.ts';
 
 const defaultMetrics: readonly MetricSpec[] = [
-  { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } } },
+  {
+    type: 'Resource',
+    resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } },
+  },
 ];
 
 function defaultRules(rules: HPAScalingRules | undefined, up: boolean): HPAScalingRules {
@@ -47,27 +58,48 @@ function defaultAutoscaler(scaler: HorizontalPodAutoscaler): HorizontalPodAutosc
   spec = mapField(spec, 'behavior', (behavior) => {
     const scaleUp = defaultRules(behavior.scaleUp, true);
     const scaleDown = defaultRules(behavior.scaleDown, false);
-    return scaleUp === behavior.scaleUp && scaleDown === behavior.scaleDown ? behavior : { scaleUp, scaleDown };
+    return scaleUp === behavior.scaleUp && scaleDown === behavior.scaleDown
+      ? behavior
+      : { scaleUp, scaleDown };
   });
   return spec === scaler.spec ? scaler : { ...scaler, spec };
 }
 
-function checkTarget(errors: FieldErrors, { type, value, averageValue, averageUtilization }: MetricTarget, field: string): void {
+function checkTarget(
+  errors: FieldErrors,
+  { type, value, averageValue, averageUtilization }: MetricTarget,
+  field: string,
+): void {
   if (!type) errors.push(required(`${field}.type`, 'must specify a metric target type'));
   if (!['Utilization', 'Value', 'AverageValue'].includes(type))
-    errors.push(invalid(`${field}.type`, type, 'must be either Utilization, Value, or AverageValue'));
+    errors.push(
+      invalid(`${field}.type`, type, 'must be either Utilization, Value, or AverageValue'),
+    );
   for (const [name, amount] of Object.entries({ value, averageValue }))
-    if (amount !== undefined && quantityOf(amount).nanos <= 0n) errors.push(invalid(`${field}.${name}`, amount, 'must be positive'));
+    if (amount !== undefined && quantityOf(amount).nanos <= 0n)
+      errors.push(invalid(`${field}.${name}`, amount, 'must be positive'));
   if (averageUtilization !== undefined && averageUtilization < 1)
-    errors.push(invalid(`${field}.averageUtilization`, averageUtilization, 'must be greater than 0'));
+    errors.push(
+      invalid(`${field}.averageUtilization`, averageUtilization, 'must be greater than 0'),
+    );
 }
 
 /** Each metric type, its source field, and the required fields of its target. */
 const sources = [
   ['Object', 'object', 'value averageValue', 'must set either a target value or averageValue'],
-  ['External', 'external', 'value averageValue', 'must set either a target value for metric or a per-pod target'],
+  [
+    'External',
+    'external',
+    'value averageValue',
+    'must set either a target value for metric or a per-pod target',
+  ],
   ['Pods', 'pods', 'averageValue', 'must specify a positive target averageValue'],
-  ['Resource', 'resource', 'averageUtilization averageValue', 'must set either a target raw value or a target utilization'],
+  [
+    'Resource',
+    'resource',
+    'averageUtilization averageValue',
+    'must set either a target raw value or a target utilization',
+  ],
   [
     'ContainerResource',
     'containerResource',
@@ -88,10 +120,14 @@ function validateMetric(errors: FieldErrors, metric: MetricSpec, field: string):
     if (name === 'object') checkReference(errors, source.describedObject, `${at}.describedObject`);
     if (name === 'resource' || name === 'containerResource') {
       if (!source.name) errors.push(required(`${at}.name`, 'must specify a resource name'));
-      else if (name === 'containerResource') checkContainerResourceName(errors, source.name, `${at}.name`);
-      if (name === 'containerResource' && !source.container) errors.push(required(`${at}.container`, 'must specify a container'));
-      else if (name === 'containerResource') checkText(errors, source.container, `${at}.container`, isDns1123Label);
-    } else checkSegment(errors, source.metric.name, `${at}.metric.name`, 'must specify a metric name');
+      else if (name === 'containerResource')
+        checkContainerResourceName(errors, source.name, `${at}.name`);
+      if (name === 'containerResource' && !source.container)
+        errors.push(required(`${at}.container`, 'must specify a container'));
+      else if (name === 'containerResource')
+        checkText(errors, source.container, `${at}.container`, isDns1123Label);
+    } else
+      checkSegment(errors, source.metric.name, `${at}.metric.name`, 'must specify a metric name');
     const { target } = source;
     checkTarget(errors, target, `${at}.target`);
     const [one, other = one] = needs.split(' ') as (keyof MetricTarget)[];
@@ -100,24 +136,44 @@ function validateMetric(errors: FieldErrors, metric: MetricSpec, field: string):
       errors.push(required(`${at}.target.${one === 'value' ? other : one}`, lack));
     if (one !== other && target[one] !== undefined && target[other] !== undefined) {
       if (name === 'external')
-        errors.push(forbidden(`${at}.target.value`, 'may not set both a target value for metric and a per-pod target'));
+        errors.push(
+          forbidden(
+            `${at}.target.value`,
+            'may not set both a target value for metric and a per-pod target',
+          ),
+        );
       else if (name !== 'object')
-        errors.push(forbidden(`${at}.target.averageValue`, 'may not set both a target raw value and a target utilization'));
+        errors.push(
+          forbidden(
+            `${at}.target.averageValue`,
+            'may not set both a target raw value and a target utilization',
+          ),
+        );
     }
   }
   const own = sources.find(([each]) => each === type)?.[1];
   if (own === undefined) errors.push(notSupported(`${field}.type`, type, metricTypes));
-  else if (metric[own] === undefined) errors.push(required(`${field}.${own}`, 'must populate information for the given metric source'));
+  else if (metric[own] === undefined)
+    errors.push(
+      required(`${field}.${own}`, 'must populate information for the given metric source'),
+    );
   if (given.length !== 1)
     for (const [, name] of given)
-      if (name !== own) errors.push(forbidden(`${field}.${name}`, 'must populate the given metric source only'));
+      if (name !== own)
+        errors.push(forbidden(`${field}.${name}`, 'must populate the given metric source only'));
 }
 
-function checkReference(errors: FieldErrors, { apiVersion = '', kind, name }: CrossVersionObjectReference, field: string): void {
+function checkReference(
+  errors: FieldErrors,
+  { apiVersion = '', kind, name }: CrossVersionObjectReference,
+  field: string,
+): void {
   checkSegment(errors, kind, `${field}.kind`);
   checkSegment(errors, name, `${field}.name`);
   if (apiVersion.split('/').length > 2)
-    errors.push(invalid(`${field}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
+    errors.push(
+      invalid(`${field}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`),
+    );
 }
 
 function validateRules(
@@ -125,36 +181,63 @@ function validateRules(
   { stabilizationWindowSeconds: seconds = 0, selectPolicy, policies = [] }: HPAScalingRules,
   field: string,
 ): void {
-  if (seconds < 0) errors.push(invalid(`${field}.stabilizationWindowSeconds`, seconds, 'must be greater than or equal to zero'));
-  if (seconds > 3600) errors.push(invalid(`${field}.stabilizationWindowSeconds`, seconds, 'must be less than or equal to 3600'));
+  if (seconds < 0)
+    errors.push(
+      invalid(
+        `${field}.stabilizationWindowSeconds`,
+        seconds,
+        'must be greater than or equal to zero',
+      ),
+    );
+  if (seconds > 3600)
+    errors.push(
+      invalid(`${field}.stabilizationWindowSeconds`, seconds, 'must be less than or equal to 3600'),
+    );
   checkOneOf(errors, selectPolicy, `${field}.selectPolicy`, ['Disabled', 'Max', 'Min']);
-  if (policies.length === 0) errors.push(required(`${field}.policies`, 'must specify at least one Policy'));
+  if (policies.length === 0)
+    errors.push(required(`${field}.policies`, 'must specify at least one Policy'));
   policies.forEach((policy, index) => {
     const at = `${field}.policies[${index}]`;
     checkOneOf(errors, policy.type, `${at}.type`, ['Percent', 'Pods']);
     for (const name of ['value', 'periodSeconds'] as const)
-      if (policy[name] <= 0) errors.push(invalid(`${at}.${name}`, policy[name], 'must be greater than zero'));
+      if (policy[name] <= 0)
+        errors.push(invalid(`${at}.${name}`, policy[name], 'must be greater than zero'));
     if (policy.periodSeconds > 1800)
-      errors.push(invalid(`${at}.periodSeconds`, policy.periodSeconds, 'must be less than or equal to 1800'));
+      errors.push(
+        invalid(`${at}.periodSeconds`, policy.periodSeconds, 'must be less than or equal to 1800'),
+      );
   });
 }
 
 function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly FieldError[] {
   const errors: FieldErrors = [];
   const { minReplicas: least = 1, maxReplicas: most = 0, metrics = [], behavior = {} } = spec;
-  if (least < 1) errors.push(invalid('spec.minReplicas', least, 'must be greater than or equal to 1'));
+  if (least < 1)
+    errors.push(invalid('spec.minReplicas', least, 'must be greater than or equal to 1'));
   if (most === 0) errors.push(required('spec.maxReplicas', 'must be set and greater than 0'));
-  if (most < 0) errors.push(invalid('spec.maxReplicas', most, 'must be greater than or equal to 1'));
-  if (most < least) errors.push(invalid('spec.maxReplicas', most, 'must be greater than or equal to `minReplicas`'));
+  if (most < 0)
+    errors.push(invalid('spec.maxReplicas', most, 'must be greater than or equal to 1'));
+  if (most < least)
+    errors.push(
+      invalid('spec.maxReplicas', most, 'must be greater than or equal to `minReplicas`'),
+    );
   checkReference(errors, spec.scaleTargetRef, 'spec.scaleTargetRef');
   const { apiVersion = '', kind } = spec.scaleTargetRef;
   if (apiVersion.indexOf('/') < 1 && kind !== 'ReplicationController')
-    errors.push(invalid('spec.scaleTargetRef.apiVersion', apiVersion, 'apiVersion must specify API group'));
+    errors.push(
+      invalid('spec.scaleTargetRef.apiVersion', apiVersion, 'apiVersion must specify API group'),
+    );
   metrics.forEach((metric, index) => validateMetric(errors, metric, `spec.metrics[${index}]`));
   if (least === 0 && !metrics.some(({ type }) => type === 'Object' || type === 'External'))
-    errors.push(forbidden('spec.metrics', 'must specify at least one Object or External metric to support scaling to zero replicas'));
+    errors.push(
+      forbidden(
+        'spec.metrics',
+        'must specify at least one Object or External metric to support scaling to zero replicas',
+      ),
+    );
   for (const name of ['scaleUp', 'scaleDown'] as const)
-    if (behavior[name] !== undefined) validateRules(errors, behavior[name], `spec.behavior.${name}`);
+    if (behavior[name] !== undefined)
+      validateRules(errors, behavior[name], `spec.behavior.${name}`);
   return errors;
 }
 
@@ -166,8 +249,12 @@ function targetText(metric: MetricSpec, current: MetricStatus | undefined): stri
       const now = current?.resource?.current ?? current?.containerResource?.current;
       if (source?.target.averageValue !== undefined)
         return `${source.name}: ${now?.averageValue ?? '<unknown>'}/${source.target.averageValue}`;
-      const currentText = now?.averageUtilization === undefined ? '<unknown>' : `${now.averageUtilization}%`;
-      const targetText = source?.target.averageUtilization === undefined ? '<auto>' : `${source.target.averageUtilization}%`;
+      const currentText =
+        now?.averageUtilization === undefined ? '<unknown>' : `${now.averageUtilization}%`;
+      const targetText =
+        source?.target.averageUtilization === undefined
+          ? '<auto>'
+          : `${source.target.averageUtilization}%`;
       return `${source?.name ?? ''}: ${currentText}/${targetText}`;
     }
     case 'Pods':
@@ -185,10 +272,15 @@ function targetText(metric: MetricSpec, current: MetricStatus | undefined): stri
   }
 }
 
-function targetsText(specs: readonly MetricSpec[] | undefined, statuses: readonly MetricStatus[] | undefined): string {
+function targetsText(
+  specs: readonly MetricSpec[] | undefined,
+  statuses: readonly MetricStatus[] | undefined,
+): string {
   if ((specs ?? []).length === 0) return '<none>';
   const all = (specs ?? []).map((metric, index) => targetText(metric, statuses?.[index]));
-  return all.length > 2 ? `${all.slice(0, 2).join(', ')} + ${all.length - 2} more...` : all.join(', ');
+  return all.length > 2
+    ? `${all.slice(0, 2).join(', ')} + ${all.length - 2} more...`
+    : all.join(', ');
 }
 
 const shared = {
@@ -229,7 +321,10 @@ interface AutoscalerV1 extends ApiObject {
     readonly maxReplicas: number;
     readonly targetCPUUtilizationPercentage?: number;
   };
-  readonly status?: { readonly currentReplicas?: number; readonly currentCPUUtilizationPercentage?: number };
+  readonly status?: {
+    readonly currentReplicas?: number;
+    readonly currentCPUUtilizationPercentage?: number;
+  };
 }
 
 export const horizontalPodAutoscalerV1Kind = declareKind<AutoscalerV1>({
@@ -247,7 +342,12 @@ export const horizontalPodAutoscalerV1Kind = declareKind<AutoscalerV1>({
     const metrics =
       averageUtilization === undefined
         ? defaultMetrics
-        : [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } } }];
+        : [
+            {
+              type: 'Resource',
+              resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } },
+            },
+          ];
     return validateAutoscaler({ ...scaler, spec: { ...rest, metrics } } as HorizontalPodAutoscaler);
   },
   columns: scalerColumns,
@@ -258,7 +358,9 @@ export const horizontalPodAutoscalerV1Kind = declareKind<AutoscalerV1>({
     return [
       scaler.metadata.name,
       `${spec.scaleTargetRef?.kind}/${spec.scaleTargetRef?.name}`,
-      target === undefined ? '<none>' : `cpu: ${current === undefined ? '<unknown>' : `${current}%`}/${target}%`,
+      target === undefined
+        ? '<none>'
+        : `cpu: ${current === undefined ? '<unknown>' : `${current}%`}/${target}%`,
       String(spec.minReplicas ?? '<unset>'),
       spec.maxReplicas,
       status?.currentReplicas ?? 0,

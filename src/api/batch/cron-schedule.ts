@@ -28,7 +28,20 @@ const macros: Readonly<Record<string, string>> = {
   '@midnight': '0 0 * * *',
   '@hourly': '0 * * * *',
 };
-const monthNames = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
+const monthNames = [
+  'jan',
+  'feb',
+  'mar',
+  'apr',
+  'may',
+  'jun',
+  'jul',
+  'aug',
+  'sep',
+  'oct',
+  'nov',
+  'dec',
+];
 const dayNames = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
 const minuteMs = 60_000;
 const dayMs = 86_400_000;
@@ -37,7 +50,9 @@ class CronProblem extends Error {}
 
 function parseNumber(text: string): number {
   if (!/^[+-]?\d+$/.test(text))
-    throw new CronProblem(`failed to parse int from ${text}: strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
+    throw new CronProblem(
+      `failed to parse int from ${text}: strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`,
+    );
   const value = Number(text);
   if (value < 0) throw new CronProblem(`negative number (${value}) not allowed: ${text}`);
   return value;
@@ -62,9 +77,16 @@ function parseRange(expression: string, bounds: Bounds): Field {
   }
   if (more.length > 0) throw new CronProblem(`too many slashes: ${expression}`);
   const step = stepText === undefined ? 1 : parseNumber(stepText);
-  if (start < bounds.min) throw new CronProblem(`beginning of range (${start}) below minimum (${bounds.min}): ${expression}`);
-  if (end > bounds.max) throw new CronProblem(`end of range (${end}) above maximum (${bounds.max}): ${expression}`);
-  if (start > end) throw new CronProblem(`beginning of range (${start}) beyond end of range (${end}): ${expression}`);
+  if (start < bounds.min)
+    throw new CronProblem(
+      `beginning of range (${start}) below minimum (${bounds.min}): ${expression}`,
+    );
+  if (end > bounds.max)
+    throw new CronProblem(`end of range (${end}) above maximum (${bounds.max}): ${expression}`);
+  if (start > end)
+    throw new CronProblem(
+      `beginning of range (${start}) beyond end of range (${end}): ${expression}`,
+    );
   if (step === 0) throw new CronProblem(`step of range should be a positive number: ${expression}`);
   const values = new Set<number>();
   for (let value = start; value <= end; value += step) values.add(value);
@@ -76,7 +98,10 @@ function parseField(text: string, bounds: Bounds): Field {
     .split(',')
     .filter((part) => part !== '')
     .map((part) => parseRange(part, bounds));
-  return { values: new Set(ranges.flatMap(({ values }) => [...values])), isAny: ranges.some(({ isAny }) => isAny) };
+  return {
+    values: new Set(ranges.flatMap(({ values }) => [...values])),
+    isAny: ranges.some(({ isAny }) => isAny),
+  };
 }
 
 function parseText(text: string): Schedule {
@@ -85,13 +110,18 @@ function parseText(text: string): Schedule {
     const duration = text.slice('@every '.length);
     const everyMs = parseDuration(duration);
     if (everyMs === undefined)
-      throw new CronProblem(`failed to parse duration ${text}: time: invalid duration ${JSON.stringify(duration)}`);
+      throw new CronProblem(
+        `failed to parse duration ${text}: time: invalid duration ${JSON.stringify(duration)}`,
+      );
     return { everyMs: Math.max(1000, everyMs) };
   }
   const expanded = text.startsWith('@') ? macros[text] : text;
   if (expanded === undefined) throw new CronProblem(`unrecognized descriptor: ${text}`);
   const fields = expanded.trim().split(/\s+/);
-  if (fields.length !== 5) throw new CronProblem(`expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]`);
+  if (fields.length !== 5)
+    throw new CronProblem(
+      `expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]`,
+    );
   const [minute = '', hour = '', day = '', month = '', weekday = ''] = fields;
   return {
     minutes: parseField(minute, { min: 0, max: 59 }),
@@ -112,7 +142,10 @@ export function parseSchedule(text: string): Schedule | { readonly problem: stri
   }
 }
 
-/** The first time after `afterMs` at which the clocks of `zone` match; undefined when there is none within five years. */
+/**
+ * The first time after `afterMs` at which the clocks of `zone` match; undefined when there is none
+ * within five years.
+ */
 export function nextTime(schedule: Schedule, afterMs: number, zone = 'UTC'): number | undefined {
   if ('everyMs' in schedule) return Math.floor(afterMs / 1000) * 1000 + schedule.everyMs;
   let at = (Math.floor(afterMs / minuteMs) + 1) * minuteMs;

@@ -8,15 +8,27 @@ import { goTemplateText, invalidGoStruct } from '../core/go-dump.ts';
 import { defaultTemplate } from '../core/pod-defaults.ts';
 import { validateTemplate } from '../core/pod-validation.ts';
 import { age, containerCells } from '../printing/cells.ts';
-import { checkNonNegative, checkOneOf, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkNonNegative,
+  checkOneOf,
+  invalid,
+  notSupported,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { checkControllerName, immutableField } from '../validation/metadata.ts';
 import { validateJobStatus } from './job-status-validation.ts';
 import { isDns1123Label } from '../meta/names.ts';
-import { validateFailurePolicy, validateIndexLimits, validateSuccessPolicy } from './job-policy-validation.ts';
+import {
+  validateFailurePolicy,
+  validateIndexLimits,
+  validateSuccessPolicy,
+} from './job-policy-validation.ts';
 
 function defaultJob(job: Job): Job {
   let spec: JobSpec = job.spec ?? ({} as JobSpec);
-  if (spec.completions === undefined && spec.parallelism === undefined) spec = { ...spec, completions: 1, parallelism: 1 };
+  if (spec.completions === undefined && spec.parallelism === undefined)
+    spec = { ...spec, completions: 1, parallelism: 1 };
   spec = fill(spec, {
     parallelism: 1,
     backoffLimit: spec.backoffLimitPerIndex === undefined ? 6 : 2_147_483_647,
@@ -28,7 +40,9 @@ function defaultJob(job: Job): Job {
   spec = mapField(spec, 'podFailurePolicy', (policy) =>
     mapField(policy, 'rules', (rules) =>
       mapSame(rules, (rule) =>
-        mapField(rule, 'onPodConditions', (patterns) => mapSame(patterns, (pattern) => fill(pattern, { status: 'True' }))),
+        mapField(rule, 'onPodConditions', (patterns) =>
+          mapSame(patterns, (pattern) => fill(pattern, { status: 'True' })),
+        ),
       ),
     ),
   );
@@ -42,7 +56,9 @@ function defaultJob(job: Job): Job {
 }
 
 const uidLabel = 'batch.kubernetes.io/controller-uid';
-const generatedLabels = ({ metadata: { name, uid = '' } }: Job): Readonly<Record<string, string>> => ({
+const generatedLabels = ({
+  metadata: { name, uid = '' },
+}: Job): Readonly<Record<string, string>> => ({
   'controller-uid': uid,
   'job-name': name,
   [uidLabel]: uid,
@@ -50,8 +66,8 @@ const generatedLabels = ({ metadata: { name, uid = '' } }: Job): Readonly<Record
 });
 
 /**
- * Generates the selector and labels from the Job's uid, unless manualSelector is set. A Job without labels gets them too, because upstream
- * defaults them from the template when it decodes the Job.
+ * Generates the selector and labels from the Job's uid, unless manualSelector is set. A Job without
+ * labels gets them too, because upstream defaults them from the template when it decodes the Job.
  */
 function withSelector(job: Job): Job {
   if (job.spec.manualSelector === true) return job;
@@ -59,16 +75,25 @@ function withSelector(job: Job): Job {
   const { metadata } = job.spec.template;
   // Labels and a selector that the client sent stay, so a copy of another Job is refused.
   const labels = { ...generatedLabels(job), ...metadata?.labels };
-  const selector = { ...job.spec.selector, matchLabels: { [uidLabel]: uid, ...job.spec.selector?.matchLabels } };
+  const selector = {
+    ...job.spec.selector,
+    matchLabels: { [uidLabel]: uid, ...job.spec.selector?.matchLabels },
+  };
   // A job that took its template's labels shares them in Go, whatever is written into them later.
-  const shared = metadata?.labels !== undefined && job.metadata.labels === metadata.labels ? { metadata: { ...job.metadata, labels } } : {};
+  const shared =
+    metadata?.labels !== undefined && job.metadata.labels === metadata.labels
+      ? { metadata: { ...job.metadata, labels } }
+      : {};
   return defaultJob({
     ...job,
     ...shared,
     spec: {
       ...job.spec,
       selector,
-      template: { ...job.spec.template, metadata: { ...metadata, labels } as NonNullable<JobSpec['template']['metadata']> },
+      template: {
+        ...job.spec.template,
+        metadata: { ...metadata, labels } as NonNullable<JobSpec['template']['metadata']>,
+      },
     },
   });
 }
@@ -87,28 +112,49 @@ export function validateJobSpec(errors: FieldErrors, spec: JobSpec, field: strin
   if (spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined)
     errors.push(required(`${field}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'));
   if (spec.managedBy === '') errors.push(required(`${field}.managedBy`));
-  else if (spec.managedBy !== undefined) checkControllerName(errors, spec.managedBy, `${field}.managedBy`, 63);
+  else if (spec.managedBy !== undefined)
+    checkControllerName(errors, spec.managedBy, `${field}.managedBy`, 63);
   checkOneOf(errors, spec.completionMode, `${field}.completionMode`, ['NonIndexed', 'Indexed']);
   const isIndexed = spec.completionMode === 'Indexed';
   if (isIndexed) validateIndexLimits(errors, spec, field);
   else if ((spec.completionMode ?? 'NonIndexed') === 'NonIndexed')
     for (const name of ['backoffLimitPerIndex', 'maxFailedIndexes'] as const)
-      if (spec[name] !== undefined) errors.push(invalid(`${field}.${name}`, spec[name], 'requires indexed completion mode'));
+      if (spec[name] !== undefined)
+        errors.push(invalid(`${field}.${name}`, spec[name], 'requires indexed completion mode'));
   validateFailurePolicy(errors, spec, `${field}.podFailurePolicy`);
   if (spec.successPolicy !== undefined) {
     if (isIndexed) validateSuccessPolicy(errors, spec, `${field}.successPolicy`);
-    else errors.push(invalidGoStruct(`${field}.successPolicy`, 'SuccessPolicy', spec.successPolicy, 'requires indexed completion mode'));
+    else
+      errors.push(
+        invalidGoStruct(
+          `${field}.successPolicy`,
+          'SuccessPolicy',
+          spec.successPolicy,
+          'requires indexed completion mode',
+        ),
+      );
   }
-  const replacements = spec.podFailurePolicy === undefined ? ['Failed', 'TerminatingOrFailed'] : ['Failed'];
+  const replacements =
+    spec.podFailurePolicy === undefined ? ['Failed', 'TerminatingOrFailed'] : ['Failed'];
   checkOneOf(errors, spec.podReplacementPolicy, `${field}.podReplacementPolicy`, replacements);
   validateTemplate(errors, spec.template, `${field}.template`);
   const policy = spec.template.spec?.restartPolicy;
   if (policy === undefined || policy === 'Always')
-    errors.push(required(`${field}.template.spec.restartPolicy`, 'valid values: "OnFailure", "Never"'));
+    errors.push(
+      required(`${field}.template.spec.restartPolicy`, 'valid values: "OnFailure", "Never"'),
+    );
   else if (policy !== 'OnFailure' && policy !== 'Never')
-    errors.push(notSupported(`${field}.template.spec.restartPolicy`, policy, ['OnFailure', 'Never']));
+    errors.push(
+      notSupported(`${field}.template.spec.restartPolicy`, policy, ['OnFailure', 'Never']),
+    );
   else if (spec.podFailurePolicy !== undefined && policy !== 'Never')
-    errors.push(invalid(`${field}.template.spec.restartPolicy`, policy, 'only "Never" is supported when podFailurePolicy is specified'));
+    errors.push(
+      invalid(
+        `${field}.template.spec.restartPolicy`,
+        policy,
+        'only "Never" is supported when podFailurePolicy is specified',
+      ),
+    );
 }
 
 function checkGeneratedSelector(errors: FieldErrors, job: Job): void {
@@ -120,7 +166,8 @@ function checkGeneratedSelector(errors: FieldErrors, job: Job): void {
     if (labels?.[key] === undefined) errors.push(required(at, `must be '${value}'`));
     else if (labels[key] !== value) errors.push(invalid(at, labels, `must be '${value}'`));
   }
-  if (!matchesLabelSelector(selector, wanted)) errors.push(invalid('spec.selector', selector, '`selector` not auto-generated'));
+  if (!matchesLabelSelector(selector, wanted))
+    errors.push(invalid('spec.selector', selector, '`selector` not auto-generated'));
 }
 
 function validateJob(job: Job): FieldErrors {
@@ -131,10 +178,22 @@ function validateJob(job: Job): FieldErrors {
   validateJobSpec(errors, job.spec, 'spec');
   if (selector === undefined) errors.push(required('spec.selector'));
   if (selector === undefined || !matchesLabelSelector(selector, labels))
-    errors.push(invalid('spec.template.metadata.labels', labels, '`selector` does not match template `labels`'));
+    errors.push(
+      invalid(
+        'spec.template.metadata.labels',
+        labels,
+        '`selector` does not match template `labels`',
+      ),
+    );
   const lastHostname = `${job.metadata.name}-${completions - 1}`;
   if (completionMode === 'Indexed' && completions > 0 && isDns1123Label(lastHostname).length > 0)
-    errors.push(invalid('metadata.name', job.metadata.name, `will not able to create pod with invalid DNS label: ${lastHostname}`));
+    errors.push(
+      invalid(
+        'metadata.name',
+        job.metadata.name,
+        `will not able to create pod with invalid DNS label: ${lastHostname}`,
+      ),
+    );
   return errors;
 }
 
@@ -149,18 +208,25 @@ function comparableTemplate(job: Job, old: Job): unknown {
     schedulingGates: _d,
     ...spec
   } = job.spec.template.spec ?? ({} as NonNullable<typeof job.spec.template.spec>);
-  const { labels: _l, annotations: _n, ...metadata } = job.spec.template.metadata ?? ({} as NonNullable<typeof job.spec.template.metadata>);
+  const {
+    labels: _l,
+    annotations: _n,
+    ...metadata
+  } = job.spec.template.metadata ?? ({} as NonNullable<typeof job.spec.template.metadata>);
   return { metadata, spec };
 }
 
 const conditionTrue = (job: Job, type: string): boolean =>
-  (job.status?.conditions ?? []).some((condition) => condition.type === type && condition.status === 'True');
+  (job.status?.conditions ?? []).some(
+    (condition) => condition.type === type && condition.status === 'True',
+  );
 
 function jobStatus(job: Job): string {
   if (conditionTrue(job, 'Complete')) return 'Complete';
   if (conditionTrue(job, 'Failed')) return 'Failed';
   if (job.metadata.deletionTimestamp !== undefined) return 'Terminating';
-  for (const type of ['Suspended', 'FailureTarget', 'SuccessCriteriaMet']) if (conditionTrue(job, type)) return type;
+  for (const type of ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'])
+    if (conditionTrue(job, type)) return type;
   return 'Running';
 }
 
@@ -180,19 +246,39 @@ const declared = declareKind<Job>({
   validateUpdate: (next, old) => {
     const errors = validateJob(next);
     const { completions, parallelism, completionMode } = next.spec;
-    if (completionMode !== 'Indexed') immutableField(errors, completions, old.spec.completions, 'spec.completions');
+    if (completionMode !== 'Indexed')
+      immutableField(errors, completions, old.spec.completions, 'spec.completions');
     else if (completions !== old.spec.completions && completions !== parallelism)
-      errors.push(invalid('spec.completions', completions, 'can only be modified in tandem with spec.parallelism'));
+      errors.push(
+        invalid(
+          'spec.completions',
+          completions,
+          'can only be modified in tandem with spec.parallelism',
+        ),
+      );
     const checkPolicy = (name: 'podFailurePolicy' | 'successPolicy', struct: string): void => {
       if (!sameJson(next.spec[name], old.spec[name]))
         errors.push(invalidGoStruct(`spec.${name}`, struct, next.spec[name], 'field is immutable'));
     };
     immutableField(errors, next.spec.selector, old.spec.selector, 'spec.selector');
     if (!sameJson(comparableTemplate(next, old), comparableTemplate(old, old)))
-      errors.push({ ...invalid('spec.template', null, 'field is immutable'), valueText: goTemplateText(next.spec.template) });
-    immutableField(errors, next.spec.completionMode, old.spec.completionMode, 'spec.completionMode');
+      errors.push({
+        ...invalid('spec.template', null, 'field is immutable'),
+        valueText: goTemplateText(next.spec.template),
+      });
+    immutableField(
+      errors,
+      next.spec.completionMode,
+      old.spec.completionMode,
+      'spec.completionMode',
+    );
     checkPolicy('podFailurePolicy', 'PodFailurePolicy');
-    immutableField(errors, next.spec.backoffLimitPerIndex, old.spec.backoffLimitPerIndex, 'spec.backoffLimitPerIndex');
+    immutableField(
+      errors,
+      next.spec.backoffLimitPerIndex,
+      old.spec.backoffLimitPerIndex,
+      'spec.backoffLimitPerIndex',
+    );
     immutableField(errors, next.spec.managedBy, old.spec.managedBy, 'spec.managedBy');
     checkPolicy('successPolicy', 'SuccessPolicy');
     return errors;
@@ -208,7 +294,9 @@ const declared = declareKind<Job>({
       job.metadata.name,
       jobStatus(job),
       spec.completions !== undefined ? `${succeeded}/${spec.completions}` : ofOne,
-      start === undefined ? '' : humanDuration((parseTime(status?.completionTime) ?? nowMs) - start),
+      start === undefined
+        ? ''
+        : humanDuration((parseTime(status?.completionTime) ?? nowMs) - start),
       age(job, nowMs),
       ...containerCells(spec.template?.spec),
       formatLabelSelector(spec.selector),
@@ -217,9 +305,17 @@ const declared = declareKind<Job>({
   selectableFields: (job) => ({ 'status.successful': String(job.status?.succeeded ?? 0) }),
 });
 
-/** Upstream gives a Job the generated labels only after validation, so a name that is too long is refused as the template's label alone. */
+/**
+ * Upstream gives a Job the generated labels only after validation, so a name that is too long is
+ * refused as the template's label alone.
+ */
 function withoutGeneratedLabels(job: Job): Job {
-  return sameJson(job.metadata.labels, generatedLabels(job)) ? { ...job, metadata: withoutFields(job.metadata, 'labels') } : job;
+  return sameJson(job.metadata.labels, generatedLabels(job))
+    ? { ...job, metadata: withoutFields(job.metadata, 'labels') }
+    : job;
 }
 
-export const jobKind: typeof declared = { ...declared, validate: (job) => declared.validate(withoutGeneratedLabels(job)) };
+export const jobKind: typeof declared = {
+  ...declared,
+  validate: (job) => declared.validate(withoutGeneratedLabels(job)),
+};

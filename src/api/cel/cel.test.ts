@@ -69,16 +69,28 @@ describe('values', () => {
     ['names.isSorted()', false],
     ['names.min() + names.max()', 'ac'],
     ['[1, 2, 3].sum() + [4].indexOf(4)', 6],
-    ['sets.contains([1, 2, 3], [3, 1]) && sets.equivalent([1, 1], [1]) && !sets.intersects([1], [2])', true],
-    ['name.startsWith("terra") && name.endsWith("ium") && name.contains("rr") && name.matches("^[a-z]+$")', true],
+    [
+      'sets.contains([1, 2, 3], [3, 1]) && sets.equivalent([1, 1], [1]) && !sets.intersects([1], [2])',
+      true,
+    ],
+    [
+      'name.startsWith("terra") && name.endsWith("ium") && name.contains("rr") && name.matches("^[a-z]+$")',
+      true,
+    ],
     ['"a,b,c".split(",").join("-").upperAscii()', 'A-B-C'],
     ['"hello".replace("l", "L", 1) + "hello".substring(1, 3) + "한글".charAt(1)', 'heLloel글'],
     ['"%s is %d (%.2f), %x".format(["n", 7, 1.5, 255])', 'n is 7 (1.50), ff'],
     ['"abc 123 45".findAll("[0-9]+")', ['123', '45']],
     ['size("한글") == 2 && size(names) == 3 && counts.size() == 2', true],
     ['duration("1h30m").getMinutes() == 90 && duration("90m") == duration("1h30m")', true],
-    ['timestamp("2026-05-01T10:00:00Z").getFullYear() == 2026 && timestamp("2026-05-01T23:30:00Z").getDate("+09:00") == 2', true],
-    ['timestamp("2026-05-01T00:00:00Z") + duration("24h") > timestamp("2026-05-01T12:00:00Z")', true],
+    [
+      'timestamp("2026-05-01T10:00:00Z").getFullYear() == 2026 && timestamp("2026-05-01T23:30:00Z").getDate("+09:00") == 2',
+      true,
+    ],
+    [
+      'timestamp("2026-05-01T00:00:00Z") + duration("24h") > timestamp("2026-05-01T12:00:00Z")',
+      true,
+    ],
     ['string(timestamp("2026-05-01T10:00:00.5+09:00"))', '2026-05-01T01:00:00.5Z'],
     [
       'quantity("1Gi").isGreaterThan(quantity("1G")) && quantity("500m").add(quantity("500m")) == quantity("1") && isQuantity("1.5Gi") && !isQuantity("x")',
@@ -90,9 +102,18 @@ describe('values', () => {
       true,
     ],
     ['string(ip("2001:db8:0:0::1")) == "2001:db8::1" && ip.isCanonical("2001:db8::1")', true],
-    ['url("https://example.com:8080/a b?x=1&x=2").getHost() + url("https://example.com:8080/a").getPort()', 'example.com:80808080'],
-    ['semver("1.2.3").isLessThan(semver("1.10.0")) && isSemver("1.0.0-rc.1") && semver("1.0.0-rc.1").isLessThan(semver("1.0.0"))', true],
-    ['!format.dns1123Label().validate("my-name").hasValue() && format.dns1123Label().validate("My").hasValue()', true],
+    [
+      'url("https://example.com:8080/a b?x=1&x=2").getHost() + url("https://example.com:8080/a").getPort()',
+      'example.com:80808080',
+    ],
+    [
+      'semver("1.2.3").isLessThan(semver("1.10.0")) && isSemver("1.0.0-rc.1") && semver("1.0.0-rc.1").isLessThan(semver("1.0.0"))',
+      true,
+    ],
+    [
+      '!format.dns1123Label().validate("my-name").hasValue() && format.dns1123Label().validate("My").hasValue()',
+      true,
+    ],
     ['object.?spec.?missing.orValue("none")', 'none'],
     ['object[?"spec"].hasValue() && !object.?spec.?nothing.hasValue()', true],
     ['optional.of(2).optMap(x, x + 1).value()', 3],
@@ -132,10 +153,16 @@ describe('problems while it runs', () => {
     ['names[3]', 'index out of bounds: 3'],
     ['object.metadata.name + 1', 'no such overload'],
     ['object.metadata.name && true', 'no such overload'],
-    ['quantity("x").isInteger()', "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"],
+    [
+      'quantity("x").isInteger()',
+      "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
+    ],
     ['lists.range(-1)', 'lists.range: size must be non-negative, got -1'],
     ['lists.range(1000000)', 'operation cancelled: actual cost limit exceeded'],
-    ['names.slice(2, 1)', 'cannot slice(2, 1), start index must be less than or equal to end index'],
+    [
+      'names.slice(2, 1)',
+      'cannot slice(2, 1), start index must be less than or equal to end index',
+    ],
     ['names.slice(0, 9)', 'cannot slice(0, 9), list is length 3'],
     ['names.slice(-1, 1)', 'cannot slice(-1, 1), negative indexes not supported'],
     ['name.matches("(")', 'error parsing regexp: missing closing ): `(`'],
@@ -150,16 +177,28 @@ describe('problems while it runs', () => {
 
 describe('problems before it runs', () => {
   it.each([
-    ['nope > 1', "ERROR: <input>:1:1: undeclared reference to 'nope' (in container '')\n | nope > 1\n | ^"],
+    [
+      'nope > 1',
+      "ERROR: <input>:1:1: undeclared reference to 'nope' (in container '')\n | nope > 1\n | ^",
+    ],
     ['typed.foo == 1', "ERROR: <input>:1:6: undefined field 'foo'\n | typed.foo == 1\n | .....^"],
-    ['n == "a"', "ERROR: <input>:1:3: found no matching overload for '_==_' applied to '(int, string)'\n | n == \"a\"\n | ..^"],
-    ['name.size', "ERROR: <input>:1:5: type 'string' does not support field selection\n | name.size\n | ....^"],
+    [
+      'n == "a"',
+      "ERROR: <input>:1:3: found no matching overload for '_==_' applied to '(int, string)'\n | n == \"a\"\n | ..^",
+    ],
+    [
+      'name.size',
+      "ERROR: <input>:1:5: type 'string' does not support field selection\n | name.size\n | ....^",
+    ],
     [
       'name.startsWith(1)',
       "ERROR: <input>:1:16: found no matching overload for 'startsWith' applied to 'string.(int)'\n" +
         ' | name.startsWith(1)\n | ...............^',
     ],
-    ['[1, "a"]', "ERROR: <input>:1:5: expected type 'int' but found 'string'\n | [1, \"a\"]\n | ....^"],
+    [
+      '[1, "a"]',
+      "ERROR: <input>:1:5: expected type 'int' but found 'string'\n | [1, \"a\"]\n | ....^",
+    ],
     [
       'n.all(x, true)',
       "ERROR: <input>:1:1: expression of type 'int' cannot be range of a comprehension (must be list, map, or dynamic)\n" +
@@ -169,14 +208,20 @@ describe('problems before it runs', () => {
       'n +',
       "ERROR: <input>:1:4: Syntax error: mismatched input '<EOF>' expecting {'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}\n | n +\n | ...^",
     ],
-    ['n > 1)', "ERROR: <input>:1:6: Syntax error: extraneous input ')' expecting <EOF>\n | n > 1)\n | .....^"],
+    [
+      'n > 1)',
+      "ERROR: <input>:1:6: Syntax error: extraneous input ')' expecting <EOF>\n | n > 1)\n | .....^",
+    ],
     ['has(n)', 'ERROR: <input>:1:5: invalid argument to has() macro\n | has(n)\n | ....^'],
     [
       'nope1 + nope2',
       "ERROR: <input>:1:1: undeclared reference to 'nope1' (in container '')\n | nope1 + nope2\n | ^\n" +
         "ERROR: <input>:1:9: undeclared reference to 'nope2' (in container '')\n | nope1 + nope2\n | ........^",
     ],
-    ['foo(1)', "ERROR: <input>:1:4: undeclared reference to 'foo' (in container '')\n | foo(1)\n | ...^"],
+    [
+      'foo(1)',
+      "ERROR: <input>:1:4: undeclared reference to 'foo' (in container '')\n | foo(1)\n | ...^",
+    ],
   ])('%s', (text, problem) => {
     expect(run(text)).toBe(problem);
   });

@@ -1,4 +1,5 @@
-// Type checking: whether names, fields and calls exist and fit, before anything is evaluated; with the messages of cel-go.
+// Type checking: whether names, fields and calls exist and fit, before anything is evaluated; with
+// the messages of cel-go.
 import { qualifiedName, type Expression } from './expression.ts';
 import type { FunctionTable, Overload } from './function.ts';
 import type { Problem } from './problem.ts';
@@ -12,10 +13,15 @@ export interface Scope {
   readonly objects: (name: string) => CelType | undefined;
 }
 
-/** The checker's results: the type of each subexpression and the possible overloads of each call. */
+/**
+ * The checker's results: the type of each subexpression and the possible overloads of each call.
+ */
 export interface Findings {
   readonly types: Map<Expression, CelType>;
-  readonly calls: Map<Expression, { readonly name: string; readonly overloads: readonly Overload[] }>;
+  readonly calls: Map<
+    Expression,
+    { readonly name: string; readonly overloads: readonly Overload[] }
+  >;
 }
 
 export function checkExpression(
@@ -25,7 +31,9 @@ export function checkExpression(
 ): { readonly type: CelType; readonly problems: readonly Problem[] } {
   const checker = new Checker(scope, findings);
   const type = checker.check(expression);
-  findings?.types.forEach((each, part) => findings.types.set(part, substitute(each, checker.bindings, true)));
+  findings?.types.forEach((each, part) =>
+    findings.types.set(part, substitute(each, checker.bindings, true)),
+  );
   return { type: substitute(type, checker.bindings, true), problems: checker.problems };
 }
 
@@ -70,14 +78,21 @@ class Checker {
       case 'literal':
         return expression.type;
       case 'name':
-        return this.lookUp(expression.name) ?? this.report(expression.at, `undeclared reference to '${expression.name}' (in container '')`);
+        return (
+          this.lookUp(expression.name) ??
+          this.report(
+            expression.at,
+            `undeclared reference to '${expression.name}' (in container '')`,
+          )
+        );
       case 'select':
         return this.select(expression);
       case 'call':
         return this.call(expression);
       case 'list': {
         let item: CelType = this.freshParam();
-        for (const each of expression.items) item = this.join(each.value, this.unwrapOptional(each.value, each.optional), item);
+        for (const each of expression.items)
+          item = this.join(each.value, this.unwrapOptional(each.value, each.optional), item);
         return types.listOf(item);
       }
       case 'map': {
@@ -102,7 +117,10 @@ class Checker {
     const known = this.known(type);
     if (known.kind === 'optional') return known.item;
     if (known.kind === 'dyn' || known.kind === 'error') return known;
-    return this.report(expression.at, `expected type 'optional_type(${this.format(known)})' but found '${this.format(known)}'`);
+    return this.report(
+      expression.at,
+      `expected type 'optional_type(${this.format(known)})' but found '${this.format(known)}'`,
+    );
   }
 
   /** The argument list of `format` may mix types. */
@@ -115,12 +133,16 @@ class Checker {
   private join(expression: Expression, type: CelType, before: CelType): CelType {
     if (isAssignable(this.bindings, type, before)) return joined(before, type);
     if (isAssignable(this.bindings, before, type)) return type;
-    this.report(expression.at, `expected type '${this.format(before)}' but found '${this.format(type)}'`);
+    this.report(
+      expression.at,
+      `expected type '${this.format(before)}' but found '${this.format(type)}'`,
+    );
     return before;
   }
 
   private lookUp(name: string): CelType | undefined {
-    for (let i = this.locals.length - 1; i >= 0; i--) if (this.locals[i]?.[0] === name) return this.locals[i]?.[1];
+    for (let i = this.locals.length - 1; i >= 0; i--)
+      if (this.locals[i]?.[0] === name) return this.locals[i]?.[1];
     const variable = this.scope.variables.get(name);
     if (variable !== undefined) return variable;
     const named = types.namedTypes.get(name) ?? this.scope.objects(name);
@@ -160,7 +182,10 @@ class Checker {
       case 'error':
         return types.dyn;
       default:
-        return this.report(expression.at, `type '${this.format(of)}' does not support field selection`);
+        return this.report(
+          expression.at,
+          `type '${this.format(of)}' does not support field selection`,
+        );
     }
   }
 
@@ -186,38 +211,61 @@ class Checker {
     if (!this.scope.functions.has(expression.name)) {
       if (target !== undefined) this.check(target);
       for (const each of args) this.check(each);
-      return this.report(expression.at, `undeclared reference to '${expression.name}' (in container '')`);
+      return this.report(
+        expression.at,
+        `undeclared reference to '${expression.name}' (in container '')`,
+      );
     }
     const given = [...(target === undefined ? [] : [target]), ...args].map((each) =>
-      expression.name === 'format' && each.kind === 'list' ? this.mixedList(each) : this.check(each),
+      expression.name === 'format' && each.kind === 'list'
+        ? this.mixedList(each)
+        : this.check(each),
     );
     return this.resolve(expression, expression.name, target !== undefined, given);
   }
 
-  private resolve(expression: Expression & { kind: 'call' }, name: string, isMember: boolean, args: readonly CelType[]): CelType {
+  private resolve(
+    expression: Expression & { kind: 'call' },
+    name: string,
+    isMember: boolean,
+    args: readonly CelType[],
+  ): CelType {
     let result: CelType | undefined;
     const fitting: Overload[] = [];
     for (const overload of this.scope.functions.overloads(name)) {
       if (overload.isMember !== isMember || overload.params.length !== args.length) continue;
       const attempt = this.bindings.copy();
       const { params, result: gives } = this.instantiate(overload);
-      if (!params.every((each, index) => isAssignable(attempt, args[index] as CelType, each))) continue;
+      if (!params.every((each, index) => isAssignable(attempt, args[index] as CelType, each)))
+        continue;
       fitting.push(overload);
       if (result === undefined) {
         this.bindings = attempt;
         result = gives;
-      } else if (formatType(substitute(result, this.bindings, true)) !== formatType(substitute(gives, attempt, true))) result = types.dyn;
+      } else if (
+        formatType(substitute(result, this.bindings, true)) !==
+        formatType(substitute(gives, attempt, true))
+      )
+        result = types.dyn;
     }
     this.findings?.calls.set(expression, { name, overloads: fitting });
     if (result !== undefined) return this.known(result);
     if (args.some((each) => this.known(each).kind === 'error')) return types.errorType;
     const texts = args.map((each) => this.format(each));
-    const applied = isMember ? `${texts[0]}.(${texts.slice(1).join(', ')})` : `(${texts.join(', ')})`;
-    return this.report(expression.at, `found no matching overload for '${name}' applied to '${applied}'`);
+    const applied = isMember
+      ? `${texts[0]}.(${texts.slice(1).join(', ')})`
+      : `(${texts.join(', ')})`;
+    return this.report(
+      expression.at,
+      `found no matching overload for '${name}' applied to '${applied}'`,
+    );
   }
 
   /** A signature's own variables, new for each call. */
-  private instantiate(overload: Overload): { readonly params: readonly CelType[]; readonly result: CelType } {
+  private instantiate(overload: Overload): {
+    readonly params: readonly CelType[];
+    readonly result: CelType;
+  } {
     if (![...overload.params, overload.result].some(hasParam)) return overload;
     const mine = new Bindings();
     const renew = (type: CelType): CelType => {
@@ -233,7 +281,10 @@ class Checker {
     const type = this.scope.objects(expression.name);
     if (type === undefined || type.kind !== 'object') {
       for (const field of expression.fields) this.check(field.value);
-      return this.report(expression.at, `undeclared reference to '${expression.name}' (in container '')`);
+      return this.report(
+        expression.at,
+        `undeclared reference to '${expression.name}' (in container '')`,
+      );
     }
     for (const field of expression.fields) {
       const value = this.unwrapOptional(field.value, field.optional);
@@ -251,11 +302,20 @@ class Checker {
   private macro(expression: Expression & { kind: 'macro' }): CelType {
     const { name, variables, steps } = expression;
     const range = this.known(this.check(expression.range));
-    if (name === 'bind') return this.within([[variables[0] as string, range]], () => this.check(steps[0] as Expression));
+    if (name === 'bind')
+      return this.within([[variables[0] as string, range]], () =>
+        this.check(steps[0] as Expression),
+      );
     if (name === 'optMap' || name === 'optFlatMap') {
       const inner =
-        optionalItemOf(range) ?? this.report(expression.at, `found no matching overload for '${name}' applied to '${this.format(range)}'`);
-      const type = this.within([[variables[0] as string, inner]], () => this.check(steps[0] as Expression));
+        optionalItemOf(range) ??
+        this.report(
+          expression.at,
+          `found no matching overload for '${name}' applied to '${this.format(range)}'`,
+        );
+      const type = this.within([[variables[0] as string, inner]], () =>
+        this.check(steps[0] as Expression),
+      );
       return name === 'optMap' ? types.optionalOf(type) : type;
     }
     const [first, second] = this.rangeTypes(expression, range);
@@ -267,13 +327,20 @@ class Checker {
           ]
         : [[variables[0] as string, range.kind === 'list' ? second : first]];
     return this.within(locals, () => {
-      const isMapping = name === 'map' || name === 'transformList' || name === 'transformMap' || name === 'transformMapEntry';
+      const isMapping =
+        name === 'map' ||
+        name === 'transformList' ||
+        name === 'transformMap' ||
+        name === 'transformMapEntry';
       const condition = !isMapping || steps.length === 2 ? steps[0] : undefined;
       if (condition !== undefined) {
         const type = this.check(condition);
         if (!isAssignable(this.bindings, type, types.bool)) {
           const [operator, operands] = macroOperator(name, this.format(type));
-          this.report(condition.at, `found no matching overload for '${operator}' applied to '(${operands})'`);
+          this.report(
+            condition.at,
+            `found no matching overload for '${operator}' applied to '(${operands})'`,
+          );
         }
       }
       switch (name) {
@@ -295,7 +362,10 @@ class Checker {
   }
 
   /** Index or key, and value. */
-  private rangeTypes(expression: Expression & { kind: 'macro' }, range: CelType): readonly [CelType, CelType] {
+  private rangeTypes(
+    expression: Expression & { kind: 'macro' },
+    range: CelType,
+  ): readonly [CelType, CelType] {
     switch (range.kind) {
       case 'list':
         return [types.int, range.item];
@@ -350,7 +420,10 @@ function collectParams(type: CelType, visit: (name: string) => void): void {
   }
 }
 
-/** The operator that cel-go expands a macro into, and its operand types. Errors name these instead of the macro. */
+/**
+ * The operator that cel-go expands a macro into, and its operand types. Errors name these instead
+ * of the macro.
+ */
 function macroOperator(macro: string, conditionType: string): [operator: string, operands: string] {
   if (macro === 'all') return ['_&&_', `bool, ${conditionType}`];
   if (macro === 'exists') return ['_||_', `bool, ${conditionType}`];

@@ -14,6 +14,7 @@ export function provideCel(given: CelEngine): void {
 }
 
 export function cel(): CelEngine {
-  if (engine === undefined) throw new Error('no expression language was provided: see api/cel/provide.ts');
+  if (engine === undefined)
+    throw new Error('no expression language was provided: see api/cel/provide.ts');
   return engine;
 }

@@ -1,4 +1,5 @@
-// CEL as the API server uses it: compile an expression against declared names, then evaluate it with values, within a cost.
+// CEL as the API server uses it: compile an expression against declared names, then evaluate it
+// with values, within a cost.
 import { CostExceeded, type Budget, type Step } from './budget.ts';
 import { checkExpression, type Findings, type Scope } from './check.ts';
 import { greatestCost, type Extent } from './estimate.ts';
@@ -43,15 +44,25 @@ export type Compiled =
 export type Values = (name: string) => CelValue | undefined;
 export type Evaluated =
   | { readonly value: CelValue; readonly error?: undefined }
-  | { readonly value?: undefined; readonly error: string; /** It cost more than one may. */ readonly exceeded: boolean };
+  | {
+      readonly value?: undefined;
+      readonly error: string;
+      /** It cost more than one may. */ readonly exceeded: boolean;
+    };
 
 /** The libraries of every Kubernetes CEL environment, built on first use. */
 let base: readonly Library[] | undefined;
 let baseTable: FunctionTable | undefined;
 const baseLibraries = (): readonly Library[] =>
-  (base ??= [standardLibrary, stringLibrary, listLibrary, quantityLibrary, networkLibrary, semverLibrary, formatLibrary].map((each) =>
-    each(),
-  ));
+  (base ??= [
+    standardLibrary,
+    stringLibrary,
+    listLibrary,
+    quantityLibrary,
+    networkLibrary,
+    semverLibrary,
+    formatLibrary,
+  ].map((each) => each()));
 
 export class Environment {
   private readonly scope: Scope;
@@ -61,7 +72,11 @@ export class Environment {
       options.libraries === undefined
         ? (baseTable ??= new FunctionTable(baseLibraries()))
         : new FunctionTable([...baseLibraries(), ...options.libraries]);
-    this.scope = { variables: new Map(Object.entries(options.variables)), functions, objects: options.objects ?? (() => undefined) };
+    this.scope = {
+      variables: new Map(Object.entries(options.variables)),
+      functions,
+      objects: options.objects ?? (() => undefined),
+    };
   }
 
   compile(text: string): Compiled {
@@ -76,30 +91,51 @@ export class Environment {
   estimate(text: string, root: Extent): number {
     const { expression } = parseExpression(text);
     const findings: Findings = { types: new Map(), calls: new Map() };
-    if (expression === undefined || checkExpression(expression, this.scope, findings).problems.length > 0) return 0;
+    if (
+      expression === undefined ||
+      checkExpression(expression, this.scope, findings).problems.length > 0
+    )
+      return 0;
     return greatestCost(expression, findings, root);
   }
 
-  /** As `compile`, for an expression that must be of one of these types (dyn always fits): `must evaluate to bool`. */
+  /**
+   * As `compile`, for an expression that must be of one of these types (dyn always fits):
+   * `must evaluate to bool`.
+   */
   compileTo(text: string, ...wanted: readonly CelType[]): Compiled {
     const compiled = this.compile(text);
     if (compiled.program === undefined) return compiled;
     const { type } = compiled.program;
-    if (type.kind === 'dyn' || wanted.some((each) => formatType(each) === formatType(type))) return compiled;
+    if (type.kind === 'dyn' || wanted.some((each) => formatType(each) === formatType(type)))
+      return compiled;
     const texts = wanted.map(formatType);
-    return { error: texts.length === 1 ? `must evaluate to ${texts[0]}` : `must evaluate to one of ${texts.join(', ')}` };
+    return {
+      error:
+        texts.length === 1
+          ? `must evaluate to ${texts[0]}`
+          : `must evaluate to one of ${texts.join(', ')}`,
+    };
   }
 }
 
-/** Runs a program. `budget` is shared between evaluations and is exhausted below zero. One evaluation may cost up to `perCallLimit`. */
-export function evaluate(program: Program, values: Values, budget: Budget = { left: runtimeCostBudget }): Evaluated {
+/**
+ * Runs a program. `budget` is shared between evaluations and is exhausted below zero. One
+ * evaluation may cost up to `perCallLimit`.
+ */
+export function evaluate(
+  program: Program,
+  values: Values,
+  budget: Budget = { left: runtimeCostBudget },
+): Evaluated {
   const call: Budget = { left: perCallLimit };
   try {
     return { value: program.step({ names: values, locals: [], budget: call }) };
   } catch (error) {
     if (error instanceof CelError) return { error: error.message, exceeded: false };
     if (error instanceof CostExceeded) return { error: error.message, exceeded: true };
-    if (error instanceof RangeError) return { error: 'operation cancelled: evaluation is too deep', exceeded: true };
+    if (error instanceof RangeError)
+      return { error: 'operation cancelled: evaluation is too deep', exceeded: true };
     throw error;
   } finally {
     budget.left -= perCallLimit - call.left;

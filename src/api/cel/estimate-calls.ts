@@ -1,4 +1,5 @@
-// Estimates a call's own cost and its result size: cel-go's own functions, and those of Kubernetes (apiserver's pkg/cel/library/cost.go).
+// Estimates a call's own cost and its result size: cel-go's own functions, and those of Kubernetes
+// (apiserver's pkg/cel/library/cost.go).
 import { add, fixed, most, multiply, scale, type Range, unknown } from './estimate-range.ts';
 import type { CelType } from './types.ts';
 import type { CelValue } from './values.ts';
@@ -54,11 +55,20 @@ export function callEstimate(
     case 'trim':
       return { cost: scale(size(target), walk), size: size(target) };
     case 'replace':
-      return { cost: scale(size(target), 2 * walk), size: replacedSize(size(target), size(first), size(second)) };
+      return {
+        cost: scale(size(target), 2 * walk),
+        size: replacedSize(size(target), size(first), size(second)),
+      };
     case 'split':
       return {
         cost: scale(size(target), 2 * walk),
-        size: { min: 0, max: typeof second?.literal === 'bigint' ? Number(BigInt.asUintN(64, second.literal)) : size(target).max },
+        size: {
+          min: 0,
+          max:
+            typeof second?.literal === 'bigint'
+              ? Number(BigInt.asUintN(64, second.literal))
+              : size(target).max,
+        },
       };
     case 'join':
       return joined(target, first);
@@ -88,31 +98,47 @@ export function callEstimate(
 }
 
 /** CEL's standard functions. Any that is not listed costs 1. */
-function standard(name: string, left: string, right: string, target: Argument | undefined, args: readonly Argument[]): CallEstimate {
+function standard(
+  name: string,
+  left: string,
+  right: string,
+  target: Argument | undefined,
+  args: readonly Argument[],
+): CallEstimate {
   const size = (argument: Argument | undefined): Range => argument?.size ?? unknown;
   const [first, second] = args;
   switch (name) {
     case '_==_':
     case '_!=_':
       return only(
-        name === '_==_' && isOpaquePair(first, second) ? opaqueEquality(first?.type, size(second)) : comparison(size(first), size(second)),
+        name === '_==_' && isOpaquePair(first, second)
+          ? opaqueEquality(first?.type, size(second))
+          : comparison(size(first), size(second)),
       );
     case '_<_':
     case '_<=_':
     case '_>_':
     case '_>=_':
-      return only(left === 'string' || left === 'bytes' ? comparison(size(first), size(second)) : one);
+      return only(
+        left === 'string' || left === 'bytes' ? comparison(size(first), size(second)) : one,
+      );
     case '_+_': {
       const whole = add(size(first), size(second));
       if (left === 'list') return { cost: one, size: whole };
-      return left === 'string' || left === 'bytes' ? { cost: scale(whole, walk), size: whole } : only(one);
+      return left === 'string' || left === 'bytes'
+        ? { cost: scale(whole, walk), size: whole }
+        : only(one);
     }
     case 'lists.range':
       return listing(literalSize(first, most));
     case 'slice':
       return target === undefined
         ? only(one)
-        : listing(fixed(Math.max(0, literalSize(second, size(target).max).max - literalSize(first, 0).max)));
+        : listing(
+            fixed(
+              Math.max(0, literalSize(second, size(target).max).max - literalSize(first, 0).max),
+            ),
+          );
     case 'reverse':
       return left === 'list' ? listing(size(target)) : only(one);
     case 'flatten':
@@ -128,24 +154,39 @@ function standard(name: string, left: string, right: string, target: Argument | 
     case 'endsWith':
       return only(scale(size(first), walk));
     case 'contains':
-      return only(target === undefined ? one : multiply(scale(size(target), walk), scale(size(first), walk)));
+      return only(
+        target === undefined ? one : multiply(scale(size(target), walk), scale(size(first), walk)),
+      );
     case 'matches':
-      return only(target === undefined ? matching(size(first), size(second)) : matching(size(target), size(first)));
+      return only(
+        target === undefined
+          ? matching(size(first), size(second))
+          : matching(size(target), size(first)),
+      );
     case 'format':
       return only(scale(size(target), walk));
     case 'bytes':
       return left === 'string'
         ? {
             cost: scale(size(first), walk),
-            size: { min: size(first).min, max: add(size(first), size(first), size(first), size(first)).max },
+            size: {
+              min: size(first).min,
+              max: add(size(first), size(first), size(first), size(first)).max,
+            },
           }
         : only(one);
     case 'string':
       return left === 'bytes'
-        ? { cost: scale(size(first), walk), size: { min: Math.floor(size(first).min / 4), max: size(first).max } }
+        ? {
+            cost: scale(size(first), walk),
+            size: { min: Math.floor(size(first).min / 4), max: size(first).max },
+          }
         : only(one);
     case 'strings.quote':
-      return { cost: scale(size(first), walk), size: add(fixed(2), { min: size(first).min, max: add(size(first), size(first)).max }) };
+      return {
+        cost: scale(size(first), walk),
+        size: add(fixed(2), { min: size(first).min, max: add(size(first), size(first)).max }),
+      };
     default:
       return only(one);
   }
@@ -167,7 +208,10 @@ function opaqueEquality(type: CelType | undefined, other: Range): Range {
 }
 
 /** A new list, of so many items. */
-const listing = (size: Range, factor = 1): CallEstimate => ({ cost: add(fixed(11), scale(size, factor)), size });
+const listing = (size: Range, factor = 1): CallEstimate => ({
+  cost: add(fixed(11), scale(size, factor)),
+  size,
+});
 const literalSize = (argument: Argument | undefined, otherwise: number): Range =>
   fixed(typeof argument?.literal === 'bigint' ? Math.max(0, Number(argument.literal)) : otherwise);
 
@@ -185,21 +229,31 @@ function traversal({ size = unknown, type, itemSize = unknown }: Argument): Call
 }
 
 /** Adds 1 to the text's size, so that an expensive pattern has a cost even on empty text. */
-const matching = (text: Range, pattern: Range): Range => multiply(scale(add(text, one), walk), scale(pattern, regex));
+const matching = (text: Range, pattern: Range): Range =>
+  multiply(scale(add(text, one), walk), scale(pattern, regex));
 
 function replacedSize(text: Range, old: Range, by: Range): Range {
-  // The longest result replaces the shortest match by the longest replacement as often as possible. An empty match occurs around every
-  // character.
+  // The longest result replaces the shortest match by the longest replacement as often as possible.
+  // An empty match occurs around every character.
   const most = longestReplacement(text, old, by);
   const least = shortestReplacement(text, old, by);
-  return add(multiply({ min: least.count, max: most.count }, by), { min: least.kept, max: most.kept });
+  return add(multiply({ min: least.count, max: most.count }, by), {
+    min: least.kept,
+    max: most.kept,
+  });
 }
 
 function joined(list: Argument | undefined, separator: Argument | undefined): CallEstimate {
   const count = list?.size ?? unknown;
   let size = list?.type.kind === 'list' ? multiply(count, list.itemSize ?? unknown) : fixed(0);
   if (separator !== undefined)
-    size = add(size, multiply(separator.size ?? unknown, { min: Math.max(0, count.min - 1), max: Math.max(0, count.max - 1) }));
+    size = add(
+      size,
+      multiply(separator.size ?? unknown, {
+        min: Math.max(0, count.min - 1),
+        max: Math.max(0, count.max - 1),
+      }),
+    );
   return { cost: scale(size, walk), size };
 }
 
@@ -211,7 +265,10 @@ function containment(name: string, text: Range | undefined): Range {
   return add(compared, masked, text === undefined ? fixed(0) : scale(text, walk));
 }
 
-/** How many matches `text.replace(old, by)` replaces and how many characters it keeps, when its result is longest. */
+/**
+ * How many matches `text.replace(old, by)` replaces and how many characters it keeps, when its
+ * result is longest.
+ */
 function longestReplacement(text: Range, old: Range, by: Range): { count: number; kept: number } {
   if (old.min === 0) return { count: text.max + 1, kept: text.max };
   if (by.max <= old.min) return { count: 0, kept: text.max };

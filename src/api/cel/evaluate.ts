@@ -1,15 +1,36 @@
-// Compiles a checked expression to closures. Evaluation counts its cost and stops when the budget is exceeded.
+// Compiles a checked expression to closures. Evaluation counts its cost and stops when the budget
+// is exceeded.
 import { type Frame, type Step, spend } from './budget.ts';
 import { qualifiedName, type Expression } from './expression.ts';
 import type { FunctionTable } from './function.ts';
 import type { Scope } from './check.ts';
 import { selectField, indexed, orElse, logic, operators } from './operators.ts';
-import { callCost, foldCost, isAccess, isCheaperBranch, isConstant, isConstantSet } from './runtime-cost.ts';
+import {
+  callCost,
+  foldCost,
+  isAccess,
+  isCheaperBranch,
+  isConstant,
+  isConstantSet,
+} from './runtime-cost.ts';
 import * as types from './types.ts';
-import { BuiltMap, CelError, CelList, isMap, noSuchOverload, none, Optional, TypeValue, type CelValue } from './values.ts';
+import {
+  BuiltMap,
+  CelError,
+  CelList,
+  isMap,
+  noSuchOverload,
+  none,
+  Optional,
+  TypeValue,
+  type CelValue,
+} from './values.ts';
 
 /** `names` are the variables that it reads. */
-export function makeStep(expression: Expression, scope: Scope): { readonly step: Step; readonly names: ReadonlySet<string> } {
+export function makeStep(
+  expression: Expression,
+  scope: Scope,
+): { readonly step: Step; readonly names: ReadonlySet<string> } {
   const maker = new StepCompiler(scope);
   return { step: maker.make(expression), names: maker.names };
 }
@@ -26,7 +47,10 @@ class StepCompiler {
   }
 
   make(expression: Expression): Step {
-    if ((expression.kind === 'list' || expression.kind === 'map' || expression.kind === 'call') && isConstant(expression))
+    if (
+      (expression.kind === 'list' || expression.kind === 'map' || expression.kind === 'call') &&
+      isConstant(expression)
+    )
       return once(this.plan(expression));
     return this.plan(expression);
   }
@@ -44,7 +68,10 @@ class StepCompiler {
       case 'call':
         return this.call(expression);
       case 'list': {
-        const items = expression.items.map(({ value, optional }) => ({ step: this.make(value), optional }));
+        const items = expression.items.map(({ value, optional }) => ({
+          step: this.make(value),
+          optional,
+        }));
         return (frame) => {
           spend(frame, 10);
           const out: CelValue[] = [];
@@ -57,7 +84,11 @@ class StepCompiler {
         };
       }
       case 'map': {
-        const entries = expression.entries.map(({ key, value, optional }) => ({ key: this.make(key), value: this.make(value), optional }));
+        const entries = expression.entries.map(({ key, value, optional }) => ({
+          key: this.make(key),
+          value: this.make(value),
+          optional,
+        }));
         return (frame) => {
           spend(frame, 30);
           const out = new BuiltMap();
@@ -71,7 +102,11 @@ class StepCompiler {
       }
       case 'object': {
         const type = this.scope.objects(expression.name);
-        const fields = expression.fields.map(({ name, value, optional }) => ({ name, step: this.make(value), optional }));
+        const fields = expression.fields.map(({ name, value, optional }) => ({
+          name,
+          step: this.make(value),
+          optional,
+        }));
         return (frame) => {
           spend(frame, 40);
           const out = new BuiltMap(type);
@@ -118,7 +153,10 @@ class StepCompiler {
       return (frame) => {
         const value = of(frame);
         spend(frame, own);
-        if (value instanceof Optional) return value.value !== undefined && isMap(value.value) && value.value.get(field) !== undefined;
+        if (value instanceof Optional)
+          return (
+            value.value !== undefined && isMap(value.value) && value.value.get(field) !== undefined
+          );
         if (!isMap(value)) throw noSuchOverload();
         return value.get(field) !== undefined;
       };
@@ -136,7 +174,11 @@ class StepCompiler {
     switch (name) {
       case '_&&_':
       case '_||_':
-        return logic(name === '_||_', this.make(args[0] as Expression), this.make(args[1] as Expression));
+        return logic(
+          name === '_||_',
+          this.make(args[0] as Expression),
+          this.make(args[1] as Expression),
+        );
       case '_?_:_': {
         const [condition, yes, no] = [
           this.make(args[0] as Expression),
@@ -180,7 +222,12 @@ class StepCompiler {
     }
     if (target === undefined) return this.invoke(name, false, args);
     const whole = qualifiedName(target);
-    if (whole !== undefined && this.functions.has(`${whole}.${name}`) && !this.locals.includes(whole) && !this.scope.variables.has(whole))
+    if (
+      whole !== undefined &&
+      this.functions.has(`${whole}.${name}`) &&
+      !this.locals.includes(whole) &&
+      !this.scope.variables.has(whole)
+    )
       return this.invoke(`${whole}.${name}`, false, args);
     if ((name === 'orValue' || name === 'or') && args.length === 1)
       return orElse(this.make(target), this.make(args[0] as Expression), name === 'orValue');
@@ -218,7 +265,10 @@ class StepCompiler {
     const inner = steps.map((each) => this.make(each));
     this.locals.length = depth;
     const last = inner.at(-1) as Step;
-    const condition = inner.length === 2 || ['all', 'exists', 'exists_one', 'filter'].includes(name) ? inner[0] : undefined;
+    const condition =
+      inner.length === 2 || ['all', 'exists', 'exists_one', 'filter'].includes(name)
+        ? inner[0]
+        : undefined;
     const set = (frame: Frame, values: readonly CelValue[]): void => {
       for (let i = 0; i < variables.length; i++) frame.locals[depth + i] = values[i] as CelValue;
     };
@@ -232,7 +282,8 @@ class StepCompiler {
       return (frame) => {
         const value = range(frame);
         if (!(value instanceof Optional)) throw noSuchOverload();
-        // It becomes `x.hasValue() ? optional.of(... x.value() ...) : optional.none()`, with an extra binding if x is not a name.
+        // It becomes `x.hasValue() ? optional.of(... x.value() ...) : optional.none()`, with an
+        // extra binding if x is not a name.
         spend(frame, hasName ? 1 : 2);
         const costIfPresent = name === 'optMap' ? 3 : 2;
         spend(frame, value.value === undefined ? 1 : costIfPresent);
@@ -349,7 +400,8 @@ function fold(
           if (name === 'transformMap') out.put(key, value);
           else if (isMap(value)) {
             for (const each of value.keys()) {
-              if (out.get(each) !== undefined) throw new CelError(`insert failed: key ${String(each)} already exists`);
+              if (out.get(each) !== undefined)
+                throw new CelError(`insert failed: key ${String(each)} already exists`);
               out.put(each, value.get(each) as CelValue);
             }
           } else throw noSuchOverload();

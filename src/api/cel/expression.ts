@@ -1,4 +1,5 @@
-// The syntax tree of an expression. `at` is where cel-go points: the operator, the dot, the opening bracket; an offset in code units.
+// The syntax tree of an expression. `at` is where cel-go points: the operator, the dot, the opening
+// bracket; an offset in code units.
 import type { CelValue } from './values.ts';
 import type { CelType } from './types.ts';
 
@@ -23,12 +24,27 @@ export type Expression =
   | (At & { readonly kind: 'literal'; readonly value: CelValue; readonly type: CelType })
   | (At & { readonly kind: 'name'; readonly name: string })
   /** `a.b`, `a.?b`; with `test`, has(a.b). */
-  | (At & { readonly kind: 'select'; readonly of: Expression; readonly field: string; readonly test: boolean; readonly optional: boolean })
-  | (At & { readonly kind: 'call'; readonly name: string; readonly target: Expression | undefined; readonly args: readonly Expression[] })
+  | (At & {
+      readonly kind: 'select';
+      readonly of: Expression;
+      readonly field: string;
+      readonly test: boolean;
+      readonly optional: boolean;
+    })
+  | (At & {
+      readonly kind: 'call';
+      readonly name: string;
+      readonly target: Expression | undefined;
+      readonly args: readonly Expression[];
+    })
   | (At & { readonly kind: 'list'; readonly items: readonly ListItem[] })
   | (At & { readonly kind: 'map'; readonly entries: readonly MapEntry[] })
   /** `Object.spec{replicas: 3}` */
-  | (At & { readonly kind: 'object'; readonly name: string; readonly fields: readonly ObjectField[] })
+  | (At & {
+      readonly kind: 'object';
+      readonly name: string;
+      readonly fields: readonly ObjectField[];
+    })
   /** A macro that walks over `range` with one or two variables, or gives `range` a name. */
   | (At & {
       readonly kind: 'macro';

@@ -1,7 +1,19 @@
-// Functions that expressions may call: declared by signatures, `string.startsWith(string): bool`, one or more overloads to a name.
+// Functions that expressions may call: declared by signatures, `string.startsWith(string): bool`,
+// one or more overloads to a name.
 import * as types from './types.ts';
 import type { CelType } from './types.ts';
-import { Bytes, CelList, Duration, isMap, isOpaque, Optional, Timestamp, TypeValue, Uint, type CelValue } from './values.ts';
+import {
+  Bytes,
+  CelList,
+  Duration,
+  isMap,
+  isOpaque,
+  Optional,
+  Timestamp,
+  TypeValue,
+  Uint,
+  type CelValue,
+} from './values.ts';
 
 export interface Overload {
   readonly name: string;
@@ -24,9 +36,9 @@ export function opaqueType(name: string): CelType {
 }
 
 /**
- * `declare('string.indexOf(string, int): int', (text, part, from) => ...)`. Types: those of CEL, list(T), map(K, V), optional(T), type(T),
- * single capitals for type variables, and names of libraries' own types (`net.IP`). A function of a namespace is written
- * `sets::contains(...)`.
+ * `declare('string.indexOf(string, int): int', (text, part, from) => ...)`. Types: those of CEL,
+ * list(T), map(K, V), optional(T), type(T), single capitals for type variables, and names of
+ * libraries' own types (`net.IP`). A function of a namespace is written `sets::contains(...)`.
  */
 // oxlint-disable-next-line typescript/no-explicit-any -- each function takes values of the types that its signature names
 export function declare(signature: string, call: (...args: any[]) => CelValue): Overload {
@@ -128,7 +140,10 @@ export function accepts(type: CelType, value: CelValue): boolean {
     case 'duration':
       return value instanceof Duration;
     case 'list':
-      return value instanceof CelList && (value.items.length === 0 || accepts(type.item, value.items[0] as CelValue));
+      return (
+        value instanceof CelList &&
+        (value.items.length === 0 || accepts(type.item, value.items[0] as CelValue))
+      );
     case 'map':
       return isMap(value);
     case 'optional':
@@ -136,7 +151,9 @@ export function accepts(type: CelType, value: CelValue): boolean {
     case 'type':
       return value instanceof TypeValue;
     case 'opaque':
-      return isOpaque(value) && value.opaqueType.kind === 'opaque' && value.opaqueType.name === type.name;
+      return (
+        isOpaque(value) && value.opaqueType.kind === 'opaque' && value.opaqueType.name === type.name
+      );
     case 'object':
       return isMap(value);
   }

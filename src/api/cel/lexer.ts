@@ -64,7 +64,8 @@ export function tokenize(text: string, problems: Problem[]): readonly Token[] {
   const spaces = /[ \t\n\f\r]+|\/\/[^\n]*/y;
   const names = /[A-Za-z_][A-Za-z_0-9]*/y;
   const quotedNames = /`[A-Za-z0-9_.\-/ ]+`/y;
-  const numbers = /0[xX][0-9a-fA-F]+[uU]?|(?:\d+\.\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+|\.\d+(?:[eE][+-]?\d+)?)|\d+[uU]?/y;
+  const numbers =
+    /0[xX][0-9a-fA-F]+[uU]?|(?:\d+\.\d+(?:[eE][+-]?\d+)?|\d+[eE][+-]?\d+|\.\d+(?:[eE][+-]?\d+)?)|\d+[uU]?/y;
   const match = (pattern: RegExp): string | undefined => {
     pattern.lastIndex = at;
     return pattern.exec(text)?.[0];
@@ -121,7 +122,13 @@ function readNumber(text: string, at: number, problems: Problem[]): Token {
   if (/[uU]$/.test(text)) {
     const value = BigInt(text.slice(0, -1));
     if (value >= 1n << 64n) problems.push({ at, message: 'invalid uint literal' });
-    return { kind: 'literal', at, text, value: new Uint(value >= 1n << 64n ? 0n : value), type: uint };
+    return {
+      kind: 'literal',
+      at,
+      text,
+      value: new Uint(value >= 1n << 64n ? 0n : value),
+      type: uint,
+    };
   }
   if (/^0[xX]/.test(text) || /^\d+$/.test(text)) {
     const value = BigInt(text);
@@ -152,14 +159,20 @@ function readQuoted(text: string, at: number, problems: Problem[]): Token | unde
     if (pos >= text.length || (quote.length === 1 && text[pos] === '\n')) {
       // An unterminated string: report it and continue after it.
       const end = quote.length === 1 ? pos : text.length;
-      problems.push({ at, message: `Syntax error: token recognition error at: '${text.slice(at, end)}'` });
+      problems.push({
+        at,
+        message: `Syntax error: token recognition error at: '${text.slice(at, end)}'`,
+      });
       return { kind: 'literal', at, text: text.slice(at, end), value: out, type: string };
     }
     if (text.startsWith(quote, pos)) break;
     if (text[pos] === '\\' && !isRaw) {
       const escape = readEscape(text, pos, isBytes);
       if (escape === undefined) {
-        problems.push({ at, message: `Syntax error: token recognition error at: '${text.slice(at, pos + 2)}'` });
+        problems.push({
+          at,
+          message: `Syntax error: token recognition error at: '${text.slice(at, pos + 2)}'`,
+        });
         pos += 2;
         continue;
       }
@@ -203,5 +216,9 @@ function readEscape(
   return code(point, at + 2 + length, isBytes);
 }
 
-const code = (point: number, end: number, isBytes: boolean): { readonly text: string; readonly byte?: number; readonly end: number } =>
+const code = (
+  point: number,
+  end: number,
+  isBytes: boolean,
+): { readonly text: string; readonly byte?: number; readonly end: number } =>
   isBytes ? { text: '', byte: point, end } : { text: String.fromCodePoint(point), end };

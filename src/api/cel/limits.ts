@@ -7,4 +7,5 @@ export const runtimeCostBudget = 10_000_000;
 /** The match conditions of one webhook or policy together. */
 export const conditionsCostBudget = 2_500_000;
 /** The error for an exhausted budget. */
-export const outOfBudget = 'validation failed due to running out of cost budget, no further validation rules will be run';
+export const outOfBudget =
+  'validation failed due to running out of cost budget, no further validation rules will be run';

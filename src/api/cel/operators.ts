@@ -40,7 +40,8 @@ export function indexed(value: CelValue, index: CelValue, optional: boolean): Ce
   }
   if (value instanceof CelList) {
     const at = toListIndex(index);
-    if (typeof at !== 'bigint') throw new CelError(`unsupported index type '${runtimeTypeName(typeOfValue(index))}' in list`);
+    if (typeof at !== 'bigint')
+      throw new CelError(`unsupported index type '${runtimeTypeName(typeOfValue(index))}' in list`);
     const found = at < 0n ? undefined : value.items[Number(at)];
     if (optional) return found === undefined ? none : new Optional(found);
     if (found === undefined) throw new CelError(`index out of bounds: ${at}`);

@@ -1,10 +1,19 @@
-// Tokens to an expression, with the macros of Kubernetes' CEL environment seen where they are called.
-import { qualifiedName, type Expression, type ListItem, type MacroName, type MapEntry, type ObjectField } from './expression.ts';
+// Tokens to an expression, with the macros of Kubernetes' CEL environment seen where they are
+// called.
+import {
+  qualifiedName,
+  type Expression,
+  type ListItem,
+  type MacroName,
+  type MapEntry,
+  type ObjectField,
+} from './expression.ts';
 import { tokenize, type Token } from './lexer.ts';
 import type { Problem } from './problem.ts';
 import { bool, nullType } from './types.ts';
 
-const operandStart = "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
+const operandStart =
+  "{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}";
 const reserved = new Set([
   'as',
   'break',
@@ -29,7 +38,9 @@ const reserved = new Set([
   'while',
 ]);
 /** Macros called on a value: how many variables, how many steps. */
-const macros: Readonly<Record<string, readonly (readonly [name: MacroName, variables: number, steps: number])[]>> = {
+const macros: Readonly<
+  Record<string, readonly (readonly [name: MacroName, variables: number, steps: number])[]>
+> = {
   all: [
     ['all', 1, 1],
     ['all', 2, 1],
@@ -63,14 +74,23 @@ const macros: Readonly<Record<string, readonly (readonly [name: MacroName, varia
   optMap: [['optMap', 1, 1]],
   optFlatMap: [['optFlatMap', 1, 1]],
 };
-const levels: readonly (readonly string[])[] = [['||'], ['&&'], ['<', '<=', '>=', '>', '==', '!=', 'in'], ['+', '-'], ['*', '/', '%']];
+const levels: readonly (readonly string[])[] = [
+  ['||'],
+  ['&&'],
+  ['<', '<=', '>=', '>', '==', '!=', 'in'],
+  ['+', '-'],
+  ['*', '/', '%'],
+];
 const maxDepth = 250;
 
 /** Thrown to stop parsing at the first syntax error. */
 class Stop extends Error {}
 
 /** `expression` is undefined exactly when there are problems. */
-export function parseExpression(text: string): { readonly expression?: Expression; readonly problems: readonly Problem[] } {
+export function parseExpression(text: string): {
+  readonly expression?: Expression;
+  readonly problems: readonly Problem[];
+} {
   const problems: Problem[] = [];
   const parser = new Parser(tokenize(text, problems), problems);
   try {
@@ -99,7 +119,10 @@ class Parser {
     if (rest.kind !== 'end') {
       // A single token too many could be left out; more cannot.
       const isLast = this.tokens[this.position + 1]?.kind === 'end';
-      this.fail(rest, `Syntax error: ${isLast ? 'extraneous' : 'mismatched'} input '${rest.text}' expecting <EOF>`);
+      this.fail(
+        rest,
+        `Syntax error: ${isLast ? 'extraneous' : 'mismatched'} input '${rest.text}' expecting <EOF>`,
+      );
     }
     return expression;
   }
@@ -135,7 +158,8 @@ class Parser {
   }
 
   private ternary(): Expression {
-    if (++this.depth > maxDepth) this.fail(this.peek(), `expression recursion limit exceeded: ${maxDepth}`);
+    if (++this.depth > maxDepth)
+      this.fail(this.peek(), `expression recursion limit exceeded: ${maxDepth}`);
     const condition = this.binary(0);
     const mark = this.accept('?');
     let result = condition;
@@ -143,7 +167,13 @@ class Parser {
       const yes = this.binary(0);
       this.expect(':', "':'");
       const whenFalse = this.ternary();
-      result = { kind: 'call', at: mark.at, name: '_?_:_', target: undefined, args: [condition, yes, whenFalse] };
+      result = {
+        kind: 'call',
+        at: mark.at,
+        name: '_?_:_',
+        target: undefined,
+        args: [condition, yes, whenFalse],
+      };
     }
     this.depth--;
     return result;
@@ -159,7 +189,13 @@ class Parser {
       if (!operators.includes(text)) return left;
       this.next();
       const right = this.binary(level + 1);
-      left = { kind: 'call', at: token.at, name: text === 'in' ? '@in' : `_${text}_`, target: undefined, args: [left, right] };
+      left = {
+        kind: 'call',
+        at: token.at,
+        name: text === 'in' ? '@in' : `_${text}_`,
+        target: undefined,
+        args: [left, right],
+      };
     }
   }
 
@@ -183,7 +219,13 @@ class Parser {
     }
     const operand = this.member();
     if (count % 2 === 0) return operand;
-    return { kind: 'call', at: token.at, name: token.kind === '!' ? '!_' : '-_', target: undefined, args: [operand] };
+    return {
+      kind: 'call',
+      at: token.at,
+      name: token.kind === '!' ? '!_' : '-_',
+      target: undefined,
+      args: [operand],
+    };
   }
 
   private member(literal?: Token): Expression {
@@ -208,7 +250,12 @@ class Parser {
         const name = qualifiedName(expression);
         if (name === undefined) return expression;
         this.next();
-        expression = { kind: 'object', at: token.at, name, fields: this.objectFields(token.kind === '{?') };
+        expression = {
+          kind: 'object',
+          at: token.at,
+          name,
+          fields: this.objectFields(token.kind === '{?'),
+        };
       } else return expression;
     }
   }
@@ -217,7 +264,14 @@ class Parser {
     const name = this.peek();
     if (name.kind === 'quoted name') {
       this.next();
-      return { kind: 'select', at: dot.at, of, field: name.text.slice(1, -1), test: false, optional: dot.kind === '.?' };
+      return {
+        kind: 'select',
+        at: dot.at,
+        of,
+        field: name.text.slice(1, -1),
+        test: false,
+        optional: dot.kind === '.?',
+      };
     }
     if (name.kind !== 'name')
       this.fail(
@@ -228,15 +282,40 @@ class Parser {
       );
     this.next();
     const open = dot.kind === '.' ? this.accept('(') : undefined;
-    if (open === undefined) return { kind: 'select', at: dot.at, of, field: name.text, test: false, optional: dot.kind === '.?' };
+    if (open === undefined)
+      return {
+        kind: 'select',
+        at: dot.at,
+        of,
+        field: name.text,
+        test: false,
+        optional: dot.kind === '.?',
+      };
     const args = this.list(')', "')'");
-    return this.memberMacro(of, name, open, args) ?? { kind: 'call', at: open.at, name: name.text, target: of, args };
+    return (
+      this.memberMacro(of, name, open, args) ?? {
+        kind: 'call',
+        at: open.at,
+        name: name.text,
+        target: of,
+        args,
+      }
+    );
   }
 
-  private memberMacro(of: Expression, name: Token, open: Token, args: readonly Expression[]): Expression | undefined {
+  private memberMacro(
+    of: Expression,
+    name: Token,
+    open: Token,
+    args: readonly Expression[],
+  ): Expression | undefined {
     if (name.text === 'bind' && of.kind === 'name' && of.name === 'cel' && args.length === 3) {
       const variable = args[0] as Expression;
-      if (variable.kind !== 'name') this.fail({ ...open, at: variable.at }, 'cel.bind() variable names must be simple identifiers');
+      if (variable.kind !== 'name')
+        this.fail(
+          { ...open, at: variable.at },
+          'cel.bind() variable names must be simple identifiers',
+        );
       return {
         kind: 'macro',
         at: open.at,
@@ -246,18 +325,34 @@ class Parser {
         steps: [args[2] as Expression],
       };
     }
-    if (name.text === 'sortBy' && args.length === 2 && of.kind !== 'literal' && of.kind !== 'map' && of.kind !== 'object') {
+    if (
+      name.text === 'sortBy' &&
+      args.length === 2 &&
+      of.kind !== 'literal' &&
+      of.kind !== 'map' &&
+      of.kind !== 'object'
+    ) {
       const [variable, key] = args as [Expression, Expression];
-      if (variable.kind !== 'name') this.fail({ ...open, at: variable.at }, 'argument is not an identifier');
+      if (variable.kind !== 'name')
+        this.fail({ ...open, at: variable.at }, 'argument is not an identifier');
       const input: Expression = { kind: 'name', at: open.at, name: '@__sortBy_input__' };
-      const keys: Expression = { kind: 'macro', at: open.at, name: 'map', range: input, variables: [variable.name], steps: [key] };
+      const keys: Expression = {
+        kind: 'macro',
+        at: open.at,
+        name: 'map',
+        range: input,
+        variables: [variable.name],
+        steps: [key],
+      };
       return {
         kind: 'macro',
         at: open.at,
         name: 'bind',
         range: of,
         variables: [input.name],
-        steps: [{ kind: 'call', at: open.at, name: '@sortByAssociatedKeys', target: input, args: [keys] }],
+        steps: [
+          { kind: 'call', at: open.at, name: '@sortByAssociatedKeys', target: input, args: [keys] },
+        ],
       };
     }
     const forms = Object.hasOwn(macros, name.text) ? macros[name.text] : undefined;
@@ -269,11 +364,20 @@ class Parser {
       if (each.kind !== 'name')
         this.fail(
           { ...open, at: each.at },
-          macro.startsWith('opt') ? `${macro}() variable name must be a simple identifier` : 'argument must be a simple name',
+          macro.startsWith('opt')
+            ? `${macro}() variable name must be a simple identifier`
+            : 'argument must be a simple name',
         );
       variables.push(each.name);
     }
-    return { kind: 'macro', at: open.at, name: macro, range: of, variables, steps: args.slice(count, count + steps) };
+    return {
+      kind: 'macro',
+      at: open.at,
+      name: macro,
+      range: of,
+      variables,
+      steps: args.slice(count, count + steps),
+    };
   }
 
   private primary(literal?: Token): Expression {
@@ -281,8 +385,14 @@ class Parser {
     if (literal !== undefined) this.next();
     if (token.kind === 'literal') {
       if (literal === undefined) this.next();
-      if (typeof token.value === 'bigint' && token.value > (1n << 63n) - 1n) this.fail(token, 'invalid int literal');
-      return { kind: 'literal', at: token.at, value: token.value ?? null, type: token.type ?? nullType };
+      if (typeof token.value === 'bigint' && token.value > (1n << 63n) - 1n)
+        this.fail(token, 'invalid int literal');
+      return {
+        kind: 'literal',
+        at: token.at,
+        value: token.value ?? null,
+        type: token.type ?? nullType,
+      };
     }
     switch (token.kind) {
       case '(': {
@@ -306,22 +416,33 @@ class Parser {
         this.next();
         return this.named(token);
       default:
-        return this.fail(token, `Syntax error: mismatched input '${token.text}' expecting ${operandStart}`);
+        return this.fail(
+          token,
+          `Syntax error: mismatched input '${token.text}' expecting ${operandStart}`,
+        );
     }
   }
 
   private named(token: Token): Expression {
     const { text, at } = token;
-    if (text === 'true' || text === 'false') return { kind: 'literal', at, value: text === 'true', type: bool };
+    if (text === 'true' || text === 'false')
+      return { kind: 'literal', at, value: text === 'true', type: bool };
     if (text === 'null') return { kind: 'literal', at, value: null, type: nullType };
     if (reserved.has(text))
-      this.fail(token, text === 'in' ? `Syntax error: mismatched input 'in' expecting ${operandStart}` : `reserved identifier: ${text}`);
+      this.fail(
+        token,
+        text === 'in'
+          ? `Syntax error: mismatched input 'in' expecting ${operandStart}`
+          : `reserved identifier: ${text}`,
+      );
     const open = this.accept('(');
     if (open === undefined) return { kind: 'name', at, name: text };
     const args = this.list(')', "')'");
-    if (text !== 'has' || args.length !== 1) return { kind: 'call', at: open.at, name: text, target: undefined, args };
+    if (text !== 'has' || args.length !== 1)
+      return { kind: 'call', at: open.at, name: text, target: undefined, args };
     const field = args[0] as Expression;
-    if (field.kind !== 'select') this.fail({ ...open, at: field.at }, 'invalid argument to has() macro');
+    if (field.kind !== 'select')
+      this.fail({ ...open, at: field.at }, 'invalid argument to has() macro');
     return { ...field, at: open.at, test: true };
   }
 
@@ -368,7 +489,8 @@ class Parser {
     while (this.peek().kind !== '}') {
       if (this.accept('?') !== undefined) optional = true;
       const quoted = this.accept('quoted name');
-      const name = quoted === undefined ? this.expect('name', 'IDENTIFIER').text : quoted.text.slice(1, -1);
+      const name =
+        quoted === undefined ? this.expect('name', 'IDENTIFIER').text : quoted.text.slice(1, -1);
       const { at } = this.expect(':', "':'");
       fields.push({ at, name, value: this.ternary(), optional });
       optional = false;

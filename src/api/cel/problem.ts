@@ -7,8 +7,8 @@ export interface Problem {
 }
 
 /**
- * `ERROR: <input>:1:5: undeclared reference to 'x' (in container '')\n | a + x\n | ....^`; several are joined by line breaks, in the order
- * of their places.
+ * `ERROR: <input>:1:5: undeclared reference to 'x' (in container '')\n | a + x\n | ....^`; several
+ * are joined by line breaks, in the order of their places.
  */
 export function formatProblems(text: string, problems: readonly Problem[]): string {
   const lines = text.split('\n');

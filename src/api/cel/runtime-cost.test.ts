@@ -154,6 +154,8 @@ describe('the cost of evaluation', () => {
       },
     ],
   ])('counts %s', (_about, costs) => {
-    expect(Object.fromEntries(Object.keys(costs).map((expression) => [expression, costOf(expression)]))).toEqual(costs);
+    expect(
+      Object.fromEntries(Object.keys(costs).map((expression) => [expression, costOf(expression)])),
+    ).toEqual(costs);
   });
 });

@@ -1,4 +1,5 @@
-// The runtime cost of calls and steps, as in cel-go (interpreter/runtimecost.go) and Kubernetes (apiserver's pkg/cel/library/cost.go).
+// The runtime cost of calls and steps, as in cel-go (interpreter/runtimecost.go) and Kubernetes
+// (apiserver's pkg/cel/library/cost.go).
 import { callEstimate, type Argument } from './estimate-calls.ts';
 import { fixed } from './estimate-range.ts';
 import type { Expression } from './expression.ts';
@@ -19,14 +20,21 @@ function sizeOf(value: CelValue): number {
 function traversalCost(value: CelValue): number {
   if (typeof value === 'string') return Math.floor(byteLengthOf(value) * 0.1);
   if (value instanceof Bytes) return Math.floor(value.bytes.length * 0.1);
-  if (value instanceof CelList) return value.items.reduce<number>((sum, item) => sum + traversalCost(item), 0);
+  if (value instanceof CelList)
+    return value.items.reduce<number>((sum, item) => sum + traversalCost(item), 0);
   if (value !== null && isMap(value))
-    return value.keys().reduce<number>((sum, key) => sum + traversalCost(key) + traversalCost(value.get(key) as CelValue), 0);
+    return value
+      .keys()
+      .reduce<number>(
+        (sum, key) => sum + traversalCost(key) + traversalCost(value.get(key) as CelValue),
+        0,
+      );
   return 1;
 }
 
 const joinedSize = ({ items }: CelList, by: CelValue): number =>
-  items.reduce<number>((sum, item) => sum + sizeOf(item), 0) + (by === null ? 0 : Math.max(0, items.length - 1) * sizeOf(by));
+  items.reduce<number>((sum, item) => sum + sizeOf(item), 0) +
+  (by === null ? 0 : Math.max(0, items.length - 1) * sizeOf(by));
 
 /** The cost of creating a list. */
 const listCost = (items: number): number => 11 + Math.max(0, Math.floor(items));
@@ -38,7 +46,10 @@ const argument = (value: CelValue): Argument => ({
   literal: undefined,
 });
 const isShort = (value: CelValue): boolean =>
-  value === null || typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean';
+  value === null ||
+  typeof value === 'number' ||
+  typeof value === 'bigint' ||
+  typeof value === 'boolean';
 
 /** One call, without its arguments. */
 export function callCost(name: string, isMember: boolean, args: readonly CelValue[]): number {
@@ -66,7 +77,9 @@ export function callCost(name: string, isMember: boolean, args: readonly CelValu
     case 'sort':
     case '@sortByAssociatedKeys': {
       const { items } = (name === '@sortByAssociatedKeys' ? second : first) as CelList;
-      return listCost(items.length ** 2 * (typeof items[0] === 'string' || items[0] instanceof Bytes ? 2.1 : 2));
+      return listCost(
+        items.length ** 2 * (typeof items[0] === 'string' || items[0] instanceof Bytes ? 2.1 : 2),
+      );
     }
     case 'sets.contains':
     case 'sets.intersects':
@@ -77,12 +90,21 @@ export function callCost(name: string, isMember: boolean, args: readonly CelValu
     case 'containsCIDR': {
       const size = sizeOf(first);
       const masked = name === 'containsCIDR' ? Math.ceil(size * 0.1) + 1 : 0;
-      return Math.ceil(2 * size * 0.1) + masked + (typeof second === 'string' ? Math.ceil(sizeOf(second) * 0.1) : 0);
+      return (
+        Math.ceil(2 * size * 0.1) +
+        masked +
+        (typeof second === 'string' ? Math.ceil(sizeOf(second) * 0.1) : 0)
+      );
     }
     case 'validate':
-      return Math.ceil((1 + sizeOf(second)) * 0.1) * Math.ceil((isOpaque(first) ? (first.patternSize ?? 0) : 0) * 0.25);
+      return (
+        Math.ceil((1 + sizeOf(second)) * 0.1) *
+        Math.ceil((isOpaque(first) ? (first.patternSize ?? 0) : 0) * 0.25)
+      );
     case '_==_':
-      return isOpaque(first) ? 1 : callEstimate(name, '', '', undefined, args.map(argument)).cost.max;
+      return isOpaque(first)
+        ? 1
+        : callEstimate(name, '', '', undefined, args.map(argument)).cost.max;
     default: {
       const given = args.map(argument);
       const [left, right] = given;
@@ -114,11 +136,26 @@ const foldCosts: Readonly<Record<string, FoldCost>> = {
   transformMap: { before: 0, yes: 3, end: 1, early: 0 },
   transformMapEntry: { before: 0, yes: 2, end: 1, early: 0 },
 };
-export const foldCost = (name: string): FoldCost => foldCosts[name === 'existsOne' ? 'exists_one' : name] ?? transforming;
+export const foldCost = (name: string): FoldCost =>
+  foldCosts[name === 'existsOne' ? 'exists_one' : name] ?? transforming;
 
-const conversions = new Set(['bool', 'bytes', 'double', 'duration', 'dyn', 'int', 'string', 'timestamp', 'type', 'uint']);
+const conversions = new Set([
+  'bool',
+  'bytes',
+  'double',
+  'duration',
+  'dyn',
+  'int',
+  'string',
+  'timestamp',
+  'type',
+  'uint',
+]);
 
-/** Whether the expression is precomputed and free: literals, lists and maps of them, and their conversions. */
+/**
+ * Whether the expression is precomputed and free: literals, lists and maps of them, and their
+ * conversions.
+ */
 export function isConstant(expression: Expression): boolean {
   switch (expression.kind) {
     case 'literal':
@@ -126,7 +163,9 @@ export function isConstant(expression: Expression): boolean {
     case 'list':
       return expression.items.every(({ value, optional }) => !optional && isConstant(value));
     case 'map':
-      return expression.entries.every(({ key, value, optional }) => !optional && isConstant(key) && isConstant(value));
+      return expression.entries.every(
+        ({ key, value, optional }) => !optional && isConstant(key) && isConstant(value),
+      );
     case 'call':
       return (
         expression.target === undefined &&
@@ -150,7 +189,10 @@ export const isConstantSet = (expression: Expression): boolean =>
       !(value.kind === 'literal' && (value.value === null || value.value instanceof Bytes)),
   );
 
-/** Fields and items of these are part of one access; of anything else they are an access of their own. */
+/**
+ * Fields and items of these are part of one access; of anything else they are an access of their
+ * own.
+ */
 export const isAccess = (expression: Expression): boolean =>
   expression.kind === 'name' ||
   (expression.kind === 'select' && !expression.test) ||

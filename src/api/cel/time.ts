@@ -1,4 +1,5 @@
-// Times and durations of CEL as nanoseconds: read and printed as Go does, taken apart in UTC or a fixed offset. No Date, no zone tables.
+// Times and durations of CEL as nanoseconds: read and printed as Go does, taken apart in UTC or a
+// fixed offset. No Date, no zone tables.
 import { civilTime, fromCivil } from '../meta/time.ts';
 import { CelError } from './values.ts';
 
@@ -6,12 +7,27 @@ const second = 1_000_000_000n;
 
 /** RFC 3339 to nanoseconds since 1970. */
 export function parseTimestamp(text: string): bigint {
-  const match = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?([Zz]|[+-]\d\d:\d\d)$/.exec(text);
+  const match =
+    /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d{1,9}))?([Zz]|[+-]\d\d:\d\d)$/.exec(
+      text,
+    );
   const wrong = (): CelError =>
-    new CelError(`parsing time ${JSON.stringify(text)} as "2006-01-02T15:04:05Z07:00": cannot parse ${JSON.stringify(text)} as "2006"`);
+    new CelError(
+      `parsing time ${JSON.stringify(text)} as "2006-01-02T15:04:05Z07:00": cannot parse ${JSON.stringify(text)} as "2006"`,
+    );
   if (match === null) throw wrong();
-  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, sec = 0] = match.slice(1, 7).map(Number);
-  if (month < 1 || month > 12 || day < 1 || day > daysIn(year, month) || hour > 23 || minute > 59 || sec > 59) {
+  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, sec = 0] = match
+    .slice(1, 7)
+    .map(Number);
+  if (
+    month < 1 ||
+    month > 12 ||
+    day < 1 ||
+    day > daysIn(year, month) ||
+    hour > 23 ||
+    minute > 59 ||
+    sec > 59
+  ) {
     const part = partOutOfRange(month, hour, minute, sec);
     throw new CelError(`parsing time ${JSON.stringify(text)}: ${part} out of range`);
   }
@@ -72,7 +88,9 @@ export function timePart(nanos: bigint, part: TimePart, zone: string): bigint {
     case 'getDayOfWeek':
       return BigInt(civil.weekday);
     case 'getDayOfYear':
-      return BigInt((fromCivil(civil.year, civil.month, civil.day) - fromCivil(civil.year, 1, 1)) / 86_400_000);
+      return BigInt(
+        (fromCivil(civil.year, civil.month, civil.day) - fromCivil(civil.year, 1, 1)) / 86_400_000,
+      );
     case 'getHours':
       return BigInt(civil.hour);
     case 'getMinutes':
@@ -110,10 +128,13 @@ export function readDuration(text: string): bigint | string {
     const unit = /^[^\d.]+/.exec(rest)?.[0];
     if (unit === undefined) return `time: missing unit in duration ${quoted}`;
     const size = Object.hasOwn(units, unit) ? units[unit] : undefined;
-    if (size === undefined) return `time: unknown unit ${JSON.stringify(unit)} in duration ${quoted}`;
+    if (size === undefined)
+      return `time: unknown unit ${JSON.stringify(unit)} in duration ${quoted}`;
     rest = rest.slice(unit.length);
     const digits = fraction.slice(0, 18);
-    nanos += BigInt(whole === '' ? '0' : whole) * size + (digits === '' ? 0n : (BigInt(digits) * size) / 10n ** BigInt(digits.length));
+    nanos +=
+      BigInt(whole === '' ? '0' : whole) * size +
+      (digits === '' ? 0n : (BigInt(digits) * size) / 10n ** BigInt(digits.length));
     if (nanos > 1n << 63n) return `time: invalid duration ${quoted}`;
   }
   return text.startsWith('-') ? -nanos : nanos;

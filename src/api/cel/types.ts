@@ -1,7 +1,20 @@
 // CEL's types, their names as cel-go prints them, and assignability.
 
 export type CelType =
-  | { readonly kind: 'dyn' | 'error' | 'null' | 'bool' | 'int' | 'uint' | 'double' | 'string' | 'bytes' | 'timestamp' | 'duration' }
+  | {
+      readonly kind:
+        | 'dyn'
+        | 'error'
+        | 'null'
+        | 'bool'
+        | 'int'
+        | 'uint'
+        | 'double'
+        | 'string'
+        | 'bytes'
+        | 'timestamp'
+        | 'duration';
+    }
   | { readonly kind: 'list'; readonly item: CelType }
   | { readonly kind: 'map'; readonly key: CelType; readonly value: CelType }
   | { readonly kind: 'optional'; readonly item: CelType }
@@ -9,11 +22,28 @@ export type CelType =
   /** A type of a library that only its functions can look into, e.g. `kubernetes.Quantity`. */
   | { readonly kind: 'opaque'; readonly name: string }
   /** Named fields. `field` gives a field's type, or undefined when there is none of that name. */
-  | { readonly kind: 'object'; readonly name: string; readonly field: (name: string) => CelType | undefined }
+  | {
+      readonly kind: 'object';
+      readonly name: string;
+      readonly field: (name: string) => CelType | undefined;
+    }
   /** A type variable of a function's signature. */
   | { readonly kind: 'param'; readonly name: string };
 
-const simple = <K extends 'dyn' | 'error' | 'null' | 'bool' | 'int' | 'uint' | 'double' | 'string' | 'bytes' | 'timestamp' | 'duration'>(
+const simple = <
+  K extends
+    | 'dyn'
+    | 'error'
+    | 'null'
+    | 'bool'
+    | 'int'
+    | 'uint'
+    | 'double'
+    | 'string'
+    | 'bytes'
+    | 'timestamp'
+    | 'duration',
+>(
   kind: K,
 ): CelType => ({ kind });
 
@@ -34,7 +64,11 @@ export const optionalOf = (item: CelType): CelType => ({ kind: 'optional', item 
 export const typeOf = (of: CelType): CelType => ({ kind: 'type', of });
 export const opaque = (name: string): CelType => ({ kind: 'opaque', name });
 export const param = (name: string): CelType => ({ kind: 'param', name });
-export const objectOf = (name: string, field: (name: string) => CelType | undefined): CelType => ({ kind: 'object', name, field });
+export const objectOf = (name: string, field: (name: string) => CelType | undefined): CelType => ({
+  kind: 'object',
+  name,
+  field,
+});
 
 /** Types that an expression can name: `type(x) == string`. */
 export const namedTypes: ReadonlyMap<string, CelType> = new Map<string, CelType>([
@@ -120,7 +154,10 @@ export class Bindings {
   }
 }
 
-/** The type with every variable that stands for something replaced; with `toDyn`, the others become dyn. */
+/**
+ * The type with every variable that stands for something replaced; with `toDyn`, the others become
+ * dyn.
+ */
 export function substitute(type: CelType, bindings: Bindings, toDyn: boolean): CelType {
   switch (type.kind) {
     case 'param': {
@@ -162,18 +199,27 @@ function occursIn(name: string, type: CelType, bindings: Bindings): boolean {
 
 const nullable = new Set<CelType['kind']>(['object', 'opaque', 'timestamp', 'duration']);
 
-/** Whether a value of type `from` can stand where `to` is asked for; learns what type variables mean on the way. */
+/**
+ * Whether a value of type `from` can stand where `to` is asked for; learns what type variables mean
+ * on the way.
+ */
 export function isAssignable(bindings: Bindings, from: CelType, to: CelType): boolean {
   if (to.kind === 'param') return bind(bindings, to.name, from, true);
   if (from.kind === 'param') return bind(bindings, from.name, to, false);
-  if (from.kind === 'dyn' || to.kind === 'dyn' || from.kind === 'error' || to.kind === 'error') return true;
+  if (from.kind === 'dyn' || to.kind === 'dyn' || from.kind === 'error' || to.kind === 'error')
+    return true;
   if (from.kind === 'null' && nullable.has(to.kind)) return true;
   if (from.kind === 'list' && to.kind === 'list') return isAssignable(bindings, from.item, to.item);
   if (from.kind === 'map' && to.kind === 'map')
     return isAssignable(bindings, from.key, to.key) && isAssignable(bindings, from.value, to.value);
-  if (from.kind === 'optional' && to.kind === 'optional') return isAssignable(bindings, from.item, to.item);
+  if (from.kind === 'optional' && to.kind === 'optional')
+    return isAssignable(bindings, from.item, to.item);
   if (from.kind === 'type' && to.kind === 'type') return true;
-  if ((from.kind === 'opaque' && to.kind === 'opaque') || (from.kind === 'object' && to.kind === 'object')) return from.name === to.name;
+  if (
+    (from.kind === 'opaque' && to.kind === 'opaque') ||
+    (from.kind === 'object' && to.kind === 'object')
+  )
+    return from.name === to.name;
   return from.kind === to.kind;
 }
 
@@ -181,7 +227,9 @@ function bind(bindings: Bindings, name: string, other: CelType, isTarget: boolea
   if (other.kind === 'param' && other.name === name) return true;
   const bound = bindings.get(name);
   if (bound !== undefined) {
-    const fits = isTarget ? isAssignable(bindings, other, bound) : isAssignable(bindings, bound, other);
+    const fits = isTarget
+      ? isAssignable(bindings, other, bound)
+      : isAssignable(bindings, bound, other);
     if (!fits) return false;
     // Widen the binding if it was null or narrower.
     const wider = isTarget ? joined(bound, other) : bound;

@@ -33,10 +33,15 @@ export function parseUrl(text: string): Url | string {
     host = (end < 0 ? rest.slice(2) : rest.slice(2, end)).replace(/^.*@/s, '');
     rest = end < 0 ? '' : rest.slice(end);
   }
-  if (/[\s"<>\\^`{|}]/.test(host)) return fail(`invalid character ${JSON.stringify(/[\s"<>\\^`{|}]/.exec(host)?.[0])} in host name`);
+  if (/[\s"<>\\^`{|}]/.test(host))
+    return fail(
+      `invalid character ${JSON.stringify(/[\s"<>\\^`{|}]/.exec(host)?.[0])} in host name`,
+    );
   const place = /^(\[[^\]]*\]|[^:]*)(?::(.*))?$/.exec(host);
   if (place === null || (place[2] !== undefined && !/^\d*$/.test(place[2])))
-    return fail(`invalid port ${JSON.stringify(`:${host.slice(host.indexOf(':') + 1)}`)} after host`);
+    return fail(
+      `invalid port ${JSON.stringify(`:${host.slice(host.indexOf(':') + 1)}`)} after host`,
+    );
   const escape = /%(?![0-9A-Fa-f]{2}).{0,2}/.exec(rest);
   if (escape !== null) return fail(`invalid URL escape ${JSON.stringify(escape[0])}`);
   return {
@@ -50,14 +55,18 @@ export function parseUrl(text: string): Url | string {
   };
 }
 
-const escapePath = (path: string): string => path.replace(/[^A-Za-z0-9\-._~!$&'()*+,;=:@/%]/gu, (letter) => encodeURIComponent(letter));
+const escapePath = (path: string): string =>
+  path.replace(/[^A-Za-z0-9\-._~!$&'()*+,;=:@/%]/gu, (letter) => encodeURIComponent(letter));
 
 function readQuery(search: string): ReadonlyMap<string, readonly string[]> {
   const query = new Map<string, readonly string[]>();
   for (const part of search === '' ? [] : search.split('&')) {
     const equals = part.indexOf('=');
     const name = decoded(equals < 0 ? part : part.slice(0, equals));
-    query.set(name, [...(query.get(name) ?? []), decoded(equals < 0 ? '' : part.slice(equals + 1))]);
+    query.set(name, [
+      ...(query.get(name) ?? []),
+      decoded(equals < 0 ? '' : part.slice(equals + 1)),
+    ]);
   }
   return query;
 }

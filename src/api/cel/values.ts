@@ -1,4 +1,5 @@
-// CEL's run-time values. An int is a bigint and a double a number, so that 1 and 1.0 differ. Lists and maps convert their JSON lazily.
+// CEL's run-time values. An int is a bigint and a double a number, so that 1 and 1.0 differ. Lists
+// and maps convert their JSON lazily.
 import type { Json } from '../meta/object.ts';
 import { ascending } from '../meta/order.ts';
 import * as types from './types.ts';
@@ -50,7 +51,8 @@ export class Bytes {
 export class Timestamp {
   readonly nanos: bigint;
   constructor(nanos: bigint) {
-    if (nanos < -62_135_596_800n * 1_000_000_000n || nanos > 253_402_300_799_999_999_999n) throw new CelError('timestamp overflow');
+    if (nanos < -62_135_596_800n * 1_000_000_000n || nanos > 253_402_300_799_999_999_999n)
+      throw new CelError('timestamp overflow');
     this.nanos = nanos;
   }
 }
@@ -181,12 +183,20 @@ export function fromJson(json: Json | undefined): CelValue {
   }
 }
 
-export const isMap = (value: CelValue): value is CelMap => typeof value === 'object' && value !== null && 'isMap' in value;
-export const isOpaque = (value: CelValue): value is OpaqueValue => typeof value === 'object' && value !== null && 'opaqueType' in value;
+export const isMap = (value: CelValue): value is CelMap =>
+  typeof value === 'object' && value !== null && 'isMap' in value;
+export const isOpaque = (value: CelValue): value is OpaqueValue =>
+  typeof value === 'object' && value !== null && 'opaqueType' in value;
 
 /** The JSON of a value; problems (e.g. bytes keys) are errors. */
 export function toJson(value: CelValue): Json {
-  if (value === null || typeof value === 'boolean' || typeof value === 'string' || typeof value === 'number') return value;
+  if (
+    value === null ||
+    typeof value === 'boolean' ||
+    typeof value === 'string' ||
+    typeof value === 'number'
+  )
+    return value;
   if (typeof value === 'bigint') return Number(value);
   if (value instanceof Uint) return Number(value.value);
   if (value instanceof CelList) return value.items.map(toJson);
@@ -195,7 +205,12 @@ export function toJson(value: CelValue): Json {
     const out: { [key: string]: Json } = {};
     for (const key of value.keys()) {
       const name = typeof key === 'string' ? key : String(toJson(key));
-      Object.defineProperty(out, name, { value: toJson(value.get(key) as CelValue), enumerable: true, configurable: true, writable: true });
+      Object.defineProperty(out, name, {
+        value: toJson(value.get(key) as CelValue),
+        enumerable: true,
+        configurable: true,
+        writable: true,
+      });
     }
     return out;
   }
@@ -245,10 +260,22 @@ export function equals(a: CelValue, b: CelValue): boolean {
   if (a instanceof Timestamp) return b instanceof Timestamp && a.nanos === b.nanos;
   if (a instanceof Duration) return b instanceof Duration && a.nanos === b.nanos;
   if (a instanceof Bytes)
-    return b instanceof Bytes && a.bytes.length === b.bytes.length && a.bytes.every((byte, index) => byte === b.bytes[index]);
-  if (a instanceof TypeValue) return b instanceof TypeValue && types.runtimeTypeName(a.type) === types.runtimeTypeName(b.type);
+    return (
+      b instanceof Bytes &&
+      a.bytes.length === b.bytes.length &&
+      a.bytes.every((byte, index) => byte === b.bytes[index])
+    );
+  if (a instanceof TypeValue)
+    return (
+      b instanceof TypeValue && types.runtimeTypeName(a.type) === types.runtimeTypeName(b.type)
+    );
   if (a instanceof Optional)
-    return b instanceof Optional && (a.value === undefined || b.value === undefined ? a.value === b.value : equals(a.value, b.value));
+    return (
+      b instanceof Optional &&
+      (a.value === undefined || b.value === undefined
+        ? a.value === b.value
+        : equals(a.value, b.value))
+    );
   if (isOpaque(a)) return isOpaque(b) && types.sameType(a.opaqueType, b.opaqueType) && a.equals(b);
   if (!isMap(a) || !isMap(b)) return false;
   const keys = a.keys();
@@ -262,9 +289,12 @@ export function equals(a: CelValue, b: CelValue): boolean {
 function equalLists(a: CelList, b: CelList): boolean {
   if (a.items.length !== b.items.length) return false;
   const merge = a.merge ?? b.merge;
-  if (merge === undefined) return a.items.every((item, index) => equals(item, b.items[index] as CelValue));
+  if (merge === undefined)
+    return a.items.every((item, index) => equals(item, b.items[index] as CelValue));
   if (merge === 'set') return a.items.every((item) => b.items.some((other) => equals(item, other)));
-  return a.items.every((item) => b.items.some((other) => sameKeys(item, other, merge.keys) && equals(item, other)));
+  return a.items.every((item) =>
+    b.items.some((other) => sameKeys(item, other, merge.keys) && equals(item, other)),
+  );
 }
 
 export function sameKeys(a: CelValue, b: CelValue, keys: readonly string[]): boolean {
@@ -300,7 +330,8 @@ function compareText(a: string, b: string): number {
   const left = [...a];
   const right = [...b];
   for (let i = 0; i < Math.min(left.length, right.length); i++) {
-    const difference = ((left[i] as string).codePointAt(0) ?? 0) - ((right[i] as string).codePointAt(0) ?? 0);
+    const difference =
+      ((left[i] as string).codePointAt(0) ?? 0) - ((right[i] as string).codePointAt(0) ?? 0);
     if (difference !== 0) return difference < 0 ? -1 : 1;
   }
   return left.length < right.length ? -1 : 1;

@@ -1,5 +1,5 @@
-// Parses a certificate signing request. Real clients send PKCS #10 (DER in PEM); programs of the simulation send the same facts as JSON in
-// PEM.
+// Parses a certificate signing request. Real clients send PKCS #10 (DER in PEM); programs of the
+// simulation send the same facts as JSON in PEM.
 import ipaddr from 'ipaddr.js';
 import { decodeBase64, decodeBase64Bytes, decodeUtf8 } from '../meta/base64.ts';
 import { derOid, derParts, derTag, readDer, type DerValue } from '../meta/der.ts';
@@ -7,25 +7,36 @@ import { derOid, derParts, derTag, readDer, type DerValue } from '../meta/der.ts
 export interface RequestFacts {
   readonly commonName: string;
   readonly organizations: readonly string[];
-  /** The subject's attributes, as object identifier and value. A simulated request lists only its organizations here. */
+  /**
+   * The subject's attributes, as object identifier and value. A simulated request lists only its
+   * organizations here.
+   */
   readonly subject: readonly (readonly [string, string])[];
   readonly dnsNames: readonly string[];
   readonly ipAddresses: readonly string[];
   readonly emailAddresses: readonly string[];
   readonly uris: readonly string[];
-  /** Identifies the requester's key: a simulated public key, or the DER of a real one in hexadecimal. */
+  /**
+   * Identifies the requester's key: a simulated public key, or the DER of a real one in
+   * hexadecimal.
+   */
   readonly publicKey: string;
 }
 
 /** Parses `spec.request` (base64 of PEM). Returns Go's error message if it is invalid. */
 export function parseSigningRequest(base64: string): RequestFacts | string {
   const pem = decodeBase64(base64);
-  const block = pem === undefined ? null : /-----BEGIN ([A-Z ]+)-----([^-]*)-----END \1-----/.exec(pem);
-  if (block === null || block[1] !== 'CERTIFICATE REQUEST') return 'PEM block type must be CERTIFICATE REQUEST';
+  const block =
+    pem === undefined ? null : /-----BEGIN ([A-Z ]+)-----([^-]*)-----END \1-----/.exec(pem);
+  if (block === null || block[1] !== 'CERTIFICATE REQUEST')
+    return 'PEM block type must be CERTIFICATE REQUEST';
   const bytes = decodeBase64Bytes((block[2] ?? '').replace(/\s+/g, ''));
   if (bytes === undefined) return 'PEM block type must be CERTIFICATE REQUEST';
   const isJson = bytes[0] === '{'.charCodeAt(0);
-  return (isJson ? fromJson(decodeUtf8(bytes)) : fromDer(bytes)) ?? "asn1: structure error: tags don't match";
+  return (
+    (isJson ? fromJson(decodeUtf8(bytes)) : fromDer(bytes)) ??
+    "asn1: structure error: tags don't match"
+  );
 }
 
 function fromJson(text: string): RequestFacts | undefined {
@@ -59,7 +70,10 @@ const subjectAltNameOid = '2.5.29.17';
 /** The tags of GeneralName (RFC 5280, 4.2.1.6). */
 const nameTags = { email: 0x81, dns: 0x82, uri: 0x86, ip: 0x87 };
 
-/** RFC 2986: SEQUENCE { SEQUENCE { version, subject, public key, [0] attributes }, algorithm, signature }. */
+/**
+ * RFC 2986: SEQUENCE { SEQUENCE { version, subject, public key, [0] attributes }, algorithm,
+ * signature }.
+ */
 function fromDer(bytes: readonly number[]): RequestFacts | undefined {
   const [outer, trailing] = readDer(bytes) ?? [];
   const [info, algorithm, signature] = derParts(outer);
@@ -90,18 +104,28 @@ const subjectOf = (subject: DerValue): readonly (readonly [string, string])[] =>
     .flatMap(derParts)
     .flatMap((pair): (readonly [string, string])[] => {
       const [type, value] = derParts(pair);
-      return type === undefined || value === undefined ? [] : [[derOid(type), decodeUtf8(value.bytes)]];
+      return type === undefined || value === undefined
+        ? []
+        : [[derOid(type), decodeUtf8(value.bytes)]];
     });
 
-function alternativeNames(attributes: DerValue | undefined): Pick<RequestFacts, 'dnsNames' | 'ipAddresses' | 'emailAddresses' | 'uris'> {
-  const found = { dnsNames: [] as string[], ipAddresses: [] as string[], emailAddresses: [] as string[], uris: [] as string[] };
+function alternativeNames(
+  attributes: DerValue | undefined,
+): Pick<RequestFacts, 'dnsNames' | 'ipAddresses' | 'emailAddresses' | 'uris'> {
+  const found = {
+    dnsNames: [] as string[],
+    ipAddresses: [] as string[],
+    emailAddresses: [] as string[],
+    uris: [] as string[],
+  };
   for (const attribute of derParts(attributes)) {
     const [type, values] = derParts(attribute);
     if (type === undefined || derOid(type) !== extensionRequestOid) continue;
     for (const extension of derParts(derParts(values)[0])) {
       const parts = derParts(extension);
       const content = parts.at(-1);
-      if (parts[0] === undefined || content === undefined || derOid(parts[0]) !== subjectAltNameOid) continue;
+      if (parts[0] === undefined || content === undefined || derOid(parts[0]) !== subjectAltNameOid)
+        continue;
       for (const name of derParts(readDer(content.bytes)?.[0])) {
         if (name.tag === nameTags.email) found.emailAddresses.push(decodeUtf8(name.bytes));
         else if (name.tag === nameTags.dns) found.dnsNames.push(decodeUtf8(name.bytes));
@@ -115,7 +139,10 @@ function alternativeNames(attributes: DerValue | undefined): Pick<RequestFacts, 
 
 /** Like Go's net.IP, prints an address of a wrong length as `?` and its bytes. */
 function addressText(bytes: readonly number[]): string {
-  return bytes.length === 4 || bytes.length === 16 ? ipaddr.fromByteArray([...bytes]).toString() : `?${hex(bytes)}`;
+  return bytes.length === 4 || bytes.length === 16
+    ? ipaddr.fromByteArray([...bytes]).toString()
+    : `?${hex(bytes)}`;
 }
 
-const hex = (bytes: readonly number[]): string => bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('');
+const hex = (bytes: readonly number[]): string =>
+  bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -8,7 +8,9 @@ import { checkNonNegative, invalid, type FieldErrors } from '../validation/field
 function validateLease({ spec }: Lease): readonly FieldError[] {
   const errors: FieldErrors = [];
   if (spec?.leaseDurationSeconds !== undefined && spec.leaseDurationSeconds <= 0)
-    errors.push(invalid('spec.leaseDurationSeconds', spec.leaseDurationSeconds, 'must be greater than 0'));
+    errors.push(
+      invalid('spec.leaseDurationSeconds', spec.leaseDurationSeconds, 'must be greater than 0'),
+    );
   checkNonNegative(errors, spec?.leaseTransitions, 'spec.leaseTransitions');
   return errors;
 }

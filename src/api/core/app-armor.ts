@@ -19,11 +19,15 @@ export function withAppArmorFields(pod: Pod, warn?: (text: string) => void): Pod
   const withField = (container: Container): Container => {
     const key = appArmorPrefix + container.name;
     const appArmorProfile = profileOf(annotations[key]);
-    if (appArmorProfile === undefined || container.securityContext?.appArmorProfile !== undefined) return container;
+    if (appArmorProfile === undefined || container.securityContext?.appArmorProfile !== undefined)
+      return container;
     if (sameJson(appArmorProfile, pod.spec.securityContext?.appArmorProfile)) return container;
     warn?.(`metadata.annotations[${key}]: ${appArmorAdvice}`);
     return { ...container, securityContext: { ...container.securityContext, appArmorProfile } };
   };
-  const withFields = (containers: readonly Container[]): readonly Container[] => mapSame(containers, withField);
-  return mapField(pod, 'spec', (spec) => mapField(mapField(spec, 'initContainers', withFields), 'containers', withFields));
+  const withFields = (containers: readonly Container[]): readonly Container[] =>
+    mapSame(containers, withField);
+  return mapField(pod, 'spec', (spec) =>
+    mapField(mapField(spec, 'initContainers', withFields), 'containers', withFields),
+  );
 }

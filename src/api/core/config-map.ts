@@ -14,7 +14,8 @@ function validateConfigMap(map: ConfigMap): readonly FieldError[] {
   checkConfigKeys(errors, map.data, 'data');
   let size = 0;
   for (const key in map.data) {
-    if (map.binaryData?.[key] !== undefined) errors.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'));
+    if (map.binaryData?.[key] !== undefined)
+      errors.push(invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'));
     size += map.data[key]?.length ?? 0;
   }
   checkConfigKeys(errors, map.binaryData, 'binaryData');
@@ -33,12 +34,19 @@ export const configMapKind = declareKind<ConfigMap>({
   validateUpdate: (next, old) => {
     const errors: FieldErrors = [];
     if (old.immutable === true) {
-      if (next.immutable !== true) errors.push(forbidden('immutable', 'field is immutable when `immutable` is set'));
-      if (!sameJson(next.data, old.data)) errors.push(forbidden('data', 'field is immutable when `immutable` is set'));
-      if (!sameJson(next.binaryData, old.binaryData)) errors.push(forbidden('binaryData', 'field is immutable when `immutable` is set'));
+      if (next.immutable !== true)
+        errors.push(forbidden('immutable', 'field is immutable when `immutable` is set'));
+      if (!sameJson(next.data, old.data))
+        errors.push(forbidden('data', 'field is immutable when `immutable` is set'));
+      if (!sameJson(next.binaryData, old.binaryData))
+        errors.push(forbidden('binaryData', 'field is immutable when `immutable` is set'));
     }
     return [...errors, ...validateConfigMap(next)];
   },
   columns: columns('Name Data# Age'),
-  row: (map, nowMs) => [map.metadata.name, Object.keys(map.data ?? {}).length + Object.keys(map.binaryData ?? {}).length, age(map, nowMs)],
+  row: (map, nowMs) => [
+    map.metadata.name,
+    Object.keys(map.data ?? {}).length + Object.keys(map.binaryData ?? {}).length,
+    age(map, nowMs),
+  ],
 });

@@ -1,5 +1,5 @@
-// Validation of containers (pkg/apis/core/validation, validateContainerCommon), with its messages and its order. Fields that defaulting
-// always sets are not checked for presence.
+// Validation of containers (pkg/apis/core/validation, validateContainerCommon), with its messages
+// and its order. Fields that defaulting always sets are not checked for presence.
 import type {
   Container,
   EphemeralContainer,
@@ -26,7 +26,12 @@ import {
 import { validateEnv, validateEnvFrom } from './env-validation.ts';
 import { validateMounts, type PodFacts } from './mount-validation.ts';
 import { checkPortNumberOrName, validatePorts } from './port-validation.ts';
-import { checkAmount, checkContainerResourceName, isHugePages, mayOvercommit } from './resource-validation.ts';
+import {
+  checkAmount,
+  checkContainerResourceName,
+  isHugePages,
+  mayOvercommit,
+} from './resource-validation.ts';
 import { validateSecurityContext } from './security-validation.ts';
 
 export function validateResources(
@@ -53,7 +58,8 @@ export function validateResources(
     checkName(errors, name, at);
     checkAmount(errors, name, amount, at);
     const order = limit === undefined ? -1 : compareQuantity(quantityOf(amount), quantityOf(limit));
-    if (order > 0 || (order < 0 && !mayOvercommit(name))) reportInvalidRequest(errors, name, amount, limit, field);
+    if (order > 0 || (order < 0 && !mayOvercommit(name)))
+      reportInvalidRequest(errors, name, amount, limit, field);
     if (isHugePages(name)) checkHugePages(name, amount, at);
   }
   const names = Object.keys({ ...limits, ...requests });
@@ -69,10 +75,15 @@ function reportInvalidRequest(
   limit: string | undefined,
   field: string,
 ): void {
-  if (limit === undefined) errors.push(required(`${field}.limits`, 'Limit must be set for non overcommitable resources'));
+  if (limit === undefined)
+    errors.push(required(`${field}.limits`, 'Limit must be set for non overcommitable resources'));
   else
     errors.push(
-      invalid(`${field}.requests`, amount, `must be ${mayOvercommit(name) ? 'less than or ' : ''}equal to ${name} limit of ${limit}`),
+      invalid(
+        `${field}.requests`,
+        amount,
+        `must be ${mayOvercommit(name) ? 'less than or ' : ''}equal to ${name} limit of ${limit}`,
+      ),
     );
 }
 
@@ -92,7 +103,14 @@ function checkClaims(
     }
     if (request !== '') checkText(errors, request, `${at}.request`, isDns1123Label);
     if (before.some((each) => !each.request || request === '' || each.request === request))
-      errors.push(duplicate(at, before.some((each) => each.request === request) && request !== '' ? `${name}/${request}` : name));
+      errors.push(
+        duplicate(
+          at,
+          before.some((each) => each.request === request) && request !== ''
+            ? `${name}/${request}`
+            : name,
+        ),
+      );
     if (!known.includes(name))
       errors.push({
         ...notFound(at, name),
@@ -101,7 +119,11 @@ function checkClaims(
   });
 }
 
-function validateHttpGet(errors: FieldErrors, { path, port, scheme, httpHeaders }: HTTPGetAction, field: string): void {
+function validateHttpGet(
+  errors: FieldErrors,
+  { path, port, scheme, httpHeaders }: HTTPGetAction,
+  field: string,
+): void {
   if (!path) errors.push(required(`${field}.path`));
   checkPortNumberOrName(errors, port, `${field}.port`);
   checkOneOf(errors, scheme, `${field}.scheme`, ['HTTP', 'HTTPS']);
@@ -119,9 +141,15 @@ function validateHttpGet(errors: FieldErrors, { path, port, scheme, httpHeaders 
 
 const handlers = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'] as const;
 
-function validateHandler(errors: FieldErrors, handler: LifecycleHandler & Probe, field: string, grace: number | undefined): void {
+function validateHandler(
+  errors: FieldErrors,
+  handler: LifecycleHandler & Probe,
+  field: string,
+  grace: number | undefined,
+): void {
   const given = handlers.filter((name) => handler[name] !== undefined);
-  if (given.join('') === 'httpGet') validateHttpGet(errors, handler.httpGet as HTTPGetAction, `${field}.httpGet`);
+  if (given.join('') === 'httpGet')
+    validateHttpGet(errors, handler.httpGet as HTTPGetAction, `${field}.httpGet`);
   else validateOtherHandler(errors, handler, given, field, grace);
 }
 
@@ -134,15 +162,24 @@ function validateOtherHandler(
 ): void {
   const at = `${field}.${first}`;
   if (first === undefined) errors.push(required(field, 'must specify a handler type'));
-  if (handler.exec !== undefined && (handler.exec.command ?? []).length === 0) errors.push(required(`${at}.command`));
+  if (handler.exec !== undefined && (handler.exec.command ?? []).length === 0)
+    errors.push(required(`${at}.command`));
   else if (first === 'httpGet') validateHttpGet(errors, handler.httpGet as HTTPGetAction, at);
-  else if (first === 'tcpSocket' || first === 'grpc') checkPortNumberOrName(errors, handler[first]?.port, `${at}.port`);
+  else if (first === 'tcpSocket' || first === 'grpc')
+    checkPortNumberOrName(errors, handler[first]?.port, `${at}.port`);
   else if (first === 'sleep') {
     const seconds = handler.sleep?.seconds ?? 0;
     if (grace !== undefined && (seconds < 0 || seconds > grace))
-      errors.push(invalid(at, seconds, `must be non-negative and less than terminationGracePeriodSeconds (${grace})`));
+      errors.push(
+        invalid(
+          at,
+          seconds,
+          `must be non-negative and less than terminationGracePeriodSeconds (${grace})`,
+        ),
+      );
   }
-  for (const name of others) errors.push(forbidden(`${field}.${name}`, 'may not specify more than 1 handler type'));
+  for (const name of others)
+    errors.push(forbidden(`${field}.${name}`, 'may not specify more than 1 handler type'));
 }
 
 /** Validates the probes and lifecycle hooks of a long-running container. */
@@ -154,17 +191,29 @@ export function validateProbesAndHooks(
 ): void {
   for (const name of ['postStart', 'preStop'] as const) {
     const handler = container.lifecycle?.[name];
-    if (handler !== undefined) validateHandler(errors, handler, `${field}.lifecycle.${name}`, grace);
+    if (handler !== undefined)
+      validateHandler(errors, handler, `${field}.lifecycle.${name}`, grace);
   }
   for (const name of ['livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
     const probe = container[name];
     if (probe === undefined) continue;
     const at = `${field}.${name}`;
     validateHandler(errors, probe, at, grace);
-    for (const part of ['initialDelaySeconds', 'timeoutSeconds', 'periodSeconds', 'successThreshold', 'failureThreshold'] as const)
+    for (const part of [
+      'initialDelaySeconds',
+      'timeoutSeconds',
+      'periodSeconds',
+      'successThreshold',
+      'failureThreshold',
+    ] as const)
       checkNonNegative(errors, probe[part], `${at}.${part}`);
     if (probe.terminationGracePeriodSeconds !== undefined)
-      checkOwnGrace(errors, probe.terminationGracePeriodSeconds, name, `${at}.terminationGracePeriodSeconds`);
+      checkOwnGrace(
+        errors,
+        probe.terminationGracePeriodSeconds,
+        name,
+        `${at}.terminationGracePeriodSeconds`,
+      );
     if (name !== 'readinessProbe' && probe.successThreshold !== 1)
       errors.push(invalid(`${at}.successThreshold`, probe.successThreshold ?? 0, 'must be 1'));
   }
@@ -172,7 +221,8 @@ export function validateProbesAndHooks(
 
 function checkOwnGrace(errors: FieldErrors, seconds: number, probe: string, field: string): void {
   if (seconds <= 0) errors.push(invalid(field, seconds, 'must be greater than 0'));
-  if (probe === 'readinessProbe') errors.push(invalid(field, seconds, 'must not be set for readinessProbes'));
+  if (probe === 'readinessProbe')
+    errors.push(invalid(field, seconds, 'must not be set for readinessProbes'));
 }
 
 /** Validates a container's restartPolicy and restartPolicyRules. */
@@ -182,7 +232,9 @@ export function validateRestartRules(
   field: string,
 ): void {
   if (restartPolicy === undefined && rules.length > 0)
-    errors.push(required(`${field}.restartPolicy`, 'must specify restartPolicy when restart rules are used'));
+    errors.push(
+      required(`${field}.restartPolicy`, 'must specify restartPolicy when restart rules are used'),
+    );
   checkOneOf(errors, restartPolicy, `${field}.restartPolicy`, ['Always', 'Never', 'OnFailure']);
   if (rules.length > 20) errors.push(tooMany(`${field}.restartPolicyRules`, rules.length, 20));
   rules.forEach(({ action, exitCodes }, index) => {
@@ -191,7 +243,8 @@ export function validateRestartRules(
     if (exitCodes === undefined) errors.push(required(`${at}.exitCodes`, 'must be specified'));
     else {
       checkOneOf(errors, exitCodes.operator, `${at}.exitCodes.operator`, ['In', 'NotIn']);
-      if ((exitCodes.values ?? []).length > 255) errors.push(tooMany(`${at}.exitCodes.values`, (exitCodes.values ?? []).length, 255));
+      if ((exitCodes.values ?? []).length > 255)
+        errors.push(tooMany(`${at}.exitCodes.values`, (exitCodes.values ?? []).length, 255));
     }
   });
 }
@@ -210,22 +263,44 @@ function validateResizePolicy(
     if (!policy) errors.push(required(field));
     else checkOneOf(errors, policy, field, ['NotRequired', 'RestartContainer']);
     if (restartPolicy === 'Never' && policy !== 'NotRequired')
-      errors.push(invalid(field, policy, "must be 'NotRequired' when pod `restartPolicy` is 'Never'"));
+      errors.push(
+        invalid(field, policy, "must be 'NotRequired' when pod `restartPolicy` is 'Never'"),
+      );
   });
 }
 
-export function validateContainer(errors: FieldErrors, container: Container | EphemeralContainer, field: string, pod: PodFacts): void {
+export function validateContainer(
+  errors: FieldErrors,
+  container: Container | EphemeralContainer,
+  field: string,
+  pod: PodFacts,
+): void {
   if (!container.name) errors.push(required(`${field}.name`));
   else checkText(errors, container.name, `${field}.name`, isDns1123Label);
   if (!container.image) errors.push(required(`${field}.image`));
-  checkOneOf(errors, container.terminationMessagePolicy, `${field}.terminationMessagePolicy`, ['File', 'FallbackToLogsOnError']);
+  checkOneOf(errors, container.terminationMessagePolicy, `${field}.terminationMessagePolicy`, [
+    'File',
+    'FallbackToLogsOnError',
+  ]);
   validatePorts(errors, container.ports, `${field}.ports`);
-  container.env?.forEach((variable, index) => validateEnv(errors, variable, `${field}.env[${index}]`));
+  container.env?.forEach((variable, index) =>
+    validateEnv(errors, variable, `${field}.env[${index}]`),
+  );
   validateEnvFrom(errors, container.envFrom, `${field}.envFrom`);
   validateMounts(errors, container, field, pod);
-  checkOneOf(errors, container.imagePullPolicy, `${field}.imagePullPolicy`, ['Always', 'IfNotPresent', 'Never']);
+  checkOneOf(errors, container.imagePullPolicy, `${field}.imagePullPolicy`, [
+    'Always',
+    'IfNotPresent',
+    'Never',
+  ]);
   validateResources(errors, container.resources ?? {}, `${field}.resources`, pod.spec);
-  if (container.resizePolicy !== undefined) validateResizePolicy(errors, container.resizePolicy, `${field}.resizePolicy`, pod.spec);
+  if (container.resizePolicy !== undefined)
+    validateResizePolicy(errors, container.resizePolicy, `${field}.resizePolicy`, pod.spec);
   if (container.securityContext !== undefined)
-    validateSecurityContext(errors, container.securityContext, `${field}.securityContext`, pod.spec);
+    validateSecurityContext(
+      errors,
+      container.securityContext,
+      `${field}.securityContext`,
+      pod.spec,
+    );
 }

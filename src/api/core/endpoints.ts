@@ -15,12 +15,17 @@ export function endpointsText({ subsets }: Endpoints): string {
     const ports = subset.ports ?? [];
     if (ports.length === 0) for (const address of subset.addresses ?? []) all.push(address.ip);
     for (const port of ports)
-      for (const address of subset.addresses ?? []) all.push(`${address.ip.includes(':') ? `[${address.ip}]` : address.ip}:${port.port}`);
+      for (const address of subset.addresses ?? [])
+        all.push(`${address.ip.includes(':') ? `[${address.ip}]` : address.ip}:${port.port}`);
   }
   return truncatedList(all, 3);
 }
 
-function checkAddresses(errors: FieldErrors, addresses: readonly EndpointAddress[], field: string): void {
+function checkAddresses(
+  errors: FieldErrors,
+  addresses: readonly EndpointAddress[],
+  field: string,
+): void {
   addresses.forEach(({ ip, hostname, nodeName }, index) => {
     const at = `${field}[${index}]`;
     checkIp(errors, ip, `${at}.ip`);
@@ -44,7 +49,8 @@ function validateEndpoints({ subsets }: Endpoints): FieldErrors {
       else if (ports.length > 1) errors.push(required(`${at}.name`));
       checkPortNumberOrName(errors, port, `${at}.port`);
       checkOneOf(errors, protocol, `${at}.protocol`, ['SCTP', 'TCP', 'UDP']);
-      if (appProtocol !== undefined) checkText(errors, appProtocol, `${at}.appProtocol`, isQualifiedName);
+      if (appProtocol !== undefined)
+        checkText(errors, appProtocol, `${at}.appProtocol`, isQualifiedName);
     });
   });
   return errors;
@@ -58,9 +64,17 @@ export const endpointsKind = declareKind<Endpoints>({
   definition: 'io.k8s.api.core.v1.Endpoints',
   defaults: (endpoints) =>
     mapField(endpoints, 'subsets', (subsets) =>
-      mapSame(subsets, (subset) => mapField(subset, 'ports', (ports) => mapSame(ports, (port) => fill(port, { protocol: 'TCP' })))),
+      mapSame(subsets, (subset) =>
+        mapField(subset, 'ports', (ports) =>
+          mapSame(ports, (port) => fill(port, { protocol: 'TCP' })),
+        ),
+      ),
     ),
   validate: validateEndpoints,
   columns: columns('Name Endpoints Age'),
-  row: (endpoints, nowMs) => [endpoints.metadata.name, endpointsText(endpoints), age(endpoints, nowMs)],
+  row: (endpoints, nowMs) => [
+    endpoints.metadata.name,
+    endpointsText(endpoints),
+    age(endpoints, nowMs),
+  ],
 });

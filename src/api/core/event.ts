@@ -1,4 +1,5 @@
-// Event: a component's report about an object. Served in two shapes (core and events.k8s.io), stored in the first.
+// Event: a component's report about an object. Served in two shapes (core and events.k8s.io),
+// stored in the first.
 import type { Event } from '../generated/core-v1.ts';
 import type { Event as EventsEvent } from '../generated/events-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
@@ -6,7 +7,9 @@ import { translateTimestampSince } from '../meta/time.ts';
 import type { Json } from '../meta/object.ts';
 import { validateEventUpdate, validateNewEvent, validateReport } from './event-validation.ts';
 
-const eventColumns = columns('Last_Seen Type Reason Object', 'Subobject Source').concat(columns('Message', 'First_Seen Count# Name'));
+const eventColumns = columns('Last_Seen Type Reason Object', 'Subobject Source').concat(
+  columns('Message', 'First_Seen Count# Name'),
+);
 
 interface EventLine {
   readonly name: string;
@@ -119,7 +122,11 @@ export const eventKind = declareKind<Event>({
   nameRule: 'path-segment',
   defaults: (event) => fill(event, { reportingComponent: '', reportingInstance: '' }),
   validate: (event) => {
-    const { involvedObject: regarding, reportingComponent: reportingController = '', message: note = '' } = event;
+    const {
+      involvedObject: regarding,
+      reportingComponent: reportingController = '',
+      message: note = '',
+    } = event;
     return validateReport(
       { ...event, regarding, reportingController, note },
       event.metadata.namespace,
@@ -173,7 +180,8 @@ export const eventsEventKind = declareKind<EventsEvent>({
 });
 
 function lastSeenText(event: EventLine, first: string, nowMs: number): string {
-  if (event.series !== undefined) return translateTimestampSince(event.series.lastObservedTime, nowMs);
+  if (event.series !== undefined)
+    return translateTimestampSince(event.series.lastObservedTime, nowMs);
   if (event.last === undefined) return first;
   return translateTimestampSince(event.last, nowMs);
 }

@@ -1,5 +1,8 @@
-// The resources of a node that another component than the kubelet advertises, such as `nvidia.com/gpu`.
+// The resources of a node that another component than the kubelet advertises, such as
+// `nvidia.com/gpu`.
 
-export function extendedResources(resources: Readonly<Record<string, string>> | undefined): Readonly<Record<string, string>> {
+export function extendedResources(
+  resources: Readonly<Record<string, string>> | undefined,
+): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(resources ?? {}).filter(([name]) => name.includes('/')));
 }

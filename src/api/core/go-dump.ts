@@ -1,5 +1,5 @@
-// Go's internal structs as errors quote them: specs written as Go marshals them (Go names, declared order, every zero value included), and
-// the unified diff of two.
+// Go's internal structs as errors quote them: specs written as Go marshals them (Go names, declared
+// order, every zero value included), and the unified diff of two.
 import type { PodTemplateSpec } from '../generated/core-v1.ts';
 import { diffHunks } from '../printing/diff-hunks.ts';
 import type { FieldError } from '../contract.ts';
@@ -7,9 +7,10 @@ import { invalid } from '../validation/field-error.ts';
 import type { LabelSelector } from '../generated/meta-v1.ts';
 
 /**
- * Fields of the internal structs, in order. `s` text, `n` number, `b` boolean, `p` pointer to a scalar, `m` map, `l` list of scalars, `*X`
- * pointer to a struct, `=X` a struct, `[X` a list of structs. A field's JSON name is its Go name with a small first letter, unless it is
- * said behind a slash.
+ * Fields of the internal structs, in order. `s` text, `n` number, `b` boolean, `p` pointer to a
+ * scalar, `m` map, `l` list of scalars, `*X` pointer to a struct, `=X` a struct, `[X` a list of
+ * structs. A field's JSON name is its Go name with a small first letter, unless it is said behind a
+ * slash.
  */
 const structTexts: Readonly<Record<string, string>> = {
   PodSpec:
@@ -62,11 +63,13 @@ const structTexts: Readonly<Record<string, string>> = {
   EnvFrom: 'Prefix:s ConfigMapRef*NameRef SecretRef*NameRef',
   NameRef: 'Name:s Optional:p',
   Env: 'Name:s Value:s ValueFrom*EnvSource',
-  EnvSource: 'FieldRef*FieldRef ResourceFieldRef*ResourceFieldRef ConfigMapKeyRef*KeyRef SecretKeyRef*KeyRef FileKeyRef*Any',
+  EnvSource:
+    'FieldRef*FieldRef ResourceFieldRef*ResourceFieldRef ConfigMapKeyRef*KeyRef SecretKeyRef*KeyRef FileKeyRef*Any',
   KeyRef: 'Name:s Key:s Optional:p',
   ResourceRequirements: 'Limits:m Requests:m Claims[Any',
   ResizePolicy: 'ResourceName:s RestartPolicy:s',
-  VolumeMount: 'Name:s ReadOnly:b RecursiveReadOnly:p MountPath:s SubPath:s MountPropagation:p SubPathExpr:s',
+  VolumeMount:
+    'Name:s ReadOnly:b RecursiveReadOnly:p MountPath:s SubPath:s MountPropagation:p SubPathExpr:s',
   VolumeDevice: 'Name:s DevicePath:s',
   Probe:
     'Exec*Exec HTTPGet/httpGet*HTTPGet TCPSocket/tcpSocket*TCPSocket GRPC/grpc*GRPC InitialDelaySeconds:n TimeoutSeconds:n PeriodSeconds:n SuccessThreshold:n FailureThreshold:n TerminationGracePeriodSeconds:p',
@@ -90,13 +93,17 @@ const structTexts: Readonly<Record<string, string>> = {
   Sysctl: 'Name:s Value:s',
   LocalObjectReference: 'Name:s',
   Affinity: 'NodeAffinity*NodeAffinity PodAffinity*PodAffinity PodAntiAffinity*PodAffinity',
-  NodeAffinity: 'RequiredDuringSchedulingIgnoredDuringExecution*NodeSelector PreferredDuringSchedulingIgnoredDuringExecution[NodeWish',
+  NodeAffinity:
+    'RequiredDuringSchedulingIgnoredDuringExecution*NodeSelector PreferredDuringSchedulingIgnoredDuringExecution[NodeWish',
   NodeWish: 'Weight:n Preference=NodeSelectorTerm',
-  PodAffinity: 'RequiredDuringSchedulingIgnoredDuringExecution[PodTerm PreferredDuringSchedulingIgnoredDuringExecution[PodWish',
+  PodAffinity:
+    'RequiredDuringSchedulingIgnoredDuringExecution[PodTerm PreferredDuringSchedulingIgnoredDuringExecution[PodWish',
   PodWish: 'Weight:n PodAffinityTerm=PodTerm',
-  PodTerm: 'LabelSelector*LabelSelector Namespaces:l TopologyKey:s NamespaceSelector*LabelSelector MatchLabelKeys:l MismatchLabelKeys:l',
+  PodTerm:
+    'LabelSelector*LabelSelector Namespaces:l TopologyKey:s NamespaceSelector*LabelSelector MatchLabelKeys:l MismatchLabelKeys:l',
   SELinux: 'User:s Role:s Type:s Level:s',
-  Windows: 'GMSACredentialSpecName/gmsaCredentialSpecName:p GMSACredentialSpec/gmsaCredentialSpec:p RunAsUserName:p HostProcess:p',
+  Windows:
+    'GMSACredentialSpecName/gmsaCredentialSpecName:p GMSACredentialSpec/gmsaCredentialSpec:p RunAsUserName:p HostProcess:p',
   Toleration: 'Key:s Operator:s Value:s Effect:s TolerationSeconds:p',
   HostAlias: 'IP/ip:s Hostnames:l',
   PodDNSConfig: 'Nameservers:l Searches:l Options[DnsOption',
@@ -135,7 +142,8 @@ const structTexts: Readonly<Record<string, string>> = {
   RollingUpdate: 'MaxUnavailable:p MaxSurge:p',
   StatefulSetStrategy: 'Type:s RollingUpdate*PartitionedUpdate',
   PartitionedUpdate: 'Partition:n MaxUnavailable:p',
-  ObjectReference: 'Kind:s Namespace:s Name:s UID/uid:s APIVersion/apiVersion:s ResourceVersion:s FieldPath:s',
+  ObjectReference:
+    'Kind:s Namespace:s Name:s UID/uid:s APIVersion/apiVersion:s ResourceVersion:s FieldPath:s',
   CSINodeDriver: 'Name:s NodeID:s TopologyKeys:l Allocatable*Any',
   VolumeAttachmentSpec: 'Attacher:s Source=AttachmentSource NodeName:s',
   AttachmentSource: 'PersistentVolumeName:p InlineVolumeSpec*Any',
@@ -145,7 +153,8 @@ const structTexts: Readonly<Record<string, string>> = {
   ResourceClaimSpec: 'Devices=DeviceClaim',
   DeviceClaim: 'Requests[DeviceRequest Constraints[DeviceConstraint Config[Any',
   DeviceRequest: 'Name:s Exactly*ExactRequest FirstAvailable[Any',
-  ExactRequest: 'DeviceClassName:s Selectors[Any AllocationMode:s Count:n AdminAccess:p Tolerations[Any Capacity*Any',
+  ExactRequest:
+    'DeviceClassName:s Selectors[Any AllocationMode:s Count:n AdminAccess:p Tolerations[Any Capacity*Any',
   DeviceConstraint: 'Requests:l MatchAttribute:p DistinctAttribute:p',
   ParentReference: 'Group:s Resource:s Namespace:s Name:s',
 };
@@ -167,7 +176,12 @@ function fieldsOf(struct: string): readonly GoField[] {
       .map((word) => {
         const match = /^([A-Za-z]+)(?:\/([A-Za-z]+))?([:*=[])(.*)$/.exec(word) as RegExpExecArray;
         const go = match[1] ?? '';
-        return { go, json: match[2] ?? go.charAt(0).toLowerCase() + go.slice(1), mark: match[3] ?? ':', type: match[4] ?? '' };
+        return {
+          go,
+          json: match[2] ?? go.charAt(0).toLowerCase() + go.slice(1),
+          mark: match[3] ?? ':',
+          type: match[4] ?? '',
+        };
       });
     structs.set(struct, fields);
   }
@@ -175,13 +189,18 @@ function fieldsOf(struct: string): readonly GoField[] {
 }
 
 /** The value as Go would have it: fields in order, absent ones with their zero. */
-function asGo(struct: string, value: Readonly<Record<string, unknown>>, pod: object): Readonly<Record<string, unknown>> {
+function asGo(
+  struct: string,
+  value: Readonly<Record<string, unknown>>,
+  pod: object,
+): Readonly<Record<string, unknown>> {
   const out: Record<string, unknown> = {};
   for (const { go, json, mark, type } of fieldsOf(struct)) {
     // Host namespaces live in the internal security context.
     const given = type === 'h' ? (pod as Readonly<Record<string, unknown>>)[json] : value[json];
     out[go] = goValue(mark, type, given, pod);
-    if (mark === ':' && type === 'h' && json !== 'shareProcessNamespace' && json !== 'hostUsers') out[go] = given ?? false;
+    if (mark === ':' && type === 'h' && json !== 'shareProcessNamespace' && json !== 'hostUsers')
+      out[go] = given ?? false;
   }
   return out;
 }
@@ -196,7 +215,10 @@ function goValue(mark: string, type: string, given: unknown, pod: object): unkno
   if (given === undefined || given === null) return null;
   if (type === 'Any') return goNames(given);
   if (type === 'LabelSelector') return selectorAsGo(given);
-  if (mark === '[') return (given as readonly Readonly<Record<string, unknown>>[]).map((each) => asGo(type, each, pod));
+  if (mark === '[')
+    return (given as readonly Readonly<Record<string, unknown>>[]).map((each) =>
+      asGo(type, each, pod),
+    );
   return asGo(type, given as Readonly<Record<string, unknown>>, pod);
 }
 
@@ -210,7 +232,12 @@ const selectorAsGo = ({ matchLabels, matchExpressions }: LabelSelector): object 
 function goNames(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(goNames);
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key.charAt(0).toUpperCase() + key.slice(1), goNames(each)]));
+  return Object.fromEntries(
+    Object.entries(value).map(([key, each]) => [
+      key.charAt(0).toUpperCase() + key.slice(1),
+      goNames(each),
+    ]),
+  );
 }
 
 /** A small struct in one line, as a refusal quotes it. */
@@ -218,7 +245,12 @@ export const goStruct = (struct: string, value: object): string =>
   JSON.stringify(asGo(struct, value as Readonly<Record<string, unknown>>, value));
 
 /** An Invalid error that quotes a struct. */
-export const invalidGoStruct = (field: string, struct: string, value: object | undefined, detail: string): FieldError => ({
+export const invalidGoStruct = (
+  field: string,
+  struct: string,
+  value: object | undefined,
+  detail: string,
+): FieldError => ({
   ...invalid(field, null, detail),
   valueText: value === undefined ? 'null' : goStruct(struct, value),
 });
@@ -240,12 +272,17 @@ const sorted = (map: Readonly<Record<string, unknown>>): object =>
       .map((key) => [key, map[key]]),
   );
 
-/** A pod template in one line, as a refusal quotes it: its metadata under their JSON names, its spec under Go's. */
+/**
+ * A pod template in one line, as a refusal quotes it: its metadata under their JSON names, its spec
+ * under Go's.
+ */
 export function goTemplateText(template: PodTemplateSpec): string {
   const metadata = Object.fromEntries(
     Object.entries(template.metadata ?? {}).map(([key, value]) => [
       key,
-      key === 'labels' || key === 'annotations' ? sorted(value as Readonly<Record<string, string>>) : value,
+      key === 'labels' || key === 'annotations'
+        ? sorted(value as Readonly<Record<string, string>>)
+        : value,
     ]),
   );
   return JSON.stringify({ ...metadata, Spec: dump('PodSpec', template.spec ?? {}) });

@@ -6,8 +6,20 @@ import { definedFields } from '../meta/defined-fields.ts';
 import { isQualifiedName } from '../meta/names.ts';
 import { compareQuantity, formatQuantity, quantityOf, type Quantity } from '../meta/quantity.ts';
 import { age } from '../printing/cells.ts';
-import { checkText, duplicate, forbidden, invalid, required, type FieldErrors } from '../validation/field-error.ts';
-import { checkAmount, checkContainerResourceName, checkResourceName, isQuotaResource } from './resource-validation.ts';
+import {
+  checkText,
+  duplicate,
+  forbidden,
+  invalid,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
+import {
+  checkAmount,
+  checkContainerResourceName,
+  checkResourceName,
+  isQuotaResource,
+} from './resource-validation.ts';
 import { invalidGoStruct } from './go-dump.ts';
 
 type Amounts = Readonly<Record<string, string>>;
@@ -43,30 +55,43 @@ function validateLimitRange({ spec }: LimitRange): readonly FieldError[] {
       !item.type.includes('/') &&
       !['Pod', 'Container', 'PersistentVolumeClaim'].includes(item.type)
     )
-      errors.push(invalid(`${at}.type`, item.type, 'must be a standard limit type or fully qualified'));
+      errors.push(
+        invalid(`${at}.type`, item.type, 'must be a standard limit type or fully qualified'),
+      );
     if (types.has(item.type)) errors.push(duplicate(`${at}.type`, item.type));
     types.add(item.type);
     if (item.type === 'Pod') {
-      if (item.default !== undefined) errors.push(forbidden(`${at}.default`, "may not be specified when `type` is 'Pod'"));
-      if (item.defaultRequest !== undefined) errors.push(forbidden(`${at}.defaultRequest`, "may not be specified when `type` is 'Pod'"));
+      if (item.default !== undefined)
+        errors.push(forbidden(`${at}.default`, "may not be specified when `type` is 'Pod'"));
+      if (item.defaultRequest !== undefined)
+        errors.push(forbidden(`${at}.defaultRequest`, "may not be specified when `type` is 'Pod'"));
     }
-    if (item.type === 'PersistentVolumeClaim' && item.min?.['storage'] === undefined && item.max?.['storage'] === undefined)
-      errors.push(required(`${at}.limits`, 'either minimum or maximum storage value is required, but neither was provided'));
+    if (
+      item.type === 'PersistentVolumeClaim' &&
+      item.min?.['storage'] === undefined &&
+      item.max?.['storage'] === undefined
+    )
+      errors.push(
+        required(
+          `${at}.limits`,
+          'either minimum or maximum storage value is required, but neither was provided',
+        ),
+      );
     const lists = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const;
     for (const list of lists)
       for (const name of Object.keys(item[list] ?? {}))
-        (item.type === 'Pod' || item.type === 'Container' ? checkContainerResourceName : checkResourceName)(
-          errors,
-          name,
-          `${at}.${list}[${name}]`,
-        );
-    for (const name of [...new Set(lists.flatMap((list) => Object.keys(item[list] ?? {})))].sort()) validateBounds(errors, item, name, at);
+        (item.type === 'Pod' || item.type === 'Container'
+          ? checkContainerResourceName
+          : checkResourceName)(errors, name, `${at}.${list}[${name}]`);
+    for (const name of [...new Set(lists.flatMap((list) => Object.keys(item[list] ?? {})))].sort())
+      validateBounds(errors, item, name, at);
   });
   return errors;
 }
 
 function validateBounds(errors: FieldErrors, item: LimitRangeItem, name: string, at: string): void {
-  const of = (list: Amounts | undefined): Quantity | undefined => (list?.[name] === undefined ? undefined : quantityOf(list[name]));
+  const of = (list: Amounts | undefined): Quantity | undefined =>
+    list?.[name] === undefined ? undefined : quantityOf(list[name]);
   const [min, max, limit, request, ratio] = [
     of(item.min),
     of(item.max),
@@ -100,11 +125,19 @@ function validateBounds(errors: FieldErrors, item: LimitRangeItem, name: string,
   if (ratio === undefined) return;
   const field = `${at}.maxLimitRequestRatio[${name}]`;
   if (compareQuantity(ratio, quantityOf('1')) < 0)
-    errors.push(invalid(field, formatQuantity(ratio), `ratio ${formatQuantity(ratio)} is less than 1`));
+    errors.push(
+      invalid(field, formatQuantity(ratio), `ratio ${formatQuantity(ratio)} is less than 1`),
+    );
   if (min === undefined || max === undefined || min.nanos === 0n) return;
   const widest = Number(max.nanos) / Number(min.nanos);
   if (Number(ratio.nanos) / 1e9 > widest)
-    errors.push(invalid(field, formatQuantity(ratio), `ratio ${formatQuantity(ratio)} is greater than max/min = ${widest.toFixed(6)}`));
+    errors.push(
+      invalid(
+        field,
+        formatQuantity(ratio),
+        `ratio ${formatQuantity(ratio)} is greater than max/min = ${widest.toFixed(6)}`,
+      ),
+    );
 }
 
 export const limitRangeKind = declareKind<LimitRange>({
@@ -113,10 +146,15 @@ export const limitRangeKind = declareKind<LimitRange>({
   shortNames: ['limits'],
   storagePrefix: 'limitranges',
   definition: 'io.k8s.api.core.v1.LimitRange',
-  defaults: (range) => mapField(range, 'spec', (spec) => mapField(spec, 'limits', (limits) => mapSame(limits, defaultItem))),
+  defaults: (range) =>
+    mapField(range, 'spec', (spec) =>
+      mapField(spec, 'limits', (limits) => mapSame(limits, defaultItem)),
+    ),
   // Unlike every other kind, a LimitRange without a name gets a UUID.
   prepareForCreate: (range) =>
-    range.metadata.name ? range : { ...range, metadata: { ...range.metadata, name: range.metadata.uid ?? '' } },
+    range.metadata.name
+      ? range
+      : { ...range, metadata: { ...range.metadata, name: range.metadata.uid ?? '' } },
   validate: validateLimitRange,
   columns: [column('Name', 'string', 0, 'name'), column('Created At', 'date')],
   row: (range) => [range.metadata.name, range.metadata.creationTimestamp ?? null],
@@ -136,16 +174,20 @@ function validateAmounts(errors: FieldErrors, amounts: Amounts | undefined, fiel
   for (const name in amounts) {
     const at = `${field}[${name}]`;
     checkResourceName(errors, name, at);
-    if (!name.includes('/') && !isQuotaResource(name)) errors.push(invalid(at, name, 'must be a standard resource for quota'));
+    if (!name.includes('/') && !isQuotaResource(name))
+      errors.push(invalid(at, name, 'must be a standard resource for quota'));
     checkAmount(errors, name, amounts[name], at);
   }
 }
 
-function validateQuota({ spec: { hard = {}, scopes = [], scopeSelector } }: ResourceQuota): FieldErrors {
+function validateQuota({
+  spec: { hard = {}, scopes = [], scopeSelector },
+}: ResourceQuota): FieldErrors {
   const errors: FieldErrors = [];
   validateAmounts(errors, hard, 'spec.hard');
   const names = Object.keys(hard).sort().filter(isQuotaResource);
-  for (const scope of scopes) checkScope(errors, scope, names, 'spec.scopes', 'spec.scopes', scopes);
+  for (const scope of scopes)
+    checkScope(errors, scope, names, 'spec.scopes', 'spec.scopes', scopes);
   checkPairs(errors, scopes, scopes, 'spec.scopes');
   if (scopeSelector === undefined) return errors;
   const terms = scopeSelector.matchExpressions ?? [];
@@ -153,13 +195,25 @@ function validateQuota({ spec: { hard = {}, scopes = [], scopeSelector } }: Reso
   // Reported on the whole list, as the real server does.
   for (const { scopeName, operator, values = [] } of terms) {
     checkScope(errors, scopeName, names, `${at}.scopeName`, at, scopeSelector);
-    if (unvaluedScopes.has(scopeName) && operator !== 'Exists') errors.push(invalid(`${at}.operator`, operator, onlyExists));
+    if (unvaluedScopes.has(scopeName) && operator !== 'Exists')
+      errors.push(invalid(`${at}.operator`, operator, onlyExists));
     if (operator === 'In' || operator === 'NotIn') {
       if (values.length === 0)
-        errors.push(required(`${at}.values`, "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector"));
+        errors.push(
+          required(
+            `${at}.values`,
+            "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector",
+          ),
+        );
     } else if (operator === 'Exists' || operator === 'DoesNotExist') {
       if (values.length > 0)
-        errors.push(invalid(`${at}.values`, values, "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"));
+        errors.push(
+          invalid(
+            `${at}.values`,
+            values,
+            "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector",
+          ),
+        );
     } else errors.push(invalid(`${at}.operator`, operator, 'not a valid selector operator'));
   }
   checkPairs(
@@ -171,28 +225,56 @@ function validateQuota({ spec: { hard = {}, scopes = [], scopeSelector } }: Reso
   return errors;
 }
 
-const unvaluedScopes = new Set(['BestEffort', 'NotBestEffort', 'Terminating', 'NotTerminating', 'CrossNamespacePodAffinity']);
+const unvaluedScopes = new Set([
+  'BestEffort',
+  'NotBestEffort',
+  'Terminating',
+  'NotTerminating',
+  'CrossNamespacePodAffinity',
+]);
 const onlyExists =
   "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity";
 
-/** Whether a scope can track a resource. BestEffort tracks only the pod count; the other pod scopes also track compute resources. */
+/**
+ * Whether a scope can track a resource. BestEffort tracks only the pod count; the other pod scopes
+ * also track compute resources.
+ */
 const fitsScope = (scope: string, resource: string): boolean =>
   scope === 'VolumeAttributesClass'
     ? /^(persistentvolumeclaims|requests.storage)$/.test(resource)
-    : resource === 'pods' || (scope !== 'BestEffort' && /^((limits|requests)\.)?(cpu|memory)$/.test(resource));
+    : resource === 'pods' ||
+      (scope !== 'BestEffort' && /^((limits|requests)\.)?(cpu|memory)$/.test(resource));
 
-function checkScope(errors: FieldErrors, scope: string, names: readonly string[], field: string, whole: string, value: object): void {
+function checkScope(
+  errors: FieldErrors,
+  scope: string,
+  names: readonly string[],
+  field: string,
+  whole: string,
+  value: object,
+): void {
   const unfit = 'unsupported scope applied to resource';
-  if (!quotaScopes.includes(scope)) errors.push(invalid(field, field === whole ? value : scope, 'unsupported scope'));
+  if (!quotaScopes.includes(scope))
+    errors.push(invalid(field, field === whole ? value : scope, 'unsupported scope'));
   else
     for (const name of names)
       if (!fitsScope(scope, name))
-        errors.push(Array.isArray(value) ? invalid(whole, value, unfit) : invalidGoStruct(whole, 'ScopeSelector', value, unfit));
+        errors.push(
+          Array.isArray(value)
+            ? invalid(whole, value, unfit)
+            : invalidGoStruct(whole, 'ScopeSelector', value, unfit),
+        );
 }
 
-function checkPairs(errors: FieldErrors, given: readonly string[], scopes: readonly string[], field: string): void {
+function checkPairs(
+  errors: FieldErrors,
+  given: readonly string[],
+  scopes: readonly string[],
+  field: string,
+): void {
   for (const scope of ['BestEffort', 'Terminating'])
-    if (given.includes(scope) && given.includes(`Not${scope}`)) errors.push(invalid(field, scopes, 'conflicting scopes'));
+    if (given.includes(scope) && given.includes(`Not${scope}`))
+      errors.push(invalid(field, scopes, 'conflicting scopes'));
 }
 
 /** `cpu: 1/4, memory: 1Gi/8Gi` of the requests, and the same of the limits. */
@@ -223,9 +305,15 @@ export const resourceQuotaKind = declareKind<ResourceQuota>({
   validateUpdate: (next, old) => {
     const errors = validateQuota(next);
     const [scopes, before] = [next, old].map(({ spec }) => [...new Set(spec.scopes)].sort().join());
-    if (scopes !== before) errors.push(invalid('spec.scopes', next.spec.scopes, 'field is immutable'));
+    if (scopes !== before)
+      errors.push(invalid('spec.scopes', next.spec.scopes, 'field is immutable'));
     return errors;
   },
   columns: columns('Name Request Limit Age'),
-  row: (quota, nowMs) => [quota.metadata.name, usage(quota, false), usage(quota, true), age(quota, nowMs)],
+  row: (quota, nowMs) => [
+    quota.metadata.name,
+    usage(quota, false),
+    usage(quota, true),
+    age(quota, nowMs),
+  ],
 });

@@ -4,9 +4,17 @@ import { findNamedHosts } from './named-hosts.ts';
 test.each([
   ['CART_ADDR', 'cart:7070', [{ name: 'cart', port: 7070, isAddress: true }]],
   ['DB_HOST', 'db', [{ name: 'db', isAddress: false }]],
-  ['DSN', 'postgres://me:secret@db-0.db.shop.svc.cluster.local:5432/x', [{ name: 'db', namespace: 'shop', port: 5432, isAddress: true }]],
+  [
+    'DSN',
+    'postgres://me:secret@db-0.db.shop.svc.cluster.local:5432/x',
+    [{ name: 'db', namespace: 'shop', port: 5432, isAddress: true }],
+  ],
   ['', '--backend=api.shop', [{ name: 'api', namespace: 'shop', isAddress: false }]],
-  ['nginx.conf', 'location / { proxy_pass http://api/; }', [{ name: 'api', port: 80, isAddress: true }]],
+  [
+    'nginx.conf',
+    'location / { proxy_pass http://api/; }',
+    [{ name: 'api', port: 80, isAddress: true }],
+  ],
   ['MODE', 'web', []],
   ['URL', 'https://api.example.com/v1', []],
   ['LISTEN_ADDR', 'localhost:8080', []],

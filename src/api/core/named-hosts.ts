@@ -1,4 +1,5 @@
-// Guesses from a container's settings which Services its program calls. The picture draws these calls, and a stand-in makes them.
+// Guesses from a container's settings which Services its program calls. The picture draws these
+// calls, and a stand-in makes them.
 import { definedFields } from '../meta/defined-fields.ts';
 
 export interface NamedHost {
@@ -19,14 +20,18 @@ export interface Setting {
 
 const label = '[a-z](?:[a-z0-9-]{0,61}[a-z0-9])?';
 const hostAndPort = new RegExp(`^(${label}(?:\\.${label})*)\\.?(?::(\\d{1,5}))?$`);
-const addressKey = /(addr|address|host|hostname|hosts|url|uri|endpoint|server|servers|service|upstream|backend|broker|brokers)$/i;
+const addressKey =
+  /(addr|address|host|hostname|hosts|url|uri|endpoint|server|servers|service|upstream|backend|broker|brokers)$/i;
 const schemePorts = new Map([
   ['http', 80],
   ['https', 443],
 ]);
 const longestText = 20_000;
 
-/** Returns each host once, in the order of the settings. Names outside the cluster, such as `api.example.com`, are left out. */
+/**
+ * Returns each host once, in the order of the settings. Names outside the cluster, such as
+ * `api.example.com`, are left out.
+ */
 export function findNamedHosts(settings: Iterable<Setting>): readonly NamedHost[] {
   const found = new Map<string, NamedHost>();
   for (const { key, value } of settings) {
@@ -52,5 +57,12 @@ function readHost(word: string, followsAddressKey: boolean): NamedHost | undefin
   const [name = '', namespace] = labels.slice(serviceAt);
   // `example.com` and `db.shop` look alike.
   const isAddress = hasAddressForm && labels.length !== 2;
-  return { name, isAddress, ...definedFields({ namespace, port: port === undefined ? schemePorts.get(scheme) : Number(port) }) };
+  return {
+    name,
+    isAddress,
+    ...definedFields({
+      namespace,
+      port: port === undefined ? schemePorts.get(scheme) : Number(port),
+    }),
+  };
 }

@@ -24,7 +24,13 @@ export const namespaceKind = declareKind<Namespace>({
     const phase = leaves ? 'Terminating' : 'Active';
     return status?.phase === phase
       ? []
-      : [invalid('status.Phase', status?.phase ?? '', `may only be '${phase}' if \`deletionTimestamp\` is ${leaves ? 'not ' : ''}empty`)];
+      : [
+          invalid(
+            'status.Phase',
+            status?.phase ?? '',
+            `may only be '${phase}' if \`deletionTimestamp\` is ${leaves ? 'not ' : ''}empty`,
+          ),
+        ];
   },
   validate: ({ spec }) => {
     const errors: FieldErrors = [];
@@ -36,9 +42,15 @@ export const namespaceKind = declareKind<Namespace>({
   },
   defaults: (namespace) => {
     const { metadata } = namespace;
-    const named = metadata.name !== undefined && metadata.name !== '' && metadata.labels?.[nameLabel] !== metadata.name;
+    const named =
+      metadata.name !== undefined &&
+      metadata.name !== '' &&
+      metadata.labels?.[nameLabel] !== metadata.name;
     const labelled = named
-      ? { ...namespace, metadata: { ...metadata, labels: { ...metadata.labels, [nameLabel]: metadata.name } } }
+      ? {
+          ...namespace,
+          metadata: { ...metadata, labels: { ...metadata.labels, [nameLabel]: metadata.name } },
+        }
       : namespace;
     return labelled.spec === undefined ? { ...labelled, spec: {} } : labelled;
   },
@@ -51,6 +63,13 @@ export const namespaceKind = declareKind<Namespace>({
   // Only the finalize subresource changes them.
   prepareForUpdate: (next, old) => ({ ...next, spec: old.spec }),
   columns: columns('Name Status Age'),
-  row: (namespace, nowMs) => [namespace.metadata.name, namespace.status?.phase ?? '', age(namespace, nowMs)],
-  selectableFields: (namespace) => ({ 'status.phase': namespace.status?.phase ?? '', name: namespace.metadata.name }),
+  row: (namespace, nowMs) => [
+    namespace.metadata.name,
+    namespace.status?.phase ?? '',
+    age(namespace, nowMs),
+  ],
+  selectableFields: (namespace) => ({
+    'status.phase': namespace.status?.phase ?? '',
+    name: namespace.metadata.name,
+  }),
 });

@@ -1,4 +1,5 @@
-// Matches a pod's nodeSelector and required node affinity against nodes, for the kubelet, the scheduler and DaemonSets.
+// Matches a pod's nodeSelector and required node affinity against nodes, for the kubelet, the
+// scheduler and DaemonSets.
 import type { NodeSelectorTerm } from '../generated/core-v1.ts';
 import { compileRequirements, compileSelector, type Labels } from '../meta/compiled-selector.ts';
 
@@ -7,7 +8,9 @@ export interface NodeChoice {
   readonly nodeSelector?: Readonly<Record<string, string>>;
   readonly affinity?: {
     readonly nodeAffinity?: {
-      readonly requiredDuringSchedulingIgnoredDuringExecution?: { readonly nodeSelectorTerms: readonly NodeSelectorTerm[] };
+      readonly requiredDuringSchedulingIgnoredDuringExecution?: {
+        readonly nodeSelectorTerms: readonly NodeSelectorTerm[];
+      };
     };
   };
 }
@@ -21,7 +24,8 @@ export function requiredNodes({ nodeSelector, affinity }: NodeChoice): NodeMatch
   if (!hasSelector && required === undefined) return undefined;
   const bySelector = hasSelector ? compileSelector({ matchLabels: nodeSelector }) : () => true;
   const terms = required?.nodeSelectorTerms.map(compileNodeTerm);
-  return (name, labels) => bySelector(labels) && (terms === undefined || terms.some((matches) => matches(name, labels)));
+  return (name, labels) =>
+    bySelector(labels) && (terms === undefined || terms.some((matches) => matches(name, labels)));
 }
 
 /** A node selector term: all its label and field requirements. An empty term matches nothing. */
@@ -31,5 +35,7 @@ export function compileNodeTerm(term: NodeSelectorTerm): NodeMatcher {
   if (expressions.length === 0 && fields.length === 0) return () => false;
   const byLabels = compileRequirements(expressions);
   const byFields = compileRequirements(fields);
-  return (name, labels) => (expressions.length === 0 || byLabels(labels)) && (fields.length === 0 || byFields({ 'metadata.name': name }));
+  return (name, labels) =>
+    (expressions.length === 0 || byLabels(labels)) &&
+    (fields.length === 0 || byFields({ 'metadata.name': name }));
 }

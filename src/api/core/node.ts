@@ -4,7 +4,15 @@ import { columns, declareKind, fill, mapField, withoutFields } from '../kind.ts'
 import { isQualifiedName, isValidLabelValue } from '../meta/names.ts';
 import { checkCidr } from '../networking/address-validation.ts';
 import { age, none, unknown } from '../printing/cells.ts';
-import { checkOneOf, checkText, duplicate, forbidden, invalid, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkOneOf,
+  checkText,
+  duplicate,
+  forbidden,
+  invalid,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { checkAmount } from './resource-validation.ts';
 
 const roleLabel = 'node-role.kubernetes.io/';
@@ -12,7 +20,8 @@ const roleLabel = 'node-role.kubernetes.io/';
 function nodeRoles(labels: Readonly<Record<string, string>> | undefined): readonly string[] {
   const roles = new Set<string>();
   for (const key in labels) {
-    if (key.startsWith(roleLabel) && key.length > roleLabel.length) roles.add(key.slice(roleLabel.length));
+    if (key.startsWith(roleLabel) && key.length > roleLabel.length)
+      roles.add(key.slice(roleLabel.length));
     else if (key === 'kubernetes.io/role' && labels[key]) roles.add(labels[key] ?? '');
   }
   return [...roles].sort();
@@ -24,14 +33,25 @@ function validateTaints(errors: FieldErrors, taints: NonNullable<Node['spec']>['
     // The real server reports taints under this path.
     const at = `metadata.taints[${index}]`;
     checkText(errors, taint.key, `${at}.key`, isQualifiedName);
-    for (const problem of isValidLabelValue(taint.value ?? '')) errors.push(invalid(`${at}.value`, taint.value, problem));
+    for (const problem of isValidLabelValue(taint.value ?? ''))
+      errors.push(invalid(`${at}.value`, taint.value, problem));
     if (!taint.effect) errors.push(required(`${at}.effect`));
-    else checkOneOf(errors, taint.effect, `${at}.effect`, ['NoSchedule', 'PreferNoSchedule', 'NoExecute']);
+    else
+      checkOneOf(errors, taint.effect, `${at}.effect`, [
+        'NoSchedule',
+        'PreferNoSchedule',
+        'NoExecute',
+      ]);
     const pair = `${taint.effect}/${taint.key}`;
     if (seen.has(pair))
       errors.push({
         ...duplicate(at, null),
-        valueText: JSON.stringify({ Key: taint.key, Value: taint.value ?? '', Effect: taint.effect, TimeAdded: taint.timeAdded ?? null }),
+        valueText: JSON.stringify({
+          Key: taint.key,
+          Value: taint.value ?? '',
+          Effect: taint.effect,
+          TimeAdded: taint.timeAdded ?? null,
+        }),
         detail: 'taints must be unique by key and effect pair',
       });
     seen.add(pair);
@@ -52,19 +72,27 @@ type NodeStatus = NonNullable<Node['status']>;
 function isObviouslyValid({ capacity, allocatable, addresses = [] }: NodeStatus = {}): boolean {
   for (const amounts of [capacity, allocatable])
     for (const name in amounts)
-      if (!/^\d+([kMGTPE]|[KMGTPE]i)?$/.test(amounts[name] ?? '') && !(name === 'cpu' && /^\d+m$/.test(amounts[name] ?? ''))) return false;
-  return new Set(addresses.map(({ type, address }) => `${type} ${address}`)).size === addresses.length;
+      if (
+        !/^\d+([kMGTPE]|[KMGTPE]i)?$/.test(amounts[name] ?? '') &&
+        !(name === 'cpu' && /^\d+m$/.test(amounts[name] ?? ''))
+      )
+        return false;
+  return (
+    new Set(addresses.map(({ type, address }) => `${type} ${address}`)).size === addresses.length
+  );
 }
 
 function validateNodeStatus({ capacity, allocatable, addresses }: NodeStatus = {}): FieldErrors {
   const errors: FieldErrors = [];
   for (const [part, amounts] of Object.entries({ capacity, allocatable })) {
-    for (const [name, text] of Object.entries(amounts ?? {})) checkAmount(errors, name, text, `status.${part}.${name}`);
+    for (const [name, text] of Object.entries(amounts ?? {}))
+      checkAmount(errors, name, text, `status.${part}.${name}`);
   }
   const seen = new Set<string>();
   addresses?.forEach(({ type, address }, index) => {
     const text = JSON.stringify({ Type: type, Address: address });
-    if (seen.has(text)) errors.push({ ...duplicate(`status.addresses[${index}]`, null), valueText: text });
+    if (seen.has(text))
+      errors.push({ ...duplicate(`status.addresses[${index}]`, null), valueText: text });
     seen.add(text);
   });
   return errors;
@@ -75,7 +103,8 @@ function address(node: Node, type: string): string {
 }
 
 /** Dynamic kubelet configuration left in v1.24. */
-const withoutConfigSource = (node: Node): Node => mapField(node, 'spec', (spec) => withoutFields(spec, 'configSource'));
+const withoutConfigSource = (node: Node): Node =>
+  mapField(node, 'spec', (spec) => withoutFields(spec, 'configSource'));
 
 export const nodeKind = declareKind<Node>({
   kind: 'Node',
@@ -86,12 +115,15 @@ export const nodeKind = declareKind<Node>({
   storagePrefix: 'minions',
   definition: 'io.k8s.api.core.v1.Node',
   // A kubelet registers itself with its status, so it is kept on create.
-  initialStatus: ({ status = {} }) => (status.capacity === undefined ? status : fill(status, { allocatable: status.capacity })),
+  initialStatus: ({ status = {} }) =>
+    status.capacity === undefined ? status : fill(status, { allocatable: status.capacity }),
   defaults: (node) => {
     const { podCIDR = '', podCIDRs = [] } = node.spec ?? {};
     // A podCIDR that differs from podCIDRs[0] wins: the client knows only the older field.
-    if (podCIDR !== '' && podCIDR !== podCIDRs[0]) return { ...node, spec: { ...node.spec, podCIDRs: [podCIDR] } };
-    if (podCIDR === '' && podCIDRs[0] !== undefined) return { ...node, spec: { ...node.spec, podCIDR: podCIDRs[0] } };
+    if (podCIDR !== '' && podCIDR !== podCIDRs[0])
+      return { ...node, spec: { ...node.spec, podCIDRs: [podCIDR] } };
+    if (podCIDR === '' && podCIDRs[0] !== undefined)
+      return { ...node, spec: { ...node.spec, podCIDR: podCIDRs[0] } };
     return node.spec === undefined ? { ...node, spec: {} } : node;
   },
   prepareForCreate: withoutConfigSource,
@@ -103,17 +135,31 @@ export const nodeKind = declareKind<Node>({
     validateTaints(errors, next.spec?.taints);
     const cidrs = old.spec?.podCIDRs ?? [];
     if (cidrs.length > 0 && JSON.stringify(cidrs) !== JSON.stringify(next.spec?.podCIDRs ?? []))
-      errors.push(forbidden('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid'));
+      errors.push(
+        forbidden('spec.podCIDRs', 'node updates may not change podCIDR except from "" to valid'),
+      );
     if (old.spec?.providerID && next.spec?.providerID !== old.spec.providerID)
-      errors.push(forbidden('spec.providerID', 'node updates may not change providerID except from "" to valid'));
-    if (next.spec?.externalID !== old.spec?.externalID) errors.push(forbidden('spec.externalID', 'may not be updated'));
+      errors.push(
+        forbidden(
+          'spec.providerID',
+          'node updates may not change providerID except from "" to valid',
+        ),
+      );
+    if (next.spec?.externalID !== old.spec?.externalID)
+      errors.push(forbidden('spec.externalID', 'may not be updated'));
     return errors;
   },
-  columns: columns('Name Status Roles Age Version', 'Internal-IP External-IP OS-Image Kernel-Version Container-Runtime'),
+  columns: columns(
+    'Name Status Roles Age Version',
+    'Internal-IP External-IP OS-Image Kernel-Version Container-Runtime',
+  ),
   row: (node, nowMs) => {
     const ready = node.status?.conditions?.find((condition) => condition.type === 'Ready');
     const readiness = ready?.status === 'True' ? 'Ready' : 'NotReady';
-    const status = [ready === undefined ? 'Unknown' : readiness, ...(node.spec?.unschedulable === true ? ['SchedulingDisabled'] : [])];
+    const status = [
+      ready === undefined ? 'Unknown' : readiness,
+      ...(node.spec?.unschedulable === true ? ['SchedulingDisabled'] : []),
+    ];
     const info = node.status?.nodeInfo;
     return [
       node.metadata.name,
@@ -128,5 +174,7 @@ export const nodeKind = declareKind<Node>({
       info?.containerRuntimeVersion || unknown,
     ];
   },
-  selectableFields: (node) => ({ 'spec.unschedulable': node.spec?.unschedulable === true ? 'true' : 'false' }),
+  selectableFields: (node) => ({
+    'spec.unschedulable': node.spec?.unschedulable === true ? 'true' : 'false',
+  }),
 });

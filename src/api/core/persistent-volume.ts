@@ -30,7 +30,12 @@ const sources =
 
 function validateCsi(errors: FieldErrors, csi: NonNullable<PersistentVolumeSpec['csi']>): void {
   if (!csi.volumeHandle) errors.push(required('spec.csi.volumeHandle'));
-  for (const key of ['controllerPublishSecretRef', 'controllerExpandSecretRef', 'nodePublishSecretRef', 'nodeExpandSecretRef'] as const) {
+  for (const key of [
+    'controllerPublishSecretRef',
+    'controllerExpandSecretRef',
+    'nodePublishSecretRef',
+    'nodeExpandSecretRef',
+  ] as const) {
     const secret = csi[key];
     if (secret === undefined) continue;
     checkRequiredText(errors, secret.name, `spec.csi.${key}.name`, isDns1123Subdomain);
@@ -47,23 +52,38 @@ function validateVolume({ spec }: PersistentVolume): FieldErrors {
   if (capacity['storage'] === undefined || Object.keys(capacity).length > 1)
     errors.push(notSupported('spec.capacity', spec.capacity, ['storage']));
   for (const name in capacity)
-    if (quantityOf(capacity[name]).nanos <= 0n) errors.push(invalid(`spec.capacity[${name}]`, capacity[name], 'must be greater than zero'));
-  checkOneOf(errors, spec.persistentVolumeReclaimPolicy, 'spec.persistentVolumeReclaimPolicy', ['Delete', 'Recycle', 'Retain']);
+    if (quantityOf(capacity[name]).nanos <= 0n)
+      errors.push(invalid(`spec.capacity[${name}]`, capacity[name], 'must be greater than zero'));
+  checkOneOf(errors, spec.persistentVolumeReclaimPolicy, 'spec.persistentVolumeReclaimPolicy', [
+    'Delete',
+    'Recycle',
+    'Retain',
+  ]);
   if (nodeAffinity !== undefined) {
-    if (nodeAffinity.required === undefined) errors.push(required('spec.nodeAffinity.required', 'must specify required node constraints'));
+    if (nodeAffinity.required === undefined)
+      errors.push(required('spec.nodeAffinity.required', 'must specify required node constraints'));
     else validateNodeSelector(errors, nodeAffinity.required, 'spec.nodeAffinity.required');
   }
   const given = sources.filter((name) => spec[name] !== undefined);
   checkSources(errors, given, spec, 'spec');
   if (given[0] === 'csi' && spec.csi !== undefined) validateCsi(errors, spec.csi);
-  if (given[0] === 'local' && nodeAffinity === undefined) errors.push(required('spec.nodeAffinity', 'Local volume requires node affinity'));
+  if (given[0] === 'local' && nodeAffinity === undefined)
+    errors.push(required('spec.nodeAffinity', 'Local volume requires node affinity'));
   if (spec.hostPath?.path === '/' && spec.persistentVolumeReclaimPolicy === 'Recycle')
-    errors.push(forbidden('spec.persistentVolumeReclaimPolicy', "may not be 'recycle' for a hostPath mount of '/'"));
-  if (spec.storageClassName) checkText(errors, spec.storageClassName, 'spec.storageClassName', isDns1123Subdomain);
+    errors.push(
+      forbidden(
+        'spec.persistentVolumeReclaimPolicy',
+        "may not be 'recycle' for a hostPath mount of '/'",
+      ),
+    );
+  if (spec.storageClassName)
+    checkText(errors, spec.storageClassName, 'spec.storageClassName', isDns1123Subdomain);
   checkOneOf(errors, spec.volumeMode, 'spec.volumeMode', ['Block', 'Filesystem']);
   const { volumeAttributesClassName: attributes } = spec;
-  if (attributes === '') errors.push(required('spec.volumeAttributesClassName', 'an empty string is disallowed'));
-  else if (attributes !== undefined) checkText(errors, attributes, 'spec.volumeAttributesClassName', isDns1123Subdomain);
+  if (attributes === '')
+    errors.push(required('spec.volumeAttributesClassName', 'an empty string is disallowed'));
+  else if (attributes !== undefined)
+    checkText(errors, attributes, 'spec.volumeAttributesClassName', isDns1123Subdomain);
   if (attributes !== undefined && spec.csi === undefined)
     errors.push(required('spec.csi', 'has to be specified when using volumeAttributesClassName'));
   return errors;
@@ -77,17 +97,23 @@ export const persistentVolumeKind = declareKind<PersistentVolume>({
   subresources: ['status'],
   storagePrefix: 'persistentvolumes',
   definition: 'io.k8s.api.core.v1.PersistentVolume',
-  initialStatus: ({ metadata }) => definedFields({ phase: 'Pending', lastPhaseTransitionTime: metadata.creationTimestamp }),
+  initialStatus: ({ metadata }) =>
+    definedFields({ phase: 'Pending', lastPhaseTransitionTime: metadata.creationTimestamp }),
   defaults: (volume) => {
-    let spec = fill(volume.spec ?? {}, { persistentVolumeReclaimPolicy: 'Retain', volumeMode: 'Filesystem' });
-    if (spec.hostPath !== undefined && spec.hostPath.type === undefined) spec = { ...spec, hostPath: { ...spec.hostPath, type: '' } };
+    let spec = fill(volume.spec ?? {}, {
+      persistentVolumeReclaimPolicy: 'Retain',
+      volumeMode: 'Filesystem',
+    });
+    if (spec.hostPath !== undefined && spec.hostPath.type === undefined)
+      spec = { ...spec, hostPath: { ...spec.hostPath, type: '' } };
     spec = mapField(spec, 'iscsi', (source) => fill(source, { iscsiInterface: 'default' }));
     return spec === volume.spec ? volume : { ...volume, spec };
   },
   validate: validateVolume,
   validateUpdate: (next, old) => {
     const errors = validateVolume(next);
-    const source = (spec: PersistentVolumeSpec): object => Object.fromEntries(sources.map((name) => [name, spec[name]]));
+    const source = (spec: PersistentVolumeSpec): object =>
+      Object.fromEntries(sources.map((name) => [name, spec[name]]));
     if (!sameJson(source(next.spec), source(old.spec)))
       errors.push(
         forbidden(
@@ -96,7 +122,10 @@ export const persistentVolumeKind = declareKind<PersistentVolume>({
         ),
       );
     immutableField(errors, next.spec.volumeMode, old.spec.volumeMode, 'volumeMode');
-    if (old.spec.nodeAffinity !== undefined && !sameJson(next.spec.nodeAffinity, old.spec.nodeAffinity))
+    if (
+      old.spec.nodeAffinity !== undefined &&
+      !sameJson(next.spec.nodeAffinity, old.spec.nodeAffinity)
+    )
       errors.push(
         invalidGoStruct(
           'nodeAffinity',
@@ -107,7 +136,10 @@ export const persistentVolumeKind = declareKind<PersistentVolume>({
       );
     return errors;
   },
-  columns: columns('Name Capacity Access_Modes Reclaim_Policy Status Claim StorageClass VolumeAttributesClass Reason Age', 'VolumeMode'),
+  columns: columns(
+    'Name Capacity Access_Modes Reclaim_Policy Status Claim StorageClass VolumeAttributesClass Reason Age',
+    'VolumeMode',
+  ),
   row: (volume, nowMs) => {
     const { spec, status, metadata } = volume;
     const claim = spec.claimRef;
@@ -118,7 +150,9 @@ export const persistentVolumeKind = declareKind<PersistentVolume>({
       spec.persistentVolumeReclaimPolicy ?? '',
       metadata.deletionTimestamp !== undefined ? 'Terminating' : (status?.phase ?? ''),
       claim === undefined ? '' : `${claim.namespace ?? ''}/${claim.name ?? ''}`,
-      metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec.storageClassName ?? '',
+      metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ??
+        spec.storageClassName ??
+        '',
       spec.volumeAttributesClassName || unset,
       status?.reason ?? '',
       age(volume, nowMs),

@@ -1,4 +1,5 @@
-// Defaults of pods and pod templates (pkg/apis/core/v1/defaults.go). Some defaults apply only to pods, not to templates.
+// Defaults of pods and pod templates (pkg/apis/core/v1/defaults.go). Some defaults apply only to
+// pods, not to templates.
 import type {
   Container,
   EphemeralContainer,
@@ -27,14 +28,23 @@ export function defaultPullPolicy(image: string | undefined): 'Always' | 'IfNotP
 }
 
 function defaultProbe(probe: Probe): Probe {
-  let next = fill(probe, { timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 });
+  let next = fill(probe, {
+    timeoutSeconds: 1,
+    periodSeconds: 10,
+    successThreshold: 1,
+    failureThreshold: 3,
+  });
   next = mapField(next, 'httpGet', (get) => fill(get, { path: '/', scheme: 'HTTP' }));
   return mapField(next, 'grpc', (grpc) => fill(grpc, { service: '' }));
 }
 
 function defaultLifecycle(lifecycle: Lifecycle): Lifecycle {
-  let next = mapField(lifecycle, 'postStart', (handler) => mapField(handler, 'httpGet', (get) => fill(get, { path: '/', scheme: 'HTTP' })));
-  next = mapField(next, 'preStop', (handler) => mapField(handler, 'httpGet', (get) => fill(get, { path: '/', scheme: 'HTTP' })));
+  let next = mapField(lifecycle, 'postStart', (handler) =>
+    mapField(handler, 'httpGet', (get) => fill(get, { path: '/', scheme: 'HTTP' })),
+  );
+  next = mapField(next, 'preStop', (handler) =>
+    mapField(handler, 'httpGet', (get) => fill(get, { path: '/', scheme: 'HTTP' })),
+  );
   return next;
 }
 
@@ -60,20 +70,35 @@ function defaultPodResources(given: ResourceRequirements, spec: PodSpec): Resour
   const missing = Object.entries(containerAmounts(spec, 'requests')).filter(
     ([name]) => /^(cpu|memory)$/.test(name) && own.requests?.[name] === undefined,
   );
-  return requestsFromLimits(missing.length === 0 ? own : { ...own, requests: { ...own.requests, ...Object.fromEntries(missing) } });
+  return requestsFromLimits(
+    missing.length === 0
+      ? own
+      : { ...own, requests: { ...own.requests, ...Object.fromEntries(missing) } },
+  );
 }
 
-/** A pod with resources of its own is limited to the huge pages of its containers, unless it names them itself. */
+/**
+ * A pod with resources of its own is limited to the huge pages of its containers, unless it names
+ * them itself.
+ */
 function withHugePages(own: ResourceRequirements, spec: PodSpec): ResourceRequirements {
   const named = { ...own.requests, ...own.limits };
-  const missing = Object.entries(containerAmounts(spec, 'limits')).filter(([name]) => name.startsWith('hugepages-') && !(name in named));
+  const missing = Object.entries(containerAmounts(spec, 'limits')).filter(
+    ([name]) => name.startsWith('hugepages-') && !(name in named),
+  );
   return missing.length === 0 || Object.keys(named).length === 0
     ? own
     : { ...own, limits: { ...own.limits, ...Object.fromEntries(missing) } };
 }
 
-/** The most that the containers request, or are limited to, at one time. Sidecars run beside everything that starts after them. */
-function containerAmounts({ containers = [], initContainers = [] }: PodSpec, part: 'requests' | 'limits'): ResourceList {
+/**
+ * The most that the containers request, or are limited to, at one time. Sidecars run beside
+ * everything that starts after them.
+ */
+function containerAmounts(
+  { containers = [], initContainers = [] }: PodSpec,
+  part: 'requests' | 'limits',
+): ResourceList {
   let running: ResourceList = {};
   let peak: ResourceList = {};
   for (const container of [...initContainers, ...containers]) {
@@ -91,7 +116,10 @@ export interface DefaultingOptions {
   readonly hostNetwork: boolean;
 }
 
-function defaultContainer<C extends Container | EphemeralContainer>(container: C, of: DefaultingOptions): C {
+function defaultContainer<C extends Container | EphemeralContainer>(
+  container: C,
+  of: DefaultingOptions,
+): C {
   let next: Container = fill<Container>(container as Container, {
     imagePullPolicy: defaultPullPolicy(container.image),
     terminationMessagePath: '/dev/termination-log',
@@ -100,12 +128,19 @@ function defaultContainer<C extends Container | EphemeralContainer>(container: C
   });
   next = mapField(next, 'ports', (ports) =>
     mapSame(ports, (port) =>
-      fill(port, { protocol: 'TCP', ...(of.hostNetwork && port.containerPort !== undefined ? { hostPort: port.containerPort } : {}) }),
+      fill(port, {
+        protocol: 'TCP',
+        ...(of.hostNetwork && port.containerPort !== undefined
+          ? { hostPort: port.containerPort }
+          : {}),
+      }),
     ),
   );
   next = mapField(next, 'env', (env) =>
     mapSame(env, (variable) =>
-      mapField(variable, 'valueFrom', (from) => mapField(from, 'fieldRef', (ref) => fill(ref, { apiVersion: 'v1' }))),
+      mapField(variable, 'valueFrom', (from) =>
+        mapField(from, 'fieldRef', (ref) => fill(ref, { apiVersion: 'v1' })),
+      ),
     ),
   );
   next = mapField(next, 'livenessProbe', defaultProbe);
@@ -127,39 +162,60 @@ export const volumeSourceNames: readonly (keyof Volume)[] = volumeSources;
 
 function defaultVolume(volume: Volume): Volume {
   let next = volume;
-  if (!volumeSources.some((source) => volume[source] !== undefined)) next = { ...next, emptyDir: {} };
+  if (!volumeSources.some((source) => volume[source] !== undefined))
+    next = { ...next, emptyDir: {} };
   next = mapField(next, 'secret', (source) => fill(source, { defaultMode: 420 }));
   next = mapField(next, 'configMap', (source) => fill(source, { defaultMode: 420 }));
   next = mapField(next, 'hostPath', (source) => fill(source, { type: '' }));
   next = mapField(next, 'projected', (source) =>
     mapField(fill(source, { defaultMode: 420 }), 'sources', (sources) =>
       mapSame(sources, (each) => {
-        const withToken = mapField(each, 'serviceAccountToken', (token) => fill(token, { expirationSeconds: 3600 }));
-        return mapField(withToken, 'downwardAPI', (downward) => mapField(downward, 'items', defaultDownwardItems));
+        const withToken = mapField(each, 'serviceAccountToken', (token) =>
+          fill(token, { expirationSeconds: 3600 }),
+        );
+        return mapField(withToken, 'downwardAPI', (downward) =>
+          mapField(downward, 'items', defaultDownwardItems),
+        );
       }),
     ),
   );
-  return (next.emptyDir ?? next.hostPath ?? next.configMap ?? next.secret ?? next.projected) ? next : defaultOtherVolumeSources(next);
+  return (next.emptyDir ?? next.hostPath ?? next.configMap ?? next.secret ?? next.projected)
+    ? next
+    : defaultOtherVolumeSources(next);
 }
 
 function defaultOtherVolumeSources(volume: Volume): Volume {
-  let next = mapField(volume, 'downwardAPI', (source) => mapField(fill(source, { defaultMode: 420 }), 'items', defaultDownwardItems));
+  let next = mapField(volume, 'downwardAPI', (source) =>
+    mapField(fill(source, { defaultMode: 420 }), 'items', defaultDownwardItems),
+  );
   next = mapField(next, 'ephemeral', (source) =>
     mapField(source, 'volumeClaimTemplate', (template) =>
-      mapField(fill(template, { metadata: {} }), 'spec', (spec) => fill(spec, { volumeMode: 'Filesystem' })),
+      mapField(fill(template, { metadata: {} }), 'spec', (spec) =>
+        fill(spec, { volumeMode: 'Filesystem' }),
+      ),
     ),
   );
   next = mapField(next, 'iscsi', (source) => fill(source, { iscsiInterface: 'default' }));
-  next = mapField(next, 'rbd', (source) => fill(source, { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }));
+  next = mapField(next, 'rbd', (source) =>
+    fill(source, { pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }),
+  );
   next = mapField(next, 'azureDisk', (source) =>
     fill(source, { cachingMode: 'ReadWrite', kind: 'Shared', fsType: 'ext4', readOnly: false }),
   );
-  next = mapField(next, 'scaleIO', (source) => fill(source, { storageMode: 'ThinProvisioned', fsType: 'xfs' }));
-  return mapField(next, 'image', (source) => fill(source, { pullPolicy: defaultPullPolicy(source.reference) }));
+  next = mapField(next, 'scaleIO', (source) =>
+    fill(source, { storageMode: 'ThinProvisioned', fsType: 'xfs' }),
+  );
+  return mapField(next, 'image', (source) =>
+    fill(source, { pullPolicy: defaultPullPolicy(source.reference) }),
+  );
 }
 
-function defaultDownwardItems(items: readonly DownwardAPIVolumeFile[]): readonly DownwardAPIVolumeFile[] {
-  return mapSame(items, (item) => mapField(item, 'fieldRef', (ref) => fill(ref, { apiVersion: 'v1' })));
+function defaultDownwardItems(
+  items: readonly DownwardAPIVolumeFile[],
+): readonly DownwardAPIVolumeFile[] {
+  return mapSame(items, (item) =>
+    mapField(item, 'fieldRef', (ref) => fill(ref, { apiVersion: 'v1' })),
+  );
 }
 
 const noSecurityContext = {};
@@ -176,15 +232,24 @@ function defaultPodSpec(spec: PodSpec, pod: boolean): PodSpec {
   });
   // The deprecated name of the same field.
   const account = next.serviceAccountName ?? next.serviceAccount;
-  if (account !== undefined && account !== '') next = fill(next, { serviceAccountName: account, serviceAccount: account });
+  if (account !== undefined && account !== '')
+    next = fill(next, { serviceAccountName: account, serviceAccount: account });
   if (next.serviceAccount !== next.serviceAccountName && next.serviceAccountName !== undefined)
     next = { ...next, serviceAccount: next.serviceAccountName };
-  next = mapField(next, 'containers', (list) => mapSame(list, (container) => defaultContainer(container, of)));
-  next = mapField(next, 'initContainers', (list) => mapSame(list, (container) => defaultContainer(container, of)));
-  next = mapField(next, 'ephemeralContainers', (list) => mapSame(list, (container) => defaultContainer(container, of)));
-  if (pod && next.resources !== undefined) next = mapField(next, 'resources', (own) => defaultPodResources(own, next));
+  next = mapField(next, 'containers', (list) =>
+    mapSame(list, (container) => defaultContainer(container, of)),
+  );
+  next = mapField(next, 'initContainers', (list) =>
+    mapSame(list, (container) => defaultContainer(container, of)),
+  );
+  next = mapField(next, 'ephemeralContainers', (list) =>
+    mapSame(list, (container) => defaultContainer(container, of)),
+  );
+  if (pod && next.resources !== undefined)
+    next = mapField(next, 'resources', (own) => defaultPodResources(own, next));
   // Upstream does this during decoding, not defaulting.
-  if (pod && (next.terminationGracePeriodSeconds ?? 0) < 0) next = { ...next, terminationGracePeriodSeconds: 1 };
+  if (pod && (next.terminationGracePeriodSeconds ?? 0) < 0)
+    next = { ...next, terminationGracePeriodSeconds: 1 };
   return mapField(next, 'volumes', (list) => mapSame(list, defaultVolume));
 }
 

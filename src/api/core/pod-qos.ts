@@ -1,4 +1,5 @@
-// The quality-of-service class of a pod, from its own or its containers' requests and limits (pkg/apis/core/helper/qos).
+// The quality-of-service class of a pod, from its own or its containers' requests and limits
+// (pkg/apis/core/helper/qos).
 import type { PodSpec } from '../generated/core-v1.ts';
 import { compareQuantity, quantityOf } from '../meta/quantity.ts';
 
@@ -8,13 +9,18 @@ export function podQosClass(spec: PodSpec): 'Guaranteed' | 'Burstable' | 'BestEf
   let anything = false;
   let guaranteed = true;
   // The pod's own resources, if it has any, decide alone.
-  const hasOwn = counted.some((name) => (spec.resources?.requests?.[name] ?? spec.resources?.limits?.[name]) !== undefined);
-  for (const { resources } of hasOwn ? [spec] : [...(spec.containers ?? []), ...(spec.initContainers ?? [])]) {
+  const hasOwn = counted.some(
+    (name) => (spec.resources?.requests?.[name] ?? spec.resources?.limits?.[name]) !== undefined,
+  );
+  for (const { resources } of hasOwn
+    ? [spec]
+    : [...(spec.containers ?? []), ...(spec.initContainers ?? [])]) {
     for (const name of counted) {
       const request = quantityOf(resources?.requests?.[name]);
       const limit = quantityOf(resources?.limits?.[name]);
       if (request.nanos > 0n || limit.nanos > 0n) anything = true;
-      if (limit.nanos === 0n || (request.nanos > 0n && compareQuantity(request, limit) !== 0)) guaranteed = false;
+      if (limit.nanos === 0n || (request.nanos > 0n && compareQuantity(request, limit) !== 0))
+        guaranteed = false;
     }
   }
   if (!anything) return 'BestEffort';

@@ -6,20 +6,28 @@ import { columns } from '../kind.ts';
 import { age, none } from '../printing/cells.ts';
 import { translateTimestampSince } from '../meta/time.ts';
 
-export const podColumns = columns('Name Ready Status Restarts Age', 'IP Node Nominated_Node Readiness_Gates');
+export const podColumns = columns(
+  'Name Ready Status Restarts Age',
+  'IP Node Nominated_Node Readiness_Gates',
+);
 
 /** Why a container is not running; undefined if it runs or nothing is known. */
 function stateReason({ state: { waiting, terminated } = {} }: ContainerStatus): string | undefined {
   if (waiting?.reason) return waiting.reason;
   if (terminated === undefined) return undefined;
-  return terminated.reason || (terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode}`);
+  return (
+    terminated.reason ||
+    (terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode}`)
+  );
 }
 
 const isRunningAndReady = (status: ContainerStatus): boolean =>
   status.ready && status.state?.running !== undefined && stateReason(status) === undefined;
 
 const sidecarNames = ({ spec }: Pod): string[] =>
-  (spec?.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always').map(({ name }) => name);
+  (spec?.initContainers ?? [])
+    .filter(({ restartPolicy }) => restartPolicy === 'Always')
+    .map(({ name }) => name);
 
 /** The index of the init container that the pod is waiting for, or -1. */
 function pendingInitIndex(pod: Pod): number {
@@ -34,7 +42,9 @@ function initText(pod: Pod): string | undefined {
   const pending = pod.status?.initContainerStatuses?.[index];
   if (pending === undefined) return undefined;
   const reason = stateReason(pending) ?? 'PodInitializing';
-  return reason === 'PodInitializing' ? `Init:${index}/${pod.spec?.initContainers?.length ?? 0}` : `Init:${reason}`;
+  return reason === 'PodInitializing'
+    ? `Init:${index}/${pod.spec?.initContainers?.length ?? 0}`
+    : `Init:${reason}`;
 }
 
 /** The STATUS column: `Running`, `CrashLoopBackOff`, `Init:0/2`, `Terminating`... */
@@ -47,25 +57,38 @@ export function podStatusText(pod: Pod): string {
   const init = initText(pod);
   if (init !== undefined && !isConditionTrue(conditions, 'Initialized')) return init;
   const isGated = findCondition(conditions, 'PodScheduled')?.reason === 'SchedulingGated';
-  const text = containerStatuses.map(stateReason).find(Boolean) ?? init ?? (isGated ? 'SchedulingGated' : reason || phase);
+  const text =
+    containerStatuses.map(stateReason).find(Boolean) ??
+    init ??
+    (isGated ? 'SchedulingGated' : reason || phase);
   if (text !== 'Completed' || !containerStatuses.some(isRunningAndReady)) return text;
   return isConditionTrue(conditions, 'Ready') ? 'Running' : 'NotReady';
 }
 
-/** The numbers of READY and RESTARTS. Ordinary init containers count only while the pod is initializing. */
+/**
+ * The numbers of READY and RESTARTS. Ordinary init containers count only while the pod is
+ * initializing.
+ */
 function countContainers(pod: Pod) {
   const { conditions, initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
   const sidecars = sidecarNames(pod);
   const pendingIndex = pendingInitIndex(pod);
-  const reached = pendingIndex < 0 ? initContainerStatuses : initContainerStatuses.slice(0, pendingIndex + 1);
+  const reached =
+    pendingIndex < 0 ? initContainerStatuses : initContainerStatuses.slice(0, pendingIndex + 1);
   const reachedSidecars = reached.filter(({ name }) => sidecars.includes(name));
-  const readySidecars = reachedSidecars.filter(({ started, ready, state }) => started && ready && state?.terminated?.exitCode !== 0);
+  const readySidecars = reachedSidecars.filter(
+    ({ started, ready, state }) => started && ready && state?.terminated?.exitCode !== 0,
+  );
   const isInitializing = pendingIndex >= 0 && !isConditionTrue(conditions, 'Initialized');
   const counted = isInitializing ? reached : [...reachedSidecars, ...containerStatuses];
   // RFC 3339 times in UTC sort as texts.
-  const finishTimes = counted.flatMap(({ lastState }) => lastState?.terminated?.finishedAt ?? []).sort();
+  const finishTimes = counted
+    .flatMap(({ lastState }) => lastState?.terminated?.finishedAt ?? [])
+    .sort();
   return {
-    ready: readySidecars.length + (isInitializing ? 0 : containerStatuses.filter(isRunningAndReady).length),
+    ready:
+      readySidecars.length +
+      (isInitializing ? 0 : containerStatuses.filter(isRunningAndReady).length),
     total: (pod.spec?.containers ?? []).length + sidecars.length,
     restarts: counted.reduce((sum, { restartCount }) => sum + (restartCount ?? 0), 0),
     lastRestart: finishTimes.at(-1),
@@ -75,12 +98,16 @@ function countContainers(pod: Pod) {
 export function podRow(pod: Pod, nowMs: number): readonly Json[] {
   const { ready, total, restarts, lastRestart } = countContainers(pod);
   const gates = pod.spec?.readinessGates ?? [];
-  const passed = gates.filter((gate) => isConditionTrue(pod.status?.conditions, gate.conditionType)).length;
+  const passed = gates.filter((gate) =>
+    isConditionTrue(pod.status?.conditions, gate.conditionType),
+  ).length;
   return [
     pod.metadata.name,
     `${ready}/${total}`,
     podStatusText(pod),
-    restarts !== 0 && lastRestart !== undefined ? `${restarts} (${translateTimestampSince(lastRestart, nowMs)} ago)` : String(restarts),
+    restarts !== 0 && lastRestart !== undefined
+      ? `${restarts} (${translateTimestampSince(lastRestart, nowMs)} ago)`
+      : String(restarts),
     age(pod, nowMs),
     pod.status?.podIPs?.[0]?.ip || pod.status?.podIP || none,
     pod.spec?.nodeName || none,

@@ -5,7 +5,14 @@ import { notAnIp, parseIp } from '../networking/ip.ts';
 import { duplicate, forbidden, invalid, type FieldErrors } from '../validation/field-error.ts';
 import { mayRestartAll, restartsAfter } from './restart-rules.ts';
 
-const ownConditions = new Set(['PodScheduled', 'Initialized', 'ContainersReady', 'Ready', 'PodReadyToStartContainers', 'DisruptionTarget']);
+const ownConditions = new Set([
+  'PodScheduled',
+  'Initialized',
+  'ContainersReady',
+  'Ready',
+  'PodReadyToStartContainers',
+  'DisruptionTarget',
+]);
 const plainIp = /^\d+\.\d+\.\d+\.\d+$/;
 
 /** Fast path for the frequent status updates: whether the status is obviously valid. */
@@ -25,22 +32,28 @@ function isObviouslyValid({ spec, status = {} }: Pod, { status: old = {} }: Pod)
   );
 }
 
-export const podStatusProblems = (pod: Pod, old: Pod): FieldErrors => (isObviouslyValid(pod, old) ? [] : validateStatus(pod, old));
+export const podStatusProblems = (pod: Pod, old: Pod): FieldErrors =>
+  isObviouslyValid(pod, old) ? [] : validateStatus(pod, old);
 
 function validateStatus({ spec, status = {} }: Pod, { status: old = {} }: Pod): FieldErrors {
   const errors: FieldErrors = [];
   status.conditions?.forEach(({ type }, index) => {
-    for (const problem of isQualifiedName(type)) errors.push(invalid(`metadata.conditions[${index}].Type`, type, problem));
+    for (const problem of isQualifiedName(type))
+      errors.push(invalid(`metadata.conditions[${index}].Type`, type, problem));
   });
   const nominated = status.nominatedNodeName ?? '';
   if (nominated !== '' && nominated !== old.nominatedNodeName)
-    for (const problem of isDns1123Subdomain(nominated)) errors.push(invalid('status.nominatedNodeName', nominated, problem));
+    for (const problem of isDns1123Subdomain(nominated))
+      errors.push(invalid('status.nominatedNodeName', nominated, problem));
   if (old.qosClass !== undefined && status.qosClass !== old.qosClass)
     errors.push(invalid('status.qosClass', status.qosClass ?? '', 'field is immutable'));
   checkTransitions(errors, status, old, 'containerStatuses', spec);
   checkTransitions(errors, status, old, 'initContainerStatuses', spec);
   // Ephemeral containers never start again.
-  checkTransitions(errors, status, old, 'ephemeralContainerStatuses', { containers: [], restartPolicy: 'Never' });
+  checkTransitions(errors, status, old, 'ephemeralContainerStatuses', {
+    containers: [],
+    restartPolicy: 'Never',
+  });
   checkClaims(errors, status, spec);
   checkIps(errors, status.podIPs, 'podIPs');
   const [first] = status.hostIPs ?? [];
@@ -60,18 +73,29 @@ function checkTransitions(
 ): void {
   if (spec.restartPolicy === 'Always' || mayRestartAll(spec)) return;
   const mayStartAgain = ({ name, state }: ContainerStatus): boolean => {
-    const container = (part === 'initContainerStatuses' ? spec.initContainers : spec.containers)?.find((each) => each.name === name);
+    const container = (
+      part === 'initContainerStatuses' ? spec.initContainers : spec.containers
+    )?.find((each) => each.name === name);
     return restartsAfter(spec, container ?? { name }, state?.terminated?.exitCode ?? 0);
   };
   old[part]?.forEach((before, index) => {
     if (before.state?.terminated === undefined || mayStartAgain(before)) return;
     for (const now of next[part] ?? [])
       if (now.name === before.name && now.state?.terminated === undefined)
-        errors.push(forbidden(`status.${part}[${index}].state`, 'may not be transitioned to non-terminated state'));
+        errors.push(
+          forbidden(
+            `status.${part}[${index}].state`,
+            'may not be transitioned to non-terminated state',
+          ),
+        );
   });
 }
 
-function checkClaims(errors: FieldErrors, { resourceClaimStatuses }: PodStatus, { resourceClaims = [] }: PodSpec): void {
+function checkClaims(
+  errors: FieldErrors,
+  { resourceClaimStatuses }: PodStatus,
+  { resourceClaims = [] }: PodSpec,
+): void {
   const seen = new Set<string>();
   resourceClaimStatuses?.forEach(({ name }, index) => {
     const at = `status.resourceClaimStatuses[${index}].name`;
@@ -100,7 +124,8 @@ function checkIps(errors: FieldErrors, ips: PodStatus['podIPs'], part: 'podIPs' 
     });
   const seen = new Set<string>();
   texts.forEach((IP, index) => {
-    if (seen.has(IP)) errors.push({ ...duplicate(`${at}[${index}]`, null), valueText: shown({ IP }) });
+    if (seen.has(IP))
+      errors.push({ ...duplicate(`${at}[${index}]`, null), valueText: shown({ IP }) });
     seen.add(IP);
   });
 }

@@ -5,22 +5,39 @@ import { defaultPullPolicy } from './pod-defaults.ts';
 import { podKind } from './pod.ts';
 
 const base = (spec: object, metadata: object = {}): Pod =>
-  podKind.defaults({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p', namespace: 'default', ...metadata }, spec } as unknown as Pod);
+  podKind.defaults({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'p', namespace: 'default', ...metadata },
+    spec,
+  } as unknown as Pod);
 const problems = (pod: Pod): readonly string[] => podKind.validate(pod).map(formatFieldError);
 
 describe('pod validation', () => {
   const rows: readonly [string, Pod, readonly string[]][] = [
     ['no containers', base({}), ['spec.containers: Required value']],
-    ['no image', base({ containers: [{ name: 'a' }] }), ['spec.containers[0].image: Required value']],
+    [
+      'no image',
+      base({ containers: [{ name: 'a' }] }),
+      ['spec.containers[0].image: Required value'],
+    ],
     [
       'a bad port',
       base({ containers: [{ name: 'a', image: 'x', ports: [{ containerPort: 70_000 }] }] }),
-      ['spec.containers[0].ports[0].containerPort: Invalid value: 70000: must be between 1 and 65535, inclusive'],
+      [
+        'spec.containers[0].ports[0].containerPort: Invalid value: 70000: must be between 1 and 65535, inclusive',
+      ],
     ],
     [
       'requests above limits',
-      base({ containers: [{ name: 'a', image: 'x', resources: { requests: { cpu: '2' }, limits: { cpu: '1' } } }] }),
-      ['spec.containers[0].resources.requests: Invalid value: "2": must be less than or equal to cpu limit of 1'],
+      base({
+        containers: [
+          { name: 'a', image: 'x', resources: { requests: { cpu: '2' }, limits: { cpu: '1' } } },
+        ],
+      }),
+      [
+        'spec.containers[0].resources.requests: Invalid value: "2": must be less than or equal to cpu limit of 1',
+      ],
     ],
     [
       'a probe without handler',
@@ -30,11 +47,15 @@ describe('pod validation', () => {
     [
       'a bad restart policy',
       base({ restartPolicy: 'Sometimes', containers: [{ name: 'a', image: 'x' }] }),
-      ['spec.restartPolicy: Unsupported value: "Sometimes": supported values: "Always", "OnFailure", "Never"'],
+      [
+        'spec.restartPolicy: Unsupported value: "Sometimes": supported values: "Always", "OnFailure", "Never"',
+      ],
     ],
     [
       'a mount of no volume',
-      base({ containers: [{ name: 'a', image: 'x', volumeMounts: [{ name: 'v', mountPath: '/d' }] }] }),
+      base({
+        containers: [{ name: 'a', image: 'x', volumeMounts: [{ name: 'v', mountPath: '/d' }] }],
+      }),
       ['spec.containers[0].volumeMounts[0].name: Not found: "v"'],
     ],
     [
@@ -74,7 +95,16 @@ describe('pod update', () => {
       sources: [
         { serviceAccountToken: { expirationSeconds: 3607, path: 'token' } },
         { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
-        { downwardAPI: { items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }] } },
+        {
+          downwardAPI: {
+            items: [
+              {
+                path: 'namespace',
+                fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' },
+              },
+            ],
+          },
+        },
       ],
     },
   };
@@ -85,12 +115,20 @@ describe('pod update', () => {
       {
         name: 'ok',
         image: 'nginx',
-        volumeMounts: [{ name: token.name, readOnly: true, mountPath: '/var/run/secrets/kubernetes.io/serviceaccount' }],
+        volumeMounts: [
+          {
+            name: token.name,
+            readOnly: true,
+            mountPath: '/var/run/secrets/kubernetes.io/serviceaccount',
+          },
+        ],
       },
     ],
   });
   it('shows where the specs differ, at the line of Go’s dump', () => {
-    const [error] = podKind.validateUpdate?.({ ...old, spec: { ...old.spec, restartPolicy: 'Never' } }, old) ?? [];
+    const [error] =
+      podKind.validateUpdate?.({ ...old, spec: { ...old.spec, restartPolicy: 'Never' } }, old) ??
+      [];
     expect(error?.detail.split('\n').slice(1)).toEqual([
       '@@ -133,7 +133,7 @@',
       '   }',
@@ -105,7 +143,13 @@ describe('pod update', () => {
     ]);
   });
   it('lets images change', () => {
-    const next = { ...old, spec: { ...old.spec, containers: old.spec.containers.map((each) => ({ ...each, image: 'nginx:1.27' })) } };
+    const next = {
+      ...old,
+      spec: {
+        ...old.spec,
+        containers: old.spec.containers.map((each) => ({ ...each, image: 'nginx:1.27' })),
+      },
+    };
     expect(podKind.validateUpdate?.(next, old)).toEqual([]);
   });
 });
@@ -121,7 +165,14 @@ describe('pod defaults', () => {
 
   it('are not applied twice', () => {
     const pod = base({
-      containers: [{ name: 'a', image: 'x', livenessProbe: { httpGet: { port: 80 } }, ports: [{ containerPort: 80 }] }],
+      containers: [
+        {
+          name: 'a',
+          image: 'x',
+          livenessProbe: { httpGet: { port: 80 } },
+          ports: [{ containerPort: 80 }],
+        },
+      ],
       volumes: [{ name: 'v' }],
     });
     expect(podKind.defaults(pod)).toBe(pod);
@@ -150,7 +201,8 @@ describe('pod defaults', () => {
 
 describe('a line of kubectl get pods', () => {
   const now = Date.UTC(2026, 0, 1, 12, 0, 0);
-  const at = (secondsAgo: number): string => new Date(now - secondsAgo * 1000).toISOString().replace('.000', '');
+  const at = (secondsAgo: number): string =>
+    new Date(now - secondsAgo * 1000).toISOString().replace('.000', '');
   const status = (parts: Partial<ContainerStatus>): ContainerStatus => ({
     state: {},
     lastState: {},
@@ -169,7 +221,11 @@ describe('a line of kubectl get pods', () => {
           kind: 'Pod',
           spec: { containers: [{ name: 'a' }] },
           ...pod,
-          metadata: { name: 'p', creationTimestamp: at(300), ...(pod as { metadata?: object }).metadata },
+          metadata: {
+            name: 'p',
+            creationTimestamp: at(300),
+            ...(pod as { metadata?: object }).metadata,
+          },
         } as unknown as Pod,
         now,
       )
@@ -177,12 +233,22 @@ describe('a line of kubectl get pods', () => {
   const rows: readonly [string, object, readonly string[]][] = [
     [
       'running',
-      { status: { phase: 'Running', containerStatuses: [status({ ready: true, state: { running: {} } })] } },
+      {
+        status: {
+          phase: 'Running',
+          containerStatuses: [status({ ready: true, state: { running: {} } })],
+        },
+      },
       ['1/1', 'Running', '0', '5m'],
     ],
     [
       'waiting',
-      { status: { phase: 'Pending', containerStatuses: [status({ state: { waiting: { reason: 'ContainerCreating' } } })] } },
+      {
+        status: {
+          phase: 'Pending',
+          containerStatuses: [status({ state: { waiting: { reason: 'ContainerCreating' } } })],
+        },
+      },
       ['0/1', 'ContainerCreating', '0', '5m'],
     ],
     [
@@ -203,7 +269,14 @@ describe('a line of kubectl get pods', () => {
     ],
     [
       'done',
-      { status: { phase: 'Succeeded', containerStatuses: [status({ state: { terminated: { exitCode: 0, reason: 'Completed' } } })] } },
+      {
+        status: {
+          phase: 'Succeeded',
+          containerStatuses: [
+            status({ state: { terminated: { exitCode: 0, reason: 'Completed' } } }),
+          ],
+        },
+      },
       ['0/1', 'Completed', '0', '5m'],
     ],
     [
@@ -224,7 +297,10 @@ describe('a line of kubectl get pods', () => {
       'going',
       {
         metadata: { deletionTimestamp: at(1) },
-        status: { phase: 'Running', containerStatuses: [status({ ready: true, state: { running: {} } })] },
+        status: {
+          phase: 'Running',
+          containerStatuses: [status({ ready: true, state: { running: {} } })],
+        },
       },
       ['1/1', 'Terminating', '0', '5m'],
     ],

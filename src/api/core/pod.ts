@@ -19,7 +19,10 @@ import { withAppArmorFields } from './app-armor.ts';
 const mutableFields =
   'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)';
 
-function withImages(containers: readonly Container[] | undefined, old: readonly Container[] | undefined): readonly Container[] | undefined {
+function withImages(
+  containers: readonly Container[] | undefined,
+  old: readonly Container[] | undefined,
+): readonly Container[] | undefined {
   return containers?.map((container, index) => {
     const { image: _, ...rest } = container;
     const image = old?.[index]?.image;
@@ -27,9 +30,18 @@ function withImages(containers: readonly Container[] | undefined, old: readonly 
   });
 }
 
-/** The new spec with all mutable fields reset to their old values. Any remaining difference is forbidden. */
+/**
+ * The new spec with all mutable fields reset to their old values. Any remaining difference is
+ * forbidden.
+ */
 function withoutAllowedChanges(spec: PodSpec, old: PodSpec, gated: boolean): PodSpec {
-  const { activeDeadlineSeconds: _a, tolerations: _b, schedulingGates: _gates, initContainers, ...rest } = spec;
+  const {
+    activeDeadlineSeconds: _a,
+    tolerations: _b,
+    schedulingGates: _gates,
+    initContainers,
+    ...rest
+  } = spec;
   const inits = withImages(initContainers, old.initContainers);
   let munged: PodSpec = {
     ...rest,
@@ -42,7 +54,10 @@ function withoutAllowedChanges(spec: PodSpec, old: PodSpec, gated: boolean): Pod
     }),
   };
   if ((old.terminationGracePeriodSeconds ?? 0) < 0 && spec.terminationGracePeriodSeconds === 1)
-    munged = { ...munged, terminationGracePeriodSeconds: old.terminationGracePeriodSeconds as number };
+    munged = {
+      ...munged,
+      terminationGracePeriodSeconds: old.terminationGracePeriodSeconds as number,
+    };
   if (gated) {
     const { nodeSelector: _c, affinity: _d, ...others } = munged;
     munged = {
@@ -53,7 +68,10 @@ function withoutAllowedChanges(spec: PodSpec, old: PodSpec, gated: boolean): Pod
   return munged;
 }
 
-function onlyAdded(next: readonly Toleration[] | undefined, old: readonly Toleration[] | undefined): boolean {
+function onlyAdded(
+  next: readonly Toleration[] | undefined,
+  old: readonly Toleration[] | undefined,
+): boolean {
   return (old ?? []).every((toleration) =>
     (next ?? []).some((each) => {
       const { tolerationSeconds: _a, ...left } = each;
@@ -82,24 +100,55 @@ function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
   const deadline = pod.spec.activeDeadlineSeconds;
   const oldDeadline = old.spec.activeDeadlineSeconds;
   if (deadline === undefined && oldDeadline !== undefined)
-    errors.push(invalid('spec.activeDeadlineSeconds', null, 'must not update from a positive integer to nil value'));
+    errors.push(
+      invalid(
+        'spec.activeDeadlineSeconds',
+        null,
+        'must not update from a positive integer to nil value',
+      ),
+    );
   if (deadline !== undefined && oldDeadline !== undefined && deadline > oldDeadline)
-    return [...errors, invalid('spec.activeDeadlineSeconds', deadline, 'must be less than or equal to previous value')];
-  if (pod.spec.tolerations !== old.spec.tolerations && !onlyAdded(pod.spec.tolerations, old.spec.tolerations)) {
-    errors.push(forbidden('spec.tolerations', 'existing toleration can not be modified except its tolerationSeconds'));
+    return [
+      ...errors,
+      invalid(
+        'spec.activeDeadlineSeconds',
+        deadline,
+        'must be less than or equal to previous value',
+      ),
+    ];
+  if (
+    pod.spec.tolerations !== old.spec.tolerations &&
+    !onlyAdded(pod.spec.tolerations, old.spec.tolerations)
+  ) {
+    errors.push(
+      forbidden(
+        'spec.tolerations',
+        'existing toleration can not be modified except its tolerationSeconds',
+      ),
+    );
     validateTolerations(errors, pod.spec.tolerations, 'spec.tolerations');
   }
   const oldGates = old.spec.schedulingGates ?? [];
   for (const [index, { name }] of (pod.spec.schedulingGates ?? []).entries()) {
     if (!oldGates.some((gate) => gate.name === name))
-      errors.push(forbidden(`spec.schedulingGates[${index}].name`, `only deletion is allowed, but found new scheduling gate '${name}'`));
+      errors.push(
+        forbidden(
+          `spec.schedulingGates[${index}].name`,
+          `only deletion is allowed, but found new scheduling gate '${name}'`,
+        ),
+      );
   }
   if (oldGates.length > 0 && !matchesMap(old.spec.nodeSelector, pod.spec.nodeSelector))
     errors.push(
-      invalid('spec.nodeSelector', pod.spec.nodeSelector, 'only additions to spec.nodeSelector are allowed (no mutations or deletions)'),
+      invalid(
+        'spec.nodeSelector',
+        pod.spec.nodeSelector,
+        'only additions to spec.nodeSelector are allowed (no mutations or deletions)',
+      ),
     );
   const munged = withoutAllowedChanges(pod.spec, old.spec, oldGates.length > 0);
-  if (!sameJson(munged, old.spec)) errors.push(forbidden('spec', `${mutableFields}\n${goDiff('PodSpec', old.spec, munged)}`));
+  if (!sameJson(munged, old.spec))
+    errors.push(forbidden('spec', `${mutableFields}\n${goDiff('PodSpec', old.spec, munged)}`));
   return errors;
 }
 
@@ -118,7 +167,18 @@ export const podKind = declareKind<Pod>({
   resource: 'pods',
   shortNames: ['po'],
   categories: ['all'],
-  subresources: ['attach', 'binding', 'ephemeralcontainers', 'eviction', 'exec', 'log', 'portforward', 'proxy', 'resize', 'status'],
+  subresources: [
+    'attach',
+    'binding',
+    'ephemeralcontainers',
+    'eviction',
+    'exec',
+    'log',
+    'portforward',
+    'proxy',
+    'resize',
+    'status',
+  ],
   storagePrefix: 'pods',
   definition: 'io.k8s.api.core.v1.Pod',
   defaults: defaultPod,
@@ -132,23 +192,36 @@ export const podKind = declareKind<Pod>({
     const errors: FieldErrors = [];
     validatePod(errors, pod);
     // Only the subresource adds them.
-    if (pod.spec.ephemeralContainers !== undefined) errors.push(forbidden('spec.ephemeralContainers', 'cannot be set on create'));
+    if (pod.spec.ephemeralContainers !== undefined)
+      errors.push(forbidden('spec.ephemeralContainers', 'cannot be set on create'));
     if (pod.spec.nodeName && pod.spec.schedulingGates !== undefined)
-      errors.push(forbidden('spec.nodeName', 'cannot be set until all schedulingGates have been cleared'));
+      errors.push(
+        forbidden('spec.nodeName', 'cannot be set until all schedulingGates have been cleared'),
+      );
     return errors;
   },
   validateUpdate: validatePodUpdate,
   validateStatus: podStatusProblems,
   prepareForCreate: (pod, warn) =>
     withAppArmorFields(
-      pod.spec.affinity === undefined && pod.spec.topologySpreadConstraints === undefined ? pod : withOwnLabels(pod),
+      pod.spec.affinity === undefined && pod.spec.topologySpreadConstraints === undefined
+        ? pod
+        : withOwnLabels(pod),
       warn,
     ),
   prepareForStatusUpdate: (pod, old) => ({
     ...pod,
-    metadata: { ...pod.metadata, ...(old.metadata.ownerReferences === undefined ? {} : { ownerReferences: old.metadata.ownerReferences }) },
+    metadata: {
+      ...pod.metadata,
+      ...(old.metadata.ownerReferences === undefined
+        ? {}
+        : { ownerReferences: old.metadata.ownerReferences }),
+    },
     // The server decides the class once; a status without it gets it back.
-    status: { ...pod.status, qosClass: pod.status?.qosClass ?? old.status?.qosClass ?? podQosClass(pod.spec) },
+    status: {
+      ...pod.status,
+      qosClass: pod.status?.qosClass ?? old.status?.qosClass ?? podQosClass(pod.spec),
+    },
   }),
   columns: podColumns,
   row: podRow,

@@ -1,9 +1,20 @@
 // Validates container ports and host ports.
 import type { Container, ContainerPort } from '../generated/core-v1.ts';
 import { isPortName, isPortNumber } from '../meta/names.ts';
-import { checkOneOf, checkText, duplicate, invalid, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkOneOf,
+  checkText,
+  duplicate,
+  invalid,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 
-export function checkPortNumberOrName(errors: FieldErrors, port: number | string | undefined, field: string): void {
+export function checkPortNumberOrName(
+  errors: FieldErrors,
+  port: number | string | undefined,
+  field: string,
+): void {
   if (typeof port === 'string') checkText(errors, port, field, isPortName);
   else checkPort(errors, port ?? 0, field);
 }
@@ -12,7 +23,11 @@ function checkPort(errors: FieldErrors, port: number, field: string): void {
   for (const problem of isPortNumber(port)) errors.push(invalid(field, port, problem));
 }
 
-export function validatePorts(errors: FieldErrors, ports: readonly ContainerPort[] | undefined, field: string): void {
+export function validatePorts(
+  errors: FieldErrors,
+  ports: readonly ContainerPort[] | undefined,
+  field: string,
+): void {
   const names = new Set<string>();
   ports?.forEach((port, index) => {
     const at = `${field}[${index}]`;
@@ -30,7 +45,11 @@ export function validatePorts(errors: FieldErrors, ports: readonly ContainerPort
 }
 
 /** Containers that run together cannot share a host port. */
-export function checkHostPorts(errors: FieldErrors, containers: readonly Container[], field: string): void {
+export function checkHostPorts(
+  errors: FieldErrors,
+  containers: readonly Container[],
+  field: string,
+): void {
   const taken = new Set<string>();
   containers.forEach(({ ports }, index) =>
     ports?.forEach(({ protocol, hostIP = '', hostPort }, at) => {

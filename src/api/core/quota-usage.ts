@@ -1,8 +1,22 @@
-// An object's quota usage and scopes, shared by admission and the quota controller (pkg/quota/v1/evaluator/core).
+// An object's quota usage and scopes, shared by admission and the quota controller
+// (pkg/quota/v1/evaluator/core).
 import { ascending } from '../meta/order.ts';
-import type { Container, ResourceQuotaSpec, PersistentVolumeClaimSpec, PodSpec, ServiceSpec } from '../generated/core-v1.ts';
+import type {
+  Container,
+  ResourceQuotaSpec,
+  PersistentVolumeClaimSpec,
+  PodSpec,
+  ServiceSpec,
+} from '../generated/core-v1.ts';
 import type { ApiObject } from '../meta/object.ts';
-import { addQuantity, compareQuantity, quantityFromWhole, quantityOf, type Quantity, type ResourceList } from '../meta/quantity.ts';
+import {
+  addQuantity,
+  compareQuantity,
+  quantityFromWhole,
+  quantityOf,
+  type Quantity,
+  type ResourceList,
+} from '../meta/quantity.ts';
 import { parseTime } from '../meta/time.ts';
 import { podQosClass } from './pod-qos.ts';
 import type { ResourceClaimSpec } from '../generated/resource-v1.ts';
@@ -24,16 +38,23 @@ const legacyCountNames = new Set([
 
 type Object = ApiObject & { readonly spec?: unknown; readonly status?: unknown };
 
-/** The quota usage of one object. A terminating pod stops counting once `wallMs` is past its grace period. */
+/**
+ * The quota usage of one object. A terminating pod stops counting once `wallMs` is past its grace
+ * period.
+ */
 export function usageOf(group: string, resource: string, object: Object, wallMs: number): Usage {
-  const usage = new Map<string, Quantity>([[`count/${group === '' ? resource : `${resource}.${group}`}`, one]]);
-  if (group === 'resource.k8s.io' && resource === 'resourceclaims') addDevices(usage, object.spec as ResourceClaimSpec);
+  const usage = new Map<string, Quantity>([
+    [`count/${group === '' ? resource : `${resource}.${group}`}`, one],
+  ]);
+  if (group === 'resource.k8s.io' && resource === 'resourceclaims')
+    addDevices(usage, object.spec as ResourceClaimSpec);
   if (group !== '') return usage;
   if (resource === 'pods' && !isCharged(object, wallMs)) return usage;
   if (legacyCountNames.has(resource)) usage.set(resource, one);
   if (resource === 'pods') addPod(usage, object.spec as PodSpec);
   if (resource === 'services') addService(usage, object.spec as ServiceSpec);
-  if (resource === 'persistentvolumeclaims') addClaim(usage, object.spec as PersistentVolumeClaimSpec);
+  if (resource === 'persistentvolumeclaims')
+    addClaim(usage, object.spec as PersistentVolumeClaimSpec);
   return usage;
 }
 
@@ -45,9 +66,13 @@ function isCharged(pod: Object, wallMs: number): boolean {
 }
 
 /**
- * Sums a pod's requests or limits: containers and sidecars together, or the largest init container where that is more; and its overhead.
+ * Sums a pod's requests or limits: containers and sidecars together, or the largest init container
+ * where that is more; and its overhead.
  */
-export function podResources(spec: PodSpec, kind: 'requests' | 'limits'): ReadonlyMap<string, Quantity> {
+export function podResources(
+  spec: PodSpec,
+  kind: 'requests' | 'limits',
+): ReadonlyMap<string, Quantity> {
   const total = new Map<string, Quantity>();
   const add = (resources: ResourceList | undefined, to: Map<string, Quantity>): void => {
     for (const name in resources) to.set(name, addTo(to.get(name), quantityOf(resources[name])));
@@ -69,11 +94,13 @@ export function podResources(spec: PodSpec, kind: 'requests' | 'limits'): Readon
   const own = spec.resources?.[kind];
   for (const name in own) total.set(name, quantityOf(own[name]));
   for (const name in spec.overhead)
-    if (kind === 'requests' || total.has(name)) total.set(name, addTo(total.get(name), quantityOf(spec.overhead[name])));
+    if (kind === 'requests' || total.has(name))
+      total.set(name, addTo(total.get(name), quantityOf(spec.overhead[name])));
   return total;
 }
 
-const addTo = (sum: Quantity | undefined, value: Quantity): Quantity => (sum === undefined ? value : addQuantity(sum, value));
+const addTo = (sum: Quantity | undefined, value: Quantity): Quantity =>
+  sum === undefined ? value : addQuantity(sum, value);
 
 function raise(map: Map<string, Quantity>, name: string, value: Quantity): void {
   const known = map.get(name);
@@ -88,7 +115,8 @@ function addPod(usage: Map<string, Quantity>, spec: PodSpec): void {
     if (basic.has(name) || huge) usage.set(name, value);
     if (basic.has(name) || huge || name.includes('/')) usage.set(`requests.${name}`, value);
   }
-  for (const [name, value] of podResources(spec, 'limits')) if (basic.has(name)) usage.set(`limits.${name}`, value);
+  for (const [name, value] of podResources(spec, 'limits'))
+    if (basic.has(name)) usage.set(`limits.${name}`, value);
 }
 
 function addService(usage: Map<string, Quantity>, spec: ServiceSpec | undefined): void {
@@ -98,7 +126,9 @@ function addService(usage: Map<string, Quantity>, spec: ServiceSpec | undefined)
   if (spec?.type !== 'NodePort' && !balanced) return;
   // A load balancer that asks for no node ports is charged for those that it names.
   const count =
-    balanced && spec.allocateLoadBalancerNodePorts === false ? ports.filter(({ nodePort }) => (nodePort ?? 0) !== 0).length : ports.length;
+    balanced && spec.allocateLoadBalancerNodePorts === false
+      ? ports.filter(({ nodePort }) => (nodePort ?? 0) !== 0).length
+      : ports.length;
   usage.set('services.nodeports', quantityFromWhole(count));
 }
 
@@ -109,14 +139,20 @@ function addDevices(usage: Map<string, Quantity>, spec: ResourceClaimSpec | unde
   for (const request of spec?.devices?.requests ?? []) {
     const most = new Map<string, Quantity>();
     for (const { deviceClassName, allocationMode, count = 1 } of alternativesOf(request))
-      raise(most, deviceClassName + devicesSuffix, quantityFromWhole(allocationMode === 'All' ? maxDevicesPerClaim : count));
+      raise(
+        most,
+        deviceClassName + devicesSuffix,
+        quantityFromWhole(allocationMode === 'All' ? maxDevicesPerClaim : count),
+      );
     for (const [name, value] of most) usage.set(name, addTo(usage.get(name), value));
   }
 }
 
 function addClaim(usage: Map<string, Quantity>, spec: PersistentVolumeClaimSpec | undefined): void {
   const wanted = spec?.resources?.requests?.['storage'];
-  const prefix = spec?.storageClassName ? `${spec.storageClassName}.storageclass.storage.k8s.io/` : undefined;
+  const prefix = spec?.storageClassName
+    ? `${spec.storageClassName}.storageclass.storage.k8s.io/`
+    : undefined;
   if (prefix !== undefined) usage.set(`${prefix}persistentvolumeclaims`, one);
   if (wanted === undefined) return;
   usage.set('requests.storage', quantityOf(wanted));
@@ -124,13 +160,18 @@ function addClaim(usage: Map<string, Quantity>, spec: PersistentVolumeClaimSpec 
 }
 
 /**
- * The objects of a resource that a quota resource counts: `pods`, `count/deployments.apps`, `requests.cpu`,
- * `gold.storageclass.storage.k8s.io/requests.storage`.
+ * The objects of a resource that a quota resource counts: `pods`, `count/deployments.apps`,
+ * `requests.cpu`, `gold.storageclass.storage.k8s.io/requests.storage`.
  */
-export function countedResource(name: string): { readonly group: string; readonly resource: string } {
+export function countedResource(name: string): {
+  readonly group: string;
+  readonly resource: string;
+} {
   if (name.startsWith('count/')) {
     const dot = name.indexOf('.');
-    return dot < 0 ? { group: '', resource: name.slice(6) } : { group: name.slice(dot + 1), resource: name.slice(6, dot) };
+    return dot < 0
+      ? { group: '', resource: name.slice(6) }
+      : { group: name.slice(dot + 1), resource: name.slice(6, dot) };
   }
   if (legacyCountNames.has(name)) return { group: '', resource: name };
   if (name.endsWith(devicesSuffix)) return { group: 'resource.k8s.io', resource: 'resourceclaims' };
@@ -140,10 +181,19 @@ export function countedResource(name: string): { readonly group: string; readonl
   return { group: '', resource: 'pods' };
 }
 
-type Term = { readonly scopeName: string; readonly operator: string; readonly values?: readonly string[] };
+type Term = {
+  readonly scopeName: string;
+  readonly operator: string;
+  readonly values?: readonly string[];
+};
 
 /** Whether an object falls under a quota's scopes; quotas without scopes take all. */
-export function isInScopes(spec: ResourceQuotaSpec | undefined, group: string, resource: string, object: Object): boolean {
+export function isInScopes(
+  spec: ResourceQuotaSpec | undefined,
+  group: string,
+  resource: string,
+  object: Object,
+): boolean {
   const terms: readonly Term[] = [
     ...(spec?.scopes ?? []).map((scopeName) => ({ scopeName, operator: 'Exists' })),
     ...((spec?.scopeSelector?.matchExpressions ?? []) as readonly Term[]),
@@ -151,14 +201,20 @@ export function isInScopes(spec: ResourceQuotaSpec | undefined, group: string, r
   if (terms.length === 0) return true;
   if (group !== '') return false;
   if (resource === 'pods') return terms.every((term) => podMatches(object.spec as PodSpec, term));
-  const attributes = (object.spec as { readonly volumeAttributesClassName?: string } | undefined)?.volumeAttributesClassName;
+  const attributes = (object.spec as { readonly volumeAttributesClassName?: string } | undefined)
+    ?.volumeAttributesClassName;
   return (
     resource === 'persistentvolumeclaims' &&
-    terms.every((term) => term.scopeName === 'VolumeAttributesClass' && nameMatches(attributes, term))
+    terms.every(
+      (term) => term.scopeName === 'VolumeAttributesClass' && nameMatches(attributes, term),
+    )
   );
 }
 
-/** Whether the pod falls under the scope Terminating: it is bound to end. The only scope that an update can move a pod into. */
+/**
+ * Whether the pod falls under the scope Terminating: it is bound to end. The only scope that an
+ * update can move a pod into.
+ */
 export const isTerminating = (spec: PodSpec): boolean => (spec.activeDeadlineSeconds ?? -1) >= 0;
 
 function podMatches(spec: PodSpec, term: Term): boolean {
@@ -193,21 +249,35 @@ function crossesNamespaces({ affinity }: PodSpec): boolean {
   const sides = [affinity?.podAffinity, affinity?.podAntiAffinity];
   const terms = sides.flatMap((side) => [
     ...(side?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
-    ...(side?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map((each) => each.podAffinityTerm),
+    ...(side?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(
+      (each) => each.podAffinityTerm,
+    ),
   ]);
-  return terms.some((term) => (term?.namespaces ?? []).length > 0 || term?.namespaceSelector !== undefined);
+  return terms.some(
+    (term) => (term?.namespaces ?? []).length > 0 || term?.namespaceSelector !== undefined,
+  );
 }
 
-/** Lists, like `requests.cpu for: a,b`, the containers that omit a CPU or memory value that the quota limits. */
+/**
+ * Lists, like `requests.cpu for: a,b`, the containers that omit a CPU or memory value that the
+ * quota limits.
+ */
 export function missingConstraints(spec: PodSpec, hard: readonly string[]): readonly string[] {
   const wanted = hard
-    .map((name) => ({ name, limits: name.startsWith('limits.'), resource: name.replace(/^(requests|limits)\./, '') }))
+    .map((name) => ({
+      name,
+      limits: name.startsWith('limits.'),
+      resource: name.replace(/^(requests|limits)\./, ''),
+    }))
     .filter(({ resource, name }) => (resource === 'cpu' || resource === 'memory') && name !== '');
   return wanted
     .map(({ name, limits, resource }) => ({
       name,
       without: [...(spec.containers ?? []), ...(spec.initContainers ?? [])]
-        .filter((container: Container) => container.resources?.[limits ? 'limits' : 'requests']?.[resource] === undefined)
+        .filter(
+          (container: Container) =>
+            container.resources?.[limits ? 'limits' : 'requests']?.[resource] === undefined,
+        )
         .map((container) => container.name),
     }))
     .filter(({ without }) => without.length > 0)

@@ -4,7 +4,14 @@ import type { ReplicationController } from '../generated/core-v1.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { matchesMap } from '../meta/labels.ts';
 import { age, containerCells, formatLabels } from '../printing/cells.ts';
-import { checkNonNegative, forbidden, invalid, notSupported, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkNonNegative,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { defaultTemplate } from './pod-defaults.ts';
 import { validateTemplate } from './pod-validation.ts';
 import { statusCounts } from '../validation/status.ts';
@@ -18,13 +25,26 @@ function validateController({ spec }: ReplicationController): readonly FieldErro
   else {
     if (!matchesMap(spec.selector, spec.template.metadata?.labels))
       errors.push(
-        invalid('spec.template.metadata.labels', spec.template.metadata?.labels ?? null, '`selector` does not match template `labels`'),
+        invalid(
+          'spec.template.metadata.labels',
+          spec.template.metadata?.labels ?? null,
+          '`selector` does not match template `labels`',
+        ),
       );
     validateTemplate(errors, spec.template, 'spec.template');
     if (spec.template.spec?.restartPolicy !== 'Always')
-      errors.push(notSupported('spec.template.spec.restartPolicy', spec.template.spec?.restartPolicy, ['Always']));
+      errors.push(
+        notSupported('spec.template.spec.restartPolicy', spec.template.spec?.restartPolicy, [
+          'Always',
+        ]),
+      );
     if (spec.template.spec?.activeDeadlineSeconds !== undefined)
-      errors.push(forbidden('spec.template.spec.activeDeadlineSeconds', 'activeDeadlineSeconds in ReplicationController is not Supported'));
+      errors.push(
+        forbidden(
+          'spec.template.spec.activeDeadlineSeconds',
+          'activeDeadlineSeconds in ReplicationController is not Supported',
+        ),
+      );
   }
   return errors;
 }
@@ -46,7 +66,8 @@ export const replicationControllerKind = declareKind<ReplicationController>({
     if (labels !== undefined && Object.keys(next.metadata.labels ?? {}).length === 0)
       next = { ...next, metadata: { ...next.metadata, labels } };
     let spec = fill(next.spec ?? {}, { replicas: 1 });
-    if (labels !== undefined && Object.keys(spec.selector ?? {}).length === 0) spec = { ...spec, selector: labels };
+    if (labels !== undefined && Object.keys(spec.selector ?? {}).length === 0)
+      spec = { ...spec, selector: labels };
     if (spec.template !== undefined) {
       const template = defaultTemplate(spec.template);
       if (template !== spec.template) spec = { ...spec, template };
@@ -68,5 +89,7 @@ export const replicationControllerKind = declareKind<ReplicationController>({
     ...containerCells(controller.spec.template?.spec),
     formatLabels(controller.spec.selector),
   ],
-  selectableFields: (controller) => ({ 'status.replicas': String(controller.status?.replicas ?? 0) }),
+  selectableFields: (controller) => ({
+    'status.replicas': String(controller.status?.replicas ?? 0),
+  }),
 });

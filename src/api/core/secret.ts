@@ -6,7 +6,13 @@ import { decodeBase64, encodeBase64 } from '../meta/base64.ts';
 import { sameJson } from '../meta/equality.ts';
 import { serviceAccountNameAnnotation } from '../meta/well-known.ts';
 import { age } from '../printing/cells.ts';
-import { forbidden, invalid, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
+import {
+  forbidden,
+  invalid,
+  required,
+  tooLong,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { checkConfigKeys, immutableField } from '../validation/metadata.ts';
 
 const maxSize = 1024 * 1024;
@@ -15,7 +21,9 @@ function defaultSecret(secret: Secret): Secret {
   const typed = fill(secret, { type: 'Opaque' });
   if (typed.stringData === undefined) return typed;
   const { stringData, ...rest } = typed;
-  const encoded = Object.fromEntries(Object.entries(stringData).map(([key, text]) => [key, encodeBase64(text ?? '')]));
+  const encoded = Object.fromEntries(
+    Object.entries(stringData).map(([key, text]) => [key, encodeBase64(text ?? '')]),
+  );
   return { ...rest, data: { ...rest.data, ...encoded } };
 }
 
@@ -39,7 +47,13 @@ function validateSecret(secret: Secret): readonly FieldError[] {
       const text = secret.data?.[key];
       if (text === undefined) errors.push(required(`data[${key}]`));
       else if (!isJsonObject(decodeBase64(text) ?? ''))
-        errors.push(invalid(`data[${key}]`, '<secret contents redacted>', jsonProblem(decodeBase64(text) ?? '')));
+        errors.push(
+          invalid(
+            `data[${key}]`,
+            '<secret contents redacted>',
+            jsonProblem(decodeBase64(text) ?? ''),
+          ),
+        );
       break;
     }
     case 'kubernetes.io/basic-auth':
@@ -63,7 +77,8 @@ function validateSecret(secret: Secret): readonly FieldError[] {
 function jsonProblem(text: string): string {
   const first = text.trimStart().charAt(0);
   if (first === '') return 'unexpected end of JSON input';
-  if (!/[[{"\d\-tfn]/.test(first)) return `invalid character ${first === "'" ? "'\\''" : `'${first}'`} looking for beginning of value`;
+  if (!/[[{"\d\-tfn]/.test(first))
+    return `invalid character ${first === "'" ? "'\\''" : `'${first}'`} looking for beginning of value`;
   return 'unexpected end of JSON input';
 }
 
@@ -87,12 +102,19 @@ export const secretKind = declareKind<Secret>({
     const errors: FieldErrors = [];
     immutableField(errors, next.type, old.type, 'type');
     if (old.immutable === true) {
-      if (next.immutable !== true) errors.push(forbidden('immutable', 'field is immutable when `immutable` is set'));
-      if (!sameJson(next.data, old.data)) errors.push(forbidden('data', 'field is immutable when `immutable` is set'));
+      if (next.immutable !== true)
+        errors.push(forbidden('immutable', 'field is immutable when `immutable` is set'));
+      if (!sameJson(next.data, old.data))
+        errors.push(forbidden('data', 'field is immutable when `immutable` is set'));
     }
     return [...errors, ...validateSecret(next)];
   },
   columns: columns('Name Type Data# Age'),
-  row: (secret, nowMs) => [secret.metadata.name, secret.type ?? '', Object.keys(secret.data ?? {}).length, age(secret, nowMs)],
+  row: (secret, nowMs) => [
+    secret.metadata.name,
+    secret.type ?? '',
+    Object.keys(secret.data ?? {}).length,
+    age(secret, nowMs),
+  ],
   selectableFields: (secret) => ({ type: secret.type ?? '' }),
 });

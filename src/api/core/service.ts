@@ -3,7 +3,13 @@ import type { Service, ServicePort, ServiceSpec } from '../generated/core-v1.ts'
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import { definedFields } from '../meta/defined-fields.ts';
 import { age, formatLabels, none } from '../printing/cells.ts';
-import { isReachable, needsHealthPort, usesNodePorts, validateService, validateServiceUpdate } from './service-validation.ts';
+import {
+  isReachable,
+  needsHealthPort,
+  usesNodePorts,
+  validateService,
+  validateServiceUpdate,
+} from './service-validation.ts';
 import { validateServiceStatus } from '../networking/load-balancer-status.ts';
 
 function defaultService(service: Service): Service {
@@ -14,16 +20,20 @@ function defaultService(service: Service): Service {
   }
   if (spec.sessionAffinity === 'ClientIP') {
     const timeoutSeconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds;
-    if (timeoutSeconds === undefined) spec = { ...spec, sessionAffinityConfig: { clientIP: { timeoutSeconds: 10_800 } } };
+    if (timeoutSeconds === undefined)
+      spec = { ...spec, sessionAffinityConfig: { clientIP: { timeoutSeconds: 10_800 } } };
   }
   spec = mapField(spec, 'ports', (ports) =>
     mapSame(ports, (port) => {
       const next = fill(port, { protocol: 'TCP' });
-      return next.targetPort === undefined || next.targetPort === 0 || next.targetPort === '' ? { ...next, targetPort: next.port } : next;
+      return next.targetPort === undefined || next.targetPort === 0 || next.targetPort === ''
+        ? { ...next, targetPort: next.port }
+        : next;
     }),
   );
   if (usesNodePorts(spec)) spec = fill(spec, { externalTrafficPolicy: 'Cluster' });
-  else if (spec.type === 'ClusterIP' && (spec.externalIPs ?? []).length > 0) spec = fill(spec, { externalTrafficPolicy: 'Cluster' });
+  else if (spec.type === 'ClusterIP' && (spec.externalIPs ?? []).length > 0)
+    spec = fill(spec, { externalTrafficPolicy: 'Cluster' });
   if (spec.type !== 'ExternalName') spec = fill(spec, { internalTrafficPolicy: 'Cluster' });
   if (spec.type === 'LoadBalancer') spec = fill(spec, { allocateLoadBalancerNodePorts: true });
   return spec === service.spec ? service : { ...service, spec };
@@ -40,16 +50,23 @@ function defaultStatus(service: Service): Service {
       ...status,
       loadBalancer: {
         ...status?.loadBalancer,
-        ingress: ingress.map((each) => (each.ip === undefined ? each : { ...each, ipMode: each.ipMode ?? 'VIP' })),
+        ingress: ingress.map((each) =>
+          each.ip === undefined ? each : { ...each, ipMode: each.ipMode ?? 'VIP' },
+        ),
       },
     },
   };
 }
 
 const nodePortSet = (spec: Service['spec']): string =>
-  [...new Set((spec.ports ?? []).map((port) => port.nodePort ?? 0).filter((port) => port > 0))].sort((a, b) => a - b).join();
+  [...new Set((spec.ports ?? []).map((port) => port.nodePort ?? 0).filter((port) => port > 0))]
+    .sort((a, b) => a - b)
+    .join();
 
-/** Drops the fields that only the previous type needed, unless the update changed them (service storage, dropTypeDependentFields). */
+/**
+ * Drops the fields that only the previous type needed, unless the update changed them (service
+ * storage, dropTypeDependentFields).
+ */
 function dropTypeDependentFields(service: Service, old: Service): Service {
   let spec = service.spec;
   const before = old.spec;
@@ -60,21 +77,34 @@ function dropTypeDependentFields(service: Service, old: Service): Service {
   if (usesNodePorts(before) && !usesNodePorts(spec) && nodePortSet(before) === nodePortSet(spec)) {
     spec = { ...spec, ports: (spec.ports ?? []).map(({ nodePort: _, ...port }) => port) };
   }
-  if (needsHealthPort(before) && needsHealthPort(spec)) spec = fill(spec, { healthCheckNodePort: before.healthCheckNodePort as number });
-  if (needsHealthPort(before) && !needsHealthPort(spec) && before.healthCheckNodePort === spec.healthCheckNodePort)
+  if (needsHealthPort(before) && needsHealthPort(spec))
+    spec = fill(spec, { healthCheckNodePort: before.healthCheckNodePort as number });
+  if (
+    needsHealthPort(before) &&
+    !needsHealthPort(spec) &&
+    before.healthCheckNodePort === spec.healthCheckNodePort
+  )
     without('healthCheckNodePort');
   if (before.type === 'LoadBalancer' && spec.type !== 'LoadBalancer') {
-    if (before.allocateLoadBalancerNodePorts === spec.allocateLoadBalancerNodePorts) without('allocateLoadBalancerNodePorts');
+    if (before.allocateLoadBalancerNodePorts === spec.allocateLoadBalancerNodePorts)
+      without('allocateLoadBalancerNodePorts');
     if (before.loadBalancerClass === spec.loadBalancerClass) without('loadBalancerClass');
   }
-  if (isReachable(before) && !isReachable(spec) && before.externalTrafficPolicy === spec.externalTrafficPolicy)
+  if (
+    isReachable(before) &&
+    !isReachable(spec) &&
+    before.externalTrafficPolicy === spec.externalTrafficPolicy
+  )
     without('externalTrafficPolicy');
   if (before.type === 'LoadBalancer' && spec.type !== 'LoadBalancer')
     return { ...service, spec, status: { ...service.status, loadBalancer: {} } };
   return spec === service.spec ? service : { ...service, spec };
 }
 
-/** One of clusterIP and clusterIPs was changed alone: the other follows (service strategy, NormalizeClusterIPs). */
+/**
+ * One of clusterIP and clusterIPs was changed alone: the other follows (service strategy,
+ * NormalizeClusterIPs).
+ */
 function alignClusterIps(service: Service, old: Service): Service {
   const { clusterIP, clusterIPs } = service.spec;
   const { clusterIP: oldIp, clusterIPs: oldIps } = old.spec;
@@ -94,7 +124,10 @@ function alignClusterIps(service: Service, old: Service): Service {
   // A client that omits clusterIP keeps the allocated one.
   const ip = clusterIP ?? oldIp;
   const isAlone =
-    ip !== oldIp && ip !== undefined && oldIps !== undefined && JSON.stringify(clusterIPs ?? oldIps) === JSON.stringify(oldIps);
+    ip !== oldIp &&
+    ip !== undefined &&
+    oldIps !== undefined &&
+    JSON.stringify(clusterIPs ?? oldIps) === JSON.stringify(oldIps);
   const ips = isAlone ? [ip, ...oldIps.slice(1)] : (clusterIPs ?? oldIps);
   return ip === clusterIP && ips === clusterIPs
     ? service
@@ -104,13 +137,26 @@ function alignClusterIps(service: Service, old: Service): Service {
       };
 }
 
-/** An update that omits the IP families or their policy keeps the old ones (service storage, initIPFamilies). */
-function keepFamilies(service: Service, { spec: { ipFamilies, ipFamilyPolicy } }: Service): Service {
-  if (service.spec.type === 'ExternalName' || ipFamilies === undefined || ipFamilyPolicy === undefined) return service;
+/**
+ * An update that omits the IP families or their policy keeps the old ones (service storage,
+ * initIPFamilies).
+ */
+function keepFamilies(
+  service: Service,
+  { spec: { ipFamilies, ipFamilyPolicy } }: Service,
+): Service {
+  if (
+    service.spec.type === 'ExternalName' ||
+    ipFamilies === undefined ||
+    ipFamilyPolicy === undefined
+  )
+    return service;
   const spec = fill(service.spec, { ipFamilies, ipFamilyPolicy });
   // A change to SingleStack releases the second family.
   const isReleased =
-    spec.ipFamilyPolicy === 'SingleStack' && ipFamilyPolicy !== 'SingleStack' && spec.ipFamilies?.join() === ipFamilies.join();
+    spec.ipFamilyPolicy === 'SingleStack' &&
+    ipFamilyPolicy !== 'SingleStack' &&
+    spec.ipFamilies?.join() === ipFamilies.join();
   return { ...service, spec: isReleased ? { ...spec, ipFamilies: ipFamilies.slice(0, 1) } : spec };
 }
 
@@ -122,7 +168,11 @@ function externalIp({ spec, status }: Service): string {
       return external.length > 0 ? external.join(',') : none;
     case 'LoadBalancer': {
       const addresses = [
-        ...new Set((status?.loadBalancer?.ingress ?? []).map((each) => each.ip || each.hostname || '').filter((each) => each !== '')),
+        ...new Set(
+          (status?.loadBalancer?.ingress ?? [])
+            .map((each) => each.ip || each.hostname || '')
+            .filter((each) => each !== ''),
+        ),
       ].sort();
       if (external.length > 0) return [...addresses, ...external].join(',');
       return addresses.length > 0 ? addresses.join(',') : '<pending>';
@@ -137,7 +187,12 @@ function externalIp({ spec, status }: Service): string {
 const portsCell = (ports: readonly ServicePort[] | undefined): string =>
   (ports ?? []).length === 0
     ? none
-    : (ports ?? []).map((port) => `${port.port}${port.nodePort ? `:${port.nodePort}` : ''}/${port.protocol ?? 'TCP'}`).join(',');
+    : (ports ?? [])
+        .map(
+          (port) =>
+            `${port.port}${port.nodePort ? `:${port.nodePort}` : ''}/${port.protocol ?? 'TCP'}`,
+        )
+        .join(',');
 
 export const serviceKind = declareKind<Service>({
   kind: 'Service',
@@ -151,9 +206,11 @@ export const serviceKind = declareKind<Service>({
   initialStatus: () => ({ loadBalancer: {} }),
   defaults: defaultService,
   validate: validateService,
-  validateStatus: ({ spec, status }) => validateServiceStatus(status?.loadBalancer?.ingress, spec.type),
+  validateStatus: ({ spec, status }) =>
+    validateServiceStatus(status?.loadBalancer?.ingress, spec.type),
   prepareForStatusUpdate: defaultStatus,
-  prepareForUpdate: (service, old) => alignClusterIps(keepFamilies(dropTypeDependentFields(service, old), old), old),
+  prepareForUpdate: (service, old) =>
+    alignClusterIps(keepFamilies(dropTypeDependentFields(service, old), old), old),
   validateUpdate: validateServiceUpdate,
   columns: columns('Name Type Cluster-IP External-IP Port(s) Age', 'Selector'),
   row: (service, nowMs) => [
@@ -165,5 +222,8 @@ export const serviceKind = declareKind<Service>({
     age(service, nowMs),
     formatLabels(service.spec.selector),
   ],
-  selectableFields: (service) => ({ 'spec.clusterIP': service.spec.clusterIP ?? '', 'spec.type': service.spec.type ?? '' }),
+  selectableFields: (service) => ({
+    'spec.clusterIP': service.spec.clusterIP ?? '',
+    'spec.type': service.spec.type ?? '',
+  }),
 });

@@ -22,7 +22,11 @@ export const podTemplateKind = declareKind<PodTemplate>({
     return errors;
   },
   columns: columns('Name Containers Images Pod_Labels'),
-  row: (object) => [object.metadata.name, ...containerCells(object.template?.spec), formatLabels(object.template?.metadata?.labels)],
+  row: (object) => [
+    object.metadata.name,
+    ...containerCells(object.template?.spec),
+    formatLabels(object.template?.metadata?.labels),
+  ],
 });
 
 export const bindingKind = declareKind<Binding>({

@@ -1,9 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { parseStandInAnnotations, standInAnnotations, standInPrefix } from './stand-in-annotations.ts';
+import {
+  parseStandInAnnotations,
+  standInAnnotations,
+  standInPrefix,
+} from './stand-in-annotations.ts';
 
 const parse = (told: Record<string, string>, container = { name: 'app', isInit: false }) =>
-  parseStandInAnnotations(Object.fromEntries(Object.entries(told).map(([name, text]) => [standInPrefix + name, text])), container);
+  parseStandInAnnotations(
+    Object.fromEntries(Object.entries(told).map(([name, text]) => [standInPrefix + name, text])),
+    container,
+  );
 
 test.each([
   ['listens-after', '1m30s', 90_000],
@@ -14,7 +21,9 @@ test.each([
   ['fails', '25%', 0.25],
   ['calls', 'api, db.shop:5432', [{ host: 'api' }, { host: 'db.shop', port: 5432 }]],
   ['calls', 'none', []],
-])('%s: %s', (name, text, value) => expect(parse({ [name]: text })).toEqual({ behaviour: { [name]: value }, problems: [] }));
+])('%s: %s', (name, text, value) =>
+  expect(parse({ [name]: text })).toEqual({ behaviour: { [name]: value }, problems: [] }),
+);
 
 test.each([
   ['listens-after', '-5s'],
@@ -26,7 +35,10 @@ test.each([
   ['calls', ''],
   ['constructor', '1'],
 ])('%s: "%s" is refused', (name, text) =>
-  expect(parse({ [name]: text })).toEqual({ behaviour: {}, problems: [expect.stringContaining(standInPrefix + name)] }),
+  expect(parse({ [name]: text })).toEqual({
+    behaviour: {},
+    problems: [expect.stringContaining(standInPrefix + name)],
+  }),
 );
 
 test("a container's own annotation wins, and an init container obeys no other", () => {
@@ -36,6 +48,8 @@ test("a container's own annotation wins, and an init container obeys no other", 
 });
 
 test('docs/stand-ins.md has a row for each annotation', () => {
-  const rows = [...readFileSync('docs/stand-ins.md', 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm)].map(([, name]) => name);
+  const rows = [...readFileSync('docs/stand-ins.md', 'utf8').matchAll(/^\| `([a-z-]+)` \|/gm)].map(
+    ([, name]) => name,
+  );
   expect(rows).toEqual(Object.keys(standInAnnotations));
 });

@@ -1,4 +1,5 @@
-// The annotations with which a pod tells its stand-in what to do. A real cluster ignores them. docs/stand-ins.md explains each.
+// The annotations with which a pod tells its stand-in what to do. A real cluster ignores them.
+// docs/stand-ins.md explains each.
 import { milliValue, quantityProblem, wholeValue } from '../meta/quantity.ts';
 import { parseDuration } from '../meta/time.ts';
 
@@ -21,7 +22,10 @@ interface Format<T> {
 const between = (value: number | undefined, least: number, most = Infinity): number | undefined =>
   value !== undefined && value >= least && value <= most ? value : undefined;
 
-const durationMs: Format<number> = { expects: 'a duration such as 30s', read: (text) => between(parseDuration(text), 0) };
+const durationMs: Format<number> = {
+  expects: 'a duration such as 30s',
+  read: (text) => between(parseDuration(text), 0),
+};
 
 const durationMsOr = (endless: string): Format<number> => ({
   expects: `${durationMs.expects}, or ${endless}`,
@@ -41,7 +45,8 @@ const exitCode: Format<number> = {
 /** From 0 to 1. */
 const share: Format<number> = {
   expects: 'a percentage such as 10%',
-  read: (text) => (/^\d+(\.\d+)?%$/.test(text) ? between(Number.parseFloat(text) / 100, 0, 1) : undefined),
+  read: (text) =>
+    /^\d+(\.\d+)?%$/.test(text) ? between(Number.parseFloat(text) / 100, 0, 1) : undefined,
 };
 
 const calls: Format<readonly DeclaredCall[]> = {
@@ -72,7 +77,10 @@ const paths: Format<readonly string[]> = {
   },
 };
 
-/** By the name after the prefix. Durations are read as milliseconds, `cpu` as millicores, and memory as bytes. */
+/**
+ * By the name after the prefix. Durations are read as milliseconds, `cpu` as millicores, and memory
+ * as bytes.
+ */
 export const standInAnnotations = {
   'listens-after': durationMsOr('never'),
   'ends-after': durationMsOr('never'),
@@ -91,19 +99,26 @@ export const standInAnnotations = {
 type Name = keyof typeof standInAnnotations;
 
 /** A pod's settings for its stand-in. The stand-in assumes whatever is absent. */
-export type StandInBehaviour = { readonly [Key in Name]?: NonNullable<ReturnType<(typeof standInAnnotations)[Key]['read']>> };
+export type StandInBehaviour = {
+  readonly [Key in Name]?: NonNullable<ReturnType<(typeof standInAnnotations)[Key]['read']>>;
+};
 
 const isName = (name: string): name is Name => Object.hasOwn(standInAnnotations, name);
 
 /** Whether this is an annotation for a stand-in, with a value that it can read. */
 export function isStandInAnnotation(key: string, text: string): boolean {
   const [name = ''] = key.slice(standInPrefix.length).split('.');
-  return key.startsWith(standInPrefix) && isName(name) && standInAnnotations[name].read(text.trim()) !== undefined;
+  return (
+    key.startsWith(standInPrefix) &&
+    isName(name) &&
+    standInAnnotations[name].read(text.trim()) !== undefined
+  );
 }
 
 /**
- * Reads the annotations for one container. `NAME.CONTAINER` is for that container alone and overrides `NAME`; an init container obeys only
- * that form. Each problem is a sentence about an annotation that was left out.
+ * Reads the annotations for one container. `NAME.CONTAINER` is for that container alone and
+ * overrides `NAME`; an init container obeys only that form. Each problem is a sentence about an
+ * annotation that was left out.
  */
 export function parseStandInAnnotations(
   annotations: Readonly<Record<string, string>> | undefined,
@@ -117,13 +132,17 @@ export function parseStandInAnnotations(
     const [name = '', only] = key.slice(standInPrefix.length).split('.');
     if (only === undefined ? container.isInit === true : only !== container.name) continue;
     if (!isName(name)) {
-      problems.push(`the annotation ${key} is unknown; there are ${Object.keys(standInAnnotations).join(', ')}`);
+      problems.push(
+        `the annotation ${key} is unknown; there are ${Object.keys(standInAnnotations).join(', ')}`,
+      );
       continue;
     }
     const text = annotations?.[key] ?? '';
     const value = standInAnnotations[name].read(text.trim());
     if (value === undefined)
-      problems.push(`the annotation ${key} must be ${standInAnnotations[name].expects}, not ${JSON.stringify(text)}`);
+      problems.push(
+        `the annotation ${key} must be ${standInAnnotations[name].expects}, not ${JSON.stringify(text)}`,
+      );
     else Object.assign(behaviour, { [name]: value });
   }
   return { behaviour, problems };

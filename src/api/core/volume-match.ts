@@ -1,4 +1,5 @@
-// Matches claims with volumes, for the binder controller and the scheduler (component-helpers' FindMatchingVolume).
+// Matches claims with volumes, for the binder controller and the scheduler (component-helpers'
+// FindMatchingVolume).
 import { ascending } from '../meta/order.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../generated/core-v1.ts';
 import type { Labels } from '../meta/compiled-selector.ts';
@@ -6,28 +7,44 @@ import { matchesLabelSelector } from '../meta/labels.ts';
 import { compareQuantity, quantityOf, type Quantity } from '../meta/quantity.ts';
 import { compileNodeTerm } from './node-selector.ts';
 
-/** On a claim: whether its binding was carried through, and on which node its first consumer will be. */
+/**
+ * On a claim: whether its binding was carried through, and on which node its first consumer will
+ * be.
+ */
 export const bindCompleted = 'pv.kubernetes.io/bind-completed';
 export const boundByController = 'pv.kubernetes.io/bound-by-controller';
 export const selectedNode = 'volume.kubernetes.io/selected-node';
 export const noProvisioner = 'kubernetes.io/no-provisioner';
 
-/** The storage class of a claim or volume, or ''. The old annotation takes precedence over the field. */
+/**
+ * The storage class of a claim or volume, or ''. The old annotation takes precedence over the
+ * field.
+ */
 export function classNameOf({ metadata, spec }: PersistentVolume | PersistentVolumeClaim): string {
-  return metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec.storageClassName ?? '';
+  return (
+    metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec.storageClassName ?? ''
+  );
 }
 
 type Named = Pick<PersistentVolumeClaim, 'metadata'>;
 
-/** The class that a claim gets if it names none, not even "": the newest default class, and of those the first by name. */
+/**
+ * The class that a claim gets if it names none, not even "": the newest default class, and of those
+ * the first by name.
+ */
 export function defaultClassFor(
   { metadata, spec }: Named & { readonly spec: { readonly storageClassName?: unknown } },
   classes: readonly Named[],
 ): string | undefined {
-  if (spec.storageClassName !== undefined || metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] !== undefined)
+  if (
+    spec.storageClassName !== undefined ||
+    metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] !== undefined
+  )
     return undefined;
   const born = (each: Named) => each.metadata.creationTimestamp ?? '';
-  return classes.filter(isDefaultStorageClass).sort((a, b) => ascending(born(b), born(a)) || ascending(a.metadata.name, b.metadata.name))[0]
+  return classes
+    .filter(isDefaultStorageClass)
+    .sort((a, b) => ascending(born(b), born(a)) || ascending(a.metadata.name, b.metadata.name))[0]
     ?.metadata.name;
 }
 
@@ -41,7 +58,9 @@ export interface Place {
 }
 
 export interface VolumeSearch {
-  /** The claim waits for its first consumer. Without a node, only a volume reserved for it matches. */
+  /**
+   * The claim waits for its first consumer. Without a node, only a volume reserved for it matches.
+   */
   readonly waits?: boolean;
   readonly place?: Place;
   /** Volumes that are about to be bound to other claims. */
@@ -49,7 +68,10 @@ export interface VolumeSearch {
 }
 
 /** Whether the volume is kept for this claim and no other. */
-export function isReservedFor({ spec }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
+export function isReservedFor(
+  { spec }: PersistentVolume,
+  { metadata }: PersistentVolumeClaim,
+): boolean {
   const { claimRef } = spec;
   return (
     claimRef !== undefined &&
@@ -65,15 +87,23 @@ export function isReachable({ spec }: PersistentVolume, { name, labels }: Place)
   return terms === undefined || terms.some((term) => compileNodeTerm(term)(name, labels));
 }
 
-const storageOf = (amounts: Readonly<Record<string, string>> | undefined): Quantity => quantityOf(amounts?.['storage'] ?? '0');
+const storageOf = (amounts: Readonly<Record<string, string>> | undefined): Quantity =>
+  quantityOf(amounts?.['storage'] ?? '0');
 
 /** Why a volume will not do for a claim that names it. */
-export function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
+export function mismatchOf(
+  volume: PersistentVolume,
+  claim: PersistentVolumeClaim,
+): string | undefined {
   const { spec } = volume;
-  if (compareQuantity(storageOf(spec.capacity), storageOf(claim.spec.resources?.requests)) < 0) return 'requested PV is too small';
+  if (compareQuantity(storageOf(spec.capacity), storageOf(claim.spec.resources?.requests)) < 0)
+    return 'requested PV is too small';
   if (classNameOf(volume) !== classNameOf(claim)) return otherClass;
-  if ((spec.volumeMode ?? 'Filesystem') !== (claim.spec.volumeMode ?? 'Filesystem')) return 'incompatible volumeMode';
-  return (claim.spec.accessModes ?? []).every((mode) => spec.accessModes?.includes(mode)) ? undefined : 'incompatible accessMode';
+  if ((spec.volumeMode ?? 'Filesystem') !== (claim.spec.volumeMode ?? 'Filesystem'))
+    return 'incompatible volumeMode';
+  return (claim.spec.accessModes ?? []).every((mode) => spec.accessModes?.includes(mode))
+    ? undefined
+    : 'incompatible accessMode';
 }
 
 const otherClass = 'storageClassName does not match';
@@ -84,10 +114,17 @@ export function findVolume(
   volumes: readonly PersistentVolume[],
   { waits = false, place, taken }: VolumeSearch = {},
 ): PersistentVolume | undefined {
-  const alive = volumes.filter(({ metadata }) => metadata.deletionTimestamp === undefined && taken?.has(metadata.name) !== true);
-  const isNear = (volume: PersistentVolume): boolean => place === undefined || isReachable(volume, place);
+  const alive = volumes.filter(
+    ({ metadata }) =>
+      metadata.deletionTimestamp === undefined && taken?.has(metadata.name) !== true,
+  );
+  const isNear = (volume: PersistentVolume): boolean =>
+    place === undefined || isReachable(volume, place);
   // A volume that is reserved for the claim matches even if its class differs.
-  const kept = alive.find((volume) => isReservedFor(volume, claim) && [undefined, otherClass].includes(mismatchOf(volume, claim)));
+  const kept = alive.find(
+    (volume) =>
+      isReservedFor(volume, claim) && [undefined, otherClass].includes(mismatchOf(volume, claim)),
+  );
   if (kept !== undefined) return isNear(kept) ? kept : undefined;
   if (waits && place === undefined) return undefined;
   const free = alive.filter(
@@ -95,11 +132,13 @@ export function findVolume(
       volume.spec.claimRef === undefined &&
       volume.status?.phase === 'Available' &&
       mismatchOf(volume, claim) === undefined &&
-      (claim.spec.selector === undefined || matchesLabelSelector(claim.spec.selector, volume.metadata.labels)) &&
+      (claim.spec.selector === undefined ||
+        matchesLabelSelector(claim.spec.selector, volume.metadata.labels)) &&
       isNear(volume),
   );
   return free.sort(
     (one, other) =>
-      compareQuantity(storageOf(one.spec.capacity), storageOf(other.spec.capacity)) || ascending(one.metadata.name, other.metadata.name),
+      compareQuantity(storageOf(one.spec.capacity), storageOf(other.spec.capacity)) ||
+      ascending(one.metadata.name, other.metadata.name),
   )[0];
 }

@@ -1,4 +1,5 @@
-// Finds the fields of an object that Terrarium does not simulate, and drops those whose feature gate is off.
+// Finds the fields of an object that Terrarium does not simulate, and drops those whose feature
+// gate is off.
 import { memoize } from '../meta/memoize.ts';
 import { definitionOf, findKindDefinition } from '../meta/structure.ts';
 import { notSimulated } from './not-simulated.ts';
@@ -48,7 +49,8 @@ function keepListedFields<T extends Typed>(
       const next = visit(inner, result[name], at);
       if (next !== result[name]) result = { ...result, [name]: next };
     };
-    if (shape.kind === 'map') for (const name of Object.keys(result)) visitMember(name, shape.values, `${path}[${name}]`);
+    if (shape.kind === 'map')
+      for (const name of Object.keys(result)) visitMember(name, shape.values, `${path}[${name}]`);
     if (shape.kind !== 'struct') return result;
     for (const { name, shape: inner } of fieldsTowardsListed(shape.definition)) {
       if (result[name] === undefined || result[name] === null) continue;
@@ -60,7 +62,9 @@ function keepListedFields<T extends Typed>(
     return result;
   };
   const root = findKindDefinition(object.apiVersion, object.kind);
-  return root === undefined ? object : (visit({ kind: 'struct', definition: root.name }, object, '') as T);
+  return root === undefined
+    ? object
+    : (visit({ kind: 'struct', definition: root.name }, object, '') as T);
 }
 
 export const isListed = (definition: string, name: string): boolean =>
@@ -73,9 +77,14 @@ export function structOf(shape: Shape): string | undefined {
   return shape.kind === 'struct' ? shape.definition : undefined;
 }
 
-/** The fields that are listed or hold some that are. Every write is searched, so the search skips the others. */
+/**
+ * The fields that are listed or hold some that are. Every write is searched, so the search skips
+ * the others.
+ */
 const fieldsTowardsListed = memoize((definition: string): readonly Field[] =>
-  [...definitionOf(definition).fields.values()].filter((field) => leadsToListed(definition, field, new Set())),
+  [...definitionOf(definition).fields.values()].filter((field) =>
+    leadsToListed(definition, field, new Set()),
+  ),
 );
 
 function leadsToListed(definition: string, { name, shape }: Field, seen: Set<string>): boolean {
@@ -83,5 +92,7 @@ function leadsToListed(definition: string, { name, shape }: Field, seen: Set<str
   const inner = structOf(shape);
   if (name === 'status' || inner === undefined || seen.has(inner)) return false;
   seen.add(inner);
-  return [...definitionOf(inner).fields.values()].some((field) => leadsToListed(inner, field, seen));
+  return [...definitionOf(inner).fields.values()].some((field) =>
+    leadsToListed(inner, field, seen),
+  );
 }

@@ -17,8 +17,12 @@ const deployment = (spec: unknown) => ({
 test('a field is found by its path, and becomes a warning', () => {
   const object = deployment({ hostUsers: false, containers: [] });
   const message = 'Terrarium does not simulate user namespaces.';
-  expect(findUnsimulatedFields(object)).toEqual([{ path: 'spec.template.spec.hostUsers', message }]);
-  expect(computeWarnings(object.kind, object, undefined)).toEqual([`spec.template.spec.hostUsers: ${message}`]);
+  expect(findUnsimulatedFields(object)).toEqual([
+    { path: 'spec.template.spec.hostUsers', message },
+  ]);
+  expect(computeWarnings(object.kind, object, undefined)).toEqual([
+    `spec.template.spec.hostUsers: ${message}`,
+  ]);
 });
 
 test('a harmless value, a malformed object and an unknown kind have none', () => {
@@ -29,18 +33,28 @@ test('a harmless value, a malformed object and an unknown kind have none', () =>
 
 test('the items of a list are judged one by one', () => {
   const adding = (...add: string[]) => ({ securityContext: { capabilities: { add } } });
-  const found = findUnsimulatedFields(deployment({ containers: [adding('NET_ADMIN'), adding('CHOWN', 'SYS_TIME')] }));
-  expect(found.map(({ path }) => path)).toEqual(['spec.template.spec.containers[1].securityContext.capabilities.add']);
+  const found = findUnsimulatedFields(
+    deployment({ containers: [adding('NET_ADMIN'), adding('CHOWN', 'SYS_TIME')] }),
+  );
+  expect(found.map(({ path }) => path)).toEqual([
+    'spec.template.spec.containers[1].securityContext.capabilities.add',
+  ]);
 });
 
 test('a gated field is dropped from a copy', () => {
-  const object = deployment({ containers: [{ name: 'a' }, { lifecycle: { stopSignal: 'SIGUSR1', preStop: {} } }] });
+  const object = deployment({
+    containers: [{ name: 'a' }, { lifecycle: { stopSignal: 'SIGUSR1', preStop: {} } }],
+  });
   const before = JSON.stringify(object);
   const dropped = dropGatedFields(object);
-  expect(dropped).toEqual(deployment({ containers: [{ name: 'a' }, { lifecycle: { preStop: {} } }] }));
+  expect(dropped).toEqual(
+    deployment({ containers: [{ name: 'a' }, { lifecycle: { preStop: {} } }] }),
+  );
   expect(JSON.stringify(object)).toBe(before);
   expect(dropGatedFields(dropped)).toBe(dropped);
-  expect(featureGates.off).toEqual(expect.arrayContaining(Object.values(gatedFields).flatMap(Object.values)));
+  expect(featureGates.off).toEqual(
+    expect.arrayContaining(Object.values(gatedFields).flatMap(Object.values)),
+  );
 });
 
 test('every field of every built-in kind is in exactly one of the three lists', () => {
@@ -51,5 +65,7 @@ test('every field of every built-in kind is in exactly one of the three lists', 
     .map(([definition, fields]) => [definition, ...Object.keys(fields)]);
   const pathsOf = (rows: readonly (readonly string[])[]) =>
     rows.flatMap(([definition, ...names]) => names.map((name) => `${definition}.${name}`)).sort();
-  expect(pathsOf([...simulated, ...tables])).toEqual(pathsOf([...settableFields()].map(([definition, names]) => [definition, ...names])));
+  expect(pathsOf([...simulated, ...tables])).toEqual(
+    pathsOf([...settableFields()].map(([definition, names]) => [definition, ...names])),
+  );
 });

@@ -1,8 +1,11 @@
-// Base64 (RFC 4648, with padding) and UTF-8, without the platform's: simulated code has neither atob nor TextEncoder.
+// Base64 (RFC 4648, with padding) and UTF-8, without the platform's: simulated code has neither
+// atob nor TextEncoder.
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 /** The six bits of each letter, by its character code. */
-const bitsOfLetter = Uint8Array.from({ length: 128 }, (_, code) => Math.max(0, alphabet.indexOf(String.fromCharCode(code))));
+const bitsOfLetter = Uint8Array.from({ length: 128 }, (_, code) =>
+  Math.max(0, alphabet.indexOf(String.fromCharCode(code))),
+);
 const maxArguments = 8192;
 
 export function encodeUtf8(text: string): number[] {
@@ -13,15 +16,26 @@ export function encodeUtf8(text: string): number[] {
     if (code >= 0xd800 && code <= 0xdfff) code = 0xfffd;
     if (code < 0x80) bytes.push(code);
     else if (code < 0x800) bytes.push(0xc0 | (code >> 6), 0x80 | (code & 63));
-    else if (code < 0x10000) bytes.push(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
-    else bytes.push(0xf0 | (code >> 18), 0x80 | ((code >> 12) & 63), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
+    else if (code < 0x10000)
+      bytes.push(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63));
+    else
+      bytes.push(
+        0xf0 | (code >> 18),
+        0x80 | ((code >> 12) & 63),
+        0x80 | ((code >> 6) & 63),
+        0x80 | (code & 63),
+      );
   }
   return bytes;
 }
 
-/** Each invalid byte becomes U+FFFD or, with `lossless`, a lone surrogate (U+DC80 to U+DCFF) that `bytesOf` converts back. */
+/**
+ * Each invalid byte becomes U+FFFD or, with `lossless`, a lone surrogate (U+DC80 to U+DCFF) that
+ * `bytesOf` converts back.
+ */
 export function decodeUtf8(bytes: readonly number[], lossless = false): string {
-  if (bytes.length <= maxArguments && bytes.every((byte) => byte < 0x80)) return String.fromCharCode(...bytes);
+  if (bytes.length <= maxArguments && bytes.every((byte) => byte < 0x80))
+    return String.fromCharCode(...bytes);
   let text = '';
   for (let i = 0; i < bytes.length;) {
     const first = bytes[i] ?? 0;
@@ -57,13 +71,17 @@ export function bytesOf(text: string): number[] {
 }
 
 /** The two letters of every twelve bits. */
-const pairs: readonly string[] = Array.from({ length: 4096 }, (_, bits) => alphabet.charAt(bits >> 6) + alphabet.charAt(bits & 63));
+const pairs: readonly string[] = Array.from(
+  { length: 4096 },
+  (_, bits) => alphabet.charAt(bits >> 6) + alphabet.charAt(bits & 63),
+);
 
 export function encodeBase64Bytes(bytes: readonly number[]): string {
   let text = '';
   const whole = bytes.length - (bytes.length % 3);
   for (let i = 0; i < whole; i += 3) {
-    const bits = ((bytes[i] as number) << 16) | ((bytes[i + 1] as number) << 8) | (bytes[i + 2] as number);
+    const bits =
+      ((bytes[i] as number) << 16) | ((bytes[i + 1] as number) << 8) | (bytes[i + 2] as number);
     text += (pairs[bits >> 12] as string) + (pairs[bits & 4095] as string);
   }
   for (let i = whole; i < bytes.length; i += 3) {
@@ -112,7 +130,10 @@ export function decodeBase64Url(text: string): string | undefined {
   return decodeBase64(plain + '='.repeat((4 - (plain.length % 4)) % 4));
 }
 
-/** The number of bytes in the UTF-8 sequence that starts with this byte; 0 if none can start with it. */
+/**
+ * The number of bytes in the UTF-8 sequence that starts with this byte; 0 if none can start with
+ * it.
+ */
 export function utf8SequenceLength(first: number): number {
   if (first < 0x80) return 1;
   if (first >= 0xc2 && first < 0xe0) return 2;

@@ -1,6 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ByteTextDecoder, byteLengthOf, bytesOfText, indexAfterBytes, textOfBytes } from './byte-text.ts';
+import {
+  ByteTextDecoder,
+  byteLengthOf,
+  bytesOfText,
+  indexAfterBytes,
+  textOfBytes,
+} from './byte-text.ts';
 
 describe('bytes as text', () => {
   it('decodes UTF-8', () => {
@@ -11,7 +17,8 @@ describe('bytes as text', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), fc.nat(60), (bytes, cut) => {
         const decoder = new ByteTextDecoder();
-        const text = decoder.decode(bytes.subarray(0, cut)) + decoder.decode(bytes.subarray(cut), true);
+        const text =
+          decoder.decode(bytes.subarray(0, cut)) + decoder.decode(bytes.subarray(cut), true);
         expect(text).toBe(textOfBytes(bytes));
         expect([...bytesOfText(text)]).toEqual([...bytes]);
         expect(byteLengthOf(text)).toBe(bytes.length);

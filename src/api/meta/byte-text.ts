@@ -1,8 +1,12 @@
-// Bytes as text and back without loss: valid UTF-8 reads as itself, every other byte as a lone surrogate U+DC80..U+DCFF (as Python's
-// `surrogateescape` does). So pipes and files can stay text and still carry an archive.
+// Bytes as text and back without loss: valid UTF-8 reads as itself, every other byte as a lone
+// surrogate U+DC80..U+DCFF (as Python's `surrogateescape` does). So pipes and files can stay text
+// and still carry an archive.
 import { utf8SequenceLength } from './base64.ts';
 
-/** After these first bytes UTF-8 allows fewer second bytes: no overlong forms, no surrogates, nothing above U+10FFFF. */
+/**
+ * After these first bytes UTF-8 allows fewer second bytes: no overlong forms, no surrogates,
+ * nothing above U+10FFFF.
+ */
 const secondByteRanges: Readonly<Record<number, readonly [number, number]>> = {
   0xe0: [0xa0, 0xbf],
   0xed: [0x80, 0x9f],
@@ -10,7 +14,10 @@ const secondByteRanges: Readonly<Record<number, readonly [number, number]>> = {
   0xf4: [0x80, 0x8f],
 };
 
-/** The length of the whole UTF-8 sequence that begins at `at`; 0 when there is none; -1 when the bytes end within it. */
+/**
+ * The length of the whole UTF-8 sequence that begins at `at`; 0 when there is none; -1 when the
+ * bytes end within it.
+ */
 function sequenceAt(bytes: Uint8Array, at: number): number {
   const first = bytes[at] as number;
   const length = utf8SequenceLength(first);
@@ -61,9 +68,15 @@ function push(units: number[], bytes: Uint8Array, at: number, length: number): n
   }
   if (length === 1) units.push(byte(0));
   else if (length === 2) units.push(((byte(0) & 0x1f) << 6) | (byte(1) & 0x3f));
-  else if (length === 3) units.push(((byte(0) & 0x0f) << 12) | ((byte(1) & 0x3f) << 6) | (byte(2) & 0x3f));
+  else if (length === 3)
+    units.push(((byte(0) & 0x0f) << 12) | ((byte(1) & 0x3f) << 6) | (byte(2) & 0x3f));
   else {
-    const code = (((byte(0) & 0x07) << 18) | ((byte(1) & 0x3f) << 12) | ((byte(2) & 0x3f) << 6) | (byte(3) & 0x3f)) - 0x10000;
+    const code =
+      (((byte(0) & 0x07) << 18) |
+        ((byte(1) & 0x3f) << 12) |
+        ((byte(2) & 0x3f) << 6) |
+        (byte(3) & 0x3f)) -
+      0x10000;
     units.push(0xd800 | (code >> 10), 0xdc00 | (code & 0x3ff));
   }
   return length;
@@ -95,7 +108,9 @@ export function byteLengthOf(text: string): number {
   return length;
 }
 
-/** The index in the string after `count` bytes from index `from`; undefined when there are fewer. */
+/**
+ * The index in the string after `count` bytes from index `from`; undefined when there are fewer.
+ */
 export function indexAfterBytes(text: string, from: number, count: number): number | undefined {
   let left = count;
   let at = from;
@@ -114,13 +129,17 @@ export function bytesOfText(text: string): Uint8Array {
   for (let at = 0; at < text.length;) {
     const size = measure(text, at);
     const unit = text.charCodeAt(at);
-    const code = size.units === 2 ? 0x10000 + ((unit & 0x3ff) << 10) + (text.charCodeAt(at + 1) & 0x3ff) : unit;
+    const code =
+      size.units === 2
+        ? 0x10000 + ((unit & 0x3ff) << 10) + (text.charCodeAt(at + 1) & 0x3ff)
+        : unit;
     if (size.bytes === 1) bytes[to] = unit & 0xff;
     else {
       if (size.bytes === 2) bytes[to] = 0xc0 | (code >> 6);
       else if (size.bytes === 3) bytes[to] = 0xe0 | (code >> 12);
       else bytes[to] = 0xf0 | (code >> 18);
-      for (let i = 1; i < size.bytes; i++) bytes[to + i] = 0x80 | ((code >> (6 * (size.bytes - 1 - i))) & 0x3f);
+      for (let i = 1; i < size.bytes; i++)
+        bytes[to + i] = 0x80 | ((code >> (6 * (size.bytes - 1 - i))) & 0x3f);
     }
     to += size.bytes;
     at += size.units;

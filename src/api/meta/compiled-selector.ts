@@ -1,4 +1,5 @@
-// Label selectors compiled once and matched often: a scheduler meets the same selector for every node and pod.
+// Label selectors compiled once and matched often: a scheduler meets the same selector for every
+// node and pod.
 import type { LabelSelectorRequirement, LabelSelector } from '../generated/meta-v1.ts';
 
 export type Labels = Readonly<Record<string, string>>;
@@ -7,14 +8,21 @@ export type Matcher = (labels: Labels) => boolean;
 const nothing: Matcher = () => false;
 const everything: Matcher = () => true;
 
-/** A missing selector matches nothing, an empty one everything (as metav1.LabelSelectorAsSelector). */
-export function compileSelector(selector: LabelSelector | undefined, extra: readonly LabelSelectorRequirement[] = []): Matcher {
+/**
+ * A missing selector matches nothing, an empty one everything (as metav1.LabelSelectorAsSelector).
+ */
+export function compileSelector(
+  selector: LabelSelector | undefined,
+  extra: readonly LabelSelectorRequirement[] = [],
+): Matcher {
   if (selector === undefined) return nothing;
-  const requirements: LabelSelectorRequirement[] = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => ({
-    key,
-    operator: 'In',
-    values: [value],
-  }));
+  const requirements: LabelSelectorRequirement[] = Object.entries(selector.matchLabels ?? {}).map(
+    ([key, value]) => ({
+      key,
+      operator: 'In',
+      values: [value],
+    }),
+  );
   requirements.push(...(selector.matchExpressions ?? []), ...extra);
   return compileRequirements(requirements);
 }

@@ -9,25 +9,45 @@ export interface Condition {
   readonly observedGeneration?: number;
 }
 
-export function findCondition<C extends { readonly type: string }>(conditions: readonly C[] | undefined, type: string): C | undefined {
+export function findCondition<C extends { readonly type: string }>(
+  conditions: readonly C[] | undefined,
+  type: string,
+): C | undefined {
   return conditions?.find((condition) => condition.type === type);
 }
 
-export function isConditionTrue(conditions: readonly Condition[] | undefined, type: string): boolean {
+export function isConditionTrue(
+  conditions: readonly Condition[] | undefined,
+  type: string,
+): boolean {
   return findCondition(conditions, type)?.status === 'True';
 }
 
 /** Gives the same array when nothing changed, so that callers can skip the write. */
-export function setCondition<C extends Condition>(conditions: readonly C[] | undefined, wanted: C, now: string): readonly C[] {
+export function setCondition<C extends Condition>(
+  conditions: readonly C[] | undefined,
+  wanted: C,
+  now: string,
+): readonly C[] {
   const old = findCondition(conditions, wanted.type);
-  if (old === undefined) return [...(conditions ?? []), { ...wanted, lastTransitionTime: wanted.lastTransitionTime ?? now }];
-  const lastTransitionTime = old.status === wanted.status ? (old.lastTransitionTime ?? now) : (wanted.lastTransitionTime ?? now);
+  if (old === undefined)
+    return [
+      ...(conditions ?? []),
+      { ...wanted, lastTransitionTime: wanted.lastTransitionTime ?? now },
+    ];
+  const lastTransitionTime =
+    old.status === wanted.status
+      ? (old.lastTransitionTime ?? now)
+      : (wanted.lastTransitionTime ?? now);
   const next = { ...old, ...wanted, lastTransitionTime };
   if (sameCondition(old, next)) return conditions ?? [];
   return (conditions ?? []).map((condition) => (condition.type === wanted.type ? next : condition));
 }
 
-export function removeCondition<C extends Condition>(conditions: readonly C[] | undefined, type: string): readonly C[] {
+export function removeCondition<C extends Condition>(
+  conditions: readonly C[] | undefined,
+  type: string,
+): readonly C[] {
   if (findCondition(conditions, type) === undefined) return conditions ?? [];
   return (conditions ?? []).filter((condition) => condition.type !== type);
 }

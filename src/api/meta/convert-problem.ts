@@ -1,5 +1,5 @@
-// The errors of apimachinery's unstructured converter, which decodes the result of a strategic merge. They name neither the field nor the
-// value.
+// The errors of apimachinery's unstructured converter, which decodes the result of a strategic
+// merge. They name neither the field nor the value.
 import { decodeBase64Bytes } from './base64.ts';
 import { illegalBase64At } from './decode.ts';
 import { goTypeFacts } from './structure-facts.ts';
@@ -7,20 +7,26 @@ import { definitionOf } from './structure.ts';
 import type { Shape } from './definition.ts';
 
 /** The conversion error for an object, or undefined. */
-export const convertProblem = (value: object, definition: string): string | undefined => problemOf(value, { kind: 'struct', definition });
+export const convertProblem = (value: object, definition: string): string | undefined =>
+  problemOf(value, { kind: 'struct', definition });
 
 /** `type` is the Go name of a named string type. */
 function problemOf(value: unknown, shape: Shape, type = 'string'): string | undefined {
   if (value === null || value === undefined) return undefined;
   switch (shape.kind) {
     case 'struct': {
-      if (typeof value !== 'object' || Array.isArray(value)) return `cannot restore struct from: ${goKind(value)}`;
+      if (typeof value !== 'object' || Array.isArray(value))
+        return `cannot restore struct from: ${goKind(value)}`;
       const { fields } = definitionOf(shape.definition);
       return first(Object.entries(value), ([name, each]) => {
         const field = fields.get(name);
         return field === undefined
           ? undefined
-          : problemOf(each, field.shape, goTypeFacts[`${shape.definition.replace('io.k8s.api.', '')}.${name}`]);
+          : problemOf(
+              each,
+              field.shape,
+              goTypeFacts[`${shape.definition.replace('io.k8s.api.', '')}.${name}`],
+            );
       });
     }
     case 'list':
@@ -33,7 +39,8 @@ function problemOf(value: unknown, shape: Shape, type = 'string'): string | unde
         : `cannot restore map from ${goKind(value)}`;
     case 'string':
       if (typeof value === 'string') return undefined;
-      if (typeof value === 'number' && Number.isInteger(value)) return `cannot convert int64 to ${type}`;
+      if (typeof value === 'number' && Number.isInteger(value))
+        return `cannot convert int64 to ${type}`;
       return 'unrecognized type: string';
     case 'boolean':
       return typeof value === 'boolean' ? undefined : 'unrecognized type: bool';
@@ -53,7 +60,10 @@ function problemOf(value: unknown, shape: Shape, type = 'string'): string | unde
   }
 }
 
-function first<T>(items: readonly T[], problem: (item: T) => string | undefined): string | undefined {
+function first<T>(
+  items: readonly T[],
+  problem: (item: T) => string | undefined,
+): string | undefined {
   for (const item of items) {
     const found = problem(item);
     if (found !== undefined) return found;

@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { decodeObject } from './decode.ts';
 
-const pod = (spec: unknown): unknown => ({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' }, spec });
+const pod = (spec: unknown): unknown => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'p' },
+  spec,
+});
 
 describe('decoding in Go’s words', () => {
   const rows: readonly [string, string, unknown, string][] = [
@@ -41,7 +46,12 @@ describe('decoding in Go’s words', () => {
       { metadata: { labels: { a: 1 } } },
       'json: cannot unmarshal number into Go struct field ObjectMeta.metadata.labels of type string',
     ],
-    ['a struct', 'core.v1.Pod', { spec: 'x' }, 'json: cannot unmarshal string into Go struct field Pod.spec of type v1.PodSpec'],
+    [
+      'a struct',
+      'core.v1.Pod',
+      { spec: 'x' },
+      'json: cannot unmarshal string into Go struct field Pod.spec of type v1.PodSpec',
+    ],
     [
       'a list',
       'core.v1.Pod',
@@ -50,7 +60,9 @@ describe('decoding in Go’s words', () => {
     ],
     ['base64', 'core.v1.Secret', { data: { a: 'no!' } }, 'illegal base64 data at input byte 2'],
   ];
-  it.each(rows)('%s', (_, definition, value, error) => expect(decodeObject(value, definition).error).toBe(error));
+  it.each(rows)('%s', (_, definition, value, error) =>
+    expect(decodeObject(value, definition).error).toBe(error),
+  );
 });
 
 describe('the decoded object', () => {
@@ -64,7 +76,14 @@ describe('the decoded object', () => {
           foo: 1,
           template: {
             spec: {
-              containers: [{ name: 'a', bar: 2, stdin: false, resources: { limits: { memory: '1024Mi', cpu: 0.5 } } }],
+              containers: [
+                {
+                  name: 'a',
+                  bar: 2,
+                  stdin: false,
+                  resources: { limits: { memory: '1024Mi', cpu: 0.5 } },
+                },
+              ],
               hostNetwork: false,
             },
           },
@@ -74,53 +93,104 @@ describe('the decoded object', () => {
     );
     expect(object).toEqual({
       metadata: { name: 'd' },
-      spec: { replicas: 0, template: { spec: { containers: [{ name: 'a', resources: { limits: { memory: '1Gi', cpu: '500m' } } }] } } },
+      spec: {
+        replicas: 0,
+        template: {
+          spec: {
+            containers: [{ name: 'a', resources: { limits: { memory: '1Gi', cpu: '500m' } } }],
+          },
+        },
+      },
     });
-    expect(strict).toEqual(['unknown field "spec.foo"', 'unknown field "spec.template.spec.containers[0].bar"']);
+    expect(strict).toEqual([
+      'unknown field "spec.foo"',
+      'unknown field "spec.template.spec.containers[0].bar"',
+    ]);
   });
   it('keeps the zeros that Go writes, pointers or not, and leaves the others to the defaults', () => {
     const kept = {
-      metadata: { name: 'a', ownerReferences: [{ apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u', controller: false }] },
+      metadata: {
+        name: 'a',
+        ownerReferences: [
+          { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'u', controller: false },
+        ],
+      },
       value: 0,
     };
     expect(decodeObject(kept, 'scheduling.v1.PriorityClass').object).toEqual(kept);
-    expect(decodeObject({ spec: { serviceName: '', ordinals: { start: 0 }, minReadySeconds: 0 } }, 'apps.v1.StatefulSet').object).toEqual({
+    expect(
+      decodeObject(
+        { spec: { serviceName: '', ordinals: { start: 0 }, minReadySeconds: 0 } },
+        'apps.v1.StatefulSet',
+      ).object,
+    ).toEqual({
       spec: { serviceName: '', ordinals: { start: 0 }, template: {} },
     });
-    expect(decodeObject({ subsets: [{ ports: [{}], addresses: [{}] }] }, 'core.v1.Endpoints').object).toEqual({
+    expect(
+      decodeObject({ subsets: [{ ports: [{}], addresses: [{}] }] }, 'core.v1.Endpoints').object,
+    ).toEqual({
       subsets: [{ ports: [{ port: 0 }], addresses: [{ ip: '' }] }],
     });
-    expect(decodeObject({ roleRef: { apiGroup: '', kind: 'Role', name: 'r' } }, 'rbac.v1.RoleBinding').object).toEqual({
+    expect(
+      decodeObject({ roleRef: { apiGroup: '', kind: 'Role', name: 'r' } }, 'rbac.v1.RoleBinding')
+        .object,
+    ).toEqual({
       roleRef: { kind: 'Role', name: 'r' },
     });
-    expect(decodeObject({ spec: { controller: '' } }, 'networking.v1.IngressClass').object).toEqual({ spec: {} });
-    expect(decodeObject({ spec: { matchingPrecedence: 0 } }, 'flowcontrol.v1.FlowSchema').object).toEqual({
+    expect(decodeObject({ spec: { controller: '' } }, 'networking.v1.IngressClass').object).toEqual(
+      { spec: {} },
+    );
+    expect(
+      decodeObject({ spec: { matchingPrecedence: 0 } }, 'flowcontrol.v1.FlowSchema').object,
+    ).toEqual({
       spec: { priorityLevelConfiguration: { name: '' } },
     });
   });
   it('adds structs and times that were omitted', () => {
-    const none = { metadata: {}, eventTime: null, firstTimestamp: null, lastTimestamp: null, source: {} };
-    expect(decodeObject({ involvedObject: {}, eventTime: null }, 'io.k8s.api.core.v1.Event').object).toEqual({
+    const none = {
+      metadata: {},
+      eventTime: null,
+      firstTimestamp: null,
+      lastTimestamp: null,
+      source: {},
+    };
+    expect(
+      decodeObject({ involvedObject: {}, eventTime: null }, 'io.k8s.api.core.v1.Event').object,
+    ).toEqual({
       involvedObject: {},
       ...none,
     });
     expect(decodeObject({}, 'io.k8s.api.core.v1.Node').object).toMatchObject({
-      status: { daemonEndpoints: { kubeletEndpoint: { Port: 0 } }, nodeInfo: { kubeletVersion: '' } },
+      status: {
+        daemonEndpoints: { kubeletEndpoint: { Port: 0 } },
+        nodeInfo: { kubeletVersion: '' },
+      },
     });
   });
   it('gives a condition a null lastProbeTime', () => {
-    const conditions = (...times: object[]) => times.map((time) => ({ type: 'Ready', status: 'True', ...time }));
+    const conditions = (...times: object[]) =>
+      times.map((time) => ({ type: 'Ready', status: 'True', ...time }));
     expect(
       decodeObject(
         {
           status: {
-            conditions: conditions({}, { lastProbeTime: null }, { lastProbeTime: '2026-01-01T00:00:00Z', lastTransitionTime: null }),
+            conditions: conditions(
+              {},
+              { lastProbeTime: null },
+              { lastProbeTime: '2026-01-01T00:00:00Z', lastTransitionTime: null },
+            ),
           },
         },
         'core.v1.Pod',
       ).object,
     ).toEqual({
-      status: { conditions: conditions({ lastProbeTime: null }, { lastProbeTime: null }, { lastProbeTime: '2026-01-01T00:00:00Z' }) },
+      status: {
+        conditions: conditions(
+          { lastProbeTime: null },
+          { lastProbeTime: null },
+          { lastProbeTime: '2026-01-01T00:00:00Z' },
+        ),
+      },
     });
   });
   it('gives the same object back when there is nothing to change', () => {

@@ -1,5 +1,5 @@
-// Decodes JSON by the API's structure. It reports wrong types and unknown fields, drops the nulls and zero values that Go omits, and makes
-// quantities canonical. Unchanged values are not copied.
+// Decodes JSON by the API's structure. It reports wrong types and unknown fields, drops the nulls
+// and zero values that Go omits, and makes quantities canonical. Unchanged values are not copied.
 import { IdentityCache } from './memoize.ts';
 import { decodeBase64Bytes } from './base64.ts';
 import { jsonKindOf } from './go-value.ts';
@@ -13,7 +13,10 @@ export interface Decoded<T> {
   readonly object: T;
   /** Errors such as `unknown field "spec.foo"`, in source order. */
   readonly strict: readonly string[];
-  /** Set when the object cannot be read at all: `json: cannot unmarshal string into Go struct field ...`. */
+  /**
+   * Set when the object cannot be read at all: `json: cannot unmarshal string into Go struct field
+   * ...`.
+   */
   readonly error?: string;
 }
 
@@ -32,9 +35,14 @@ export function decodeObject<T>(value: unknown, definition: string): Decoded<T> 
   const pass: Pass = { strict: [], error: undefined, fields: 0 };
   try {
     const object = readStruct(value, definition.replace('io.k8s.api.', ''), undefined, pass);
-    return { object: (object ?? {}) as T, strict: pass.strict, ...(pass.error === undefined ? {} : { error: pass.error }) };
+    return {
+      object: (object ?? {}) as T,
+      strict: pass.strict,
+      ...(pass.error === undefined ? {} : { error: pass.error }),
+    };
   } catch (problem) {
-    if (problem instanceof DecodeProblem) return { object: value as T, strict: pass.strict, error: problem.message };
+    if (problem instanceof DecodeProblem)
+      return { object: value as T, strict: pass.strict, error: problem.message };
     throw problem;
   }
 }
@@ -63,7 +71,10 @@ function goTypeName(shape: Shape): string {
     return `${parts[1] ?? 'v1'}.${parts[2] ?? ''}`;
   }
   if (shape.kind === 'list') return `[]${goTypeName(shape.items)}`;
-  if (shape.kind === 'map') return shape.values.kind === 'quantity' ? 'v1.ResourceList' : `map[string]${goTypeName(shape.values)}`;
+  if (shape.kind === 'map')
+    return shape.values.kind === 'quantity'
+      ? 'v1.ResourceList'
+      : `map[string]${goTypeName(shape.values)}`;
   return scalarGoNames[shape.kind] ?? 'string';
 }
 
@@ -76,28 +87,48 @@ interface Place {
   readonly definition: string | undefined;
 }
 
-const stepsTo = (place: Place | undefined): readonly Place[] => (place === undefined ? [] : [...stepsTo(place.parent), place]);
-const structName = (definition: string): string => definition.slice(definition.lastIndexOf('.') + 1);
+const stepsTo = (place: Place | undefined): readonly Place[] =>
+  place === undefined ? [] : [...stepsTo(place.parent), place];
+const structName = (definition: string): string =>
+  definition.slice(definition.lastIndexOf('.') + 1);
 
 /** `spec.containers[0].image` */
 function pathOf(place: Place): string {
-  const steps = stepsTo(place).map(({ step }) => (typeof step === 'number' ? `[${step}]` : `.${step}`));
+  const steps = stepsTo(place).map(({ step }) =>
+    typeof step === 'number' ? `[${step}]` : `.${step}`,
+  );
   return steps.join('').slice(1);
 }
 
-/** The innermost field, as Go names it (`Container.spec.containers.image`) and as the facts do (`core.v1.Container.image`). */
+/**
+ * The innermost field, as Go names it (`Container.spec.containers.image`) and as the facts do
+ * (`core.v1.Container.image`).
+ */
 function fieldAt(place: Place | undefined): { readonly goName: string; readonly fact: string } {
   const fields = stepsTo(place).filter((each) => each.definition !== undefined);
   const { definition = '', step = '' } = fields.at(-1) ?? {};
-  return { goName: [structName(definition), ...fields.map((each) => each.step)].join('.'), fact: `${definition}.${step}` };
+  return {
+    goName: [structName(definition), ...fields.map((each) => each.step)].join('.'),
+    fact: `${definition}.${step}`,
+  };
 }
 
-function wrongType(value: unknown, shape: Shape, place: Place | undefined, pass: Pass): typeof dropped {
+function wrongType(
+  value: unknown,
+  shape: Shape,
+  place: Place | undefined,
+  pass: Pass,
+): typeof dropped {
   if (pass.error === undefined) {
     const what = jsonKindOf(value);
     const type =
-      goTypeFacts[fieldAt(place).fact] !== undefined && shape.kind === 'string' ? goTypeFacts[fieldAt(place).fact] : goTypeName(shape);
-    const number = what === 'number' && (shape.kind === 'int32' || shape.kind === 'int64') ? `number ${String(value)}` : what;
+      goTypeFacts[fieldAt(place).fact] !== undefined && shape.kind === 'string'
+        ? goTypeFacts[fieldAt(place).fact]
+        : goTypeName(shape);
+    const number =
+      what === 'number' && (shape.kind === 'int32' || shape.kind === 'int64')
+        ? `number ${String(value)}`
+        : what;
     pass.error =
       place === undefined
         ? `json: cannot unmarshal ${number} into Go value of type ${type}`
@@ -107,12 +138,19 @@ function wrongType(value: unknown, shape: Shape, place: Place | undefined, pass:
 }
 
 /**
- * Values that already decoded without changes, with their definition. Objects are immutable, so shared parts (a template of a thousand
- * pods, the unchanged parts of a patched object) are checked only once.
+ * Values that already decoded without changes, with their definition. Objects are immutable, so
+ * shared parts (a template of a thousand pods, the unchanged parts of a patched object) are checked
+ * only once.
  */
 const alreadyDecoded = new IdentityCache<string>();
-/** Copies the fields before `end`. This avoids `delete`, which turns an object into a slow, larger dictionary in V8. */
-function partBefore(end: string, object: Readonly<Record<string, unknown>>): Record<string, unknown> {
+/**
+ * Copies the fields before `end`. This avoids `delete`, which turns an object into a slow, larger
+ * dictionary in V8.
+ */
+function partBefore(
+  end: string,
+  object: Readonly<Record<string, unknown>>,
+): Record<string, unknown> {
   const part: Record<string, unknown> = {};
   for (const key in object) {
     if (key === end) break;
@@ -120,14 +158,23 @@ function partBefore(end: string, object: Readonly<Record<string, unknown>>): Rec
   }
   return part;
 }
-/** Fields that Go writes even when they are unset. It never omits a struct, and a time is a struct. */
+/**
+ * Fields that Go writes even when they are unset. It never omits a struct, and a time is a struct.
+ */
 const alwaysWrittenNames: ReadonlySet<string> = new Set(
   `PodCondition.lastProbeTime PersistentVolumeClaimCondition.lastProbeTime TypedLocalObjectReference.apiGroup
   TypedObjectReference.apiGroup ResourceFieldSelector.divisor Event.eventTime Event.firstTimestamp Event.lastTimestamp
   Event.source Event.deprecatedFirstTimestamp Event.deprecatedLastTimestamp Event.deprecatedSource Event.regarding Node.status
   NodeStatus.daemonEndpoints NodeStatus.nodeInfo NodeDaemonEndpoints.kubeletEndpoint`.split(/\s+/),
 );
-const zeros: Readonly<Record<string, unknown>> = { string: '', int32: 0, int64: 0, boolean: false, 'int-or-string': 0, quantity: '0' };
+const zeros: Readonly<Record<string, unknown>> = {
+  string: '',
+  int32: 0,
+  int64: 0,
+  boolean: false,
+  'int-or-string': 0,
+  quantity: '0',
+};
 const alwaysWrittenCache = new Map<string, readonly Field[]>();
 
 /** The fields of a definition that are always written. */
@@ -137,7 +184,10 @@ function alwaysWrittenFields(definition: Definition, of: string): readonly Field
     found = [...definition.fields.values()].filter(
       ({ name, required, pointer, shape }) =>
         alwaysWrittenNames.has(`${structName(of)}.${name}`) ||
-        (required && !pointer && (shape.kind in zeros || (shape.kind === 'struct' && shape.definition !== 'meta.v1.LabelSelector'))),
+        (required &&
+          !pointer &&
+          (shape.kind in zeros ||
+            (shape.kind === 'struct' && shape.definition !== 'meta.v1.LabelSelector'))),
     );
     alwaysWrittenCache.set(of, found);
   }
@@ -146,13 +196,19 @@ function alwaysWrittenFields(definition: Definition, of: string): readonly Field
 /** The value of an unset field. */
 const zeroOf = ({ shape, pointer }: Field): unknown => {
   if (pointer) return null;
-  if (shape.kind === 'struct') return readStruct({}, shape.definition, undefined, { strict: [], error: undefined, fields: 0 });
+  if (shape.kind === 'struct')
+    return readStruct({}, shape.definition, undefined, { strict: [], error: undefined, fields: 0 });
   return zeros[shape.kind] ?? null;
 };
 /** A struct with fewer fields, nested ones included, is faster to decode again than to remember. */
 const minRemembered = 12;
 
-function readStruct(value: unknown, definitionName: string, place: Place | undefined, pass: Pass): unknown {
+function readStruct(
+  value: unknown,
+  definitionName: string,
+  place: Place | undefined,
+  pass: Pass,
+): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return wrongType(value, { kind: 'struct', definition: definitionName }, place, pass);
   if (alreadyDecoded.get(value) === definitionName) return value;
@@ -166,7 +222,9 @@ function readStruct(value: unknown, definitionName: string, place: Place | undef
     pass.fields++;
     const field = definition.fields.get(key);
     if (field === undefined) {
-      pass.strict.push(`unknown field "${pathOf({ parent: place, step: key, definition: definitionName })}"`);
+      pass.strict.push(
+        `unknown field "${pathOf({ parent: place, step: key, definition: definitionName })}"`,
+      );
       fewer ??= partBefore(key, changed ?? source);
       continue;
     }
@@ -180,22 +238,39 @@ function readStruct(value: unknown, definitionName: string, place: Place | undef
     }
   }
   for (const field of alwaysWrittenFields(definition, definitionName))
-    if ((source[field.name] ?? undefined) === undefined && !(source[field.name] === null && zeroOf(field) === null))
+    if (
+      (source[field.name] ?? undefined) === undefined &&
+      !(source[field.name] === null && zeroOf(field) === null)
+    )
       fewer = { ...(fewer ?? changed ?? source), [field.name]: zeroOf(field) };
   if (fewer !== undefined || changed !== undefined) return fewer ?? changed;
-  if (place !== undefined && pass.fields - fieldsBefore >= minRemembered && pass.error === undefined && pass.strict.length === problems)
+  if (
+    place !== undefined &&
+    pass.fields - fieldsBefore >= minRemembered &&
+    pass.error === undefined &&
+    pass.strict.length === problems
+  )
     alreadyDecoded.set(source, definitionName);
   return source;
 }
 
-function readField(value: unknown, field: Field, definition: string, parent: Place | undefined, pass: Pass): unknown {
+function readField(
+  value: unknown,
+  field: Field,
+  definition: string,
+  parent: Place | undefined,
+  pass: Pass,
+): unknown {
   if (value === null || value === undefined)
-    return value === null && alwaysWrittenFields(definitionOf(definition), definition).includes(field) && zeroOf(field) === null
+    return value === null &&
+      alwaysWrittenFields(definitionOf(definition), definition).includes(field) &&
+      zeroOf(field) === null
       ? null
       : dropped;
   const shape = field.shape;
   // The common case first: a text that stays.
-  if (shape.kind === 'string' && typeof value === 'string') return value === '' && !field.required && !field.pointer ? dropped : value;
+  if (shape.kind === 'string' && typeof value === 'string')
+    return value === '' && !field.required && !field.pointer ? dropped : value;
   const place: Place = { parent, step: field.name, definition };
   const read = readValue(value, shape, place, pass);
   if (field.required || field.pointer || read === dropped) return read;
@@ -243,7 +318,8 @@ function readValue(value: unknown, shape: Shape, place: Place | undefined, pass:
       return typeof value === 'number' ? value : wrongType(value, shape, place, pass);
     case 'bytes':
       if (typeof value !== 'string') return wrongType(value, shape, place, pass);
-      if (decodeBase64Bytes(value) === undefined) throw new DecodeProblem(`illegal base64 data at input byte ${illegalBase64At(value)}`);
+      if (decodeBase64Bytes(value) === undefined)
+        throw new DecodeProblem(`illegal base64 data at input byte ${illegalBase64At(value)}`);
       return value;
     case 'time':
     case 'micro-time':
@@ -251,7 +327,8 @@ function readValue(value: unknown, shape: Shape, place: Place | undefined, pass:
     case 'quantity':
       return readQuantity(value);
     case 'int-or-string':
-      if (typeof value === 'string' || (typeof value === 'number' && Number.isInteger(value))) return value;
+      if (typeof value === 'string' || (typeof value === 'number' && Number.isInteger(value)))
+        return value;
       throw new DecodeProblem(
         `json: cannot unmarshal ${jsonKindOf(value)}${typeof value === 'number' ? ` ${value}` : ''} into Go value of type int32`,
       );
@@ -269,7 +346,10 @@ function readValue(value: unknown, shape: Shape, place: Place | undefined, pass:
   }
 }
 
-const schemasInside = new Set(['apiextensions.v1.JSONSchemaProps.items', 'apiextensions.v1.JSONSchemaProps.additionalProperties']);
+const schemasInside = new Set([
+  'apiextensions.v1.JSONSchemaProps.items',
+  'apiextensions.v1.JSONSchemaProps.additionalProperties',
+]);
 
 function readInteger(value: unknown, shape: Shape, place: Place | undefined, pass: Pass): unknown {
   if (typeof value !== 'number') {
@@ -279,7 +359,9 @@ function readInteger(value: unknown, shape: Shape, place: Place | undefined, pas
     return dropped;
   }
   const limit = shape.kind === 'int32' ? 2_147_483_647 : 2 ** 63;
-  return Number.isInteger(value) && value <= limit && value >= -limit - 1 ? value : wrongType(value, shape, place, pass);
+  return Number.isInteger(value) && value <= limit && value >= -limit - 1
+    ? value
+    : wrongType(value, shape, place, pass);
 }
 
 function readList(
@@ -294,7 +376,9 @@ function readList(
   for (let index = 0; index < value.length; index++) {
     const old: unknown = value[index];
     const read =
-      old === null ? emptyItem(shape.items) : readValue(old, shape.items, { parent: place, step: index, definition: undefined }, pass);
+      old === null
+        ? emptyItem(shape.items)
+        : readValue(old, shape.items, { parent: place, step: index, definition: undefined }, pass);
     if (read === old) continue;
     changed ??= [...(value as unknown[])];
     changed[index] = read === dropped ? null : read;
@@ -314,7 +398,8 @@ function readMap(
   place: Place | undefined,
   pass: Pass,
 ): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return wrongType(value, shape, place, pass);
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    return wrongType(value, shape, place, pass);
   const source = value as Readonly<Record<string, unknown>>;
   let changed: Record<string, unknown> | undefined;
   let isSparse = false;
@@ -322,11 +407,14 @@ function readMap(
     const old = source[key];
     if (shape.values.kind === 'string' && typeof old === 'string') continue;
     const read =
-      old === null ? emptyItem(shape.values) : readValue(old, shape.values, { parent: place, step: key, definition: undefined }, pass);
+      old === null
+        ? emptyItem(shape.values)
+        : readValue(old, shape.values, { parent: place, step: key, definition: undefined }, pass);
     if (read === old) continue;
     changed ??= { ...source };
     if (read === dropped || read === null) {
-      // Keys are untrusted (`__proto__`), so change a copy instead of building by assignment. The final copy leaves dictionary mode.
+      // Keys are untrusted (`__proto__`), so change a copy instead of building by assignment. The
+      // final copy leaves dictionary mode.
       delete changed[key];
       isSparse = true;
     } else changed[key] = read;
@@ -336,7 +424,8 @@ function readMap(
 }
 
 function readQuantity(value: unknown): unknown {
-  if (typeof value !== 'string' && typeof value !== 'number') throw new DecodeProblem(quantityFormatProblem);
+  if (typeof value !== 'string' && typeof value !== 'number')
+    throw new DecodeProblem(quantityFormatProblem);
   if (value === '') throw new DecodeProblem(quantityFormatProblem);
   const problem = quantityProblem(value);
   if (problem !== undefined) throw new DecodeProblem(problem);
@@ -344,7 +433,10 @@ function readQuantity(value: unknown): unknown {
 }
 
 function readTime(value: unknown, kind: 'time' | 'micro-time'): unknown {
-  if (typeof value !== 'string') throw new DecodeProblem(`json: cannot unmarshal ${jsonKindOf(value)} into Go value of type string`);
+  if (typeof value !== 'string')
+    throw new DecodeProblem(
+      `json: cannot unmarshal ${jsonKindOf(value)} into Go value of type string`,
+    );
   const ms = parseTime(value);
   if (ms === undefined) throw new DecodeProblem(timeProblem(value, kind));
   if (kind === 'time') return value.length === 20 && value.endsWith('Z') ? value : formatTime(ms);
@@ -370,7 +462,8 @@ function timeProblem(text: string, kind: 'time' | 'micro-time'): string {
   let rest = text;
   for (const [pattern, name] of parts) {
     const match = pattern.exec(rest);
-    if (match === null) return `parsing time ${JSON.stringify(text)} as "${layout}": cannot parse ${JSON.stringify(rest)} as "${name}"`;
+    if (match === null)
+      return `parsing time ${JSON.stringify(text)} as "${layout}": cannot parse ${JSON.stringify(rest)} as "${name}"`;
     rest = rest.slice(match[0].length);
   }
   return `parsing time ${JSON.stringify(text)}: day out of range`;

@@ -27,11 +27,17 @@ export interface Field {
   readonly name: string;
   readonly required: boolean;
   readonly shape: Shape;
-  /** Lists: how server-side apply treats them. Structs and maps: atomic or granular (absent means granular). */
+  /**
+   * Lists: how server-side apply treats them. Structs and maps: atomic or granular (absent means
+   * granular).
+   */
   readonly merge: 'atomic' | 'granular' | 'set' | 'map';
   /** Keys of a list with merge 'map'. */
   readonly keys: readonly string[];
-  /** Strategic merge: key of the items; '' when a list of scalars is merged; undefined when the list is replaced. */
+  /**
+   * Strategic merge: key of the items; '' when a list of scalars is merged; undefined when the list
+   * is replaced.
+   */
   readonly patchKey: string | undefined;
   readonly retainKeys: boolean;
   /** A struct that strategic merge replaces whole. */
@@ -46,7 +52,9 @@ export interface Definition {
   readonly fields: ReadonlyMap<string, Field>;
   readonly atomic: boolean;
   /** Served objects (they have apiVersion, kind, metadata): their kind and group version. */
-  readonly object: { readonly group: string; readonly version: string; readonly kind: string } | undefined;
+  readonly object:
+    | { readonly group: string; readonly version: string; readonly kind: string }
+    | undefined;
 }
 
 /** The markers and struct tags of one field in Go. */
@@ -54,7 +62,10 @@ export interface FieldFacts {
   /** How server-side apply merges a list. Default: atomic. */
   readonly listType?: 'set' | 'map';
   readonly listMapKeys?: readonly string[];
-  /** How server-side apply merges a map or struct. Default: as the struct's type says, else granular. */
+  /**
+   * How server-side apply merges a map or struct. Default: as the struct's type says, else
+   * granular.
+   */
   readonly mapType?: 'atomic' | 'granular';
   /** For strategic merge patches: `merge`, `replace`, `retainKeys`, separated by commas. */
   readonly patchStrategy?: string;

@@ -1,4 +1,5 @@
-// Reads DER (X.690), as far as certificates and signing requests need it: definite lengths, tags below 31.
+// Reads DER (X.690), as far as certificates and signing requests need it: definite lengths, tags
+// below 31.
 
 export interface DerValue {
   /** The identifier octet, e.g. 0x30 for a SEQUENCE. */
@@ -6,7 +7,15 @@ export interface DerValue {
   readonly bytes: readonly number[];
 }
 
-export const derTag = { integer: 0x02, bitString: 0x03, octetString: 0x04, oid: 0x06, utf8: 0x0c, sequence: 0x30, set: 0x31 } as const;
+export const derTag = {
+  integer: 0x02,
+  bitString: 0x03,
+  octetString: 0x04,
+  oid: 0x06,
+  utf8: 0x0c,
+  sequence: 0x30,
+  set: 0x31,
+} as const;
 
 /** The values that follow each other in `bytes`; undefined when they are no DER. */
 export function readDer(bytes: readonly number[]): readonly DerValue[] | undefined {
@@ -31,7 +40,8 @@ export function readDer(bytes: readonly number[]): readonly DerValue[] | undefin
 }
 
 /** The parts of a constructed value; [] for anything else. */
-export const derParts = (value: DerValue | undefined): readonly DerValue[] => (value === undefined ? [] : (readDer(value.bytes) ?? []));
+export const derParts = (value: DerValue | undefined): readonly DerValue[] =>
+  value === undefined ? [] : (readDer(value.bytes) ?? []);
 
 /** `2.5.4.3` */
 export function derOid({ bytes }: DerValue): string {
@@ -41,7 +51,10 @@ export function derOid({ bytes }: DerValue): string {
     value = value * 128 + (byte & 0x7f);
     if (byte >= 0x80) return;
     if (numbers.length === 0 && index === 0)
-      numbers.push(Math.min(2, Math.floor(value / 40)), value - 40 * Math.min(2, Math.floor(value / 40)));
+      numbers.push(
+        Math.min(2, Math.floor(value / 40)),
+        value - 40 * Math.min(2, Math.floor(value / 40)),
+      );
     else numbers.push(value);
     value = 0;
   });

@@ -1,5 +1,6 @@
-// Descriptions of definitions and fields. They are large, so only `npm run serve` loads generated/descriptions.ts and
-// provides them. In the page, the most used kinds are described in our own words (own-descriptions.ts).
+// Descriptions of definitions and fields. They are large, so only `npm run serve` loads
+// generated/descriptions.ts and provides them. In the page, the most used kinds are described in
+// our own words (own-descriptions.ts).
 import { ownDescription } from './own-descriptions.ts';
 
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -11,7 +12,10 @@ export function provideDescriptions(descriptions: Descriptions): void {
   provided = descriptions;
 }
 
-/** The description of a definition or one of its fields: that of @kubernetes/client-node if it is loaded and has one, else our own, else ''. */
+/**
+ * The description of a definition or one of its fields: that of @kubernetes/client-node if it is
+ * loaded and has one, else our own, else ''.
+ */
 export function describe(definition: string, field = ''): string {
   // A name such as `constructor` finds what every object inherits.
   const text: unknown = provided?.[definition]?.[field];

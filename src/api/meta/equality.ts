@@ -1,4 +1,5 @@
-// Deep equality of JSON values. Absent, undefined and null are equal. Safe for keys such as `constructor`.
+// Deep equality of JSON values. Absent, undefined and null are equal. Safe for keys such as
+// `constructor`.
 
 export function sameJson(a: unknown, b: unknown): boolean {
   if (a === b) return true;
@@ -11,7 +12,9 @@ export function sameJson(a: unknown, b: unknown): boolean {
   }
   const left = a as Readonly<Record<string, unknown>>;
   const right = b as Readonly<Record<string, unknown>>;
-  for (const key in left) if (!sameJson(left[key], Object.hasOwn(right, key) ? right[key] : undefined)) return false;
-  for (const key in right) if (!Object.hasOwn(left, key) && right[key] !== undefined && right[key] !== null) return false;
+  for (const key in left)
+    if (!sameJson(left[key], Object.hasOwn(right, key) ? right[key] : undefined)) return false;
+  for (const key in right)
+    if (!Object.hasOwn(left, key) && right[key] !== undefined && right[key] !== null) return false;
   return true;
 }

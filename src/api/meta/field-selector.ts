@@ -1,4 +1,5 @@
-// Field selectors: `metadata.name=web,status.phase!=Running`, with the messages of apimachinery/pkg/fields.
+// Field selectors: `metadata.name=web,status.phase!=Running`, with the messages of
+// apimachinery/pkg/fields.
 
 export interface FieldTerm {
   readonly field: string;
@@ -11,13 +12,17 @@ export type ParsedFieldSelector =
   | { readonly selector: FieldSelector; readonly problem?: undefined }
   | { readonly selector?: undefined; readonly problem: string };
 
-/** fields.ParseSelector: terms are separated by commas; backslash escapes comma, equals sign and itself in values. */
+/**
+ * fields.ParseSelector: terms are separated by commas; backslash escapes comma, equals sign and
+ * itself in values.
+ */
 export function parseFieldSelector(text: string): ParsedFieldSelector {
   const terms: FieldTerm[] = [];
   for (const part of splitTerms(text)) {
     if (part === '') continue;
     const operator = splitTerm(part);
-    if (operator === undefined) return { problem: `invalid selector: '${text}'; can't understand '${part}'` };
+    if (operator === undefined)
+      return { problem: `invalid selector: '${text}'; can't understand '${part}'` };
     const value = unescapeValue(operator.value);
     if (value.problem !== undefined) return { problem: value.problem };
     terms.push({ field: operator.field, value: value.text, equal: operator.equal });
@@ -66,14 +71,20 @@ function unescapeValue(value: string): { text: string; problem?: undefined } | {
       text += next;
       i++;
     } else if (letter === '=' || letter === ',') {
-      return { problem: `invalid field selector: unescaped character in value: ${letter.charCodeAt(0)}` };
+      return {
+        problem: `invalid field selector: unescaped character in value: ${letter.charCodeAt(0)}`,
+      };
     } else text += letter;
   }
   return { text };
 }
 
 /** A field that is absent counts as empty. */
-export function matchesFields(selector: FieldSelector, fields: Readonly<Record<string, string>>): boolean {
-  for (const { field, value, equal } of selector) if (((fields[field] ?? '') === value) !== equal) return false;
+export function matchesFields(
+  selector: FieldSelector,
+  fields: Readonly<Record<string, string>>,
+): boolean {
+  for (const { field, value, equal } of selector)
+    if (((fields[field] ?? '') === value) !== equal) return false;
   return true;
 }

@@ -25,12 +25,16 @@ export function queryEscape(text: string): string {
 }
 
 /** A path with its query, sorted by name as url.Values.Encode does; lists repeat the name. */
-export function withQuery(path: string, query: Readonly<Record<string, string | readonly string[] | undefined>>): string {
+export function withQuery(
+  path: string,
+  query: Readonly<Record<string, string | readonly string[] | undefined>>,
+): string {
   const parts: string[] = [];
   for (const name of Object.keys(query).sort()) {
     const value = query[name];
     if (value === undefined) continue;
-    for (const each of typeof value === 'string' ? [value] : value) parts.push(`${queryEscape(name)}=${queryEscape(each)}`);
+    for (const each of typeof value === 'string' ? [value] : value)
+      parts.push(`${queryEscape(name)}=${queryEscape(each)}`);
   }
   if (parts.length === 0) return path;
   return `${path}${path.includes('?') ? '&' : '?'}${parts.join('&')}`;
@@ -57,11 +61,14 @@ function goString(text: string, escapeHtml: boolean): string {
     .replaceAll('\u2028', '\\u2028')
     .replaceAll('\u2029', '\\u2029')
     .replaceAll('\\u007f', '\u007f');
-  if (escapeHtml) out = out.replaceAll('<', '\\u003c').replaceAll('>', '\\u003e').replaceAll('&', '\\u0026');
+  if (escapeHtml)
+    out = out.replaceAll('<', '\\u003c').replaceAll('>', '\\u003e').replaceAll('&', '\\u0026');
   return out;
 }
 
-/** json.MarshalIndent with four spaces. `sorted` false keeps the order of keys (as of a Go struct). */
+/**
+ * json.MarshalIndent with four spaces. `sorted` false keeps the order of keys (as of a Go struct).
+ */
 export function goJsonIndent(value: unknown, sorted = true, indent = '    ', pad = ''): string {
   if (Array.isArray(value)) {
     if (value.length === 0) return '[]';
@@ -73,7 +80,10 @@ export function goJsonIndent(value: unknown, sorted = true, indent = '    ', pad
     if (sorted) keys = keys.sort(compareBytes);
     if (keys.length === 0) return '{}';
     const members = keys
-      .map((key) => `${pad}${indent}${goString(key, true)}: ${goJsonIndent(map[key], sorted, indent, pad + indent)}`)
+      .map(
+        (key) =>
+          `${pad}${indent}${goString(key, true)}: ${goJsonIndent(map[key], sorted, indent, pad + indent)}`,
+      )
       .join(',\n');
     return `{\n${members}\n${pad}}`;
   }

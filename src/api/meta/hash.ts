@@ -20,16 +20,24 @@ function fnv32aBytes(bytes: readonly number[], seed: number): number {
   return hash >>> 0;
 }
 
-/** rand.SafeEncodeString: maps every character into the alphabet without vowels, so that no word is made by chance. */
+/**
+ * rand.SafeEncodeString: maps every character into the alphabet without vowels, so that no word is
+ * made by chance.
+ */
 export function safeEncodeString(text: string): string {
   let encoded = '';
-  for (let i = 0; i < text.length; i++) encoded += safeAlphabet.charAt(text.charCodeAt(i) % safeAlphabet.length);
+  for (let i = 0; i < text.length; i++)
+    encoded += safeAlphabet.charAt(text.charCodeAt(i) % safeAlphabet.length);
   return encoded;
 }
 
-/** A text that is equal for equal JSON values, whatever their key order; undefined members are left out. */
+/**
+ * A text that is equal for equal JSON values, whatever their key order; undefined members are left
+ * out.
+ */
 export function canonicalText(value: unknown): string {
-  if (value === null || typeof value !== 'object') return value === undefined ? 'null' : JSON.stringify(value);
+  if (value === null || typeof value !== 'object')
+    return value === undefined ? 'null' : JSON.stringify(value);
   if (Array.isArray(value)) return `[${value.map(canonicalText).join(',')}]`;
   const record = value as Readonly<Record<string, unknown>>;
   const keys = Object.keys(record)
@@ -39,8 +47,9 @@ export function canonicalText(value: unknown): string {
 }
 
 /**
- * controller.ComputeHash: FNV-32a of the template (and the collision count, when there was a collision), safe-encoded: `5d9f8c6b7d`.
- * Go hashes its own dump of the struct, so the letters differ from a real cluster's; equality of templates is what they stand for.
+ * controller.ComputeHash: FNV-32a of the template (and the collision count, when there was a
+ * collision), safe-encoded: `5d9f8c6b7d`. Go hashes its own dump of the struct, so the letters
+ * differ from a real cluster's; equality of templates is what they stand for.
  */
 export function computePodTemplateHash(template: unknown, collisionCount?: number): string {
   let hash = fnv32a(canonicalText(template));

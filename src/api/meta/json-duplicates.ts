@@ -1,4 +1,5 @@
-// Finds duplicate fields in JSON text. The last value wins, but Kubernetes reports them (sigs.k8s.io/json's UnmarshalStrict).
+// Finds duplicate fields in JSON text. The last value wins, but Kubernetes reports them
+// (sigs.k8s.io/json's UnmarshalStrict).
 
 /** Whether any object in this valid JSON text names a field twice. */
 export function hasDuplicateFields(text: string): boolean {
@@ -10,13 +11,15 @@ export function hasDuplicateFields(text: string): boolean {
 }
 
 export interface FieldOrder {
-  /** Paths as in `spec.containers[0].image`, once each, in the order in which they are named again. */
+  /**
+   * Paths as in `spec.containers[0].image`, once each, in the order in which they are named again.
+   */
   readonly duplicates: readonly string[];
   /** The duplicates as messages: `duplicate field "spec.replicas"`. */
   readonly problems: readonly string[];
   /**
-   * The problems of a decoded object (`unknown field "spec.foo"`) and the duplicates, in the order of the text; the contents of unknown
-   * fields are ignored.
+   * The problems of a decoded object (`unknown field "spec.foo"`) and the duplicates, in the order
+   * of the text; the contents of unknown fields are ignored.
    */
   readonly inOrder: (strict: readonly string[]) => readonly string[];
 }
@@ -40,10 +43,14 @@ export function orderOfFields(text: string): FieldOrder {
     inOrder: (strict) => {
       const unknown = strict.map((problem) => /^unknown field "(.*)"$/.exec(problem)?.[1] ?? '');
       const isKnown = (path: string): boolean =>
-        unknown.every((each) => path !== each && !path.startsWith(`${each}.`) && !path.startsWith(`${each}[`));
+        unknown.every(
+          (each) => path !== each && !path.startsWith(`${each}.`) && !path.startsWith(`${each}[`),
+        );
       const places = [
         ...strict.map((text, index) => ({ text, at: firsts.get(unknown[index] ?? '') ?? 0 })),
-        ...[...seconds].filter(([path]) => isKnown(path)).map(([path, at]) => ({ text: messageFor(path), at })),
+        ...[...seconds]
+          .filter(([path]) => isKnown(path))
+          .map(([path, at]) => ({ text: messageFor(path), at })),
       ];
       return places.sort((a, b) => a.at - b.at).map((each) => each.text);
     },
@@ -60,7 +67,11 @@ interface Open {
 }
 
 /** Calls `onDuplicate` for each repeated field of an object, and `onField` for every field. */
-function walk(text: string, onDuplicate: (path: () => string, at: number) => void, onField?: (path: string, at: number) => void): void {
+function walk(
+  text: string,
+  onDuplicate: (path: () => string, at: number) => void,
+  onField?: (path: string, at: number) => void,
+): void {
   const open: Open[] = [];
   const path = (): string =>
     open
@@ -71,7 +82,8 @@ function walk(text: string, onDuplicate: (path: () => string, at: number) => voi
     const letter = text.charCodeAt(at);
     if (letter === 0x22) {
       const from = at++;
-      while (at < text.length && text.charCodeAt(at) !== 0x22) at += text.charCodeAt(at) === 0x5c ? 2 : 1;
+      while (at < text.length && text.charCodeAt(at) !== 0x22)
+        at += text.charCodeAt(at) === 0x5c ? 2 : 1;
       const top = open.at(-1);
       if (top?.naming !== true || top.names === undefined) continue;
       top.naming = false;

@@ -26,7 +26,9 @@ class Scan {
 
   fail(where: string): never {
     if (this.at >= this.text.length) throw new Found('unexpected end of JSON input');
-    throw new Found(`invalid character ${quote(String.fromCodePoint(this.text.codePointAt(this.at) ?? 0))} ${where}`);
+    throw new Found(
+      `invalid character ${quote(String.fromCodePoint(this.text.codePointAt(this.at) ?? 0))} ${where}`,
+    );
   }
 
   space(): void {
@@ -93,11 +95,13 @@ class Scan {
     this.at++;
     if (letter !== 'u') return;
     for (let digit = 0; digit < 4; digit++, this.at++)
-      if (!/[0-9a-fA-F]/.test(this.text[this.at] ?? '')) this.fail('in \\u hexadecimal character escape');
+      if (!/[0-9a-fA-F]/.test(this.text[this.at] ?? ''))
+        this.fail('in \\u hexadecimal character escape');
   }
 
   private literal(word: string): void {
-    for (const letter of word) if (!this.take(letter)) this.fail(`in literal ${word} (expecting ${quote(letter)})`);
+    for (const letter of word)
+      if (!this.take(letter)) this.fail(`in literal ${word} (expecting ${quote(letter)})`);
   }
 
   private number(): void {

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { matchesFields, parseFieldSelector } from './field-selector.ts';
-import { formatLabelSelector, formatSelector, matchesLabelSelector, matchesSelector, parseSelector } from './labels.ts';
+import {
+  formatLabelSelector,
+  formatSelector,
+  matchesLabelSelector,
+  matchesSelector,
+  parseSelector,
+} from './labels.ts';
 
 describe('selectors as text', () => {
   const labels = { app: 'web', tier: 'front', run: '' };
@@ -35,15 +41,23 @@ describe('selectors as text', () => {
     ['a in b', "unable to parse requirement: found 'b' expected: '('"],
     ['=a', "found '=', expected: !, identifier, or 'end of string'"],
     ['a=b c', "found 'c', expected: ',' or 'end of string'"],
-    ['a>x', "unable to parse requirement: values[0]: Invalid value: \"x\": for 'Gt', 'Lt' operators, the value must be an integer"],
+    [
+      'a>x',
+      "unable to parse requirement: values[0]: Invalid value: \"x\": for 'Gt', 'Lt' operators, the value must be an integer",
+    ],
   ])('%j: %s', (text, problem) => expect(parseSelector(text).problem).toBe(problem));
 
   it('is written back', () => {
-    expect(formatSelector(parseSelector('b in (y,x),a=1,!c').selector ?? [])).toBe('a=1,b in (x,y),!c');
-    expect(formatLabelSelector({})).toBe('<none>');
-    expect(formatLabelSelector({ matchLabels: { app: 'web' }, matchExpressions: [{ key: 'tier', operator: 'Exists' }] })).toBe(
-      'app=web,tier',
+    expect(formatSelector(parseSelector('b in (y,x),a=1,!c').selector ?? [])).toBe(
+      'a=1,b in (x,y),!c',
     );
+    expect(formatLabelSelector({})).toBe('<none>');
+    expect(
+      formatLabelSelector({
+        matchLabels: { app: 'web' },
+        matchExpressions: [{ key: 'tier', operator: 'Exists' }],
+      }),
+    ).toBe('app=web,tier');
   });
 });
 
@@ -51,10 +65,18 @@ describe('selectors of specs', () => {
   it('absent picks nothing, empty everything', () => {
     expect(matchesLabelSelector(undefined, { a: 'b' })).toBe(false);
     expect(matchesLabelSelector({}, { a: 'b' })).toBe(true);
-    expect(matchesLabelSelector({ matchLabels: { a: 'b' }, matchExpressions: [{ key: 'c', operator: 'DoesNotExist' }] }, { a: 'b' })).toBe(
-      true,
-    );
-    expect(matchesLabelSelector({ matchExpressions: [{ key: 'a', operator: 'NotIn', values: ['b'] }] }, { a: 'b' })).toBe(false);
+    expect(
+      matchesLabelSelector(
+        { matchLabels: { a: 'b' }, matchExpressions: [{ key: 'c', operator: 'DoesNotExist' }] },
+        { a: 'b' },
+      ),
+    ).toBe(true);
+    expect(
+      matchesLabelSelector(
+        { matchExpressions: [{ key: 'a', operator: 'NotIn', values: ['b'] }] },
+        { a: 'b' },
+      ),
+    ).toBe(false);
   });
 });
 
@@ -62,7 +84,11 @@ describe('field selectors', () => {
   it('compare whole values', () => {
     const { selector = [] } = parseFieldSelector('status.phase!=Running,spec.nodeName=');
     expect(matchesFields(selector, { 'status.phase': 'Pending' })).toBe(true);
-    expect(matchesFields(selector, { 'status.phase': 'Pending', 'spec.nodeName': 'n' })).toBe(false);
-    expect(parseFieldSelector('status.phase').problem).toBe("invalid selector: 'status.phase'; can't understand 'status.phase'");
+    expect(matchesFields(selector, { 'status.phase': 'Pending', 'spec.nodeName': 'n' })).toBe(
+      false,
+    );
+    expect(parseFieldSelector('status.phase').problem).toBe(
+      "invalid selector: 'status.phase'; can't understand 'status.phase'",
+    );
   });
 });

@@ -1,5 +1,5 @@
-// Label selectors: the text form of `kubectl -l`, the LabelSelector of specs, and whether labels match. Problems have the messages of
-// apimachinery/pkg/labels.
+// Label selectors: the text form of `kubectl -l`, the LabelSelector of specs, and whether labels
+// match. Problems have the messages of apimachinery/pkg/labels.
 import type { LabelSelector } from '../generated/meta-v1.ts';
 import { isQualifiedName, isValidLabelValue } from './names.ts';
 import { ascending } from './order.ts';
@@ -45,19 +45,27 @@ function matchesRequirement(requirement: Requirement, labels: Labels): boolean {
 const noLabels: Labels = {};
 
 export function matchesSelector(selector: Selector, labels: Labels | undefined): boolean {
-  for (const requirement of selector) if (!matchesRequirement(requirement, labels ?? noLabels)) return false;
+  for (const requirement of selector)
+    if (!matchesRequirement(requirement, labels ?? noLabels)) return false;
   return true;
 }
 
 /** Absent selects nothing, empty selects everything, as in every spec of the API. */
-export function matchesLabelSelector(selector: LabelSelector | undefined, labels: Labels | undefined): boolean {
+export function matchesLabelSelector(
+  selector: LabelSelector | undefined,
+  labels: Labels | undefined,
+): boolean {
   if (selector === undefined) return false;
   const has = labels ?? noLabels;
   const wanted = selector.matchLabels;
   if (wanted !== undefined) for (const key in wanted) if (has[key] !== wanted[key]) return false;
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
     const value = has[key];
-    if ((operator === 'Exists' && value === undefined) || (operator === 'DoesNotExist' && value !== undefined)) return false;
+    if (
+      (operator === 'Exists' && value === undefined) ||
+      (operator === 'DoesNotExist' && value !== undefined)
+    )
+      return false;
     if (operator === 'In' && (value === undefined || !(values ?? []).includes(value))) return false;
     if (operator === 'NotIn' && value !== undefined && (values ?? []).includes(value)) return false;
   }
@@ -77,13 +85,19 @@ const operators = { In: 'in', NotIn: 'notin', Exists: 'exists', DoesNotExist: '!
 /** metav1.LabelSelectorAsSelector. */
 export function toSelector(selector: LabelSelector | undefined): Selector {
   if (selector === undefined) return nothing;
-  const requirements: Requirement[] = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => ({
-    key,
-    operator: '=',
-    values: [value],
-  }));
+  const requirements: Requirement[] = Object.entries(selector.matchLabels ?? {}).map(
+    ([key, value]) => ({
+      key,
+      operator: '=',
+      values: [value],
+    }),
+  );
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
-    requirements.push({ key, operator: operators[operator as keyof typeof operators], values: [...(values ?? [])].sort() });
+    requirements.push({
+      key,
+      operator: operators[operator as keyof typeof operators],
+      values: [...(values ?? [])].sort(),
+    });
   }
   return requirements.sort((a, b) => ascending(a.key, b.key));
 }
@@ -117,7 +131,10 @@ function formatRequirement({ key, operator, values }: Requirement): string {
   }
 }
 
-/** metav1.FormatLabelSelector, as in SELECTOR columns and describe: `<none>` when it selects everything. */
+/**
+ * metav1.FormatLabelSelector, as in SELECTOR columns and describe: `<none>` when it selects
+ * everything.
+ */
 export function formatLabelSelector(selector: LabelSelector | undefined): string {
   const text = formatSelector(toSelector(selector));
   return text === '' ? '<none>' : text;
@@ -140,7 +157,21 @@ export function parseSelector(text: string): ParsedSelector {
 
 class SelectorProblem extends Error {}
 
-type TokenKind = 'identifier' | 'end' | '!' | ',' | '(' | ')' | '=' | '==' | '!=' | '>' | '<' | 'in' | 'notin' | 'error';
+type TokenKind =
+  | 'identifier'
+  | 'end'
+  | '!'
+  | ','
+  | '('
+  | ')'
+  | '='
+  | '=='
+  | '!='
+  | '>'
+  | '<'
+  | 'in'
+  | 'notin'
+  | 'error';
 interface Token {
   readonly kind: TokenKind;
   readonly literal: string;
@@ -148,7 +179,8 @@ interface Token {
 
 const special = '=!(),><';
 const symbols: readonly string[] = [')', ',', '!', '==', '=', '>', '<', '!=', '('];
-const isSpace = (letter: string): boolean => letter === ' ' || letter === '\t' || letter === '\r' || letter === '\n';
+const isSpace = (letter: string): boolean =>
+  letter === ' ' || letter === '\t' || letter === '\r' || letter === '\n';
 
 function tokenize(text: string): Token[] {
   const tokens: Token[] = [];
@@ -164,7 +196,8 @@ function tokenize(text: string): Token[] {
       at += symbol.length;
     } else {
       let end = at;
-      while (end < text.length && !special.includes(text.charAt(end)) && !isSpace(text.charAt(end))) end++;
+      while (end < text.length && !special.includes(text.charAt(end)) && !isSpace(text.charAt(end)))
+        end++;
       const word = text.slice(at, end);
       tokens.push({ kind: word === 'in' || word === 'notin' ? word : 'identifier', literal: word });
       at = end;
@@ -190,16 +223,20 @@ class SelectorParser {
       const next = this.lookahead();
       if (next.kind === 'end') return requirements;
       if (next.kind !== 'identifier' && next.kind !== '!')
-        throw new SelectorProblem(`found '${next.literal}', expected: !, identifier, or 'end of string'`);
+        throw new SelectorProblem(
+          `found '${next.literal}', expected: !, identifier, or 'end of string'`,
+        );
       try {
         requirements.push(this.requirement());
       } catch (error) {
-        if (error instanceof SelectorProblem) throw new SelectorProblem(`unable to parse requirement: ${error.message}`);
+        if (error instanceof SelectorProblem)
+          throw new SelectorProblem(`unable to parse requirement: ${error.message}`);
         throw error;
       }
       const after = this.consume();
       if (after.kind === 'end') return requirements;
-      if (after.kind !== ',') throw new SelectorProblem(`found '${after.literal}', expected: ',' or 'end of string'`);
+      if (after.kind !== ',')
+        throw new SelectorProblem(`found '${after.literal}', expected: ',' or 'end of string'`);
       const following = this.lookahead();
       if (following.kind !== 'identifier' && following.kind !== '!') {
         throw new SelectorProblem(`found '${following.literal}', expected: identifier after ','`);
@@ -210,7 +247,9 @@ class SelectorParser {
   /** `in` and `notin` are ordinary words except where an operator is expected. */
   private lookahead(asOperator = false): Token {
     const token = this.tokens[this.position] ?? endToken;
-    return !asOperator && (token.kind === 'in' || token.kind === 'notin') ? { kind: 'identifier', literal: token.literal } : token;
+    return !asOperator && (token.kind === 'in' || token.kind === 'notin')
+      ? { kind: 'identifier', literal: token.literal }
+      : token;
   }
 
   private consume(asOperator = false): Token {
@@ -223,10 +262,14 @@ class SelectorParser {
     let token = this.consume();
     const absent = token.kind === '!';
     if (absent) token = this.consume();
-    if (token.kind !== 'identifier') throw new SelectorProblem(`found '${token.literal}', expected: identifier`);
+    if (token.kind !== 'identifier')
+      throw new SelectorProblem(`found '${token.literal}', expected: identifier`);
     const key = token.literal;
     const keyProblems = isQualifiedName(key);
-    if (keyProblems.length > 0) throw new SelectorProblem(`<nil>: Invalid value: ${JSON.stringify(key)}: ${keyProblems.join('; ')}`);
+    if (keyProblems.length > 0)
+      throw new SelectorProblem(
+        `<nil>: Invalid value: ${JSON.stringify(key)}: ${keyProblems.join('; ')}`,
+      );
     if (absent) return { key, operator: '!', values: [] };
     const next = this.lookahead();
     if (next.kind === 'end' || next.kind === ',') return { key, operator: 'exists', values: [] };
@@ -244,7 +287,9 @@ class SelectorParser {
     sorted.forEach((value, index) => {
       const problems = isValidLabelValue(value);
       if (problems.length > 0)
-        throw new SelectorProblem(`values[${index}][${key}]: Invalid value: ${JSON.stringify(value)}: ${problems.join('; ')}`);
+        throw new SelectorProblem(
+          `values[${index}][${key}]: Invalid value: ${JSON.stringify(value)}: ${problems.join('; ')}`,
+        );
     });
     return { key, operator, values: sorted };
   }
@@ -263,7 +308,9 @@ class SelectorParser {
       case '<':
         return 'lt';
       default:
-        throw new SelectorProblem(`found '${token.literal}', expected: in, notin, =, ==, !=, gt, lt`);
+        throw new SelectorProblem(
+          `found '${token.literal}', expected: in, notin, =, ==, !=, gt, lt`,
+        );
     }
   }
 
@@ -284,7 +331,8 @@ class SelectorParser {
         values.add(token.literal);
         const next = this.lookahead();
         if (next.kind === ')') break;
-        if (next.kind !== ',') throw new SelectorProblem(`found '${next.literal}', expected: ',' or ')'`);
+        if (next.kind !== ',')
+          throw new SelectorProblem(`found '${next.literal}', expected: ',' or ')'`);
       } else if (token.kind === ',') {
         if (values.size === 0) values.add('');
         const next = this.lookahead();
@@ -308,7 +356,8 @@ class SelectorParser {
     const next = this.lookahead();
     if (next.kind === 'end' || next.kind === ',') return '';
     const token = this.consume();
-    if (token.kind !== 'identifier') throw new SelectorProblem(`found '${token.literal}', expected: identifier`);
+    if (token.kind !== 'identifier')
+      throw new SelectorProblem(`found '${token.literal}', expected: identifier`);
     return token.literal;
   }
 }

@@ -1,7 +1,14 @@
-// Bounded caches for pure functions. They change speed and memory, never a result, so all worlds of a process may share them.
+// Bounded caches for pure functions. They change speed and memory, never a result, so all worlds of
+// a process may share them.
 
-/** Caches `compute` by its argument, and forgets everything after `limit` entries. Callers share the results and must not change them. */
-export function memoize<Key extends string | number, Result>(compute: (key: Key) => Result, limit = 1024): (key: Key) => Result {
+/**
+ * Caches `compute` by its argument, and forgets everything after `limit` entries. Callers share the
+ * results and must not change them.
+ */
+export function memoize<Key extends string | number, Result>(
+  compute: (key: Key) => Result,
+  limit = 1024,
+): (key: Key) => Result {
   const results = new Map<Key, Result>();
   return (key) => {
     const known = results.get(key);
@@ -14,19 +21,28 @@ export function memoize<Key extends string | number, Result>(compute: (key: Key)
 }
 
 /** Caches `compute` by the identity of its immutable argument. */
-export function memoizeByIdentity<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
+export function memoizeByIdentity<Key extends object, Result>(
+  compute: (key: Key) => Result,
+): (key: Key) => Result {
   const results = new IdentityCache<Result>();
   return (key) => results.get(key) ?? results.set(key, compute(key));
 }
 
 const parseShared = memoize((text: string): unknown => JSON.parse(text));
 
-/** A copy of a small JSON value that all callers with an equal value share. For values that thousands of pods would each keep. */
-export const shared = <Value extends object>(value: Value): Value => parseShared(JSON.stringify(value)) as Value;
+/**
+ * A copy of a small JSON value that all callers with an equal value share. For values that
+ * thousands of pods would each keep.
+ */
+export const shared = <Value extends object>(value: Value): Value =>
+  parseShared(JSON.stringify(value)) as Value;
 
 const maxIdentities = 1 << 15;
 
-/** A WeakMap that starts again when it is full. A large one slows down every lookup and every garbage collection. */
+/**
+ * A WeakMap that starts again when it is full. A large one slows down every lookup and every
+ * garbage collection.
+ */
 export class IdentityCache<Value> {
   private values = new WeakMap<object, Value>();
   private writes = 0;

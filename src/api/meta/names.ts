@@ -1,4 +1,5 @@
-// Which names Kubernetes accepts, with its messages (apimachinery/pkg/util/validation), and the suffix of generateName.
+// Which names Kubernetes accepts, with its messages (apimachinery/pkg/util/validation), and the
+// suffix of generateName.
 
 /** No vowels, no 0 1 3: nothing rude by chance, nothing mistaken for something else. */
 export const safeAlphabet = 'bcdfghjklmnpqrstvwxz2456789';
@@ -24,9 +25,13 @@ const labelValueRegexp = anchored(labelValue);
 const envVarNameRegexp = anchored(envVarName);
 const configMapKeyRegexp = anchored(configMapKey);
 
-/** Label keys and values are counted in bytes, every other name in characters: there are two such functions in apimachinery. */
+/**
+ * Label keys and values are counted in bytes, every other name in characters: there are two such
+ * functions in apimachinery.
+ */
 type Unit = 'bytes' | 'characters';
-const maxLengthError = (length: number, unit: Unit = 'characters'): string => `must be no more than ${length} ${unit}`;
+const maxLengthError = (length: number, unit: Unit = 'characters'): string =>
+  `must be no more than ${length} ${unit}`;
 
 function examplesText(examples: readonly string[]): string {
   return examples.map((example, index) => `${index === 0 ? '' : ' or '}'${example}', `).join('');
@@ -46,7 +51,11 @@ export function isDns1123Label(value: string): readonly string[] {
   const problems: string[] = [];
   if (value.length > 63) problems.push(maxLengthError(63));
   if (!labelRegexp.test(value)) {
-    problems.push(subdomainRegexp.test(value) ? 'must not contain dots' : regexError(dns1123LabelMessage, label, 'my-name', '123-abc'));
+    problems.push(
+      subdomainRegexp.test(value)
+        ? 'must not contain dots'
+        : regexError(dns1123LabelMessage, label, 'my-name', '123-abc'),
+    );
   }
   return problems;
 }
@@ -54,7 +63,8 @@ export function isDns1123Label(value: string): readonly string[] {
 export function isDns1123Subdomain(value: string, unit?: Unit): readonly string[] {
   const problems: string[] = [];
   if (value.length > 253) problems.push(maxLengthError(253, unit));
-  if (!subdomainRegexp.test(value)) problems.push(regexError(dns1123SubdomainMessage, subdomain, 'example.com'));
+  if (!subdomainRegexp.test(value))
+    problems.push(regexError(dns1123SubdomainMessage, subdomain, 'example.com'));
   return problems;
 }
 
@@ -65,7 +75,13 @@ export function isSearchDomain(value: string): readonly string[] {
   const problems: string[] = [];
   if (value.length > 253) problems.push(maxLengthError(253));
   if (!anchored(searchDomain).test(value))
-    problems.push(regexError(dns1123SubdomainMessage.replace("'-' or", "'_', '-' or"), searchDomain, 'example.com'));
+    problems.push(
+      regexError(
+        dns1123SubdomainMessage.replace("'-' or", "'_', '-' or"),
+        searchDomain,
+        'example.com',
+      ),
+    );
   return problems;
 }
 
@@ -102,9 +118,13 @@ export function isQualifiedName(value: string): readonly string[] {
     const prefix = parts[0] ?? '';
     name = parts[1] ?? '';
     if (prefix.length === 0) problems.push('prefix part must be non-empty');
-    else for (const problem of isDns1123Subdomain(prefix, 'bytes')) problems.push(`prefix part ${problem}`);
+    else
+      for (const problem of isDns1123Subdomain(prefix, 'bytes'))
+        problems.push(`prefix part ${problem}`);
   } else if (parts.length > 2) {
-    return [`a valid label key ${qualifiedNameRule} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
+    return [
+      `a valid label key ${qualifiedNameRule} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
+    ];
   }
   if (name.length === 0) problems.push('name part must be non-empty');
   else if (name.length > 63) problems.push(`name part ${maxLengthError(63, 'bytes')}`);
@@ -151,7 +171,9 @@ export function isEnvVarName(value: string): readonly string[] {
 export function isRelaxedEnvVarName(value: string): readonly string[] {
   if (value.length === 0) return ['environment variable name must be non-empty'];
   if (!relaxedEnvVarName.test(value)) {
-    return ["a valid environment variable name must consist only of printable ASCII characters other than '='"];
+    return [
+      "a valid environment variable name must consist only of printable ASCII characters other than '='",
+    ];
   }
   return [];
 }
@@ -192,10 +214,12 @@ export function isPathSegment(value: string): readonly string[] {
 export function isPortName(value: string): readonly string[] {
   const problems: string[] = [];
   if (value.length > 15) problems.push(maxLengthError(15));
-  if (!/^[-a-z0-9]+$/.test(value)) problems.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)');
+  if (!/^[-a-z0-9]+$/.test(value))
+    problems.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)');
   if (!/[a-z]/.test(value)) problems.push('must contain at least one letter (a-z)');
   if (value.includes('--')) problems.push('must not contain consecutive hyphens');
-  if (value.startsWith('-') || value.endsWith('-')) problems.push('must not begin or end with a hyphen');
+  if (value.startsWith('-') || value.endsWith('-'))
+    problems.push('must not begin or end with a hyphen');
   return problems;
 }
 
@@ -214,8 +238,13 @@ export function validateName(rule: NameRule, name: string, prefix = false): read
   return isDns1123Subdomain(checked);
 }
 
-/** rand.String: `length` letters of the safe alphabet, from a source of whole numbers below a bound. */
-export function randomSuffix(below: (bound: number) => number, length = generatedSuffixLength): string {
+/**
+ * rand.String: `length` letters of the safe alphabet, from a source of whole numbers below a bound.
+ */
+export function randomSuffix(
+  below: (bound: number) => number,
+  length = generatedSuffixLength,
+): string {
   let suffix = '';
   for (let i = 0; i < length; i++) suffix += safeAlphabet.charAt(below(safeAlphabet.length));
   return suffix;

@@ -1,6 +1,13 @@
-// The shape every Kubernetes object shares. Objects are plain JSON values; a stored or received object is never changed in place.
+// The shape every Kubernetes object shares. Objects are plain JSON values; a stored or received
+// object is never changed in place.
 
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [key: string]: Json };
 
 export interface OwnerReference {
   readonly apiVersion: string;
@@ -46,7 +53,9 @@ export interface ApiObject {
 }
 
 /** An object before validation: its spec may lack required fields. */
-export type Unvalidated<T extends { readonly spec: object }> = Omit<T, 'spec'> & { readonly spec?: Partial<T['spec']> };
+export type Unvalidated<T extends { readonly spec: object }> = Omit<T, 'spec'> & {
+  readonly spec?: Partial<T['spec']>;
+};
 
 export interface ListMeta {
   readonly resourceVersion?: string;
@@ -74,7 +83,11 @@ export interface Status {
     readonly group?: string;
     readonly kind?: string;
     readonly uid?: string;
-    readonly causes?: readonly { readonly reason?: string; readonly message?: string; readonly field?: string }[];
+    readonly causes?: readonly {
+      readonly reason?: string;
+      readonly message?: string;
+      readonly field?: string;
+    }[];
     readonly retryAfterSeconds?: number;
   };
   readonly code?: number;

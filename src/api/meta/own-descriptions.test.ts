@@ -19,13 +19,19 @@ it('describes only definitions and fields that exist, in whole sentences', () =>
 
 it('is used when the upstream description is not loaded', () => {
   expect(describeField('core.v1.PodSpec', 'containers')).toMatch(/^The containers/);
-  expect(describeField('apps.v1.Deployment', 'spec')).toBe('What is wanted. Controllers work towards it.');
+  expect(describeField('apps.v1.Deployment', 'spec')).toBe(
+    'What is wanted. Controllers work towards it.',
+  );
   expect(describeField('constructor', '__proto__')).toBe('');
 });
 
 it('fills the gaps of the generated descriptions', () => {
   provideDescriptions(descriptions);
   onTestFinished(() => provideDescriptions({}));
-  expect(describeField('core.v1.PodSpec', 'containers')).toBe(descriptions['core.v1.PodSpec']?.['containers']);
-  expect(describeField('apps.v1.Deployment', 'spec')).toBe('What is wanted. Controllers work towards it.');
+  expect(describeField('core.v1.PodSpec', 'containers')).toBe(
+    descriptions['core.v1.PodSpec']?.['containers'],
+  );
+  expect(describeField('apps.v1.Deployment', 'spec')).toBe(
+    'What is wanted. Controllers work towards it.',
+  );
 });

@@ -1,5 +1,5 @@
-// Terrarium's own descriptions of the most used kinds. They are shown where the generated ones are missing or not loaded. A
-// line is `field text`; a line with `=` starts and describes a definition.
+// Terrarium's own descriptions of the most used kinds. They are shown where the generated ones are
+// missing or not loaded. A line is `field text`; a line with `=` starts and describes a definition.
 import { coreTexts } from './own-descriptions-core.ts';
 
 const commonFields = `
@@ -208,7 +208,8 @@ function parse(): ReadonlyMap<string, ReadonlyMap<string, string>> {
   for (const line of `${commonFields}${coreTexts}${texts}`.split('\n')) {
     const blank = line.indexOf(' ');
     if (blank < 0) continue;
-    if (line.startsWith('=')) found.set(line.slice(1, blank), (current = new Map([['', line.slice(blank + 1)]])));
+    if (line.startsWith('='))
+      found.set(line.slice(1, blank), (current = new Map([['', line.slice(blank + 1)]])));
     else current.set(line.slice(0, blank), line.slice(blank + 1));
   }
   return found;
@@ -217,11 +218,16 @@ function parse(): ReadonlyMap<string, ReadonlyMap<string, string>> {
 /** Describes a definition (empty field) or one of its fields; '' if there is no text. */
 export function ownDescription(definition: string, field: string): string {
   parsed ??= parse();
-  return parsed.get(definition)?.get(field) ?? (field === '' ? '' : (parsed.get('')?.get(field) ?? ''));
+  return (
+    parsed.get(definition)?.get(field) ?? (field === '' ? '' : (parsed.get('')?.get(field) ?? ''))
+  );
 }
 
 /** All of them, by definition and field. */
-export function ownDescriptionNames(): readonly (readonly [definition: string, fields: ReadonlyMap<string, string>])[] {
+export function ownDescriptionNames(): readonly (readonly [
+  definition: string,
+  fields: ReadonlyMap<string, string>,
+])[] {
   parsed ??= parse();
   return [...parsed].filter(([definition]) => definition !== '');
 }

@@ -1,11 +1,18 @@
-// Parses untrusted JSON like Go's decoder. Rejects deep nesting, so that later code cannot overflow the stack.
+// Parses untrusted JSON like Go's decoder. Rejects deep nesting, so that later code cannot overflow
+// the stack.
 import { jsonProblem } from './json-problem.ts';
 
-/** Lower than encoding/json's 10,000, because the code here is recursive. No real object nests this deeply. */
+/**
+ * Lower than encoding/json's 10,000, because the code here is recursive. No real object nests this
+ * deeply.
+ */
 const maxDepth = 1000;
 
 /** Throws a SyntaxError with the words of Go's parser, or an Error "exceeded max depth". */
-export function parseJson(text: string, reviver?: (name: string, value: unknown) => unknown): unknown {
+export function parseJson(
+  text: string,
+  reviver?: (name: string, value: unknown) => unknown,
+): unknown {
   if (text.length > maxDepth && depthOf(text) > maxDepth) throw new Error('exceeded max depth');
   try {
     return JSON.parse(text, reviver) as unknown;
@@ -26,7 +33,10 @@ function depthOf(text: string): number {
   return deepest;
 }
 
-/** The index of the quote that ends the JSON string opened at `start`, or beyond the text if there is none. */
+/**
+ * The index of the quote that ends the JSON string opened at `start`, or beyond the text if there
+ * is none.
+ */
 export function closingQuoteOf(text: string, start: number): number {
   let at = start + 1;
   while (at < text.length && text[at] !== '"') at += text[at] === '\\' ? 2 : 1;

@@ -1,5 +1,5 @@
-// resource.Quantity: amounts of cpu, memory and the like, `100m`, `1.5Gi`, `2e3`. Kept exact, in billionths, and printed in Kubernetes'
-// canonical form.
+// resource.Quantity: amounts of cpu, memory and the like, `100m`, `1.5Gi`, `2e3`. Kept exact, in
+// billionths, and printed in Kubernetes' canonical form.
 import { ascending } from './order.ts';
 
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
@@ -10,14 +10,33 @@ export interface Quantity {
   readonly format: QuantityFormat;
 }
 
-export const quantityFormatProblem = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
+export const quantityFormatProblem =
+  "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 export const quantitySuffixProblem = "unable to parse quantity's suffix";
 
 const giga = 1_000_000_000n;
 const maxAllowed = ((1n << 63n) - 1n) * giga;
 
-const decimalExponents: Readonly<Record<string, number>> = { n: -9, u: -6, m: -3, '': 0, k: 3, M: 6, G: 9, T: 12, P: 15, E: 18 };
-const binaryExponents: Readonly<Record<string, number>> = { Ki: 10, Mi: 20, Gi: 30, Ti: 40, Pi: 50, Ei: 60 };
+const decimalExponents: Readonly<Record<string, number>> = {
+  n: -9,
+  u: -6,
+  m: -3,
+  '': 0,
+  k: 3,
+  M: 6,
+  G: 9,
+  T: 12,
+  P: 15,
+  E: 18,
+};
+const binaryExponents: Readonly<Record<string, number>> = {
+  Ki: 10,
+  Mi: 20,
+  Gi: 30,
+  Ti: 40,
+  Pi: 50,
+  Ei: 60,
+};
 const decimalSuffixes = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 const binarySuffixes = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
 
@@ -78,7 +97,10 @@ function parseRemembered(text: string): Quantity | string {
   return quantity;
 }
 
-/** The quantity of a field of an accepted object; an invalid one counts as zero. JSON numbers are accepted, as the API does. */
+/**
+ * The quantity of a field of an accepted object; an invalid one counts as zero. JSON numbers are
+ * accepted, as the API does.
+ */
 export function quantityOf(value: string | number | undefined | null): Quantity {
   if (value === undefined || value === null) return zeroQuantity;
   const quantity = parseRemembered(typeof value === 'number' ? String(value) : value);
@@ -98,7 +120,11 @@ function ceilDivide(nanos: bigint, unit: bigint): number {
 const milliValues = new Map<string, number>();
 const wholeValues = new Map<string, number>();
 
-function rememberedNumber(memo: Map<string, number>, value: string | number | undefined | null, unit: bigint): number {
+function rememberedNumber(
+  memo: Map<string, number>,
+  value: string | number | undefined | null,
+  unit: bigint,
+): number {
   if (value === undefined || value === null) return 0;
   const text = typeof value === 'number' ? String(value) : value;
   let amount = memo.get(text);
@@ -186,7 +212,8 @@ export type ResourceList = Readonly<Record<string, string>>;
 /** The sum by resource name, in canonical text. */
 export function addResources(a: ResourceList, b: ResourceList): ResourceList {
   const sum: Record<string, string> = { ...a };
-  for (const name in b) sum[name] = formatQuantity(addQuantity(quantityOf(a[name]), quantityOf(b[name])));
+  for (const name in b)
+    sum[name] = formatQuantity(addQuantity(quantityOf(a[name]), quantityOf(b[name])));
   return sum;
 }
 
@@ -195,7 +222,8 @@ export function maxResources(a: ResourceList, b: ResourceList): ResourceList {
   const larger: Record<string, string> = { ...a };
   for (const name in b) {
     const old = a[name];
-    if (old === undefined || compareQuantity(quantityOf(b[name]), quantityOf(old)) > 0) larger[name] = b[name] ?? '0';
+    if (old === undefined || compareQuantity(quantityOf(b[name]), quantityOf(old)) > 0)
+      larger[name] = b[name] ?? '0';
   }
   return larger;
 }

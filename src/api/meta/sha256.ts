@@ -1,4 +1,5 @@
-// SHA-256 (FIPS 180-4), and the suffix that kubectl and kustomize put on the names of generated ConfigMaps and Secrets.
+// SHA-256 (FIPS 180-4), and the suffix that kubectl and kustomize put on the names of generated
+// ConfigMaps and Secrets.
 import { ascending } from './order.ts';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
@@ -15,7 +16,10 @@ export function sha256HexOf(content: readonly number[]): string {
 /** Digits that could spell words or be misread are written as other letters. */
 const letters: Readonly<Record<string, string>> = { '0': 'g', '1': 'h', '3': 'k', a: 'm', e: 't' };
 
-/** kubectl's pkg/util/hash: ten letters of the digest of a ConfigMap's or Secret's kind, name and data. */
+/**
+ * kubectl's pkg/util/hash: ten letters of the digest of a ConfigMap's or Secret's kind, name and
+ * data.
+ */
 export function generatedNameHash(object: {
   readonly kind: string;
   readonly metadata: { readonly name: string };
@@ -26,7 +30,11 @@ export function generatedNameHash(object: {
   const sorted = (map: unknown): unknown =>
     map === undefined
       ? null
-      : Object.fromEntries(Object.entries(map as Readonly<Record<string, unknown>>).sort(([a], [b]) => ascending(a, b)));
+      : Object.fromEntries(
+          Object.entries(map as Readonly<Record<string, unknown>>).sort(([a], [b]) =>
+            ascending(a, b),
+          ),
+        );
   // The same text as Go's json.Marshal: sorted keys, and escaped HTML characters.
   const text = JSON.stringify({
     binaryData: sorted(object.binaryData) ?? undefined,

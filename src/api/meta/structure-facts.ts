@@ -1,4 +1,5 @@
-// Facts about API fields that the generated structure lacks. Nearly all come from ../vendor; this file adds the rest by hand.
+// Facts about API fields that the generated structure lacks. Nearly all come from ../vendor; this
+// file adds the rest by hand.
 import { enumValues, fieldFacts } from '../vendor/field-facts.ts';
 import type { FieldFacts, Definition, Field } from './definition.ts';
 
@@ -11,7 +12,8 @@ const overrides: Readonly<Record<string, FieldFacts>> = {
     patchMergeKey: 'type',
   },
   'apiregistration.v1.ServiceReference.port': { pointer: true },
-  // Go always writes these, but their zero value asks for the default. Decoding drops it, so that defaulting sees an unset field.
+  // Go always writes these, but their zero value asks for the default. Decoding drops it, so that
+  // defaulting sees an unset field.
   'batch.v1.PodFailurePolicyOnPodConditionsPattern.status': {},
   'flowcontrol.v1.FlowSchemaSpec.matchingPrecedence': {},
   'flowcontrol.v1.QueuingConfiguration.handSize': {},
@@ -54,13 +56,32 @@ export const goTypeFacts: Readonly<Record<string, string>> = {
   'batch.v1.JobSpec.completionMode': 'v1.CompletionMode',
 };
 
-/** x-kubernetes-unions: which fields exclude each other, and the field that tells which one is meant. */
-export const unionFacts: Readonly<Record<string, { readonly discriminator?: string; readonly fields: Readonly<Record<string, string>> }>> =
-  {
-    'core.v1.AppArmorProfile': { discriminator: 'type', fields: { localhostProfile: 'LocalhostProfile' } },
-    'core.v1.PodSchedulingGroup': { fields: { podGroupName: 'PodGroupName' } },
-    'core.v1.SeccompProfile': { discriminator: 'type', fields: { localhostProfile: 'LocalhostProfile' } },
-    'flowcontrol.v1.LimitResponse': { discriminator: 'type', fields: { queuing: 'Queuing' } },
-    'flowcontrol.v1.PriorityLevelConfigurationSpec': { discriminator: 'type', fields: { exempt: 'Exempt', limited: 'Limited' } },
-    'flowcontrol.v1.Subject': { discriminator: 'kind', fields: { group: 'Group', serviceAccount: 'ServiceAccount', user: 'User' } },
-  };
+/**
+ * x-kubernetes-unions: which fields exclude each other, and the field that tells which one is
+ * meant.
+ */
+export const unionFacts: Readonly<
+  Record<
+    string,
+    { readonly discriminator?: string; readonly fields: Readonly<Record<string, string>> }
+  >
+> = {
+  'core.v1.AppArmorProfile': {
+    discriminator: 'type',
+    fields: { localhostProfile: 'LocalhostProfile' },
+  },
+  'core.v1.PodSchedulingGroup': { fields: { podGroupName: 'PodGroupName' } },
+  'core.v1.SeccompProfile': {
+    discriminator: 'type',
+    fields: { localhostProfile: 'LocalhostProfile' },
+  },
+  'flowcontrol.v1.LimitResponse': { discriminator: 'type', fields: { queuing: 'Queuing' } },
+  'flowcontrol.v1.PriorityLevelConfigurationSpec': {
+    discriminator: 'type',
+    fields: { exempt: 'Exempt', limited: 'Limited' },
+  },
+  'flowcontrol.v1.Subject': {
+    discriminator: 'kind',
+    fields: { group: 'Group', serviceAccount: 'ServiceAccount', user: 'User' },
+  },
+};

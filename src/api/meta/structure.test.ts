@@ -4,7 +4,12 @@ import { fieldFacts } from '../vendor/field-facts.ts';
 import { patchSchemaOf } from './patch/structure-schema.ts';
 import { applyStrategicPatch } from './patch/strategic.ts';
 import { enumOf, goTypeFacts } from './structure-facts.ts';
-import { definitionNames, definitionOf, fullDefinitionName, patchStrategiesOf } from './structure.ts';
+import {
+  definitionNames,
+  definitionOf,
+  fullDefinitionName,
+  patchStrategiesOf,
+} from './structure.ts';
 import type { Shape } from './definition.ts';
 
 interface Property {
@@ -39,7 +44,8 @@ function referenceShape(property: Property): string {
     return special[name] ?? (anyOnes.test(name) ? 'any' : name);
   }
   if (property.type === 'array') return `[${referenceShape(property.items ?? {})}`;
-  if (property.type === 'object' && property.additionalProperties !== undefined) return `{${referenceShape(property.additionalProperties)}`;
+  if (property.type === 'object' && property.additionalProperties !== undefined)
+    return `{${referenceShape(property.additionalProperties)}`;
   if (property.type === 'string') return property.format === 'byte' ? 'bytes' : 'string';
   if (property.type === 'integer') return property.format === 'int32' ? 'int32' : 'int64';
   if (property.type === 'number') return 'double';
@@ -52,57 +58,88 @@ function ourShape(shape: Shape): string {
   return shape.kind === 'map' ? `{${ourShape(shape.values)}` : shape.kind;
 }
 
-describe.skipIf(!hasDefinitions)('the structure against a real server’s definitions (skipped without ../shared)', () => {
-  const reference = readDefinitions<ReferenceDefinition>();
-  it('has every definition', () => {
-    const ours = new Set(definitionNames().map(fullDefinitionName));
-    const missing = Object.keys(reference).filter((name) => !ours.has(name) && special[name] === undefined && !anyOnes.test(name));
-    expect(missing.sort()).toEqual(['io.k8s.apimachinery.pkg.apis.meta.v1.Patch', 'io.k8s.apimachinery.pkg.version.Info']);
-    expect([...ours].filter((name) => reference[name] === undefined)).toEqual([]);
-  });
+describe.skipIf(!hasDefinitions)(
+  'the structure against a real server’s definitions (skipped without ../shared)',
+  () => {
+    const reference = readDefinitions<ReferenceDefinition>();
+    it('has every definition', () => {
+      const ours = new Set(definitionNames().map(fullDefinitionName));
+      const missing = Object.keys(reference).filter(
+        (name) => !ours.has(name) && special[name] === undefined && !anyOnes.test(name),
+      );
+      expect(missing.sort()).toEqual([
+        'io.k8s.apimachinery.pkg.apis.meta.v1.Patch',
+        'io.k8s.apimachinery.pkg.version.Info',
+      ]);
+      expect([...ours].filter((name) => reference[name] === undefined)).toEqual([]);
+    });
 
-  it('has the same fields, types, required fields, merge keys and list types', () => {
-    const differences: string[] = [];
-    for (const name of definitionNames()) {
-      const theirs = reference[fullDefinitionName(name)];
-      const ours = definitionOf(name);
-      if (theirs === undefined) continue;
-      if ((theirs['x-kubernetes-map-type'] === 'atomic') !== ours.atomic) differences.push(`${name}: atomic`);
-      for (const field of new Set([...Object.keys(theirs.properties ?? {}), ...ours.fields.keys()])) {
-        const property = theirs.properties?.[field];
-        const known = ours.fields.get(field);
-        if (property === undefined || known === undefined) {
-          differences.push(`${name}.${field}: ${property === undefined ? 'too much' : 'missing'}`);
-          continue;
+    it('has the same fields, types, required fields, merge keys and list types', () => {
+      const differences: string[] = [];
+      for (const name of definitionNames()) {
+        const theirs = reference[fullDefinitionName(name)];
+        const ours = definitionOf(name);
+        if (theirs === undefined) continue;
+        if ((theirs['x-kubernetes-map-type'] === 'atomic') !== ours.atomic)
+          differences.push(`${name}: atomic`);
+        for (const field of new Set([
+          ...Object.keys(theirs.properties ?? {}),
+          ...ours.fields.keys(),
+        ])) {
+          const property = theirs.properties?.[field];
+          const known = ours.fields.get(field);
+          if (property === undefined || known === undefined) {
+            differences.push(
+              `${name}.${field}: ${property === undefined ? 'too much' : 'missing'}`,
+            );
+            continue;
+          }
+          const say = (what: string, theirValue: unknown, ourValue: unknown): void => {
+            if (JSON.stringify(theirValue) !== JSON.stringify(ourValue))
+              differences.push(
+                `${name}.${field} ${what}: ${JSON.stringify(theirValue)} / ${JSON.stringify(ourValue)}`,
+              );
+          };
+          say('type', referenceShape(property), ourShape(known.shape));
+          say('required', (theirs.required ?? []).includes(field), known.required);
+          say(
+            'list type',
+            property['x-kubernetes-list-type'] ?? 'atomic',
+            known.shape.kind === 'list'
+              ? known.merge
+              : (property['x-kubernetes-list-type'] ?? 'atomic'),
+          );
+          if (known.merge === 'map')
+            say('keys', property['x-kubernetes-list-map-keys'], known.keys);
+          say(
+            'merge key',
+            property['x-kubernetes-patch-merge-key'],
+            known.patchKey === '' ? undefined : known.patchKey,
+          );
+          const strategy = patchStrategiesOf(known).join(',');
+          say('strategy', property['x-kubernetes-patch-strategy'] ?? '', strategy);
+          if (property['x-kubernetes-map-type'] !== undefined)
+            say('map type', property['x-kubernetes-map-type'], known.merge);
+          const values =
+            property.enum ?? property.items?.enum ?? property.additionalProperties?.enum;
+          say('values', values, enumOf(ours, known));
         }
-        const say = (what: string, theirValue: unknown, ourValue: unknown): void => {
-          if (JSON.stringify(theirValue) !== JSON.stringify(ourValue))
-            differences.push(`${name}.${field} ${what}: ${JSON.stringify(theirValue)} / ${JSON.stringify(ourValue)}`);
-        };
-        say('type', referenceShape(property), ourShape(known.shape));
-        say('required', (theirs.required ?? []).includes(field), known.required);
-        say(
-          'list type',
-          property['x-kubernetes-list-type'] ?? 'atomic',
-          known.shape.kind === 'list' ? known.merge : (property['x-kubernetes-list-type'] ?? 'atomic'),
-        );
-        if (known.merge === 'map') say('keys', property['x-kubernetes-list-map-keys'], known.keys);
-        say('merge key', property['x-kubernetes-patch-merge-key'], known.patchKey === '' ? undefined : known.patchKey);
-        const strategy = patchStrategiesOf(known).join(',');
-        say('strategy', property['x-kubernetes-patch-strategy'] ?? '', strategy);
-        if (property['x-kubernetes-map-type'] !== undefined) say('map type', property['x-kubernetes-map-type'], known.merge);
-        const values = property.enum ?? property.items?.enum ?? property.additionalProperties?.enum;
-        say('values', values, enumOf(ours, known));
       }
-    }
-    expect(differences).toEqual([]);
-  });
-});
+      expect(differences).toEqual([]);
+    });
+  },
+);
 
 describe('the facts beside the structure', () => {
   it('name only fields that exist', () => {
-    const paths = new Set(definitionNames().flatMap((name) => [...definitionOf(name).fields.keys()].map((field) => `${name}.${field}`)));
-    expect(Object.keys({ ...fieldFacts, ...goTypeFacts }).filter((path) => !paths.has(path))).toEqual([]);
+    const paths = new Set(
+      definitionNames().flatMap((name) =>
+        [...definitionOf(name).fields.keys()].map((field) => `${name}.${field}`),
+      ),
+    );
+    expect(
+      Object.keys({ ...fieldFacts, ...goTypeFacts }).filter((path) => !paths.has(path)),
+    ).toEqual([]);
   });
 });
 
@@ -123,7 +160,10 @@ describe('patch schema', () => {
       },
     };
     const patch = {
-      spec: { template: { spec: { containers: [{ name: 'b', image: 'z' }] } }, strategy: { $retainKeys: ['type'], type: 'Recreate' } },
+      spec: {
+        template: { spec: { containers: [{ name: 'b', image: 'z' }] } },
+        strategy: { $retainKeys: ['type'], type: 'Recreate' },
+      },
     };
     expect(applyStrategicPatch(target, patch, schema)).toEqual({
       spec: {

@@ -1,4 +1,5 @@
-// The structure of every API object, from the generated text and the facts beside it: looked up by name, read lazily, and never changed.
+// The structure of every API object, from the generated text and the facts beside it: looked up by
+// name, read lazily, and never changed.
 import { ascending } from './order.ts';
 import { structureText } from '../generated/structure-text.ts';
 import { structTypes } from '../vendor/field-facts.ts';
@@ -21,7 +22,9 @@ const scalarKinds: Readonly<Record<string, ScalarKind>> = {
   r: 'raw-extension',
   f: 'fields',
 };
-const scalarShapes = new Map<string, Shape>(Object.entries(scalarKinds).map(([code, kind]) => [code, { kind }]));
+const scalarShapes = new Map<string, Shape>(
+  Object.entries(scalarKinds).map(([code, kind]) => [code, { kind }]),
+);
 
 /** Packages whose group is not their first part with nothing added. */
 const groupNames: Readonly<Record<string, string>> = {
@@ -55,13 +58,15 @@ const prefixes: readonly (readonly [start: string, full: string])[] = [
 
 /** `apps.v1.Deployment` to `io.k8s.api.apps.v1.Deployment`. */
 export function fullDefinitionName(name: string): string {
-  for (const [start, full] of prefixes) if (name.startsWith(start)) return full + name.slice(start.length);
+  for (const [start, full] of prefixes)
+    if (name.startsWith(start)) return full + name.slice(start.length);
   return `io.k8s.api.${name}`;
 }
 
 /** The other way; a short name stays as it is. */
 export function shortDefinitionName(name: string): string {
-  for (const [start, full] of prefixes) if (name.startsWith(full)) return start + name.slice(full.length);
+  for (const [start, full] of prefixes)
+    if (name.startsWith(full)) return start + name.slice(full.length);
   return name.startsWith('io.k8s.api.') ? name.slice('io.k8s.api.'.length) : name;
 }
 
@@ -126,7 +131,9 @@ function readDefinition(name: string, text: string): Definition {
   const isObject = fields.has('apiVersion') && fields.has('kind');
   const dot = home.lastIndexOf('.');
   const packageName = home.slice(0, dot);
-  const object = isObject ? { group: groupNames[packageName] ?? packageName, version: home.slice(dot + 1), kind } : undefined;
+  const object = isObject
+    ? { group: groupNames[packageName] ?? packageName, version: home.slice(dot + 1), kind }
+    : undefined;
   return { name, fields, atomic: structTypes[name] === 'atomic', object };
 }
 
@@ -163,7 +170,10 @@ export function findKindDefinition(apiVersion: string, kind: string): Definition
       const dot = home.lastIndexOf('.');
       const group = groupNames[home.slice(0, dot)] ?? home.slice(0, dot);
       const version = home.slice(dot + 1);
-      byKind.set(`${group === '' ? version : `${group}/${version}`} ${name.slice(home.length + 1)}`, name);
+      byKind.set(
+        `${group === '' ? version : `${group}/${version}`} ${name.slice(home.length + 1)}`,
+        name,
+      );
     }
   }
   const name = byKind.get(`${apiVersion} ${kind}`);

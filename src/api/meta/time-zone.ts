@@ -1,4 +1,5 @@
-// Named time zones, each by its present rule. Intl is not used, because its tables differ between engines.
+// Named time zones, each by its present rule. Intl is not used, because its tables differ between
+// engines.
 import { zonesByRule } from '../vendor/time-zones.ts';
 import { memoize } from './memoize.ts';
 import { civilTime, fromCivil } from './time.ts';
@@ -6,7 +7,10 @@ import { civilTime, fromCivil } from './time.ts';
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 
-const ruleOf = memoize((zone: string) => Object.entries(zonesByRule).find(([, zones]) => zones.split(/\s+/).includes(zone))?.[0]);
+const ruleOf = memoize(
+  (zone: string) =>
+    Object.entries(zonesByRule).find(([, zones]) => zones.split(/\s+/).includes(zone))?.[0],
+);
 
 /** `-9`, `3:30` */
 function readHours(text: string): number {
@@ -14,7 +18,10 @@ function readHours(text: string): number {
   return (text.startsWith('-') ? -1 : 1) * (hours * hourMs + minutes * 60_000);
 }
 
-/** The local time of a change such as `M3.5.0/2`: in March, on the fifth (last) Sunday, at 2 o'clock. */
+/**
+ * The local time of a change such as `M3.5.0/2`: in March, on the fifth (last) Sunday, at 2
+ * o'clock.
+ */
 function changeMs(change: string, year: number): number {
   const [date = '', time = '2'] = change.slice(1).split('/');
   const [month = 1, week = 1, weekday = 0] = date.split('.').map(Number);
@@ -24,7 +31,10 @@ function changeMs(change: string, year: number): number {
   return firstMs + (isBeyond ? day - 7 : day) * dayMs + readHours(time);
 }
 
-/** How far the clocks of a zone (`Asia/Seoul`) are ahead of UTC at `wallMs`, in milliseconds. Undefined for an unknown zone. */
+/**
+ * How far the clocks of a zone (`Asia/Seoul`) are ahead of UTC at `wallMs`, in milliseconds.
+ * Undefined for an unknown zone.
+ */
 export function zoneOffsetMs(zone: string, wallMs: number): number | undefined {
   const [standard, summer = '', start, end = ''] = ruleOf(zone)?.split(',') ?? [];
   if (standard === undefined) return undefined;
@@ -34,6 +44,7 @@ export function zoneOffsetMs(zone: string, wallMs: number): number | undefined {
   const summerMs = summer === '' ? standardMs + hourMs : 0 - readHours(summer);
   const { year } = civilTime(wallMs);
   const [startMs, endMs] = [changeMs(start, year) - standardMs, changeMs(end, year) - summerMs];
-  const isSummer = startMs < endMs ? wallMs >= startMs && wallMs < endMs : wallMs >= startMs || wallMs < endMs;
+  const isSummer =
+    startMs < endMs ? wallMs >= startMs && wallMs < endMs : wallMs >= startMs || wallMs < endMs;
   return isSummer ? summerMs : standardMs;
 }

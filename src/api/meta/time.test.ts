@@ -3,7 +3,15 @@ import fc from 'fast-check';
 import { decodeBase64, decodeBase64Bytes, encodeBase64 } from './base64.ts';
 import { fnv32a, safeEncodeString } from './hash.ts';
 import { generatedName, isDns1123Label, isQualifiedName } from './names.ts';
-import { civilTime, formatDuration, formatMicroTime, formatTime, humanDuration, parseDuration, parseTime } from './time.ts';
+import {
+  civilTime,
+  formatDuration,
+  formatMicroTime,
+  formatTime,
+  humanDuration,
+  parseDuration,
+  parseTime,
+} from './time.ts';
 
 describe('times', () => {
   it('are those of the calendar', () => {
@@ -37,8 +45,20 @@ describe('times', () => {
   ])('%d ms reads %s', (ms, text) => expect(humanDuration(ms)).toBe(text));
 
   it('durations are Go’s', () => {
-    expect([0, 300, 1500, 90_000, 3_600_000].map(formatDuration)).toEqual(['0s', '300ms', '1.5s', '1m30s', '1h0m0s']);
-    expect(['1h0m0s', '1.5s', '300ms', '5', '0'].map(parseDuration)).toEqual([3_600_000, 1500, 300, undefined, 0]);
+    expect([0, 300, 1500, 90_000, 3_600_000].map(formatDuration)).toEqual([
+      '0s',
+      '300ms',
+      '1.5s',
+      '1m30s',
+      '1h0m0s',
+    ]);
+    expect(['1h0m0s', '1.5s', '300ms', '5', '0'].map(parseDuration)).toEqual([
+      3_600_000,
+      1500,
+      300,
+      undefined,
+      0,
+    ]);
   });
 });
 
@@ -46,8 +66,12 @@ describe('small things', () => {
   it('base64 is Node’s', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
-        expect(encodeBase64(text)).toBe(Buffer.from(text.toWellFormed(), 'utf8').toString('base64'));
-        expect(decodeBase64(Buffer.from(text, 'utf8').toString('base64'))).toBe(text.toWellFormed());
+        expect(encodeBase64(text)).toBe(
+          Buffer.from(text.toWellFormed(), 'utf8').toString('base64'),
+        );
+        expect(decodeBase64(Buffer.from(text, 'utf8').toString('base64'))).toBe(
+          text.toWellFormed(),
+        );
       }),
     );
     expect(decodeBase64Bytes('a')).toBeUndefined();

@@ -1,4 +1,5 @@
-// RFC 3339 times from and to milliseconds since 1970, without Date: simulated code has no wall clock. Also the durations people read.
+// RFC 3339 times from and to milliseconds since 1970, without Date: simulated code has no wall
+// clock. Also the durations people read.
 import { memoize } from './memoize.ts';
 
 const dayMs = 86_400_000;
@@ -9,7 +10,8 @@ function daysFromCivil(year: number, month: number, day: number): number {
   const era = Math.floor(y / 400);
   const yearOfEra = y - era * 400;
   const dayOfYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + day - 1;
-  const dayOfEra = yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear;
+  const dayOfEra =
+    yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear;
   return era * 146_097 + dayOfEra - 719_468;
 }
 
@@ -33,9 +35,14 @@ export function civilTime(ms: number): CivilTime {
   const era = Math.floor(z / 146_097);
   const dayOfEra = z - era * 146_097;
   const yearOfEra = Math.floor(
-    (dayOfEra - Math.floor(dayOfEra / 1460) + Math.floor(dayOfEra / 36_524) - Math.floor(dayOfEra / 146_096)) / 365,
+    (dayOfEra -
+      Math.floor(dayOfEra / 1460) +
+      Math.floor(dayOfEra / 36_524) -
+      Math.floor(dayOfEra / 146_096)) /
+      365,
   );
-  const dayOfYear = dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
+  const dayOfYear =
+    dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
   const mp = Math.floor((5 * dayOfYear + 2) / 153);
   const month = mp < 10 ? mp + 3 : mp - 9;
   return {
@@ -50,8 +57,22 @@ export function civilTime(ms: number): CivilTime {
   };
 }
 
-export function fromCivil(year: number, month: number, day: number, hour = 0, minute = 0, second = 0, millisecond = 0): number {
-  return daysFromCivil(year, month, day) * dayMs + hour * 3_600_000 + minute * 60_000 + second * 1000 + millisecond;
+export function fromCivil(
+  year: number,
+  month: number,
+  day: number,
+  hour = 0,
+  minute = 0,
+  second = 0,
+  millisecond = 0,
+): number {
+  return (
+    daysFromCivil(year, month, day) * dayMs +
+    hour * 3_600_000 +
+    minute * 60_000 +
+    second * 1000 +
+    millisecond
+  );
 }
 
 const twoDigits = (n: number): string => (n < 10 ? `0${n}` : `${n}`);
@@ -88,7 +109,10 @@ const daysOfMonth = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
 const readCachedTime = memoize(readTime);
 
-/** Milliseconds since 1970 of an RFC 3339 time (parts of a millisecond kept), undefined if invalid. Recent results are cached. */
+/**
+ * Milliseconds since 1970 of an RFC 3339 time (parts of a millisecond kept), undefined if invalid.
+ * Recent results are cached.
+ */
 export function parseTime(text: string | undefined | null): number | undefined {
   return typeof text === 'string' ? readCachedTime(text) : undefined;
 }
@@ -96,20 +120,44 @@ export function parseTime(text: string | undefined | null): number | undefined {
 function readTime(text: string): number | undefined {
   const match = rfc3339.exec(text);
   if (match === null) return undefined;
-  const [year, month, day, hour, minute, second] = match.slice(1, 7).map(Number) as [number, number, number, number, number, number];
+  const [year, month, day, hour, minute, second] = match.slice(1, 7).map(Number) as [
+    number,
+    number,
+    number,
+    number,
+    number,
+    number,
+  ];
   const leap = month === 2 && year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0) ? 1 : 0;
-  if (month < 1 || month > 12 || day < 1 || day > (daysOfMonth[month - 1] ?? 0) + leap) return undefined;
+  if (month < 1 || month > 12 || day < 1 || day > (daysOfMonth[month - 1] ?? 0) + leap)
+    return undefined;
   if (hour > 23 || minute > 59 || second > 59) return undefined;
   const fraction = match[7] === undefined ? 0 : Number(match[7]) * 1000;
   const zone = match[8] ?? 'Z';
   let offset = 0;
   if (zone !== 'Z' && zone !== 'z') {
-    offset = (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(4, 6))) * 60_000 * (zone[0] === '-' ? -1 : 1);
+    offset =
+      (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(4, 6))) *
+      60_000 *
+      (zone[0] === '-' ? -1 : 1);
   }
   return fromCivil(year, month, day, hour, minute, second) - offset + fraction;
 }
 
-export const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+export const months = [
+  'Jan',
+  'Feb',
+  'Mar',
+  'Apr',
+  'May',
+  'Jun',
+  'Jul',
+  'Aug',
+  'Sep',
+  'Oct',
+  'Nov',
+  'Dec',
+];
 export const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
 /** Go's RFC1123Z: `Mon, 02 Jan 2006 15:04:05 +0000` */
@@ -175,13 +223,22 @@ export function formatDuration(ms: number): string {
   return minutes > 0 ? `${sign}${minutes}m${s}` : `${sign}${s}`;
 }
 
-export const unitMs: Readonly<Record<string, number>> = { ns: 1e-6, us: 1e-3, µs: 1e-3, ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+export const unitMs: Readonly<Record<string, number>> = {
+  ns: 1e-6,
+  us: 1e-3,
+  µs: 1e-3,
+  ms: 1,
+  s: 1000,
+  m: 60_000,
+  h: 3_600_000,
+};
 
 /** time.ParseDuration in milliseconds; undefined if invalid. */
 export function parseDuration(text: string): number | undefined {
   const match = /^([+-]?)((?:\d+\.?\d*|\.\d+)(?:ns|us|µs|ms|s|m|h))+$/.exec(text);
   if (match === null) return text === '0' || text === '+0' || text === '-0' ? 0 : undefined;
   let total = 0;
-  for (const part of text.matchAll(/(\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h)/g)) total += Number(part[1]) * (unitMs[part[2] ?? ''] ?? 0);
+  for (const part of text.matchAll(/(\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h)/g))
+    total += Number(part[1]) * (unitMs[part[2] ?? ''] ?? 0);
   return match[1] === '-' ? -total : total;
 }

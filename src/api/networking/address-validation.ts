@@ -36,9 +36,16 @@ function checkSpecialIp(errors: FieldErrors, text: string, field: string): void 
   for (const [ranges = '', words] of special) {
     const isIn = ranges.split(' ').some((range) => {
       const at = parseCidr(range);
-      return at !== undefined && at.ip.family === ip.family && formatIp(maskIp(ip, at.prefix)) === formatIp(at.ip);
+      return (
+        at !== undefined &&
+        at.ip.family === ip.family &&
+        formatIp(maskIp(ip, at.prefix)) === formatIp(at.ip)
+      );
     });
-    if (isIn) errors.push(invalid(field, text, `may not be ${words === '' ? `unspecified (${text})` : words}`));
+    if (isIn)
+      errors.push(
+        invalid(field, text, `may not be ${words === '' ? `unspecified (${text})` : words}`),
+      );
   }
 }
 
@@ -50,6 +57,7 @@ function ipProblem(ip: string, mapped: string): string {
 
 function cidrProblem(cidr: string, range: Cidr | undefined): string {
   if (range !== undefined) return 'must not have bits set beyond the prefix length';
-  if (parseCidr(withoutZeros(cidr)) !== undefined) return 'must not have leading 0s in IP or prefix length';
+  if (parseCidr(withoutZeros(cidr)) !== undefined)
+    return 'must not have leading 0s in IP or prefix length';
   return 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
 }

@@ -17,8 +17,18 @@ function validateCidr({ spec }: ServiceCIDR): readonly FieldError[] {
   if (cidrs.length === 0) errors.push(required('spec.cidrs', 'at least one CIDR required'));
   if (cidrs.length > 2) errors.push(invalid('spec', spec, 'may only hold up to 2 values'));
   cidrs.forEach((cidr, index) => checkCidr(errors, cidr, `spec.cidrs[${index}]`));
-  if (errors.length === 0 && cidrs.length === 2 && cidrs[0]?.includes(':') === cidrs[1]?.includes(':'))
-    errors.push(invalid('spec.cidrs', cidrs, 'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64'));
+  if (
+    errors.length === 0 &&
+    cidrs.length === 2 &&
+    cidrs[0]?.includes(':') === cidrs[1]?.includes(':')
+  )
+    errors.push(
+      invalid(
+        'spec.cidrs',
+        cidrs,
+        'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64',
+      ),
+    );
   return errors;
 }
 
@@ -35,7 +45,8 @@ export const serviceCidrKind = declareKind<ServiceCIDR>({
     const [cidrs = [], before = []] = [next.spec?.cidrs, old.spec?.cidrs];
     // A range of the other IP family may be added.
     const isAdded = before.length === 1 && cidrs.length === 2;
-    if (!isAdded && cidrs.length !== before.length) return [invalid('spec.cidrs', next.spec?.cidrs, 'field is immutable')];
+    if (!isAdded && cidrs.length !== before.length)
+      return [invalid('spec.cidrs', next.spec?.cidrs, 'field is immutable')];
     const changed = before.flatMap((cidr, at) =>
       cidr === cidrs[at] ? [] : [invalid(`spec.cidrs[${at}]`, cidrs[at], 'field is immutable')],
     );
@@ -68,9 +79,21 @@ export const ipAddressKind = declareKind<IPAddress>({
     const errors: FieldErrors = [];
     const ip = parseIp(address.metadata.name);
     if (ip === undefined && address.metadata.name)
-      errors.push(invalid('metadata.name', address.metadata.name, 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'));
+      errors.push(
+        invalid(
+          'metadata.name',
+          address.metadata.name,
+          'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)',
+        ),
+      );
     else if (ip !== undefined && formatIp(ip) !== address.metadata.name)
-      errors.push(invalid('metadata.name', address.metadata.name, `must be in canonical form ("${formatIp(ip)}")`));
+      errors.push(
+        invalid(
+          'metadata.name',
+          address.metadata.name,
+          `must be in canonical form ("${formatIp(ip)}")`,
+        ),
+      );
     validateParent(errors, address);
     return errors;
   },
@@ -78,7 +101,14 @@ export const ipAddressKind = declareKind<IPAddress>({
     const errors: FieldErrors = [];
     validateParent(errors, next);
     if (!sameJson(next.spec, old.spec))
-      errors.push(invalidGoStruct('spec.parentRef', 'ParentReference', next.spec?.parentRef, 'field is immutable'));
+      errors.push(
+        invalidGoStruct(
+          'spec.parentRef',
+          'ParentReference',
+          next.spec?.parentRef,
+          'field is immutable',
+        ),
+      );
     return errors;
   },
   columns: columns('Name ParentRef'),
@@ -86,8 +116,13 @@ export const ipAddressKind = declareKind<IPAddress>({
     const ref = address.spec?.parentRef;
     return [
       address.metadata.name,
-      [ref?.resource + (ref?.group ? `.${ref.group}` : ''), ref?.namespace ?? '', ref?.name ?? ''].filter((part) => part !== '').join('/'),
+      [ref?.resource + (ref?.group ? `.${ref.group}` : ''), ref?.namespace ?? '', ref?.name ?? '']
+        .filter((part) => part !== '')
+        .join('/'),
     ];
   },
-  selectableFields: (address) => ({ 'metadata.name': address.metadata.name, 'spec.parentRef.name': address.spec?.parentRef?.name ?? '' }),
+  selectableFields: (address) => ({
+    'metadata.name': address.metadata.name,
+    'spec.parentRef.name': address.spec?.parentRef?.name ?? '',
+  }),
 });

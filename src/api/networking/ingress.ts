@@ -1,9 +1,21 @@
 // Ingress and IngressClass: HTTP from outside to Services.
-import type { HTTPIngressPath, Ingress, IngressBackend, IngressClass } from '../generated/networking-v1.ts';
+import type {
+  HTTPIngressPath,
+  Ingress,
+  IngressBackend,
+  IngressClass,
+} from '../generated/networking-v1.ts';
 import { columns, declareKind, fill, mapField } from '../kind.ts';
 import { isDns1123Label, isDns1123Subdomain, isPortName, isPortNumber } from '../meta/names.ts';
 import { age, none, truncatedList } from '../printing/cells.ts';
-import { checkOneOf, checkText, forbidden, invalid, required, type FieldErrors } from '../validation/field-error.ts';
+import {
+  checkOneOf,
+  checkText,
+  forbidden,
+  invalid,
+  required,
+  type FieldErrors,
+} from '../validation/field-error.ts';
 import { checkControllerName, checkSegment, immutableField } from '../validation/metadata.ts';
 import { parseIp } from './ip.ts';
 import { validateIngressStatus } from './load-balancer-status.ts';
@@ -14,16 +26,26 @@ const notWildcard =
 
 function checkReference(
   errors: FieldErrors,
-  { apiGroup, kind, name }: { readonly apiGroup?: string | null; readonly kind: string; readonly name: string },
+  {
+    apiGroup,
+    kind,
+    name,
+  }: { readonly apiGroup?: string | null; readonly kind: string; readonly name: string },
   field: string,
 ): void {
-  if (typeof apiGroup === 'string') checkText(errors, apiGroup, `${field}.apiGroup`, isDns1123Subdomain);
+  if (typeof apiGroup === 'string')
+    checkText(errors, apiGroup, `${field}.apiGroup`, isDns1123Subdomain);
   checkSegment(errors, kind, `${field}.kind`);
   checkSegment(errors, name, `${field}.name`);
 }
 
-function validateBackend(errors: FieldErrors, { service, resource }: IngressBackend, field: string): void {
-  if (service !== undefined && resource !== undefined) errors.push(invalid(field, '', 'cannot set both resource and service backends'));
+function validateBackend(
+  errors: FieldErrors,
+  { service, resource }: IngressBackend,
+  field: string,
+): void {
+  if (service !== undefined && resource !== undefined)
+    errors.push(invalid(field, '', 'cannot set both resource and service backends'));
   else if (resource !== undefined) checkReference(errors, resource, `${field}.resource`);
   else if (service !== undefined) {
     if (!service.name) errors.push(required(`${field}.service.name`));
@@ -31,7 +53,9 @@ function validateBackend(errors: FieldErrors, { service, resource }: IngressBack
     const { name, number } = service.port ?? {};
     if (name && number) errors.push(invalid(field, '', 'cannot set both port name & port number'));
     else if (name) checkText(errors, name, `${field}.service.port.name`, isPortName);
-    else if (number) for (const problem of isPortNumber(number)) errors.push(invalid(`${field}.service.port.number`, number, problem));
+    else if (number)
+      for (const problem of isPortNumber(number))
+        errors.push(invalid(`${field}.service.port.number`, number, problem));
     else errors.push(required(field, 'port name or number is required'));
   } else errors.push(invalid(field, '', 'resource or service backend is required'));
 }
@@ -42,17 +66,24 @@ function checkHost(errors: FieldErrors, host: string, field: string): void {
   else if (!wildcard.test(host)) errors.push(invalid(field, host, notWildcard));
 }
 
-function validatePath(errors: FieldErrors, { pathType: type, path = '', backend }: HTTPIngressPath, field: string): void {
+function validatePath(
+  errors: FieldErrors,
+  { pathType: type, path = '', backend }: HTTPIngressPath,
+  field: string,
+): void {
   if (type === undefined) {
     errors.push(required(`${field}.pathType`, 'pathType must be specified'));
     return;
   }
   const refuse = (detail: string): void => void errors.push(invalid(`${field}.path`, path, detail));
   const isPlain = type === 'Exact' || type === 'Prefix';
-  if (!isPlain) checkOneOf(errors, type, `${field}.pathType`, ['Exact', 'ImplementationSpecific', 'Prefix']);
-  if (!path.startsWith('/') && (isPlain || (path !== '' && type === 'ImplementationSpecific'))) refuse('must be an absolute path');
+  if (!isPlain)
+    checkOneOf(errors, type, `${field}.pathType`, ['Exact', 'ImplementationSpecific', 'Prefix']);
+  if (!path.startsWith('/') && (isPlain || (path !== '' && type === 'ImplementationSpecific')))
+    refuse('must be an absolute path');
   if (isPlain) {
-    for (const bad of ['//', '/./', '/../', '%2f', '%2F']) if (path.includes(bad)) refuse(`must not contain '${bad}'`);
+    for (const bad of ['//', '/./', '/../', '%2f', '%2F'])
+      if (path.includes(bad)) refuse(`must not contain '${bad}'`);
     for (const bad of ['/..', '/.']) if (path.endsWith(bad)) refuse(`cannot end with '${bad}'`);
   }
   validateBackend(errors, backend, `${field}.backend`);
@@ -66,16 +97,20 @@ function validateIngress({ spec }: Ingress): FieldErrors {
   if (defaultBackend !== undefined) validateBackend(errors, defaultBackend, 'spec.defaultBackend');
   rules.forEach(({ host, http }, index) => {
     const at = `spec.rules[${index}]`;
-    if (host && parseIp(host) !== undefined) errors.push(invalid(`${at}.host`, host, 'must be a DNS name, not an IP address'));
+    if (host && parseIp(host) !== undefined)
+      errors.push(invalid(`${at}.host`, host, 'must be a DNS name, not an IP address'));
     if (host) checkHost(errors, host, `${at}.host`);
-    if (http !== undefined && (http.paths ?? []).length === 0) errors.push(required(`${at}.http.paths`));
+    if (http !== undefined && (http.paths ?? []).length === 0)
+      errors.push(required(`${at}.http.paths`));
     http?.paths?.forEach((path, which) => validatePath(errors, path, `${at}.http.paths[${which}]`));
   });
   tls?.forEach(({ hosts, secretName }, index) => {
     hosts?.forEach((host, which) => checkHost(errors, host, `spec.tls[${index}].hosts[${which}]`));
-    if (secretName) checkText(errors, secretName, `spec.tls[${index}].secretName`, isDns1123Subdomain);
+    if (secretName)
+      checkText(errors, secretName, `spec.tls[${index}].secretName`, isDns1123Subdomain);
   });
-  if (ingressClassName !== undefined) checkText(errors, ingressClassName, 'spec.ingressClassName', isDns1123Subdomain);
+  if (ingressClassName !== undefined)
+    checkText(errors, ingressClassName, 'spec.ingressClassName', isDns1123Subdomain);
   return errors;
 }
 
@@ -89,9 +124,11 @@ function validateClass({ spec = {} }: IngressClass): FieldErrors {
   const at = 'spec.parameters';
   checkReference(errors, parameters, at);
   checkOneOf(errors, scope, `${at}.scope`, ['Cluster', 'Namespace']);
-  if (scope === 'Cluster' && namespace !== undefined) errors.push(forbidden(`${at}.namespace`, "`parameters.scope` is set to 'Cluster'"));
+  if (scope === 'Cluster' && namespace !== undefined)
+    errors.push(forbidden(`${at}.namespace`, "`parameters.scope` is set to 'Cluster'"));
   if (scope === 'Namespace') {
-    if (namespace === undefined) errors.push(required(`${at}.namespace`, "`parameters.scope` is set to 'Namespace'"));
+    if (namespace === undefined)
+      errors.push(required(`${at}.namespace`, "`parameters.scope` is set to 'Namespace'"));
     else checkText(errors, namespace, `${at}.namespace`, isDns1123Label);
   }
   return errors;
@@ -111,15 +148,27 @@ export const ingressKind = declareKind<Ingress>({
   validate: (ingress) => {
     const errors = validateIngress(ingress);
     const named = ingress.metadata.annotations?.['kubernetes.io/ingress.class'];
-    if (named !== undefined && ingress.spec.ingressClassName !== undefined && named !== ingress.spec.ingressClassName)
-      errors.push(invalid('annotations.kubernetes.io/ingress.class', named, 'must match `ingressClassName` when both are specified'));
+    if (
+      named !== undefined &&
+      ingress.spec.ingressClassName !== undefined &&
+      named !== ingress.spec.ingressClassName
+    )
+      errors.push(
+        invalid(
+          'annotations.kubernetes.io/ingress.class',
+          named,
+          'must match `ingressClassName` when both are specified',
+        ),
+      );
     return errors;
   },
   validateUpdate: validateIngress,
   validateStatus: ({ status }) => validateIngressStatus(status?.loadBalancer?.ingress),
   columns: columns('Name Class Hosts Address Ports Age'),
   row: (ingress, nowMs) => {
-    const hosts = (ingress.spec.rules ?? []).map((rule) => rule.host ?? '').filter((host) => host !== '');
+    const hosts = (ingress.spec.rules ?? [])
+      .map((rule) => rule.host ?? '')
+      .filter((host) => host !== '');
     const addresses = (ingress.status?.loadBalancer?.ingress ?? [])
       .map((each) => each.ip || each.hostname || '')
       .filter((each) => each !== '');
@@ -143,11 +192,18 @@ export const ingressClassKind = declareKind<IngressClass>({
   definition: 'io.k8s.api.networking.v1.IngressClass',
   generation: true,
   defaults: (ingressClass) =>
-    mapField(ingressClass, 'spec', (spec) => mapField(spec, 'parameters', (parameters) => fill(parameters, { scope: 'Cluster' }))),
+    mapField(ingressClass, 'spec', (spec) =>
+      mapField(spec, 'parameters', (parameters) => fill(parameters, { scope: 'Cluster' })),
+    ),
   validate: validateClass,
   validateUpdate: (next, old) => {
     const errors: FieldErrors = [];
-    immutableField(errors, next.spec?.controller ?? '', old.spec?.controller ?? '', 'spec.controller');
+    immutableField(
+      errors,
+      next.spec?.controller ?? '',
+      old.spec?.controller ?? '',
+      'spec.controller',
+    );
     return [...errors, ...validateClass(next)];
   },
   columns: columns('Name Controller Parameters Age'),
@@ -156,7 +212,9 @@ export const ingressClassKind = declareKind<IngressClass>({
     return [
       ingressClass.metadata.name,
       ingressClass.spec?.controller ?? '',
-      parameters === undefined ? none : `${parameters.kind}${parameters.apiGroup ? `.${parameters.apiGroup}` : ''}/${parameters.name}`,
+      parameters === undefined
+        ? none
+        : `${parameters.kind}${parameters.apiGroup ? `.${parameters.apiGroup}` : ''}/${parameters.name}`,
       age(ingressClass, nowMs),
     ];
   },

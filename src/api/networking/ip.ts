@@ -16,10 +16,15 @@ const widthOf = (family: 4 | 6): number => (family === 4 ? 32 : 128);
 /** Returns undefined if invalid. Leading zeros, zones and IPv4-mapped IPv6 are rejected. */
 export const parseIp = memoize((text: string): Ip | undefined => {
   // ipaddr.js accepts more spellings than Go does: octal, hexadecimal, zones, long groups.
-  const isStrict = /^((0|[1-9]\d{0,2})\.){3}(0|[1-9]\d{0,2})$/.test(text) || /^([\da-f]{0,4}:){2,8}[\da-f]{0,4}$/i.test(text);
+  const isStrict =
+    /^((0|[1-9]\d{0,2})\.){3}(0|[1-9]\d{0,2})$/.test(text) ||
+    /^([\da-f]{0,4}:){2,8}[\da-f]{0,4}$/i.test(text);
   if (!isStrict || !ipaddr.isValid(text)) return undefined;
   const bytes = ipaddr.parse(text).toByteArray();
-  return { family: bytes.length === 4 ? 4 : 6, bits: bytes.reduce((bits, byte) => (bits << 8n) | BigInt(byte), 0n) };
+  return {
+    family: bytes.length === 4 ? 4 : 6,
+    bits: bytes.reduce((bits, byte) => (bits << 8n) | BigInt(byte), 0n),
+  };
 }, 1 << 15);
 
 export function parseCidr(text: string): Cidr | undefined {
@@ -27,7 +32,8 @@ export function parseCidr(text: string): Cidr | undefined {
   if (slash < 0) return undefined;
   const ip = parseIp(text.slice(0, slash));
   const digits = text.slice(slash + 1);
-  if (ip === undefined || !/^(0|[1-9]\d{0,2})$/.test(digits) || Number(digits) > widthOf(ip.family)) return undefined;
+  if (ip === undefined || !/^(0|[1-9]\d{0,2})$/.test(digits) || Number(digits) > widthOf(ip.family))
+    return undefined;
   return { ip, prefix: Number(digits) };
 }
 
@@ -39,7 +45,9 @@ export function maskIp(ip: Ip, prefix: number): Ip {
 
 /** Dotted decimal, or the form of RFC 5952. */
 export function formatIp({ family, bits }: Ip): string {
-  const bytes = Array.from({ length: widthOf(family) / 8 }, (_, index) => Number((bits >> BigInt(8 * index)) & 255n));
+  const bytes = Array.from({ length: widthOf(family) / 8 }, (_, index) =>
+    Number((bits >> BigInt(8 * index)) & 255n),
+  );
   return ipaddr.fromByteArray(bytes.reverse()).toString();
 }
 

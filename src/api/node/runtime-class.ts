@@ -20,7 +20,10 @@ function validateRuntime({ handler, overhead, scheduling }: RuntimeClass): Field
   scheduling?.tolerations?.forEach((toleration, index) => {
     const key = goStruct('Toleration', { ...toleration, tolerationSeconds: undefined });
     if (seen.has(key))
-      errors.push({ ...duplicate(`scheduling.tolerations[${index}]`, null), valueText: goStruct('Toleration', toleration) });
+      errors.push({
+        ...duplicate(`scheduling.tolerations[${index}]`, null),
+        valueText: goStruct('Toleration', toleration),
+      });
     seen.add(key);
   });
   return errors;

@@ -28,7 +28,10 @@ function validateBudget({ spec }: PodDisruptionBudget): readonly FieldError[] {
     checkNotOver100(errors, spec[name], `spec.${name}`);
   }
   validateLabelSelector(errors, spec.selector, 'spec.selector');
-  checkOneOf(errors, spec.unhealthyPodEvictionPolicy, 'spec.unhealthyPodEvictionPolicy', ['AlwaysAllow', 'IfHealthyBudget']);
+  checkOneOf(errors, spec.unhealthyPodEvictionPolicy, 'spec.unhealthyPodEvictionPolicy', [
+    'AlwaysAllow',
+    'IfHealthyBudget',
+  ]);
   return errors;
 }
 
@@ -44,7 +47,12 @@ export const podDisruptionBudgetKind = declareKind<PodDisruptionBudget>({
   storagePrefix: 'poddisruptionbudgets',
   definition: 'io.k8s.api.policy.v1.PodDisruptionBudget',
   generation: true,
-  initialStatus: () => ({ disruptionsAllowed: 0, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 }),
+  initialStatus: () => ({
+    disruptionsAllowed: 0,
+    currentHealthy: 0,
+    desiredHealthy: 0,
+    expectedPods: 0,
+  }),
   defaults: (budget) => (budget.spec === undefined ? { ...budget, spec: {} } : budget),
   validate: validateBudget,
   validateStatus: (budget, old) => {

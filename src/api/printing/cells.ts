@@ -7,12 +7,18 @@ export const none = '<none>';
 export const unset = '<unset>';
 export const unknown = '<unknown>';
 
-export const age = (object: ApiObject, nowMs: number): string => translateTimestampSince(object.metadata.creationTimestamp, nowMs);
+export const age = (object: ApiObject, nowMs: number): string =>
+  translateTimestampSince(object.metadata.creationTimestamp, nowMs);
 
 /** CONTAINERS and IMAGES of a template. */
-export function containerCells(spec: PodSpec | undefined): readonly [names: string, images: string] {
+export function containerCells(
+  spec: PodSpec | undefined,
+): readonly [names: string, images: string] {
   const containers = spec?.containers ?? [];
-  return [containers.map((container) => container.name).join(','), containers.map((container) => container.image ?? '').join(',')];
+  return [
+    containers.map((container) => container.name).join(','),
+    containers.map((container) => container.image ?? '').join(','),
+  ];
 }
 
 /** `a,b,c + 2 more...` */

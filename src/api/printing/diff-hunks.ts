@@ -7,10 +7,16 @@ function range(start: number, count: number): string {
   return `${count === 0 ? start - 1 : start},${count}`;
 }
 
-/** Hunks with three lines of context and no file names; '' if the texts are equal. Each text is empty or ends with a newline. */
+/**
+ * Hunks with three lines of context and no file names; '' if the texts are equal. Each text is
+ * empty or ends with a newline.
+ */
 export function diffHunks(before: string, after: string): string {
   const { hunks } = structuredPatch('', '', before, after, '', '', { context: 3 });
   return hunks
-    .map((hunk) => `@@ -${range(hunk.oldStart, hunk.oldLines)} +${range(hunk.newStart, hunk.newLines)} @@\n${hunk.lines.join('\n')}\n`)
+    .map(
+      (hunk) =>
+        `@@ -${range(hunk.oldStart, hunk.oldLines)} +${range(hunk.newStart, hunk.newLines)} @@\n${hunk.lines.join('\n')}\n`,
+    )
     .join('');
 }

@@ -32,7 +32,11 @@ describe('matching', () => {
   });
 
   it('finds groups and prefers the leftmost match', () => {
-    expect(regex('(\\w+)@(\\w+)').find('mail me@home now')).toEqual({ start: 5, end: 12, groups: ['me@home', 'me', 'home'] });
+    expect(regex('(\\w+)@(\\w+)').find('mail me@home now')).toEqual({
+      start: 5,
+      end: 12,
+      groups: ['me@home', 'me', 'home'],
+    });
     expect(regex('a|ab').find('ab')?.groups[0]).toBe('a');
     expect(regex('a+?').find('aaa')?.groups[0]).toBe('a');
     expect(

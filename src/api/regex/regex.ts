@@ -1,5 +1,5 @@
-// Regular expressions that cannot hang: Go's syntax, matches and errors, from re2js. People's patterns are untrusted, and JavaScript's
-// own engine backtracks.
+// Regular expressions that cannot hang: Go's syntax, matches and errors, from re2js. People's
+// patterns are untrusted, and JavaScript's own engine backtracks.
 import { RE2JS, RE2JSSyntaxException } from 're2js';
 
 export interface Match {
@@ -21,7 +21,10 @@ export class Regex {
   find(text: string, from = 0): Match | undefined {
     const matcher = this.compiled.matcher(text);
     if (!matcher.find(from)) return undefined;
-    const groups = Array.from({ length: matcher.groupCount() + 1 }, (_, group) => matcher.group(group) ?? undefined);
+    const groups = Array.from(
+      { length: matcher.groupCount() + 1 },
+      (_, group) => matcher.group(group) ?? undefined,
+    );
     return { start: matcher.start(), end: matcher.end(), groups };
   }
 
@@ -59,6 +62,8 @@ function compile(pattern: string): Regex | { readonly problem: string } {
     return new Regex(RE2JS.compile(pattern));
   } catch (error) {
     if (!(error instanceof RE2JSSyntaxException)) throw error;
-    return { problem: `error parsing regexp: ${error.getDescription()}: \`${error.getPattern() ?? ''}\`` };
+    return {
+      problem: `error parsing regexp: ${error.getDescription()}: \`${error.getPattern() ?? ''}\``,
+    };
   }
 }

@@ -1,4 +1,5 @@
-// CEL selectors of devices: `device.capacity['gpu.example.com'].memory.compareTo(quantity('10Gi')) >= 0`.
+// CEL selectors of devices: `device.capacity['gpu.example.com'].memory.compareTo(quantity('10Gi'))
+// >= 0`.
 import { cel } from '../cel/engine.ts';
 import type { Compiled, Program } from '../cel/environment.ts';
 import { opaqueType } from '../cel/function.ts';
@@ -26,10 +27,18 @@ export function compileDeviceSelector(expression: string): Compiled {
 }
 
 /** An attribute or capacity without a domain belongs to the driver's domain. */
-export const qualified = (name: string, driver: string): string => (name.includes('/') ? name : `${driver}/${name}`);
+export const qualified = (name: string, driver: string): string =>
+  name.includes('/') ? name : `${driver}/${name}`;
 
-/** Groups entries by domain. An unknown domain is an empty map, so that `has()` works on the devices of other drivers. */
-function byDomain<T>(driver: string, entries: Readonly<Record<string, T>>, convert: (entry: T) => CelValue): CelMap {
+/**
+ * Groups entries by domain. An unknown domain is an empty map, so that `has()` works on the devices
+ * of other drivers.
+ */
+function byDomain<T>(
+  driver: string,
+  entries: Readonly<Record<string, T>>,
+  convert: (entry: T) => CelValue,
+): CelMap {
   const domains = new Map<CelValue, BuiltMap>();
   for (const [key, entry] of Object.entries(entries)) {
     const [domain = '', name = ''] = qualified(key, driver).split('/');
@@ -37,11 +46,17 @@ function byDomain<T>(driver: string, entries: Readonly<Record<string, T>>, conve
     values.put(name, convert(entry));
     domains.set(domain, values);
   }
-  return { isMap: true, get: (domain) => domains.get(domain) ?? new BuiltMap(), keys: () => [...domains.keys()] };
+  return {
+    isMap: true,
+    get: (domain) => domains.get(domain) ?? new BuiltMap(),
+    keys: () => [...domains.keys()],
+  };
 }
 
 const attributeValue = (attribute: DeviceAttribute): CelValue =>
-  attribute.version === undefined ? fromJson(attribute.int ?? attribute.bool ?? attribute.string) : readSemver(attribute.version);
+  attribute.version === undefined
+    ? fromJson(attribute.int ?? attribute.bool ?? attribute.string)
+    : readSemver(attribute.version);
 
 /** Whether the device matches, or the text of a runtime error. */
 export function matchDevice(program: Program, driver: string, device: Device): boolean | string {
@@ -52,10 +67,14 @@ export function matchDevice(program: Program, driver: string, device: Device): b
     fields.put('attributes', byDomain(driver, device.attributes ?? {}, attributeValue));
     fields.put(
       'capacity',
-      byDomain(driver, device.capacity ?? {}, (capacity) => readQuantity(String(capacity?.value ?? 0))),
+      byDomain(driver, device.capacity ?? {}, (capacity) =>
+        readQuantity(String(capacity?.value ?? 0)),
+      ),
     );
     return fields;
   });
   if (error !== undefined) return error;
-  return typeof value === 'boolean' ? value : `CEL result of type ${formatType(typeOfValue(value))} could not be converted to bool`;
+  return typeof value === 'boolean'
+    ? value
+    : `CEL result of type ${formatType(typeOfValue(value))} could not be converted to bool`;
 }

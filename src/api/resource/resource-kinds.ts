@@ -10,21 +10,34 @@ import type {
 } from '../generated/resource-v1.ts';
 import { columns, declareKind, fill, mapField, mapSame } from '../kind.ts';
 import { age } from '../printing/cells.ts';
-import { validateClaimSpec, validateClaimStatus, validateDeviceClass, validateSameSpec, validateSlice } from './validation.ts';
+import {
+  validateClaimSpec,
+  validateClaimStatus,
+  validateDeviceClass,
+  validateSameSpec,
+  validateSlice,
+} from './validation.ts';
 
 const group = 'resource.k8s.io';
 
 function defaultAlternative<T extends ExactDeviceRequest>(given: T): T {
   const request: T = given.allocationMode ? given : { ...given, allocationMode: 'ExactCount' };
-  const counted: ExactDeviceRequest = request.allocationMode === 'ExactCount' && !request.count ? { ...request, count: 1 } : request;
-  return mapField(counted, 'tolerations', (list) => mapSame(list, (toleration) => fill(toleration, { operator: 'Equal' }))) as T;
+  const counted: ExactDeviceRequest =
+    request.allocationMode === 'ExactCount' && !request.count ? { ...request, count: 1 } : request;
+  return mapField(counted, 'tolerations', (list) =>
+    mapSame(list, (toleration) => fill(toleration, { operator: 'Equal' })),
+  ) as T;
 }
 
 const defaultRequest = (request: DeviceRequest): DeviceRequest =>
-  mapField(mapField(request, 'exactly', defaultAlternative), 'firstAvailable', (list) => mapSame(list, defaultAlternative));
+  mapField(mapField(request, 'exactly', defaultAlternative), 'firstAvailable', (list) =>
+    mapSame(list, defaultAlternative),
+  );
 
 const defaultSpec = (spec: ResourceClaimSpec): ResourceClaimSpec =>
-  mapField(spec, 'devices', (devices) => mapField(devices, 'requests', (requests) => mapSame(requests, defaultRequest)));
+  mapField(spec, 'devices', (devices) =>
+    mapField(devices, 'requests', (requests) => mapSame(requests, defaultRequest)),
+  );
 
 function claimState(claim: ResourceClaim): string {
   const states: string[] = [];
@@ -71,7 +84,10 @@ export const resourceKinds = [
     resource: 'resourceclaimtemplates',
     storagePrefix: 'resourceclaimtemplates',
     definition: 'io.k8s.api.resource.v1.ResourceClaimTemplate',
-    defaults: (template) => mapField(template, 'spec', (spec) => mapField(fill(spec, { metadata: {} }), 'spec', defaultSpec)),
+    defaults: (template) =>
+      mapField(template, 'spec', (spec) =>
+        mapField(fill(spec, { metadata: {} }), 'spec', defaultSpec),
+      ),
     validate: ({ spec }) => validateClaimSpec(spec.spec, 'spec.spec'),
     validateUpdate: validateSameSpec('ResourceClaimTemplateSpec'),
     columns: columns('Name Age'),
@@ -95,6 +111,9 @@ export const resourceKinds = [
       slice.spec?.pool?.name ?? '',
       age(slice, nowMs),
     ],
-    selectableFields: (slice) => ({ 'spec.nodeName': slice.spec?.nodeName ?? '', 'spec.driver': slice.spec?.driver ?? '' }),
+    selectableFields: (slice) => ({
+      'spec.nodeName': slice.spec?.nodeName ?? '',
+      'spec.driver': slice.spec?.driver ?? '',
+    }),
   }),
 ];

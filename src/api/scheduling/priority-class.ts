@@ -16,7 +16,10 @@ export const priorityClassKind = declareKind<PriorityClass>({
   storagePrefix: 'priorityclasses',
   definition: 'io.k8s.api.scheduling.v1.PriorityClass',
   // Updates never count.
-  prepareForCreate: (priority) => ({ ...priority, metadata: { ...priority.metadata, generation: 1 } }),
+  prepareForCreate: (priority) => ({
+    ...priority,
+    metadata: { ...priority.metadata, generation: 1 },
+  }),
   defaults: (priority) => fill(priority, { preemptionPolicy: 'PreemptLowerPriority', value: 0 }),
   validate: (priority) => {
     const errors: FieldErrors = [];
@@ -24,17 +27,27 @@ export const priorityClassKind = declareKind<PriorityClass>({
     const isSystem = name.startsWith('system-');
     if (isSystem && !systemClasses.includes(name)) {
       const rule = "priority class names with 'system-' prefix are reserved for system use only";
-      errors.push(forbidden('metadata.name', `${rule}. error: ${name} is not a known system priority class`));
+      errors.push(
+        forbidden('metadata.name', `${rule}. error: ${name} is not a known system priority class`),
+      );
     } else if (!isSystem && (priority.value ?? 0) > 1_000_000_000)
-      errors.push(forbidden('value', 'maximum allowed value of a user defined priority is 1000000000'));
+      errors.push(
+        forbidden('value', 'maximum allowed value of a user defined priority is 1000000000'),
+      );
     checkPreemptionPolicy(errors, priority.preemptionPolicy, 'preemptionPolicy');
     return errors;
   },
   validateUpdate: (next, old) => {
     const errors: FieldErrors = [];
-    if (next.value !== old.value) errors.push(forbidden('value', 'may not be changed in an update.'));
+    if (next.value !== old.value)
+      errors.push(forbidden('value', 'may not be changed in an update.'));
     if (next.preemptionPolicy !== old.preemptionPolicy)
-      errors.push({ type: 'Invalid', field: 'preemptionPolicy', value: next.preemptionPolicy, detail: 'field is immutable' });
+      errors.push({
+        type: 'Invalid',
+        field: 'preemptionPolicy',
+        value: next.preemptionPolicy,
+        detail: 'field is immutable',
+      });
     return errors;
   },
   columns: columns('Name Value# Global-Default? Age PreemptionPolicy'),

@@ -1,4 +1,5 @@
-// Names that the kubelet and the controllers derive from a CSI volume. Source: kubernetes pkg/volume/csi and csi-translation-lib.
+// Names that the kubelet and the controllers derive from a CSI volume. Source: kubernetes
+// pkg/volume/csi and csi-translation-lib.
 import { sha256Hex } from '../meta/sha256.ts';
 
 export interface CsiVolume {
@@ -7,7 +8,8 @@ export interface CsiVolume {
 }
 
 /** The volume's name in a Node's `volumesAttached` and `volumesInUse`. */
-export const uniqueVolumeName = ({ driver, volumeHandle }: CsiVolume): string => `kubernetes.io/csi/${driver}^${volumeHandle}`;
+export const uniqueVolumeName = ({ driver, volumeHandle }: CsiVolume): string =>
+  `kubernetes.io/csi/${driver}^${volumeHandle}`;
 
 /** The name of the VolumeAttachment of this volume and node. */
 export const attachmentName = ({ driver, volumeHandle }: CsiVolume, node: string): string =>

@@ -13,8 +13,20 @@ import { sameJson } from '../meta/equality.ts';
 import { isDns1123Subdomain } from '../meta/names.ts';
 import { columns, declareKind, fill } from '../kind.ts';
 import { age, unset } from '../printing/cells.ts';
-import { forbidden, invalid, required, tooLong, type FieldErrors } from '../validation/field-error.ts';
-import { validateAttributesClass, validateCapacity, validateCsiNode, validateDriver, validateStorageClass } from './validation.ts';
+import {
+  forbidden,
+  invalid,
+  required,
+  tooLong,
+  type FieldErrors,
+} from '../validation/field-error.ts';
+import {
+  validateAttributesClass,
+  validateCapacity,
+  validateCsiNode,
+  validateDriver,
+  validateStorageClass,
+} from './validation.ts';
 import { invalidGoStruct } from '../core/go-dump.ts';
 
 const group = 'storage.k8s.io';
@@ -27,7 +39,8 @@ export const storageClassKind = declareKind<StorageClass>({
   namespaced: false,
   storagePrefix: 'storageclasses',
   definition: 'io.k8s.api.storage.v1.StorageClass',
-  defaults: (storageClass) => fill(storageClass, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
+  defaults: (storageClass) =>
+    fill(storageClass, { reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
   validate: validateStorageClass,
   validateUpdate: validateStorageClass,
   columns: columns('Name Provisioner ReclaimPolicy VolumeBindingMode AllowVolumeExpansion? Age'),
@@ -62,10 +75,14 @@ export const csiDriverKind = declareKind<CSIDriver>({
   },
   // A new driver has no generation, but changes count.
   prepareForUpdate: (next, old) =>
-    sameJson(next.spec, old.spec) ? next : { ...next, metadata: { ...next.metadata, generation: (old.metadata.generation ?? 0) + 1 } },
+    sameJson(next.spec, old.spec)
+      ? next
+      : { ...next, metadata: { ...next.metadata, generation: (old.metadata.generation ?? 0) + 1 } },
   validate: validateDriver,
   validateUpdate: validateDriver,
-  columns: columns('Name AttachRequired? PodInfoOnMount? StorageCapacity? TokenRequests RequiresRepublish? Modes Age'),
+  columns: columns(
+    'Name AttachRequired? PodInfoOnMount? StorageCapacity? TokenRequests RequiresRepublish? Modes Age',
+  ),
   row: (driver, nowMs) => [
     driver.metadata.name,
     driver.spec.attachRequired ?? true,
@@ -105,18 +122,29 @@ export const csiStorageCapacityKind = declareKind<CSIStorageCapacity>({
 
 function validateAttachment({ spec }: VolumeAttachment): FieldErrors {
   const errors: FieldErrors = [];
-  const { attacher, nodeName, source: { inlineVolumeSpec: inline, persistentVolumeName: volume } = {} } = spec;
+  const {
+    attacher,
+    nodeName,
+    source: { inlineVolumeSpec: inline, persistentVolumeName: volume } = {},
+  } = spec;
   const either = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
   if (!attacher) errors.push(required('spec.attacher'));
   else {
     if (attacher.length > 63) errors.push(tooLong('spec.attacher', 63));
-    for (const problem of isDns1123Subdomain(attacher.toLowerCase())) errors.push(invalid('spec.attacher', attacher, problem));
+    for (const problem of isDns1123Subdomain(attacher.toLowerCase()))
+      errors.push(invalid('spec.attacher', attacher, problem));
   }
   if (inline === undefined && volume === undefined) errors.push(required('spec.source', either));
-  else if (inline !== undefined && volume !== undefined) errors.push(forbidden('spec.source', either));
-  else if (volume === '') errors.push(required('spec.source.persistentVolumeName', 'must specify non empty persistentVolumeName'));
-  for (const problem of isDns1123Subdomain(nodeName ?? '')) errors.push(invalid('spec.nodeName', nodeName ?? '', problem));
-  for (const problem of volume ? isDns1123Subdomain(volume) : []) errors.push(invalid('spec.source.persistentVolumeName', volume, problem));
+  else if (inline !== undefined && volume !== undefined)
+    errors.push(forbidden('spec.source', either));
+  else if (volume === '')
+    errors.push(
+      required('spec.source.persistentVolumeName', 'must specify non empty persistentVolumeName'),
+    );
+  for (const problem of isDns1123Subdomain(nodeName ?? ''))
+    errors.push(invalid('spec.nodeName', nodeName ?? '', problem));
+  for (const problem of volume ? isDns1123Subdomain(volume) : [])
+    errors.push(invalid('spec.source.persistentVolumeName', volume, problem));
   return errors;
 }
 
@@ -132,7 +160,8 @@ export const volumeAttachmentKind = declareKind<VolumeAttachment>({
   validate: validateAttachment,
   validateUpdate: (next, old) => {
     const errors = validateAttachment(next);
-    if (!sameJson(next.spec, old.spec)) errors.push(invalidGoStruct('spec', 'VolumeAttachmentSpec', next.spec, 'field is immutable'));
+    if (!sameJson(next.spec, old.spec))
+      errors.push(invalidGoStruct('spec', 'VolumeAttachmentSpec', next.spec, 'field is immutable'));
     return errors;
   },
   columns: columns('Name Attacher PV Node Attached? Age'),
@@ -157,5 +186,9 @@ export const volumeAttributesClassKind = declareKind<VolumeAttributesClass>({
   validate: validateAttributesClass,
   validateUpdate: validateAttributesClass,
   columns: columns('Name DriverName Age'),
-  row: (attributes, nowMs) => [attributes.metadata.name, attributes.driverName, age(attributes, nowMs)],
+  row: (attributes, nowMs) => [
+    attributes.metadata.name,
+    attributes.driverName,
+    age(attributes, nowMs),
+  ],
 });

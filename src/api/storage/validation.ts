@@ -1,6 +1,12 @@
 // Validation of the kinds of storage.k8s.io (pkg/apis/storage/validation).
 import { checkDriver } from '../core/volume-validation.ts';
-import type { CSIDriver, CSINode, CSIStorageCapacity, StorageClass, VolumeAttributesClass } from '../generated/storage-v1.ts';
+import type {
+  CSIDriver,
+  CSINode,
+  CSIStorageCapacity,
+  StorageClass,
+  VolumeAttributesClass,
+} from '../generated/storage-v1.ts';
 import { sameJson } from '../meta/equality.ts';
 import { isDns1123Subdomain, isQualifiedName } from '../meta/names.ts';
 import { quantityOf } from '../meta/quantity.ts';
@@ -19,21 +25,35 @@ import { immutableField } from '../validation/metadata.ts';
 import { validateLabelSelector } from '../validation/selector.ts';
 import { invalidGoStruct } from '../core/go-dump.ts';
 
-function checkUnique(errors: FieldErrors, values: readonly string[], fieldOf: (index: number) => string): void {
+function checkUnique(
+  errors: FieldErrors,
+  values: readonly string[],
+  fieldOf: (index: number) => string,
+): void {
   values.forEach((value, index) => {
     if (values.indexOf(value) < index) errors.push(duplicate(fieldOf(index), value));
   });
 }
 
-function checkUnchanged<T>(errors: FieldErrors, next: T, old: T, names: readonly (keyof T & string)[]): void {
-  for (const name of names) if (!sameJson(next[name], old[name])) errors.push(forbidden(name, `updates to ${name} are forbidden.`));
+function checkUnchanged<T>(
+  errors: FieldErrors,
+  next: T,
+  old: T,
+  names: readonly (keyof T & string)[],
+): void {
+  for (const name of names)
+    if (!sameJson(next[name], old[name]))
+      errors.push(forbidden(name, `updates to ${name} are forbidden.`));
 }
 
 export function validateStorageClass(next: StorageClass, old?: StorageClass): FieldErrors {
   const errors: FieldErrors = [];
   checkRequiredText(errors, next.provisioner?.toLowerCase(), 'provisioner', isQualifiedName);
   checkOneOf(errors, next.reclaimPolicy || undefined, 'reclaimPolicy', ['Delete', 'Retain']);
-  checkOneOf(errors, next.volumeBindingMode, 'volumeBindingMode', ['Immediate', 'WaitForFirstConsumer']);
+  checkOneOf(errors, next.volumeBindingMode, 'volumeBindingMode', [
+    'Immediate',
+    'WaitForFirstConsumer',
+  ]);
   next.allowedTopologies?.forEach((term, index, terms) => {
     const field = `allowedTopologies[${index}].matchLabelExpressions`;
     const expressions = term.matchLabelExpressions ?? [];
@@ -48,7 +68,8 @@ export function validateStorageClass(next: StorageClass, old?: StorageClass): Fi
       (at) => `${field}[${at}].key`,
     );
     // The real server takes an empty term for a repeated one.
-    if (expressions.length === 0 || terms.findIndex((each) => sameJson(each, term)) < index) errors.push(duplicate(field, ''));
+    if (expressions.length === 0 || terms.findIndex((each) => sameJson(each, term)) < index)
+      errors.push(duplicate(field, ''));
   });
   if (old === undefined) return errors;
   checkUnchanged(errors, next, old, ['parameters', 'provisioner', 'reclaimPolicy']);
@@ -59,7 +80,11 @@ export function validateStorageClass(next: StorageClass, old?: StorageClass): Fi
 export function validateDriver({ spec }: CSIDriver, old?: CSIDriver): FieldErrors {
   const errors: FieldErrors = [];
   const tokens = spec.tokenRequests ?? [];
-  checkOneOf(errors, spec.fsGroupPolicy, 'spec.fsGroupPolicy', ['File', 'None', 'ReadWriteOnceWithFSType']);
+  checkOneOf(errors, spec.fsGroupPolicy, 'spec.fsGroupPolicy', [
+    'File',
+    'None',
+    'ReadWriteOnceWithFSType',
+  ]);
   checkUnique(
     errors,
     tokens.map(({ audience }) => audience),
@@ -67,13 +92,25 @@ export function validateDriver({ spec }: CSIDriver, old?: CSIDriver): FieldError
   );
   tokens.forEach(({ expirationSeconds: seconds = 600 }, index) => {
     if (seconds < 600)
-      errors.push(invalid(`spec.tokenRequests[${index}].expirationSeconds`, seconds, 'may not specify a duration less than 10 minutes'));
+      errors.push(
+        invalid(
+          `spec.tokenRequests[${index}].expirationSeconds`,
+          seconds,
+          'may not specify a duration less than 10 minutes',
+        ),
+      );
   });
-  for (const mode of spec.volumeLifecycleModes ?? []) checkOneOf(errors, mode, 'spec.volumeLifecycleModes', ['Persistent', 'Ephemeral']);
+  for (const mode of spec.volumeLifecycleModes ?? [])
+    checkOneOf(errors, mode, 'spec.volumeLifecycleModes', ['Persistent', 'Ephemeral']);
   if (old === undefined) return errors;
   // The real server misspells this field.
   immutableField(errors, spec.attachRequired, old.spec.attachRequired, 'spec.attachedRequired');
-  immutableField(errors, spec.volumeLifecycleModes, old.spec.volumeLifecycleModes, 'spec.volumeLifecycleModes');
+  immutableField(
+    errors,
+    spec.volumeLifecycleModes,
+    old.spec.volumeLifecycleModes,
+    'spec.volumeLifecycleModes',
+  );
   return errors;
 }
 
@@ -85,7 +122,8 @@ export function validateCsiNode({ spec }: CSINode, old?: CSINode): FieldErrors {
     if (!name) errors.push(required(`${at}.name`));
     checkDriver(errors, name, `${at}.name`);
     if (!nodeID) errors.push(required(`${at}.nodeID`));
-    else if (nodeID.length > 256) errors.push(invalid(`${at}.nodeID`, nodeID, 'must be 256 characters or less'));
+    else if (nodeID.length > 256)
+      errors.push(invalid(`${at}.nodeID`, nodeID, 'must be 256 characters or less'));
     checkNonNegative(errors, allocatable?.count, `${at}.allocatable.count`);
     checkUnique(errors, topologyKeys ?? [], () => at);
     for (const key of topologyKeys ?? []) checkText(errors, key, at, isQualifiedName);
@@ -109,16 +147,22 @@ export function validateCapacity(next: CSIStorageCapacity, old?: CSIStorageCapac
   const errors: FieldErrors = [];
   validateLabelSelector(errors, next.nodeTopology, 'nodeTopology');
   checkText(errors, next.storageClassName, 'storageClassName', isDns1123Subdomain);
-  if (quantityOf(next.capacity).nanos < 0n) errors.push(invalid('capacity', next.capacity, 'must be greater than or equal to 0'));
+  if (quantityOf(next.capacity).nanos < 0n)
+    errors.push(invalid('capacity', next.capacity, 'must be greater than or equal to 0'));
   if (old !== undefined)
-    for (const name of ['nodeTopology', 'storageClassName'] as const) immutableField(errors, next[name], old[name], name);
+    for (const name of ['nodeTopology', 'storageClassName'] as const)
+      immutableField(errors, next[name], old[name], name);
   return errors;
 }
 
-export function validateAttributesClass(next: VolumeAttributesClass, old?: VolumeAttributesClass): FieldErrors {
+export function validateAttributesClass(
+  next: VolumeAttributesClass,
+  old?: VolumeAttributesClass,
+): FieldErrors {
   const errors: FieldErrors = [];
   checkRequiredText(errors, next.driverName?.toLowerCase(), 'driverName', isQualifiedName);
-  if (next.parameters === undefined) errors.push(required('parameters', 'must contain at least one key/value pair'));
+  if (next.parameters === undefined)
+    errors.push(required('parameters', 'must contain at least one key/value pair'));
   if (old !== undefined) checkUnchanged(errors, next, old, ['driverName', 'parameters']);
   return errors;
 }

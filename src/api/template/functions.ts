@@ -1,12 +1,32 @@
-// The functions that every Go template has, but for `and` and `or`, which the engine evaluates lazily.
+// The functions that every Go template has, but for `and` and `or`, which the engine evaluates
+// lazily.
 import { byteLengthOf } from '../meta/byte-text.ts';
 import { queryEscape } from '../meta/go-text.ts';
 import { show, sprint, sprintf } from './format.ts';
-import { CallError, func, goType, isDict, isList, isNil, isTrue, variadic, type Funcs, type Value } from './values.ts';
+import {
+  CallError,
+  func,
+  goType,
+  isDict,
+  isList,
+  isNil,
+  isTrue,
+  variadic,
+  type Funcs,
+  type Value,
+} from './values.ts';
 
-const htmlEscapes: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&#34;', "'": '&#39;' };
+const htmlEscapes: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&#34;',
+  "'": '&#39;',
+};
 const escapeJs = (c: string): string =>
-  `\\'"`.includes(c) ? `\\${c}` : `\\u${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
+  `\\'"`.includes(c)
+    ? `\\${c}`
+    : `\\u${c.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
 
 export const builtins: Funcs = {
   len: func(['any'], lengthOf),
@@ -15,9 +35,11 @@ export const builtins: Funcs = {
     return keys.reduce(indexed, value);
   }),
   slice: variadic(['any'], 'int', (value, [from = 0n, to]) => {
-    if (!isList(value) && typeof value !== 'string') throw new CallError(`can't slice item of type ${goType(value)}`);
+    if (!isList(value) && typeof value !== 'string')
+      throw new CallError(`can't slice item of type ${goType(value)}`);
     const end = to ?? BigInt(value.length);
-    if (end > value.length || from < 0 || from > end) throw new CallError(`index out of range: ${end > value.length ? end : from}`);
+    if (end > value.length || from < 0 || from > end)
+      throw new CallError(`index out of range: ${end > value.length ? end : from}`);
     return value.slice(Number(from), Number(end));
   }),
   print: variadic([], 'any', sprint),
@@ -52,19 +74,30 @@ function lengthOf(value: Value): bigint {
 
 function indexed(value: Value, key: Value): Value {
   if (isList(value) || typeof value === 'string') {
-    if (typeof key !== 'bigint') throw new CallError(`cannot index slice/array with ${isNil(key) ? 'nil' : `type ${goType(key)}`}`);
+    if (typeof key !== 'bigint')
+      throw new CallError(
+        `cannot index slice/array with ${isNil(key) ? 'nil' : `type ${goType(key)}`}`,
+      );
     if (key < 0 || key >= value.length)
-      throw new CallError(Number(key) === value.length ? 'reflect: slice index out of range' : `index out of range: ${key}`);
+      throw new CallError(
+        Number(key) === value.length
+          ? 'reflect: slice index out of range'
+          : `index out of range: ${key}`,
+      );
     return isList(value) ? value[Number(key)] : BigInt(value.charCodeAt(Number(key)));
   }
   if (isNil(value)) throw new CallError('index of nil pointer');
   if (!isDict(value)) throw new CallError(`can't index item of type ${goType(value)}`);
-  if (typeof key !== 'string') throw new CallError(`value has type ${operandType(key)}; should be string`);
+  if (typeof key !== 'string')
+    throw new CallError(`value has type ${operandType(key)}; should be string`);
   return value.get(key) ?? null;
 }
 
 function requireAlike(a: Value, b: Value): void {
-  if (typeof a !== typeof b) throw new CallError(`incompatible types for comparison: ${operandType(a)} and ${operandType(b)}`);
+  if (typeof a !== typeof b)
+    throw new CallError(
+      `incompatible types for comparison: ${operandType(a)} and ${operandType(b)}`,
+    );
 }
 
 function isEqual(a: Value, b: Value): boolean {
@@ -75,7 +108,8 @@ function isEqual(a: Value, b: Value): boolean {
 }
 
 function isLess(a: Value, b: Value): boolean {
-  if (isNil(a) || isNil(b) || typeof a === 'object' || typeof b === 'object') throw new CallError('invalid type for comparison');
+  if (isNil(a) || isNil(b) || typeof a === 'object' || typeof b === 'object')
+    throw new CallError('invalid type for comparison');
   requireAlike(a, b);
   if (typeof a === 'boolean') throw new CallError('invalid type for comparison');
   return a < b;

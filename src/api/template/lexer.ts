@@ -62,18 +62,27 @@ export function tokenize(source: Source): Token[] {
       const found = take(pattern);
       if (found === undefined) continue;
       const after = text.charAt(at);
-      if ((type === 'field' || type === 'variable' || type === 'word') && !/^[\s.,|:()]?$/.test(after) && !text.startsWith('}}', at)) {
+      if (
+        (type === 'field' || type === 'variable' || type === 'word') &&
+        !/^[\s.,|:()]?$/.test(after) &&
+        !text.startsWith('}}', at)
+      ) {
         const code = after.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
         throw new ParseError(source, at, `bad character U+${code} '${after}'`);
       }
       return { type, text: found, start };
     }
-    throw new ParseError(source, at, unfinished[text.charAt(at)] ?? `unexpected "${text.charAt(at)}" in operand`);
+    throw new ParseError(
+      source,
+      at,
+      unfinished[text.charAt(at)] ?? `unexpected "${text.charAt(at)}" in operand`,
+    );
   }
 
   function skipComment(): void {
     if (take(/[^]*?\*\//y) === undefined) throw new ParseError(source, at, 'unclosed comment');
-    if (take(patterns[0][1]) === undefined) throw new ParseError(source, at, 'comment ends before closing delimiter');
+    if (take(patterns[0][1]) === undefined)
+      throw new ParseError(source, at, 'comment ends before closing delimiter');
   }
 
   while (at < text.length) {

@@ -1,4 +1,5 @@
-// Parses a Go template into trees: one for the text itself, and one for each template that it defines.
+// Parses a Go template into trees: one for the text itself, and one for each template that it
+// defines.
 import { ParseError, tokenize, type Source, type Token } from './lexer.ts';
 import type { Value } from './values.ts';
 
@@ -37,7 +38,12 @@ export type Node =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'action'; readonly pipeline: Pipeline }
   | { readonly type: 'break' | 'continue' }
-  | { readonly type: 'template'; readonly name: string; readonly pipeline: Pipeline | undefined; readonly span: Span };
+  | {
+      readonly type: 'template';
+      readonly name: string;
+      readonly pipeline: Pipeline | undefined;
+      readonly span: Span;
+    };
 
 export interface Tree {
   readonly name: string;
@@ -46,7 +52,8 @@ export interface Tree {
 }
 
 /** Throws ParseError. */
-export const parse = (source: Source, isFunction: (name: string) => boolean): Tree[] => new Parser(source, isFunction).trees();
+export const parse = (source: Source, isFunction: (name: string) => boolean): Tree[] =>
+  new Parser(source, isFunction).trees();
 
 /** Far more than people write, and far less than JavaScript's stack holds. */
 const maxNesting = 100;
@@ -111,7 +118,8 @@ class Parser {
     throw new ParseError(this.source, this.current.start, problem);
   }
   private close(context: string): void {
-    if (this.peek().type !== 'close') this.fail(`unexpected ${JSON.stringify(this.current.text)} in ${context}`);
+    if (this.peek().type !== 'close')
+      this.fail(`unexpected ${JSON.stringify(this.current.text)} in ${context}`);
     this.at++;
   }
   private nested<T>(read: () => T): T {
@@ -130,21 +138,34 @@ class Parser {
     for (let token = this.next(); token.type !== 'end'; token = this.next()) {
       const ending = token.type === 'open' ? this.accept('else', 'end') : undefined;
       if (ending !== undefined) return { nodes, ending };
-      nodes.push(...(token.type === 'text' ? [{ type: 'text', text: token.text } as const] : this.action()));
+      nodes.push(
+        ...(token.type === 'text' ? [{ type: 'text', text: token.text } as const] : this.action()),
+      );
     }
     return { nodes };
   }
 
   private listToEnd(): Node[] {
     const { nodes, ending } = this.nested(() => this.list());
-    if (ending !== 'end') this.fail(ending === undefined ? 'unexpected EOF' : 'expected end; found {{else}}');
+    if (ending !== 'end')
+      this.fail(ending === undefined ? 'unexpected EOF' : 'expected end; found {{else}}');
     this.close('end');
     return nodes;
   }
 
   private action(): Node[] {
-    const keyword = this.accept('if', 'range', 'with', 'break', 'continue', 'define', 'template', 'block');
-    if (keyword === undefined) return [{ type: 'action', pipeline: this.closedPipeline('command') }];
+    const keyword = this.accept(
+      'if',
+      'range',
+      'with',
+      'break',
+      'continue',
+      'define',
+      'template',
+      'block',
+    );
+    if (keyword === undefined)
+      return [{ type: 'action', pipeline: this.closedPipeline('command') }];
     if (keyword === 'if' || keyword === 'range' || keyword === 'with') return [this.block(keyword)];
     if (keyword !== 'break' && keyword !== 'continue') return this.named(keyword);
     if (this.loops === 0) this.fail(`{{${keyword}}} outside {{range}}`);
@@ -160,7 +181,8 @@ class Parser {
     this.loops -= Number(type === 'range');
     if (ending === undefined) this.fail('unexpected EOF');
     let otherwise: Node[] = [];
-    if (ending === 'else' && type !== 'range' && this.accept(type) !== undefined) otherwise = [this.nested(() => this.block(type))];
+    if (ending === 'else' && type !== 'range' && this.accept(type) !== undefined)
+      otherwise = [this.nested(() => this.block(type))];
     else {
       this.close(ending);
       if (ending === 'else') otherwise = this.listToEnd();
@@ -171,9 +193,11 @@ class Parser {
 
   private named(keyword: 'define' | 'template' | 'block'): Node[] {
     const token = this.next();
-    if (token.type !== 'string') this.fail(`unexpected ${JSON.stringify(token.text)} in ${keyword} clause`);
+    if (token.type !== 'string')
+      this.fail(`unexpected ${JSON.stringify(token.text)} in ${keyword} clause`);
     const name = this.unquote(token.text);
-    const pipeline = keyword === 'define' || this.peek().type === 'close' ? undefined : this.pipeline(keyword);
+    const pipeline =
+      keyword === 'define' || this.peek().type === 'close' ? undefined : this.pipeline(keyword);
     const span = { text: `{{template ${this.textFrom(token.start)}}}`, offset: token.start };
     this.close(`${keyword} clause`);
     if (keyword !== 'template') {
@@ -239,14 +263,23 @@ class Parser {
   private term({ type, text }: Token): Term {
     if (type === 'field') return { type: 'dot' };
     if (type === 'string') return { type: 'literal', value: this.unquote(text) };
-    if (type === 'character') return { type: 'literal', value: BigInt(this.unquote(text).codePointAt(0) ?? 0) };
+    if (type === 'character')
+      return { type: 'literal', value: BigInt(this.unquote(text).codePointAt(0) ?? 0) };
     if (type === 'number') return { type: 'literal', value: this.number(text) };
     if (constants.has(text)) return { type: 'literal', value: constants.get(text) };
-    if (type === 'word') return this.isFunction(text) ? { type: 'function', name: text } : this.fail(`function "${text}" not defined`);
-    if (type === 'variable') return this.variables.includes(text) ? { type, name: text } : this.fail(`undefined variable "${text}"`);
+    if (type === 'word')
+      return this.isFunction(text)
+        ? { type: 'function', name: text }
+        : this.fail(`function "${text}" not defined`);
+    if (type === 'variable')
+      return this.variables.includes(text)
+        ? { type, name: text }
+        : this.fail(`undefined variable "${text}"`);
     if (text !== '(') this.fail(`unexpected ${JSON.stringify(text)} in operand`);
     const pipeline = this.nested(() => this.pipeline('parenthesized pipeline'));
-    return this.accept(')') === undefined ? this.fail('unclosed left paren') : { type: 'pipeline', pipeline };
+    return this.accept(')') === undefined
+      ? this.fail('unclosed left paren')
+      : { type: 'pipeline', pipeline };
   }
 
   private number(text: string): Value {
@@ -257,10 +290,17 @@ class Parser {
 
   private unquote(text: string): string {
     if (text.startsWith('`')) return text.slice(1, -1).replaceAll('\r', '');
-    return text.slice(1, -1).replace(/\\(?:(x[\da-fA-F]{2}|u[\da-fA-F]{4})|([0-7]{3})|(.))/g, (_, hex?: string, octal?: string, c = '') => {
-      if (hex !== undefined) return String.fromCharCode(parseInt(hex.slice(1), 16));
-      return octal === undefined ? (escapes[c] ?? this.fail('invalid syntax')) : String.fromCharCode(parseInt(octal, 8));
-    });
+    return text
+      .slice(1, -1)
+      .replace(
+        /\\(?:(x[\da-fA-F]{2}|u[\da-fA-F]{4})|([0-7]{3})|(.))/g,
+        (_, hex?: string, octal?: string, c = '') => {
+          if (hex !== undefined) return String.fromCharCode(parseInt(hex.slice(1), 16));
+          return octal === undefined
+            ? (escapes[c] ?? this.fail('invalid syntax'))
+            : String.fromCharCode(parseInt(octal, 8));
+        },
+      );
   }
 }
 

@@ -1,9 +1,29 @@
-// Go's text/template, for `kubectl -o go-template` and for Helm: a set of named templates that can run.
+// Go's text/template, for `kubectl -o go-template` and for Helm: a set of named templates that can
+// run.
 import { notSimulated } from '../limits/not-simulated.ts';
 import { show } from './format.ts';
 import { builtins } from './functions.ts';
-import { parse, type Block, type Command, type Node, type Operand, type Pipeline, type Span, type Tree } from './parse.ts';
-import { CallError, goType, isDict, isList, isNil, isTrue, methodOf, sortedEntries, Struct } from './values.ts';
+import {
+  parse,
+  type Block,
+  type Command,
+  type Node,
+  type Operand,
+  type Pipeline,
+  type Span,
+  type Tree,
+} from './parse.ts';
+import {
+  CallError,
+  goType,
+  isDict,
+  isList,
+  isNil,
+  isTrue,
+  methodOf,
+  sortedEntries,
+  Struct,
+} from './values.ts';
 import type { Func, Funcs, Parameter, Value } from './values.ts';
 
 /** An error while a template runs. If a function failed, `cause` is its error. */
@@ -18,7 +38,10 @@ export class ExecError extends Error {
     const lines = source.text.slice(0, span.offset).split('\n');
     const place = `${source.name}:${lines.length}:${lines.at(-1)?.length}`;
     const doing = `executing "${name}" at <${span.text}>`;
-    super(`template: ${place}: ${doing}: ${problem}${cause === undefined ? '' : `: ${cause.message}`}`, { cause });
+    super(
+      `template: ${place}: ${doing}: ${problem}${cause === undefined ? '' : `: ${cause.message}`}`,
+      { cause },
+    );
     this.place = place;
     this.doing = doing;
     this.problem = problem;
@@ -45,9 +68,13 @@ export class Templates {
 
   /** A later definition replaces an earlier one, unless it is blank. Throws ParseError. */
   add(name: string, text: string): void {
-    for (const tree of parse({ name, text }, (word) => word === 'and' || word === 'or' || this.functions.has(word))) {
+    for (const tree of parse(
+      { name, text },
+      (word) => word === 'and' || word === 'or' || this.functions.has(word),
+    )) {
       const isBlank = tree.nodes.every((node) => node.type === 'text' && node.text.trim() === '');
-      if (!isBlank || tree.name === name || !this.trees.has(tree.name)) this.trees.set(tree.name, tree);
+      if (!isBlank || tree.name === name || !this.trees.has(tree.name))
+        this.trees.set(tree.name, tree);
     }
   }
 
@@ -59,7 +86,8 @@ export class Templates {
   execute(name: string, data: Value): string {
     const tree = this.trees.get(name);
     if (tree === undefined) throw new CallError(`template "${name}" not defined`);
-    if (this.depth >= templateLimits.depth) throw new CallError(`exceeded maximum template depth (${templateLimits.depth})`);
+    if (this.depth >= templateLimits.depth)
+      throw new CallError(`exceeded maximum template depth (${templateLimits.depth})`);
     this.depth++;
     try {
       return new Execution(this, tree, data).run();
@@ -68,7 +96,9 @@ export class Templates {
     }
   }
 
-  /** Runs a text that may use the templates of this set. What it defines is forgotten afterwards. */
+  /**
+   * Runs a text that may use the templates of this set. What it defines is forgotten afterwards.
+   */
   executeText(name: string, text: string, data: Value): string {
     const { trees } = this;
     if (/define|block/.test(text)) this.trees = new Map(trees);
@@ -128,9 +158,16 @@ class Execution {
       else if (node.type === 'action') {
         const value = this.evaluate(node.pipeline, dot);
         if (node.pipeline.variables.length === 0)
-          this.output += value === undefined ? '<no value>' : this.bounded(node.pipeline.commands[0] as Command, () => show(value));
+          this.output +=
+            value === undefined
+              ? '<no value>'
+              : this.bounded(node.pipeline.commands[0] as Command, () => show(value));
       } else if (node.type === 'template')
-        this.output += this.invoke(node.name, node.pipeline && this.evaluate(node.pipeline, dot), node.span);
+        this.output += this.invoke(
+          node.name,
+          node.pipeline && this.evaluate(node.pipeline, dot),
+          node.span,
+        );
       else if ('body' in node) {
         const known = this.variables.length;
         const leaving = node.type === 'range' ? this.range(node, dot) : this.branch(node, dot);
@@ -153,17 +190,24 @@ class Execution {
 
   private branch(node: Block, dot: Value): 'break' | 'continue' | undefined {
     const value = this.evaluate(node.pipeline, dot);
-    return isTrue(value) ? this.walk(node.body, node.type === 'with' ? value : dot) : this.walk(node.otherwise, dot);
+    return isTrue(value)
+      ? this.walk(node.body, node.type === 'with' ? value : dot)
+      : this.walk(node.otherwise, dot);
   }
 
-  private range({ pipeline, body, otherwise }: Block, dot: Value): 'break' | 'continue' | undefined {
+  private range(
+    { pipeline, body, otherwise }: Block,
+    dot: Value,
+  ): 'break' | 'continue' | undefined {
     const span = (pipeline.commands.at(-1) as Command).head;
     const entries = this.entriesOf(this.evaluate(pipeline, dot), span);
     if (entries.length === 0) return this.walk(otherwise, dot);
     const known = this.variables.length;
     for (const entry of entries) {
       this.spend(span);
-      pipeline.variables.forEach((name, at) => (this.variable(name).value = entry[at + 2 - pipeline.variables.length]));
+      pipeline.variables.forEach(
+        (name, at) => (this.variable(name).value = entry[at + 2 - pipeline.variables.length]),
+      );
       const leaving = this.walk(body, entry[1]);
       this.variables.length = known;
       if (leaving === 'break') break;
@@ -187,7 +231,8 @@ class Execution {
 
   private evaluate({ commands, variables, assigns }: Pipeline, dot: Value): Value {
     let piped: Piped = [];
-    for (const command of commands) piped = [this.operand(command.head, dot, command, piped) ?? undefined];
+    for (const command of commands)
+      piped = [this.operand(command.head, dot, command, piped) ?? undefined];
     const [value] = piped;
     for (const name of variables) {
       if (assigns) this.variable(name).value = value;
@@ -201,15 +246,25 @@ class Execution {
     this.spend(operand);
     const alone: Command = { head: operand, args: [], text: operand.text, offset: operand.offset };
     const { fields } = operand;
-    if (operand.type === 'function' && fields.length === 0) return this.callFunction(operand.name, command ?? alone, dot, piped);
+    if (operand.type === 'function' && fields.length === 0)
+      return this.callFunction(operand.name, command ?? alone, dot, piped);
     const hasArguments = (command?.args.length ?? 0) + piped.length > 0;
-    if (hasArguments && fields.length === 0) this.fail(operand, `can't give argument to non-function ${operand.text}`);
+    if (hasArguments && fields.length === 0)
+      this.fail(operand, `can't give argument to non-function ${operand.text}`);
     let value = this.term(operand, dot, alone);
     for (const [at, name] of fields.entries()) {
       const isLast = at === fields.length - 1;
       const method = methodOf(value, name);
-      if (method !== undefined) value = this.call(name, method, isLast ? (command ?? alone) : alone, dot, isLast ? piped : []);
-      else if (isLast && hasArguments && isDict(value)) this.fail(operand, `${name} is not a method but has arguments`);
+      if (method !== undefined)
+        value = this.call(
+          name,
+          method,
+          isLast ? (command ?? alone) : alone,
+          dot,
+          isLast ? piped : [],
+        );
+      else if (isLast && hasArguments && isDict(value))
+        this.fail(operand, `${name} is not a method but has arguments`);
       else value = this.field(value, name, operand, at > 0);
     }
     return value;
@@ -233,19 +288,29 @@ class Execution {
   /** `isMember`: the owner came out of a map, so Go knows it only as an interface. */
   private field(owner: Value, name: string, span: Span, isMember: boolean): Value {
     const { missingKey } = this.templates;
-    if (owner === undefined) return missingKey === 'error' ? this.fail(span, `nil data; no entry for key "${name}"`) : undefined;
+    if (owner === undefined)
+      return missingKey === 'error'
+        ? this.fail(span, `nil data; no entry for key "${name}"`)
+        : undefined;
     if (owner === null) this.fail(span, `nil pointer evaluating interface {}.${name}`);
     if (owner instanceof Struct && owner.fields.has(name)) return owner.fields.get(name);
-    if (!isDict(owner)) this.fail(span, `can't evaluate field ${name} in type ${isMember ? 'interface {}' : goType(owner)}`);
+    if (!isDict(owner))
+      this.fail(
+        span,
+        `can't evaluate field ${name} in type ${isMember ? 'interface {}' : goType(owner)}`,
+      );
     if (owner.has(name) || missingKey === 'zero') return owner.get(name) ?? null;
-    return missingKey === 'error' ? this.fail(span, `map has no entry for key "${name}"`) : undefined;
+    return missingKey === 'error'
+      ? this.fail(span, `map has no entry for key "${name}"`)
+      : undefined;
   }
 
   private callFunction(name: string, command: Command, dot: Value, piped: Piped): Value {
     const found = this.templates.functions.get(name);
     if (found !== undefined) return this.call(name, found, command, dot, piped);
     // `and` and `or` stop at the first argument that decides.
-    if (command.args.length + piped.length === 0) this.fail(command.head, `wrong number of args for ${name}: want at least 1 got 0`);
+    if (command.args.length + piped.length === 0)
+      this.fail(command.head, `wrong number of args for ${name}: want at least 1 got 0`);
     let value: Value;
     for (const arg of command.args) {
       value = this.operand(arg, dot);
@@ -254,19 +319,35 @@ class Execution {
     return piped.length > 0 ? piped[0] : value;
   }
 
-  private call(name: string, { parameters, rest, call }: Func, command: Command, dot: Value, piped: Piped): Value {
+  private call(
+    name: string,
+    { parameters, rest, call }: Func,
+    command: Command,
+    dot: Value,
+    piped: Piped,
+  ): Value {
     const count = command.args.length + piped.length;
     if (count < parameters.length || (count > parameters.length && rest === undefined))
-      this.fail(command.head, `wrong number of args for ${name}: want ${rest ? 'at least ' : ''}${parameters.length} got ${count}`);
+      this.fail(
+        command.head,
+        `wrong number of args for ${name}: want ${rest ? 'at least ' : ''}${parameters.length} got ${count}`,
+      );
     const typeAt = (at: number): Parameter => parameters[at] ?? rest ?? 'any';
-    const args = command.args.map((arg, at) => this.checked(this.operand(arg, dot), typeAt(at), arg));
-    if (piped.length > 0) args.push(this.checked(piped[0], typeAt(count - 1), command.args.at(-1) ?? command.head, true));
+    const args = command.args.map((arg, at) =>
+      this.checked(this.operand(arg, dot), typeAt(at), arg),
+    );
+    if (piped.length > 0)
+      args.push(
+        this.checked(piped[0], typeAt(count - 1), command.args.at(-1) ?? command.head, true),
+      );
     try {
       const result = this.bounded(command, () => call(args));
-      if (typeof result === 'string' || isList(result)) this.spend(command, result.length >> (isList(result) ? 4 : 10));
+      if (typeof result === 'string' || isList(result))
+        this.spend(command, result.length >> (isList(result) ? 4 : 10));
       return result;
     } catch (error) {
-      if (error instanceof CallError || error instanceof ExecError) this.fail(command, `error calling ${name}`, error);
+      if (error instanceof CallError || error instanceof ExecError)
+        this.fail(command, `error calling ${name}`, error);
       throw error;
     }
   }
@@ -286,8 +367,15 @@ class Execution {
     if (parameter === 'any') return value;
     const { name, literal, fits } = parameterTypes[parameter];
     if (fits(value)) return value;
-    if (value === undefined) return parameter === 'map' ? new Map() : this.fail(operand, `invalid value; expected ${name}`);
-    if (operand.type === 'literal' && !isPiped) this.fail(operand, `expected ${literal}; found ${operand.text}`);
-    return this.fail(operand, `wrong type for value; expected ${name}; got ${value === null ? 'interface {}' : goType(value)}`);
+    if (value === undefined)
+      return parameter === 'map'
+        ? new Map()
+        : this.fail(operand, `invalid value; expected ${name}`);
+    if (operand.type === 'literal' && !isPiped)
+      this.fail(operand, `expected ${literal}; found ${operand.text}`);
+    return this.fail(
+      operand,
+      `wrong type for value; expected ${name}; got ${value === null ? 'interface {}' : goType(value)}`,
+    );
   }
 }

@@ -2,10 +2,20 @@
 import { ascending } from '../meta/order.ts';
 
 /**
- * A `bigint` is any of Go's integers and a `number` is a float64. `null` is a nil inside a map or list, and `undefined` is no value at
- * all. They differ as in Go: a field of `null` is an error, and a field of `undefined` is `undefined`.
+ * A `bigint` is any of Go's integers and a `number` is a float64. `null` is a nil inside a map or
+ * list, and `undefined` is no value at all. They differ as in Go: a field of `null` is an error,
+ * and a field of `undefined` is `undefined`.
  */
-export type Value = undefined | null | boolean | string | bigint | number | readonly Value[] | Dict | Struct;
+export type Value =
+  | undefined
+  | null
+  | boolean
+  | string
+  | bigint
+  | number
+  | readonly Value[]
+  | Dict
+  | Struct;
 export type Dict = Map<string, Value>;
 
 export class Struct {
@@ -21,11 +31,14 @@ export class Struct {
   }
 }
 
-export const dictOf = (entries: Readonly<Record<string, Value>>): Dict => new Map(Object.entries(entries));
+export const dictOf = (entries: Readonly<Record<string, Value>>): Dict =>
+  new Map(Object.entries(entries));
 export const isDict = (value: Value): value is Dict => value instanceof Map;
 export const isList = (value: Value): value is readonly Value[] => Array.isArray(value);
-export const isNil = (value: Value): value is null | undefined => value === undefined || value === null;
-export const sortedEntries = (dict: Dict): [string, Value][] => [...dict].sort(([a], [b]) => ascending(a, b));
+export const isNil = (value: Value): value is null | undefined =>
+  value === undefined || value === null;
+export const sortedEntries = (dict: Dict): [string, Value][] =>
+  [...dict].sort(([a], [b]) => ascending(a, b));
 
 export function isTrue(value: Value): boolean {
   if (isList(value)) return value.length > 0;
@@ -46,7 +59,8 @@ export function goType(value: Value): string {
 /** Kubernetes decodes a whole number as an int64, and encoding/json as a float64. */
 export function fromJson(json: unknown, wholeNumbers: 'int64' | 'float64'): Value {
   if (Array.isArray(json)) return json.map((item) => fromJson(item, wholeNumbers));
-  if (typeof json === 'number') return wholeNumbers === 'int64' && Number.isInteger(json) ? BigInt(json) : json;
+  if (typeof json === 'number')
+    return wholeNumbers === 'int64' && Number.isInteger(json) ? BigInt(json) : json;
   if (typeof json === 'string' || typeof json === 'boolean') return json;
   if (typeof json !== 'object' || json === null) return null;
   const entries = Object.entries(json).filter(([, item]) => item !== undefined);
@@ -55,7 +69,8 @@ export function fromJson(json: unknown, wholeNumbers: 'int64' | 'float64'): Valu
 
 export function toJson(value: Value): unknown {
   if (isList(value)) return value.map(toJson);
-  if (isDict(value)) return Object.fromEntries([...value].map(([key, item]) => [key, toJson(item)]));
+  if (isDict(value))
+    return Object.fromEntries([...value].map(([key, item]) => [key, toJson(item)]));
   if (value instanceof Struct) return value.fields.size > 0 ? toJson(value.fields) : value.text;
   return typeof value === 'bigint' ? Number(value) : (value ?? null);
 }
@@ -81,7 +96,10 @@ export type Funcs = Readonly<Record<string, Func>>;
 /** A function's own refusal. The engine adds the place of the call. */
 export class CallError extends Error {}
 
-export function func<const P extends readonly Parameter[]>(parameters: P, body: (...args: Arguments<P>) => Value): Func {
+export function func<const P extends readonly Parameter[]>(
+  parameters: P,
+  body: (...args: Arguments<P>) => Value,
+): Func {
   return { parameters, call: (args) => body(...(args as Arguments<P>)) };
 }
 
@@ -91,7 +109,10 @@ export function variadic<const P extends readonly Parameter[], R extends Paramet
   rest: R,
   body: (...args: [...Arguments<P>, ParameterTypes[R][]]) => Value,
 ): Func {
-  const grouped = (args: readonly Value[]): Value[] => [...args.slice(0, parameters.length), args.slice(parameters.length)];
+  const grouped = (args: readonly Value[]): Value[] => [
+    ...args.slice(0, parameters.length),
+    args.slice(parameters.length),
+  ];
   return { parameters, rest, call: (args) => body(...(grouped(args) as Parameters<typeof body>)) };
 }
 
@@ -107,12 +128,15 @@ export function withMethods<T extends object>(owner: T, methods: Funcs): T {
 export function deepCopy<T extends Value>(value: T): T;
 export function deepCopy(value: Value): Value {
   if (!isList(value) && !isDict(value)) return value;
-  const copy = isList(value) ? value.map(deepCopy) : new Map([...value].map(([key, item]) => [key, deepCopy(item)]));
+  const copy = isList(value)
+    ? value.map(deepCopy)
+    : new Map([...value].map(([key, item]) => [key, deepCopy(item)]));
   const methods = methodsByOwner.get(value);
   return methods === undefined ? copy : withMethods(copy, methods);
 }
 
 export function methodOf(owner: Value, name: string): Func | undefined {
-  const methods = typeof owner === 'object' && owner !== null ? methodsByOwner.get(owner) : undefined;
+  const methods =
+    typeof owner === 'object' && owner !== null ? methodsByOwner.get(owner) : undefined;
   return methods !== undefined && Object.hasOwn(methods, name) ? methods[name] : undefined;
 }

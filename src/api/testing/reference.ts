@@ -15,11 +15,15 @@ export function discoveryRecordings(pattern: RegExp): string[] {
   return names;
 }
 
-// The OpenAPI definitions hold upstream's sentences, so they stay outside the repository (test/README.md).
+// The OpenAPI definitions hold upstream's sentences, so they stay outside the repository
+// (test/README.md).
 const definitionsFile = '../shared/reference/definitions.json';
 export const hasDefinitions = existsSync(definitionsFile);
 
 /** A real server's OpenAPI v2 definitions by name; none where the file is absent. */
 export function readDefinitions<T>(): Readonly<Record<string, T>> {
-  return hasDefinitions ? (JSON.parse(readFileSync(definitionsFile, 'utf8')) as { definitions: Record<string, T> }).definitions : {};
+  return hasDefinitions
+    ? (JSON.parse(readFileSync(definitionsFile, 'utf8')) as { definitions: Record<string, T> })
+        .definitions
+    : {};
 }

@@ -3,14 +3,19 @@ import { isListed, structOf } from '../limits/find-fields.ts';
 import { definitionOf } from '../meta/structure.ts';
 import { kinds } from '../registry.ts';
 
-/** The names of the fields that a client can set, by definition. It leaves out the status, and what lies below a listed field. */
+/**
+ * The names of the fields that a client can set, by definition. It leaves out the status, and what
+ * lies below a listed field.
+ */
 export function settableFields(): ReadonlyMap<string, readonly string[]> {
   const found = new Map<string, readonly string[]>();
   const walk = (reference: string): void => {
     const { name: definition, fields, object } = definitionOf(reference);
     if (found.has(definition)) return;
     const isKind = object !== undefined && fields.has('metadata');
-    const own = [...fields.values()].filter(({ name }) => !isKind || !['apiVersion', 'kind', 'metadata', 'status'].includes(name));
+    const own = [...fields.values()].filter(
+      ({ name }) => !isKind || !['apiVersion', 'kind', 'metadata', 'status'].includes(name),
+    );
     found.set(
       definition,
       own.map(({ name }) => name),

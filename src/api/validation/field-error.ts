@@ -4,25 +4,48 @@ import type { Json } from '../meta/object.ts';
 
 export type FieldErrors = FieldError[];
 
-const asJson = (value: unknown): Json | undefined => (value === undefined ? undefined : (value as Json));
+const asJson = (value: unknown): Json | undefined =>
+  value === undefined ? undefined : (value as Json);
 
-export const required = (field: string, detail = ''): FieldError => ({ type: 'Required', field, detail });
+export const required = (field: string, detail = ''): FieldError => ({
+  type: 'Required',
+  field,
+  detail,
+});
 export const invalid = (field: string, value: unknown, detail: string): FieldError => ({
   type: 'Invalid',
   field,
   value: asJson(value),
   detail,
 });
-export const notSupported = (field: string, value: unknown, supported: readonly string[]): FieldError => ({
+export const notSupported = (
+  field: string,
+  value: unknown,
+  supported: readonly string[],
+): FieldError => ({
   type: 'NotSupported',
   field,
   value: asJson(value),
   detail: '',
   supported,
 });
-export const duplicate = (field: string, value: unknown): FieldError => ({ type: 'Duplicate', field, value: asJson(value), detail: '' });
-export const forbidden = (field: string, detail: string): FieldError => ({ type: 'Forbidden', field, detail });
-export const notFound = (field: string, value: unknown): FieldError => ({ type: 'NotFound', field, value: asJson(value), detail: '' });
+export const duplicate = (field: string, value: unknown): FieldError => ({
+  type: 'Duplicate',
+  field,
+  value: asJson(value),
+  detail: '',
+});
+export const forbidden = (field: string, detail: string): FieldError => ({
+  type: 'Forbidden',
+  field,
+  detail,
+});
+export const notFound = (field: string, value: unknown): FieldError => ({
+  type: 'NotFound',
+  field,
+  value: asJson(value),
+  detail: '',
+});
 export const tooLong = (field: string, max: number): FieldError => ({
   type: 'TooLong',
   field,
@@ -48,7 +71,10 @@ const words: Readonly<Record<FieldError['type'], string>> = {
   TypeInvalid: 'Invalid value',
 };
 
-/** Values as the server writes them: texts quoted, numbers plain, everything else as JSON with sorted keys. */
+/**
+ * Values as the server writes them: texts quoted, numbers plain, everything else as JSON with
+ * sorted keys.
+ */
 function formatValue(value: Json | undefined): string {
   if (value === undefined || value === null) return 'null';
   if (typeof value === 'object') return JSON.stringify(sortKeys(value));
@@ -61,8 +87,14 @@ function sortKeys(value: Json): Json {
   const record = value as { readonly [key: string]: Json };
   // A label selector is a struct, whose fields keep their order.
   const keys =
-    Array.isArray(record['matchExpressions']) && 'matchLabels' in record ? ['matchLabels', 'matchExpressions'] : Object.keys(record).sort();
-  return Object.fromEntries(keys.filter((key) => record[key] !== undefined).map((key) => [key, sortKeys(record[key] as Json)]));
+    Array.isArray(record['matchExpressions']) && 'matchLabels' in record
+      ? ['matchLabels', 'matchExpressions']
+      : Object.keys(record).sort();
+  return Object.fromEntries(
+    keys
+      .filter((key) => record[key] !== undefined)
+      .map((key) => [key, sortKeys(record[key] as Json)]),
+  );
 }
 
 /** An Invalid error that prints `value` as a Go struct, keeping its field names and order. */
@@ -98,15 +130,28 @@ function formatFieldErrorBody({ type, value, valueText, detail, supported }: Fie
 
 // Checks shared by many fields.
 
-export function checkNonNegative(errors: FieldErrors, value: number | undefined, field: string): void {
-  if (value !== undefined && value < 0) errors.push(invalid(field, value, 'must be greater than or equal to 0'));
+export function checkNonNegative(
+  errors: FieldErrors,
+  value: number | undefined,
+  field: string,
+): void {
+  if (value !== undefined && value < 0)
+    errors.push(invalid(field, value, 'must be greater than or equal to 0'));
 }
 
-export function checkOneOf(errors: FieldErrors, value: string | undefined, field: string, supported: readonly string[]): void {
-  if (value !== undefined && !supported.includes(value)) errors.push(notSupported(field, value, supported));
+export function checkOneOf(
+  errors: FieldErrors,
+  value: string | undefined,
+  field: string,
+  supported: readonly string[],
+): void {
+  if (value !== undefined && !supported.includes(value))
+    errors.push(notSupported(field, value, supported));
 }
 
-/** Adds one Invalid error per problem that `check` finds. An absent or null text is empty, as in Go. */
+/**
+ * Adds one Invalid error per problem that `check` finds. An absent or null text is empty, as in Go.
+ */
 export function checkText(
   errors: FieldErrors,
   given: string | null | undefined,

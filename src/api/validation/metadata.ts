@@ -1,4 +1,5 @@
-// The checks that every object's metadata gets, on create and on update (apimachinery/pkg/api/validation).
+// The checks that every object's metadata gets, on create and on update
+// (apimachinery/pkg/api/validation).
 import { sameJson } from '../meta/equality.ts';
 import {
   isConfigMapKey,
@@ -11,12 +12,25 @@ import {
 } from '../meta/names.ts';
 import { encodeUtf8 } from '../meta/base64.ts';
 import type { ObjectMeta, OwnerReference } from '../meta/object.ts';
-import { checkNonNegative, checkText, forbidden, invalid, required, tooLong, type FieldErrors } from './field-error.ts';
+import {
+  checkNonNegative,
+  checkText,
+  forbidden,
+  invalid,
+  required,
+  tooLong,
+  type FieldErrors,
+} from './field-error.ts';
 
 const totalAnnotationSizeLimit = 256 * 1024;
-const bytesOf = (text: string): number => (/^[\x00-\x7f]*$/.test(text) ? text.length : encodeUtf8(text).length);
+const bytesOf = (text: string): number =>
+  /^[\x00-\x7f]*$/.test(text) ? text.length : encodeUtf8(text).length;
 
-export function validateLabels(errors: FieldErrors, labels: Readonly<Record<string, string>> | undefined, field: string): void {
+export function validateLabels(
+  errors: FieldErrors,
+  labels: Readonly<Record<string, string>> | undefined,
+  field: string,
+): void {
   for (const key in labels) {
     checkText(errors, key, field, isQualifiedName);
     const value = labels[key] ?? '';
@@ -24,10 +38,15 @@ export function validateLabels(errors: FieldErrors, labels: Readonly<Record<stri
   }
 }
 
-export function validateAnnotations(errors: FieldErrors, annotations: Readonly<Record<string, string>> | undefined, field: string): void {
+export function validateAnnotations(
+  errors: FieldErrors,
+  annotations: Readonly<Record<string, string>> | undefined,
+  field: string,
+): void {
   let size = 0;
   for (const key in annotations) {
-    for (const problem of isQualifiedName(key.toLowerCase())) errors.push(invalid(field, key, problem));
+    for (const problem of isQualifiedName(key.toLowerCase()))
+      errors.push(invalid(field, key, problem));
     size += key.length + bytesOf(annotations[key] ?? '');
   }
   if (size > totalAnnotationSizeLimit) errors.push(tooLong(field, totalAnnotationSizeLimit));
@@ -35,7 +54,10 @@ export function validateAnnotations(errors: FieldErrors, annotations: Readonly<R
 
 function validateOwner(errors: FieldErrors, owner: OwnerReference, field: string): void {
   const [group, version = group, more] = (owner.apiVersion ?? '').split('/');
-  if (!version || more !== undefined) errors.push(invalid(`${field}.apiVersion`, owner.apiVersion ?? '', 'version must not be empty'));
+  if (!version || more !== undefined)
+    errors.push(
+      invalid(`${field}.apiVersion`, owner.apiVersion ?? '', 'version must not be empty'),
+    );
   if (!owner.kind) errors.push(invalid(`${field}.kind`, owner.kind ?? '', 'must not be empty'));
   if (!owner.name) errors.push(invalid(`${field}.name`, owner.name ?? '', 'must not be empty'));
   if (!owner.uid) errors.push(invalid(`${field}.uid`, owner.uid ?? '', 'must not be empty'));
@@ -43,7 +65,11 @@ function validateOwner(errors: FieldErrors, owner: OwnerReference, field: string
     errors.push(invalid(field, owner, `/v1, Kind=Event is disallowed from being an owner`));
 }
 
-function validateOwners(errors: FieldErrors, owners: readonly OwnerReference[] | undefined, field: string): void {
+function validateOwners(
+  errors: FieldErrors,
+  owners: readonly OwnerReference[] | undefined,
+  field: string,
+): void {
   let controller: string | undefined;
   owners?.forEach((owner) => {
     validateOwner(errors, owner, field);
@@ -64,28 +90,57 @@ function validateOwners(errors: FieldErrors, owners: readonly OwnerReference[] |
 export const standardFinalizers = ['kubernetes', 'orphan', 'foregroundDeletion'];
 
 /** The name or kind of something that is referred to. */
-export function checkSegment(errors: FieldErrors, value: string | undefined, field: string, detail = ''): void {
+export function checkSegment(
+  errors: FieldErrors,
+  value: string | undefined,
+  field: string,
+  detail = '',
+): void {
   if (!value) errors.push(required(field, detail));
   else checkText(errors, value, field, isPathSegment);
 }
 
-export function checkStandardFinalizer(errors: FieldErrors, finalizer: string, field: string): void {
+export function checkStandardFinalizer(
+  errors: FieldErrors,
+  finalizer: string,
+  field: string,
+): void {
   if (!finalizer.includes('/') && !standardFinalizers.includes(finalizer))
-    errors.push(invalid(field, finalizer, 'name is neither a standard finalizer name nor is it fully qualified'));
+    errors.push(
+      invalid(
+        field,
+        finalizer,
+        'name is neither a standard finalizer name nor is it fully qualified',
+      ),
+    );
 }
 
 /**
- * Kinds of the core API and those that share its checks want a finalizer to be a standard one or qualified; other kinds (custom ones,
- * definitions, webhooks) take any name.
+ * Kinds of the core API and those that share its checks want a finalizer to be a standard one or
+ * qualified; other kinds (custom ones, definitions, webhooks) take any name.
  */
 export type FinalizerRule = 'standard' | 'any-name';
 
-function validateFinalizers(errors: FieldErrors, finalizers: readonly string[] | undefined, field: string, rule: FinalizerRule): void {
+function validateFinalizers(
+  errors: FieldErrors,
+  finalizers: readonly string[] | undefined,
+  field: string,
+  rule: FinalizerRule,
+): void {
   for (const finalizer of finalizers ?? []) checkText(errors, finalizer, field, isQualifiedName);
-  if (finalizers !== undefined && finalizers.includes('orphan') && finalizers.includes('foregroundDeletion')) {
-    errors.push(invalid(field, finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'));
+  if (
+    finalizers !== undefined &&
+    finalizers.includes('orphan') &&
+    finalizers.includes('foregroundDeletion')
+  ) {
+    errors.push(
+      invalid(field, finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'),
+    );
   }
-  if (rule === 'standard') finalizers?.forEach((finalizer, index) => checkStandardFinalizer(errors, finalizer, `${field}[${index}]`));
+  if (rule === 'standard')
+    finalizers?.forEach((finalizer, index) =>
+      checkStandardFinalizer(errors, finalizer, `${field}[${index}]`),
+    );
 }
 
 export function validateMetadata(
@@ -101,26 +156,39 @@ export function validateMetadata(
       errors.push(invalid(`${field}.generateName`, metadata.generateName, problem));
   }
   if (!metadata.name) errors.push(required(`${field}.name`, 'name or generateName is required'));
-  else for (const problem of validateName(rule, metadata.name)) errors.push(invalid(`${field}.name`, metadata.name, problem));
+  else
+    for (const problem of validateName(rule, metadata.name))
+      errors.push(invalid(`${field}.name`, metadata.name, problem));
   if (namespaced) {
     if (!metadata.namespace) errors.push(required(`${field}.namespace`));
     else
       for (const problem of validateName('label', metadata.namespace))
         errors.push(invalid(`${field}.namespace`, metadata.namespace, problem));
-  } else if (metadata.namespace) errors.push(forbidden(`${field}.namespace`, 'not allowed on this type'));
+  } else if (metadata.namespace)
+    errors.push(forbidden(`${field}.namespace`, 'not allowed on this type'));
   checkNonNegative(errors, metadata.generation, `${field}.generation`);
   validateShared(errors, metadata, field, finalizers);
   return errors;
 }
 
-function validateShared(errors: FieldErrors, metadata: ObjectMeta, field: string, finalizers: FinalizerRule): void {
+function validateShared(
+  errors: FieldErrors,
+  metadata: ObjectMeta,
+  field: string,
+  finalizers: FinalizerRule,
+): void {
   if (metadata.labels !== undefined) validateLabels(errors, metadata.labels, `${field}.labels`);
-  if (metadata.annotations !== undefined) validateAnnotations(errors, metadata.annotations, `${field}.annotations`);
-  if (metadata.ownerReferences !== undefined) validateOwners(errors, metadata.ownerReferences, `${field}.ownerReferences`);
-  if (metadata.finalizers !== undefined) validateFinalizers(errors, metadata.finalizers, `${field}.finalizers`, finalizers);
+  if (metadata.annotations !== undefined)
+    validateAnnotations(errors, metadata.annotations, `${field}.annotations`);
+  if (metadata.ownerReferences !== undefined)
+    validateOwners(errors, metadata.ownerReferences, `${field}.ownerReferences`);
+  if (metadata.finalizers !== undefined)
+    validateFinalizers(errors, metadata.finalizers, `${field}.finalizers`, finalizers);
 }
 
-/** Checks the immutable metadata fields, and validates the mutable ones (labels and the like) again. */
+/**
+ * Checks the immutable metadata fields, and validates the mutable ones (labels and the like) again.
+ */
 export function validateMetadataUpdate(
   next: ObjectMeta,
   old: ObjectMeta,
@@ -129,12 +197,16 @@ export function validateMetadataUpdate(
 ): FieldErrors {
   const errors: FieldErrors = [];
   if (old.deletionTimestamp !== undefined) {
-    const added = (next.finalizers ?? []).filter((finalizer) => !(old.finalizers ?? []).includes(finalizer));
+    const added = (next.finalizers ?? []).filter(
+      (finalizer) => !(old.finalizers ?? []).includes(finalizer),
+    );
     if (added.length > 0) {
       errors.push(
         forbidden(
           `${field}.finalizers`,
-          `no new finalizers can be added if the object is being deleted, found new finalizers []string{${[...added]
+          `no new finalizers can be added if the object is being deleted, found new finalizers []string{${[
+            ...added,
+          ]
             .sort()
             .map((each) => JSON.stringify(each))
             .join(', ')}}`,
@@ -142,7 +214,8 @@ export function validateMetadataUpdate(
       );
     }
   }
-  if (next.resourceVersion === '') errors.push(invalid(`${field}.resourceVersion`, '', 'must be specified for an update'));
+  if (next.resourceVersion === '')
+    errors.push(invalid(`${field}.resourceVersion`, '', 'must be specified for an update'));
   if (next.generateName !== old.generateName && /[/%]/.test(next.generateName ?? ''))
     checkText(errors, next.generateName, `${field}.generateName`, isPathSegment);
   const immutable = (name: string, a: unknown, b: unknown): void => {
@@ -153,7 +226,11 @@ export function validateMetadataUpdate(
   immutable('uid', next.uid, old.uid);
   immutable('creationTimestamp', next.creationTimestamp, old.creationTimestamp);
   immutable('deletionTimestamp', next.deletionTimestamp, old.deletionTimestamp);
-  immutable('deletionGracePeriodSeconds', next.deletionGracePeriodSeconds, old.deletionGracePeriodSeconds);
+  immutable(
+    'deletionGracePeriodSeconds',
+    next.deletionGracePeriodSeconds,
+    old.deletionGracePeriodSeconds,
+  );
   if (
     next.labels !== old.labels ||
     next.annotations !== old.annotations ||
@@ -166,23 +243,48 @@ export function validateMetadataUpdate(
 }
 
 /** `field is immutable` unless equal. */
-export function immutableField(errors: FieldErrors, next: unknown, old: unknown, field: string): void {
+export function immutableField(
+  errors: FieldErrors,
+  next: unknown,
+  old: unknown,
+  field: string,
+): void {
   if (!sameJson(next, old)) errors.push(invalid(field, next, 'field is immutable'));
 }
 
-export function checkConfigKeys(errors: FieldErrors, data: Readonly<Record<string, unknown>> | undefined, field: string): void {
-  for (const key in data) for (const problem of isConfigMapKey(key)) errors.push(invalid(`${field}[${key}]`, key, problem));
+export function checkConfigKeys(
+  errors: FieldErrors,
+  data: Readonly<Record<string, unknown>> | undefined,
+  field: string,
+): void {
+  for (const key in data)
+    for (const problem of isConfigMapKey(key))
+      errors.push(invalid(`${field}[${key}]`, key, problem));
 }
 
 /** `example.com/ingress-controller` */
-export function checkControllerName(errors: FieldErrors, controller: string, field: string, maxLength: number): void {
+export function checkControllerName(
+  errors: FieldErrors,
+  controller: string,
+  field: string,
+  maxLength: number,
+): void {
   const [host = '', ...path] = controller.split('/');
   const rest = path.join('/');
   if (controller.length > maxLength) errors.push(tooLong(field, maxLength));
-  if (host === '' || rest === '') errors.push(invalid(field, controller, 'must be a domain-prefixed path (such as "acme.io/foo")'));
+  if (host === '' || rest === '')
+    errors.push(
+      invalid(field, controller, 'must be a domain-prefixed path (such as "acme.io/foo")'),
+    );
   else {
     checkText(errors, host, field, isDns1123Subdomain);
     if (!/^[A-Za-z0-9/\-._~%!$&'()*+,;=:]+$/.test(rest))
-      errors.push(invalid(field, rest, "Invalid path (regex used for validation is '[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')"));
+      errors.push(
+        invalid(
+          field,
+          rest,
+          "Invalid path (regex used for validation is '[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')",
+        ),
+      );
   }
 }

@@ -8,17 +8,26 @@ const problems = (config: WebhookClientConfig): string[] => {
   validateWebhookClient(errors, config, 'at');
   return errors.map(formatFieldError);
 };
-const service = (more: object): WebhookClientConfig => ({ service: { namespace: 'a', name: 'b', ...more } });
+const service = (more: object): WebhookClientConfig => ({
+  service: { namespace: 'a', name: 'b', ...more },
+});
 
 describe('the client configuration of a webhook', () => {
   it('takes a Service with or without a path, an empty one too', () => {
-    for (const path of [undefined, '', '/', '/a', '/a/b.c/']) expect(problems(service(path === undefined ? {} : { path }))).toEqual([]);
+    for (const path of [undefined, '', '/', '/a', '/a/b.c/'])
+      expect(problems(service(path === undefined ? {} : { path }))).toEqual([]);
   });
 
   it('says what is wrong with a Service', () => {
-    expect(problems(service({ path: '//' }))).toEqual(['at.service.path: Invalid value: "//": segment[0] may not be empty']);
-    expect(problems(service({ path: 'apath' }))).toEqual(['at.service.path: Invalid value: "apath": must start with a \'/\'']);
-    expect(problems(service({ path: '/a//b' }))).toEqual(['at.service.path: Invalid value: "/a//b": segment[1] may not be empty']);
+    expect(problems(service({ path: '//' }))).toEqual([
+      'at.service.path: Invalid value: "//": segment[0] may not be empty',
+    ]);
+    expect(problems(service({ path: 'apath' }))).toEqual([
+      'at.service.path: Invalid value: "apath": must start with a \'/\'',
+    ]);
+    expect(problems(service({ path: '/a//b' }))).toEqual([
+      'at.service.path: Invalid value: "/a//b": segment[1] may not be empty',
+    ]);
     expect(problems({ service: { port: 0 } as never })).toEqual([
       'at.service.name: Required value',
       'at.service.namespace: Required value',

@@ -1,5 +1,5 @@
-// Flunder: the sample API server's example kind. It may refer to another flunder or to a fischer; v1alpha1 says that with one name and a
-// type, v1beta1 with two names. Stored as v1alpha1.
+// Flunder: the sample API server's example kind. It may refer to another flunder or to a fischer;
+// v1alpha1 says that with one name and a type, v1beta1 with two names. Stored as v1alpha1.
 import type { KindDeclaration } from '../contract.ts';
 import { declareKind, fill } from '../kind.ts';
 import type { ApiObject } from '../meta/object.ts';
@@ -28,11 +28,20 @@ const shared = {
 } as const;
 
 /** Like the sample API server's ValidateFlunderSpec, which validates the v1beta1 form. */
-function validateSpec({ flunderReference = '', fischerReference = '', referenceType = '' }: SpecV1beta1): FieldErrors {
+function validateSpec({
+  flunderReference = '',
+  fischerReference = '',
+  referenceType = '',
+}: SpecV1beta1): FieldErrors {
   const errors: FieldErrors = [];
-  const refuse = (field: string, value: string, why: string): void => void errors.push(invalid(`spec.${field}`, value, why));
+  const refuse = (field: string, value: string, why: string): void =>
+    void errors.push(invalid(`spec.${field}`, value, why));
   if (flunderReference !== '' && fischerReference !== '')
-    refuse('fischerReference', fischerReference, 'cannot be set with flunderReference at the same time');
+    refuse(
+      'fischerReference',
+      fischerReference,
+      'cannot be set with flunderReference at the same time',
+    );
   else if (flunderReference !== '' && referenceType !== 'Flunder')
     refuse('flunderReference', flunderReference, 'cannot be set if referenceType is not Flunder');
   else if (fischerReference !== '' && referenceType !== 'Fischer')
@@ -49,19 +58,26 @@ function validateSpec({ flunderReference = '', fischerReference = '', referenceT
 /** With an unknown type the reference is lost, as in the real conversion. */
 function toV1beta1({ reference, referenceType }: SpecV1alpha1): SpecV1beta1 {
   const name = reference === undefined || reference === '' ? undefined : reference;
-  if (referenceType === 'Flunder') return { ...(name === undefined ? {} : { flunderReference: name }), referenceType };
-  if (referenceType === 'Fischer') return { ...(name === undefined ? {} : { fischerReference: name }), referenceType };
+  if (referenceType === 'Flunder')
+    return { ...(name === undefined ? {} : { flunderReference: name }), referenceType };
+  if (referenceType === 'Fischer')
+    return { ...(name === undefined ? {} : { fischerReference: name }), referenceType };
   return {};
 }
 
-function toV1alpha1({ flunderReference, fischerReference, referenceType }: SpecV1beta1): SpecV1alpha1 {
+function toV1alpha1({
+  flunderReference,
+  fischerReference,
+  referenceType,
+}: SpecV1beta1): SpecV1alpha1 {
   if (referenceType !== 'Flunder' && referenceType !== 'Fischer') return {};
   const reference = referenceType === 'Flunder' ? flunderReference : fischerReference;
   return { ...(reference === undefined || reference === '' ? {} : { reference }), referenceType };
 }
 
 /** In Go both are structs: never absent. */
-const whole = <Spec extends object>(flunder: Flunder<Spec>): Flunder<Spec> => fill(flunder, { status: {} });
+const whole = <Spec extends object>(flunder: Flunder<Spec>): Flunder<Spec> =>
+  fill(flunder, { status: {} });
 
 const v1alpha1 = (): KindDeclaration<Flunder<SpecV1alpha1>> =>
   declareKind<Flunder<SpecV1alpha1>>({
@@ -71,7 +87,9 @@ const v1alpha1 = (): KindDeclaration<Flunder<SpecV1alpha1>> =>
     defaults: (flunder) => {
       const { reference = '', referenceType = '' } = flunder.spec ?? {};
       return whole(
-        reference !== '' && referenceType === '' ? { ...flunder, spec: { ...flunder.spec, referenceType: 'Flunder' } } : flunder,
+        reference !== '' && referenceType === ''
+          ? { ...flunder, spec: { ...flunder.spec, referenceType: 'Flunder' } }
+          : flunder,
       );
     },
     validate: ({ spec = {} }) => validateSpec(toV1beta1(spec)),
@@ -88,7 +106,9 @@ const v1beta1 = (): KindDeclaration<Flunder<SpecV1beta1>> =>
     validateUpdate: () => [],
   });
 
-/** One version of Flunder: its kind, and the conversions from and to the stored version (v1alpha1). */
+/**
+ * One version of Flunder: its kind, and the conversions from and to the stored version (v1alpha1).
+ */
 interface FlunderVersion {
   readonly kind: KindDeclaration;
   readonly fromStorage: (flunder: Flunder) => Flunder;
@@ -101,12 +121,23 @@ export function flunderVersions(): readonly FlunderVersion[] {
     {
       kind: v1alpha1() as unknown as KindDeclaration,
       fromStorage: (flunder) => flunder,
-      toStorage: (flunder) => ({ ...flunder, spec: toV1alpha1(toV1beta1(flunder.spec as SpecV1alpha1)) }),
+      toStorage: (flunder) => ({
+        ...flunder,
+        spec: toV1alpha1(toV1beta1(flunder.spec as SpecV1alpha1)),
+      }),
     },
     {
       kind: v1beta1() as unknown as KindDeclaration,
-      fromStorage: (flunder) => ({ ...flunder, apiVersion: 'wardle.example.com/v1beta1', spec: toV1beta1(flunder.spec as SpecV1alpha1) }),
-      toStorage: (flunder) => ({ ...flunder, apiVersion: 'wardle.example.com/v1alpha1', spec: toV1alpha1(flunder.spec as SpecV1beta1) }),
+      fromStorage: (flunder) => ({
+        ...flunder,
+        apiVersion: 'wardle.example.com/v1beta1',
+        spec: toV1beta1(flunder.spec as SpecV1alpha1),
+      }),
+      toStorage: (flunder) => ({
+        ...flunder,
+        apiVersion: 'wardle.example.com/v1alpha1',
+        spec: toV1alpha1(flunder.spec as SpecV1beta1),
+      }),
     },
   ];
 }

@@ -13,7 +13,13 @@ export type YamlNode =
       readonly style: ScalarStyle;
       readonly tag: string;
     }
-  | { readonly kind: 'sequence'; readonly start: Mark; readonly end: Mark; readonly items: readonly YamlNode[]; readonly flow: boolean }
+  | {
+      readonly kind: 'sequence';
+      readonly start: Mark;
+      readonly end: Mark;
+      readonly items: readonly YamlNode[];
+      readonly flow: boolean;
+    }
   | {
       readonly kind: 'mapping';
       readonly start: Mark;
@@ -56,14 +62,20 @@ class Parser {
       while (token.type === 'directive') {
         this.scanner.next();
         token = this.scanner.peek();
-        if (token.type !== 'directive' && token.type !== 'document-start') this.fail('did not find expected <document start>', token);
+        if (token.type !== 'directive' && token.type !== 'document-start')
+          this.fail('did not find expected <document start>', token);
       }
       if (token.type === 'document-start') {
         this.scanner.next();
         explicit = true;
         token = this.scanner.peek();
       } else if (found.length > 0) this.fail('did not find expected <document start>', token);
-      if (explicit && (token.type === 'document-start' || token.type === 'document-end' || token.type === 'stream-end'))
+      if (
+        explicit &&
+        (token.type === 'document-start' ||
+          token.type === 'document-end' ||
+          token.type === 'stream-end')
+      )
         found.push(this.empty(token.start));
       else found.push(this.document());
     }
@@ -96,7 +108,11 @@ class Parser {
       const node = this.anchors.get(token.value);
       this.hasAliases = true;
       if (node === undefined)
-        throw new YamlError(`unknown anchor '${token.value}' referenced`, { index: token.start.index, line: 0, column: 0 }, false);
+        throw new YamlError(
+          `unknown anchor '${token.value}' referenced`,
+          { index: token.start.index, line: 0, column: 0 },
+          false,
+        );
       return node;
     }
     let anchor: string | undefined;
@@ -109,16 +125,37 @@ class Parser {
       this.scanner.next();
       token = this.scanner.peek();
     }
-    const node = this.content(token, block, indentless, tag, anchor !== undefined || tag !== '', start);
+    const node = this.content(
+      token,
+      block,
+      indentless,
+      tag,
+      anchor !== undefined || tag !== '',
+      start,
+    );
     if (anchor !== undefined) this.anchors.set(anchor, node);
     return node;
   }
 
-  private content(token: Token, block: boolean, indentless: boolean, tag: string, decorated: boolean, start: Mark): YamlNode {
+  private content(
+    token: Token,
+    block: boolean,
+    indentless: boolean,
+    tag: string,
+    decorated: boolean,
+    start: Mark,
+  ): YamlNode {
     if (indentless && token.type === 'block-entry') return this.indentlessSequence();
     if (token.type === 'scalar') {
       this.scanner.next();
-      return { kind: 'scalar', start: token.start, end: token.end, text: token.value, style: token.style ?? 'plain', tag };
+      return {
+        kind: 'scalar',
+        start: token.start,
+        end: token.end,
+        text: token.value,
+        style: token.style ?? 'plain',
+        tag,
+      };
     }
     if (token.type === 'flow-sequence-start') return this.flowSequence();
     if (token.type === 'flow-mapping-start') return this.flowMapping();
@@ -133,10 +170,15 @@ class Parser {
     const items: YamlNode[] = [];
     for (;;) {
       const token = this.scanner.next();
-      if (token.type === 'block-end') return { kind: 'sequence', start, end: token.start, items, flow: false };
+      if (token.type === 'block-end')
+        return { kind: 'sequence', start, end: token.start, items, flow: false };
       if (token.type !== 'block-entry') this.fail("did not find expected '-' indicator", token);
       const next = this.scanner.peek();
-      items.push(next.type === 'block-entry' || next.type === 'block-end' ? this.empty(token.end) : this.node(true, false));
+      items.push(
+        next.type === 'block-entry' || next.type === 'block-end'
+          ? this.empty(token.end)
+          : this.node(true, false),
+      );
     }
   }
   private indentlessSequence(): YamlNode {
@@ -144,7 +186,8 @@ class Parser {
     const items: YamlNode[] = [];
     for (;;) {
       const token = this.scanner.peek();
-      if (token.type !== 'block-entry') return { kind: 'sequence', start, end: token.start, items, flow: false };
+      if (token.type !== 'block-entry')
+        return { kind: 'sequence', start, end: token.start, items, flow: false };
       this.scanner.next();
       const next = this.scanner.peek().type;
       items.push(
@@ -163,7 +206,8 @@ class Parser {
         this.scanner.next();
         return { kind: 'mapping', start, end: token.start, entries, flow: false };
       }
-      if (token.type !== 'key' && token.type !== 'value') this.fail('did not find expected key', token);
+      if (token.type !== 'key' && token.type !== 'value')
+        this.fail('did not find expected key', token);
       let key = this.empty(token.start);
       if (token.type === 'key') {
         this.scanner.next();
@@ -175,7 +219,8 @@ class Parser {
       if (token.type === 'value') {
         this.scanner.next();
         const next = this.scanner.peek().type;
-        if (next !== 'key' && next !== 'value' && next !== 'block-end') value = this.node(true, true);
+        if (next !== 'key' && next !== 'value' && next !== 'block-end')
+          value = this.node(true, true);
       }
       entries.push({ key, value });
     }
@@ -188,13 +233,22 @@ class Parser {
       if (token.type === 'key') {
         this.scanner.next();
         const pair = this.flowPair(token, 'flow-sequence-end');
-        items.push({ kind: 'mapping', start: token.start, end: pair.value.end, entries: [pair], flow: true });
+        items.push({
+          kind: 'mapping',
+          start: token.start,
+          end: pair.value.end,
+          entries: [pair],
+          flow: true,
+        });
       } else items.push(this.node(false, false));
     }
     return { kind: 'sequence', start, end: this.scanner.next().end, items, flow: true };
   }
 
-  /** Skips the comma after an entry, and returns whether another entry follows before the closing bracket. */
+  /**
+   * Skips the comma after an entry, and returns whether another entry follows before the closing
+   * bracket.
+   */
   private hasFlowEntry(bracket: ']' | '}', entriesRead: number): boolean {
     const end = bracket === ']' ? 'flow-sequence-end' : 'flow-mapping-end';
     const token = this.scanner.peek();
@@ -206,9 +260,15 @@ class Parser {
   }
 
   /** After a KEY token: the key's node, and the value if there is one. */
-  private flowPair(token: Token, end: 'flow-sequence-end' | 'flow-mapping-end'): { key: YamlNode; value: YamlNode } {
+  private flowPair(
+    token: Token,
+    end: 'flow-sequence-end' | 'flow-mapping-end',
+  ): { key: YamlNode; value: YamlNode } {
     let next = this.scanner.peek().type;
-    const key = next === 'value' || next === 'flow-entry' || next === end ? this.empty(token.start) : this.node(false, false);
+    const key =
+      next === 'value' || next === 'flow-entry' || next === end
+        ? this.empty(token.start)
+        : this.node(false, false);
     let value = this.empty(key.end);
     if (this.scanner.peek().type === 'value') {
       this.scanner.next();
@@ -236,7 +296,13 @@ class Parser {
   }
 }
 
-export type YamlValue = null | boolean | number | string | YamlValue[] | { [key: string]: YamlValue };
+export type YamlValue =
+  | null
+  | boolean
+  | number
+  | string
+  | YamlValue[]
+  | { [key: string]: YamlValue };
 
 /** The JSON that sigs.k8s.io/yaml makes of a node. Later duplicates win. */
 export function toValue(node: YamlNode): YamlValue {
@@ -245,12 +311,18 @@ export function toValue(node: YamlNode): YamlValue {
   const value: { [key: string]: YamlValue } = {};
   for (const entry of node.entries) {
     if (entry.key.kind === 'scalar' && entry.key.style === 'plain' && entry.key.text === '<<') {
-      const merged = entry.value.kind === 'sequence' ? [...entry.value.items].reverse() : [entry.value];
+      const merged =
+        entry.value.kind === 'sequence' ? [...entry.value.items].reverse() : [entry.value];
       for (const each of merged) {
         const other = toValue(each);
         if (other === null || typeof other !== 'object' || Array.isArray(other))
-          throw new YamlError('map merge requires map or sequence of maps as the value', { index: 0, line: 0, column: 0 }, false);
-        for (const [key, inner] of Object.entries(other)) if (!Object.hasOwn(value, key)) setKey(value, key, inner);
+          throw new YamlError(
+            'map merge requires map or sequence of maps as the value',
+            { index: 0, line: 0, column: 0 },
+            false,
+          );
+        for (const [key, inner] of Object.entries(other))
+          if (!Object.hasOwn(value, key)) setKey(value, key, inner);
       }
       continue;
     }
@@ -267,12 +339,13 @@ interface Extent {
 const scalarExtent: Extent = { size: 1, depth: 1 };
 
 /**
- * Rejects alias bombs: as in go-yaml, a document whose nodes mostly come from aliases, and also one that aliases make too deep for
- * recursion.
+ * Rejects alias bombs: as in go-yaml, a document whose nodes mostly come from aliases, and also one
+ * that aliases make too deep for recursion.
  */
 function rejectAliasBomb(root: YamlNode): void {
   const extents = new Map<YamlNode, Extent>();
-  // An anchor precedes its aliases, so an alias is always cached already. The recursion is only as deep as the text.
+  // An anchor precedes its aliases, so an alias is always cached already. The recursion is only as
+  // deep as the text.
   const extentOf = (node: YamlNode): Extent => {
     const known = extents.get(node);
     if (known !== undefined) return known;
@@ -280,7 +353,9 @@ function rejectAliasBomb(root: YamlNode): void {
     if (node.kind !== 'scalar') {
       let size = 1;
       let depth = 0;
-      for (const part of node.kind === 'sequence' ? node.items : node.entries.flatMap(({ key, value }) => [key, value])) {
+      for (const part of node.kind === 'sequence'
+        ? node.items
+        : node.entries.flatMap(({ key, value }) => [key, value])) {
         const inner = extentOf(part);
         size += inner.size;
         depth = Math.max(depth, inner.depth);
@@ -295,13 +370,20 @@ function rejectAliasBomb(root: YamlNode): void {
   const nowhere: Mark = { index: root.start.index, line: 0, column: 0 };
   const share = 1 - extents.size / size;
   const allowed = allowedAliasShare(size);
-  if (size - extents.size > 1000 && share > allowed) throw new YamlError('document contains excessive aliasing', nowhere, false);
+  if (size - extents.size > 1000 && share > allowed)
+    throw new YamlError('document contains excessive aliasing', nowhere, false);
   if (depth > maxDepth) throw new YamlError(tooDeep, nowhere, false);
 }
 
 /** `__proto__` as a key must stay a key. */
 function setKey(target: { [key: string]: YamlValue }, key: string, value: YamlValue): void {
-  if (key === '__proto__') Object.defineProperty(target, key, { value, enumerable: true, configurable: true, writable: true });
+  if (key === '__proto__')
+    Object.defineProperty(target, key, {
+      value,
+      enumerable: true,
+      configurable: true,
+      writable: true,
+    });
   else target[key] = value;
 }
 
@@ -313,12 +395,16 @@ export function keyText(node: YamlNode): string {
 
 function toScalar(text: string, style: ScalarStyle, tag: string): string | number | boolean | null {
   if (tag === '!!str' || tag === '!') return text;
-  if (tag === '!!int' || tag === '!!float' || tag === '!!bool' || tag === '!!null') return resolveScalar(text);
+  if (tag === '!!int' || tag === '!!float' || tag === '!!bool' || tag === '!!null')
+    return resolveScalar(text);
   if (style !== 'plain') return text;
   return resolveScalar(text);
 }
 
-/** Parses every document into a tree with positions. An alias is the same node object as its anchor. Throws YamlError. */
+/**
+ * Parses every document into a tree with positions. An alias is the same node object as its anchor.
+ * Throws YamlError.
+ */
 export function parseYamlNodes(text: string): YamlNode[] {
   return new Parser(text).documents();
 }
@@ -330,7 +416,10 @@ export function parseYaml(text: string): YamlValue {
 }
 
 /** As {value, problem}, for callers that show problems instead of throwing. */
-export function tryParseYaml(text: string): { readonly value: YamlValue; readonly problem?: YamlError } {
+export function tryParseYaml(text: string): {
+  readonly value: YamlValue;
+  readonly problem?: YamlError;
+} {
   try {
     return { value: parseYaml(text) };
   } catch (error) {
@@ -340,7 +429,8 @@ export function tryParseYaml(text: string): { readonly value: YamlValue; readonl
 }
 
 /**
- * Cuts a stream at its `---` lines, as kubectl's decoder does; comments-only parts are kept for the caller to skip. `line` counts from 0.
+ * Cuts a stream at its `---` lines, as kubectl's decoder does; comments-only parts are kept for the
+ * caller to skip. `line` counts from 0.
  */
 export function splitDocuments(text: string): { readonly text: string; readonly line: number }[] {
   const parts: { text: string; line: number }[] = [];
@@ -360,7 +450,10 @@ export function splitDocuments(text: string): { readonly text: string; readonly 
   return parts;
 }
 
-/** Like `parseYaml`, for a file that is the same on many machines. Callers share the result and must not change it. */
+/**
+ * Like `parseYaml`, for a file that is the same on many machines. Callers share the result and must
+ * not change it.
+ */
 export const parseSharedYaml = memoize((text: string) => parseYaml(text), 64);
 
 /** The share of a document's nodes that may come from aliases. It falls as the document grows. */

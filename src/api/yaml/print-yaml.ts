@@ -1,4 +1,5 @@
-// Writes a JSON value as sigs.k8s.io/yaml does: sorted keys, unindented sequences, quotes only where go-yaml puts them.
+// Writes a JSON value as sigs.k8s.io/yaml does: sorted keys, unindented sequences, quotes only
+// where go-yaml puts them.
 import { goNumber } from '../meta/go-value.ts';
 import { isBase60, resolveScalar } from './resolve.ts';
 
@@ -16,7 +17,10 @@ function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
 }
 
 /** A non-empty collection, each line ended. */
-function block(value: Readonly<Record<string, unknown>> | readonly unknown[], indent: number): string {
+function block(
+  value: Readonly<Record<string, unknown>> | readonly unknown[],
+  indent: number,
+): string {
   const pad = ' '.repeat(indent);
   let text = '';
   if (Array.isArray(value)) {
@@ -28,7 +32,8 @@ function block(value: Readonly<Record<string, unknown>> | readonly unknown[], in
     const item = map[key];
     if (item === undefined) continue;
     text += `${pad}${writeKey(key)}:`;
-    if (Array.isArray(item) && item.length > 0) text += '\n' + block(item as readonly unknown[], indent);
+    if (Array.isArray(item) && item.length > 0)
+      text += '\n' + block(item as readonly unknown[], indent);
     else if (isMap(item) && Object.keys(item).length > 0) text += '\n' + block(item, indent + 2);
     else text += ` ${scalarOrEmpty(item, indent + 2, indent + writeKey(key).length + 2)}\n`;
   }
@@ -61,19 +66,32 @@ function isPrintable(code: number): boolean {
   return (
     code === 0x0a ||
     (code >= 0x20 && code <= 0x7e) ||
-    (code >= 0xa0 && code !== 0xfeff && !(code >= 0xd800 && code <= 0xdfff) && code !== 0xfffe && code !== 0xffff)
+    (code >= 0xa0 &&
+      code !== 0xfeff &&
+      !(code >= 0xd800 && code <= 0xdfff) &&
+      code !== 0xfffe &&
+      code !== 0xffff)
   );
 }
 
-/** `indent` is that of the lines that follow the first, `column` where the text begins. A key is never broken. */
+/**
+ * `indent` is that of the lines that follow the first, `column` where the text begins. A key is
+ * never broken.
+ */
 function writeString(text: string, indent: number, isKey: boolean, column = 0): string {
-  let canPlain = typeof resolveScalar(text) === 'string' && !isBase60(text) && text !== '<<' && !looksLikeTime(text);
+  let canPlain =
+    typeof resolveScalar(text) === 'string' &&
+    !isBase60(text) &&
+    text !== '<<' &&
+    !looksLikeTime(text);
   const found = analyse(text);
   if (text.includes('\n') && !isKey && found.literalAllowed) return literal(text, indent);
   if (text.includes('\n')) canPlain = false;
-  const fold = (written: string, edges: number): string => (isKey ? written : folded(written, indent, column, edges));
+  const fold = (written: string, edges: number): string =>
+    isKey ? written : folded(written, indent, column, edges);
   if (canPlain && found.plainAllowed) return fold(text, 0);
-  // Use double quotes for a string that would resolve to another type, and single quotes for one that merely cannot be plain.
+  // Use double quotes for a string that would resolve to another type, and single quotes for one
+  // that merely cannot be plain.
   if (
     typeof resolveScalar(text) === 'string' &&
     !isBase60(text) &&
@@ -86,7 +104,10 @@ function writeString(text: string, indent: number, isKey: boolean, column = 0): 
   return fold(doubleQuoted(text), 1);
 }
 
-/** Wraps a long text. `edges` is 1 if the text is quoted: it is then not broken right beside a quote. */
+/**
+ * Wraps a long text. `edges` is 1 if the text is quoted: it is then not broken right beside a
+ * quote.
+ */
 function folded(text: string, indent: number, column: number, edges: number): string {
   if (column + text.length <= foldColumn) return text;
   let out = '';
@@ -94,7 +115,13 @@ function folded(text: string, indent: number, column: number, edges: number): st
   const points = [...text];
   points.forEach((c, i) => {
     const inside = edges === 0 || (i > 1 && i < points.length - 2);
-    if (c === ' ' && !previousSpace && column > foldColumn && inside && (points[i + 1] !== ' ' || text.startsWith('"'))) {
+    if (
+      c === ' ' &&
+      !previousSpace &&
+      column > foldColumn &&
+      inside &&
+      (points[i + 1] !== ' ' || text.startsWith('"'))
+    ) {
       out += `\n${' '.repeat(indent)}${points[i + 1] === ' ' ? '\\' : ''}`;
       column = indent;
     } else {
@@ -108,11 +135,17 @@ function folded(text: string, indent: number, column: number, edges: number): st
 
 function looksLikeTime(text: string): boolean {
   if (/^\d{4}-\d\d?-\d\d?$/.test(text)) return true;
-  return /^\d{4}-\d\d?-\d\d?([Tt]|[ \t]+)\d\d?:\d\d:\d\d(\.\d*)?([ \t]*(Z|[-+]\d\d?(:\d\d)?))?$/.test(text);
+  return /^\d{4}-\d\d?-\d\d?([Tt]|[ \t]+)\d\d?:\d\d:\d\d(\.\d*)?([ \t]*(Z|[-+]\d\d?(:\d\d)?))?$/.test(
+    text,
+  );
 }
 
 /** go-yaml's yaml_emitter_analyze_scalar, as far as it decides the style. */
-function analyse(text: string): { readonly plainAllowed: boolean; readonly singleAllowed: boolean; readonly literalAllowed: boolean } {
+function analyse(text: string): {
+  readonly plainAllowed: boolean;
+  readonly singleAllowed: boolean;
+  readonly literalAllowed: boolean;
+} {
   if (text === '') return { plainAllowed: false, singleAllowed: true, literalAllowed: false };
   let indicators = text.startsWith('---') || text.startsWith('...');
   let special = false;
@@ -124,7 +157,10 @@ function analyse(text: string): { readonly plainAllowed: boolean; readonly singl
   let precededByBlank = true;
   const points = [...text];
   const isBlankAt = (index: number): boolean =>
-    index >= points.length || points[index] === ' ' || points[index] === '\t' || isBreak(points[index] as string);
+    index >= points.length ||
+    points[index] === ' ' ||
+    points[index] === '\t' ||
+    isBreak(points[index] as string);
   points.forEach((c, index) => {
     const followedByBlank = isBlankAt(index + 1);
     if (index === 0) {
@@ -150,7 +186,8 @@ function analyse(text: string): { readonly plainAllowed: boolean; readonly singl
   const first = points[0] as string;
   const last = points[points.length - 1] as string;
   const edges = first === ' ' || last === ' ' || isBreak(first) || isBreak(last);
-  const plainAllowed = !indicators && !edges && !lineBreaks && !special && !spaceBreak && !breakSpace;
+  const plainAllowed =
+    !indicators && !edges && !lineBreaks && !special && !spaceBreak && !breakSpace;
   const singleAllowed = !special && !spaceBreak && !breakSpace;
   const literalAllowed = !special && !spaceBreak && last !== ' ';
   return { plainAllowed, singleAllowed, literalAllowed };
@@ -202,7 +239,9 @@ function doubleQuoted(text: string): string {
 const isLetter = (c: string): boolean => /\p{L}/u.test(c);
 const isDigit = (c: string | undefined): boolean => c !== undefined && c >= '0' && c <= '9';
 
-/** go-yaml's natural order of keys: numbers inside compare as numbers, letters come after the rest. */
+/**
+ * go-yaml's natural order of keys: numbers inside compare as numbers, letters come after the rest.
+ */
 function compareKeys(a: string, b: string): number {
   const x = [...a];
   const y = [...b];

@@ -9,7 +9,8 @@ export function readQuoted(cursor: TextCursor, style: 'single' | 'double'): stri
   for (;;) {
     if (
       cursor.column === 0 &&
-      (cursor.text.startsWith('---', cursor.index) || cursor.text.startsWith('...', cursor.index)) &&
+      (cursor.text.startsWith('---', cursor.index) ||
+        cursor.text.startsWith('...', cursor.index)) &&
       cursor.isBlankOrEnd(3)
     )
       cursor.fail('found unexpected document indicator');
@@ -26,7 +27,8 @@ export function readQuoted(cursor: TextCursor, style: 'single' | 'double'): stri
     } else if (character === quote) {
       cursor.skip();
       return text;
-    } else if (style === 'double' && character === '\\') text += cursor.isBreak(1) ? readEscapedBreak(cursor) : readEscape(cursor);
+    } else if (style === 'double' && character === '\\')
+      text += cursor.isBreak(1) ? readEscapedBreak(cursor) : readEscape(cursor);
     else if (cursor.isBlank() || cursor.isBreak()) text += readFoldedSpace(cursor);
     else {
       text += character;
@@ -35,7 +37,10 @@ export function readQuoted(cursor: TextCursor, style: 'single' | 'double'): stri
   }
 }
 
-/** Reads white space between two words. Blanks within a line are kept; a single line break becomes a space. */
+/**
+ * Reads white space between two words. Blanks within a line are kept; a single line break becomes a
+ * space.
+ */
 export function readFoldedSpace(cursor: TextCursor, indent = 0): string {
   let blanks = '';
   for (; cursor.isBlank(); cursor.skip()) blanks += cursor.at();
@@ -45,11 +50,15 @@ export function readFoldedSpace(cursor: TextCursor, indent = 0): string {
   return firstBreak.startsWith('\n') ? emptyLines || ' ' : firstBreak + emptyLines;
 }
 
-/** Skips to the next word and returns the line breaks on the way. A tab before column `indent` is an error. */
+/**
+ * Skips to the next word and returns the line breaks on the way. A tab before column `indent` is an
+ * error.
+ */
 function readEmptyLines(cursor: TextCursor, indent: number): string {
   let breaks = '';
   while (cursor.isBlank() || cursor.isBreak()) {
-    if (cursor.column < indent && cursor.at() === '\t') cursor.fail('found a tab character that violates indentation');
+    if (cursor.column < indent && cursor.at() === '\t')
+      cursor.fail('found a tab character that violates indentation');
     if (cursor.isBlank()) cursor.skip();
     else breaks += cursor.readLine();
   }
@@ -94,9 +103,11 @@ function readEscape(cursor: TextCursor): string {
   const digits = { x: 2, u: 4, U: 8 }[c] ?? 0;
   if (digits === 0) cursor.fail('found unknown escape character');
   const hex = cursor.text.slice(cursor.index + 2, cursor.index + 2 + digits);
-  if (hex.length < digits || !/^[0-9a-fA-F]+$/.test(hex)) cursor.fail('did not find expected hexdecimal number');
+  if (hex.length < digits || !/^[0-9a-fA-F]+$/.test(hex))
+    cursor.fail('did not find expected hexdecimal number');
   const code = parseInt(hex, 16);
-  if (code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff)) cursor.fail('found invalid Unicode character escape code');
+  if (code > 0x10ffff || (code >= 0xd800 && code <= 0xdfff))
+    cursor.fail('found invalid Unicode character escape code');
   cursor.skip(2 + digits);
   return String.fromCodePoint(code);
 }

@@ -1,11 +1,14 @@
-// Resolves a plain scalar's type by the rules of go-yaml v2 (YAML 1.1 as Kubernetes reads it: `yes` and `on` are booleans, 0644 is octal).
+// Resolves a plain scalar's type by the rules of go-yaml v2 (YAML 1.1 as Kubernetes reads it: `yes`
+// and `on` are booleans, 0644 is octal).
 
 export type Scalar = string | number | boolean | null;
 
 const words: Readonly<Record<string, Scalar>> = (() => {
   const table: Record<string, Scalar> = Object.create(null) as Record<string, Scalar>;
-  for (const word of ['y', 'Y', 'yes', 'Yes', 'YES', 'true', 'True', 'TRUE', 'on', 'On', 'ON']) table[word] = true;
-  for (const word of ['n', 'N', 'no', 'No', 'NO', 'false', 'False', 'FALSE', 'off', 'Off', 'OFF']) table[word] = false;
+  for (const word of ['y', 'Y', 'yes', 'Yes', 'YES', 'true', 'True', 'TRUE', 'on', 'On', 'ON'])
+    table[word] = true;
+  for (const word of ['n', 'N', 'no', 'No', 'NO', 'false', 'False', 'FALSE', 'off', 'Off', 'OFF'])
+    table[word] = false;
   for (const word of ['', '~', 'null', 'Null', 'NULL']) table[word] = null;
   for (const word of ['.nan', '.NaN', '.NAN']) table[word] = NaN;
   for (const word of ['.inf', '.Inf', '.INF', '+.inf', '+.Inf', '+.INF']) table[word] = Infinity;

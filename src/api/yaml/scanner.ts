@@ -1,4 +1,5 @@
-// Cuts YAML text into tokens, as libyaml does, so that its refusals are the ones that kubectl prints.
+// Cuts YAML text into tokens, as libyaml does, so that its refusals are the ones that kubectl
+// prints.
 import { readFoldedSpace, readQuoted } from './quoted-scalar.ts';
 import { TextCursor } from './text-cursor.ts';
 import type { TokenType, ScalarStyle, Token, Mark } from './token.ts';
@@ -44,7 +45,13 @@ export class Scanner extends TextCursor {
   }
 
   private push(type: TokenType, start: Mark, value = '', style?: ScalarStyle): void {
-    this.queue.push({ type, start, end: this.mark(), value, ...(style === undefined ? {} : { style }) });
+    this.queue.push({
+      type,
+      start,
+      end: this.mark(),
+      value,
+      ...(style === undefined ? {} : { style }),
+    });
   }
 
   /** A token of one character. */
@@ -68,11 +75,17 @@ export class Scanner extends TextCursor {
     if (this.isEnd()) return this.fetchStreamEnd();
     const c = this.at();
     if (this.column === 0 && c === '%') return this.fetchDirective();
-    if (this.column === 0 && (this.text.startsWith('---', this.index) || this.text.startsWith('...', this.index)) && this.isBlankOrEnd(3)) {
+    if (
+      this.column === 0 &&
+      (this.text.startsWith('---', this.index) || this.text.startsWith('...', this.index)) &&
+      this.isBlankOrEnd(3)
+    ) {
       return this.fetchDocumentIndicator(c === '-' ? 'document-start' : 'document-end');
     }
-    if (c === '[' || c === '{') return this.fetchFlowStart(c === '[' ? 'flow-sequence-start' : 'flow-mapping-start');
-    if (c === ']' || c === '}') return this.fetchFlowEnd(c === ']' ? 'flow-sequence-end' : 'flow-mapping-end');
+    if (c === '[' || c === '{')
+      return this.fetchFlowStart(c === '[' ? 'flow-sequence-start' : 'flow-mapping-start');
+    if (c === ']' || c === '}')
+      return this.fetchFlowEnd(c === ']' ? 'flow-sequence-end' : 'flow-mapping-end');
     if (c === ',') return this.fetchFlowEntry();
     if (c === '-' && this.isBlankOrEnd(1)) return this.fetchBlockEntry();
     if (c === '?' && (this.flowLevel > 0 || this.isBlankOrEnd(1))) return this.fetchKey();
@@ -107,14 +120,24 @@ export class Scanner extends TextCursor {
     const required = this.flowLevel === 0 && this.indent === this.column;
     if (!this.simpleKeyAllowed) return;
     this.removeSimpleKey();
-    this.simpleKeys[this.simpleKeys.length - 1] = { possible: true, required, token: this.taken + this.queue.length, mark: this.mark() };
+    this.simpleKeys[this.simpleKeys.length - 1] = {
+      possible: true,
+      required,
+      token: this.taken + this.queue.length,
+      mark: this.mark(),
+    };
   }
   private removeSimpleKey(): void {
     const key = this.simpleKeys[this.simpleKeys.length - 1] as SimpleKey;
     if (key.possible && key.required) this.fail("could not find expected ':'");
     key.possible = false;
   }
-  private roll(column: number, position: number, type: 'block-sequence-start' | 'block-mapping-start', mark: Mark): void {
+  private roll(
+    column: number,
+    position: number,
+    type: 'block-sequence-start' | 'block-mapping-start',
+    mark: Mark,
+  ): void {
     if (this.flowLevel > 0 || this.indent >= column) return;
     this.indents.push(this.indent);
     this.indent = column;
@@ -134,7 +157,11 @@ export class Scanner extends TextCursor {
 
   private toNextToken(): void {
     for (;;) {
-      while (this.at() === ' ' || ((this.flowLevel > 0 || !this.simpleKeyAllowed) && this.at() === '\t')) this.skip();
+      while (
+        this.at() === ' ' ||
+        ((this.flowLevel > 0 || !this.simpleKeyAllowed) && this.at() === '\t')
+      )
+        this.skip();
       if (this.at() === '#') while (!this.isBreak() && !this.isEnd()) this.skip();
       if (!this.isBreak()) return;
       this.skipLine();
@@ -196,7 +223,8 @@ export class Scanner extends TextCursor {
   }
   private fetchBlockEntry(): void {
     if (this.flowLevel === 0) {
-      if (!this.simpleKeyAllowed) this.fail('block sequence entries are not allowed in this context');
+      if (!this.simpleKeyAllowed)
+        this.fail('block sequence entries are not allowed in this context');
       this.roll(this.column, -1, 'block-sequence-start', this.mark());
     }
     this.removeSimpleKey();
@@ -215,7 +243,12 @@ export class Scanner extends TextCursor {
   private fetchValue(): void {
     const key = this.simpleKeys[this.simpleKeys.length - 1] as SimpleKey;
     if (key.possible) {
-      this.queue.splice(key.token - this.taken, 0, { type: 'key', start: key.mark, end: key.mark, value: '' });
+      this.queue.splice(key.token - this.taken, 0, {
+        type: 'key',
+        start: key.mark,
+        end: key.mark,
+        value: '',
+      });
       this.roll(key.mark.column, key.token, 'block-mapping-start', key.mark);
       key.possible = false;
       this.simpleKeyAllowed = false;
@@ -328,7 +361,8 @@ export class Scanner extends TextCursor {
     if (this.isBlankOrEnd()) return true;
     const character = this.at();
     const isInFlow = this.flowLevel > 0;
-    if (character === ':') return this.isBlankOrEnd(1) || (isInFlow && ',?[]{}'.includes(this.at(1)));
+    if (character === ':')
+      return this.isBlankOrEnd(1) || (isInFlow && ',?[]{}'.includes(this.at(1)));
     return isInFlow && (',[]{}'.includes(character) || (character === '?' && this.isBlankOrEnd(1)));
   }
 
@@ -342,7 +376,11 @@ export class Scanner extends TextCursor {
     let space = '';
     const indent = this.indent + 1;
     for (;;) {
-      if (this.column === 0 && (this.text.startsWith('---', this.index) || this.text.startsWith('...', this.index)) && this.isBlankOrEnd(3))
+      if (
+        this.column === 0 &&
+        (this.text.startsWith('---', this.index) || this.text.startsWith('...', this.index)) &&
+        this.isBlankOrEnd(3)
+      )
         break;
       if (this.at() === '#') break;
       while (!this.endsPlainWord()) {

@@ -1,4 +1,5 @@
-// A cursor in YAML text that tracks line and column, with YAML's definitions of blanks and line breaks.
+// A cursor in YAML text that tracks line and column, with YAML's definitions of blanks and line
+// breaks.
 import { YamlError, type Mark } from './token.ts';
 
 export class TextCursor {

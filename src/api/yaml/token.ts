@@ -11,7 +11,10 @@ export class YamlError extends Error {
   readonly problem: string;
   readonly mark: Mark;
   readonly isScanner: boolean;
-  /** Line as go-yaml prints it: a parser's line counts from 0, a scanner's from 1, and line 0 is not printed. */
+  /**
+   * Line as go-yaml prints it: a parser's line counts from 0, a scanner's from 1, and line 0 is not
+   * printed.
+   */
   constructor(problem: string, mark: Mark, isScanner: boolean) {
     const line = isScanner && mark.line > 0 ? mark.line + 1 : mark.line;
     super(`yaml: ${line === 0 ? '' : `line ${line}: `}${problem}`);

@@ -4,7 +4,8 @@ import { parseYaml, parseYamlNodes, splitDocuments, tryParseYaml } from './parse
 import { printYaml } from './print-yaml.ts';
 
 describe('YAML as kubectl reads it', () => {
-  // kubectl 1.36's error for each text, after `error: error parsing STDIN: error converting YAML to JSON: `.
+  // kubectl 1.36's error for each text, after `error: error parsing STDIN: error converting YAML to
+  // JSON: `.
   it.each([
     ['a: b: c\n', 'yaml: mapping values are not allowed in this context'],
     ['x: 1\n  y: 2\n', 'yaml: line 2: mapping values are not allowed in this context'],
@@ -14,7 +15,10 @@ describe('YAML as kubectl reads it', () => {
     ['- a\nb: c\n', "yaml: line 1: did not find expected '-' indicator"],
     ['a: "x\n', 'yaml: line 2: found unexpected end of stream'],
     ['a: *x\n', "yaml: unknown anchor 'x' referenced"],
-    ['apiVersion: v1\nkind Pod\nmetadata:\n  name: x\n', "yaml: line 3: could not find expected ':'"],
+    [
+      'apiVersion: v1\nkind Pod\nmetadata:\n  name: x\n',
+      "yaml: line 3: could not find expected ':'",
+    ],
     ['a: @x\n', 'yaml: found character that cannot start any token'],
     ['a: |x\n b\n', 'yaml: did not find expected comment or line break'],
     ['spec:\n  containers:\n  - name: a\n   image: b\n', 'yaml: line 3: did not find expected key'],
@@ -41,7 +45,9 @@ describe('YAML as kubectl reads it', () => {
   });
 
   it('cuts a stream at its separators', () => {
-    expect(splitDocuments('a: 1\n---\n# note\nb: 2\n--- \nc: 3\n').map((part) => [part.text, part.line])).toEqual([
+    expect(
+      splitDocuments('a: 1\n---\n# note\nb: 2\n--- \nc: 3\n').map((part) => [part.text, part.line]),
+    ).toEqual([
       ['a: 1\n', 0],
       ['# note\nb: 2\n', 2],
       ['c: 3\n', 5],
@@ -52,8 +58,14 @@ describe('YAML as kubectl reads it', () => {
 describe('an alias bomb', () => {
   const doubling = (levels: number) =>
     '- &a0 {kind: ConfigMap}\n' +
-    Array.from({ length: levels }, (_, at) => `- &a${at + 1} {kind: List, items: [*a${at}, *a${at}]}\n`).join('');
-  /** Small when counted, and deeper than any stack: each line is as deep as a text may be, around the line before. */
+    Array.from(
+      { length: levels },
+      (_, at) => `- &a${at + 1} {kind: List, items: [*a${at}, *a${at}]}\n`,
+    ).join('');
+  /**
+   * Small when counted, and deeper than any stack: each line is as deep as a text may be, around
+   * the line before.
+   */
   const deepening = Array.from({ length: 30 }, (_, at) => {
     const inner = at === 0 ? '1' : `*a${at - 1}`;
     return `- &a${at} ${'['.repeat(900)}${inner}${']'.repeat(900)}\n`;
@@ -61,8 +73,11 @@ describe('an alias bomb', () => {
   const readers = { parseYaml, parseYamlNodes, duplicateKeysProblem };
 
   it.each(Object.entries(readers))('is refused by %s', (_name, read) => {
-    for (const levels of [12, 30, 40, 2000]) expect(() => read(doubling(levels))).toThrow('yaml: document contains excessive aliasing');
-    expect(() => read(`a: 1\n---\n${doubling(40)}`)).toThrow('yaml: document contains excessive aliasing');
+    for (const levels of [12, 30, 40, 2000])
+      expect(() => read(doubling(levels))).toThrow('yaml: document contains excessive aliasing');
+    expect(() => read(`a: 1\n---\n${doubling(40)}`)).toThrow(
+      'yaml: document contains excessive aliasing',
+    );
     expect(() => read(deepening)).toThrow('yaml: exceeded max depth of 10000');
   });
 
@@ -74,16 +89,32 @@ describe('an alias bomb', () => {
 describe('YAML as kubectl prints it', () => {
   it.each([
     [{ b: 1, a: [{ x: 'y' }, 'z'] }, 'a:\n- x: "y"\n- z\nb: 1\n'],
-    [{ a: 'true', b: '1', c: '', d: null, e: {}, f: [] }, 'a: "true"\nb: "1"\nc: ""\nd: null\ne: {}\nf: []\n'],
-    [{ a: 'x: y', b: '*/5 * * * *', c: '- x', d: "it's" }, "a: 'x: y'\nb: '*/5 * * * *'\nc: '- x'\nd: it's\n"],
-    [{ a: 'one\ntwo\n', b: 'one\ntwo', c: ' x\ny\n' }, 'a: |\n  one\n  two\nb: |-\n  one\n  two\nc: |2\n   x\n  y\n'],
+    [
+      { a: 'true', b: '1', c: '', d: null, e: {}, f: [] },
+      'a: "true"\nb: "1"\nc: ""\nd: null\ne: {}\nf: []\n',
+    ],
+    [
+      { a: 'x: y', b: '*/5 * * * *', c: '- x', d: "it's" },
+      "a: 'x: y'\nb: '*/5 * * * *'\nc: '- x'\nd: it's\n",
+    ],
+    [
+      { a: 'one\ntwo\n', b: 'one\ntwo', c: ' x\ny\n' },
+      'a: |\n  one\n  two\nb: |-\n  one\n  two\nc: |2\n   x\n  y\n',
+    ],
     [{ a: 'tab\there\n' }, 'a: "tab\\there\\n"\n'],
-    [{ a: '2026-01-01T00:00:00Z', b: '12:30', c: '0x1F' }, 'a: "2026-01-01T00:00:00Z"\nb: "12:30"\nc: "0x1F"\n'],
+    [
+      { a: '2026-01-01T00:00:00Z', b: '12:30', c: '0x1F' },
+      'a: "2026-01-01T00:00:00Z"\nb: "12:30"\nc: "0x1F"\n',
+    ],
     [{ a10: 1, a9: 2, b: 3 }, 'a9: 2\na10: 1\nb: 3\n'],
     [{ a: [[1, 2], []] }, 'a:\n- - 1\n  - 2\n- []\n'],
     [{ text: '파드' }, 'text: 파드\n'],
     [
-      { description: 'Used for system critical pods that must not be moved from their current node.', list: [`'${'word '.repeat(17)}end`] },
+      {
+        description:
+          'Used for system critical pods that must not be moved from their current node.',
+        list: [`'${'word '.repeat(17)}end`],
+      },
       'description: Used for system critical pods that must not be moved from their current\n' +
         `  node.\nlist:\n- '''${'word '.repeat(15)}word\n  word end'\n`,
     ],

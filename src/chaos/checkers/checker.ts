@@ -1,4 +1,5 @@
-// The interface of a checker: it receives trace events during a run and reports violations of one invariant.
+// The interface of a checker: it receives trace events during a run and reports violations of one
+// invariant.
 import type { TraceEvent, World } from '#kernel/world.ts';
 
 export interface Violation {
@@ -40,12 +41,16 @@ export class CheckerSet {
     const { type } = event.data;
     let subscribed = this.byType.get(type);
     if (subscribed === undefined) {
-      subscribed = [...this.all, ...this.checkers.filter((each) => each.sees?.includes(type) === true)];
+      subscribed = [
+        ...this.all,
+        ...this.checkers.filter((each) => each.sees?.includes(type) === true),
+      ];
       this.byType.set(type, subscribed);
     }
     for (const checker of subscribed) {
       const text = checker.see(event);
-      if (text !== undefined) this.violations.push({ checker: checker.name, atMs: event.atMs, event: event.id, text });
+      if (text !== undefined)
+        this.violations.push({ checker: checker.name, atMs: event.atMs, event: event.id, text });
     }
   }
 

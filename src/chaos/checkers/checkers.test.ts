@@ -1,4 +1,5 @@
-// Every checker can fail: each is fed a hand-made history that breaks its rule, and the nearest one that does not.
+// Every checker can fail: each is fed a hand-made history that breaks its rule, and the nearest one
+// that does not.
 import { describe, expect, it } from 'vitest';
 import type { Checker } from './checker.ts';
 import {
@@ -11,7 +12,11 @@ import {
   noProgramPanics,
   revisionsGrow,
 } from './checkers.ts';
-import { answersAreCommitted, operationsAreLinearizable, watchersMissNothing } from './client-history.ts';
+import {
+  answersAreCommitted,
+  operationsAreLinearizable,
+  watchersMissNothing,
+} from './client-history.ts';
 import { deposedLeadersStop, leaseHasOneHolder } from './leases.ts';
 import { podOnOneNode } from './pods.ts';
 import { oneLeaderPerTerm, RaftLogs, Votes } from './raft-log.ts';
@@ -54,7 +59,14 @@ interface Case {
 }
 
 const refusedAsInvalid = (userAgent: string, message: string): Planted => ({
-  data: { type: 'apiserver.refused', stage: 'validate', code: 422, reason: 'Invalid', message, userAgent },
+  data: {
+    type: 'apiserver.refused',
+    stage: 'validate',
+    code: 422,
+    reason: 'Invalid',
+    message,
+    userAgent,
+  },
 });
 
 const cases: readonly Case[] = [
@@ -77,10 +89,19 @@ const cases: readonly Case[] = [
       'two values of one revision': [applies('m1', 5, { a: 1 }), applies('m2', 5, { a: 2 })],
       'two keys of one revision': [applies('m1', 5, 1, '/a'), applies('m2', 5, 1, '/b')],
       'a member that goes back': [applies('m1', 5, 1), applies('m1', 5, 1)],
-      'a restarted member that rewrites': [applies('m1', 5, 1), restarts('m1', 4), applies('m1', 5, 2)],
+      'a restarted member that rewrites': [
+        applies('m1', 5, 1),
+        restarts('m1', 4),
+        applies('m1', 5, 2),
+      ],
     },
     fine: {
-      'the same everywhere': [applies('m1', 5, { a: 1 }), applies('m2', 5, { a: 1 }), restarts('m1', 4), applies('m1', 5, { a: 1 })],
+      'the same everywhere': [
+        applies('m1', 5, { a: 1 }),
+        applies('m2', 5, { a: 1 }),
+        restarts('m1', 4),
+        applies('m1', 5, { a: 1 }),
+      ],
     },
   },
   {
@@ -96,18 +117,38 @@ const cases: readonly Case[] = [
       'a term that a restart forgets': [votes('m3', 'm1', 4), remembers('m3', 3, 'm1')],
     },
     fine: {
-      'the same vote again, and one of another term': [votes('m3', 'm1', 4), votes('m3', 'm1', 4), votes('m3', 'm2', 5)],
-      'a restart that remembers, and one in a later term': [votes('m3', 'm1', 4), remembers('m3', 4, 'm1'), remembers('m3', 5, '')],
+      'the same vote again, and one of another term': [
+        votes('m3', 'm1', 4),
+        votes('m3', 'm1', 4),
+        votes('m3', 'm2', 5),
+      ],
+      'a restart that remembers, and one in a later term': [
+        votes('m3', 'm1', 4),
+        remembers('m3', 4, 'm1'),
+        remembers('m3', 5, ''),
+      ],
       'another member on the same machine': [votes('m3', 'm1', 4), remembers('m4', 0, '')],
     },
   },
   {
     make: () => new RaftLogs(),
     broken: {
-      'two entries of one index and term': [appends('m1', 2, 0, '1 a', '2 b'), appends('m2', 2, 0, '1 a', '2 c')],
+      'two entries of one index and term': [
+        appends('m1', 2, 0, '1 a', '2 b'),
+        appends('m2', 2, 0, '1 a', '2 c'),
+      ],
       'two predecessors of one entry': [
         appends('m1', 3, 0, '1 a', '3 b'),
-        { data: { type: 'etcd.appended', member: 'm2', index: 2, from: 'm1', entries: 1, ...log(3, 0, '2 x', '3 b') } },
+        {
+          data: {
+            type: 'etcd.appended',
+            member: 'm2',
+            index: 2,
+            from: 'm1',
+            entries: 1,
+            ...log(3, 0, '2 x', '3 b'),
+          },
+        },
       ],
       'a committed entry that is overwritten': [
         appends('m1', 1, 1, '1 a'),
@@ -115,9 +156,18 @@ const cases: readonly Case[] = [
         commits('m1', 1, 1, 1, 1, '1 a'),
         appends('m2', 2, 0, '2 b'),
       ],
-      'two committed entries of one index': [commits('m1', 1, 1, 1, 1, '1 a'), commits('m2', 1, 2, 2, 1, '2 b')],
-      'a leader without what was committed': [commits('m1', 2, 1, 1, 2, '1 a', '1 b'), elected('m2', 2, 1, '1 a')],
-      'an entry of an old term, committed by counting': [elected('m2', 3, 0, '1 a', '2 b'), commits('m2', 2, 2, 3, 2, '1 a', '2 b')],
+      'two committed entries of one index': [
+        commits('m1', 1, 1, 1, 1, '1 a'),
+        commits('m2', 1, 2, 2, 1, '2 b'),
+      ],
+      'a leader without what was committed': [
+        commits('m1', 2, 1, 1, 2, '1 a', '1 b'),
+        elected('m2', 2, 1, '1 a'),
+      ],
+      'an entry of an old term, committed by counting': [
+        elected('m2', 3, 0, '1 a', '2 b'),
+        commits('m2', 2, 2, 3, 2, '1 a', '2 b'),
+      ],
     },
     fine: {
       'an uncommitted entry that is overwritten': [
@@ -134,13 +184,25 @@ const cases: readonly Case[] = [
         elected('m2', 3, 0, '1 a', '2 b'),
         commits('m2', 2, 2, 3, 3, '1 a', '2 b', '3 c'),
       ],
-      'one that was known to be committed at the election': [elected('m2', 3, 2, '1 a', '2 b'), commits('m2', 2, 2, 3, 2, '1 a', '2 b')],
+      'one that was known to be committed at the election': [
+        elected('m2', 3, 2, '1 a', '2 b'),
+        commits('m2', 2, 2, 3, 2, '1 a', '2 b'),
+      ],
     },
   },
   {
     make: changesAreSentInOrder,
-    broken: { 'a change told twice': [sends('/a', 3), sends('/a', 3)], 'changes in the wrong order': [sends('/a', 4), sends('/a', 3)] },
-    fine: { 'a restarted server begins anew': [sends('/a', 4), starts('m1-k8s', 'kube-apiserver'), sends('/a', 4)] },
+    broken: {
+      'a change told twice': [sends('/a', 3), sends('/a', 3)],
+      'changes in the wrong order': [sends('/a', 4), sends('/a', 3)],
+    },
+    fine: {
+      'a restarted server begins anew': [
+        sends('/a', 4),
+        starts('m1-k8s', 'kube-apiserver'),
+        sends('/a', 4),
+      ],
+    },
   },
   {
     make: operationsAreLinearizable,
@@ -167,7 +229,9 @@ const cases: readonly Case[] = [
         called(2, { op: 'read' }),
         answered(2, { value: 'x' }, { revision: 3 }),
       ],
-      'what the client itself found': [{ data: { type: 'checker.violation', text: 'acknowledged and lost: created-1' } }],
+      'what the client itself found': [
+        { data: { type: 'checker.violation', text: 'acknowledged and lost: created-1' } },
+      ],
     },
     fine: {
       'a read while it is replaced': [
@@ -199,7 +263,10 @@ const cases: readonly Case[] = [
     make: answersAreCommitted,
     broken: {
       'another value': [register(3, 'x'), answered(1, { value: 'y' }, { value: 'y', revision: 3 })],
-      'a revision that was not': [register(3, 'x'), answered(1, { value: 'x' }, { value: 'x', revision: 4 })],
+      'a revision that was not': [
+        register(3, 'x'),
+        answered(1, { value: 'x' }, { value: 'x', revision: 4 }),
+      ],
       'a list that holds an old one': [
         register(3, 'x'),
         register(4, 'y'),
@@ -212,7 +279,11 @@ const cases: readonly Case[] = [
       ],
     },
     fine: {
-      'a list of the past': [register(3, 'x'), register(4, 'y'), answered(1, { value: 'x' }, { value: 'x', revision: 3, atRevision: 3 })],
+      'a list of the past': [
+        register(3, 'x'),
+        register(4, 'y'),
+        answered(1, { value: 'x' }, { value: 'x', revision: 3, atRevision: 3 }),
+      ],
     },
   },
   {
@@ -225,10 +296,24 @@ const cases: readonly Case[] = [
         register(5, 'z'),
         watched('MODIFIED', 5, 'register-a'),
       ],
-      'a change told twice': [register(3, 'x'), watched('listed', 2), watched('ADDED', 3, 'register-a'), watched('ADDED', 3, 'register-a')],
-      'a bookmark before what it covers': [watched('listed', 2), register(3, 'x'), watched('BOOKMARK', 4)],
+      'a change told twice': [
+        register(3, 'x'),
+        watched('listed', 2),
+        watched('ADDED', 3, 'register-a'),
+        watched('ADDED', 3, 'register-a'),
+      ],
+      'a bookmark before what it covers': [
+        watched('listed', 2),
+        register(3, 'x'),
+        watched('BOOKMARK', 4),
+      ],
       'a list older than what was seen': [watched('listed', 5), watched('listed', 4)],
-      'a deletion told as a change': [register(3, 'x'), watched('listed', 3), register(4, null), watched('MODIFIED', 4, 'register-a')],
+      'a deletion told as a change': [
+        register(3, 'x'),
+        watched('listed', 3),
+        register(4, null),
+        watched('MODIFIED', 4, 'register-a'),
+      ],
     },
     fine: {
       'each once, across others, and a bookmark': [
@@ -241,14 +326,22 @@ const cases: readonly Case[] = [
         watched('DELETED', 6, 'register-a'),
         watched('BOOKMARK', 9),
       ],
-      'a new list after the history was gone': [watched('listed', 2), register(3, 'x'), watched('listed', 3)],
+      'a new list after the history was gone': [
+        watched('listed', 2),
+        register(3, 'x'),
+        watched('listed', 3),
+      ],
     },
   },
   {
     make: podOnOneNode,
     broken: {
       'two machines at once': [runs('w1-k8s', 1), runs('w2-k8s', 2)],
-      'another machine later: a pod is never moved': [runs('w1-k8s', 1), ends('w1-k8s', 1), runs('w2-k8s', 2)],
+      'another machine later: a pod is never moved': [
+        runs('w1-k8s', 1),
+        ends('w1-k8s', 1),
+        runs('w2-k8s', 2),
+      ],
       'twice on one machine': [runs('w1-k8s', 1), runs('w1-k8s', 2)],
       'two pods of one name': [
         sandbox('u1', 'default/db-0'),
@@ -271,7 +364,11 @@ const cases: readonly Case[] = [
   {
     make: onlyAllowedConnections,
     broken: {
-      'a scheduler at etcd': [starts('m1-k8s', 'kube-scheduler'), starts('m2-k8s', 'etcd'), dials('kube-scheduler', 'etcd', 'etcd')],
+      'a scheduler at etcd': [
+        starts('m1-k8s', 'kube-scheduler'),
+        starts('m2-k8s', 'etcd'),
+        dials('kube-scheduler', 'etcd', 'etcd'),
+      ],
     },
     fine: {
       'a scheduler at the API server': [
@@ -291,7 +388,10 @@ const cases: readonly Case[] = [
       ],
     },
     fine: {
-      'taken when it was over': [at(1000, applies('m1', 3, lease('a'), leaseKey)), at(16_500, applies('m1', 4, lease('b'), leaseKey))],
+      'taken when it was over': [
+        at(1000, applies('m1', 3, lease('a'), leaseKey)),
+        at(16_500, applies('m1', 4, lease('b'), leaseKey)),
+      ],
       'given up': [
         at(1000, applies('m1', 3, lease('a'), leaseKey)),
         at(2000, applies('m1', 4, lease(''), leaseKey)),
@@ -302,7 +402,11 @@ const cases: readonly Case[] = [
   {
     make: deposedLeadersStop,
     broken: {
-      'a write long after its successor came': [at(0, holds('m1-k8s')), at(20_000, holds('m2-k8s')), ...writes('m1-k8s', 3, 34_000)],
+      'a write long after its successor came': [
+        at(0, holds('m1-k8s')),
+        at(20_000, holds('m2-k8s')),
+        ...writes('m1-k8s', 3, 34_000),
+      ],
       'a write long after it was thawed': [
         at(0, holds('m1-k8s')),
         at(1000, freezes('m1-k8s', 'process.frozen')),
@@ -310,11 +414,23 @@ const cases: readonly Case[] = [
         at(60_000, freezes('m1-k8s', 'process.thawed')),
         ...writes('m1-k8s', 5, 74_000),
       ],
-      'a write of one that knows it has lost': [at(0, holds('m1-k8s')), at(20_000, loses('m1-k8s')), ...writes('m1-k8s', 3, 40_000)],
-      'a belief that lasts': [at(0, holds('m1-k8s')), at(20_000, holds('m2-k8s')), at(40_000, loses('m1-k8s'))],
+      'a write of one that knows it has lost': [
+        at(0, holds('m1-k8s')),
+        at(20_000, loses('m1-k8s')),
+        ...writes('m1-k8s', 3, 40_000),
+      ],
+      'a belief that lasts': [
+        at(0, holds('m1-k8s')),
+        at(20_000, holds('m2-k8s')),
+        at(40_000, loses('m1-k8s')),
+      ],
     },
     fine: {
-      'a write of one that does not know yet': [at(0, holds('m1-k8s')), at(20_000, holds('m2-k8s')), ...writes('m1-k8s', 3, 30_000)],
+      'a write of one that does not know yet': [
+        at(0, holds('m1-k8s')),
+        at(20_000, holds('m2-k8s')),
+        ...writes('m1-k8s', 3, 30_000),
+      ],
       'a write right after it was thawed': [
         at(0, holds('m1-k8s')),
         at(1000, freezes('m1-k8s', 'process.frozen')),
@@ -334,20 +450,43 @@ const cases: readonly Case[] = [
   {
     make: noProgramPanics,
     broken: {
-      'a TypeError': [exits('kubelet', "TypeError: Cannot read properties of undefined (reading 'x')")],
+      'a TypeError': [
+        exits('kubelet', "TypeError: Cannot read properties of undefined (reading 'x')"),
+      ],
       'a broken invariant': [exits('etcd', 'AssertionFailure: etcd m1: two leaders')],
       'a panic': [
-        { data: { type: 'apiserver.refused', stage: 'store', code: 500, reason: 'InternalError', message: 'panic: x is not a function' } },
+        {
+          data: {
+            type: 'apiserver.refused',
+            stage: 'store',
+            code: 500,
+            reason: 'InternalError',
+            message: 'panic: x is not a function',
+          },
+        },
       ],
     },
-    fine: { 'killed, or an expected failure': [exits('kubelet'), exits('kubelet', 'NetworkError: connection refused')] },
+    fine: {
+      'killed, or an expected failure': [
+        exits('kubelet'),
+        exits('kubelet', 'NetworkError: connection refused'),
+      ],
+    },
   },
   {
     make: componentsSendValidObjects,
-    broken: { "a kubelet's status": [refusedAsInvalid('kubelet/v1.36.2', 'status.containerStatuses[0].state: Forbidden')] },
+    broken: {
+      "a kubelet's status": [
+        refusedAsInvalid('kubelet/v1.36.2', 'status.containerStatuses[0].state: Forbidden'),
+      ],
+    },
     fine: {
-      "a person's mistake": [refusedAsInvalid('kubectl/v1.36.2', 'spec.replicas: Invalid value: -1')],
-      'a replaced object': [refusedAsInvalid('kubelet/v1.36.2', 'metadata.uid: Invalid value: "a": field is immutable')],
+      "a person's mistake": [
+        refusedAsInvalid('kubectl/v1.36.2', 'spec.replicas: Invalid value: -1'),
+      ],
+      'a replaced object': [
+        refusedAsInvalid('kubelet/v1.36.2', 'metadata.uid: Invalid value: "a": field is immutable'),
+      ],
     },
   },
 ];
@@ -362,7 +501,8 @@ describe('the checkers', () => {
   });
   for (const { make, broken, fine } of cases) {
     for (const [name, events] of Object.entries(broken))
-      it(`"${make().name}" is violated by ${name}`, () => expect(judge(make(), events)).toHaveLength(1));
+      it(`"${make().name}" is violated by ${name}`, () =>
+        expect(judge(make(), events)).toHaveLength(1));
     for (const [name, events] of Object.entries(fine))
       it(`"${make().name}" allows: ${name}`, () => expect(judge(make(), events)).toEqual([]));
   }

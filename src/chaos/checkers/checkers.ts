@@ -4,7 +4,11 @@ import type { KernelEvent, TraceEvent } from '#kernel/world.ts';
 import type { ApiserverEvent } from '#programs/control-plane/kube-apiserver/events.ts';
 import type { EtcdEvent } from '#programs/control-plane/etcd/events.ts';
 import type { Checker } from './checker.ts';
-import { answersAreCommitted, operationsAreLinearizable, watchersMissNothing } from './client-history.ts';
+import {
+  answersAreCommitted,
+  operationsAreLinearizable,
+  watchersMissNothing,
+} from './client-history.ts';
 import { deposedLeadersStop, leaseHasOneHolder } from './leases.ts';
 import { podOnOneNode } from './pods.ts';
 import { oneLeaderPerTerm, RaftLogs, Votes } from './raft-log.ts';
@@ -16,11 +20,17 @@ const read = (event: TraceEvent) => event.data as Seen;
 export function causesAreOlder(): Checker {
   return {
     name: 'every event has an older cause',
-    see: (event) => (event.cause < event.id ? undefined : `event ${event.id} (${event.data.type}) claims cause ${event.cause}`),
+    see: (event) =>
+      event.cause < event.id
+        ? undefined
+        : `event ${event.id} (${event.data.type}) claims cause ${event.cause}`,
   };
 }
 
-/** Raft and MVCC: revision N is the same on every member and never changes; a member applies revisions in order. */
+/**
+ * Raft and MVCC: revision N is the same on every member and never changes; a member applies
+ * revisions in order.
+ */
 export function committedNeverChanges(): Checker {
   const changes = new Map<number, string>();
   const values = new Map<number, readonly unknown[]>();
@@ -42,8 +52,11 @@ export function committedNeverChanges(): Checker {
       if (data.type !== 'etcd.revision') return undefined;
       const before = last.get(data.member);
       last.set(data.member, data.revision);
-      if (before !== undefined && data.revision <= before) return `${data.member} applied revision ${data.revision} after ${before}`;
-      const keys = data.changes.map((change) => `${change.value === null ? '-' : '+'}${change.key}`).join(' ');
+      if (before !== undefined && data.revision <= before)
+        return `${data.member} applied revision ${data.revision} after ${before}`;
+      const keys = data.changes
+        .map((change) => `${change.value === null ? '-' : '+'}${change.key}`)
+        .join(' ');
       const known = changes.get(data.revision);
       if (known === undefined) {
         changes.set(data.revision, keys);
@@ -53,7 +66,8 @@ export function committedNeverChanges(): Checker {
         );
         return undefined;
       }
-      if (known !== keys) return `revision ${data.revision} is "${known}" and on ${data.member} "${keys}"`;
+      if (known !== keys)
+        return `revision ${data.revision} is "${known}" and on ${data.member} "${keys}"`;
       const first = values.get(data.revision) ?? [];
       return data.changes.every((change, index) => equal(change.value, first[index]))
         ? undefined
@@ -76,7 +90,8 @@ export function changesAreSentInOrder(): Checker {
     see(event) {
       const data = read(event);
       if (data.type === 'process.started') {
-        for (const key of [...lastSent.keys()]) if (key.startsWith(`${event.machine}/${data.name} `)) lastSent.delete(key);
+        for (const key of [...lastSent.keys()])
+          if (key.startsWith(`${event.machine}/${data.name} `)) lastSent.delete(key);
         return undefined;
       }
       if (data.type !== 'apiserver.watch-sent') return undefined;
@@ -109,7 +124,10 @@ const allowed: readonly (readonly [from: RegExp, to: RegExp])[] = [
 const controlPlane =
   /^(etcd|kube-apiserver|kube-scheduler|kube-controller-manager|cloud-controller-manager|kubelet|containerd|kube-proxy|calico-node|coredns|kubeadm|metrics-server|load-balancer|kubectl)$/;
 
-/** Components talk only to the API server, except for etcd's peers and clients and the kubelet's runtime and probes. */
+/**
+ * Components talk only to the API server, except for etcd's peers and clients and the kubelet's
+ * runtime and probes.
+ */
 export function onlyAllowedConnections(): Checker {
   const programs = new Map<string, string>();
   return {
@@ -117,9 +135,11 @@ export function onlyAllowedConnections(): Checker {
     sees: ['process.started', 'net.opened'],
     see(event) {
       const data = read(event);
-      if (data.type === 'process.started') programs.set(`${event.machine}/${data.name}`, data.program);
+      if (data.type === 'process.started')
+        programs.set(`${event.machine}/${data.name}`, data.program);
       if (data.type !== 'net.opened' || data.remote.startsWith('unix:')) return undefined;
-      if (data.family === 'dns' || data.family === 'data' || data.family === 'image') return undefined;
+      if (data.family === 'dns' || data.family === 'data' || data.family === 'image')
+        return undefined;
       const from = programs.get(`${data.from.machine}/${data.from.process}`) ?? '';
       const to = programs.get(`${data.to.machine}/${data.to.process}`) ?? '';
       if (!controlPlane.test(from) || !controlPlane.test(to)) return undefined;
@@ -140,7 +160,9 @@ export function revisionsGrow(): Checker {
       if (data.type !== 'etcd.revision' || data.revision <= greatest) return undefined;
       const gap = data.revision - greatest;
       greatest = data.revision;
-      return gap === 1 || greatest === gap ? undefined : `revision jumped by ${gap} to ${data.revision}`;
+      return gap === 1 || greatest === gap
+        ? undefined
+        : `revision jumped by ${gap} to ${data.revision}`;
     },
   };
 }
@@ -153,24 +175,37 @@ export function noProgramPanics(): Checker {
     see(event) {
       const data = read(event);
       if (data.type === 'apiserver.refused')
-        return data.message.startsWith('panic: ') ? `${event.process} on ${event.machine}: ${data.message.slice(0, 300)}` : undefined;
+        return data.message.startsWith('panic: ')
+          ? `${event.process} on ${event.machine}: ${data.message.slice(0, 300)}`
+          : undefined;
       if (data.type !== 'process.exited' || data.error === undefined) return undefined;
-      const mistake = /\b(TypeError|RangeError|ReferenceError|SyntaxError|AssertionFailure|BrokenInvariant)\b/.test(data.error);
-      return mistake ? `${data.name} on ${event.machine} ended with ${data.error.slice(0, 300)}` : undefined;
+      const mistake =
+        /\b(TypeError|RangeError|ReferenceError|SyntaxError|AssertionFailure|BrokenInvariant)\b/.test(
+          data.error,
+        );
+      return mistake
+        ? `${data.name} on ${event.machine} ended with ${data.error.slice(0, 300)}`
+        : undefined;
     },
   };
 }
 
-/** Our components agree on what is valid. A changed uid only means that the object was replaced in the meantime. */
+/**
+ * Our components agree on what is valid. A changed uid only means that the object was replaced in
+ * the meantime.
+ */
 export function componentsSendValidObjects(): Checker {
   return {
     name: 'no component is refused as invalid by another',
     sees: ['apiserver.refused'],
     see(event) {
       const data = read(event);
-      if (data.type !== 'apiserver.refused' || /metadata\.uid: Invalid value/.test(data.message)) return undefined;
+      if (data.type !== 'apiserver.refused' || /metadata\.uid: Invalid value/.test(data.message))
+        return undefined;
       const [sender = ''] = data.userAgent?.split('/') ?? [];
-      return sender !== 'kubectl' && controlPlane.test(sender) ? `${sender} was refused: ${data.message.slice(0, 300)}` : undefined;
+      return sender !== 'kubectl' && controlPlane.test(sender)
+        ? `${sender} was refused: ${data.message.slice(0, 300)}`
+        : undefined;
     },
   };
 }

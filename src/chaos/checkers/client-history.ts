@@ -14,7 +14,10 @@ interface Change {
   readonly value: string | undefined;
 }
 
-/** Every change of the client's ConfigMaps, in the order of revisions, as the first member applied it. */
+/**
+ * Every change of the client's ConfigMaps, in the order of revisions, as the first member applied
+ * it.
+ */
 class CommittedHistory {
   readonly changes: Change[] = [];
   readonly byName = new Map<string, Change[]>();
@@ -42,7 +45,8 @@ class CommittedHistory {
   /** The last change of an object at or before a revision. */
   at(name: string, revision: number): Change | undefined {
     const list = this.byName.get(name) ?? [];
-    for (let n = list.length - 1; n >= 0; n--) if ((list[n] as Change).revision <= revision) return list[n];
+    for (let n = list.length - 1; n >= 0; n--)
+      if ((list[n] as Change).revision <= revision) return list[n];
     return undefined;
   }
 
@@ -55,21 +59,31 @@ class CommittedHistory {
 }
 
 /**
- * Checks that all API servers together behave like one register per object (Wing & Gong over the whole run). An obviously stale read,
- * older than a response from before the call, is reported at once: the final search would find it too, but needs minutes and gigabytes
- * when many calls were never answered.
+ * Checks that all API servers together behave like one register per object (Wing & Gong over the
+ * whole run). An obviously stale read, older than a response from before the call, is reported at
+ * once: the final search would find it too, but needs minutes and gigabytes when many calls were
+ * never answered.
  */
 export function operationsAreLinearizable(): Checker {
   const open = new Map<
     number,
-    { readonly key: string; readonly call: Operation['call']; readonly calledMs: number; readonly known: number }
+    {
+      readonly key: string;
+      readonly call: Operation['call'];
+      readonly calledMs: number;
+      readonly known: number;
+    }
   >();
   /** The newest revision that was answered, by key. */
   const newest = new Map<string, number>();
   let isStale = false;
   const agreed = new CommittedHistory();
   const storedOf = (key: string): ReadonlySet<string> =>
-    new Set((agreed.byName.get(`register-${key}`) ?? []).flatMap(({ value }) => (value === undefined ? [] : [value])));
+    new Set(
+      (agreed.byName.get(`register-${key}`) ?? []).flatMap(({ value }) =>
+        value === undefined ? [] : [value],
+      ),
+    );
   const histories = new Map<string, Operation[]>();
   const add = (key: string, operation: Operation): void => {
     const list = histories.get(key);
@@ -84,7 +98,12 @@ export function operationsAreLinearizable(): Checker {
       if (data.type === 'etcd.revision') agreed.see(data);
       if (data.type === 'checker.violation') return data.text;
       if (data.type === 'checker.called')
-        open.set(data.id, { key: data.key, call: data.call, calledMs: event.atMs, known: newest.get(data.key) ?? 0 });
+        open.set(data.id, {
+          key: data.key,
+          call: data.call,
+          calledMs: event.atMs,
+          known: newest.get(data.key) ?? 0,
+        });
       if (data.type === 'checker.answered') {
         const called = open.get(data.id);
         if (called === undefined) return undefined;
@@ -108,7 +127,8 @@ export function operationsAreLinearizable(): Checker {
     },
     finish() {
       if (isStale) return undefined;
-      for (const { key, call, calledMs } of open.values()) add(key, { call, answer: 'unknown', calledMs, returnedMs: Infinity });
+      for (const { key, call, calledMs } of open.values())
+        add(key, { call, answer: 'unknown', calledMs, returnedMs: Infinity });
       for (const [key, history] of histories) {
         const stored = storedOf(key);
         if (!checkLinearizable(history, null, stored).ok)
@@ -125,8 +145,14 @@ function firstBreak(history: readonly Operation[], stored: ReadonlySet<string>):
   const until = (ms: number): Operation[] =>
     ordered
       .filter((each) => each.calledMs <= ms)
-      .map((each) => (each.returnedMs <= ms ? each : { ...each, answer: 'unknown' as const, returnedMs: Infinity }));
-  const moments = [...new Set(ordered.map((each) => each.returnedMs))].filter((ms) => ms !== Infinity).sort((a, b) => a - b);
+      .map((each) =>
+        each.returnedMs <= ms
+          ? each
+          : { ...each, answer: 'unknown' as const, returnedMs: Infinity },
+      );
+  const moments = [...new Set(ordered.map((each) => each.returnedMs))]
+    .filter((ms) => ms !== Infinity)
+    .sort((a, b) => a - b);
   let low = 0;
   let high = moments.length - 1;
   while (low < high) {
@@ -140,7 +166,10 @@ function firstBreak(history: readonly Operation[], stored: ReadonlySet<string>):
     : `${JSON.stringify(last.call)} called at ${last.calledMs.toFixed(3)} ms was answered ${JSON.stringify(last.answer)} at ${last.returnedMs.toFixed(3)} ms`;
 }
 
-/** A returned object equals the one committed at its revision. In a list, it is the newest one at the list's revision. */
+/**
+ * A returned object equals the one committed at its revision. In a list, it is the newest one at
+ * the list's revision.
+ */
 export function answersAreCommitted(): Checker {
   const agreed = new CommittedHistory();
   return {
@@ -169,8 +198,9 @@ export function answersAreCommitted(): Checker {
 }
 
 /**
- * Every watcher receives every change after its start revision exactly once and in order, also across reconnects. A bookmark promises that
- * no earlier change is outstanding. Only a list (at the start, or after "410 Gone") may skip changes.
+ * Every watcher receives every change after its start revision exactly once and in order, also
+ * across reconnects. A bookmark promises that no earlier change is outstanding. Only a list (at the
+ * start, or after "410 Gone") may skip changes.
  */
 export function watchersMissNothing(): Checker {
   const agreed = new CommittedHistory();
@@ -190,16 +220,23 @@ export function watchersMissNothing(): Checker {
           ? `watcher ${watcher} was at revision ${place.revision} and was given a list of ${revision}`
           : undefined;
       }
-      if (place === undefined) return `watcher ${watcher} was told of revision ${revision} before it had a list`;
+      if (place === undefined)
+        return `watcher ${watcher} was told of revision ${revision} before it had a list`;
       const next = agreed.changes[place.next];
       if (what === 'BOOKMARK') {
-        if (revision < place.revision) return `watcher ${watcher} was at revision ${place.revision} and got a bookmark of ${revision}`;
+        if (revision < place.revision)
+          return `watcher ${watcher} was at revision ${place.revision} and got a bookmark of ${revision}`;
         place.revision = revision;
         if (next === undefined || next.revision > revision) return undefined;
         place.next = agreed.after(revision);
         return `watcher ${watcher} got a bookmark of revision ${revision} but was never told of ${next.name} at ${next.revision}`;
       }
-      if (next !== undefined && next.revision === revision && next.name === name && next.deleted === (what === 'DELETED')) {
+      if (
+        next !== undefined &&
+        next.revision === revision &&
+        next.name === name &&
+        next.deleted === (what === 'DELETED')
+      ) {
         place.next++;
         place.revision = revision;
         return undefined;
@@ -207,7 +244,8 @@ export function watchersMissNothing(): Checker {
       const before = place.revision;
       place.next = agreed.after(revision);
       place.revision = revision;
-      if (revision <= before) return `watcher ${watcher} was told of ${what} ${name} at revision ${revision} after ${before}`;
+      if (revision <= before)
+        return `watcher ${watcher} was told of ${what} ${name} at revision ${revision} after ${before}`;
       const successor = next === undefined ? 'nothing' : `${next.name} at ${next.revision}`;
       return `watcher ${watcher} was told of ${what} ${name} at revision ${revision}; what follows ${before} is ${successor}`;
     },

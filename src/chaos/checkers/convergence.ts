@@ -1,4 +1,5 @@
-// Checks that all copies of the state agree after the faults end: etcd members, watch caches and informers. Reads the programs' views.
+// Checks that all copies of the state agree after the faults end: etcd members, watch caches and
+// informers. Reads the programs' views.
 import type { InformerContents } from '#client/informer.ts';
 import type { World } from '#kernel/world.ts';
 import type { StateView } from '#programs/control-plane/etcd/views.ts';
@@ -13,7 +14,8 @@ interface Place {
 function* runningProcesses(world: World): Generator<Place> {
   for (const machine of world.machines)
     for (const process of machine.processes())
-      if (process.state === 'running') yield { machine: machine.name, process: process.name, program: process.program };
+      if (process.state === 'running')
+        yield { machine: machine.name, process: process.name, program: process.program };
 }
 
 /** Resources whose etcd prefix differs from their name. */
@@ -28,7 +30,10 @@ const folders: Readonly<Record<string, string>> = {
 /** Resources that the API server computes instead of reading them from etcd. */
 const computed: ReadonlySet<string> = new Set(['apiservices']);
 
-/** Describes a copy that still differs, or returns undefined. `members` is the expected number of etcd members. */
+/**
+ * Describes a copy that still differs, or returns undefined. `members` is the expected number of
+ * etcd members.
+ */
 export function describeDivergence(world: World, members: number): string | undefined {
   const states: { readonly where: string; readonly state: StateView }[] = [];
   for (const { machine, process, program } of runningProcesses(world)) {
@@ -53,7 +58,10 @@ export function describeDivergence(world: World, members: number): string | unde
   return undefined;
 }
 
-/** How many keys begin with each folder's name, e.g. `/registry/pods/` and `/registry/pods/default/`. */
+/**
+ * How many keys begin with each folder's name, e.g. `/registry/pods/` and
+ * `/registry/pods/default/`.
+ */
 function countByFolder(keys: ReadonlyMap<string, number>): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const key of keys.keys())
@@ -68,9 +76,13 @@ function describeStates(a: StateView, b: StateView): string | undefined {
   if (a === b) return undefined;
   if (a.applied !== b.applied) return `applied ${a.applied} and ${b.applied}`;
   if (a.revision !== b.revision) return `revisions ${a.revision} and ${b.revision}`;
-  for (const [key, revision] of a.keys) if (b.keys.get(key) !== revision) return `${key} at ${revision} and ${b.keys.get(key) ?? 'absent'}`;
+  for (const [key, revision] of a.keys)
+    if (b.keys.get(key) !== revision)
+      return `${key} at ${revision} and ${b.keys.get(key) ?? 'absent'}`;
   if (a.keys.size !== b.keys.size) return `${a.keys.size} and ${b.keys.size} keys`;
-  return a.leases.join() === b.leases.join() ? undefined : `leases ${a.leases.length} and ${b.leases.length}, or others`;
+  return a.leases.join() === b.leases.join()
+    ? undefined
+    : `leases ${a.leases.length} and ${b.leases.length}, or others`;
 }
 
 function describeCaches(
@@ -79,11 +91,14 @@ function describeCaches(
   keys: ReadonlyMap<string, number>,
   counts: ReadonlyMap<string, number>,
 ): string | undefined {
-  for (const { prefix, revisions } of (world.view(machine, process, 'contents') ?? []) as readonly CacheContents[]) {
+  for (const { prefix, revisions } of (world.view(machine, process, 'contents') ??
+    []) as readonly CacheContents[]) {
     for (const [key, revision] of revisions)
-      if (keys.get(key) !== revision) return `its cache has ${key} at ${revision}, etcd ${keys.get(key) ?? 'not at all'}`;
+      if (keys.get(key) !== revision)
+        return `its cache has ${key} at ${revision}, etcd ${keys.get(key) ?? 'not at all'}`;
     const count = counts.get(prefix) ?? 0;
-    if (count !== revisions.size) return `its cache of ${prefix} has ${revisions.size} objects, etcd ${count}`;
+    if (count !== revisions.size)
+      return `its cache of ${prefix} has ${revisions.size} objects, etcd ${count}`;
   }
   return undefined;
 }
@@ -108,7 +123,8 @@ function describeInformers(
     }
     if (contents.selects) continue;
     const count = counts.get(prefix) ?? 0;
-    if (count !== contents.revisions.size) return `its copy of ${resource} has ${contents.revisions.size} objects, etcd ${count}`;
+    if (count !== contents.revisions.size)
+      return `its copy of ${resource} has ${contents.revisions.size} objects, etcd ${count}`;
   }
   return undefined;
 }

@@ -1,11 +1,15 @@
-// Checks the guarantees of leader election by Lease. client-go does not fence: a frozen or partitioned holder may believe that it leads
+// Checks the guarantees of leader election by Lease. client-go does not fence: a frozen or
+// partitioned holder may believe that it leads
 import type { Lease } from '#api/generated/coordination-v1.ts';
 // while another one does. Only this holds:
-// 1. Measured by commit times, a lease has one holder. It is not taken over until leaseDurationSeconds after the last renewal, unless it
+// 1. Measured by commit times, a lease has one holder. It is not taken over until
+//    leaseDurationSeconds after the last renewal, unless it
 // was released.
-// 2. A deposed holder stops within renewDeadline (10 s) plus retryPeriod (2 s) of its own running time; none of its writes is accepted
+// 2. A deposed holder stops within renewDeadline (10 s) plus retryPeriod (2 s) of its own running
+//    time; none of its writes is accepted
 // later. A frozen holder starts counting when it is thawed.
-// 3. Until then it cannot undo its successor's work, because a write is accepted only on top of the revision it was based on.
+// 3. Until then it cannot undo its successor's work, because a write is accepted only on top of the
+//    revision it was based on.
 import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { ClientEvent } from '#client/events.ts';
 import type { ApiserverEvent } from '#programs/control-plane/kube-apiserver/events.ts';
@@ -15,7 +19,10 @@ import type { Checker } from './checker.ts';
 const prefix = '/registry/leases/kube-system/kube-';
 
 export function leaseHasOneHolder(): Checker {
-  const leases = new Map<string, { readonly holder: string; readonly renewedMs: number; readonly durationMs: number }>();
+  const leases = new Map<
+    string,
+    { readonly holder: string; readonly renewedMs: number; readonly durationMs: number }
+  >();
   let revision = 0;
   return {
     name: 'a lease has one holder by the clock of the majority',
@@ -30,8 +37,19 @@ export function leaseHasOneHolder(): Checker {
         const before = leases.get(key);
         const holder = spec?.holderIdentity ?? '';
         if (spec === undefined) leases.delete(key);
-        else leases.set(key, { holder, renewedMs: event.atMs, durationMs: (spec.leaseDurationSeconds ?? 15) * 1000 });
-        if (before === undefined || before.holder === '' || holder === '' || holder === before.holder) continue;
+        else
+          leases.set(key, {
+            holder,
+            renewedMs: event.atMs,
+            durationMs: (spec.leaseDurationSeconds ?? 15) * 1000,
+          });
+        if (
+          before === undefined ||
+          before.holder === '' ||
+          holder === '' ||
+          holder === before.holder
+        )
+          continue;
         const sinceMs = event.atMs - before.renewedMs;
         if (sinceMs < before.durationMs)
           return `${holder} took ${key} ${sinceMs.toFixed(0)} ms after ${before.holder} had renewed it for ${before.durationMs} ms`;
@@ -60,7 +78,10 @@ export function deposedLeadersStop(): Checker {
   const frozen = new Set<string>();
   /** In-flight requests of deposed holders. */
   const sent = new Map<number, string>();
-  const received = new Map<number, { readonly place: string; readonly verb: string; readonly resource: string }>();
+  const received = new Map<
+    number,
+    { readonly place: string; readonly verb: string; readonly resource: string }
+  >();
   const ranFor = (each: ElectedLeader, nowMs: number): number =>
     each.ranMs + (each.runsSinceMs === undefined ? 0 : nowMs - each.runsSinceMs);
   const stop = (place: string): void => {
@@ -118,19 +139,26 @@ export function deposedLeadersStop(): Checker {
         }
         case 'lease.acquired': {
           for (const [place, each] of electedLeaders) {
-            if (place === here || each.lease !== data.lease || each.successor !== undefined) continue;
+            if (place === here || each.lease !== data.lease || each.successor !== undefined)
+              continue;
             each.successor = here;
             each.ranMs = 0;
             each.runsSinceMs = frozen.has(place) ? undefined : event.atMs;
           }
-          electedLeaders.set(here, { lease: data.lease, successor: undefined, ranMs: 0, runsSinceMs: event.atMs });
+          electedLeaders.set(here, {
+            lease: data.lease,
+            successor: undefined,
+            ranMs: 0,
+            runsSinceMs: event.atMs,
+          });
           return undefined;
         }
         case 'lease.lost': {
           const leader = electedLeaders.get(here);
           if (leader === undefined) return undefined;
           if (leader.successor === undefined) {
-            // The holder knows that it lost the lease. Only its in-flight requests may still arrive.
+            // The holder knows that it lost the lease. Only its in-flight requests may still
+            // arrive.
             leader.successor = 'nobody yet';
             leader.ranMs = 0;
             leader.runsSinceMs = event.atMs;

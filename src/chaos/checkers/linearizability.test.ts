@@ -14,7 +14,12 @@ function bruteForce(
   for (const id of left) {
     const operation = history[id] as Operation;
     // Nothing that is still to come may have returned before this was called.
-    if ([...left].some((other) => other !== id && (history[other] as Operation).returnedMs < operation.calledMs)) continue;
+    if (
+      [...left].some(
+        (other) => other !== id && (history[other] as Operation).returnedMs < operation.calledMs,
+      )
+    )
+      continue;
     const next = stepRegister(state, operation);
     if (next === undefined) continue;
     const rest = new Set(left);
@@ -27,7 +32,11 @@ function bruteForce(
 const call: fc.Arbitrary<RegisterCall> = fc.oneof(
   fc.constant<RegisterCall>({ op: 'read' }),
   fc.record({ op: fc.constant('create' as const), value: fc.constantFrom('a', 'b', 'c', 'd') }),
-  fc.record({ op: fc.constant('swap' as const), expect: fc.constantFrom('a', 'b', 'c'), value: fc.constantFrom('a', 'b', 'c', 'd') }),
+  fc.record({
+    op: fc.constant('swap' as const),
+    expect: fc.constantFrom('a', 'b', 'c'),
+    value: fc.constantFrom('a', 'b', 'c', 'd'),
+  }),
   fc.record({ op: fc.constant('set' as const), value: fc.constantFrom('a', 'b', 'c', 'd') }),
   fc.record({ op: fc.constant('delete' as const), expect: fc.constantFrom('a', 'b', 'c') }),
 );
@@ -39,7 +48,12 @@ const answer = (isRead: boolean): fc.Arbitrary<RegisterAnswer> =>
       )
     : fc.oneof(
         { weight: 6, arbitrary: fc.constant({ done: true } as const) },
-        { weight: 2, arbitrary: fc.record({ refused: fc.constantFrom('exists' as const, 'conflict' as const, 'absent' as const) }) },
+        {
+          weight: 2,
+          arbitrary: fc.record({
+            refused: fc.constantFrom('exists' as const, 'conflict' as const, 'absent' as const),
+          }),
+        },
         { weight: 2, arbitrary: fc.constant('unknown' as const) },
       );
 const operation: fc.Arbitrary<Operation> = call.chain((it) =>
@@ -56,7 +70,10 @@ const operation: fc.Arbitrary<Operation> = call.chain((it) =>
     })),
 );
 
-/** A history that one register really had, with answers of the moment in the middle of each operation; some of them lost. */
+/**
+ * A history that one register really had, with answers of the moment in the middle of each
+ * operation; some of them lost.
+ */
 const real: fc.Arbitrary<readonly Operation[]> = fc
   .array(
     fc.record({
@@ -68,12 +85,15 @@ const real: fc.Arbitrary<readonly Operation[]> = fc
     { maxLength: 40 },
   )
   .map((plan) => {
-    const order = plan.map((each, id) => ({ ...each, id, atMs: each.calledMs + each.half + id / 1000 })).sort((a, b) => a.atMs - b.atMs);
+    const order = plan
+      .map((each, id) => ({ ...each, id, atMs: each.calledMs + each.half + id / 1000 }))
+      .sort((a, b) => a.atMs - b.atMs);
     let state: string | null = null;
     return order.map(({ call: planned, id, calledMs, half, lost, atMs }): Operation => {
       // Values are unique in a real history.
       const made = 'value' in planned ? { ...planned, value: `${planned.value}${id}` } : planned;
-      const fixed = 'expect' in made && state !== null && lost % 2 === 0 ? { ...made, expect: state } : made;
+      const fixed =
+        'expect' in made && state !== null && lost % 2 === 0 ? { ...made, expect: state } : made;
       const answers: RegisterAnswer[] = [
         { value: state },
         { done: true },
@@ -82,7 +102,9 @@ const real: fc.Arbitrary<readonly Operation[]> = fc
         { refused: 'absent' },
       ];
       const given = answers.find(
-        (each) => (fixed.op === 'read') === 'value' in (each as object) && stepRegister(state, { call: fixed, answer: each }) !== undefined,
+        (each) =>
+          (fixed.op === 'read') === 'value' in (each as object) &&
+          stepRegister(state, { call: fixed, answer: each }) !== undefined,
       ) as RegisterAnswer;
       const next = stepRegister(state, { call: fixed, answer: given }) as string | null;
       state = next;
@@ -119,7 +141,12 @@ describe('linearisability of one register', () => {
 
   it('detects a stale read and a lost update', () => {
     const done = { done: true } as const;
-    const at = (calledMs: number, returnedMs: number, made: RegisterCall, given: RegisterAnswer): Operation => ({
+    const at = (
+      calledMs: number,
+      returnedMs: number,
+      made: RegisterCall,
+      given: RegisterAnswer,
+    ): Operation => ({
       call: made,
       answer: given,
       calledMs,
@@ -127,25 +154,59 @@ describe('linearisability of one register', () => {
     });
     const created = at(0, 1, { op: 'create', value: 'a' }, done);
     const swapped = at(2, 3, { op: 'swap', expect: 'a', value: 'b' }, done);
-    expect(checkLinearizable([created, swapped, at(4, 5, { op: 'read' }, { value: 'a' })]).ok).toBe(false);
-    expect(checkLinearizable([created, swapped, at(2.5, 5, { op: 'read' }, { value: 'a' })]).ok).toBe(true);
-    expect(checkLinearizable([created, swapped, at(4, 5, { op: 'swap', expect: 'a', value: 'c' }, done)]).ok).toBe(false);
+    expect(checkLinearizable([created, swapped, at(4, 5, { op: 'read' }, { value: 'a' })]).ok).toBe(
+      false,
+    );
+    expect(
+      checkLinearizable([created, swapped, at(2.5, 5, { op: 'read' }, { value: 'a' })]).ok,
+    ).toBe(true);
+    expect(
+      checkLinearizable([created, swapped, at(4, 5, { op: 'swap', expect: 'a', value: 'c' }, done)])
+        .ok,
+    ).toBe(false);
     // An unanswered operation may take effect later, but only once.
     const unheard = at(2, Infinity, { op: 'swap', expect: 'a', value: 'x' }, 'unknown');
     expect(
-      checkLinearizable([created, unheard, at(4, 5, { op: 'read' }, { value: 'a' }), at(6, 7, { op: 'read' }, { value: 'x' })]).ok,
+      checkLinearizable([
+        created,
+        unheard,
+        at(4, 5, { op: 'read' }, { value: 'a' }),
+        at(6, 7, { op: 'read' }, { value: 'x' }),
+      ]).ok,
     ).toBe(true);
     expect(
-      checkLinearizable([created, unheard, at(4, 5, { op: 'read' }, { value: 'x' }), at(6, 7, { op: 'read' }, { value: 'a' })]).ok,
+      checkLinearizable([
+        created,
+        unheard,
+        at(4, 5, { op: 'read' }, { value: 'x' }),
+        at(6, 7, { op: 'read' }, { value: 'a' }),
+      ]).ok,
     ).toBe(false);
   });
 
   it('stays cheap on a long history', () => {
     const history = Array.from({ length: 2000 }, (_, n): Operation => {
       const calledMs = n * 2;
-      if (n === 0) return { call: { op: 'create', value: 'v0' }, answer: { done: true }, calledMs, returnedMs: 1 };
-      if (n % 50 === 0) return { call: { op: 'set', value: `lost${n}` }, answer: 'unknown', calledMs, returnedMs: Infinity };
-      return { call: { op: 'set', value: `v${n}` }, answer: { done: true }, calledMs, returnedMs: calledMs + 7 };
+      if (n === 0)
+        return {
+          call: { op: 'create', value: 'v0' },
+          answer: { done: true },
+          calledMs,
+          returnedMs: 1,
+        };
+      if (n % 50 === 0)
+        return {
+          call: { op: 'set', value: `lost${n}` },
+          answer: 'unknown',
+          calledMs,
+          returnedMs: Infinity,
+        };
+      return {
+        call: { op: 'set', value: `v${n}` },
+        answer: { done: true },
+        calledMs,
+        returnedMs: calledMs + 7,
+      };
     });
     expect(checkLinearizable(history)).toMatchObject({ ok: true });
     expect(checkLinearizable(history).explored).toBeLessThan(20_000);
@@ -158,37 +219,68 @@ describe('linearisability of one register', () => {
       calledMs: n,
       returnedMs: Infinity,
     }));
-    const created: Operation = { call: { op: 'create', value: 'a' }, answer: { done: true }, calledMs: 0, returnedMs: 1 };
-    const impossible: Operation = { call: { op: 'read' }, answer: { value: 'never written' }, calledMs: 100, returnedMs: 101 };
+    const created: Operation = {
+      call: { op: 'create', value: 'a' },
+      answer: { done: true },
+      calledMs: 0,
+      returnedMs: 1,
+    };
+    const impossible: Operation = {
+      call: { op: 'read' },
+      answer: { value: 'never written' },
+      calledMs: 100,
+      returnedMs: 101,
+    };
     const { ok, explored } = checkLinearizable([created, ...lost, impossible]);
     expect(ok).toBe(false);
     expect(explored).toBeLessThan(1_100_000);
   });
 
   it('finds the order sooner where it is known which of the lost writes were stored', () => {
-    const history: Operation[] = [{ call: { op: 'create', value: 'v0' }, answer: { done: true }, calledMs: 0, returnedMs: 1 }];
+    const history: Operation[] = [
+      { call: { op: 'create', value: 'v0' }, answer: { done: true }, calledMs: 0, returnedMs: 1 },
+    ];
     const stored = new Set<string>();
     for (let round = 0; round < 4; round++) {
       const at = 100 * round;
       for (let n = 0; n < 12; n++)
-        history.push({ call: { op: 'set', value: `lost${round}.${n}` }, answer: 'unknown', calledMs: at + 10 + n, returnedMs: Infinity });
+        history.push({
+          call: { op: 'set', value: `lost${round}.${n}` },
+          answer: 'unknown',
+          calledMs: at + 10 + n,
+          returnedMs: Infinity,
+        });
       // Only the last write took effect. No read saw it, but it made the delete conflict.
       stored.add(`lost${round}.11`);
-      history.push({ call: { op: 'read' }, answer: { value: `v${round}` }, calledMs: at + 30, returnedMs: at + 31 });
+      history.push({
+        call: { op: 'read' },
+        answer: { value: `v${round}` },
+        calledMs: at + 30,
+        returnedMs: at + 31,
+      });
       history.push({
         call: { op: 'delete', expect: `v${round}` },
         answer: { refused: 'conflict' },
         calledMs: at + 40,
         returnedMs: at + 41,
       });
-      history.push({ call: { op: 'set', value: `v${round + 1}` }, answer: { done: true }, calledMs: at + 50, returnedMs: at + 51 });
+      history.push({
+        call: { op: 'set', value: `v${round + 1}` },
+        answer: { done: true },
+        calledMs: at + 50,
+        returnedMs: at + 51,
+      });
     }
     const known = checkLinearizable(history, null, stored);
     expect(known.ok).toBe(true);
     expect(known.explored).toBeLessThan(1000);
     // Stored values alone do not make a history linearizable.
     expect(
-      checkLinearizable([...history.slice(0, 1), ...history.filter(({ answer }) => answer !== 'unknown').slice(1)], null, stored).ok,
+      checkLinearizable(
+        [...history.slice(0, 1), ...history.filter(({ answer }) => answer !== 'unknown').slice(1)],
+        null,
+        stored,
+      ).ok,
     ).toBe(false);
   });
 });

@@ -1,5 +1,6 @@
-// Checks linearizability: can the operations be ordered, each between its call and its return, so that a single register would give the
-// same responses? Uses Wing & Gong's search with Lowe's memoization, as Porcupine does. Each object is checked separately. Pure.
+// Checks linearizability: can the operations be ordered, each between its call and its return, so
+// that a single register would give the same responses? Uses Wing & Gong's search with Lowe's
+// memoization, as Porcupine does. Each object is checked separately. Pure.
 import { ascending } from '#api/meta/order.ts';
 import type { RegisterAnswer, RegisterCall } from '#programs/outside/checker-client/register.ts';
 
@@ -13,16 +14,27 @@ export interface Operation {
 
 type State = string | null;
 
-/** The state after the operation, or undefined when a register in this state would not have answered so. */
-export function stepRegister(state: State, { call, answer }: Pick<Operation, 'call' | 'answer'>): State | undefined {
+/**
+ * The state after the operation, or undefined when a register in this state would not have answered
+ * so.
+ */
+export function stepRegister(
+  state: State,
+  { call, answer }: Pick<Operation, 'call' | 'answer'>,
+): State | undefined {
   const next = effect(state, call);
-  if (answer === 'unknown') return typeof next === 'object' && next !== null && 'refused' in next ? state : (next as State);
+  if (answer === 'unknown')
+    return typeof next === 'object' && next !== null && 'refused' in next ? state : (next as State);
   if (call.op === 'read') return 'value' in answer && answer.value === state ? state : undefined;
-  if (typeof next === 'object' && next !== null) return 'refused' in answer && answer.refused === next.refused ? state : undefined;
+  if (typeof next === 'object' && next !== null)
+    return 'refused' in answer && answer.refused === next.refused ? state : undefined;
   return 'done' in answer ? next : undefined;
 }
 
-function effect(state: State, call: RegisterCall): State | { readonly refused: 'exists' | 'conflict' | 'absent' } {
+function effect(
+  state: State,
+  call: RegisterCall,
+): State | { readonly refused: 'exists' | 'conflict' | 'absent' } {
   switch (call.op) {
     case 'read':
       return state;
@@ -48,26 +60,33 @@ interface Node {
   after: Node | undefined;
 }
 
-/** The search's step limit. Correct histories take hundreds of steps; wrong ones with many lost responses would exhaust memory. */
+/**
+ * The search's step limit. Correct histories take hundreds of steps; wrong ones with many lost
+ * responses would exhaust memory.
+ */
 const maxSteps = 500_000;
 
 /**
- * Checks the history of one register that starts in state `initial`. The result is also not `ok` if the search exceeds `maxSteps`.
- * `explored` counts the steps taken. `stored` lists values that the store is known to have held; they affect only the search order.
+ * Checks the history of one register that starts in state `initial`. The result is also not `ok` if
+ * the search exceeds `maxSteps`. `explored` counts the steps taken. `stored` lists values that the
+ * store is known to have held; they affect only the search order.
  */
 export function checkLinearizable(
   history: readonly Operation[],
   initial: State = null,
   stored: ReadonlySet<string> = new Set(),
 ): { readonly ok: boolean; readonly explored: number } {
-  // Most unanswered operations never happened. First try without those whose value was never observed, then with all.
+  // Most unanswered operations never happened. First try without those whose value was never
+  // observed, then with all.
   const met = new Set(stored);
   for (const { call, answer } of history) {
-    if (typeof answer === 'object' && 'value' in answer && answer.value !== null) met.add(answer.value);
+    if (typeof answer === 'object' && 'value' in answer && answer.value !== null)
+      met.add(answer.value);
     if ('expect' in call) met.add(call.expect);
   }
   const likely = history.filter(
-    ({ call, answer }) => answer !== 'unknown' || (call.op !== 'read' && (call.op === 'delete' || met.has(call.value))),
+    ({ call, answer }) =>
+      answer !== 'unknown' || (call.op !== 'read' && (call.op === 'delete' || met.has(call.value))),
   );
   const first = search(likely, initial);
   if (first.ok || likely.length === history.length) return first;
@@ -78,7 +97,10 @@ export function checkLinearizable(
   return { ok: second.ok, explored: first.explored + second.explored };
 }
 
-function search(history: readonly Operation[], initial: State): { readonly ok: boolean; readonly explored: number } {
+function search(
+  history: readonly Operation[],
+  initial: State,
+): { readonly ok: boolean; readonly explored: number } {
   const head = link(history);
   const done = new Uint32Array((history.length + 31) >> 5);
   const tried = new Set<string>();
@@ -126,11 +148,23 @@ function link(history: readonly Operation[]): Node {
   history.forEach((operation, id) => {
     const back: Node = { operation, id, match: undefined, before: undefined, after: undefined };
     const call: Node = { operation, id, match: back, before: undefined, after: undefined };
-    marks.push({ atMs: operation.calledMs, isReturn: false, node: call }, { atMs: operation.returnedMs, isReturn: true, node: back });
+    marks.push(
+      { atMs: operation.calledMs, isReturn: false, node: call },
+      { atMs: operation.returnedMs, isReturn: true, node: back },
+    );
   });
   // On a tie, calls come first, because the operations may have overlapped.
-  marks.sort((a, b) => ascending(a.atMs, b.atMs) || Number(a.isReturn) - Number(b.isReturn) || a.node.id - b.node.id);
-  const head: Node = { operation: history[0] as Operation, id: -1, match: undefined, before: undefined, after: undefined };
+  marks.sort(
+    (a, b) =>
+      ascending(a.atMs, b.atMs) || Number(a.isReturn) - Number(b.isReturn) || a.node.id - b.node.id,
+  );
+  const head: Node = {
+    operation: history[0] as Operation,
+    id: -1,
+    match: undefined,
+    before: undefined,
+    after: undefined,
+  };
   let last = head;
   for (const { node } of marks) {
     last.after = node;

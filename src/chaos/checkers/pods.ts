@@ -12,8 +12,9 @@ interface Running {
 }
 
 /**
- * Tracks processes, not the runtime's reports, because the runtime may be dead. A powered-off machine runs nothing; a partitioned one
- * keeps running. Names count as well as uids: the replacement for a pod on a lost machine must have another name or wait.
+ * Tracks processes, not the runtime's reports, because the runtime may be dead. A powered-off
+ * machine runs nothing; a partitioned one keeps running. Names count as well as uids: the
+ * replacement for a pod on a lost machine must have another name or wait.
  */
 export function podOnOneNode(): Checker {
   const machines = new Map<string, string>();
@@ -27,7 +28,8 @@ export function podOnOneNode(): Checker {
       const data = event.data as KernelEvent | ContainerdEvent;
       switch (data.type) {
         case 'machine.off':
-          for (const [place, each] of running) if (each.machine === data.name) running.delete(place);
+          for (const [place, each] of running)
+            if (each.machine === data.name) running.delete(place);
           return undefined;
         case 'process.exited':
           running.delete(`${event.machine} ${data.pid}`);
@@ -47,8 +49,15 @@ export function podOnOneNode(): Checker {
           const place = `${event.machine} ${data.podUid} ${data.name}`;
           const before = [...(containers.get(place) ?? [])].filter((key) => running.has(key));
           containers.set(place, new Set([...before, `${event.machine} ${data.pid}`]));
-          running.set(`${event.machine} ${data.pid}`, { machine: event.machine, uid: data.podUid, pod, pid: data.pid });
-          return before.length > 0 ? `container ${data.name} of pod ${pod} runs twice on ${event.machine}` : undefined;
+          running.set(`${event.machine} ${data.pid}`, {
+            machine: event.machine,
+            uid: data.podUid,
+            pod,
+            pid: data.pid,
+          });
+          return before.length > 0
+            ? `container ${data.name} of pod ${pod} runs twice on ${event.machine}`
+            : undefined;
         }
         default:
           return undefined;

@@ -1,6 +1,7 @@
-// `npm run fuzz -- --seed 1 --count 20000`: random and mutated requests against the API server, then the other kinds of hostile input
-// (recordings, YAML, stored settings, full disks, links, ports). `--only N` repeats the N-th request of a seed by itself, as far as it
-// does not depend on what came before. The last line gives the totals; the exit code is 1 when anything was wrong.
+// `npm run fuzz -- --seed 1 --count 20000`: random and mutated requests against the API server,
+// then the other kinds of hostile input (recordings, YAML, stored settings, full disks, links,
+// ports). `--only N` repeats the N-th request of a seed by itself, as far as it does not depend on
+// what came before. The last line gives the totals; the exit code is 1 when anything was wrong.
 import { parseArgs } from 'node:util';
 import { fuzz } from '../fuzz/fuzz.ts';
 import { tryKinds } from '../fuzz/try-kinds.ts';
@@ -52,7 +53,9 @@ const result = fuzz({
     console.log(`  ${text.length > 1500 ? `${text.slice(0, 1500)}...` : text}`);
   },
 });
-const statuses = [...result.statuses].sort(([a], [b]) => a - b).map(([status, count]) => `${status}: ${count}`);
+const statuses = [...result.statuses]
+  .sort(([a], [b]) => a - b)
+  .map(([status, count]) => `${status}: ${count}`);
 console.log(
   `answers ${statuses.join(', ')}; ${result.checked} stored objects validated again; slowest ${Math.round(result.slowestMs)} ms of CPU; ${((performance.now() - began) / 1000).toFixed(0)} s`,
 );

@@ -1,5 +1,6 @@
-// Prints the hash of a run's history up to a moment: `hash.ts PRESET SEED UNTIL_MS`, with one Deployment applied and one worker lost on
-// the way. The same run is played in Chromium by e2e/determinism.spec.ts; the two must be equal.
+// Prints the hash of a run's history up to a moment: `hash.ts PRESET SEED UNTIL_MS`, with one
+// Deployment applied and one worker lost on the way. The same run is played in Chromium by
+// e2e/determinism.spec.ts; the two must be equal.
 import { openCluster } from '#session/open-cluster.ts';
 import type { FromSession } from '#session/protocol.ts';
 import type { Run } from '#actions/run.ts';
@@ -13,7 +14,10 @@ export function hashOf(run: Run, untilMs: number): string {
     if (message.kind === 'crashed') throw new Error(message.message);
   };
   const session = new Session({ open: openCluster, send, realMs: () => 0 });
-  session.receive({ kind: 'control', control: { control: 'start', run, untilMs, playing: false, speed: 1 } });
+  session.receive({
+    kind: 'control',
+    control: { control: 'start', run, untilMs, playing: false, speed: 1 },
+  });
   while (session.busy) session.advance();
   session.receive({ kind: 'query', id: 1, query: { query: 'hash' } });
   return hash;

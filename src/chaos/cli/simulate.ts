@@ -1,6 +1,8 @@
-// `npm run simulate -- --seeds 1..10000 --mixed` injects random faults under all checkers. `--preset ha` fixes the cluster, `--seed N`
-// replays one seed in detail, and `--planted` proves that the checkers catch planted bugs. It prints failing seeds (all with `--verbose`)
-// and totals, and exits with 1 on a violation. It shrinks the first failing seed and prints a link that opens the page at the violation.
+// `npm run simulate -- --seeds 1..10000 --mixed` injects random faults under all checkers.
+// `--preset ha` fixes the cluster, `--seed N` replays one seed in detail, and `--planted` proves
+// that the checkers catch planted bugs. It prints failing seeds (all with `--verbose`) and totals,
+// and exits with 1 on a violation. It shrinks the first failing seed and prints a link that opens
+// the page at the violation.
 import { ascending } from '#api/meta/order.ts';
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -22,13 +24,20 @@ interface Job {
   readonly bug?: string;
 }
 
-type Outcome = { readonly seed: number; readonly wallMs: number } & ({ readonly result: SimulationResult } | { readonly crash: string });
+type Outcome = { readonly seed: number; readonly wallMs: number } & (
+  | { readonly result: SimulationResult }
+  | { readonly crash: string }
+);
 
 function optionsOf({ bug, ...job }: Job): SimulationOptions {
   const planted = plantedBugs.find((each) => each.name === bug);
   return planted === undefined
     ? job
-    : { ...job, programs: planted.programs, ...(planted.etcdArgs === undefined ? {} : { etcdArgs: planted.etcdArgs }) };
+    : {
+        ...job,
+        programs: planted.programs,
+        ...(planted.etcdArgs === undefined ? {} : { etcdArgs: planted.etcdArgs }),
+      };
 }
 
 /** `whole`: with what was done, action by action, also when nothing went wrong. */
@@ -100,7 +109,8 @@ function replayOf(job: Job): string {
 const seconds = (ms: number): string => `${(ms / 1000).toFixed(3).padStart(9)} s`;
 
 function printFaults(faults: readonly PlannedFault[], fromMs: number): void {
-  for (const { atMs, fault } of faults) console.log(`  ${seconds(fromMs + atMs)} ${JSON.stringify(fault)}`);
+  for (const { atMs, fault } of faults)
+    console.log(`  ${seconds(fromMs + atMs)} ${JSON.stringify(fault)}`);
 }
 
 function report(job: Job, outcome: Outcome, isVerbose: boolean): void {
@@ -115,10 +125,17 @@ function report(job: Job, outcome: Outcome, isVerbose: boolean): void {
     .map(([name, count]) => `${count} ${name}`)
     .join(', ');
   if (isVerbose) printFaults(result.faults, result.faultsFromMs);
-  const shape = typeof result.shape === 'string' ? result.shape : JSON.stringify(result.shape).replaceAll('"', '');
+  const shape =
+    typeof result.shape === 'string'
+      ? result.shape
+      : JSON.stringify(result.shape).replaceAll('"', '');
   const verdict = result.violations.length === 0 ? 'ok' : 'VIOLATED';
   const line = `seed ${result.seed}: ${verdict}, ${shape}, ${result.faults.length} faults, ${Math.round(result.virtualMs / 1000)} virtual s in ${wall}, ${operations}`;
-  console.log(isVerbose ? `${line}, ${result.steps} steps, ${result.events} events, hash ${result.hash}` : line);
+  console.log(
+    isVerbose
+      ? `${line}, ${result.steps} steps, ${result.events} events, hash ${result.hash}`
+      : line,
+  );
   for (const violation of result.violations.slice(0, isVerbose ? Infinity : 3))
     console.log(`  ${seconds(violation.atMs)} ${violation.checker}: ${violation.text}`);
   if (result.violations.length > 0) console.log(`  replay: ${replayOf(job)}`);
@@ -141,9 +158,12 @@ function shrink(job: Job, result: SimulationResult): void {
     if (fails) smallest = outcome;
     return fails;
   });
-  console.log(`seed ${job.seed}: ${faults.length} of ${result.faults.length} faults are enough (${runs} runs):`);
+  console.log(
+    `seed ${job.seed}: ${faults.length} of ${result.faults.length} faults are enough (${runs} runs):`,
+  );
   printFaults(faults, result.faultsFromMs);
-  if (job.bug === undefined) console.log(`seed ${job.seed}: with these, in the page: ${linkOf(smallest)}`);
+  if (job.bug === undefined)
+    console.log(`seed ${job.seed}: with these, in the page: ${linkOf(smallest)}`);
 }
 
 /** Totals of faults and operations over all seeds. */
@@ -158,12 +178,15 @@ class Summary {
     const { result } = outcome;
     this.virtualMs += result.virtualMs;
     this.events += result.events;
-    for (const [kind, count] of Object.entries(result.injected)) this.faults.set(kind, (this.faults.get(kind) ?? 0) + count);
-    for (const [name, count] of Object.entries(result.operations)) this.operations.set(name, (this.operations.get(name) ?? 0) + count);
+    for (const [kind, count] of Object.entries(result.injected))
+      this.faults.set(kind, (this.faults.get(kind) ?? 0) + count);
+    for (const [name, count] of Object.entries(result.operations))
+      this.operations.set(name, (this.operations.get(name) ?? 0) + count);
   }
 
   get text(): string {
-    const total = (counts: ReadonlyMap<string, number>): number => [...counts.values()].reduce((sum, count) => sum + count, 0);
+    const total = (counts: ReadonlyMap<string, number>): number =>
+      [...counts.values()].reduce((sum, count) => sum + count, 0);
     const list = (counts: ReadonlyMap<string, number>): string =>
       `${total(counts)}: ${
         [...counts]
@@ -181,7 +204,10 @@ class Summary {
 /** Threads are replaced after this many seeds, so that leaked memory does not add up. */
 const maxSeedsPerThread = 250;
 
-/** Four times V8's default (48 MB): each collection copies what is still in use, so fewer of them copy less. About 3 % of a seed. */
+/**
+ * Four times V8's default (48 MB): each collection copies what is still in use, so fewer of them
+ * copy less. About 3 % of a seed.
+ */
 const youngGenerationMb = 192;
 
 /** A worker thread and its current job. If it dies (e.g. out of memory), only that seed fails. */
@@ -224,8 +250,15 @@ class WorkerSlot {
   }
 }
 
-/** Runs jobs on `threads` threads and reports the outcomes in order. Abandons the rest when `onOutcome` returns 'stop'. */
-async function runAll(jobs: readonly Job[], threads: number, onOutcome: (job: Job, outcome: Outcome) => 'go-on' | 'stop'): Promise<void> {
+/**
+ * Runs jobs on `threads` threads and reports the outcomes in order. Abandons the rest when
+ * `onOutcome` returns 'stop'.
+ */
+async function runAll(
+  jobs: readonly Job[],
+  threads: number,
+  onOutcome: (job: Job, outcome: Outcome) => 'go-on' | 'stop',
+): Promise<void> {
   const outcomes = new Map<number, Outcome>();
   const benches = Array.from({ length: Math.min(threads, jobs.length) }, () => new WorkerSlot());
   let next = 0;
@@ -236,7 +269,11 @@ async function runAll(jobs: readonly Job[], threads: number, onOutcome: (job: Jo
       while (!stopped && next < jobs.length) {
         const at = next++;
         outcomes.set(at, await bench.run(jobs[at] as Job));
-        for (let outcome = outcomes.get(shown); !stopped && outcome !== undefined; outcome = outcomes.get(shown)) {
+        for (
+          let outcome = outcomes.get(shown);
+          !stopped && outcome !== undefined;
+          outcome = outcomes.get(shown)
+        ) {
           outcomes.delete(shown);
           stopped = onOutcome(jobs[shown++] as Job, outcome) === 'stop';
         }
@@ -268,7 +305,9 @@ async function runSeeds(
     summary.add(outcome);
     if (count > 0 || verbose) report(job, outcome, false);
     if (done % progressEvery === 0 && done < jobs.length)
-      console.log(`${done} of ${jobs.length} seeds, ${violations} violations, ${((performance.now() - began) / 1000).toFixed(0)} s`);
+      console.log(
+        `${done} of ${jobs.length} seeds, ${violations} violations, ${((performance.now() - began) / 1000).toFixed(0)} s`,
+      );
     if (count > 0 && 'result' in outcome) failing ??= { job, result: outcome.result };
     return count > 0 && !keepGoing ? 'stop' : 'go-on';
   });
@@ -279,12 +318,24 @@ async function runSeeds(
 }
 
 /** Runs seeds for each planted bug until one detects it. */
-async function runPlanted(names: readonly string[], first: number, last: number, threads: number): Promise<void> {
+async function runPlanted(
+  names: readonly string[],
+  first: number,
+  last: number,
+  threads: number,
+): Promise<void> {
   const bugs = plantedBugs.filter((bug) => names.length === 0 || names.includes(bug.name));
-  if (bugs.length === 0) fail(`there is no such planted bug; there are: ${plantedBugs.map((each) => each.name).join(', ')}`);
+  if (bugs.length === 0)
+    fail(
+      `there is no such planted bug; there are: ${plantedBugs.map((each) => each.name).join(', ')}`,
+    );
   let caught = 0;
   for (const bug of bugs) {
-    const jobs = Array.from({ length: last - first + 1 }, (_, at): Job => ({ seed: first + at, faultMs: 120_000, bug: bug.name }));
+    const jobs = Array.from({ length: last - first + 1 }, (_, at): Job => ({
+      seed: first + at,
+      faultMs: 120_000,
+      bug: bug.name,
+    }));
     let seeds = 0;
     let found: string | undefined;
     await runAll(jobs, threads, (_, outcome) => {
@@ -311,11 +362,17 @@ async function main(): Promise<void> {
   const { values: given, positionals } = readOptions();
   const minutes = Number(given.minutes);
   if (!(minutes > 0 && minutes <= 600)) fail('--minutes must be more than 0');
-  if (given.mixed && given.preset !== undefined) fail('--mixed draws the cluster from the seed: it does not go with --preset');
+  if (given.mixed && given.preset !== undefined)
+    fail('--mixed draws the cluster from the seed: it does not go with --preset');
   const preset = given.mixed ? undefined : (given.preset ?? 'ha');
-  if (preset !== undefined && !presetNames.includes(preset as PresetName)) fail(`there is no preset ${JSON.stringify(preset)}`);
-  const common = { ...(preset === undefined ? {} : { preset: preset as PresetName }), faultMs: minutes * 60_000 };
-  const threads = given.jobs === undefined ? availableParallelism() : Math.max(1, whole('jobs', given.jobs));
+  if (preset !== undefined && !presetNames.includes(preset as PresetName))
+    fail(`there is no preset ${JSON.stringify(preset)}`);
+  const common = {
+    ...(preset === undefined ? {} : { preset: preset as PresetName }),
+    faultMs: minutes * 60_000,
+  };
+  const threads =
+    given.jobs === undefined ? availableParallelism() : Math.max(1, whole('jobs', given.jobs));
   const range =
     /^(\d+)\.\.(\d+)$/.exec(given.seeds ?? (given.planted ? '1..500' : '1..20')) ??
     fail(`--seeds must be a range like 1..200, not ${JSON.stringify(given.seeds)}`);
@@ -339,4 +396,5 @@ async function main(): Promise<void> {
 }
 
 if (isMainThread) await main();
-else if (workerData === 'simulate') parentPort?.on('message', (job: Job) => parentPort?.postMessage(runOne(job)));
+else if (workerData === 'simulate')
+  parentPort?.on('message', (job: Job) => parentPort?.postMessage(runOne(job)));

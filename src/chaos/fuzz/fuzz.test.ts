@@ -10,7 +10,8 @@ describe('other untrusted input', () => {
       count: 600,
       budgetMs: Infinity,
       cpuMs: () => 0,
-      onProblem: (kind, number, problem, input) => problems.push(`${kind} ${number}: ${problem}\n${input}`),
+      onProblem: (kind, number, problem, input) =>
+        problems.push(`${kind} ${number}: ${problem}\n${input}`),
     });
     expect(problems).toEqual([]);
     expect(tried.size).toBe(6);

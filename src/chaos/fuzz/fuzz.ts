@@ -6,7 +6,10 @@ import { createRandom } from '#kernel/random.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
-import { admin, startTestApiserver } from '#programs/control-plane/kube-apiserver/testing/test-apiserver.ts';
+import {
+  admin,
+  startTestApiserver,
+} from '#programs/control-plane/kube-apiserver/testing/test-apiserver.ts';
 import { HttpClient } from '#wire/http-client.ts';
 import type { HttpResponse } from '#wire/http.ts';
 import { requestOf } from '#session/gateway-client.ts';
@@ -71,7 +74,9 @@ export function fuzz(options: FuzzOptions): FuzzResult {
   );
   for (let number = 0; number < options.count; number++) {
     // Recreate valid objects for later requests to corrupt and delete.
-    if (number % refillEvery === 0) for (const head of maker.goodOnes()) small.run((_client, host) => exchange(host, head), { maxMs });
+    if (number % refillEvery === 0)
+      for (const head of maker.goodOnes())
+        small.run((_client, host) => exchange(host, head), { maxMs });
     const head = maker.next();
     if (options.only !== undefined && options.only !== number) continue;
     const report = (what: FuzzProblem['what'], detail: string): void => {
@@ -92,7 +97,9 @@ export function fuzz(options: FuzzOptions): FuzzResult {
         sent = { ...sent, tookMs: Math.min(sent.tookMs, send().tookMs) };
     } catch (error) {
       report(
-        error instanceof Error && error.message === 'the client did not end' ? 'no answer' : 'crash',
+        error instanceof Error && error.message === 'the client did not end'
+          ? 'no answer'
+          : 'crash',
         error instanceof Error ? (error.stack ?? error.message) : String(error),
       );
       if (
@@ -125,7 +132,9 @@ export function fuzz(options: FuzzOptions): FuzzResult {
     const path = storedAt(head, response);
     if (path === undefined) continue;
     checked++;
-    const wrong = small.run((_client, host) => judgeStored(host, path), { maxMs }) as string | undefined;
+    const wrong = small.run((_client, host) => judgeStored(host, path), { maxMs }) as
+      | string
+      | undefined;
     if (wrong !== undefined) report('stored', `${path}: ${wrong}`);
   }
   return { count: options.count, problems, statuses, checked, slowestMs };
@@ -133,11 +142,18 @@ export function fuzz(options: FuzzOptions): FuzzResult {
 
 function* prepare(http: HttpClient): Task<void> {
   const create = function* (path: string, body: object): Task<void> {
-    yield* http.call({ method: 'POST', path, headers: { 'content-type': 'application/json' }, body });
+    yield* http.call({
+      method: 'POST',
+      path,
+      headers: { 'content-type': 'application/json' },
+      body,
+    });
   };
   yield* create('/api/v1/namespaces', { metadata: { name: 'fuzz' } });
   for (const namespace of ['default', 'fuzz', 'kube-system'])
-    yield* create(`/api/v1/namespaces/${namespace}/serviceaccounts`, { metadata: { name: 'default' } });
+    yield* create(`/api/v1/namespaces/${namespace}/serviceaccounts`, {
+      metadata: { name: 'default' },
+    });
 }
 
 /** One request on a connection of its own; of a stream the head is enough. */
@@ -145,7 +161,8 @@ function* exchange(host: Host, head: ExternalRequestHead): Task<HttpResponse | s
   const http = new HttpClient(host, '10.0.0.1:6443', { tls: admin, timeoutMs: 65_000 });
   try {
     const stream = yield* http.open(requestOf(head));
-    for (let frames = 0; stream.open && frames < 50; frames++) if ((yield* stream.receive(1500)) === undefined) break;
+    for (let frames = 0; stream.open && frames < 50; frames++)
+      if ((yield* stream.receive(1500)) === undefined) break;
     const { response } = stream;
     stream.close();
     return response;
@@ -158,19 +175,26 @@ function* exchange(host: Host, head: ExternalRequestHead): Task<HttpResponse | s
 }
 
 /**
- * Whether a 5xx is legitimate: a backend failure, or one rejection that v1.36 words as a plain error and so answers 500 without a reason:
- * the typed conversion of an applied object, "failed to create typed patch object (...): .spec.x: field not declared in schema", whatever
- * fieldValidation says. See Apply in apimachinery's managedfields/internal/structuredmerge.go, and kubernetes issues 122480 and 139253
- * (open when v1.36 was released). The same holds for a resourceVersion on a new object, and for a patch without its merge key
- * (recorded in `test/transcripts/v1.34/change.transcript`).
+ * Whether a 5xx is legitimate: a backend failure, or one rejection that v1.36 words as a plain
+ * error and so answers 500 without a reason: the typed conversion of an applied object, "failed to
+ * create typed patch object (...): .spec.x: field not declared in schema", whatever fieldValidation
+ * says. See Apply in apimachinery's managedfields/internal/structuredmerge.go, and kubernetes
+ * issues 122480 and 139253 (open when v1.36 was released). The same holds for a resourceVersion on
+ * a new object, and for a patch without its merge key (recorded in
+ * `test/transcripts/v1.34/change.transcript`).
  */
-export function mayFail(head: ExternalRequestHead, response: Pick<HttpResponse, 'status' | 'body'>): boolean {
+export function mayFail(
+  head: ExternalRequestHead,
+  response: Pick<HttpResponse, 'status' | 'body'>,
+): boolean {
   const text = JSON.stringify(response.body ?? '');
   switch (response.status) {
     case 500:
       return (
         (head.method === 'PATCH' && text.includes('does not contain declared merge key')) ||
-        /without impersonating a user|should not be set on objects to be created|no preferred addresses|error dialing backend/.test(text) ||
+        /without impersonating a user|should not be set on objects to be created|no preferred addresses|error dialing backend/.test(
+          text,
+        ) ||
         (isApply(head) && /failed to create typed patch object/.test(text))
       );
     case 501:
@@ -181,7 +205,9 @@ export function mayFail(head: ExternalRequestHead, response: Pick<HttpResponse, 
         /no preferred addresses|error dialing backend/.test(text)
       );
     case 504:
-      return /Too large resource version/.test(text) || /\/(exec|attach|portforward|log)/.test(head.path);
+      return (
+        /Too large resource version/.test(text) || /\/(exec|attach|portforward|log)/.test(head.path)
+      );
     default:
       return false;
   }
@@ -210,12 +236,20 @@ function storedAt(head: ExternalRequestHead, response: HttpResponse): string | u
       }
     | undefined;
   const name = body?.metadata?.name;
-  if (typeof name !== 'string' || name === '' || body?.metadata?.uid === undefined || /;as=/.test(head.headers['accept'] ?? ''))
+  if (
+    typeof name !== 'string' ||
+    name === '' ||
+    body?.metadata?.uid === undefined ||
+    /;as=/.test(head.headers['accept'] ?? '')
+  )
     return undefined;
   const parts = head.path.split('/').filter((part) => part !== '');
   const root = parts[0] === 'api' ? 2 : 3;
   const inNamespace =
-    parts[root] === 'namespaces' && parts.length > root + 2 && parts[root + 2] !== 'status' && parts[root + 2] !== 'finalize';
+    parts[root] === 'namespaces' &&
+    parts.length > root + 2 &&
+    parts[root + 2] !== 'status' &&
+    parts[root + 2] !== 'finalize';
   const resourceAt = inNamespace ? root + 2 : root;
   if (parts.length > resourceAt + 2) return undefined;
   return `/${parts.slice(0, resourceAt + 1).join('/')}/${encodeURIComponent(name.toWellFormed())}`;
@@ -228,7 +262,8 @@ function* judgeStored(host: Host, path: string): Task<string | undefined> {
     const read = yield* http.call({ method: 'GET', path });
     // Reviews are not stored.
     if (read.status === 404 || read.status === 405) return undefined;
-    if (read.status !== 200) return `cannot be read: ${read.status} ${JSON.stringify(read.body).slice(0, 300)}`;
+    if (read.status !== 200)
+      return `cannot be read: ${read.status} ${JSON.stringify(read.body).slice(0, 300)}`;
     const again = JSON.parse(JSON.stringify(read.body)) as ApiJson;
     if (!sameJson(again, read.body as ApiJson)) return 'is no plain JSON';
     const put = yield* http.call({
@@ -244,7 +279,10 @@ function* judgeStored(host: Host, path: string): Task<string | undefined> {
     // Some kinds cannot be updated at all.
     if (put.status === 405) return undefined;
     if (put.status !== 200) {
-      const detail = JSON.stringify((put.body as { message?: unknown }).message ?? put.body).slice(0, 600);
+      const detail = JSON.stringify((put.body as { message?: unknown }).message ?? put.body).slice(
+        0,
+        600,
+      );
       return `would not be stored again: ${put.status} ${detail}`;
     }
     const difference = differs(read.body, put.body);

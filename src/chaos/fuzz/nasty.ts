@@ -1,9 +1,16 @@
 // Values, texts and names that are known to break programs, and seeded ways to corrupt valid input.
 import type { Random } from '#kernel/host.ts';
 
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [name: string]: Json };
 
-export const pick = <T>(random: Random, list: readonly T[]): T => list[random.below(list.length)] as T;
+export const pick = <T>(random: Random, list: readonly T[]): T =>
+  list[random.below(list.length)] as T;
 export const chance = (random: Random, share: number): boolean => random.next() < share;
 
 export const nastyNames = [
@@ -115,7 +122,10 @@ function deep(depth: number, list: boolean): Json {
 }
 
 /** JSON.parse makes such a field an own one, as it arrives from outside. */
-const polluting = (): Json => JSON.parse('{"__proto__":{"polluted":true},"constructor":{"prototype":{"polluted":true}}}') as Json;
+const polluting = (): Json =>
+  JSON.parse(
+    '{"__proto__":{"polluted":true},"constructor":{"prototype":{"polluted":true}}}',
+  ) as Json;
 
 export function nastyValue(random: Random): Json {
   switch (random.below(12)) {
@@ -159,7 +169,12 @@ function places(
   return found;
 }
 
-function changeAt(value: Json, path: readonly (string | number)[], change: Change, key: string | number = ''): Json | undefined {
+function changeAt(
+  value: Json,
+  path: readonly (string | number)[],
+  change: Change,
+  key: string | number = '',
+): Json | undefined {
   const [first, ...rest] = path;
   if (first === undefined) return change(value, key);
   if (Array.isArray(value)) {
@@ -185,7 +200,13 @@ function changeAt(value: Json, path: readonly (string | number)[], change: Chang
 /** Own fields even for `__proto__`, as JSON.parse makes them. */
 export function fromEntries(entries: readonly (readonly [string, Json])[]): Json {
   const object: Record<string, Json> = {};
-  for (const [name, value] of entries) Object.defineProperty(object, name, { value, enumerable: true, configurable: true, writable: true });
+  for (const [name, value] of entries)
+    Object.defineProperty(object, name, {
+      value,
+      enumerable: true,
+      configurable: true,
+      writable: true,
+    });
   return object;
 }
 
@@ -200,15 +221,31 @@ export function spoil(random: Random, value: Json): Json {
       case 2:
         return nastyValue(random);
       case 3:
-        return Array.isArray(old) && old.length > 0 ? [...(old as readonly Json[]), pick(random, old as readonly Json[])] : [old ?? null];
+        return Array.isArray(old) && old.length > 0
+          ? [...(old as readonly Json[]), pick(random, old as readonly Json[])]
+          : [old ?? null];
       case 4:
-        return isObject(old) ? fromEntries([...Object.entries(old), [pick(random, nastyNames), nastyValue(random)]]) : nastyValue(random);
+        return isObject(old)
+          ? fromEntries([...Object.entries(old), [pick(random, nastyNames), nastyValue(random)]])
+          : nastyValue(random);
       case 5:
         return isObject(old)
-          ? fromEntries(Object.entries(old).map(([name, item], at) => [at === 0 ? pick(random, nastyNames) : name, item]))
+          ? fromEntries(
+              Object.entries(old).map(([name, item], at) => [
+                at === 0 ? pick(random, nastyNames) : name,
+                item,
+              ]),
+            )
           : { a: old ?? null };
       default:
-        if (typeof old === 'string') return pick(random, [old.toUpperCase(), `${old}${old}`, old.slice(1), ` ${old}`, `${old}\n`]);
+        if (typeof old === 'string')
+          return pick(random, [
+            old.toUpperCase(),
+            `${old}${old}`,
+            old.slice(1),
+            ` ${old}`,
+            `${old}\n`,
+          ]);
         return typeof old === 'number' ? pick(random, [-old, old * 1e6, old + 0.5]) : (old ?? null);
     }
   });
@@ -251,7 +288,22 @@ export function spoilText(random: Random, text: string): string {
     case 2:
       return (
         text.slice(0, at) +
-        pick(random, ['\u0000', '\ufffd', '"', '{', '}', '[', ',', ':', '\\', '\n', '\t', '\u2028', '/*', '# ']) +
+        pick(random, [
+          '\u0000',
+          '\ufffd',
+          '"',
+          '{',
+          '}',
+          '[',
+          ',',
+          ':',
+          '\\',
+          '\n',
+          '\t',
+          '\u2028',
+          '/*',
+          '# ',
+        ]) +
         text.slice(at)
       );
     case 3:

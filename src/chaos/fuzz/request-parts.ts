@@ -1,7 +1,17 @@
 // The valid and invalid values from which fuzz requests are drawn.
 
 export const names = ['a', 'a', 'a', 'b', 'x'];
-export const namespaces = ['default', 'default', 'default', 'default', 'default', 'fuzz', 'fuzz', 'kube-system', 'absent'];
+export const namespaces = [
+  'default',
+  'default',
+  'default',
+  'default',
+  'default',
+  'fuzz',
+  'fuzz',
+  'kube-system',
+  'absent',
+];
 export const subresources = [
   'status',
   'scale',
@@ -94,8 +104,34 @@ const fieldSelectors = [
   'metadata.name=\\,',
   'x'.repeat(3000),
 ];
-const numbers = ['0', '1', '2', '-1', '500', '1e3', '9999999999999999999', 'x', '', ' 1', '0x1', '1.5', 'NaN', 'Infinity'];
-const versions = ['', '0', '1', '5', '999999', '-1', 'x', '18446744073709551616', '1.5', '9'.repeat(60)];
+const numbers = [
+  '0',
+  '1',
+  '2',
+  '-1',
+  '500',
+  '1e3',
+  '9999999999999999999',
+  'x',
+  '',
+  ' 1',
+  '0x1',
+  '1.5',
+  'NaN',
+  'Infinity',
+];
+const versions = [
+  '',
+  '0',
+  '1',
+  '5',
+  '999999',
+  '-1',
+  'x',
+  '18446744073709551616',
+  '1.5',
+  '9'.repeat(60),
+];
 const bools = ['true', 'false', '1', '0', '', 'x', 'True'];
 const tokens = [
   '',

@@ -1,8 +1,18 @@
-// Generates fuzz requests: some valid, most a little wrong, some garbage. The same seed makes the same ones.
+// Generates fuzz requests: some valid, most a little wrong, some garbage. The same seed makes the
+// same ones.
 import type { Random } from '#kernel/host.ts';
 import type { ExternalRequestHead } from '#actions/command.ts';
 import { chance, nastyNames, nastyValue, pick, spoil, spoilText, type Json } from './nasty.ts';
-import { names, namespaces, subresources, plainPaths, queries, accepts, types, patchTypes } from './request-parts.ts';
+import {
+  names,
+  namespaces,
+  subresources,
+  plainPaths,
+  queries,
+  accepts,
+  types,
+  patchTypes,
+} from './request-parts.ts';
 import { goodSample, isGood, sampleOf, type SampleKind } from './samples.ts';
 
 export class RequestMaker {
@@ -50,15 +60,28 @@ export class RequestMaker {
       'DELETE',
     ] as const);
     const name = chance(random, 0.9) ? pick(random, names) : pick(random, nastyNames);
-    const onCollection = chance(random, { POST: 0.95, DELETE: 0.05, GET: 0.6 }[method as string] ?? 0.03);
+    const onCollection = chance(
+      random,
+      { POST: 0.95, DELETE: 0.05, GET: 0.6 }[method as string] ?? 0.03,
+    );
     const path = this.path(kind, onCollection ? undefined : name);
     const query = this.query(method);
     const headers = this.headers();
     if (method === 'GET')
-      return { method, path, query: chance(random, 0.1) ? [...query, ['watch', '1'], ['timeoutSeconds', '1']] : query, headers };
+      return {
+        method,
+        path,
+        query: chance(random, 0.1) ? [...query, ['watch', '1'], ['timeoutSeconds', '1']] : query,
+        headers,
+      };
     if (method === 'PATCH') return { method, path, query, ...this.patch(kind, name, headers) };
     if (method === 'DELETE')
-      return { method, path, query, ...(chance(random, 0.5) ? { headers } : this.body(this.deleteOptions(), headers)) };
+      return {
+        method,
+        path,
+        query,
+        ...(chance(random, 0.5) ? { headers } : this.body(this.deleteOptions(), headers)),
+      };
     return { method, path, query, ...this.body(this.object(kind, name, path), headers) };
   }
 
@@ -67,7 +90,8 @@ export class RequestMaker {
     return this.kinds
       .filter((kind) => isGood(kind.kind))
       .map((kind) => {
-        const groupPath = kind.group === '' ? `/api/${kind.version}` : `/apis/${kind.group}/${kind.version}`;
+        const groupPath =
+          kind.group === '' ? `/api/${kind.version}` : `/apis/${kind.group}/${kind.version}`;
         const namespacePath = kind.namespaced ? '/namespaces/default' : '';
         return {
           method: 'POST' as const,
@@ -81,7 +105,16 @@ export class RequestMaker {
 
   private nonResourceRequest(): ExternalRequestHead {
     const { random } = this;
-    const method = pick(random, ['GET', 'GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'HEAD', 'OPTIONS'] as const);
+    const method = pick(random, [
+      'GET',
+      'GET',
+      'POST',
+      'PUT',
+      'PATCH',
+      'DELETE',
+      'HEAD',
+      'OPTIONS',
+    ] as const);
     const [path = '/', query = ''] = pick(random, plainPaths).split('?');
     const head = {
       method,
@@ -102,7 +135,8 @@ export class RequestMaker {
         ? `/namespaces/${chance(random, 0.95) ? pick(random, namespaces) : encode(pick(random, nastyNames))}`
         : '';
     const path = `${base}${place}/${kind.resource}${name === undefined ? '' : `/${encode(name)}`}`;
-    const whole = name !== undefined && chance(random, 0.15) ? `${path}/${pick(random, subresources)}` : path;
+    const whole =
+      name !== undefined && chance(random, 0.15) ? `${path}/${pick(random, subresources)}` : path;
     return chance(random, 0.03) ? this.spoilPath(whole) : whole;
   }
 
@@ -111,7 +145,21 @@ export class RequestMaker {
     const at = random.below(path.length + 1);
     return (
       path.slice(0, at) +
-      pick(random, ['%', '%zz', '%00', '%2F', '//', '/../', '/./', ';', '%c0%af', 'é', '\\', '/__proto__', '?']) +
+      pick(random, [
+        '%',
+        '%zz',
+        '%00',
+        '%2F',
+        '//',
+        '/../',
+        '/./',
+        ';',
+        '%c0%af',
+        'é',
+        '\\',
+        '/__proto__',
+        '?',
+      ]) +
       path.slice(at)
     );
   }
@@ -129,12 +177,21 @@ export class RequestMaker {
 
   private headers(): Readonly<Record<string, string>> {
     const { random } = this;
-    const headers: Record<string, string> = { accept: chance(random, 0.8) ? 'application/json' : pick(random, accepts) };
+    const headers: Record<string, string> = {
+      accept: chance(random, 0.8) ? 'application/json' : pick(random, accepts),
+    };
     if (chance(random, 0.03))
-      headers['impersonate-user'] = pick(random, ['jane', 'system:serviceaccount:default:default', '', '__proto__', 'system:anonymous']);
+      headers['impersonate-user'] = pick(random, [
+        'jane',
+        'system:serviceaccount:default:default',
+        '',
+        '__proto__',
+        'system:anonymous',
+      ]);
     if (chance(random, headers['impersonate-user'] === undefined ? 0.002 : 0.3))
       headers['impersonate-group'] = pick(random, ['dev', 'system:masters', '']);
-    if (chance(random, headers['impersonate-user'] === undefined ? 0.002 : 0.3)) headers['impersonate-extra-__proto__'] = 'x';
+    if (chance(random, headers['impersonate-user'] === undefined ? 0.002 : 0.3))
+      headers['impersonate-extra-__proto__'] = 'x';
     if (chance(random, 0.02))
       headers['authorization'] = pick(random, [
         'Bearer a.b.c',
@@ -144,7 +201,8 @@ export class RequestMaker {
         `Bearer ${'x'.repeat(9000)}`,
         'Bearer abcdef.0123456789abcdef',
       ]);
-    if (chance(random, 0.05)) headers['user-agent'] = pick(random, ['kubectl/v1.36.0', '', 'x'.repeat(4000), '한글', '/']);
+    if (chance(random, 0.05))
+      headers['user-agent'] = pick(random, ['kubectl/v1.36.0', '', 'x'.repeat(4000), '한글', '/']);
     return headers;
   }
 
@@ -180,7 +238,9 @@ export class RequestMaker {
     if ((type.includes('protobuf') || type.includes('cbor')) && chance(random, 0.8))
       return {
         headers: all,
-        bytes: Buffer.from(random.letters(4 + random.below(60), 'k8s\u0000\u0001\n\u0012ab\u007f')).toString('base64'),
+        bytes: Buffer.from(
+          random.letters(4 + random.below(60), 'k8s\u0000\u0001\n\u0012ab\u007f'),
+        ).toString('base64'),
       };
     const text = JSON.stringify(value);
     return { headers: all, body: chance(random, 0.12) ? spoilText(random, text) : text };
@@ -205,7 +265,13 @@ export class RequestMaker {
           { spec: { template: { spec: { $patch: 'replace', containers: [] } } } },
           { spec: { containers: [{ $patch: 'delete', name: 'c' }] } },
           { metadata: { $retainKeys: ['name'], '$deleteFromPrimitiveList/finalizers': ['x'] } },
-          { '$setElementOrder/spec': [1], spec: { '$setElementOrder/ports': [{ port: 80 }], ports: [{ port: 80, $patch: 'merge' }] } },
+          {
+            '$setElementOrder/spec': [1],
+            spec: {
+              '$setElementOrder/ports': [{ port: 80 }],
+              ports: [{ port: 80, $patch: 'merge' }],
+            },
+          },
           { data: { a: null, z: 'y' } },
           { $patch: 'delete' },
           { $patch: 5 },
@@ -260,7 +326,12 @@ export class RequestMaker {
       ]);
     const steps: Json = Array.from({ length: 1 + random.below(4) }, step);
     if (chance(random, 0.05)) return nastyValue(random);
-    if (chance(random, 0.01)) return Array.from({ length: 2000 }, () => ({ op: 'copy', from: '/metadata', path: '/metadata/labels/a' }));
+    if (chance(random, 0.01))
+      return Array.from({ length: 2000 }, () => ({
+        op: 'copy',
+        from: '/metadata',
+        path: '/metadata/labels/a',
+      }));
     return steps;
   }
 }
@@ -274,7 +345,14 @@ function encode(text: string): string {
 }
 
 function validBody(random: Random, path: string, kind: SampleKind, name: string): Json {
-  if (path.endsWith('/scale')) return { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata: { name }, spec: { replicas: 3 } } as Json;
-  if (path.endsWith('/eviction')) return { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } } as Json;
+  if (path.endsWith('/scale'))
+    return {
+      apiVersion: 'autoscaling/v1',
+      kind: 'Scale',
+      metadata: { name },
+      spec: { replicas: 3 },
+    } as Json;
+  if (path.endsWith('/eviction'))
+    return { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } } as Json;
   return sampleOf(random, kind, name);
 }

@@ -1,4 +1,5 @@
-// Objects to begin with: good ones of the kinds that people use, and for every kind one made from its structure.
+// Objects to begin with: good ones of the kinds that people use, and for every kind one made from
+// its structure.
 import { enumOf } from '#api/meta/structure-facts.ts';
 import { findDefinition } from '#api/meta/structure.ts';
 import type { Random } from '#kernel/host.ts';
@@ -42,7 +43,9 @@ const good: Readonly<Record<string, Json>> = {
       strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: '25%', maxUnavailable: 1 } },
     },
   },
-  ReplicaSet: { spec: { replicas: 1, selector: { matchLabels: labels }, template: template(labels) } },
+  ReplicaSet: {
+    spec: { replicas: 1, selector: { matchLabels: labels }, template: template(labels) },
+  },
   StatefulSet: {
     spec: {
       serviceName: 'x',
@@ -50,7 +53,10 @@ const good: Readonly<Record<string, Json>> = {
       selector: { matchLabels: labels },
       template: template(labels),
       volumeClaimTemplates: [
-        { metadata: { name: 'd' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } },
+        {
+          metadata: { name: 'd' },
+          spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+        },
       ],
     },
   },
@@ -66,7 +72,13 @@ const good: Readonly<Record<string, Json>> = {
   CronJob: {
     spec: {
       schedule: '*/5 * * * *',
-      jobTemplate: { spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox' }] } } } },
+      jobTemplate: {
+        spec: {
+          template: {
+            spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'busybox' }] },
+          },
+        },
+      },
     },
   },
   Service: {
@@ -80,14 +92,30 @@ const good: Readonly<Record<string, Json>> = {
   },
   ConfigMap: { data: { a: 'b', 'c.txt': '한글' }, binaryData: { d: 'AAE=' } },
   Secret: { type: 'Opaque', data: { a: 'Yg==' }, stringData: { c: 'd' } },
-  PersistentVolumeClaim: { spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } },
-  PersistentVolume: { spec: { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/x' } } },
+  PersistentVolumeClaim: {
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  },
+  PersistentVolume: {
+    spec: {
+      capacity: { storage: '1Gi' },
+      accessModes: ['ReadWriteOnce'],
+      hostPath: { path: '/x' },
+    },
+  },
   Ingress: {
     spec: {
       rules: [
         {
           host: 'a.example',
-          http: { paths: [{ path: '/', pathType: 'Prefix', backend: { service: { name: 'x', port: { number: 80 } } } }] },
+          http: {
+            paths: [
+              {
+                path: '/',
+                pathType: 'Prefix',
+                backend: { service: { name: 'x', port: { number: 80 } } },
+              },
+            ],
+          },
         },
       ],
     },
@@ -96,11 +124,20 @@ const good: Readonly<Record<string, Json>> = {
     spec: {
       podSelector: { matchLabels: labels },
       policyTypes: ['Ingress'],
-      ingress: [{ from: [{ ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16'] } }], ports: [{ port: 80, endPort: 90 }] }],
+      ingress: [
+        {
+          from: [{ ipBlock: { cidr: '10.0.0.0/8', except: ['10.1.0.0/16'] } }],
+          ports: [{ port: 80, endPort: 90 }],
+        },
+      ],
     },
   },
   HorizontalPodAutoscaler: {
-    spec: { minReplicas: 1, maxReplicas: 3, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'x' } },
+    spec: {
+      minReplicas: 1,
+      maxReplicas: 3,
+      scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'x' },
+    },
   },
   PodDisruptionBudget: { spec: { minAvailable: '50%', selector: { matchLabels: labels } } },
   Role: { rules: [{ apiGroups: [''], resources: ['pods'], verbs: ['get'] }] },
@@ -116,26 +153,58 @@ const good: Readonly<Record<string, Json>> = {
   ResourceQuota: {
     spec: {
       hard: { pods: '10', 'requests.cpu': '4', 'count/deployments.apps': '5' },
-      scopeSelector: { matchExpressions: [{ scopeName: 'PriorityClass', operator: 'In', values: ['high'] }] },
+      scopeSelector: {
+        matchExpressions: [{ scopeName: 'PriorityClass', operator: 'In', values: ['high'] }],
+      },
     },
   },
   ValidatingAdmissionPolicy: {
     spec: {
       matchConstraints: {
-        resourceRules: [{ apiGroups: ['apps'], apiVersions: ['v1'], operations: ['CREATE'], resources: ['deployments'] }],
+        resourceRules: [
+          {
+            apiGroups: ['apps'],
+            apiVersions: ['v1'],
+            operations: ['CREATE'],
+            resources: ['deployments'],
+          },
+        ],
       },
       variables: [{ name: 'few', expression: 'object.spec.replicas < 5' }],
-      validations: [{ expression: 'variables.few', messageExpression: "'at most 4, not ' + string(object.spec.replicas)" }],
+      validations: [
+        {
+          expression: 'variables.few',
+          messageExpression: "'at most 4, not ' + string(object.spec.replicas)",
+        },
+      ],
     },
   },
   ValidatingAdmissionPolicyBinding: {
-    spec: { policyName: 'x', validationActions: ['Deny'], matchResources: { namespaceSelector: { matchLabels: labels } } },
+    spec: {
+      policyName: 'x',
+      validationActions: ['Deny'],
+      matchResources: { namespaceSelector: { matchLabels: labels } },
+    },
   },
   MutatingAdmissionPolicy: {
     spec: {
       reinvocationPolicy: 'Never',
-      matchConstraints: { resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] }] },
-      mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression: "[JSONPatch{op: 'add', path: '/data', value: {'a': 'b'}}]" } }],
+      matchConstraints: {
+        resourceRules: [
+          {
+            apiGroups: [''],
+            apiVersions: ['v1'],
+            operations: ['CREATE'],
+            resources: ['configmaps'],
+          },
+        ],
+      },
+      mutations: [
+        {
+          patchType: 'JSONPatch',
+          jsonPatch: { expression: "[JSONPatch{op: 'add', path: '/data', value: {'a': 'b'}}]" },
+        },
+      ],
     },
   },
   MutatingAdmissionPolicyBinding: { spec: { policyName: 'x' } },
@@ -147,7 +216,9 @@ const good: Readonly<Record<string, Json>> = {
       rules: [
         {
           subjects: [{ kind: 'User', user: { name: 'jane' } }],
-          resourceRules: [{ verbs: ['get'], apiGroups: [''], resources: ['pods'], namespaces: ['*'] }],
+          resourceRules: [
+            { verbs: ['get'], apiGroups: [''], resources: ['pods'], namespaces: ['*'] },
+          ],
         },
       ],
     },
@@ -157,14 +228,25 @@ const good: Readonly<Record<string, Json>> = {
       type: 'Limited',
       limited: {
         nominalConcurrencyShares: 5,
-        limitResponse: { type: 'Queue', queuing: { queues: 16, handSize: 4, queueLengthLimit: 50 } },
+        limitResponse: {
+          type: 'Queue',
+          queuing: { queues: 16, handSize: 4, queueLengthLimit: 50 },
+        },
       },
     },
   },
-  LimitRange: { spec: { limits: [{ type: 'Container', default: { cpu: '500m' }, max: { cpu: '2' } }] } },
+  LimitRange: {
+    spec: { limits: [{ type: 'Container', default: { cpu: '500m' }, max: { cpu: '2' } }] },
+  },
   Namespace: { spec: { finalizers: ['kubernetes'] } },
   Node: { spec: { taints: [{ key: 'a', effect: 'NoSchedule' }], podCIDR: '10.244.9.0/24' } },
-  Lease: { spec: { holderIdentity: 'x', leaseDurationSeconds: 15, renewTime: '2026-01-01T00:00:00.000000Z' } },
+  Lease: {
+    spec: {
+      holderIdentity: 'x',
+      leaseDurationSeconds: 15,
+      renewTime: '2026-01-01T00:00:00.000000Z',
+    },
+  },
   PriorityClass: { value: 10 },
   StorageClass: { provisioner: 'example.com/x' },
   CustomResourceDefinition: {
@@ -199,7 +281,8 @@ const good: Readonly<Record<string, Json>> = {
 };
 
 export const isGood = (kind: string): boolean => Object.hasOwn(good, kind);
-export const goodSample = (kind: SampleKind, name: string): Json => named(kind, name, good[kind.kind] ?? {});
+export const goodSample = (kind: SampleKind, name: string): Json =>
+  named(kind, name, good[kind.kind] ?? {});
 
 export function sampleOf(random: Random, kind: SampleKind, name: string): Json {
   return named(
@@ -214,9 +297,16 @@ export function sampleOf(random: Random, kind: SampleKind, name: string): Json {
 function named(kind: SampleKind, name: string, body: Json): Json {
   const apiVersion = kind.group === '' ? kind.version : `${kind.group}/${kind.version}`;
   const object = body as { readonly [field: string]: Json };
-  const metadata: Json = { name, labels: { app: 'x' }, annotations: { note: 'fuzz' }, ...(object['metadata'] as object | undefined) };
+  const metadata: Json = {
+    name,
+    labels: { app: 'x' },
+    annotations: { note: 'fuzz' },
+    ...(object['metadata'] as object | undefined),
+  };
   return fromEntries([
-    ...Object.entries(object).filter(([field]) => field !== 'metadata' && field !== 'apiVersion' && field !== 'kind'),
+    ...Object.entries(object).filter(
+      ([field]) => field !== 'metadata' && field !== 'apiVersion' && field !== 'kind',
+    ),
     ['apiVersion', apiVersion],
     ['kind', kind.kind],
     ['metadata', metadata],
@@ -235,13 +325,17 @@ function structured(random: Random, shape: Shape, depth: number): Json {
         const values = enumOf(definition, field);
         entries.push([
           field.name,
-          values !== undefined && chance(random, 0.9) ? pick(random, values) : structured(random, field.shape, depth + 1),
+          values !== undefined && chance(random, 0.9)
+            ? pick(random, values)
+            : structured(random, field.shape, depth + 1),
         ]);
       }
       return fromEntries(entries);
     }
     case 'list':
-      return Array.from({ length: random.below(3) }, () => structured(random, shape.items, depth + 1));
+      return Array.from({ length: random.below(3) }, () =>
+        structured(random, shape.items, depth + 1),
+      );
     case 'map':
       return fromEntries(
         Array.from({ length: random.below(3) }, (): [string, Json] => [

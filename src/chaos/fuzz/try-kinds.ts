@@ -1,4 +1,5 @@
-// Runs all fuzz targets other than API requests. Each has its own random generator, so adding one does not change the others.
+// Runs all fuzz targets other than API requests. Each has its own random generator, so adding one
+// does not change the others.
 import { createRandom } from '#kernel/random.ts';
 import type { Kind, Verdict } from './kinds/kind.ts';
 import { disks } from './kinds/disks.ts';
@@ -22,7 +23,14 @@ export interface KindsOptions {
 export async function tryKinds(options: KindsOptions): Promise<ReadonlyMap<string, number>> {
   const { seed, cpuMs, budgetMs } = options;
   const tried = new Map<string, number>();
-  const all: readonly Kind[] = [recordings(createRandom(seed, 'requests to record')), texts(), settings(), disks(), links(), ports()];
+  const all: readonly Kind[] = [
+    recordings(createRandom(seed, 'requests to record')),
+    texts(),
+    settings(),
+    disks(),
+    links(),
+    ports(),
+  ];
   // An exception in a socket's event handler is uncaught and would end a server.
   let escaped: unknown;
   const escape = (error: unknown): void => void (escaped ??= error);
@@ -40,10 +48,12 @@ export async function tryKinds(options: KindsOptions): Promise<ReadonlyMap<strin
         } catch (error) {
           escape(error);
         }
-        if (escaped !== undefined) problem = escaped instanceof Error ? (escaped.stack ?? escaped.message) : String(escaped);
+        if (escaped !== undefined)
+          problem = escaped instanceof Error ? (escaped.stack ?? escaped.message) : String(escaped);
         escaped = undefined;
         const tookMs = cpuMs() - began;
-        if (problem === undefined && tookMs > budgetMs) problem = `took ${Math.round(tookMs)} ms of CPU`;
+        if (problem === undefined && tookMs > budgetMs)
+          problem = `took ${Math.round(tookMs)} ms of CPU`;
         if (problem !== undefined) options.onProblem(kind.name, number, problem, input);
       }
       kind.close?.();

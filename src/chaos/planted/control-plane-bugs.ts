@@ -27,7 +27,8 @@ function changeCaches(hub: WatchHub, change: (cache: WatchCache) => void): void 
 export const watchCacheSkips: Program = createKubeApiserver(({ hub }) =>
   changeCaches(hub, (cache) => {
     const put = cache.put.bind(cache);
-    cache.put = (key, value, revision, cause) => (revision % 41 === 0 ? cache.advance(revision) : put(key, value, revision, cause));
+    cache.put = (key, value, revision, cause) =>
+      revision % 41 === 0 ? cache.advance(revision) : put(key, value, revision, cause);
   }),
 );
 
@@ -43,7 +44,12 @@ export const losesUpdates: Program = createKubeApiserver(({ storage }) => {
   const write = storage.write.bind(storage);
   storage.write = function* (key, value, basedOn, lease) {
     const now = basedOn === 0 ? undefined : yield* storage.get(key);
-    return yield* write(key, value, now === undefined ? basedOn : Number(now.metadata.resourceVersion), lease);
+    return yield* write(
+      key,
+      value,
+      now === undefined ? basedOn : Number(now.metadata.resourceVersion),
+      lease,
+    );
   };
 });
 
@@ -65,7 +71,9 @@ export const listsWithoutWaiting: Program = createKubeApiserver(({ storage }) =>
   const range = etcd.range.bind(etcd);
   etcd.range = function* (request, timeoutMs) {
     const answer = yield* range(request, timeoutMs);
-    return request.keysOnly === true ? { ...answer, header: { ...answer.header, revision: 0 } } : answer;
+    return request.keysOnly === true
+      ? { ...answer, header: { ...answer.header, revision: 0 } }
+      : answer;
   };
 });
 
@@ -95,8 +103,14 @@ const stealsTheLease: Elect = function (host, client, options) {
   return runLeaderElection(host, buggyClient, options);
 };
 
-export const leadersNeverGiveUp: readonly Program[] = [createKubeControllerManager(neverGivesUp), createKubeScheduler(neverGivesUp)];
-export const leasesAreStolen: readonly Program[] = [createKubeControllerManager(stealsTheLease), createKubeScheduler(stealsTheLease)];
+export const leadersNeverGiveUp: readonly Program[] = [
+  createKubeControllerManager(neverGivesUp),
+  createKubeScheduler(neverGivesUp),
+];
+export const leasesAreStolen: readonly Program[] = [
+  createKubeControllerManager(stealsTheLease),
+  createKubeScheduler(stealsTheLease),
+];
 
 /** A restarted runtime forgets its containers, so the kubelet starts them a second time. */
 export const runtimeForgets: Program = {
@@ -113,7 +127,8 @@ export const filtersGoStale: Program = {
   main(host, args) {
     const { os } = host as PrivilegedHost;
     const setFilters = os.setFilters.bind(os);
-    const stale = (filter: PacketFilter): PacketFilter => os.filters().find(({ address }) => address === filter.address) ?? filter;
+    const stale = (filter: PacketFilter): PacketFilter =>
+      os.filters().find(({ address }) => address === filter.address) ?? filter;
     os.setFilters = (owner, filters) => setFilters(owner, filters.map(stale));
     return calicoNode.main(host, args);
   },

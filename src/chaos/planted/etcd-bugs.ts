@@ -9,15 +9,23 @@ import type { RaftCore } from '#raft/core.ts';
 import { message, type Entry } from '#raft/message.ts';
 
 /** Reaches into a member's private fields. The compiler does not check these names. */
-const walOf = (server: EtcdServer): Wal => (server as unknown as { readonly driver: { readonly wal: Wal } }).driver.wal;
-const raftOf = (server: EtcdServer): RaftCore => (server.node as unknown as { readonly raft: RaftCore }).raft;
+const walOf = (server: EtcdServer): Wal =>
+  (server as unknown as { readonly driver: { readonly wal: Wal } }).driver.wal;
+const raftOf = (server: EtcdServer): RaftCore =>
+  (server.node as unknown as { readonly raft: RaftCore }).raft;
 
 /** The member forgets its vote when another candidate asks. */
 export const votesTwice: Program = createEtcd((server) => {
   const raft = raftOf(server);
   const step = server.node.step.bind(server.node);
   server.node.step = (m) => {
-    if (m.type === 'MsgVote' && m.term === raft.term && raft.role === 'follower' && raft.leader === '') raft.vote = '';
+    if (
+      m.type === 'MsgVote' &&
+      m.term === raft.term &&
+      raft.role === 'follower' &&
+      raft.leader === ''
+    )
+      raft.vote = '';
     step(m);
   };
 });
@@ -33,10 +41,14 @@ export const forgetsItsVote: Program = createEtcd((server) => {
 export const skipsTheLogCheck: Program = createEtcd((server) => {
   const { log } = raftOf(server);
   const append = log.maybeAppend.bind(log);
-  log.maybeAppend = (index, term, committed, entries) => append(index, log.term(index) ?? term, committed, entries);
+  log.maybeAppend = (index, term, committed, entries) =>
+    append(index, log.term(index) ?? term, committed, entries);
 });
 
-/** The leader never confirms its leadership: neither for a read, nor by counting who answers. So it serves reads while it is cut off. */
+/**
+ * The leader never confirms its leadership: neither for a read, nor by counting who answers. So it
+ * serves reads while it is cut off.
+ */
 export const readsWithoutAQuorum: Program = createEtcd((server) => {
   const { node } = server;
   const raft = raftOf(server);
@@ -52,14 +64,17 @@ export const readsWithoutAQuorum: Program = createEtcd((server) => {
   node.step = (m) => {
     if (m.type !== 'MsgReadIndex' || !canServeReads()) return step(m);
     raft.send(
-      message('MsgReadIndexResp', m.from, { index: raft.log.committed, ...(m.context === undefined ? {} : { context: m.context }) }),
+      message('MsgReadIndexResp', m.from, {
+        index: raft.log.committed,
+        ...(m.context === undefined ? {} : { context: m.context }),
+      }),
     );
   };
 });
 
 /**
- * The leader commits any entry that a majority has, even of an older term (figure 8 of the Raft paper). Entries travel one by one, as over
- * a slow wire.
+ * The leader commits any entry that a majority has, even of an older term (figure 8 of the Raft
+ * paper). Entries travel one by one, as over a slow wire.
  */
 export const commitsByCounting: Program = createEtcd((server) => {
   const raft = raftOf(server);
@@ -79,7 +94,10 @@ export const readsLocally: Program = createEtcd((server) => {
   };
 });
 
-/** The member applies and acknowledges entries once they are on its own disk, before a majority has them. */
+/**
+ * The member applies and acknowledges entries once they are on its own disk, before a majority has
+ * them.
+ */
 export const appliesBeforeCommit: Program = createEtcd((server) => {
   const wal = walOf(server);
   const save = wal.saveEntries.bind(wal);
@@ -136,7 +154,10 @@ function* lateSync(host: Host, path: string): Task<void> {
   yield* host.disk.sync(path);
 }
 
-/** The member restarts with an empty disk under its old name and id, without checking with its peers. */
+/**
+ * The member restarts with an empty disk under its old name and id, without checking with its
+ * peers.
+ */
 export const reusesItsId: Program = {
   name: 'etcd',
   main(host, args) {
@@ -144,14 +165,18 @@ export const reusesItsId: Program = {
     let mayAsk = false;
     const { network } = host;
     const dial: Network['dial'] = function* (address, options) {
-      if (!mayAsk) throw new NetworkError('ECONNREFUSED', `dial tcp ${address}: connect: connection refused`);
+      if (!mayAsk)
+        throw new NetworkError('ECONNREFUSED', `dial tcp ${address}: connect: connection refused`);
       return yield* network.dial(address, options);
     };
     const buggyNetwork = Object.assign(Object.create(network) as Network, { dial });
     const program = createEtcd(() => {
       mayAsk = true;
     });
-    return program.main(Object.defineProperties(Object.create(host) as Host, { network: { value: buggyNetwork } }), args);
+    return program.main(
+      Object.defineProperties(Object.create(host) as Host, { network: { value: buggyNetwork } }),
+      args,
+    );
   },
 };
 

@@ -1,4 +1,5 @@
-// Classic bugs that the checkers must catch. They exist only here: the real programs have no switches for them.
+// Classic bugs that the checkers must catch. They exist only here: the real programs have no
+// switches for them.
 import type { Program } from '#kernel/host.ts';
 import * as store from './etcd-bugs.ts';
 import * as plane from './control-plane-bugs.ts';
@@ -25,8 +26,16 @@ export const plantedBugs: readonly PlantedBug[] = [
   { name: 'acknowledges-before-sync', programs: [store.acknowledgesBeforeSync] },
   { name: 'reuses-its-id', programs: [store.reusesItsId] },
   { name: 'cuts-its-log-at-start', programs: [store.cutsItsLogAtStart] },
-  { name: 'snapshot-loses-leases', programs: [store.snapshotLosesLeases], etcdArgs: oftenSnapshots },
-  { name: 'watch-skips-after-restore', programs: [store.watchesSkipAfterRestore], etcdArgs: oftenSnapshots },
+  {
+    name: 'snapshot-loses-leases',
+    programs: [store.snapshotLosesLeases],
+    etcdArgs: oftenSnapshots,
+  },
+  {
+    name: 'watch-skips-after-restore',
+    programs: [store.watchesSkipAfterRestore],
+    etcdArgs: oftenSnapshots,
+  },
   { name: 'watch-cache-skips', programs: [plane.watchCacheSkips] },
   { name: 'watch-resumes-late', programs: [plane.watchResumesLate] },
   { name: 'loses-updates', programs: [plane.losesUpdates] },

@@ -33,22 +33,31 @@ export function readCommandLine(known: KnownNames, args: readonly string[]): Com
     const name = nameOf(flag);
     const setting = settings.get(name) as Setting;
     const problem = findValueProblem(setting, given);
-    if (problem !== undefined) throw new FlagError(`invalid argument ${JSON.stringify(given)} for "--${name}" flag: ${problem}`);
+    if (problem !== undefined)
+      throw new FlagError(
+        `invalid argument ${JSON.stringify(given)} for "--${name}" flag: ${problem}`,
+      );
     const value = setting.type === 'bool' ? String(parseGoBool(given)) : given;
     words.push(`--${name}=${value}`);
     if (value === '') continue;
     if (setting.type === 'file') files.push(value);
     if (!setting.isSimulated && value !== setting.harmlessValue) gaps.add(`--${name}`);
   }
-  return { flags: parseFlags([...words, '--', ...operands.filter((word) => word !== '')]), gaps: [...gaps], files };
+  return {
+    flags: parseFlags([...words, '--', ...operands.filter((word) => word !== '')]),
+    gaps: [...gaps],
+    files,
+  };
 }
 
 function findValueProblem({ type }: Setting, value: string): string | undefined {
-  const syntax = (parser: string): string => `strconv.${parser}: parsing ${JSON.stringify(value)}: invalid syntax`;
+  const syntax = (parser: string): string =>
+    `strconv.${parser}: parsing ${JSON.stringify(value)}: invalid syntax`;
   if (type === 'bool' && parseGoBool(value) === undefined) return syntax('ParseBool');
   if (type === 'int' && !/^[+-]?\d+$/.test(value)) return syntax('ParseInt');
   if (type === 'float' && Number.isNaN(Number(value || 'empty'))) return syntax('ParseFloat');
-  if (type === 'ip' && value !== '' && parseIp(value) === undefined) return `failed to parse IP: ${JSON.stringify(value)}`;
+  if (type === 'ip' && value !== '' && parseIp(value) === undefined)
+    return `failed to parse IP: ${JSON.stringify(value)}`;
   const duration = type === 'duration' ? readDuration(value) : undefined;
   return typeof duration === 'string' ? duration : undefined;
 }

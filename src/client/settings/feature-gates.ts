@@ -78,18 +78,25 @@ export function parseGates(items: readonly string[]): Readonly<Record<string, bo
         .map((part) => part.trim());
       if (text === undefined) throw new PlainError(`missing bool value for ${name}`);
       const value = parseGoBool(text);
-      if (value === undefined) throw new PlainError(`invalid value of ${item}, err: strconv.ParseBool: parsing "${text}": invalid syntax`);
+      if (value === undefined)
+        throw new PlainError(
+          `invalid value of ${item}, err: strconv.ParseBool: parsing "${text}": invalid syntax`,
+        );
       return [name, value];
     }),
   );
 }
 
-/** The gates that differ from their default. Throws upstream's error for an unknown or a locked one. */
+/**
+ * The gates that differ from their default. Throws upstream's error for an unknown or a locked one.
+ */
 export function findGateGaps(gates: Readonly<Record<string, boolean>> = {}): readonly string[] {
   const { on, off, locked } = featureGates;
   return Object.entries(gates).flatMap(([name, value]) => {
-    if (![on, off, locked].some((names) => names.includes(name))) throw new PlainError(`unrecognized feature gate: ${name}`);
-    if (locked.includes(name) && !value) throw new PlainError(`cannot set feature gate ${name} to false, feature is locked to true`);
+    if (![on, off, locked].some((names) => names.includes(name)))
+      throw new PlainError(`unrecognized feature gate: ${name}`);
+    if (locked.includes(name) && !value)
+      throw new PlainError(`cannot set feature gate ${name} to false, feature is locked to true`);
     return value === off.includes(name) ? [`the feature gate ${name}=${value}`] : [];
   });
 }

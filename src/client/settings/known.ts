@@ -1,13 +1,17 @@
-// The names of a real binary's flags and configuration keys, and which of them Terrarium simulates (decision 431).
+// The names of a real binary's flags and configuration keys, and which of them Terrarium simulates
+// (decision 431).
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 
 /**
- * Both lists are words of the form `name[:type][=value]`. The type is `bool`, `int`, `float`, `duration`, `ip`, `list`, `map`, or
- * `file` for a path that must exist; without one it is text. A configuration key is a dotted path, with `[]` for the items of a list.
+ * Both lists are words of the form `name[:type][=value]`. The type is `bool`, `int`, `float`,
+ * `duration`, `ip`, `list`, `map`, or `file` for a path that must exist; without one it is text. A
+ * configuration key is a dotted path, with `[]` for the items of a list.
  */
 export interface KnownNames {
   readonly simulated: string;
-  /** These have no effect here. `=value` is the one value that asks for what happens here anyway. */
+  /**
+   * These have no effect here. `=value` is the one value that asks for what happens here anyway.
+   */
   readonly others: string;
 }
 
@@ -24,11 +28,14 @@ export interface Setting {
 
 export const wordsOf = (text: string): readonly string[] => text.match(/\S+/g) ?? [];
 
-export const settingsOf = memoizeByIdentity(({ simulated, others }: KnownNames): ReadonlyMap<string, Setting> => {
-  const read = (text: string, isSimulated: boolean) =>
-    wordsOf(text).map((word): [string, Setting] => {
-      const [, name = '', type = 'text', harmlessValue] = /^([^:=]+)(?::(\w+))?(?:=(.*))?$/.exec(word) ?? [];
-      return [name, { type, isSimulated, harmlessValue }];
-    });
-  return new Map([...read(others, false), ...read(simulated, true)]);
-});
+export const settingsOf = memoizeByIdentity(
+  ({ simulated, others }: KnownNames): ReadonlyMap<string, Setting> => {
+    const read = (text: string, isSimulated: boolean) =>
+      wordsOf(text).map((word): [string, Setting] => {
+        const [, name = '', type = 'text', harmlessValue] =
+          /^([^:=]+)(?::(\w+))?(?:=(.*))?$/.exec(word) ?? [];
+        return [name, { type, isSimulated, harmlessValue }];
+      });
+    return new Map([...read(others, false), ...read(simulated, true)]);
+  },
+);

@@ -1,4 +1,5 @@
-// Checks a component's configuration file against the keys that the real binary knows, with the messages of Go's decoder.
+// Checks a component's configuration file against the keys that the real binary knows, with the
+// messages of Go's decoder.
 import { readDuration } from '#api/cel/time.ts';
 import { parseSharedYaml } from '#api/yaml/parse-yaml.ts';
 import { PlainError } from '#kernel/plain-error.ts';
@@ -20,39 +21,51 @@ const goTypes: Readonly<Record<string, string>> = {
   map: 'map[string]string',
 };
 
-/** Throws for text that is no YAML, for another kind or version, and for a value of the wrong type. `Values` declares the simulated keys. */
+/**
+ * Throws for text that is no YAML, for another kind or version, and for a value of the wrong type.
+ * `Values` declares the simulated keys.
+ */
 export function readSettingsFile<Values>(known: KnownFile, text: string): SettingsFile<Values> {
   const document = parseSharedYaml(text) ?? {};
   const { apiVersion, kind, ...values } = document as Readonly<Record<string, unknown>>;
   if (kind === undefined) throw new PlainError(`Object 'Kind' is missing in '${text}'`);
   if (apiVersion !== known.apiVersion || kind !== known.kind)
-    throw new PlainError(`no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion ?? '')} in scheme`);
+    throw new PlainError(
+      `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion ?? '')} in scheme`,
+    );
   const settings = settingsOf(known);
   const gaps: string[] = [];
   const unknown: string[] = [];
-  const hasKeysBelow = (prefix: string): boolean => [...settings.keys()].some((key) => key.startsWith(prefix));
+  const hasKeysBelow = (prefix: string): boolean =>
+    [...settings.keys()].some((key) => key.startsWith(prefix));
   const visit = (value: unknown, path: string): void => {
     const key = path.replace(/\[\d+\]/g, '[]');
     const setting = settings.get(key);
     const require = (type: string, goType = goTypes[type] ?? 'string'): void => {
       if (value !== null && !hasType(value, type))
-        throw new PlainError(`json: cannot unmarshal ${jsonType(value)} into Go struct field ${known.kind}.${key} of type ${goType}`);
+        throw new PlainError(
+          `json: cannot unmarshal ${jsonType(value)} into Go struct field ${known.kind}.${key} of type ${goType}`,
+        );
     };
     if (setting !== undefined) {
       require(setting.type);
-      const duration = setting.type === 'duration' && typeof value === 'string' ? readDuration(value) : undefined;
+      const duration =
+        setting.type === 'duration' && typeof value === 'string' ? readDuration(value) : undefined;
       if (typeof duration === 'string') throw new PlainError(duration);
       if (isGap(setting, value)) gaps.push(path);
     } else if (hasKeysBelow(`${key}[]`)) {
       require('list', '[]struct');
-      ((value ?? []) as readonly unknown[]).forEach((item, index) => visit(item, `${path}[${index}]`));
+      ((value ?? []) as readonly unknown[]).forEach((item, index) =>
+        visit(item, `${path}[${index}]`),
+      );
     } else if (hasKeysBelow(`${key}.`)) {
       require('map', 'struct');
       for (const [name, member] of Object.entries(value ?? {})) visit(member, `${path}.${name}`);
     } else unknown.push(`unknown field "${path}"`);
   };
   for (const [name, value] of Object.entries(values)) visit(value, name);
-  const strictError = unknown.length === 0 ? undefined : `strict decoding error: ${unknown.join(', ')}`;
+  const strictError =
+    unknown.length === 0 ? undefined : `strict decoding error: ${unknown.join(', ')}`;
   return { values: withoutNulls(document) as Values, gaps, strictError };
 }
 
@@ -63,7 +76,12 @@ function jsonType(value: unknown): string {
 
 function hasType(value: unknown, type: string): boolean {
   if (type === 'int') return Number.isInteger(value);
-  const wanted: Readonly<Record<string, string>> = { bool: 'bool', float: 'number', list: 'array', map: 'object' };
+  const wanted: Readonly<Record<string, string>> = {
+    bool: 'bool',
+    float: 'number',
+    list: 'array',
+    map: 'object',
+  };
   // A zero may stand for a duration without its unit.
   return jsonType(value) === (wanted[type] ?? 'string') || (type === 'duration' && value === 0);
 }
@@ -71,12 +89,18 @@ function hasType(value: unknown, type: string): boolean {
 /** Generated files spell out zero values, which ask for the default. */
 function isGap({ isSimulated, harmlessValue }: Setting, value: unknown): boolean {
   const text = typeof value === 'object' ? JSON.stringify(value) : String(value);
-  return !isSimulated && text !== harmlessValue && !['', '0', '0s', 'null', '[]', '{}'].includes(text);
+  return (
+    !isSimulated && text !== harmlessValue && !['', '0', '0s', 'null', '[]', '{}'].includes(text)
+  );
 }
 
 /** For Go, null is the same as no value. */
 function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map((item) => withoutNulls(item ?? {}));
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).flatMap(([name, member]) => (member === null ? [] : [[name, withoutNulls(member)]])));
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([name, member]) =>
+      member === null ? [] : [[name, withoutNulls(member)]],
+    ),
+  );
 }

@@ -1,4 +1,5 @@
-// How a Kubernetes component starts: it refuses what the real binary refuses, and says which of its settings have no effect here.
+// How a Kubernetes component starts: it refuses what the real binary refuses, and says which of its
+// settings have no effect here.
 import { notSimulated, notSimulatedReason } from '#api/limits/not-simulated.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { formatTime } from '#api/meta/time.ts';
@@ -23,13 +24,16 @@ export interface Binary {
 
 export interface Started<Config> {
   readonly config: Config;
-  /** The sentence about the settings that have no effect. It has been logged; `recordGaps` makes an Event of it. */
+  /**
+   * The sentence about the settings that have no effect. It has been logged; `recordGaps` makes an
+   * Event of it.
+   */
   readonly notice: string | undefined;
 }
 
 /**
- * Returns an exit code if the program must end now. `read` makes the configuration. It throws for a wrong setting, and adds to `gaps`
- * the settings that it ignores.
+ * Returns an exit code if the program must end now. `read` makes the configuration. It throws for a
+ * wrong setting, and adds to `gaps` the settings that it ignores.
  */
 export function readSettings<Config>(
   host: Host,
@@ -40,11 +44,20 @@ export function readSettings<Config>(
   try {
     const { flags, files, ...line } = readCommandLine(known, args);
     if (flags.bool('help') || flags.bool('version')) {
-      const names = [...settingsOf(known).keys()].sort().map((flag) => `      --${flag} ${help[flag] ?? ''}`.trimEnd());
-      host.output.write(flags.bool('help') ? `Usage:\n  ${name} [flags]\n\nFlags:\n${names.join('\n')}\n` : `Kubernetes ${version}\n`);
+      const names = [...settingsOf(known).keys()]
+        .sort()
+        .map((flag) => `      --${flag} ${help[flag] ?? ''}`.trimEnd());
+      host.output.write(
+        flags.bool('help')
+          ? `Usage:\n  ${name} [flags]\n\nFlags:\n${names.join('\n')}\n`
+          : `Kubernetes ${version}\n`,
+      );
       return 0;
     }
-    if (flags.positional.length > 0) throw new FlagError(`"${name}" does not take any arguments, got ${JSON.stringify(flags.positional)}`);
+    if (flags.positional.length > 0)
+      throw new FlagError(
+        `"${name}" does not take any arguments, got ${JSON.stringify(flags.positional)}`,
+      );
     const gaps = [...line.gaps, ...findGateGaps(parseGates(flags.list('feature-gates')))];
     for (const path of files) readRequiredFile(host, path);
     const config = read(flags, gaps);
@@ -67,10 +80,18 @@ export const describeGaps = (binary: string, gaps: readonly string[]): string =>
 export function readRequiredFile(host: Pick<Host, 'disk'>, path: string, prefix = ''): string {
   const text = host.disk.readText(path);
   if (text !== undefined) return text;
-  throw new PlainError(prefix + (host.disk.exists(path) ? `read ${path}: is a directory` : `open ${path}: no such file or directory`));
+  throw new PlainError(
+    prefix +
+      (host.disk.exists(path)
+        ? `read ${path}: is a directory`
+        : `open ${path}: no such file or directory`),
+  );
 }
 
-/** Records the notice as an Event about the node, in the background. `create` posts it to the namespace `default`. */
+/**
+ * Records the notice as an Event about the node, in the background. `create` posts it to the
+ * namespace `default`.
+ */
 export function recordGaps(
   host: Host,
   { notice }: Started<unknown>,

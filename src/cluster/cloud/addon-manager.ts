@@ -1,4 +1,5 @@
-// addon-manager: the provider's program that installs the system pods of a managed cluster, and later the add-ons that the user asks for.
+// addon-manager: the provider's program that installs the system pods of a managed cluster, and
+// later the add-ons that the user asks for.
 import { isNotFound } from '#client/api-error.ts';
 import { attempt, connect } from '#client/cloud-controller.ts';
 import { parseFlags } from '#client/flags.ts';
@@ -20,7 +21,11 @@ export const addonManager: Program = {
     function* install(): Task<void> {
       const { provider, addons } = yield* cloud.call('Describe', {});
       if (installed === addons.join()) return;
-      for (const { ref, namespace, object } of cloudObjects(providers[provider as ProviderId], options, addons)) {
+      for (const { ref, namespace, object } of cloudObjects(
+        providers[provider as ProviderId],
+        options,
+        addons,
+      )) {
         try {
           yield* client.get(ref, namespace, object.metadata.name);
         } catch (error) {

@@ -1,5 +1,10 @@
 // RBAC for the provider's components.
-import { account, bind, clusterRole, type AddonObject } from '#programs/tools/kubeadm/addon-object.ts';
+import {
+  account,
+  bind,
+  clusterRole,
+  type AddonObject,
+} from '#programs/tools/kubeadm/addon-object.ts';
 
 const read = 'get list watch';
 const may = (verbs: string, group: string, resources: string) => ({
@@ -7,7 +12,10 @@ const may = (verbs: string, group: string, resources: string) => ({
   resources: resources.split(' '),
   verbs: verbs.split(' '),
 });
-const everyController = [may('get create update', 'coordination.k8s.io', 'leases'), may('create patch', '', 'events')];
+const everyController = [
+  may('get create update', 'coordination.k8s.io', 'leases'),
+  may('create patch', '', 'events'),
+];
 
 const rules = {
   'cloud-network': [may(read, '', 'nodes')],
@@ -51,11 +59,17 @@ const rules = {
 export function componentRoles(): readonly AddonObject[] {
   return Object.entries(rules).flatMap(([component, own]) => {
     const name = `system:${component}`;
-    return [clusterRole(name, own), bind(name, name, { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name })];
+    return [
+      clusterRole(name, own),
+      bind(name, name, { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name }),
+    ];
   });
 }
 
 /** A service account in kube-system, for a component that runs as a pod. */
 export function accountFor(name: string, component: keyof typeof rules): readonly AddonObject[] {
-  return [account(name), bind(name, `system:${component}`, { kind: 'ServiceAccount', name, namespace: 'kube-system' })];
+  return [
+    account(name),
+    bind(name, `system:${component}`, { kind: 'ServiceAccount', name, namespace: 'kube-system' }),
+  ];
 }

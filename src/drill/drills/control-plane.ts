@@ -1,4 +1,5 @@
-// No API server answers for a minute. The masters keep their power, because a small cluster also runs its DNS there.
+// No API server answers for a minute. The masters keep their power, because a small cluster also
+// runs its DNS there.
 import { wholeCluster, type Drill } from '../drill.ts';
 
 const process = 'kube-apiserver';

@@ -20,6 +20,8 @@ export const crash: Drill = {
       .find(({ pid }) => pid === pids?.get(container?.name ?? ''));
     stage.do({ do: 'kill', machine: node, process: process?.name ?? '' });
     stage.wait(1000);
-    return { remark: { key: 'remark.crash', params: { seconds: secondsOf(1000 + (stage.settle() ?? 0)) } } };
+    return {
+      remark: { key: 'remark.crash', params: { seconds: secondsOf(1000 + (stage.settle() ?? 0)) } },
+    };
   },
 };

@@ -18,6 +18,11 @@ export const image: Drill = {
     stage.run(kubectl(`set image ${kind.toLowerCase()}/${name} ${container}=${broken}`, current()));
     stage.untilOrStuck(() => current().pods.some(waitsForImage) && current().pods.every(isAlive));
     stage.wait(8000);
-    return { remark: { key: 'remark.image', params: { serving: stage.serving(current()).length, wanted: wantedOf(current()) } } };
+    return {
+      remark: {
+        key: 'remark.image',
+        params: { serving: stage.serving(current()).length, wanted: wantedOf(current()) },
+      },
+    };
   },
 };

@@ -14,8 +14,16 @@ export const load: Drill = {
       stage.wait(stepMs);
     }
     stage.untilOrStuck(() => stage.isCalm);
-    const grown = stage.workloads.find((workload) => wantedOf(workload) > (before.get(workload.ref) ?? 0));
-    if (grown === undefined) return { remark: { key: 'remark.load', params: { cpuMs: cpuPerRequestMs } } };
-    return { remark: { key: 'remark.grew', params: { workload: stage.nameOf(grown), pods: wantedOf(grown) } } };
+    const grown = stage.workloads.find(
+      (workload) => wantedOf(workload) > (before.get(workload.ref) ?? 0),
+    );
+    if (grown === undefined)
+      return { remark: { key: 'remark.load', params: { cpuMs: cpuPerRequestMs } } };
+    return {
+      remark: {
+        key: 'remark.grew',
+        params: { workload: stage.nameOf(grown), pods: wantedOf(grown) },
+      },
+    };
   },
 };

@@ -7,22 +7,36 @@ import { drain } from './drain.ts';
 /** The controller manager takes a disk from a dead node only after this long. */
 const detachMs = 6 * 60_000;
 
-/** Switches machines off. Waits until Kubernetes has noticed, and then until every workload serves again or no longer can. */
+/**
+ * Switches machines off. Waits until Kubernetes has noticed, and then until every workload serves
+ * again or no longer can.
+ */
 export function switchOff(stage: Stage, machines: readonly string[], place: string): Ending {
   const pods = stage.podsOn(machines);
   stage.struck = machines;
   for (const machine of machines) stage.do({ do: 'power', machine, on: false });
-  const isReady = (node: string) => isConditionTrue(stage.app.catalog.get('Node', '', node)?.object.status?.conditions, 'Ready');
+  const isReady = (node: string) =>
+    isConditionTrue(stage.app.catalog.get('Node', '', node)?.object.status?.conditions, 'Ready');
   stage.until(() => !machines.some(isReady), 180_000);
   stage.wait(5000);
-  const tolerations = pods.flatMap(({ object }) => object.spec.tolerations ?? []).filter(({ key }) => key?.endsWith('/unreachable'));
-  const evictionMs = 1000 * Math.max(0, ...tolerations.map(({ tolerationSeconds = 0 }) => tolerationSeconds));
-  const hasCloudDisks = stage.app.catalog.list('PersistentVolume').some(({ object }) => object.spec?.csi !== undefined);
+  const tolerations = pods
+    .flatMap(({ object }) => object.spec.tolerations ?? [])
+    .filter(({ key }) => key?.endsWith('/unreachable'));
+  const evictionMs =
+    1000 * Math.max(0, ...tolerations.map(({ tolerationSeconds = 0 }) => tolerationSeconds));
+  const hasCloudDisks = stage.app.catalog
+    .list('PersistentVolume')
+    .some(({ object }) => object.spec?.csi !== undefined);
   stage.until(
-    () => stage.isCalm && stage.drilled.length === stage.workloads.filter((workload) => stage.serving(workload).length > 0).length,
+    () =>
+      stage.isCalm &&
+      stage.drilled.length ===
+        stage.workloads.filter((workload) => stage.serving(workload).length > 0).length,
     Math.min(longestWaitMs, evictionMs + (hasCloudDisks ? detachMs : 0) + stage.patienceMs),
   );
-  return { remark: { key: pods.length === 0 ? 'remark.empty' : 'remark.power', params: { node: place } } };
+  return {
+    remark: { key: pods.length === 0 ? 'remark.empty' : 'remark.power', params: { node: place } },
+  };
 }
 
 export const power: Drill = {

@@ -11,7 +11,10 @@ import type { Stage } from '../stage.ts';
 /** Whether a new template replaces all its pods without anybody's help. */
 function updatesItself({ kind, object }: Workload): boolean {
   const { type, rollingUpdate } = (object as StatefulSet).spec?.updateStrategy ?? {};
-  const isHeld = (object as Deployment).spec?.paused === true || type === 'OnDelete' || (rollingUpdate?.partition ?? 0) > 0;
+  const isHeld =
+    (object as Deployment).spec?.paused === true ||
+    type === 'OnDelete' ||
+    (rollingUpdate?.partition ?? 0) > 0;
   return ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind) && !isHeld;
 }
 
@@ -21,18 +24,30 @@ export function findStuck(stage: Stage): Cause | undefined {
   if (workload === undefined) return undefined;
   const params = { workload: stage.nameOf(workload) };
   const [problem] = stage.problemsOf([workload.ref]);
-  return { name: 'stuck', workload: workload.ref, params, isAvoidable: true, problem: problem && sentenceOf(problem) };
+  return {
+    name: 'stuck',
+    workload: workload.ref,
+    params,
+    isAvoidable: true,
+    problem: problem && sentenceOf(problem),
+  };
 }
 
 export const rollout: Drill = {
   dependsOnLuck: true,
-  targets: (stage) => stage.workloads.filter(updatesItself).map((workload) => ({ id: workload.ref, name: stage.nameOf(workload) })),
+  targets: (stage) =>
+    stage.workloads
+      .filter(updatesItself)
+      .map((workload) => ({ id: workload.ref, name: stage.nameOf(workload) })),
   perform(stage, target) {
     const workload = stage.workload(target) as Workload;
     stage.run(kubectl(`rollout restart ${workload.kind.toLowerCase()}/${workload.name}`, workload));
     const tookMs = stage.settle();
     return {
-      remark: { key: 'remark.rollout', params: { count: wantedOf(workload), seconds: secondsOf(tookMs) } },
+      remark: {
+        key: 'remark.rollout',
+        params: { count: wantedOf(workload), seconds: secondsOf(tookMs) },
+      },
       obstacle: tookMs === undefined ? findStuck(stage) : undefined,
     };
   },

@@ -3,7 +3,8 @@ import type { Entry } from '#scene/apps/catalog.ts';
 import type { Drill } from '../drill.ts';
 import { switchOff } from './power.ts';
 
-const zoneOf = ({ object }: Entry): string | undefined => object.metadata.labels?.['topology.kubernetes.io/zone'];
+const zoneOf = ({ object }: Entry): string | undefined =>
+  object.metadata.labels?.['topology.kubernetes.io/zone'];
 
 export const zone: Drill = {
   dependsOnLuck: true,

@@ -7,7 +7,9 @@ import { refOfObject } from '../subject.ts';
 
 const budgetOf = ({ neighbours, labels }: Patient) =>
   neighbours.find(
-    (each) => each.kind === 'PodDisruptionBudget' && matchesLabelSelector((each as PodDisruptionBudget).spec?.selector, labels),
+    (each) =>
+      each.kind === 'PodDisruptionBudget' &&
+      matchesLabelSelector((each as PodDisruptionBudget).spec?.selector, labels),
   );
 
 export const budget: Repair = {
@@ -16,9 +18,17 @@ export const budget: Repair = {
     const { ref, object } = patient;
     const hasSeveral = name === 'one-place' || (name === 'one-pod' && mayRunTwice(patient));
     if (drill !== 'drain' || !hasSeveral || budgetOf(patient) !== undefined) return [];
-    const metadata = { name: object.metadata.name, namespace: object.metadata.namespace ?? 'default' };
+    const metadata = {
+      name: object.metadata.name,
+      namespace: object.metadata.namespace ?? 'default',
+    };
     const spec = { maxUnavailable: 1, selector: valueAt(object, ['spec', 'selector']) };
-    return [{ object: ref, add: { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec } }];
+    return [
+      {
+        object: ref,
+        add: { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec },
+      },
+    ];
   },
 };
 
@@ -29,7 +39,10 @@ export const looserBudget: Repair = {
     if (name !== 'budget-blocks' || params['context'] !== '' || found === undefined) return [];
     const { minAvailable } = (found as PodDisruptionBudget).spec ?? {};
     const pods = Math.max(2, Number(params['pods']), replicasOf(patient));
-    const [field, value] = minAvailable === undefined ? ['maxUnavailable', 1] : ['minAvailable', pods - 1];
-    return valueAt(found, ['spec', field]) === value ? [] : [{ object: refOfObject(found), field: ['spec', field], value }];
+    const [field, value] =
+      minAvailable === undefined ? ['maxUnavailable', 1] : ['minAvailable', pods - 1];
+    return valueAt(found, ['spec', field]) === value
+      ? []
+      : [{ object: refOfObject(found), field: ['spec', field], value }];
   },
 };

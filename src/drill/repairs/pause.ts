@@ -11,10 +11,19 @@ export const pause: Repair = {
     const edits = spec.containers.flatMap(({ lifecycle, ports }, index): readonly Edit[] =>
       lifecycle?.preStop !== undefined || (hasPorts && ports === undefined)
         ? []
-        : [{ object: ref, field: [...specField, 'containers', index, 'lifecycle', 'preStop'], value: { sleep: { seconds } } }],
+        : [
+            {
+              object: ref,
+              field: [...specField, 'containers', index, 'lifecycle', 'preStop'],
+              value: { sleep: { seconds } },
+            },
+          ],
     );
     // The pause counts against the grace period.
     if ((spec.terminationGracePeriodSeconds ?? 30) >= 2 * seconds) return edits;
-    return [...edits, { object: ref, field: [...specField, 'terminationGracePeriodSeconds'], value: 2 * seconds }];
+    return [
+      ...edits,
+      { object: ref, field: [...specField, 'terminationGracePeriodSeconds'], value: 2 * seconds },
+    ];
   },
 };

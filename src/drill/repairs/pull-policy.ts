@@ -8,7 +8,13 @@ export const pullPolicy: Repair = {
     return spec.containers.flatMap(({ image = '', imagePullPolicy }, index) =>
       // An image without a fixed tag or digest would never be updated again.
       imagePullPolicy === 'Always' && /:(?!latest$)[^/]+$/.test(image)
-        ? [{ object: ref, field: [...specField, 'containers', index, 'imagePullPolicy'], value: 'IfNotPresent' }]
+        ? [
+            {
+              object: ref,
+              field: [...specField, 'containers', index, 'imagePullPolicy'],
+              value: 'IfNotPresent',
+            },
+          ]
         : [],
     );
   },

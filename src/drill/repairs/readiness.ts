@@ -6,14 +6,29 @@ import type { Repair } from '../repair.ts';
 export const readiness: Repair = {
   name: 'readiness',
   propose({ name }, { ref, labels, spec, specField, neighbours }) {
-    const services = neighbours.flatMap((each) => (each.kind === 'Service' ? [each as Service] : []));
-    const first = services.find((each) => each.spec?.selector !== undefined && matchesMap(each.spec.selector, labels))?.spec?.ports?.[0];
+    const services = neighbours.flatMap((each) =>
+      each.kind === 'Service' ? [each as Service] : [],
+    );
+    const first = services.find(
+      (each) => each.spec?.selector !== undefined && matchesMap(each.spec.selector, labels),
+    )?.spec?.ports?.[0];
     const port = first?.targetPort ?? first?.port;
-    const declaring = spec.containers.findIndex(({ ports }) => ports?.some((each) => each.containerPort === port || each.name === port));
+    const declaring = spec.containers.findIndex(({ ports }) =>
+      ports?.some((each) => each.containerPort === port || each.name === port),
+    );
     const index = Math.max(0, declaring);
-    if (name !== 'not-listening' || port === undefined || spec.containers[index]?.readinessProbe !== undefined) return [];
+    if (
+      name !== 'not-listening' ||
+      port === undefined ||
+      spec.containers[index]?.readinessProbe !== undefined
+    )
+      return [];
     return [
-      { object: ref, field: [...specField, 'containers', index, 'readinessProbe'], value: { tcpSocket: { port }, periodSeconds: 2 } },
+      {
+        object: ref,
+        field: [...specField, 'containers', index, 'readinessProbe'],
+        value: { tcpSocket: { port }, periodSeconds: 2 },
+      },
     ];
   },
 };

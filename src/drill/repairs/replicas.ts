@@ -6,10 +6,20 @@ import { refOfObject } from '../subject.ts';
 export const replicas: Repair = {
   name: 'replicas',
   propose({ name }, patient) {
-    if (!['one-pod', 'budget-blocks', 'cannot-pull'].includes(name) || !mayRunTwice(patient)) return [];
+    if (!['one-pod', 'budget-blocks', 'cannot-pull'].includes(name) || !mayRunTwice(patient))
+      return [];
     const autoscaler = autoscalerOf(patient);
-    if (autoscaler === undefined) return replicasOf(patient) > 1 ? [] : [{ object: patient.ref, field: ['spec', 'replicas'], value: 2 }];
-    const low = ['minReplicas', 'maxReplicas'].filter((field) => Number(valueAt(autoscaler, ['spec', field]) ?? 1) < 2);
-    return low.map((field) => ({ object: refOfObject(autoscaler), field: ['spec', field], value: 2 }));
+    if (autoscaler === undefined)
+      return replicasOf(patient) > 1
+        ? []
+        : [{ object: patient.ref, field: ['spec', 'replicas'], value: 2 }];
+    const low = ['minReplicas', 'maxReplicas'].filter(
+      (field) => Number(valueAt(autoscaler, ['spec', field]) ?? 1) < 2,
+    );
+    return low.map((field) => ({
+      object: refOfObject(autoscaler),
+      field: ['spec', field],
+      value: 2,
+    }));
   },
 };

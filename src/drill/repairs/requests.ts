@@ -1,4 +1,5 @@
-// A CPU request for each container that has none. An autoscaler cannot compute a pod's utilization without them.
+// A CPU request for each container that has none. An autoscaler cannot compute a pod's utilization
+// without them.
 import type { Repair } from '../repair.ts';
 
 export const requests: Repair = {
@@ -7,7 +8,13 @@ export const requests: Repair = {
     if (name !== 'overloaded' || params['context'] !== 'blind') return [];
     return spec.containers.flatMap(({ resources }, index) =>
       (resources?.requests?.['cpu'] ?? resources?.limits?.['cpu']) === undefined
-        ? [{ object: ref, field: [...specField, 'containers', index, 'resources', 'requests', 'cpu'], value: '10m' }]
+        ? [
+            {
+              object: ref,
+              field: [...specField, 'containers', index, 'resources', 'requests', 'cpu'],
+              value: '10m',
+            },
+          ]
         : [],
     );
   },

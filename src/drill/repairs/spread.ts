@@ -6,14 +6,29 @@ export const spread: Repair = {
   name: 'spread',
   propose({ name }, { ref, object, spec, specField }, drill) {
     const topologyKey = drill === 'zone' ? 'topology.kubernetes.io/zone' : 'kubernetes.io/hostname';
-    const others = (spec.topologySpreadConstraints ?? []).filter((each) => each.topologyKey !== topologyKey);
+    const others = (spec.topologySpreadConstraints ?? []).filter(
+      (each) => each.topologyKey !== topologyKey,
+    );
     const labelSelector = valueAt(object, ['spec', 'selector']);
-    // Without nodeTaintsPolicy, a master or a drained node counts as an empty place, and holds every further pod back.
-    const constraint = { maxSkew: 1, topologyKey, whenUnsatisfiable: 'DoNotSchedule', nodeTaintsPolicy: 'Honor', labelSelector };
+    // Without nodeTaintsPolicy, a master or a drained node counts as an empty place, and holds
+    // every further pod back.
+    const constraint = {
+      maxSkew: 1,
+      topologyKey,
+      whenUnsatisfiable: 'DoNotSchedule',
+      nodeTaintsPolicy: 'Honor',
+      labelSelector,
+    };
     const isThere = spec.topologySpreadConstraints?.some(
       (each) => each.topologyKey === topologyKey && each.whenUnsatisfiable === 'DoNotSchedule',
     );
     if (name !== 'one-place' || isThere === true) return [];
-    return [{ object: ref, field: [...specField, 'topologySpreadConstraints'], value: [...others, constraint] }];
+    return [
+      {
+        object: ref,
+        field: [...specField, 'topologySpreadConstraints'],
+        value: [...others, constraint],
+      },
+    ];
   },
 };

@@ -5,7 +5,11 @@ export const strategy: Repair = {
   name: 'strategy',
   propose({ name }, patient, drill) {
     const roll = (maxSurge: number, maxUnavailable: number) => [
-      { object: patient.ref, field: ['spec', 'strategy'], value: { type: 'RollingUpdate', rollingUpdate: { maxSurge, maxUnavailable } } },
+      {
+        object: patient.ref,
+        field: ['spec', 'strategy'],
+        value: { type: 'RollingUpdate', rollingUpdate: { maxSurge, maxUnavailable } },
+      },
     ];
     if (!mayRunTwice(patient)) return [];
     if (name === 'recreate' || name === 'all-at-once') return roll(1, 0);

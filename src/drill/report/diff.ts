@@ -1,4 +1,5 @@
-// Writes a repair into the person's own files, and leaves their comments and their layout as they are.
+// Writes a repair into the person's own files, and leaves their comments and their layout as they
+// are.
 import { FILE_HEADERS_ONLY, formatPatch, structuredPatch } from 'diff';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { YamlNode } from '#api/yaml/parse-yaml.ts';
@@ -22,32 +23,51 @@ export interface Change extends Source {
 }
 
 /** `objects` are printed where `sources` do not hold them. */
-export function writeEdits(edits: readonly Edit[], sources: readonly Source[], objects: readonly ApiObject[]): readonly Change[] {
+export function writeEdits(
+  edits: readonly Edit[],
+  sources: readonly Source[],
+  objects: readonly ApiObject[],
+): readonly Change[] {
   const texts = new Map(sources.map(({ name, text }) => [name, text]));
   const printed: Source[] = [];
   for (const ref of new Set(edits.map(({ object }) => object))) {
     const own = edits.filter(({ object }) => object === ref);
-    const write = (text: string) => own.reduce<string | undefined>((sofar, edit) => sofar && writeEdit(sofar, edit), text);
-    const [name = '', before = ''] = [...texts].find(([, text]) => findObject(objectsIn(text), ref) !== undefined) ?? [];
+    const write = (text: string) =>
+      own.reduce<string | undefined>((sofar, edit) => sofar && writeEdit(sofar, edit), text);
+    const [name = '', before = ''] =
+      [...texts].find(([, text]) => findObject(objectsIn(text), ref) !== undefined) ?? [];
     const after = write(before);
     const object = objects.find((each) => refOfObject(each) === ref);
     if (after) texts.set(name, after);
     else if (object !== undefined) {
-      const source = { name: `${object.kind}-${object.metadata.name}.yaml`.toLowerCase(), text: printYaml(object) };
+      const source = {
+        name: `${object.kind}-${object.metadata.name}.yaml`.toLowerCase(),
+        text: printYaml(object),
+      };
       printed.push(source);
       texts.set(source.name, write(source.text) ?? source.text);
     }
   }
   return [...sources, ...printed].flatMap((source) => {
     const text = texts.get(source.name) ?? source.text;
-    return text === source.text ? [] : { name: source.name, text, patch: formatDiff(source, text), isPrinted: printed.includes(source) };
+    return text === source.text
+      ? []
+      : {
+          name: source.name,
+          text,
+          patch: formatDiff(source, text),
+          isPrinted: printed.includes(source),
+        };
   });
 }
 
 /** It shows as many lines around a change as it can without a line of a Secret. */
 function formatDiff({ name, text }: Source, after: string): string {
   const secrets = objectsIn(text).filter(({ kind }) => kind === 'Secret');
-  const spans = secrets.map(({ node }) => [node.start.line + 1, text.slice(0, endOf(text, node)).split('\n').length] as const);
+  const spans = secrets.map(
+    ({ node }) =>
+      [node.start.line + 1, text.slice(0, endOf(text, node)).split('\n').length] as const,
+  );
   for (let context = 3; ; context--) {
     const patch = structuredPatch(name, name, text, after, undefined, undefined, { context });
     const showsSecret = patch.hunks.some(({ oldStart, oldLines }) =>
@@ -57,7 +77,10 @@ function formatDiff({ name, text }: Source, after: string): string {
   }
 }
 
-/** Undefined if the text does not read back as it should, as where an alias shares the field with other objects. */
+/**
+ * Undefined if the text does not read back as it should, as where an alias shares the field with
+ * other objects.
+ */
 function writeEdit(text: string, edit: Edit): string | undefined {
   const before = objectsIn(text);
   const written = findObject(before, edit.object);
@@ -65,9 +88,17 @@ function writeEdit(text: string, edit: Edit): string | undefined {
   let expected = before.map(({ value }) => value);
   let after: string;
   if ('add' in edit) {
-    const added = written.namespace === undefined ? { ...edit.add, metadata: { name: edit.add.metadata.name } } : edit.add;
+    const added =
+      written.namespace === undefined
+        ? { ...edit.add, metadata: { name: edit.add.metadata.name } }
+        : edit.add;
     expected = expected.toSpliced(before.indexOf(written) + 1, 0, added);
-    after = insertLines(text, endOfLine(text, endOf(text, written.node)), `---\n${printYaml(added)}`, 0);
+    after = insertLines(
+      text,
+      endOfLine(text, endOf(text, written.node)),
+      `---\n${printYaml(added)}`,
+      0,
+    );
   } else {
     expected = withValue(expected, [before.indexOf(written), ...edit.field], edit.value);
     after = setField(text, written, edit.field, edit.value);
@@ -80,7 +111,9 @@ function setField(text: string, written: WrittenObject, field: Field, value: unk
   let parent = written.node;
   for (const [depth, step] of field.entries()) {
     const entry = stepInto(parent, step);
-    const isEmpty = entry !== undefined && Object.keys(valueAt(written.value, field.slice(0, depth + 1)) ?? {}).length === 0;
+    const isEmpty =
+      entry !== undefined &&
+      Object.keys(valueAt(written.value, field.slice(0, depth + 1)) ?? {}).length === 0;
     if (entry !== undefined && !isEmpty && depth < field.length - 1) {
       parent = entry.value;
       continue;
@@ -89,12 +122,16 @@ function setField(text: string, written: WrittenObject, field: Field, value: unk
     const isFlow = parent.kind !== 'scalar' && parent.flow;
     const [first] = parent.kind === 'mapping' ? parent.entries : [];
     const column = first?.key.start.column ?? 0;
-    const lines = isFlow ? JSON.stringify(whole).slice(1, -1).replaceAll('":', '": ') : indent(printYaml(whole), column, text).trim();
-    if (entry !== undefined) return text.slice(0, entry.key.start.index) + lines + text.slice(endOfEntry(text, entry));
+    const lines = isFlow
+      ? JSON.stringify(whole).slice(1, -1).replaceAll('":', '": ')
+      : indent(printYaml(whole), column, text).trim();
+    if (entry !== undefined)
+      return text.slice(0, entry.key.start.index) + lines + text.slice(endOfEntry(text, entry));
     const start = first?.key.start.index ?? 0;
     if (isFlow) return `${text.slice(0, start)}${lines}, ${text.slice(start)}`;
     // `replicas` belongs before a long template, and a probe behind its container's name.
-    if (depth === 1) return text.slice(0, start) + lines + indent('\n', column, text) + text.slice(start);
+    if (depth === 1)
+      return text.slice(0, start) + lines + indent('\n', column, text) + text.slice(start);
     return insertLines(text, endOfLine(text, endOf(text, parent)), printYaml(whole), column);
   }
   return text;
@@ -109,8 +146,10 @@ const insertLines = (text: string, at: number, lines: string, column: number): s
 
 const endOfLine = (text: string, from: number): number => from + text.slice(from).search(/\r?\n|$/);
 
-const endOfEntry = (text: string, { key, value }: { readonly key: YamlNode; readonly value: YamlNode }): number =>
-  Math.max(endOf(text, value), text.indexOf(':', key.end.index) + 1);
+const endOfEntry = (
+  text: string,
+  { key, value }: { readonly key: YamlNode; readonly value: YamlNode },
+): number => Math.max(endOf(text, value), text.indexOf(':', key.end.index) + 1);
 
 /** The parser ends a block where the next one begins, which may be after comments. */
 function endOf(text: string, node: YamlNode): number {

@@ -1,17 +1,29 @@
-// Prints a report as JUnit XML, or as one HTML file that needs nothing else. Every text is escaped: names come from a person's files.
+// Prints a report as JUnit XML, or as one HTML file that needs nothing else. Every text is escaped:
+// names come from a person's files.
 import { sentence, type Say } from './rows.ts';
 import type { WordedReport, WordedRow } from './worded.ts';
 
-const escape = (text: string): string => text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`).replace(/[^\P{Cc}\n\t]/gu, '');
+const escape = (text: string): string =>
+  text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`).replace(/[^\P{Cc}\n\t]/gu, '');
 
 export function printJunit({ results, assumptions }: WordedReport): string {
   const failures = results.filter(({ verdict }) => verdict === 'fails').length;
-  const cases = results.map(({ title, drill = 'baseline', verdict, badge, cause, facts, repair }) => {
-    const text = escape([cause, ...facts, ...(repair === undefined ? [] : [...repair.steps, repair.proof, repair.diff])].join('\n'));
-    const body =
-      verdict === 'fails' ? `<failure message="${escape(`${badge}: ${cause}`)}">${text}</failure>` : `<system-out>${text}</system-out>`;
-    return `    <testcase classname="drill.${drill}" name="${escape(title)}">${body}</testcase>\n`;
-  });
+  const cases = results.map(
+    ({ title, drill = 'baseline', verdict, badge, cause, facts, repair }) => {
+      const text = escape(
+        [
+          cause,
+          ...facts,
+          ...(repair === undefined ? [] : [...repair.steps, repair.proof, repair.diff]),
+        ].join('\n'),
+      );
+      const body =
+        verdict === 'fails'
+          ? `<failure message="${escape(`${badge}: ${cause}`)}">${text}</failure>`
+          : `<system-out>${text}</system-out>`;
+      return `    <testcase classname="drill.${drill}" name="${escape(title)}">${body}</testcase>\n`;
+    },
+  );
   const properties = Object.entries(assumptions).map(
     ([name, value]) => `      <property name="${escape(name)}" value="${escape(value)}"/>\n`,
   );
@@ -43,16 +55,25 @@ a, summary { color: light-dark(#4a3fd0, #a89dff); font-weight: 600; cursor: poin
 pre { overflow: auto; padding: 12px; border-radius: 10px; background: light-dark(#f6f7f2, #1c2521); font-size: 13px }
 pre span { color: var(--ink) }`;
 
-const paragraphs = (texts: readonly string[], kind = ''): string => texts.map((text) => `<p class="${kind}">${escape(text)}</p>`).join('');
+const paragraphs = (texts: readonly string[], kind = ''): string =>
+  texts.map((text) => `<p class="${kind}">${escape(text)}</p>`).join('');
 
 function printDiff(diff: string): string {
   const kinds: Readonly<Record<string, string>> = { '+': 'holds', '-': 'fails' };
-  const lines = diff.split('\n').map((line) => `<span class="${kinds[line.charAt(0)] ?? ''}">${escape(line)}</span>`);
+  const lines = diff
+    .split('\n')
+    .map((line) => `<span class="${kinds[line.charAt(0)] ?? ''}">${escape(line)}</span>`);
   return `<pre style="--ink:currentColor">${lines.join('\n')}</pre>`;
 }
 
-function printRow({ title, verdict, badge, cause, facts, losses, repair, link }: WordedRow, say: Say): string {
-  const bars = losses.map(({ from, width }) => `<rect x="${from.toFixed(1)}%" width="${Math.max(1, width).toFixed(1)}%" height="100%"/>`);
+function printRow(
+  { title, verdict, badge, cause, facts, losses, repair, link }: WordedRow,
+  say: Say,
+): string {
+  const bars = losses.map(
+    ({ from, width }) =>
+      `<rect x="${from.toFixed(1)}%" width="${Math.max(1, width).toFixed(1)}%" height="100%"/>`,
+  );
   const offer = repair === undefined ? '' : paragraphs([repair.proof]) + printDiff(repair.diff);
   const summary = repair?.steps.join('; ') ?? say(sentence('page.details'));
   return `<article class="${verdict}"><div class="row"><div><b>${escape(title)}</b><small>${escape(cause)}</small></div>
@@ -67,7 +88,9 @@ export function printHtml(
   { page, language }: { readonly page: string; readonly language: string },
 ): string {
   const { title, about, summary, assumptions, notes, results } = report;
-  const assumed = Object.entries(assumptions).map(([name, value]) => `<div><dt>${escape(name)}</dt><dd>${escape(value)}</dd></div>`);
+  const assumed = Object.entries(assumptions).map(
+    ([name, value]) => `<div><dt>${escape(name)}</dt><dd>${escape(value)}</dd></div>`,
+  );
   return `<!doctype html>
 <html lang="${escape(language)}"><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">

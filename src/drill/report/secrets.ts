@@ -12,30 +12,50 @@ const isSecret = ({ kind }: ApiObject): boolean => kind === 'Secret';
 
 function valuesOf(object: ApiObject): readonly (readonly [key: string, value: string])[] {
   const { data, stringData } = object as Secret;
-  const decoded = Object.entries(data ?? {}).map(([key, value]) => [key, decodeBase64(String(value)) ?? String(value)] as const);
-  return [...decoded, ...Object.entries(stringData ?? {}).map(([key, value]) => [key, String(value)] as const)];
+  const decoded = Object.entries(data ?? {}).map(
+    ([key, value]) => [key, decodeBase64(String(value)) ?? String(value)] as const,
+  );
+  return [
+    ...decoded,
+    ...Object.entries(stringData ?? {}).map(([key, value]) => [key, String(value)] as const),
+  ];
 }
 
 /** Shorter values would be found in every sentence. */
 const shortestHidden = 4;
-/** These parameters quote the cluster or a container's settings. The others are names and numbers. */
+/**
+ * These parameters quote the cluster or a container's settings. The others are names and numbers.
+ */
 const quotingParams = ['message', 'error', 'answer', 'probe'];
 
 export function hideInText(text: string, objects: readonly ApiObject[]): string {
-  const values = objects.filter(isSecret).flatMap((secret) => [...valuesOf(secret), ...Object.entries((secret as Secret).data ?? {})]);
-  const long = values.map(([, value]) => String(value).trim()).filter(({ length }) => length >= shortestHidden);
-  return long.sort((a, b) => b.length - a.length).reduce((rest, value) => rest.replaceAll(value, '***'), text);
+  const values = objects
+    .filter(isSecret)
+    .flatMap((secret) => [...valuesOf(secret), ...Object.entries((secret as Secret).data ?? {})]);
+  const long = values
+    .map(([, value]) => String(value).trim())
+    .filter(({ length }) => length >= shortestHidden);
+  return long
+    .sort((a, b) => b.length - a.length)
+    .reduce((rest, value) => rest.replaceAll(value, '***'), text);
 }
 
 export function hideInSentence({ key, params }: Sentence, objects: readonly ApiObject[]): Sentence {
-  const hidden = quotingParams.flatMap((name) => (name in params ? [[name, hideInText(String(params[name]), objects)] as const] : []));
+  const hidden = quotingParams.flatMap((name) =>
+    name in params ? [[name, hideInText(String(params[name]), objects)] as const] : [],
+  );
   return { key, params: { ...params, ...Object.fromEntries(hidden) } };
 }
 
-/** The same run with placeholders. Of an address, the name of the application's own Service stays, so that it is still called. */
+/**
+ * The same run with placeholders. Of an address, the name of the application's own Service stays,
+ * so that it is still called.
+ */
 export function hideInRun(run: Run, objects: readonly ApiObject[]): Run {
   if (!objects.some(isSecret)) return run;
-  const services = objects.filter(({ kind }) => kind === 'Service').map(({ metadata }) => metadata.name);
+  const services = objects
+    .filter(({ kind }) => kind === 'Service')
+    .map(({ metadata }) => metadata.name);
   function placeholderFor(key: string, value: string): string {
     const host = findNamedHosts([{ key, value }]).find(({ name }) => services.includes(name));
     if (host === undefined) return key.startsWith('.docker') ? '{}' : 'hidden';
@@ -45,7 +65,9 @@ export function hideInRun(run: Run, objects: readonly ApiObject[]): Run {
     if (!isSecret(object)) return object;
     // An annotation may hold the last applied manifest.
     const { annotations: _annotations, ...metadata } = object.metadata;
-    const stringData = Object.fromEntries(valuesOf(object).map(([key, value]) => [key, placeholderFor(key, value)]));
+    const stringData = Object.fromEntries(
+      valuesOf(object).map(([key, value]) => [key, placeholderFor(key, value)]),
+    );
     const { data: _data, ...rest } = object as Secret;
     return Object.assign(rest, { metadata, stringData });
   }
@@ -54,7 +76,10 @@ export function hideInRun(run: Run, objects: readonly ApiObject[]): Run {
     if (command.do === 'restore-files') return { atMs, command: { ...command, files: [] } };
     if (command.do !== 'run' || command.file === undefined) return { atMs, command };
     const documents = objectsIn(command.file.text).map(({ value }) => printYaml(hide(value)));
-    return { atMs, command: { ...command, file: { ...command.file, text: documents.join('---\n') } } };
+    return {
+      atMs,
+      command: { ...command, file: { ...command.file, text: documents.join('---\n') } },
+    };
   }
   return { ...run, inputs: run.inputs.map(hideInInput) };
 }

@@ -1,4 +1,5 @@
-// A report in words and without secrets, as plain data. It is the JSON report, and the table, JUnit and HTML are printed from it.
+// A report in words and without secrets, as plain data. It is the JSON report, and the table, JUnit
+// and HTML are printed from it.
 import { encodeLink } from '#session/encode-link.ts';
 import { release } from '#session/release.ts';
 import { holds, type Report } from '../campaign.ts';
@@ -51,12 +52,21 @@ export function wordReport(report: Report, { sources, page, notes, ...wording }:
     return {
       drill,
       target: target.id,
-      causes: causesOf(shown).map((cause) => ({ name: cause.name, workload: cause.workload, text: say(wordCause(cause)) })),
+      causes: causesOf(shown).map((cause) => ({
+        name: cause.name,
+        workload: cause.workload,
+        text: say(wordCause(cause)),
+      })),
       lostEachSecond: shown.seconds,
       runs: outcomes.map(countRun),
       repair: offer && {
         steps: wordSteps(offer, say),
-        proof: [...proof, ...(changes.some(({ isPrinted }) => isPrinted) ? [sentence('fact.rendered')] : [])].map(say).join(' '),
+        proof: [
+          ...proof,
+          ...(changes.some(({ isPrinted }) => isPrinted) ? [sentence('fact.rendered')] : []),
+        ]
+          .map(say)
+          .join(' '),
         diff: changes.map(({ patch }) => patch).join(''),
         run: countRun(offer.outcome),
       },
@@ -66,7 +76,11 @@ export function wordReport(report: Report, { sources, page, notes, ...wording }:
 
   return {
     release,
-    title: say(sentence('report.title', { name: nameApplication(workloads) ?? say(sentence('report.yours')) })),
+    title: say(
+      sentence('report.title', {
+        name: nameApplication(workloads) ?? say(sentence('report.yours')),
+      }),
+    ),
     about: say(sentence('report.about', { workers: survey.workers })),
     holds: holds(report),
     summary: say(sumUp(report)),

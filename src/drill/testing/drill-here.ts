@@ -15,9 +15,19 @@ export function drillHere(
   plan: Partial<Plan> = {},
   preset: PresetName = 'default',
 ): Promise<Report> {
-  const source = typeof manifest === 'string' ? { name: 'app.yaml', text: manifest } : printFile('app.yaml', manifest);
+  const source =
+    typeof manifest === 'string'
+      ? { name: 'app.yaml', text: manifest }
+      : printFile('app.yaml', manifest);
   const { subject } = readApplication([source], { ...newRun(preset), equipped: true }, 'default');
   const trials = new Trials(openCluster);
-  const usual = { subject, assumptions: usualAssumptions, only: drillNames, seeds: 1, maxLost: 0, triesRepairs: true };
+  const usual = {
+    subject,
+    assumptions: usualAssumptions,
+    only: drillNames,
+    seeds: 1,
+    maxLost: 0,
+    triesRepairs: true,
+  };
   return runDrills({ ...usual, ...plan }, [async (job) => trials.run(job)], () => undefined);
 }

@@ -1,4 +1,5 @@
-// Twelve pairs of applications. Each careless one makes a mistake that Kubernetes' documentation warns of, and its twin does not.
+// Twelve pairs of applications. Each careless one makes a mistake that Kubernetes' documentation
+// warns of, and its twin does not.
 import type { PresetName } from '#actions/run.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { DrillName } from '../drill.ts';
@@ -33,15 +34,26 @@ const zone = 'topology.kubernetes.io/zone';
 
 export function object(apiVersion: string, kind: string, name: string, spec: object): ApiObject {
   // JSON drops the fields that a part has set to undefined.
-  return JSON.parse(JSON.stringify({ apiVersion, kind, metadata: { name, namespace: 'default' }, spec })) as ApiObject;
+  return JSON.parse(
+    JSON.stringify({ apiVersion, kind, metadata: { name, namespace: 'default' }, spec }),
+  ) as ApiObject;
 }
 
 const spreadBy = (topologyKey: string, app: string) => [
-  { maxSkew: 1, topologyKey, whenUnsatisfiable: 'DoNotSchedule', nodeTaintsPolicy: 'Honor', labelSelector: selector(app) },
+  {
+    maxSkew: 1,
+    topologyKey,
+    whenUnsatisfiable: 'DoNotSchedule',
+    nodeTaintsPolicy: 'Honor',
+    labelSelector: selector(app),
+  },
 ];
 
 /** A workload and its Service. */
-export function server(app: string, { kind, spec, pod, container, sidecar, told = {} }: Parts = {}): readonly ApiObject[] {
+export function server(
+  app: string,
+  { kind, spec, pod, container, sidecar, told = {} }: Parts = {},
+): readonly ApiObject[] {
   const main = {
     name: app,
     image: `example.com/${app}:1`,
@@ -50,35 +62,70 @@ export function server(app: string, { kind, spec, pod, container, sidecar, told 
     lifecycle: { preStop: { sleep: { seconds: 5 } } },
     ...container,
   };
-  const annotations = Object.fromEntries(Object.entries(told).map(([key, value]) => [`stand-in.terrarium/${key}`, value]));
+  const annotations = Object.fromEntries(
+    Object.entries(told).map(([key, value]) => [`stand-in.terrarium/${key}`, value]),
+  );
   const template = {
     metadata: { labels: { app }, annotations },
-    spec: { topologySpreadConstraints: spreadBy(hostname, app), containers: sidecar === undefined ? [main] : [main, sidecar], ...pod },
+    spec: {
+      topologySpreadConstraints: spreadBy(hostname, app),
+      containers: sidecar === undefined ? [main] : [main, sidecar],
+      ...pod,
+    },
   };
   return [
-    object('apps/v1', kind ?? 'Deployment', app, { replicas: 2, selector: selector(app), template, ...spec }),
+    object('apps/v1', kind ?? 'Deployment', app, {
+      replicas: 2,
+      selector: selector(app),
+      template,
+      ...spec,
+    }),
     object('v1', 'Service', app, { selector: { app }, ports: [{ port: 80, targetPort: 8080 }] }),
   ];
 }
 
-const budget = (spec: object) => object('policy/v1', 'PodDisruptionBudget', 'web', { selector: selector('web'), ...spec });
+const budget = (spec: object) =>
+  object('policy/v1', 'PodDisruptionBudget', 'web', { selector: selector('web'), ...spec });
 const careful = [...server('web'), budget({ maxUnavailable: 1 })];
 
 function drawnTo(key: string, value: string, topologySpreadConstraints?: object): Parts {
-  const preferred = [{ weight: 100, preference: { matchExpressions: [{ key, operator: 'In', values: [value] }] } }];
-  return { pod: { topologySpreadConstraints, affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferred } } } };
+  const preferred = [
+    { weight: 100, preference: { matchExpressions: [{ key, operator: 'In', values: [value] }] } },
+  ];
+  return {
+    pod: {
+      topologySpreadConstraints,
+      affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferred } },
+    },
+  };
 }
 
 export function database(replicas: number): readonly ApiObject[] {
-  const claim = { metadata: { name: 'data' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } };
+  const claim = {
+    metadata: { name: 'data' },
+    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+  };
   const container = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
-  return server('db', { kind: 'StatefulSet', spec: { replicas, serviceName: 'db', volumeClaimTemplates: [claim] }, container });
+  return server('db', {
+    kind: 'StatefulSet',
+    spec: { replicas, serviceName: 'db', volumeClaimTemplates: [claim] },
+    container,
+  });
 }
 
 /** web can answer without its database, which takes 40 seconds to start. */
 function probedAt(path: string): readonly ApiObject[] {
-  const container = { env: [{ name: 'DB_HOST', value: 'db' }], livenessProbe: { httpGet: { path, port: 8080 }, periodSeconds: 5 } };
-  const waitsForDatabase = [{ name: 'wait', image: 'busybox:1.37', command: ['sh', '-c', 'until nc -z db 80; do sleep 2; done'] }];
+  const container = {
+    env: [{ name: 'DB_HOST', value: 'db' }],
+    livenessProbe: { httpGet: { path, port: 8080 }, periodSeconds: 5 },
+  };
+  const waitsForDatabase = [
+    {
+      name: 'wait',
+      image: 'busybox:1.37',
+      command: ['sh', '-c', 'until nc -z db 80; do sleep 2; done'],
+    },
+  ];
   return [
     ...server('db', { spec: { replicas: 1 }, told: { 'listens-after': '40s' } }),
     ...server('web', {
@@ -91,12 +138,19 @@ function probedAt(path: string): readonly ApiObject[] {
 
 function onePerNode(rollingUpdate: object): readonly ApiObject[] {
   const required = [{ topologyKey: hostname, labelSelector: selector('web') }];
-  const pod = { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } } };
+  const pod = {
+    affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: required } },
+  };
   return server('web', { spec: { replicas: 3, strategy: { rollingUpdate } }, pod });
 }
 
 function autoscaled(sidecarResources?: object): readonly ApiObject[] {
-  const metrics = [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 30 } } }];
+  const metrics = [
+    {
+      type: 'Resource',
+      resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 30 } },
+    },
+  ];
   const scaleTargetRef = { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' };
   return [
     ...server('web', {
@@ -104,7 +158,12 @@ function autoscaled(sidecarResources?: object): readonly ApiObject[] {
       sidecar: { name: 'logs', image: 'example.com/logs:1', resources: sidecarResources },
       told: { 'cpu-per-request': '25ms' },
     }),
-    object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', { scaleTargetRef, minReplicas: 2, maxReplicas: 8, metrics }),
+    object('autoscaling/v2', 'HorizontalPodAutoscaler', 'web', {
+      scaleTargetRef,
+      minReplicas: 2,
+      maxReplicas: 8,
+      metrics,
+    }),
   ];
 }
 

@@ -23,13 +23,15 @@ export const addons: readonly KnownImage[] = [
     programs: ['nginx-ingress-controller', 'wait-shutdown'],
     wrapped: true,
   },
-  ...['registry.k8s.io/ingress-nginx', 'docker.io/jettech', 'ghcr.io/jkroepke'].map((owner): KnownImage => ({
-    repository: `${owner}/kube-webhook-certgen`,
-    megabytes: 22,
-    user: 65532,
-    program: 'kube-webhook-certgen',
-    programs: ['kube-webhook-certgen'],
-  })),
+  ...['registry.k8s.io/ingress-nginx', 'docker.io/jettech', 'ghcr.io/jkroepke'].map(
+    (owner): KnownImage => ({
+      repository: `${owner}/kube-webhook-certgen`,
+      megabytes: 22,
+      user: 65532,
+      program: 'kube-webhook-certgen',
+      programs: ['kube-webhook-certgen'],
+    }),
+  ),
   ...['controller', 'speaker'].map((name): KnownImage => ({
     repository: `quay.io/metallb/${name}`,
     megabytes: 30,

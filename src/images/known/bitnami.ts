@@ -1,4 +1,5 @@
-// Bitnami's builds of known servers, which most Helm charts use. A start script turns their variables into the server's own settings.
+// Bitnami's builds of known servers, which most Helm charts use. A start script turns their
+// variables into the server's own settings.
 import { welcome } from '../nginx-files.ts';
 import { debianFiles } from '../system-files.ts';
 import { databases } from './databases.ts';
@@ -7,7 +8,10 @@ import { web } from './web.ts';
 
 const scripts = '/opt/bitnami/scripts';
 
-/** The functions that the charts' own scripts call. The real images spread them over several files, so each of those loads them all. */
+/**
+ * The functions that the charts' own scripts call. The real images spread them over several files,
+ * so each of those loads them all.
+ */
 const library = `log() { echo "$*" >&2; }
 info() { log "INFO  ==> $*"; }
 warn() { log "WARN  ==> $*"; }
@@ -82,8 +86,15 @@ fi
 exec nginx -c $config
 `;
 
-function buildOf(name: string, original: string, start: string, files: Readonly<Record<string, string>> = {}): KnownImage {
-  const image = [...databases, ...web].find(({ repository }) => repository.endsWith(`/${original}`)) as KnownImage;
+function buildOf(
+  name: string,
+  original: string,
+  start: string,
+  files: Readonly<Record<string, string>> = {},
+): KnownImage {
+  const image = [...databases, ...web].find(({ repository }) =>
+    repository.endsWith(`/${original}`),
+  ) as KnownImage;
   const startScript = `${scripts}/${name}/run.sh`;
   return {
     ...image,
@@ -93,11 +104,18 @@ function buildOf(name: string, original: string, start: string, files: Readonly<
     files: {
       ...debianFiles('bookworm'),
       [`${scripts}/libbitnami.sh`]: library,
-      ...Object.fromEntries([...libraryNames, name].map((each) => [`${scripts}/lib${each}.sh`, `. ${scripts}/libbitnami.sh\n`])),
+      ...Object.fromEntries(
+        [...libraryNames, name].map((each) => [
+          `${scripts}/lib${each}.sh`,
+          `. ${scripts}/libbitnami.sh\n`,
+        ]),
+      ),
       [`${scripts}/${name}-env.sh`]: '',
       [`${scripts}/${name}/entrypoint.sh`]: '#!/bin/bash\nexec "$@"\n',
       [startScript]: `#!/bin/bash\n. ${scripts}/libbitnami.sh\n${start}`,
-      ...Object.fromEntries(['etc', 'tmp'].map((folder) => [`/opt/bitnami/${name}/${folder}/.folder`, ''])),
+      ...Object.fromEntries(
+        ['etc', 'tmp'].map((folder) => [`/opt/bitnami/${name}/${folder}/.folder`, '']),
+      ),
       ...files,
     },
   };
@@ -110,7 +128,9 @@ export const bitnami: readonly KnownImage[] = [
   buildOf('mysql', 'mysql', mysql('mysql', 'mysqld', 'MYSQL')),
   buildOf('mariadb', 'mariadb', mysql('mariadb', 'mariadbd', 'MARIADB')),
   buildOf('mongodb', 'mongo', mongodb),
-  buildOf('rabbitmq', 'rabbitmq', 'exec rabbitmq-server\n', { '/opt/bitnami/rabbitmq/plugins/README': '' }),
+  buildOf('rabbitmq', 'rabbitmq', 'exec rabbitmq-server\n', {
+    '/opt/bitnami/rabbitmq/plugins/README': '',
+  }),
   buildOf('memcached', 'memcached', 'exec memcached -p "${MEMCACHED_PORT_NUMBER:-11211}"\n'),
   buildOf('nginx', 'library/nginx', nginx, { '/app/index.html': welcome }),
 ];

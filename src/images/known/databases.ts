@@ -1,12 +1,25 @@
-// Databases, caches and queues. Their servers store data, and their tools talk to them over the network.
+// Databases, caches and queues. Their servers store data, and their tools talk to them over the
+// network.
 import type { KnownImage } from './known-image.ts';
 
 const redisPrograms = ['redis-server', 'redis-cli', 'redis-sentinel'];
 const postgresPrograms = ['postgres', 'psql', 'pg_isready', 'pg_dump', 'createdb'];
 const mysqlPrograms = ['mysqld', 'mysql', 'mysqladmin', 'mysqldump'];
-const mariadbPrograms = [...mysqlPrograms, 'mariadbd', 'mariadb', 'mariadb-admin', 'mariadb-dump', 'healthcheck.sh'];
+const mariadbPrograms = [
+  ...mysqlPrograms,
+  'mariadbd',
+  'mariadb',
+  'mariadb-admin',
+  'mariadb-dump',
+  'healthcheck.sh',
+];
 const mongoPrograms = ['mongod', 'mongosh', 'mongo'];
-const rabbitPrograms = ['rabbitmq-server', 'rabbitmqctl', 'rabbitmq-diagnostics', 'rabbitmq-plugins'];
+const rabbitPrograms = [
+  'rabbitmq-server',
+  'rabbitmqctl',
+  'rabbitmq-diagnostics',
+  'rabbitmq-plugins',
+];
 
 export const databases: readonly KnownImage[] = [
   {
@@ -32,14 +45,16 @@ export const databases: readonly KnownImage[] = [
     programs: redisPrograms,
     newest: '2.8.19',
   },
-  ...['gcr.io/google_samples/gb-redisslave', 'gcr.io/google-samples/gb-redis-follower'].map((repository): KnownImage => ({
-    repository,
-    megabytes: 40,
-    program: 'redis-server',
-    args: ['--replicaof', repository.endsWith('slave') ? 'redis-master' : 'redis-leader', '6379'],
-    programs: redisPrograms,
-    newest: '3.0.5',
-  })),
+  ...['gcr.io/google_samples/gb-redisslave', 'gcr.io/google-samples/gb-redis-follower'].map(
+    (repository): KnownImage => ({
+      repository,
+      megabytes: 40,
+      program: 'redis-server',
+      args: ['--replicaof', repository.endsWith('slave') ? 'redis-master' : 'redis-leader', '6379'],
+      programs: redisPrograms,
+      newest: '3.0.5',
+    }),
+  ),
   {
     repository: 'docker.io/library/postgres',
     megabytes: 150,

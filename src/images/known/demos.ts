@@ -4,8 +4,10 @@ import type { KnownImage } from './known-image.ts';
 const echoed =
   '\n\nHostname: {hostname}\n\nRequest Information:\n\tclient_address={client}\n' +
   '\tmethod={method}\n\treal path={path}\n\trequest_version=1.1\n\nRequest Headers:\n{header-list}\n';
-const whoami = 'Hostname: {hostname}\nIP: 127.0.0.1\nIP: {address}\nRemoteAddr: {remote}\n{method} {path} HTTP/1.1\n{Headers}\n';
-const helloApp = (number: string): string => `Hello, world!\nVersion: ${number}.0.0\nHostname: {hostname}\n`;
+const whoami =
+  'Hostname: {hostname}\nIP: 127.0.0.1\nIP: {address}\nRemoteAddr: {remote}\n{method} {path} HTTP/1.1\n{Headers}\n';
+const helloApp = (number: string): string =>
+  `Hello, world!\nVersion: ${number}.0.0\nHostname: {hostname}\n`;
 
 export const demos: readonly KnownImage[] = [
   {
@@ -55,18 +57,28 @@ export const demos: readonly KnownImage[] = [
     repository,
     megabytes: 3,
     aliases: ['whoami'],
-    server: { ports: [80], log: ['{time} Starting up on port {ports}'], pages: { '/health': '', '/*': whoami } },
+    server: {
+      ports: [80],
+      log: ['{time} Starting up on port {ports}'],
+      pages: { '/health': '', '/*': whoami },
+    },
   })),
   {
     repository: 'docker.io/nginxdemos/hello',
     megabytes: 10,
     server: {
       ports: [80],
-      pages: { '/*': 'Server address: {address}:80\nServer name: {hostname}\nDate: {time}\nURI: {path}\nRequest ID: {id}\n' },
+      pages: {
+        '/*': 'Server address: {address}:80\nServer name: {hostname}\nDate: {time}\nURI: {path}\nRequest ID: {id}\n',
+      },
       accessLog: '{client} - - [{time}] "{method} {path} HTTP/1.1" 200',
     },
   },
-  ...['docker.io/kennethreitz/httpbin', 'docker.io/mccutchen/go-httpbin', 'docker.io/kong/httpbin'].map((repository): KnownImage => ({
+  ...[
+    'docker.io/kennethreitz/httpbin',
+    'docker.io/mccutchen/go-httpbin',
+    'docker.io/kong/httpbin',
+  ].map((repository): KnownImage => ({
     repository,
     megabytes: 30,
     program: 'httpbin',
@@ -84,30 +96,39 @@ export const demos: readonly KnownImage[] = [
       accessLog: '{time} Serving request: {path}',
     },
   },
-  ...['gcr.io/google-samples/kubernetes-bootcamp', 'docker.io/jocatalin/kubernetes-bootcamp'].map((repository): KnownImage => ({
-    repository,
-    megabytes: 80,
-    newest: '1',
-    // The tutorial prints this file.
-    files: { '/server.js': "// Terrarium plays this server. It listens on port 8080, and answers with its pod's name and its version.\n" },
-    server: {
-      ports: [8080],
-      log: ['Kubernetes Bootcamp App Started At: {time} | Running On:  {hostname} ', ''],
-      pages: { '/*': 'Hello Kubernetes bootcamp! | Running on: {hostname} | v={version}\n' },
-      accessLog: 'Running On: {hostname} | Total Requests: {count} | App Uptime: {uptime} seconds | Log Time: {time}',
-    },
-  })),
-  ...['registry.k8s.io/echoserver', 'docker.io/kicbase/echo-server', 'docker.io/ealen/echo-server', 'docker.io/jmalloc/echo-server'].map(
+  ...['gcr.io/google-samples/kubernetes-bootcamp', 'docker.io/jocatalin/kubernetes-bootcamp'].map(
     (repository): KnownImage => ({
       repository,
-      megabytes: 45,
+      megabytes: 80,
+      newest: '1',
+      // The tutorial prints this file.
+      files: {
+        '/server.js':
+          "// Terrarium plays this server. It listens on port 8080, and answers with its pod's name and its version.\n",
+      },
       server: {
-        ports: [repository.includes('ealen') ? 80 : 8080],
-        log: ['Echo server listening on port {ports}.'],
-        pages: { '/*': echoed },
+        ports: [8080],
+        log: ['Kubernetes Bootcamp App Started At: {time} | Running On:  {hostname} ', ''],
+        pages: { '/*': 'Hello Kubernetes bootcamp! | Running on: {hostname} | v={version}\n' },
+        accessLog:
+          'Running On: {hostname} | Total Requests: {count} | App Uptime: {uptime} seconds | Log Time: {time}',
       },
     }),
   ),
+  ...[
+    'registry.k8s.io/echoserver',
+    'docker.io/kicbase/echo-server',
+    'docker.io/ealen/echo-server',
+    'docker.io/jmalloc/echo-server',
+  ].map((repository): KnownImage => ({
+    repository,
+    megabytes: 45,
+    server: {
+      ports: [repository.includes('ealen') ? 80 : 8080],
+      log: ['Echo server listening on port {ports}.'],
+      pages: { '/*': echoed },
+    },
+  })),
   {
     repository: 'docker.io/paulbouwer/hello-kubernetes',
     megabytes: 40,
@@ -122,10 +143,19 @@ export const demos: readonly KnownImage[] = [
     megabytes: 5,
     server: {
       ports: [8000, 5000],
-      pages: { '/metrics': 'http.requests={count}\ngo.goroutines=5\ngo.cpus=1\n', '/*': 'Hello from HTTP server.\n' },
+      pages: {
+        '/metrics': 'http.requests={count}\ngo.goroutines=5\ngo.cpus=1\n',
+        '/*': 'Hello from HTTP server.\n',
+      },
     },
   },
-  { repository: 'registry.k8s.io/liveness', megabytes: 2, program: 'liveness', programs: ['liveness'], aliases: ['server'] },
+  {
+    repository: 'registry.k8s.io/liveness',
+    megabytes: 2,
+    program: 'liveness',
+    programs: ['liveness'],
+    aliases: ['server'],
+  },
   {
     repository: 'registry.k8s.io/serve_hostname',
     megabytes: 2,
@@ -144,7 +174,11 @@ export const demos: readonly KnownImage[] = [
   {
     repository: 'docker.io/argoproj/rollouts-demo',
     megabytes: 9,
-    server: { ports: [8080], log: ['{time} Listening on :8080'], pages: { '/color': '"{tag}"\n', '/*': '{tag}\n' } },
+    server: {
+      ports: [8080],
+      log: ['{time} Listening on :8080'],
+      pages: { '/color': '"{tag}"\n', '/*': '{tag}\n' },
+    },
   },
   {
     repository: 'gcr.io/google-samples/gb-frontend',

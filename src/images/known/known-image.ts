@@ -1,4 +1,5 @@
-// The description of a well-known image. Registries serve it, nodes unpack it, and `image-server` simulates its server.
+// The description of a well-known image. Registries serve it, nodes unpack it, and `image-server`
+// simulates its server.
 
 export interface KnownImage {
   /** `docker.io/library/redis` */
@@ -6,12 +7,20 @@ export interface KnownImage {
   /** Flavours that start another program, which a stand-in plays: `php:8-apache`. */
   readonly standInFlavours?: readonly string[];
   readonly megabytes: number;
-  /** The entry point: one of `programs`, or a program that every machine has. Default `image-server`, which simulates `server`. */
+  /**
+   * The entry point: one of `programs`, or a program that every machine has. Default
+   * `image-server`, which simulates `server`.
+   */
   readonly program?: string;
   readonly args?: readonly string[];
-  /** No entry point, only a command (CMD): a pod's args replace the program instead of following it. */
+  /**
+   * No entry point, only a command (CMD): a pod's args replace the program instead of following it.
+   */
   readonly commandOnly?: true;
-  /** Its entry point is a script that runs its arguments; those that begin with a hyphen go to `program`. */
+  /**
+   * Its entry point is a script that runs its arguments; those that begin with a hyphen go to
+   * `program`.
+   */
   readonly wrapped?: true;
   /** With `wrapped`: so do those that begin with no known command, as in `curl web`. */
   readonly takesOperands?: true;
@@ -19,7 +28,10 @@ export interface KnownImage {
   readonly startScript?: string;
   /** Programs that only images like this one hold, by their names below `images/`. */
   readonly programs?: readonly string[];
-  /** Further names of `program` and of the server that is described here, as a pod's command may call it. */
+  /**
+   * Further names of `program` and of the server that is described here, as a pod's command may
+   * call it.
+   */
   readonly aliases?: readonly string[];
   /** The variable that says its version, as its Dockerfile sets it. */
   readonly versionVariable?: string;
@@ -34,17 +46,22 @@ export interface KnownImage {
 }
 
 /**
- * Describes a server that needs no program of its own. Texts may hold `{hostname}`, `{address}`, `{version}`, `{major}`, `{tag}`,
- * `{image}`, `{ports}`, `{time}` (ISO 8601), `{id}`, `{env:NAME}`, `{flag:name}` and, for a request, `{method}`, `{path}`, `{host}`,
- * `{remote}` (with port), `{client}` (without), `{Headers}` (as sent), `{header-list}` (`name=value`), `{count}`, `{uptime}`.
- * `{flag:name|env:NAME}` takes the variable if the flag is not given.
+ * Describes a server that needs no program of its own. Texts may hold `{hostname}`, `{address}`,
+ * `{version}`, `{major}`, `{tag}`, `{image}`, `{ports}`, `{time}` (ISO 8601), `{id}`, `{env:NAME}`,
+ * `{flag:name}` and, for a request, `{method}`, `{path}`, `{host}`, `{remote}` (with port),
+ * `{client}` (without), `{Headers}` (as sent), `{header-list}` (`name=value`), `{count}`,
+ * `{uptime}`. `{flag:name|env:NAME}` takes the variable if the flag is not given.
  */
 export interface ServerDescription {
-  /** Where it listens unless a flag or PORT says otherwise. Without ports it runs but does not listen. */
+  /**
+   * Where it listens unless a flag or PORT says otherwise. Without ports it runs but does not
+   * listen.
+   */
   readonly ports?: readonly number[];
   /**
-   * Its ports and paths depend on a configuration that the simulation does not read. If the pod gives it arguments or a volume, it also
-   * listens on the declared and probed ports, and passes every HTTP probe.
+   * Its ports and paths depend on a configuration that the simulation does not read. If the pod
+   * gives it arguments or a volume, it also listens on the declared and probed ports, and passes
+   * every HTTP probe.
    */
   readonly isConfigurable?: true;
   readonly log?: readonly string[];
@@ -55,8 +72,13 @@ export interface ServerDescription {
   /** If set, it prints its log and exits with this code. */
   readonly exitCode?: number;
   /** It ends with `otherwise` on standard error unless one of these variables or flags is set. */
-  readonly needs?: { readonly variables?: readonly string[]; readonly flags?: readonly string[]; readonly otherwise: string };
+  readonly needs?: {
+    readonly variables?: readonly string[];
+    readonly flags?: readonly string[];
+    readonly otherwise: string;
+  };
 }
 
 /** `1.27.3` of `1.27.3-alpine`; `newest` for a tag that names no version. */
-export const versionOf = (tag: string, newest: string): string => /^v?(\d[\d.]*)/.exec(tag)?.[1] ?? newest;
+export const versionOf = (tag: string, newest: string): string =>
+  /^v?(\d[\d.]*)/.exec(tag)?.[1] ?? newest;

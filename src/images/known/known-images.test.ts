@@ -12,12 +12,17 @@ it.each([
   ['docker.io/bitnamilegacy/redis', '7.4', 'docker.io/bitnami/redis'],
   ['docker.io/library/php', '8.2-apache', undefined],
   ['ghcr.io/acme/nginx', '1', undefined],
-])('%s:%s is %s', (repository, tag, known) => expect(findKnownImage(repository, tag)?.repository).toBe(known));
+])('%s:%s is %s', (repository, tag, known) =>
+  expect(findKnownImage(repository, tag)?.repository).toBe(known),
+);
 
 it('known images name only programs that exist', () => {
   for (const image of knownImages.values()) {
     const { program, programs: held = {} } = contentOf(image, 'latest', '');
     for (const name of [program, ...Object.values(held)])
-      expect(findTool(name) ?? programs.find((each) => each.name === name), `${image.repository}: ${name}`).toBeDefined();
+      expect(
+        findTool(name) ?? programs.find((each) => each.name === name),
+        `${image.repository}: ${name}`,
+      ).toBeDefined();
   }
 });

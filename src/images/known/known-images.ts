@@ -10,10 +10,16 @@ import { systems } from './systems.ts';
 import { web } from './web.ts';
 
 export const knownImages: ReadonlyMap<string, KnownImage> = new Map(
-  [...systems, ...languages, ...databases, ...web, ...monitoring, ...demos, ...addons, ...bitnami].map((image) => [
-    image.repository,
-    image,
-  ]),
+  [
+    ...systems,
+    ...languages,
+    ...databases,
+    ...web,
+    ...monitoring,
+    ...demos,
+    ...addons,
+    ...bitnami,
+  ].map((image) => [image.repository, image]),
 );
 
 /** Places that hold copies of Docker Hub's images, and the originals. */
@@ -27,6 +33,10 @@ const copies: readonly (readonly [RegExp, string])[] = [
 
 /** `repository` with its registry, e.g. `docker.io/library/nginx`. */
 export function findKnownImage(repository: string, tag: string): KnownImage | undefined {
-  const known = knownImages.get(copies.reduce((each, [prefix, original]) => each.replace(prefix, original), repository));
-  return tag.split('-').some((flavour) => known?.standInFlavours?.includes(flavour)) ? undefined : known;
+  const known = knownImages.get(
+    copies.reduce((each, [prefix, original]) => each.replace(prefix, original), repository),
+  );
+  return tag.split('-').some((flavour) => known?.standInFlavours?.includes(flavour))
+    ? undefined
+    : known;
 }

@@ -1,4 +1,5 @@
-// Languages: images whose command is an interpreter or a compiler, which has nothing to do until a pod gives it a program.
+// Languages: images whose command is an interpreter or a compiler, which has nothing to do until a
+// pod gives it a program.
 import type { KnownImage } from './known-image.ts';
 
 export const languages: readonly KnownImage[] = [

@@ -5,48 +5,60 @@ const go = (message: string): string => `time={time} level=INFO msg="${message}"
 const metrics = '# HELP up Whether the server is up.\n# TYPE up gauge\nup 1\n';
 
 const images: readonly KnownImage[] = [
-  ...['docker.io/prom/prometheus', 'quay.io/prometheus/prometheus'].map((repository): KnownImage => ({
-    repository,
-    megabytes: 120,
-    user: 65534,
-    aliases: ['prometheus'],
-    newest: '3.9.0',
-    server: {
-      ports: [9090],
-      log: [go('Starting Prometheus Server" mode=server version="(version={version})'), go('Server is ready to receive web requests.')],
-      pages: {
-        '/-/healthy': 'Prometheus Server is Healthy.\n',
-        '/-/ready': 'Prometheus Server is Ready.\n',
-        '/metrics': metrics,
-        '/': '<a href="/query">Found</a>.\n',
-        '/api/v1/query*': '{"status":"success","data":{"resultType":"vector","result":[]}}',
+  ...['docker.io/prom/prometheus', 'quay.io/prometheus/prometheus'].map(
+    (repository): KnownImage => ({
+      repository,
+      megabytes: 120,
+      user: 65534,
+      aliases: ['prometheus'],
+      newest: '3.9.0',
+      server: {
+        ports: [9090],
+        log: [
+          go('Starting Prometheus Server" mode=server version="(version={version})'),
+          go('Server is ready to receive web requests.'),
+        ],
+        pages: {
+          '/-/healthy': 'Prometheus Server is Healthy.\n',
+          '/-/ready': 'Prometheus Server is Ready.\n',
+          '/metrics': metrics,
+          '/': '<a href="/query">Found</a>.\n',
+          '/api/v1/query*': '{"status":"success","data":{"resultType":"vector","result":[]}}',
+        },
       },
-    },
-  })),
-  ...['docker.io/prom/alertmanager', 'quay.io/prometheus/alertmanager'].map((repository): KnownImage => ({
-    repository,
-    megabytes: 32,
-    user: 65534,
-    aliases: ['alertmanager'],
-    newest: '0.30.0',
-    server: {
-      ports: [9093],
-      log: [go('Starting Alertmanager" version="(version={version})')],
-      pages: { '/-/healthy': 'OK', '/-/ready': 'OK', '/metrics': metrics },
-    },
-  })),
-  ...['docker.io/prom/node-exporter', 'quay.io/prometheus/node-exporter'].map((repository): KnownImage => ({
-    repository,
-    megabytes: 12,
-    user: 65534,
-    aliases: ['node_exporter'],
-    newest: '1.10.2',
-    server: {
-      ports: [9100],
-      log: [go('Starting node_exporter" version="(version={version})'), go('Listening on" address=[::]:9100')],
-      pages: { '/metrics': metrics, '/': 'Node Exporter' },
-    },
-  })),
+    }),
+  ),
+  ...['docker.io/prom/alertmanager', 'quay.io/prometheus/alertmanager'].map(
+    (repository): KnownImage => ({
+      repository,
+      megabytes: 32,
+      user: 65534,
+      aliases: ['alertmanager'],
+      newest: '0.30.0',
+      server: {
+        ports: [9093],
+        log: [go('Starting Alertmanager" version="(version={version})')],
+        pages: { '/-/healthy': 'OK', '/-/ready': 'OK', '/metrics': metrics },
+      },
+    }),
+  ),
+  ...['docker.io/prom/node-exporter', 'quay.io/prometheus/node-exporter'].map(
+    (repository): KnownImage => ({
+      repository,
+      megabytes: 12,
+      user: 65534,
+      aliases: ['node_exporter'],
+      newest: '1.10.2',
+      server: {
+        ports: [9100],
+        log: [
+          go('Starting node_exporter" version="(version={version})'),
+          go('Listening on" address=[::]:9100'),
+        ],
+        pages: { '/metrics': metrics, '/': 'Node Exporter' },
+      },
+    }),
+  ),
   {
     repository: 'registry.k8s.io/kube-state-metrics/kube-state-metrics',
     megabytes: 14,
@@ -76,7 +88,8 @@ const images: readonly KnownImage[] = [
       pages: {
         '/api/health': '{\n  "database": "ok",\n  "version": "{version}"\n}\n',
         '/robots.txt': 'User-agent: *\nDisallow: /\n',
-        '/login': '<!DOCTYPE html>\n<html><head><title>Grafana</title></head><body></body></html>\n',
+        '/login':
+          '<!DOCTYPE html>\n<html><head><title>Grafana</title></head><body></body></html>\n',
         '/': '<a href="/login">Found</a>.\n',
         '/metrics': metrics,
       },
@@ -87,7 +100,11 @@ const images: readonly KnownImage[] = [
     megabytes: 30,
     user: 10001,
     newest: '3.6.2',
-    server: { ports: [3100], log: ['level=info ts={time} msg="Loki started"'], pages: { '/ready': 'ready\n', '/metrics': metrics } },
+    server: {
+      ports: [3100],
+      log: ['level=info ts={time} msg="Loki started"'],
+      pages: { '/ready': 'ready\n', '/metrics': metrics },
+    },
   },
   {
     repository: 'docker.io/jaegertracing/all-in-one',
@@ -105,12 +122,15 @@ const images: readonly KnownImage[] = [
     user: 1000,
     server: {
       ports: [9200, 9300],
-      log: ['{"@timestamp":"{time}","log.level":"INFO","message":"started {{hostname}}","elasticsearch.node.name":"{hostname}"}'],
+      log: [
+        '{"@timestamp":"{time}","log.level":"INFO","message":"started {{hostname}}","elasticsearch.node.name":"{hostname}"}',
+      ],
       pages: {
         '/':
           '{\n  "name" : "{hostname}",\n  "cluster_name" : "docker-cluster",\n' +
           '  "version" : { "number" : "{version}" },\n  "tagline" : "You Know, for Search"\n}\n',
-        '/_cluster/health*': '{"cluster_name":"docker-cluster","status":"green","number_of_nodes":1}',
+        '/_cluster/health*':
+          '{"cluster_name":"docker-cluster","status":"green","number_of_nodes":1}',
       },
     },
   },
@@ -130,7 +150,9 @@ const images: readonly KnownImage[] = [
     user: 1000,
     server: {
       ports: [9600, 5044],
-      log: ['[{time}][INFO ][logstash.agent] Successfully started Logstash API endpoint {:port=>9600}'],
+      log: [
+        '[{time}][INFO ][logstash.agent] Successfully started Logstash API endpoint {:port=>9600}',
+      ],
       pages: { '/*': '{"status":"green"}' },
     },
   },
@@ -145,7 +167,10 @@ const images: readonly KnownImage[] = [
     aliases: ['fluentd'],
     newest: '1.19.0',
     server: {
-      log: ['{time} +0000 [info]: starting fluentd-{version} pid=7', '{time} +0000 [info]: #0 fluentd worker is now running worker=0'],
+      log: [
+        '{time} +0000 [info]: starting fluentd-{version} pid=7',
+        '{time} +0000 [info]: #0 fluentd worker is now running worker=0',
+      ],
     },
   })),
   {
@@ -161,4 +186,7 @@ const images: readonly KnownImage[] = [
   },
 ];
 
-export const monitoring = images.map((image): KnownImage => ({ ...image, server: { ...image.server, isConfigurable: true } }));
+export const monitoring = images.map((image): KnownImage => ({
+  ...image,
+  server: { ...image.server, isConfigurable: true },
+}));

@@ -82,14 +82,26 @@ export const systems: readonly KnownImage[] = [
     programs: ['stress'],
     commandOnly: true,
   },
-  { repository: 'docker.io/progrium/stress', megabytes: 110, program: 'stress', programs: ['stress'] },
-  ...['docker.io/alexeiled/stress-ng', 'docker.io/polinux/stress-ng'].map((repository): KnownImage => ({
-    repository,
-    megabytes: 6,
-    program: 'stress-ng',
-    programs: ['stress-ng'],
-  })),
-  { repository: 'docker.io/vish/stress', megabytes: 4, program: 'vish-stress', programs: ['vish-stress'] },
+  {
+    repository: 'docker.io/progrium/stress',
+    megabytes: 110,
+    program: 'stress',
+    programs: ['stress'],
+  },
+  ...['docker.io/alexeiled/stress-ng', 'docker.io/polinux/stress-ng'].map(
+    (repository): KnownImage => ({
+      repository,
+      megabytes: 6,
+      program: 'stress-ng',
+      programs: ['stress-ng'],
+    }),
+  ),
+  {
+    repository: 'docker.io/vish/stress',
+    megabytes: 4,
+    program: 'vish-stress',
+    programs: ['vish-stress'],
+  },
   {
     repository: 'docker.io/bitnami/kubectl',
     megabytes: 80,

@@ -25,7 +25,9 @@ export const web: readonly KnownImage[] = [
     versionVariable: 'NGINX_VERSION',
     newest: '1.29.3',
     files: unprivilegedNginxFiles,
-    env: { [attributesVariable]: JSON.stringify({ '/var/cache/nginx': { uid: 101, mode: 0o775 } }) },
+    env: {
+      [attributesVariable]: JSON.stringify({ '/var/cache/nginx': { uid: 101, mode: 0o775 } }),
+    },
     user: 101,
   },
   { repository: 'registry.k8s.io/nginx-slim', megabytes: 90, program: 'nginx' },
@@ -126,25 +128,37 @@ export const web: readonly KnownImage[] = [
     newest: '6.10.3',
     server: {
       ports: [2368],
-      log: ['[{time}] INFO Ghost is running in production...', '[{time}] INFO Ghost booted in 2.1s'],
+      log: [
+        '[{time}] INFO Ghost is running in production...',
+        '[{time}] INFO Ghost booted in 2.1s',
+      ],
       pages: { '/*': page('Ghost') },
     },
   },
-  ...['adminer', 'phpmyadmin', 'mongo-express', 'drupal', 'joomla', 'nextcloud'].map((name): KnownImage => ({
-    repository: `docker.io/library/${name}`,
-    megabytes: { adminer: 45, phpmyadmin: 180, 'mongo-express': 60, drupal: 190, joomla: 230, nextcloud: 330 }[name] as number,
-    wrapped: true,
-    server: {
-      ports: [{ adminer: 8080, 'mongo-express': 8081 }[name] ?? 80],
-      log: [
-        name === 'adminer'
-          ? '[{time}] PHP 8.4.15 Development Server (http://[::]:8080) started'
-          : `[{time}] ${name}: resuming normal operations`,
-      ],
-      pages: { '/*': page(name) },
-      accessLog,
-    },
-  })),
+  ...['adminer', 'phpmyadmin', 'mongo-express', 'drupal', 'joomla', 'nextcloud'].map(
+    (name): KnownImage => ({
+      repository: `docker.io/library/${name}`,
+      megabytes: {
+        adminer: 45,
+        phpmyadmin: 180,
+        'mongo-express': 60,
+        drupal: 190,
+        joomla: 230,
+        nextcloud: 330,
+      }[name] as number,
+      wrapped: true,
+      server: {
+        ports: [{ adminer: 8080, 'mongo-express': 8081 }[name] ?? 80],
+        log: [
+          name === 'adminer'
+            ? '[{time}] PHP 8.4.15 Development Server (http://[::]:8080) started'
+            : `[{time}] ${name}: resuming normal operations`,
+        ],
+        pages: { '/*': page(name) },
+        accessLog,
+      },
+    }),
+  ),
   {
     repository: 'docker.io/jenkins/jenkins',
     megabytes: 280,

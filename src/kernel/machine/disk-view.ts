@@ -19,7 +19,10 @@ function normaliseMount(mount: Mount): Mount {
   return path === mount.path ? mount : { ...mount, path };
 }
 
-/** Normalised on use. Until a joined string is read, it shares the memory of its parts, and most mounts are never used. */
+/**
+ * Normalised on use. Until a joined string is read, it shares the memory of its parts, and most
+ * mounts are never used.
+ */
 const sourceOf = (mount: Mount): string => normalisePath(mount.source);
 
 /** Where a loop of links leads. Nothing can be written there. */
@@ -30,7 +33,10 @@ const systemFolders = ['/bin', '/etc', '/lib', '/root', '/sbin', '/usr'];
 /** A path on the machine, with the settings of the mount that leads there. */
 type Place = Required<Omit<Mount, 'source'>>;
 
-/** The lines of /proc/PID/status that follow from the user. All processes of a container have the same one. */
+/**
+ * The lines of /proc/PID/status that follow from the user. All processes of a container have the
+ * same one.
+ */
 function statusText(user: SpawnOptions['user']): string {
   const { uid = 0, gid = 0, groups = [], noNewPrivileges = false, hasSeccomp = false } = user ?? {};
   const ids = `Uid:${`\t${uid}`.repeat(4)}\nGid:${`\t${gid}`.repeat(4)}\nGroups:\t${[...new Set([gid, ...groups])].join(' ')}\n`;
@@ -51,7 +57,13 @@ export class DiskView implements Disk {
   /** Watches end when `owner` dies. */
   constructor(
     disk: MachineDisk,
-    { root = '/', mounts = [], readOnlyRoot = false, user, imageFiles }: Omit<SpawnOptions, 'program'>,
+    {
+      root = '/',
+      mounts = [],
+      readOnlyRoot = false,
+      user,
+      imageFiles,
+    }: Omit<SpawnOptions, 'program'>,
     owner: { readonly dead: boolean },
   ) {
     this.disk = disk;
@@ -77,7 +89,10 @@ export class DiskView implements Disk {
 
   /** `path` is the machine's. */
   private linkAt(path: string): string | undefined {
-    return (this.disk.hasLinks ? this.disk.attributes(path).linkTo : undefined) ?? this.computed?.linkAt(path);
+    return (
+      (this.disk.hasLinks ? this.disk.attributes(path).linkTo : undefined) ??
+      this.computed?.linkAt(path)
+    );
   }
 
   readLink(path: string): string | undefined {
@@ -88,7 +103,10 @@ export class DiskView implements Disk {
     return this.followLinks(normalisePath(path), true);
   }
 
-  /** `alsoLast`: follow a link at the end too. After 40 links Linux gives up; here the path then leads nowhere. */
+  /**
+   * `alsoLast`: follow a link at the end too. After 40 links Linux gives up; here the path then
+   * leads nowhere.
+   */
   private followLinks(path: string, alsoLast: boolean): string {
     if (!this.hasLinks) return path;
     const parts = path.split('/');
@@ -112,14 +130,18 @@ export class DiskView implements Disk {
 
   private place(path: string, followsLastLink = true): Pick<Place, 'path' | 'readOnly'> {
     const place = this.shownPlace(path, followsLastLink);
-    return this.computed === undefined ? place : { path: this.computed.storedAt(place.path), readOnly: place.readOnly };
+    return this.computed === undefined
+      ? place
+      : { path: this.computed.storedAt(place.path), readOnly: place.readOnly };
   }
 
   /** The place under its computed name, if it has one. */
   private shownPlace(path: string, followsLastLink = true): Pick<Place, 'path' | 'readOnly'> {
     const place = this.locate(this.followLinks(path, followsLastLink));
     const cover = this.disk.tmpfs.length === 0 ? undefined : this.coverOf(place);
-    return cover === undefined ? place : { path: moved(place.path, cover.path, cover.source), readOnly: false };
+    return cover === undefined
+      ? place
+      : { path: moved(place.path, cover.path, cover.source), readOnly: false };
   }
 
   private locate(path: string): Place {
@@ -131,23 +153,33 @@ export class DiskView implements Disk {
           readOnly: mount.readOnly === true,
           propagation: mount.propagation ?? 'None',
         };
-    return { path: moved(clean, '/', this.root), readOnly: this.isRootReadOnly, propagation: this.root === '/' ? 'Bidirectional' : 'None' };
+    return {
+      path: moved(clean, '/', this.root),
+      readOnly: this.isRootReadOnly,
+      propagation: this.root === '/' ? 'Bidirectional' : 'None',
+    };
   }
 
   /** The tmpfs that this process sees at a place. */
   private coverOf({ path, propagation }: Place): Tmpfs | undefined {
     const isVisible = ({ mountedBy, isShared, olderRoots }: Tmpfs): boolean =>
-      mountedBy === this.root || (isShared && (propagation !== 'None' || !olderRoots.has(this.root)));
+      mountedBy === this.root ||
+      (isShared && (propagation !== 'None' || !olderRoots.has(this.root)));
     return this.disk.tmpfs.find((each) => isUnder(path, each.path) && isVisible(each));
   }
 
-  /** The image's files at or below a path, unless a mount hides them or a mark in the folder `ROOT.removed` does. */
+  /**
+   * The image's files at or below a path, unless a mount hides them or a mark in the folder
+   * `ROOT.removed` does.
+   */
   private imagePaths(path: string): readonly string[] {
     if (this.imageFiles === undefined) return [];
     const clean = this.realPath(path);
     return Object.keys(this.imageFiles).filter(
       (each) =>
-        isUnder(each, clean) && this.place(each).path === this.root + each && this.disk.read(`${this.root}.removed${each}`) !== true,
+        isUnder(each, clean) &&
+        this.place(each).path === this.root + each &&
+        this.disk.read(`${this.root}.removed${each}`) !== true,
     );
   }
 
@@ -156,7 +188,10 @@ export class DiskView implements Disk {
     const { path, propagation } = this.locate(at);
     const source = `/run/tmpfs/${id}`;
     this.disk.setAttributes(source, { mode: 0o1777, medium: 'tmpfs' });
-    this.disk.tmpfs = [{ path, source, mountedBy: this.root, isShared: propagation === 'Bidirectional', olderRoots }, ...this.disk.tmpfs];
+    this.disk.tmpfs = [
+      { path, source, mountedBy: this.root, isShared: propagation === 'Bidirectional', olderRoots },
+      ...this.disk.tmpfs,
+    ];
   }
 
   unmount(at: string): boolean {
@@ -170,7 +205,8 @@ export class DiskView implements Disk {
 
   /** The machine's path as this process sees it; undefined when it cannot. */
   private toProcessPath(path: string): string | undefined {
-    for (const mount of this.mounts) if (isUnder(path, sourceOf(mount))) return moved(path, sourceOf(mount), mount.path);
+    for (const mount of this.mounts)
+      if (isUnder(path, sourceOf(mount))) return moved(path, sourceOf(mount), mount.path);
     return isUnder(path, this.root) ? moved(path, this.root, '/') : undefined;
   }
 
@@ -188,20 +224,31 @@ export class DiskView implements Disk {
     return this.refusalAt(this.place(path), true);
   }
 
-  private refusalAt({ path, readOnly }: Pick<Place, 'path' | 'readOnly'>, more: boolean): ReturnType<Disk['refusesWrite']> {
+  private refusalAt(
+    { path, readOnly }: Pick<Place, 'path' | 'readOnly'>,
+    more: boolean,
+  ): ReturnType<Disk['refusesWrite']> {
     if (readOnly) return 'read-only file system';
     // Creating or removing a file needs write permission on its folder.
-    const isAllowed = this.user === undefined || this.may(2, more && this.disk.exists(path) ? path : parentOf(path));
+    const isAllowed =
+      this.user === undefined ||
+      this.may(2, more && this.disk.exists(path) ? path : parentOf(path));
     return isAllowed && !this.isClosed(path) ? undefined : 'permission denied';
   }
 
   /** Whether the path belongs to root although it has no mode. */
   private isClosed(path: string): boolean {
     if (this.user?.ownsNoSystemFiles !== true) return false;
-    return parentOf(path) === this.root || systemFolders.some((folder) => isUnder(path, this.root + folder));
+    return (
+      parentOf(path) === this.root ||
+      systemFolders.some((folder) => isUnder(path, this.root + folder))
+    );
   }
 
-  /** `bit` is 4 for read, 2 for write. Root may do anything. A file without a mode is open to every user. */
+  /**
+   * `bit` is 4 for read, 2 for write. Root may do anything. A file without a mode is open to every
+   * user.
+   */
   private may(bit: 2 | 4, path: string): boolean {
     const { user } = this;
     if (user === undefined || user.uid === 0) return true;
@@ -220,7 +267,9 @@ export class DiskView implements Disk {
     const own = this.disk.read(place);
     if (own !== undefined) return own;
     if (this.computed?.isEmptyFile(place) === true) return '';
-    return this.imagePaths(path).length > 0 ? this.imageFiles?.[this.realPath(path)] : kernelSettings.get(path);
+    return this.imagePaths(path).length > 0
+      ? this.imageFiles?.[this.realPath(path)]
+      : kernelSettings.get(path);
   }
   readText(path: string): string | undefined {
     const value = this.read(path);
@@ -235,7 +284,10 @@ export class DiskView implements Disk {
     if (!this.disk.hasMemory(place, length, isAdded)) throw new DiskFull('write', path);
     return place;
   }
-  /** Sets the owner of a file that a non-root user creates. In a setgid folder the file gets the folder's group. */
+  /**
+   * Sets the owner of a file that a non-root user creates. In a setgid folder the file gets the
+   * folder's group.
+   */
   private claimed(path: string): string {
     if (this.disk.hasGroupFolders && this.disk.read(path) === undefined) {
       const { mode = 0, gid = 0 } = this.disk.attributes(parentOf(path));
@@ -244,12 +296,17 @@ export class DiskView implements Disk {
         return path;
       }
     }
-    if (this.user !== undefined && this.user.uid + this.user.gid > 0 && this.disk.read(path) === undefined)
+    if (
+      this.user !== undefined &&
+      this.user.uid + this.user.gid > 0 &&
+      this.disk.read(path) === undefined
+    )
       this.disk.setAttributes(path, { uid: this.user.uid, gid: this.user.gid });
     return path;
   }
   remove(path: string): void {
-    if (this.readLink(path) !== undefined) return this.disk.remove(this.writable(path, false, false));
+    if (this.readLink(path) !== undefined)
+      return this.disk.remove(this.writable(path, false, false));
     this.disk.remove(this.writable(path, false));
     for (const each of this.imagePaths(path)) this.disk.write(`${this.root}.removed${each}`, true);
   }
@@ -270,13 +327,16 @@ export class DiskView implements Disk {
     for (const mount of this.mounts) {
       if (!isUnder(mount.path, clean) || mount.path === clean) continue;
       if (this.disk.read(sourceOf(mount)) !== undefined) found.add(mount.path);
-      for (const path of files.list(sourceOf(mount))) found.add(normalisePath(mount.path + path.slice(sourceOf(mount).length)));
+      for (const path of files.list(sourceOf(mount)))
+        found.add(normalisePath(mount.path + path.slice(sourceOf(mount).length)));
     }
     return [...found].sort();
   }
   listFolders(folder: string): readonly string[] {
     const clean = normalisePath(folder);
-    const mounted = this.mounts.filter((mount) => isUnder(mount.path, clean)).map((mount) => mount.path);
+    const mounted = this.mounts
+      .filter((mount) => isUnder(mount.path, clean))
+      .map((mount) => mount.path);
     const found = [clean, ...mounted].flatMap((top) => {
       const source = this.shownPlace(top).path;
       return this.disk.listFolders(source).map((path) => moved(path, source, top));
@@ -290,7 +350,10 @@ export class DiskView implements Disk {
     return this.disk.readLog(this.place(path).path);
   }
   rewriteLog(path: string, from: number, records: readonly unknown[]): void {
-    const place = records.length === 0 ? this.writable(path, false) : this.withMemory(path, lengthOfRecords(records), from > 0);
+    const place =
+      records.length === 0
+        ? this.writable(path, false)
+        : this.withMemory(path, lengthOfRecords(records), from > 0);
     this.disk.rewriteLog(place, from, records);
   }
   sync(path: string): Task<void> {

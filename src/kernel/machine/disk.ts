@@ -1,5 +1,12 @@
 // A machine's disk. All data survives a process crash; synced data also survives a power loss.
-import type { ComputedFiles, FileAttributes, Mailbox, Random, SpawnOptions, TornRecord } from '../host.ts';
+import type {
+  ComputedFiles,
+  FileAttributes,
+  Mailbox,
+  Random,
+  SpawnOptions,
+  TornRecord,
+} from '../host.ts';
 import { SimMailbox } from '../mailbox.ts';
 import type { Runner } from '../runner.ts';
 import type { Task } from '../task.ts';
@@ -8,7 +15,10 @@ import { rotted } from './bit-rot.ts';
 import { normalisePath, isUnder, parentOf } from './path.ts';
 import { lengthOfRecord, lengthOfRecords, lengthOfValue, type TextBudget } from './text-budget.ts';
 
-/** Linux writes a changed file out by itself after this time: `dirty_expire_centisecs` and one `dirty_writeback_centisecs`. */
+/**
+ * Linux writes a changed file out by itself after this time: `dirty_expire_centisecs` and one
+ * `dirty_writeback_centisecs`.
+ */
 const writebackSeconds = 35;
 
 interface ValueFile {
@@ -36,21 +46,27 @@ type File = ValueFile | LogFile;
 
 export type Mount = NonNullable<SpawnOptions['mounts']>[number];
 
-/** A tmpfs mounted at run time. Its files live in `source`. A container is identified by its root folder. */
+/**
+ * A tmpfs mounted at run time. Its files live in `source`. A container is identified by its root
+ * folder.
+ */
 export interface Tmpfs {
   readonly path: string;
   readonly source: string;
   readonly mountedBy: string;
   /** The machine sees it too. */
   readonly isShared: boolean;
-  /** The containers that ran at that time. They see a shared mount only through mount propagation. */
+  /**
+   * The containers that ran at that time. They see a shared mount only through mount propagation.
+   */
   readonly olderRoots: ReadonlySet<string | undefined>;
 }
 
 const torn: TornRecord = { torn: true };
 const none: readonly string[] = [];
 
-const lengthOfFile = (file: File): number => (file.kind === 'value' ? lengthOfValue(file.value) : lengthOfRecords(file.records));
+const lengthOfFile = (file: File): number =>
+  file.kind === 'value' ? lengthOfValue(file.value) : lengthOfRecords(file.records);
 
 /** Binary search: the index of `path`, or its insertion point. */
 function placeOf(sorted: readonly string[], path: string): number {
@@ -118,7 +134,15 @@ export class MachineDisk {
       file.version++;
       this.charge(file);
     } else {
-      this.put(path, { kind: 'value', charged: 0, value, synced: undefined, version: 1, syncedVersion: 0, writtenSeconds });
+      this.put(path, {
+        kind: 'value',
+        charged: 0,
+        value,
+        synced: undefined,
+        version: 1,
+        syncedVersion: 0,
+        writtenSeconds,
+      });
     }
     this.changed(path);
   }
@@ -135,7 +159,11 @@ export class MachineDisk {
       const [file, attributes] = [this.files.get(path), this.marks.get(path)];
       const saved = attributes === undefined ? { path } : { path, attributes };
       if (file === undefined) return attributes === undefined ? [] : [saved];
-      return [file.kind === 'log' ? { ...saved, records: [...file.records] } : { ...saved, value: file.value }];
+      return [
+        file.kind === 'log'
+          ? { ...saved, records: [...file.records] }
+          : { ...saved, value: file.value },
+      ];
     });
   }
 
@@ -174,7 +202,11 @@ export class MachineDisk {
     if (files.some((file) => file?.kind === 'log')) return 0;
     return (
       this.runner.queue.nowMs -
-      1000 * files.reduce((newest, file) => Math.max(newest, (file as ValueFile | undefined)?.writtenSeconds ?? 0), 0)
+      1000 *
+        files.reduce(
+          (newest, file) => Math.max(newest, (file as ValueFile | undefined)?.writtenSeconds ?? 0),
+          0,
+        )
     );
   }
 
@@ -220,7 +252,13 @@ export class MachineDisk {
   private log(path: string): LogFile {
     const file = this.files.get(path);
     if (file !== undefined && file.kind === 'log') return file;
-    const fresh: LogFile = { kind: 'log', charged: 0, records: [], syncedLength: 0, syncedRecords: undefined };
+    const fresh: LogFile = {
+      kind: 'log',
+      charged: 0,
+      records: [],
+      syncedLength: 0,
+      syncedRecords: undefined,
+    };
     this.put(path, fresh);
     return fresh;
   }
@@ -239,7 +277,8 @@ export class MachineDisk {
 
   rewriteLog(path: string, from: number, records: readonly unknown[]): void {
     const file = this.log(path);
-    if (from < file.syncedLength && file.syncedRecords === undefined) file.syncedRecords = file.records.slice(0, file.syncedLength);
+    if (from < file.syncedLength && file.syncedRecords === undefined)
+      file.syncedRecords = file.records.slice(0, file.syncedLength);
     file.records = [...file.records.slice(0, from), ...records];
     if (file.syncedLength > from) file.syncedLength = from;
     this.charge(file);
@@ -266,19 +305,29 @@ export class MachineDisk {
     if (left) this.watchers = this.watchers.filter((each) => each.isAlive());
   }
 
-  watch(folder: string, root: (path: string) => string | undefined, isAlive: () => boolean): Mailbox<string> {
+  watch(
+    folder: string,
+    root: (path: string) => string | undefined,
+    isAlive: () => boolean,
+  ): Mailbox<string> {
     const box = new SimMailbox<string>(this.runner);
     this.watchers.push({ folder, root, box, isAlive });
     return box;
   }
 
   *sync(path: string): Task<void> {
-    const captured: { readonly path: string; readonly file: File; readonly length: number; readonly value: unknown }[] = [];
+    const captured: {
+      readonly path: string;
+      readonly file: File;
+      readonly length: number;
+      readonly value: unknown;
+    }[] = [];
     for (const each of this.dirtyAt(path)) {
       const file = this.files.get(each);
       if (file === undefined) continue;
       // Capture the current state: the sync does not cover writes made while it runs.
-      if (file.kind === 'log') captured.push({ path: each, file, length: file.records.length, value: undefined });
+      if (file.kind === 'log')
+        captured.push({ path: each, file, length: file.records.length, value: undefined });
       else captured.push({ path: each, file, length: file.version, value: file.value });
     }
     yield* this.runner.sleep(this.fsyncMs);
@@ -288,7 +337,10 @@ export class MachineDisk {
     }
   }
 
-  /** The unsynced files at or below `path`. Avoids scanning all dirty files, because most of them (logs, cgroups) are never synced. */
+  /**
+   * The unsynced files at or below `path`. Avoids scanning all dirty files, because most of them
+   * (logs, cgroups) are never synced.
+   */
   private dirtyAt(path: string): readonly string[] {
     if (this.dirty.has(path)) return [path];
     // A file has nothing below it.
@@ -329,7 +381,10 @@ export class MachineDisk {
       const file = this.files.get(path);
       if (file === undefined) continue;
       if (file.kind === 'value') {
-        if (this.random.next() < 0.5 && this.runner.queue.nowMs / 1000 - file.writtenSeconds < writebackSeconds) {
+        if (
+          this.random.next() < 0.5 &&
+          this.runner.queue.nowMs / 1000 - file.writtenSeconds < writebackSeconds
+        ) {
           if (file.synced === undefined) this.discard(path);
           else file.value = file.synced.value;
         }
@@ -383,7 +438,8 @@ export class MachineDisk {
       return;
     }
     const at = record < 0 ? file.records.length + record : record;
-    if (at >= 0 && at < file.records.length) file.records[at] = rotted(file.records[at], this.random);
+    if (at >= 0 && at < file.records.length)
+      file.records[at] = rotted(file.records[at], this.random);
   }
 
   /** The path's attributes, including the medium inherited from its folder. */
@@ -410,7 +466,8 @@ export class MachineDisk {
       other.put(path, { ...(this.files.get(path) as File), charged: 0 });
       other.syncNow(path);
     }
-    for (const [path, attributes] of this.marks) if (isUnder(path, folder)) other.setAttributes(path, attributes);
+    for (const [path, attributes] of this.marks)
+      if (isUnder(path, folder)) other.setAttributes(path, attributes);
     this.wipe(folder);
   }
 

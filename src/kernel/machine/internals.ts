@@ -1,6 +1,16 @@
-// The interfaces between a world, its machines and their processes. Programs see none of it: they get a Host.
+// The interfaces between a world, its machines and their processes. Programs see none of it: they
+// get a Host.
 import type { EventQueue } from '../event-queue.ts';
-import type { ExitStatus, PrivilegedHost, ProcessHandle, ProcessStatus, Program, SpawnOptions, TraceData, Usage } from '../host.ts';
+import type {
+  ExitStatus,
+  PrivilegedHost,
+  ProcessHandle,
+  ProcessStatus,
+  Program,
+  SpawnOptions,
+  TraceData,
+  Usage,
+} from '../host.ts';
 import type { SimLatch } from '../mailbox.ts';
 import type { Fabric } from '../network/fabric.ts';
 import type { NetworkMachine, NetworkProcess } from '../network/network-process.ts';
@@ -36,7 +46,9 @@ export interface KernelMachine extends NetworkMachine {
   readonly init: Units;
   readonly table: ReadonlyMap<number, KernelProcess>;
   /** The process that delays a reboot. It counts only while it lives. */
-  inhibitor: { readonly owner: Owner; readonly maxMs: number; announce(): void; release?(): void } | undefined;
+  inhibitor:
+    | { readonly owner: Owner; readonly maxMs: number; announce(): void; release?(): void }
+    | undefined;
   powerOn(): void;
   powerOff(): void;
   spawn(options: SpawnOptions, parentPid: number): KernelProcess;

@@ -1,4 +1,5 @@
-// The files below /proc/sys as a Kubernetes node has them until somebody writes another value. The simulation does not obey them.
+// The files below /proc/sys as a Kubernetes node has them until somebody writes another value. The
+// simulation does not obey them.
 
 const settings = {
   'fs.inotify.max_user_instances': '128',
@@ -16,5 +17,8 @@ const settings = {
 };
 
 export const kernelSettings: ReadonlyMap<string, string> = new Map(
-  Object.entries(settings).map(([name, value]) => [`/proc/sys/${name.replaceAll('.', '/')}`, `${value}\n`]),
+  Object.entries(settings).map(([name, value]) => [
+    `/proc/sys/${name.replaceAll('.', '/')}`,
+    `${value}\n`,
+  ]),
 );

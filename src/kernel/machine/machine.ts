@@ -32,7 +32,10 @@ export class SimMachine implements Machine, KernelMachine {
   readonly table = new Map<number, SimProcess>();
   /** The process names in use. */
   private readonly names = new Set<string>();
-  /** How often each name was started. It seeds the process's random numbers, so no name is ever forgotten. */
+  /**
+   * How often each name was started. It seeds the process's random numbers, so no name is ever
+   * forgotten.
+   */
   private readonly incarnations = new Map<string, number>();
   private nextPid = 100;
 
@@ -45,7 +48,12 @@ export class SimMachine implements Machine, KernelMachine {
     this.cores = options.cores ?? 2;
     this.memoryBytes = options.memoryBytes ?? 4 * 1024 ** 3;
     this.firstBootMs = options.firstBootMs ?? 0;
-    this.disk = new MachineDisk(world.runner, createRandom(world.seed, options.name, 'disk'), options.fsyncMs ?? 1, world.textBudget);
+    this.disk = new MachineDisk(
+      world.runner,
+      createRandom(world.seed, options.name, 'disk'),
+      options.fsyncMs ?? 1,
+      world.textBudget,
+    );
     this.init = new Units(
       {
         disk: this.disk,
@@ -104,7 +112,8 @@ export class SimMachine implements Machine, KernelMachine {
 
   spawn(options: SpawnOptions, parentPid: number): SimProcess {
     const program = this.world.program(options.program);
-    if (program === undefined) throw new Error(`exec: "${options.program}": executable file not found in $PATH`);
+    if (program === undefined)
+      throw new Error(`exec: "${options.program}": executable file not found in $PATH`);
     if (!this.on) throw new Error(`${this.name} has no power`);
     const namespace = this.find(options.namespace);
     const name = this.freeName(options.name ?? program.name);
@@ -138,7 +147,8 @@ export class SimMachine implements Machine, KernelMachine {
   find(name: string | undefined): Namespace {
     if (name === undefined || name === hostNamespace) return this.host;
     const namespace = this.namespaces.get(name);
-    if (namespace === undefined) throw new Error(`network namespace ${name} does not exist on ${this.name}`);
+    if (namespace === undefined)
+      throw new Error(`network namespace ${name} does not exist on ${this.name}`);
     return namespace;
   }
 
@@ -156,11 +166,13 @@ export class SimMachine implements Machine, KernelMachine {
     if (process.exit !== undefined) return;
     const status: ExitStatus = { finishedMs: this.world.queue.nowMs, ...how };
     this.world.runner.dropAll(process);
-    const [first, ...others] = process.options.pidNamespace === undefined ? [] : this.visibleTo(process);
+    const [first, ...others] =
+      process.options.pidNamespace === undefined ? [] : this.visibleTo(process);
     this.table.delete(process.pid);
     this.names.delete(process.name);
     const leader = this.table.get(process.options.groupLeader ?? 0);
-    if (leader?.followers?.delete(process) === true) leader.endedFollowersCpuMs += process.usage.cpuMs;
+    if (leader?.followers?.delete(process) === true)
+      leader.endedFollowersCpuMs += process.usage.cpuMs;
     this.world.emit(process.place, {
       type: 'process.exited',
       pid: process.pid,
@@ -178,7 +190,9 @@ export class SimMachine implements Machine, KernelMachine {
 
   /** The processes in the same PID namespace, oldest first. The machine's namespace sees all. */
   visibleTo({ options: { pidNamespace } }: SimProcess): readonly SimProcess[] {
-    return [...this.table.values()].filter(({ options }) => pidNamespace === undefined || options.pidNamespace === pidNamespace);
+    return [...this.table.values()].filter(
+      ({ options }) => pidNamespace === undefined || options.pidNamespace === pidNamespace,
+    );
   }
 
   processes(): readonly ProcessStatus[] {
@@ -200,7 +214,8 @@ export class SimMachine implements Machine, KernelMachine {
   }
 
   process(which: string | number): SimProcess {
-    for (const process of this.table.values()) if (process.pid === which || process.name === which) return process;
+    for (const process of this.table.values())
+      if (process.pid === which || process.name === which) return process;
     throw new Error(`no process ${which} on ${this.name}`);
   }
 
@@ -235,7 +250,10 @@ export class SimMachine implements Machine, KernelMachine {
   }
   setSkew(ms: number): void {
     this.skewMs = ms;
-    this.world.emit({ machine: this.name, process: '' }, { type: 'machine.clock', name: this.name, skewMs: ms });
+    this.world.emit(
+      { machine: this.name, process: '' },
+      { type: 'machine.clock', name: this.name, skewMs: ms },
+    );
   }
   rotFile(path: string, record = -1): void {
     this.traceDiskFault();
@@ -258,7 +276,8 @@ export class SimMachine implements Machine, KernelMachine {
   }
 
   createNamespace(name: string): void {
-    if (this.namespaces.has(name)) throw new Error(`network namespace ${name} exists on ${this.name}`);
+    if (this.namespaces.has(name))
+      throw new Error(`network namespace ${name} exists on ${this.name}`);
     this.namespaces.set(name, this.newNamespace(name, []));
   }
 
@@ -267,7 +286,8 @@ export class SimMachine implements Machine, KernelMachine {
     if (namespace === undefined) return;
     this.namespaces.delete(name);
     namespace.addresses.length = 0;
-    for (const process of this.table.values()) if (process.namespace === namespace) this.world.fabric.release(process, false);
+    for (const process of this.table.values())
+      if (process.namespace === namespace) this.world.fabric.release(process, false);
   }
 
   signal(which: string | number, signal: Signal): void {

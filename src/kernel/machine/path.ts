@@ -1,6 +1,9 @@
 // Absolute file paths: their normal form, parents and containment.
 
-/** Matches paths that may need normalising: a double slash, a segment that starts with a dot, or a trailing slash. */
+/**
+ * Matches paths that may need normalising: a double slash, a segment that starts with a dot, or a
+ * trailing slash.
+ */
 const needsNormalising = /\/(?:[/.]|$)/;
 
 /** Absolute, without `.`, `..`, doubled or trailing slashes. */
@@ -19,7 +22,11 @@ function makeNormal(path: string): string {
 }
 
 export function isUnder(path: string, folder: string): boolean {
-  return folder === '/' || path === folder || (path.length > folder.length && path[folder.length] === '/' && path.startsWith(folder));
+  return (
+    folder === '/' ||
+    path === folder ||
+    (path.length > folder.length && path[folder.length] === '/' && path.startsWith(folder))
+  );
 }
 
 export const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));

@@ -1,4 +1,5 @@
-// A process's disk with /proc/meminfo and /proc/PID/cmdline, environ and root. They are computed on demand, and `ls /proc` omits them.
+// A process's disk with /proc/meminfo and /proc/PID/cmdline, environ and root. They are computed on
+// demand, and `ls /proc` omits them.
 import type { Host } from '../host.ts';
 import { DiskView } from './disk-view.ts';
 import type { KernelProcess } from './internals.ts';
@@ -6,10 +7,27 @@ import type { KernelProcess } from './internals.ts';
 const terminated = (words: readonly string[]): string => words.map((word) => `${word}\0`).join('');
 
 /** The machine's memory, also in a container with a limit. Nothing is cached or swapped here. */
-function memoryText({ memoryBytes, usedBytes }: { readonly memoryBytes: number; readonly usedBytes: number }): string {
+function memoryText({
+  memoryBytes,
+  usedBytes,
+}: {
+  readonly memoryBytes: number;
+  readonly usedBytes: number;
+}): string {
   const free = Math.max(0, memoryBytes - usedBytes);
-  return Object.entries({ MemTotal: memoryBytes, MemFree: free, MemAvailable: free, Buffers: 0, Cached: 0, SwapTotal: 0, SwapFree: 0 })
-    .map(([name, bytes]) => `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`)
+  return Object.entries({
+    MemTotal: memoryBytes,
+    MemFree: free,
+    MemAvailable: free,
+    Buffers: 0,
+    Cached: 0,
+    SwapTotal: 0,
+    SwapFree: 0,
+  })
+    .map(
+      ([name, bytes]) =>
+        `${`${name}:`.padEnd(16)}${String(Math.floor(bytes / 1024)).padStart(8)} kB\n`,
+    )
     .join('');
 }
 
@@ -21,30 +39,55 @@ export class ProcessDisk extends DiskView {
     this.process = process;
   }
 
-  /** Splits `/proc/PID/ENTRY/REST`. Undefined for other paths, and for processes that this one cannot see. */
-  private entryAt(path: string): { host: Host; args: readonly string[]; name: string; rest: string; isOpen: boolean } | undefined {
+  /**
+   * Splits `/proc/PID/ENTRY/REST`. Undefined for other paths, and for processes that this one
+   * cannot see.
+   */
+  private entryAt(
+    path: string,
+  ):
+    | { host: Host; args: readonly string[]; name: string; rest: string; isOpen: boolean }
+    | undefined {
     if (!path.startsWith('/proc/')) return undefined;
-    const [, number, name = '', rest = '/'] = /^\/proc\/(\d+)\/(cmdline$|environ$|root)(\/.*)?$/.exec(path) ?? [];
+    const [, number, name = '', rest = '/'] =
+      /^\/proc\/(\d+)\/(cmdline$|environ$|root)(\/.*)?$/.exec(path) ?? [];
     const { proc, user } = this.process.host;
     const found = proc.processes().find(({ pid }) => pid === Number(number));
     if (found === undefined) return undefined;
     const isOpen = name === 'cmdline' || user.uid === 0 || user.uid === found.uid;
-    return { host: this.process.machine.process(found.machinePid).host, args: found.args, name, rest, isOpen };
+    return {
+      host: this.process.machine.process(found.machinePid).host,
+      args: found.args,
+      name,
+      rest,
+      isOpen,
+    };
   }
 
   override mayRead(path: string): boolean {
     const entry = this.entryAt(path);
-    return entry === undefined ? super.mayRead(path) : entry.isOpen && entry.host.disk.mayRead(entry.rest);
+    return entry === undefined
+      ? super.mayRead(path)
+      : entry.isOpen && entry.host.disk.mayRead(entry.rest);
   }
 
   override read(path: string): unknown {
     if (path === '/proc/meminfo') return memoryText(this.process.host.proc.hardware());
     const entry = this.entryAt(path);
-    if (entry === undefined) return super.read(path) ?? (path === '/etc/hostname' ? `${this.process.host.hostname}\n` : undefined);
+    if (entry === undefined)
+      return (
+        super.read(path) ??
+        (path === '/etc/hostname' ? `${this.process.host.hostname}\n` : undefined)
+      );
     const { disk, argv0, env } = entry.host;
     if (entry.name === 'root') return disk.read(entry.rest);
-    if (entry.name === 'cmdline') return terminated([argv0.replace(/^images\//, ''), ...entry.args]);
-    return terminated(Object.entries(env).flatMap(([name, value]) => (name.startsWith('TERRARIUM_') ? [] : `${name}=${value}`)));
+    if (entry.name === 'cmdline')
+      return terminated([argv0.replace(/^images\//, ''), ...entry.args]);
+    return terminated(
+      Object.entries(env).flatMap(([name, value]) =>
+        name.startsWith('TERRARIUM_') ? [] : `${name}=${value}`,
+      ),
+    );
   }
 
   override list(folder: string): readonly string[] {

@@ -1,5 +1,5 @@
-// The parts of the Host that a process sees. Classes rather than literals: every container has such a host, and a literal's closures and
-// getters would be some five kilobytes for each.
+// The parts of the Host that a process sees. Classes rather than literals: every container has such
+// a host, and a literal's closures and getters would be some five kilobytes for each.
 import type {
   ChildOptions,
   Clock,
@@ -52,7 +52,11 @@ export function hostOf(process: KernelProcess, incarnation: number): PrivilegedH
     output: new ProcessOutput(process),
     input: new ProcessInput(process),
     usage: process.usage,
-    spawnChild: (child) => machine.spawn({ ...childOptions(options, child), groupLeader: options.groupLeader ?? process.pid }, process.pid),
+    spawnChild: (child) =>
+      machine.spawn(
+        { ...childOptions(options, child), groupLeader: options.groupLeader ?? process.pid },
+        process.pid,
+      ),
     os: options.privileged === true ? new ProcessOs(process) : noOperatingSystem,
   };
 }
@@ -81,7 +85,14 @@ function childOptions(parent: SpawnOptions, { chroot, ...child }: ChildOptions):
   if ((parent.user?.uid ?? 0) !== 0) throw new Error('Operation not permitted');
   if (mount === undefined) throw new Error("Terrarium enters only a mount of the node's root");
   // Root reaches the sockets of systemd and the runtime there, which amounts to privilege.
-  return { ...options, root: '/', mounts: [], imageFiles: undefined, readOnlyRoot: mount.readOnly === true, privileged: true };
+  return {
+    ...options,
+    root: '/',
+    mounts: [],
+    imageFiles: undefined,
+    readOnlyRoot: mount.readOnly === true,
+    privileged: true,
+  };
 }
 
 abstract class Part {
@@ -192,14 +203,20 @@ class ProcessProc extends Part implements Proc {
     return this.numberOf(this.process.pid, this.members());
   }
   get kernelRelease(): string {
-    return String(this.process.machine.disk.read('/proc/sys/kernel/osrelease') ?? '6.12.48+deb13-amd64').trim();
+    return String(
+      this.process.machine.disk.read('/proc/sys/kernel/osrelease') ?? '6.12.48+deb13-amd64',
+    ).trim();
   }
   allocate(length: number): boolean {
     return this.process.allocate(length);
   }
   hardware() {
     const { cores, memoryBytes, table } = this.process.machine;
-    return { cores, memoryBytes, usedBytes: [...table.values()].reduce((sum, { usage }) => sum + usage.memoryBytes, 0) };
+    return {
+      cores,
+      memoryBytes,
+      usedBytes: [...table.values()].reduce((sum, { usage }) => sum + usage.memoryBytes, 0),
+    };
   }
   processes(): readonly VisibleProcess[] {
     const members = this.members();

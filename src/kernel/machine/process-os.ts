@@ -1,5 +1,13 @@
 // The operating system as a privileged process sees it.
-import type { ComputedFiles, NatService, OperatingSystem, PacketFilter, Route, SpawnOptions, UnitAction } from '../host.ts';
+import type {
+  ComputedFiles,
+  NatService,
+  OperatingSystem,
+  PacketFilter,
+  Route,
+  SpawnOptions,
+  UnitAction,
+} from '../host.ts';
 import { DiskView } from './disk-view.ts';
 import type { KernelMachine, KernelProcess } from './internals.ts';
 

@@ -11,7 +11,10 @@ import type { Place } from '../world.ts';
 import type { KernelMachine, KernelProcess } from './internals.ts';
 import { hostOf } from './process-host.ts';
 
-/** The memory of a program that does not state its own. The processes of a group share it, like their libraries. */
+/**
+ * The memory of a program that does not state its own. The processes of a group share it, like
+ * their libraries.
+ */
 const baseMemoryBytes = 16 * 1024 * 1024;
 
 export class SimProcess implements KernelProcess {
@@ -51,7 +54,14 @@ export class SimProcess implements KernelProcess {
     machine: KernelMachine,
     program: Program,
     options: SpawnOptions,
-    fixed: { id: number; pid: number; name: string; incarnation: number; namespace: Namespace; parentPid: number },
+    fixed: {
+      id: number;
+      pid: number;
+      name: string;
+      incarnation: number;
+      namespace: Namespace;
+      parentPid: number;
+    },
   ) {
     this.machine = machine;
     this.machineName = machine.name;
@@ -73,7 +83,10 @@ export class SimProcess implements KernelProcess {
   }
 
   groupUsage(): Usage {
-    const sum = { cpuMs: this.usage.cpuMs + this.endedFollowersCpuMs, memoryBytes: this.usage.memoryBytes };
+    const sum = {
+      cpuMs: this.usage.cpuMs + this.endedFollowersCpuMs,
+      memoryBytes: this.usage.memoryBytes,
+    };
     for (const { usage } of this.followers ?? []) {
       sum.cpuMs += usage.cpuMs;
       sum.memoryBytes += Math.max(0, usage.memoryBytes - baseMemoryBytes);
@@ -90,7 +103,8 @@ export class SimProcess implements KernelProcess {
       return true;
     }
     const leader = machine.table.get(options.groupLeader ?? this.pid) ?? this;
-    if (options.root !== undefined) machine.end(leader, { code: 137, signal: 'SIGKILL', isOutOfMemory: true });
+    if (options.root !== undefined)
+      machine.end(leader, { code: 137, signal: 'SIGKILL', isOutOfMemory: true });
     return false;
   }
 
@@ -103,7 +117,10 @@ export class SimProcess implements KernelProcess {
     }
     this.machine.end(this, {
       code: 1,
-      error: error instanceof Error && error.stack !== undefined ? `${message}\n${error.stack}` : message,
+      error:
+        error instanceof Error && error.stack !== undefined
+          ? `${message}\n${error.stack}`
+          : message,
     });
   }
 

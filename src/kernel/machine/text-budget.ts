@@ -1,19 +1,25 @@
-// The text that all disks and programs of a world may hold. A disk claims gigabytes, but its files are in the memory of one tab (decision 401).
+// The text that all disks and programs of a world may hold. A disk claims gigabytes, but its files
+// are in the memory of one tab (decision 401).
 
 const mebibyte = 1024 * 1024;
 const baseLength = 128 * mebibyte;
 const lengthOfPrograms = 128 * mebibyte;
 const lengthPerDisk = mebibyte / 4;
-/** Small files may use a quarter more, so that the cluster's own programs outlive a person who fills the disks with large ones. */
+/**
+ * Small files may use a quarter more, so that the cluster's own programs outlive a person who fills
+ * the disks with large ones.
+ */
 const smallLength = 16 * 1024;
 const reserve = 1.25;
 /** A line of a log costs memory beside its text. */
 const recordLength = 64;
 
-export const lengthOfValue = (value: unknown): number => (typeof value === 'string' ? value.length : 0);
+export const lengthOfValue = (value: unknown): number =>
+  typeof value === 'string' ? value.length : 0;
 
 export function lengthOfRecord(record: unknown): number {
-  const text = typeof record === 'object' && record !== null && 'text' in record ? record.text : record;
+  const text =
+    typeof record === 'object' && record !== null && 'text' in record ? record.text : record;
   return typeof text === 'string' ? text.length + recordLength : 0;
 }
 
@@ -26,7 +32,10 @@ export class TextBudget {
   private limit = baseLength;
   private allocated = 0;
 
-  /** Counts text that a program holds. Programs have a share of their own, so that a full disk kills none of them. */
+  /**
+   * Counts text that a program holds. Programs have a share of their own, so that a full disk kills
+   * none of them.
+   */
   allocate(length: number): boolean {
     if (this.allocated + length > lengthOfPrograms) return false;
     this.allocated += length;
@@ -39,6 +48,8 @@ export class TextBudget {
 
   /** Whether a file may change its length. It may always shrink. */
   allows(from: number, to: number): boolean {
-    return to <= from || this.used + to - from <= (to <= smallLength ? this.limit * reserve : this.limit);
+    return (
+      to <= from || this.used + to - from <= (to <= smallLength ? this.limit * reserve : this.limit)
+    );
   }
 }

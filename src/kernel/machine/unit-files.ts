@@ -1,4 +1,5 @@
-// Reads systemd's unit files and drop-ins, as far as they say which command a service runs and when it restarts.
+// Reads systemd's unit files and drop-ins, as far as they say which command a service runs and when
+// it restarts.
 import type { MachineDisk } from './disk.ts';
 
 type Files = Pick<MachineDisk, 'read' | 'list'>;
@@ -6,7 +7,11 @@ type Files = Pick<MachineDisk, 'read' | 'list'>;
 /** A file in an earlier folder hides one of the same name in a later folder. */
 const unitFolders = ['/etc/systemd/system', '/lib/systemd/system', '/usr/lib/systemd/system'];
 /** These directives have an effect here, or need none. */
-const understood = new Set('ExecStart Environment EnvironmentFile Restart RestartSec Description Documentation WantedBy'.split(' '));
+const understood = new Set(
+  'ExecStart Environment EnvironmentFile Restart RestartSec Description Documentation WantedBy'.split(
+    ' ',
+  ),
+);
 
 export interface UnitFile {
   readonly path: string;
@@ -25,20 +30,29 @@ export interface Service {
 }
 
 export function listServices(disk: Files): readonly string[] {
-  return unitFolders.flatMap((folder) => disk.list(folder).flatMap((path) => /system\/([^/]+)\.service$/.exec(path)?.[1] ?? []));
+  return unitFolders.flatMap((folder) =>
+    disk.list(folder).flatMap((path) => /system\/([^/]+)\.service$/.exec(path)?.[1] ?? []),
+  );
 }
 
-/** The unit file and then its drop-ins, in the order in which they apply. Empty without a unit file. */
+/**
+ * The unit file and then its drop-ins, in the order in which they apply. Empty without a unit file.
+ */
 export function findUnitFiles(disk: Files, name: string): readonly UnitFile[] {
-  const main = unitFolders.map((folder) => `${folder}/${name}.service`).find((path) => typeof disk.read(path) === 'string');
+  const main = unitFolders
+    .map((folder) => `${folder}/${name}.service`)
+    .find((path) => typeof disk.read(path) === 'string');
   if (main === undefined) return [];
   const dropIns = new Map<string, string>();
   for (const folder of unitFolders.toReversed())
-    for (const path of disk.list(`${folder}/${name}.service.d`)) if (path.endsWith('.conf')) dropIns.set(path.slice(folder.length), path);
-  return [main, ...[...dropIns.keys()].sort().flatMap((key) => dropIns.get(key) ?? [])].map((path) => ({
-    path,
-    text: String(disk.read(path)),
-  }));
+    for (const path of disk.list(`${folder}/${name}.service.d`))
+      if (path.endsWith('.conf')) dropIns.set(path.slice(folder.length), path);
+  return [main, ...[...dropIns.keys()].sort().flatMap((key) => dropIns.get(key) ?? [])].map(
+    (path) => ({
+      path,
+      text: String(disk.read(path)),
+    }),
+  );
 }
 
 export function parseService(files: readonly UnitFile[]): Service {
@@ -52,10 +66,12 @@ export function parseService(files: readonly UnitFile[]): Service {
       if (key === undefined) continue;
       if (!understood.has(key)) ignored.add(key);
       // An empty value clears the list.
-      else if (section === '[Service]') values.set(key, value === '' ? [] : [...(values.get(key) ?? []), value]);
+      else if (section === '[Service]')
+        values.set(key, value === '' ? [] : [...(values.get(key) ?? []), value]);
     }
   }
-  const [, amount = '100', unit = 'ms'] = /^(\d+)(ms|min|s|)$/.exec(values.get('RestartSec')?.at(-1) ?? '') ?? [];
+  const [, amount = '100', unit = 'ms'] =
+    /^(\d+)(ms|min|s|)$/.exec(values.get('RestartSec')?.at(-1) ?? '') ?? [];
   return {
     execStart: values.get('ExecStart') ?? [],
     environment: (values.get('Environment') ?? []).flatMap(splitWords),
@@ -66,17 +82,30 @@ export function parseService(files: readonly UnitFile[]): Service {
   };
 }
 
-/** The words of ExecStart with their variables filled in, or the journal's line about a missing environment file. */
-export function expandCommand(disk: Files, { execStart, environment, environmentFiles }: Service): readonly string[] | string {
+/**
+ * The words of ExecStart with their variables filled in, or the journal's line about a missing
+ * environment file.
+ */
+export function expandCommand(
+  disk: Files,
+  { execStart, environment, environmentFiles }: Service,
+): readonly string[] | string {
   const assignments = [...environment];
   for (const entry of environmentFiles) {
     const text = disk.read(entry.replace(/^-/, ''));
-    if (typeof text === 'string') assignments.push(...linesOf(text).map((line) => line.replace(/^(\w+=)(["'])(.*)\2$/, '$1$3')));
-    else if (!entry.startsWith('-')) return 'Failed to load environment files: No such file or directory';
+    if (typeof text === 'string')
+      assignments.push(
+        ...linesOf(text).map((line) => line.replace(/^(\w+=)(["'])(.*)\2$/, '$1$3')),
+      );
+    else if (!entry.startsWith('-'))
+      return 'Failed to load environment files: No such file or directory';
   }
-  const valueOf = (name: string): string => assignments.findLast((each) => each.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';
+  const valueOf = (name: string): string =>
+    assignments.findLast((each) => each.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';
   return splitWords(execStart[0] ?? '').flatMap((word) =>
-    /^\$\w+$/.test(word) ? splitWords(valueOf(word.slice(1))) : [word.replace(/\$\{(\w+)\}/g, (_, name: string) => valueOf(name))],
+    /^\$\w+$/.test(word)
+      ? splitWords(valueOf(word.slice(1)))
+      : [word.replace(/\$\{(\w+)\}/g, (_, name: string) => valueOf(name))],
   );
 }
 
@@ -86,5 +115,7 @@ function linesOf(text: string): readonly string[] {
 }
 
 function splitWords(text: string): readonly string[] {
-  return (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'));
+  return (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []).map((word) =>
+    word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'),
+  );
 }

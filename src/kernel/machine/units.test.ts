@@ -21,7 +21,11 @@ function setUp() {
     },
   };
   const world = createWorld({ seed: 1, programs: [steady, watcher] });
-  const machine = world.addMachine({ name: 'm', address: '10.0.0.1', units: [{ program: 'steady' }, { program: 'watcher' }] });
+  const machine = world.addMachine({
+    name: 'm',
+    address: '10.0.0.1',
+    units: [{ program: 'steady' }, { program: 'watcher' }],
+  });
   machine.powerOn();
   world.run(10);
   const state = () => os?.units().find((unit) => unit.name === 'steady')?.state;

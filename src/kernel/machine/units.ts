@@ -1,7 +1,21 @@
 // A machine's init system: it starts units at power-on and restarts them until they are stopped.
-import type { ExitStatus, JournalLine, SpawnOptions, UnitAction, UnitDefinition, UnitStatus, ProcessHandle } from '../host.ts';
+import type {
+  ExitStatus,
+  JournalLine,
+  SpawnOptions,
+  UnitAction,
+  UnitDefinition,
+  UnitStatus,
+  ProcessHandle,
+} from '../host.ts';
 import type { MachineDisk } from './disk.ts';
-import { expandCommand, findUnitFiles, listServices, parseService, type UnitFile } from './unit-files.ts';
+import {
+  expandCommand,
+  findUnitFiles,
+  listServices,
+  parseService,
+  type UnitFile,
+} from './unit-files.ts';
 
 interface UnitProcess extends ProcessHandle {
   onEnd: (() => void) | undefined;
@@ -23,7 +37,10 @@ interface Unit {
   isRestarting: boolean;
   process: UnitProcess | undefined;
   exit: ExitStatus | undefined;
-  /** Counts starts, stops and boots: a restart that was planned before the last of them does not happen. */
+  /**
+   * Counts starts, stops and boots: a restart that was planned before the last of them does not
+   * happen.
+   */
   turn: number;
 }
 
@@ -70,14 +87,19 @@ export class Units {
   reload(): void {
     const { disk } = this.owner;
     for (const name of listServices(disk))
-      if (!this.all.some((unit) => unit.name === name)) this.all.push(createUnit({ program: name }, false));
+      if (!this.all.some((unit) => unit.name === name))
+        this.all.push(createUnit({ program: name }, false));
     for (const unit of this.all) unit.files = findUnitFiles(disk, unit.name);
   }
 
   definition(name: string): UnitDefinition {
     const files = findUnitFiles(this.owner.disk, name);
     const loaded = this.all.find((unit) => unit.name === name)?.files ?? files;
-    return { files, isStale: JSON.stringify(files) !== JSON.stringify(loaded), ignoredDirectives: parseService(files).ignoredDirectives };
+    return {
+      files,
+      isStale: JSON.stringify(files) !== JSON.stringify(loaded),
+      ignoredDirectives: parseService(files).ignoredDirectives,
+    };
   }
 
   /** Called at power loss: forgets the units' processes and cancels pending restarts. */
@@ -91,14 +113,25 @@ export class Units {
   list(): readonly UnitStatus[] {
     return this.all.map((unit) => {
       const { name, process, wanted, exit, isEnabled } = unit;
-      const stoppedState = wanted && restartDelayOf(unit) !== undefined ? 'auto-restart' : 'inactive';
-      return { name, state: process !== undefined ? 'active' : stoppedState, pid: process?.pid, exit, isEnabled };
+      const stoppedState =
+        wanted && restartDelayOf(unit) !== undefined ? 'auto-restart' : 'inactive';
+      return {
+        name,
+        state: process !== undefined ? 'active' : stoppedState,
+        pid: process?.pid,
+        exit,
+        isEnabled,
+      };
     });
   }
 
   control(name: string, action: UnitAction): void {
     // systemd reads the file of a new unit without a reload.
-    if (!this.all.some((each) => each.name === name) && listServices(this.owner.disk).includes(name)) this.reload();
+    if (
+      !this.all.some((each) => each.name === name) &&
+      listServices(this.owner.disk).includes(name)
+    )
+      this.reload();
     const unit = this.all.find((each) => each.name === name);
     if (unit === undefined) throw new Error(`Unit ${name}.service not found.`);
     if (action === 'enable' || action === 'disable') {
@@ -106,7 +139,8 @@ export class Units {
       return;
     }
     if (action === 'stop') return this.stop(unit);
-    if (this.refusesMalformed(unit)) throw new Error(`Unit ${name}.service has a bad unit file setting.`);
+    if (this.refusesMalformed(unit))
+      throw new Error(`Unit ${name}.service has a bad unit file setting.`);
     if (action === 'start') return this.start(unit);
     const { process } = unit;
     this.stop(unit);
@@ -120,7 +154,8 @@ export class Units {
       commands === 0
         ? 'no ExecStart=, ExecStop=, or SuccessAction='
         : 'more than one ExecStart= setting, which is only allowed for Type=oneshot services';
-    if (commands !== 1) this.write(name, 'systemd', 1, `${name}.service: Service has ${problem}. Refusing.`);
+    if (commands !== 1)
+      this.write(name, 'systemd', 1, `${name}.service: Service has ${problem}. Refusing.`);
     return commands !== 1;
   }
 
@@ -148,16 +183,22 @@ export class Units {
     };
   }
 
-  /** The process to start, or why there is none. The world's programs are in /usr/bin, and any other executable is a script. */
+  /**
+   * The process to start, or why there is none. The world's programs are in /usr/bin, and any other
+   * executable is a script.
+   */
   private commandOf({ name, options, files }: Unit): SpawnOptions | string {
-    if (files.length === 0) return this.owner.hasProgram(options.program) ? options : 'Unit file is gone.';
+    if (files.length === 0)
+      return this.owner.hasProgram(options.program) ? options : 'Unit file is gone.';
     const words = expandCommand(this.owner.disk, parseService(files));
     if (typeof words === 'string') return words;
     const [path = '', ...args] = words;
     const binary = path.replace(/^(\/usr)?\/bin\//, '');
     const program = binary === (options.argv0 ?? options.program) ? options.program : binary;
-    if (this.owner.hasProgram(program)) return program === options.program ? { ...options, args } : { name, program, args };
-    if (this.owner.disk.read(path) !== undefined && this.owner.hasProgram('sh')) return { name, program: 'sh', args: words };
+    if (this.owner.hasProgram(program))
+      return program === options.program ? { ...options, args } : { name, program, args };
+    if (this.owner.disk.read(path) !== undefined && this.owner.hasProgram('sh'))
+      return { name, program: 'sh', args: words };
     return `Failed at step EXEC spawning ${path}: No such file or directory`;
   }
 
@@ -172,7 +213,8 @@ export class Units {
 
   private write(unit: string, source: string, pid: number, text: string): void {
     const wallMs = this.owner.wallMs();
-    for (const line of text.split('\n')) if (line !== '') this.journal.push({ wallMs, unit, source, pid, text: line });
+    for (const line of text.split('\n'))
+      if (line !== '') this.journal.push({ wallMs, unit, source, pid, text: line });
     if (this.journal.length > maxLines) this.journal.splice(0, maxLines >> 2);
   }
 

@@ -44,7 +44,10 @@ export function splitAddress(address: string): { readonly ip: string; readonly p
   return { ip: address.slice(0, colon), port: Number(address.slice(colon + 1)) };
 }
 
-/** Whether one of the blocks holds the address. Text that is no IPv4 address or block matches nothing. */
+/**
+ * Whether one of the blocks holds the address. Text that is no IPv4 address or block matches
+ * nothing.
+ */
 export function isInRanges(ranges: readonly string[], ip: string): boolean {
   const address = parseIpv4(ip);
   return ranges.some((range) => {

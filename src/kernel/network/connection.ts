@@ -11,7 +11,15 @@ export interface SocketServices {
   readonly runner: Runner;
   /** Verdict for a packet that leaves `from` for `to` now, and the one-way latency. */
   planDelivery(from: Socket, to: Socket): { readonly verdict: Verdict; readonly latencyMs: number };
-  traceMessage(from: Socket, to: Socket, family: TrafficClass, note: string, body: unknown, arriveMs: number, lost: boolean): number;
+  traceMessage(
+    from: Socket,
+    to: Socket,
+    family: TrafficClass,
+    note: string,
+    body: unknown,
+    arriveMs: number,
+    lost: boolean,
+  ): number;
   closed(link: Socket, error: NetworkErrorShape | undefined): void;
   readonly nowMs: number;
 }
@@ -105,11 +113,20 @@ export class Socket implements Connection {
   close(): void {
     if (!this.open || this.finSent) return;
     this.finSent = true;
-    this.transmit({ body: undefined, note: '', family: this.family, cause: this.carrier.runner.cause, fin: true });
+    this.transmit({
+      body: undefined,
+      note: '',
+      family: this.family,
+      cause: this.carrier.runner.cause,
+      fin: true,
+    });
     this.shut(undefined);
   }
 
-  /** Closes abruptly because the process died or the port refused. The peer gets a reset if it is reachable. */
+  /**
+   * Closes abruptly because the process died or the port refused. The peer gets a reset if it is
+   * reachable.
+   */
   abort(): void {
     if (!this.open) return;
     const peer = this.peer;
@@ -120,7 +137,12 @@ export class Socket implements Connection {
     const at = Math.max(this.carrier.nowMs + delay, this.lastArrivalMs);
     this.carrier.runner.queue.after(
       at - this.carrier.nowMs,
-      new Timer(() => peer.reset('ECONNRESET', `read tcp ${peer.local}->${peer.remote}: read: connection reset by peer`)),
+      new Timer(() =>
+        peer.reset(
+          'ECONNRESET',
+          `read tcp ${peer.local}->${peer.remote}: read: connection reset by peer`,
+        ),
+      ),
     );
   }
 
@@ -149,7 +171,8 @@ export class Socket implements Connection {
         return again(idleMs);
       }
       this.keepAliveTimer = new Timer(() => {
-        if (timeoutMs - (this.carrier.nowMs - this.lastHeardMs) >= 0.001 || this.answers()) return again(idleMs);
+        if (timeoutMs - (this.carrier.nowMs - this.lastHeardMs) >= 0.001 || this.answers())
+          return again(idleMs);
         this.reset('ETIMEDOUT', `http2: client connection lost`);
       });
       this.carrier.runner.queue.after(timeoutMs, this.keepAliveTimer);
@@ -195,7 +218,15 @@ export class Socket implements Connection {
     if (!message.fin) {
       const before = carrier.runner.cause;
       carrier.runner.cause = message.cause;
-      cause = carrier.traceMessage(this, this.peer, message.family, message.note, message.body, arriveMs, lost);
+      cause = carrier.traceMessage(
+        this,
+        this.peer,
+        message.family,
+        message.note,
+        message.body,
+        arriveMs,
+        lost,
+      );
       carrier.runner.cause = before;
     }
     if (lost) return false;
@@ -219,7 +250,10 @@ export class Socket implements Connection {
     if (this.outbox.length === 0 || !this.isMachineUp()) return;
     if (this.retries > maxRetries) {
       this.outbox = [];
-      this.reset('ETIMEDOUT', `write tcp ${this.local}->${this.remote}: write: connection timed out`);
+      this.reset(
+        'ETIMEDOUT',
+        `write tcp ${this.local}->${this.remote}: write: connection timed out`,
+      );
       return;
     }
     while (this.outbox.length > 0) {
@@ -228,7 +262,10 @@ export class Socket implements Connection {
     }
   }
 
-  /** Drops the first of these in-flight messages. TCP resends it and, to keep the order, those behind it. */
+  /**
+   * Drops the first of these in-flight messages. TCP resends it and, to keep the order, those
+   * behind it.
+   */
   lose(deliveries: readonly Delivery[]): void {
     const gone = this.transport === 'tcp' ? deliveries : deliveries.slice(0, 1);
     for (const delivery of gone) delivery.dead = true;
@@ -245,7 +282,10 @@ export class Socket implements Connection {
     for (const [at, delivery] of late.entries()) {
       atMs = Math.max(atMs, at === 0 ? delivery.atMs + delayMs : delivery.atMs);
       delivery.dead = true;
-      this.carrier.runner.queue.after(atMs - this.carrier.nowMs, new Delivery(this, delivery.message, delivery.cause));
+      this.carrier.runner.queue.after(
+        atMs - this.carrier.nowMs,
+        new Delivery(this, delivery.message, delivery.cause),
+      );
     }
     if (this.transport === 'tcp') this.lastArrivalMs = Math.max(this.lastArrivalMs, atMs);
   }
@@ -273,8 +313,9 @@ export class Socket implements Connection {
   }
 
   /**
-   * Answers with a reset because the peer no longer knows the connection (power loss, timeout, or a lost earlier reset). Otherwise the
-   * sender would wait forever. If the return path is cut, the message is retransmitted.
+   * Answers with a reset because the peer no longer knows the connection (power loss, timeout, or a
+   * lost earlier reset). Otherwise the sender would wait forever. If the return path is cut, the
+   * message is retransmitted.
    */
   private answerReset(message: Outgoing): void {
     if (!this.open) return;
@@ -286,7 +327,12 @@ export class Socket implements Connection {
     const delayMs = latencyMs + (typeof verdict === 'object' ? verdict.delayMs : 0);
     this.carrier.runner.queue.after(
       delayMs,
-      new Timer(() => this.reset('ECONNRESET', `read tcp ${this.local}->${this.remote}: read: connection reset by peer`)),
+      new Timer(() =>
+        this.reset(
+          'ECONNRESET',
+          `read tcp ${this.local}->${this.remote}: read: connection reset by peer`,
+        ),
+      ),
     );
   }
 

@@ -1,4 +1,5 @@
-// The table of `conntrack -L`: the open connections through a machine, and the last closed ones whose destination a NAT rule rewrote.
+// The table of `conntrack -L`: the open connections through a machine, and the last closed ones
+// whose destination a NAT rule rewrote.
 import type { PathHop, TrackedConnection, Transport } from '../host.ts';
 import type { NetworkProcess } from './network-process.ts';
 import type { Socket } from './connection.ts';
@@ -36,17 +37,26 @@ export class Conntrack {
   private count = 0;
 
   closed(end: Socket, closedMs: number): void {
-    if (isDialer(end) && end.path.some(isNat)) this.ended[this.count++ % maxClosed] = { ...flowOf(end), closedMs };
+    if (isDialer(end) && end.path.some(isNat))
+      this.ended[this.count++ % maxClosed] = { ...flowOf(end), closedMs };
   }
 
   list(machine: string, sockets: Iterable<Socket>): readonly TrackedConnection[] {
     const flows = [...[...sockets].filter(isDialer).map(flowOf), ...this.ended];
-    return flows.filter(({ path }) => path.some((hop) => hop.machine === machine)).map((flow) => seenFrom(machine, flow));
+    return flows
+      .filter(({ path }) => path.some((hop) => hop.machine === machine))
+      .map((flow) => seenFrom(machine, flow));
   }
 }
 
-/** Replays the path's NAT hops up to the machine for the original direction, and through it for the reply. */
-function seenFrom(machine: string, { transport, path, clientIp, dialed, client, server, closedMs }: Flow): TrackedConnection {
+/**
+ * Replays the path's NAT hops up to the machine for the original direction, and through it for the
+ * reply.
+ */
+function seenFrom(
+  machine: string,
+  { transport, path, clientIp, dialed, client, server, closedMs }: Flow,
+): TrackedConnection {
   const port = client.slice(client.lastIndexOf(':'));
   let [source, destination] = path.some(isNat) ? [`${clientIp}${port}`, dialed] : [client, server];
   let original: TrackedConnection['original'] | undefined;

@@ -1,5 +1,15 @@
-// The network of one world: its connections, the routes and faults that packets meet, and their trace events.
-import type { DialOptions, TrafficClass, ListenOptions, NetworkErrorShape, PathHop, Random, SocketStatus, Transport } from '../host.ts';
+// The network of one world: its connections, the routes and faults that packets meet, and their
+// trace events.
+import type {
+  DialOptions,
+  TrafficClass,
+  ListenOptions,
+  NetworkErrorShape,
+  PathHop,
+  Random,
+  SocketStatus,
+  Transport,
+} from '../host.ts';
 import type { NetworkProcess } from './network-process.ts';
 import type { Runner } from '../runner.ts';
 import type { Task } from '../task.ts';
@@ -11,7 +21,15 @@ import { Conntrack } from './conntrack.ts';
 import { decideVerdict } from './faults.ts';
 import { SimListener } from './listener.ts';
 import { NetworkError } from './network-error.ts';
-import { type DroppedPacket, route, routesBack, type Namespace, type RoutedMachine, type RouteResult, type RouteWorld } from './route.ts';
+import {
+  type DroppedPacket,
+  route,
+  routesBack,
+  type Namespace,
+  type RoutedMachine,
+  type RouteResult,
+  type RouteWorld,
+} from './route.ts';
 
 const ownerOf = (holder: SocketOwner): Pick<SocketStatus, 'pid' | 'process'> => ({
   pid: (holder as NetworkProcess).pid,
@@ -71,18 +89,34 @@ export class Fabric implements SocketServices, RouteWorld {
 
   private verdictFor(from: Place, to: Place, family: TrafficClass, transport: Transport): Verdict {
     if (this.faults.size === 0 || from.machine === to.machine) return 'pass';
-    return decideVerdict(this.faults.values(), { from, to, family, transport, bytes: 0 }, this.random);
+    return decideVerdict(
+      this.faults.values(),
+      { from, to, family, transport, bytes: 0 },
+      this.random,
+    );
   }
 
-  planDelivery(from: Socket, to: Socket): { readonly verdict: Verdict; readonly latencyMs: number } {
+  planDelivery(
+    from: Socket,
+    to: Socket,
+  ): { readonly verdict: Verdict; readonly latencyMs: number } {
     return {
       verdict: this.verdictFor(from.holder.place, to.holder.place, from.family, from.transport),
       latencyMs: this.oneWayMs(from.holder.machineName, to.holder.machineName),
     };
   }
 
-  traceMessage(from: Socket, to: Socket, family: TrafficClass, note: string, body: unknown, arriveMs: number, lost: boolean): number {
-    if (!this.world.tracing) return this.world.countEvent(lost ? messageCodes.lost : messageCodes.delivered);
+  traceMessage(
+    from: Socket,
+    to: Socket,
+    family: TrafficClass,
+    note: string,
+    body: unknown,
+    arriveMs: number,
+    lost: boolean,
+  ): number {
+    if (!this.world.tracing)
+      return this.world.countEvent(lost ? messageCodes.lost : messageCodes.delivered);
     return this.world.emit(from.holder.place, {
       type: 'net.message',
       connection: connectionIdOf(from),
@@ -114,13 +148,25 @@ export class Fabric implements SocketServices, RouteWorld {
     const { ip, port: wanted } = splitAddress(address);
     const namespace = process.namespace;
     const wildcard = ip === '' || ip === '0.0.0.0' || ip === '::' || ip === '[::]';
-    if (!wildcard && ip !== 'localhost' && !ip.startsWith('127.') && !namespace.addresses.includes(ip))
-      throw new NetworkError('EADDRNOTAVAIL', `listen ${transport} ${address}: bind: cannot assign requested address`);
+    if (
+      !wildcard &&
+      ip !== 'localhost' &&
+      !ip.startsWith('127.') &&
+      !namespace.addresses.includes(ip)
+    )
+      throw new NetworkError(
+        'EADDRNOTAVAIL',
+        `listen ${transport} ${address}: bind: cannot assign requested address`,
+      );
     const port = wanted === 0 ? this.ephemeral() : wanted;
     const key = `${transport}/${port}`;
     const open = (namespace.ports.get(key) ?? []) as SimListener[];
     const clash = open.some((each) => each.ip === '' || wildcard || each.ip === ip);
-    if (clash) throw new NetworkError('EADDRINUSE', `listen ${transport} ${address}: bind: address already in use`);
+    if (clash)
+      throw new NetworkError(
+        'EADDRINUSE',
+        `listen ${transport} ${address}: bind: address already in use`,
+      );
     const listener = new SimListener(this.runner, {
       address: `${wildcard ? '0.0.0.0' : ip}:${port}`,
       ip: wildcard ? '' : ip,
@@ -137,13 +183,26 @@ export class Fabric implements SocketServices, RouteWorld {
     });
     namespace.ports.set(key, [...open, listener]);
     process.listeners.add(listener);
-    if (transport === 'tcp') this.world.emit(process.place, { type: 'net.listening', ip: addressOf(process), address: listener.address });
+    if (transport === 'tcp')
+      this.world.emit(process.place, {
+        type: 'net.listening',
+        ip: addressOf(process),
+        address: listener.address,
+      });
     return listener;
   }
 
-  private listenUnix(process: NetworkProcess, address: string, options: ListenOptions): SimListener {
+  private listenUnix(
+    process: NetworkProcess,
+    address: string,
+    options: ListenOptions,
+  ): SimListener {
     const sockets = process.machine.sockets;
-    if (sockets.has(address)) throw new NetworkError('EADDRINUSE', `listen unix ${address.slice(5)}: bind: address already in use`);
+    if (sockets.has(address))
+      throw new NetworkError(
+        'EADDRINUSE',
+        `listen unix ${address.slice(5)}: bind: address already in use`,
+      );
     const listener = new SimListener(this.runner, {
       address,
       ip: address,
@@ -165,14 +224,30 @@ export class Fabric implements SocketServices, RouteWorld {
     return this.nextPort;
   }
 
-  listenerAt(namespace: Namespace, transport: Transport, ip: string, port: number): SimListener | undefined {
+  listenerAt(
+    namespace: Namespace,
+    transport: Transport,
+    ip: string,
+    port: number,
+  ): SimListener | undefined {
     const open = namespace.ports.get(`${transport}/${port}`) as SimListener[] | undefined;
     const loopback = ip === '' || ip === 'localhost' || ip.startsWith('127.');
-    return open?.find((each) => each.ip === '' || each.ip === ip || (loopback && (each.ip === 'localhost' || each.ip.startsWith('127.'))));
+    return open?.find(
+      (each) =>
+        each.ip === '' ||
+        each.ip === ip ||
+        (loopback && (each.ip === 'localhost' || each.ip.startsWith('127.'))),
+    );
   }
 
   /** Routes the packet and applies the fault rules. A lost reply counts as a lost packet. */
-  tryRoute(process: NetworkProcess, transport: Transport, address: string, family: TrafficClass, start = process.namespace): RouteResult {
+  tryRoute(
+    process: NetworkProcess,
+    transport: Transport,
+    address: string,
+    family: TrafficClass,
+    start = process.namespace,
+  ): RouteResult {
     const result = route(this, start, transport, address);
     if (result.kind !== 'reached') {
       if (result.dropped !== undefined) this.traceDrop(process, result.dropped);
@@ -182,7 +257,10 @@ export class Fabric implements SocketServices, RouteWorld {
     for (const link of result.links) {
       const from = { machine: link.from.name, process: process.name };
       const to = { machine: link.to.name, process: '' };
-      if (this.verdictFor(from, to, family, transport) === 'drop' || this.verdictFor(to, from, family, transport) === 'drop')
+      if (
+        this.verdictFor(from, to, family, transport) === 'drop' ||
+        this.verdictFor(to, from, family, transport) === 'drop'
+      )
         return { kind: 'lost', hops: result.hops, links: result.links };
     }
     if (target !== process.machine && !routesBack(this, target, result.source))
@@ -190,8 +268,14 @@ export class Fabric implements SocketServices, RouteWorld {
     return result;
   }
 
-  /** Traces the drop on the machine whose filter dropped the packet. The event becomes the cause of the sender's next steps. */
-  private traceDrop(process: NetworkProcess, { machine, policies, direction, ...packet }: DroppedPacket): void {
+  /**
+   * Traces the drop on the machine whose filter dropped the packet. The event becomes the cause of
+   * the sender's next steps.
+   */
+  private traceDrop(
+    process: NetworkProcess,
+    { machine, policies, direction, ...packet }: DroppedPacket,
+  ): void {
     this.world.emit(
       { machine: machine.name, process: '' },
       {
@@ -211,33 +295,57 @@ export class Fabric implements SocketServices, RouteWorld {
     if (address.startsWith('unix:')) return yield* this.dialUnix(process, address, options);
     const deadline = this.nowMs + (options.timeoutMs ?? defaultDialTimeoutMs);
     const wanted: TrafficClass = options.family ?? 'control';
-    const start = options.namespace === undefined ? process.namespace : process.machine.find(options.namespace);
+    const start =
+      options.namespace === undefined ? process.namespace : process.machine.find(options.namespace);
     for (let attempt = 0; ; attempt++) {
       const found = this.tryRoute(process, transport, address, wanted, start);
       try {
         if (found.kind === 'unreachable')
-          throw new NetworkError('ENETUNREACH', `dial ${transport} ${address}: connect: network is unreachable`);
+          throw new NetworkError(
+            'ENETUNREACH',
+            `dial ${transport} ${address}: connect: network is unreachable`,
+          );
         if (found.kind === 'refused') {
           yield* this.runner.sleep(localLatencyMs);
-          throw new NetworkError('ECONNREFUSED', `dial ${transport} ${address}: connect: connection refused`);
+          throw new NetworkError(
+            'ECONNREFUSED',
+            `dial ${transport} ${address}: connect: connection refused`,
+          );
         }
         if (found.kind === 'reached') {
           const end = yield* this.connect(process, address, transport, options, found);
           if (end !== undefined) return end;
         }
-        const waitMs = Math.min(synRetryMs[Math.min(attempt, synRetryMs.length - 1)] as number, deadline - this.nowMs);
+        const waitMs = Math.min(
+          synRetryMs[Math.min(attempt, synRetryMs.length - 1)] as number,
+          deadline - this.nowMs,
+        );
         if (waitMs > 0) yield* this.runner.sleep(waitMs);
-        if (this.nowMs >= deadline) throw new NetworkError('ETIMEDOUT', `dial ${transport} ${address}: i/o timeout`);
+        if (this.nowMs >= deadline)
+          throw new NetworkError('ETIMEDOUT', `dial ${transport} ${address}: i/o timeout`);
       } catch (error) {
-        if (wanted === 'data' && error instanceof NetworkError) this.traceFailure(process, address, found, error);
+        if (wanted === 'data' && error instanceof NetworkError)
+          this.traceFailure(process, address, found, error);
         throw error;
       }
     }
   }
 
-  private traceFailure(process: NetworkProcess, remote: string, found: RouteResult, { code }: NetworkError): void {
+  private traceFailure(
+    process: NetworkProcess,
+    remote: string,
+    found: RouteResult,
+    { code }: NetworkError,
+  ): void {
     const target = found.kind === 'reached' ? `${found.ip}:${found.port}` : '';
-    this.world.emit(process.place, { type: 'net.failed', source: addressOf(process), remote, target, path: found.hops, code });
+    this.world.emit(process.place, {
+      type: 'net.failed',
+      source: addressOf(process),
+      remote,
+      target,
+      path: found.hops,
+      code,
+    });
   }
 
   /** Performs the handshake over a known route. Returns undefined if it is lost. */
@@ -256,7 +364,10 @@ export class Fabric implements SocketServices, RouteWorld {
     const listener = this.listenerAt(found.namespace, transport, found.ip, found.port);
     if (listener === undefined) {
       if (roundTrip) yield* this.runner.sleep(oneWayMs);
-      throw new NetworkError('ECONNREFUSED', `dial ${transport} ${address}: connect: connection refused`);
+      throw new NetworkError(
+        'ECONNREFUSED',
+        `dial ${transport} ${address}: connect: connection refused`,
+      );
     }
     const family = options.family ?? listener.family ?? 'control';
     const end = this.join(process, listener, {
@@ -268,14 +379,19 @@ export class Fabric implements SocketServices, RouteWorld {
       target: `${found.ip}:${found.port}`,
     });
     if (roundTrip) yield* this.runner.sleep(oneWayMs);
-    if (options.keepAlive !== undefined && end.open) end.keepAlive(options.keepAlive.idleMs, options.keepAlive.timeoutMs);
+    if (options.keepAlive !== undefined && end.open)
+      end.keepAlive(options.keepAlive.idleMs, options.keepAlive.timeoutMs);
     return end;
   }
 
   private *dialUnix(process: NetworkProcess, address: string, options: DialOptions): Task<Socket> {
     yield* this.runner.sleep(localLatencyMs);
     const listener = process.machine.sockets.get(address);
-    if (listener === undefined) throw new NetworkError('ECONNREFUSED', `dial unix ${address.slice(5)}: connect: no such file or directory`);
+    if (listener === undefined)
+      throw new NetworkError(
+        'ECONNREFUSED',
+        `dial unix ${address.slice(5)}: connect: no such file or directory`,
+      );
     return this.join(process, listener, {
       address,
       transport: 'tcp',
@@ -289,7 +405,14 @@ export class Fabric implements SocketServices, RouteWorld {
   private join(
     process: NetworkProcess,
     listener: SimListener,
-    options: { address: string; transport: Transport; family: TrafficClass; path: readonly PathHop[]; source: string; target: string },
+    options: {
+      address: string;
+      transport: Transport;
+      family: TrafficClass;
+      path: readonly PathHop[];
+      source: string;
+      target: string;
+    },
   ): Socket {
     const id = this.nextConnection++ << 1;
     const server = listener.holder as NetworkProcess;
@@ -343,7 +466,11 @@ export class Fabric implements SocketServices, RouteWorld {
     const found: SocketStatus[] = [];
     for (const [key, listeners] of namespace.ports)
       for (const { address, holder } of listeners as readonly SimListener[])
-        found.push({ transport: key.startsWith('udp') ? 'udp' : 'tcp', local: address, ...ownerOf(holder) });
+        found.push({
+          transport: key.startsWith('udp') ? 'udp' : 'tcp',
+          local: address,
+          ...ownerOf(holder),
+        });
     for (const { transport, local, remote, holder } of this.ends.values())
       if ((holder as NetworkProcess).namespace === namespace && !local.startsWith('unix:'))
         found.push({ transport, local, remote, ...ownerOf(holder) });
@@ -353,13 +480,15 @@ export class Fabric implements SocketServices, RouteWorld {
   /** Messages on their way, in the order in which they left. */
   inFlight(): Delivery[] {
     const found: Delivery[] = [];
-    for (const due of this.runner.queue.planned()) if (due instanceof Delivery && !due.message.fin) found.push(due);
+    for (const due of this.runner.queue.planned())
+      if (due instanceof Delivery && !due.message.fin) found.push(due);
     return found.sort((a, b) => a.cause - b.cause);
   }
 
   /**
-   * Delays the message that left in event `id`, or drops it if `delayMs` is undefined. This also affects the messages behind it on its
-   * connection. Returns false if the message is no longer in flight.
+   * Delays the message that left in event `id`, or drops it if `delayMs` is undefined. This also
+   * affects the messages behind it on its connection. Returns false if the message is no longer in
+   * flight.
    */
   intercept(id: number, delayMs: number | undefined): boolean {
     const all: Delivery[] = [];
@@ -367,7 +496,9 @@ export class Fabric implements SocketServices, RouteWorld {
     const wanted = all.find((each) => each.cause === id && !each.message.fin);
     if (wanted === undefined) return false;
     const behind = all.filter(
-      (each) => each.from === wanted.from && (each.atMs > wanted.atMs || (each.atMs === wanted.atMs && each.seq >= wanted.seq)),
+      (each) =>
+        each.from === wanted.from &&
+        (each.atMs > wanted.atMs || (each.atMs === wanted.atMs && each.seq >= wanted.seq)),
     );
     behind.sort((a, b) => a.atMs - b.atMs || a.seq - b.seq);
     if (delayMs === undefined) wanted.from.lose(behind);
@@ -375,7 +506,9 @@ export class Fabric implements SocketServices, RouteWorld {
     this.world.emit(wanted.from.holder.place, {
       type: 'net.intercepted',
       message: id,
-      ...(delayMs === undefined ? { what: 'dropped' } : { what: 'delayed', arriveMs: wanted.atMs + delayMs }),
+      ...(delayMs === undefined
+        ? { what: 'dropped' }
+        : { what: 'delayed', arriveMs: wanted.atMs + delayMs }),
     });
     return true;
   }

@@ -2,7 +2,10 @@
 import type { Random } from '../host.ts';
 import type { FaultRule, Packet, Verdict } from '../world.ts';
 
-/** Whether the machine is on this side of a rule. `*` means every machine that the other side does not name. */
+/**
+ * Whether the machine is on this side of a rule. `*` means every machine that the other side does
+ * not name.
+ */
 function isOnSide(side: readonly string[], otherSide: readonly string[], machine: string): boolean {
   return side.includes(machine) || (side.includes('*') && !otherSide.includes(machine));
 }
@@ -10,8 +13,13 @@ function isOnSide(side: readonly string[], otherSide: readonly string[], machine
 function applies(rule: FaultRule, packet: Packet): boolean {
   if (rule.family !== undefined && rule.family !== packet.family) return false;
   const { from, to } = packet;
-  if (isOnSide(rule.from, rule.to, from.machine) && isOnSide(rule.to, rule.from, to.machine)) return true;
-  return rule.oneWay !== true && isOnSide(rule.to, rule.from, from.machine) && isOnSide(rule.from, rule.to, to.machine);
+  if (isOnSide(rule.from, rule.to, from.machine) && isOnSide(rule.to, rule.from, to.machine))
+    return true;
+  return (
+    rule.oneWay !== true &&
+    isOnSide(rule.to, rule.from, from.machine) &&
+    isOnSide(rule.from, rule.to, to.machine)
+  );
 }
 
 /** Combines all rules: one drop is enough, and delays add up. */

@@ -1,4 +1,5 @@
-// Packet filters: new connections fall where no rule accepts them, old ones go on, and the machine itself is never shut out.
+// Packet filters: new connections fall where no rule accepts them, old ones go on, and the machine
+// itself is never shut out.
 import { describe, expect, it } from 'vitest';
 import { createWorld } from '../create-world.ts';
 import type { FilterChain, FilterRule, PacketFilter, PrivilegedHost, Program } from '../host.ts';
@@ -14,16 +15,33 @@ describe('a chain', () => {
     ['accepts a listed address', chain({ peers: [{ addresses: new Set(['10.0.0.9']) }] }), true],
     ['drops others', chain({ peers: [{ addresses: new Set(['10.0.0.8']) }] }), false],
     ['accepts a block', chain({ peers: [{ cidr: '10.0.0.0/24', except: [] }] }), true],
-    ['drops an exception', chain({ peers: [{ cidr: '10.0.0.0/24', except: ['10.0.0.8/31'] }] }), false],
+    [
+      'drops an exception',
+      chain({ peers: [{ cidr: '10.0.0.0/24', except: ['10.0.0.8/31'] }] }),
+      false,
+    ],
     ['accepts a port of a range', chain({ ports: [tcp(79, 81)] }), true],
     ['drops a port beside it', chain({ ports: [tcp(81, 90), tcp(1, 79)] }), false],
     ['minds the protocol', chain({ ports: [{ transport: 'udp', first: 80, last: 80 }] }), false],
-    ['accepts a socket', chain({ ports: [{ transport: 'tcp', sockets: new Set(['10.0.1.2:80']) }] }), true],
-    ['needs peer and port of the same rule', chain({ peers: [{ cidr: '10.9.0.0/16', except: [] }] }, { ports: [tcp(81)] }), false],
+    [
+      'accepts a socket',
+      chain({ ports: [{ transport: 'tcp', sockets: new Set(['10.0.1.2:80']) }] }),
+      true,
+    ],
+    [
+      'needs peer and port of the same rule',
+      chain({ peers: [{ cidr: '10.9.0.0/16', except: [] }] }, { ports: [tcp(81)] }),
+      false,
+    ],
   ])('%s', (_, ingress, isAccepted) => {
     const table = new FilterTable();
     table.set('test', [{ address: '10.0.1.2', ingress }]);
-    const drop = table.findDrop('10.0.1.2', 'ingress', { transport: 'tcp', source: '10.0.0.9', target: '10.0.1.2', port: 80 });
+    const drop = table.findDrop('10.0.1.2', 'ingress', {
+      transport: 'tcp',
+      source: '10.0.0.9',
+      target: '10.0.1.2',
+      port: 80,
+    });
     expect(drop === undefined).toBe(isAccepted);
   });
 });
@@ -85,7 +103,9 @@ const agent = (filters: readonly PacketFilter[]): Program => ({
 const router: Program = {
   name: 'router',
   *main(host) {
-    (host as PrivilegedHost).os.setRoutes('test', [{ destination: '10.1.0.0/24', via: '10.0.0.1', owner: 'test' }]);
+    (host as PrivilegedHost).os.setRoutes('test', [
+      { destination: '10.1.0.0/24', via: '10.0.0.1', owner: 'test' },
+    ]);
     yield* host.clock.sleep(1e9);
     return 0;
   },
@@ -98,10 +118,27 @@ it('lets old connections and the machine itself through, drops new ones, and say
   const world = createWorld({ seed: 1, programs: [server, client, agent(filters), router] });
   world.onTrace((event) => void (event.data.type === 'net.dropped' && drops.push(event)));
   const units = [{ program: 'client', restart: false }];
-  world.addMachine({ name: 'node', address: '10.0.0.1', units: [...units, { program: 'agent', privileged: true }] }).powerOn();
-  world.addMachine({ name: 'far', address: '10.0.0.2', units: [...units, { program: 'router', privileged: true }] }).powerOn();
+  world
+    .addMachine({
+      name: 'node',
+      address: '10.0.0.1',
+      units: [...units, { program: 'agent', privileged: true }],
+    })
+    .powerOn();
+  world
+    .addMachine({
+      name: 'far',
+      address: '10.0.0.2',
+      units: [...units, { program: 'router', privileged: true }],
+    })
+    .powerOn();
   world.run(10_000);
-  expect(said.sort()).toEqual(['far: dial tcp 10.1.0.2:80: i/o timeout', 'far: still there', 'node: open', 'node: still there']);
+  expect(said.sort()).toEqual([
+    'far: dial tcp 10.1.0.2:80: i/o timeout',
+    'far: still there',
+    'node: open',
+    'node: still there',
+  ]);
   expect(drops.map(({ machine, data }) => ({ machine, ...data }))).toEqual(
     [1, 2].map(() => ({
       machine: 'node',

@@ -1,8 +1,12 @@
-// Which packets may enter and leave a namespace: the filter rules of a machine, as a network policy's agent programs them.
+// Which packets may enter and leave a namespace: the filter rules of a machine, as a network
+// policy's agent programs them.
 import type { FilterChain, FilterPeer, FilterPort, PacketFilter, Transport } from '../host.ts';
 import { isInRanges } from './cidr.ts';
 
-/** The first packet of a connection, as the machine's forward chain sees it: after the destination was rewritten, before the source is. */
+/**
+ * The first packet of a connection, as the machine's forward chain sees it: after the destination
+ * was rewritten, before the source is.
+ */
 export interface FilteredPacket {
   readonly transport: Transport;
   readonly source: string;
@@ -33,8 +37,15 @@ export class FilterTable {
     this.byOwner.clear();
   }
 
-  /** The chain that drops the packet on its way into or out of the namespace with `address`; undefined when it passes. */
-  findDrop(address: string, direction: FilterDirection, packet: FilteredPacket): FilterChain | undefined {
+  /**
+   * The chain that drops the packet on its way into or out of the namespace with `address`;
+   * undefined when it passes.
+   */
+  findDrop(
+    address: string,
+    direction: FilterDirection,
+    packet: FilteredPacket,
+  ): FilterChain | undefined {
     for (const filters of this.byOwner.values()) {
       const chain = filters.get(address)?.[direction];
       if (chain !== undefined && !accepts(chain, direction, packet)) return chain;

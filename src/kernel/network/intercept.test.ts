@@ -34,7 +34,9 @@ function setUp(transport: 'tcp' | 'udp') {
   const world = createWorld({ seed: 1, programs: [server(transport), client(transport)] });
   world.setLatency(() => 10);
   world.addMachine({ name: 's', address: '10.0.0.1', units: [{ program: 'server' }] }).powerOn();
-  world.addMachine({ name: 'c', address: '10.0.0.2', units: [{ program: 'client', restart: false }] }).powerOn();
+  world
+    .addMachine({ name: 'c', address: '10.0.0.2', units: [{ program: 'client', restart: false }] })
+    .powerOn();
   world.run(105);
   return world;
 }
@@ -42,7 +44,9 @@ function setUp(transport: 'tcp' | 'udp') {
 describe('a message on its way', () => {
   it('is listed until it arrives', () => {
     const world = setUp('tcp');
-    expect(world.inFlight().map(({ note, arriveMs }) => `${note} ${Math.round(arriveMs)}`)).toEqual(['a 110', 'b 110', 'c 110']);
+    expect(world.inFlight().map(({ note, arriveMs }) => `${note} ${Math.round(arriveMs)}`)).toEqual(
+      ['a 110', 'b 110', 'c 110'],
+    );
     world.run(120);
     expect(world.inFlight()).toEqual([]);
     expect(arrivals).toEqual(['110 a', '110 b', '110 c']);

@@ -33,7 +33,10 @@ interface ParsedRoute {
 export class RoutingTable {
   readonly filters = new FilterTable();
   private routesByOwner = new Map<string, readonly ParsedRoute[]>();
-  private natByOwner = new Map<string, { readonly mode: string; readonly services: readonly NatService[] }>();
+  private natByOwner = new Map<
+    string,
+    { readonly mode: string; readonly services: readonly NatService[] }
+  >();
   private natIndex = new Map<string, NatService>();
   private readonly turns = new WeakMap<NatService, number>();
   /** `client|service` -> backend, for session affinity. */
@@ -53,7 +56,12 @@ export class RoutingTable {
   lookup(address: number): Route | undefined {
     let best: ParsedRoute | undefined;
     for (const list of this.routesByOwner.values())
-      for (const each of list) if (cidrContains(each.cidr, address) && (best === undefined || each.cidr.bits > best.cidr.bits)) best = each;
+      for (const each of list)
+        if (
+          cidrContains(each.cidr, address) &&
+          (best === undefined || each.cidr.bits > best.cidr.bits)
+        )
+          best = each;
     return best?.route;
   }
 
@@ -63,17 +71,28 @@ export class RoutingTable {
     for (const { services: list } of this.natByOwner.values())
       for (const each of list) this.natIndex.set(`${each.transport}/${each.address}`, each);
   }
-  nat(): readonly { readonly owner: string; readonly mode: string; readonly services: readonly NatService[] }[] {
+  nat(): readonly {
+    readonly owner: string;
+    readonly mode: string;
+    readonly services: readonly NatService[];
+  }[] {
     return [...this.natByOwner].map(([owner, value]) => ({ owner, ...value }));
   }
   mode(service: NatService): string {
-    for (const { mode, services } of this.natByOwner.values()) if (services.includes(service)) return mode;
+    for (const { mode, services } of this.natByOwner.values())
+      if (services.includes(service)) return mode;
     return '';
   }
   service(transport: Transport, address: string): NatService | undefined {
     return this.natIndex.get(`${transport}/${address}`);
   }
-  choose(service: NatService, backends: readonly string[], client: string, nowMs: number, random: Random): string {
+  choose(
+    service: NatService,
+    backends: readonly string[],
+    client: string,
+    nowMs: number,
+    random: Random,
+  ): string {
     const seconds = service.affinitySeconds;
     const key = `${client}|${service.transport}/${service.address}`;
     if (seconds !== undefined) {
@@ -84,7 +103,9 @@ export class RoutingTable {
       }
     }
     const { length } = backends;
-    const backend = backends[this.mode(service) === 'ipvs' ? this.nextTurn(service) % length : random.below(length)] as string;
+    const backend = backends[
+      this.mode(service) === 'ipvs' ? this.nextTurn(service) % length : random.below(length)
+    ] as string;
     if (seconds !== undefined) this.sticky.set(key, { backend, untilMs: nowMs + seconds * 1000 });
     return backend;
   }
@@ -144,8 +165,15 @@ function isLoopback(ip: string): boolean {
   return ip === 'localhost' || ip.startsWith('127.') || ip === '' || ip === '0.0.0.0';
 }
 
-/** Follows a packet for `address` from `start`. Uses randomness only where NAT chooses a backend. */
-export function route(world: RouteWorld, start: Namespace, transport: Transport, address: string): RouteResult {
+/**
+ * Follows a packet for `address` from `start`. Uses randomness only where NAT chooses a backend.
+ */
+export function route(
+  world: RouteWorld,
+  start: Namespace,
+  transport: Transport,
+  address: string,
+): RouteResult {
   const hops: PathHop[] = [];
   const links: Link[] = [];
   let { ip, port } = splitAddress(address);
@@ -153,8 +181,16 @@ export function route(world: RouteWorld, start: Namespace, transport: Transport,
   const hop = (machine: RoutedMachine, namespace: string, kind: PathHop['kind'], what: string) =>
     hops.push({ machine: machine.name, namespace, kind, what });
   if (isLoopback(ip) || start.addresses.includes(ip)) {
-    hop(start.machine, start.name, 'local', isLoopback(ip) ? `lo ${ip === '' ? '127.0.0.1' : ip}` : `local ${ip}`);
-    if (!(start === start.machine.host && start.machine.routing.service(transport, `${ip}:${port}`) !== undefined))
+    hop(
+      start.machine,
+      start.name,
+      'local',
+      isLoopback(ip) ? `lo ${ip === '' ? '127.0.0.1' : ip}` : `local ${ip}`,
+    );
+    if (!(
+      start === start.machine.host &&
+      start.machine.routing.service(transport, `${ip}:${port}`) !== undefined
+    ))
       return { kind: 'reached', namespace: start, ip, port, hops, links, source };
   }
   let machine = start.machine;
@@ -168,8 +204,18 @@ export function route(world: RouteWorld, start: Namespace, transport: Transport,
     const chain = filters.findDrop(namespace.addresses[0] ?? '', direction, packet);
     if (chain === undefined) return undefined;
     const { policies } = chain;
-    hop(machine, namespace.name, 'dropped', `${direction} ${ip}:${port} dropped by NetworkPolicy ${policies.join(', ')}`);
-    return { kind: 'lost', hops, links, dropped: { ...packet, machine, namespace: namespace.name, direction, policies } };
+    hop(
+      machine,
+      namespace.name,
+      'dropped',
+      `${direction} ${ip}:${port} dropped by NetworkPolicy ${policies.join(', ')}`,
+    );
+    return {
+      kind: 'lost',
+      hops,
+      links,
+      dropped: { ...packet, machine, namespace: namespace.name, direction, policies },
+    };
   };
   if (start !== machine.host) hop(machine, start.name, 'veth', `veth of ${start.name} ${source}`);
   for (let ttl = 0; ttl < 8; ttl++) {
@@ -185,25 +231,48 @@ export function route(world: RouteWorld, start: Namespace, transport: Transport,
         );
         return { kind: 'lost', hops, links };
       }
-      const backends = (ttl === 0 && service.kind !== undefined ? service.allBackends : undefined) ?? service.backends;
+      const backends =
+        (ttl === 0 && service.kind !== undefined ? service.allBackends : undefined) ??
+        service.backends;
       if (backends.length === 0 && (service.allBackends?.length ?? 0) > 0) {
-        hop(machine, hostNamespace, 'lost', `${machine.routing.mode(service)}: ${service.name} has no local endpoints: DROP`);
+        hop(
+          machine,
+          hostNamespace,
+          'lost',
+          `${machine.routing.mode(service)}: ${service.name} has no local endpoints: DROP`,
+        );
         return { kind: 'lost', hops, links };
       }
       if (backends.length === 0) {
         const dropped = ttl === 0 && start !== machine.host ? drop(start, 'egress') : undefined;
         if (dropped !== undefined) return dropped;
-        hop(machine, hostNamespace, 'refused', `${machine.routing.mode(service)}: ${service.name} ${ip}:${port} has no endpoints: REJECT`);
+        hop(
+          machine,
+          hostNamespace,
+          'refused',
+          `${machine.routing.mode(service)}: ${service.name} ${ip}:${port} has no endpoints: REJECT`,
+        );
         return { kind: 'refused', hops, links };
       }
       const backend = machine.routing.choose(service, backends, source, world.nowMs, world.random);
-      hop(machine, hostNamespace, 'nat', `${machine.routing.mode(service)}: ${service.name} DNAT ${ip}:${port} -> ${backend}`);
+      hop(
+        machine,
+        hostNamespace,
+        'nat',
+        `${machine.routing.mode(service)}: ${service.name} DNAT ${ip}:${port} -> ${backend}`,
+      );
       ({ ip, port } = splitAddress(backend));
       if (service.masquerade === true) {
         source = machine.addresses[0] as string;
-        hop(machine, hostNamespace, 'nat', `${machine.routing.mode(service)}: masquerade as ${source}`);
+        hop(
+          machine,
+          hostNamespace,
+          'nat',
+          `${machine.routing.mode(service)}: masquerade as ${source}`,
+        );
       }
-      // The chosen backend may itself be an address of this machine's NAT; that is not rewritten twice.
+      // The chosen backend may itself be an address of this machine's NAT; that is not rewritten
+      // twice.
     }
     if (ttl === 0 && start !== machine.host) {
       const dropped = drop(start, 'egress');
@@ -229,7 +298,13 @@ export function route(world: RouteWorld, start: Namespace, transport: Transport,
       hop(machine, hostNamespace, 'lost', `no route to ${ip}`);
       return { kind: 'lost', hops, links };
     }
-    if (via !== undefined) hop(machine, hostNamespace, 'route', `route ${found?.destination ?? ''} via ${via} (${found?.owner ?? ''})`);
+    if (via !== undefined)
+      hop(
+        machine,
+        hostNamespace,
+        'route',
+        `route ${found?.destination ?? ''} via ${via} (${found?.owner ?? ''})`,
+      );
     hop(machine, hostNamespace, 'link', `${machine.name} -> ${next.name}`);
     links.push({ from: machine, to: next });
     if (!next.on) {
@@ -243,10 +318,14 @@ export function route(world: RouteWorld, start: Namespace, transport: Transport,
   return { kind: 'lost', hops, links };
 }
 
-/** Whether answers find their way back to `source` from `machine`: a pod address needs a route there. */
+/**
+ * Whether answers find their way back to `source` from `machine`: a pod address needs a route
+ * there.
+ */
 export function routesBack(world: RouteWorld, machine: RoutedMachine, source: string): boolean {
   if (source === '' || machine.addresses.includes(source)) return true;
-  for (const namespace of machine.namespaces.values()) if (namespace.addresses.includes(source)) return true;
+  for (const namespace of machine.namespaces.values())
+    if (namespace.addresses.includes(source)) return true;
   if (world.machineByAddress(source) !== undefined) return true;
   const number = parseIpv4(source);
   return number !== undefined && machine.routing.lookup(number)?.via !== undefined;

@@ -7,7 +7,10 @@ import { ingress } from '#api/add-ons/ingress.ts';
 import { metrics } from '#api/add-ons/metrics.ts';
 import type { Curriculum, Lesson, TaskHead, Term, Track } from '../lesson.ts';
 
-/** A lesson gets a manifest of these folders when its lesson.yaml names the file and its own folder has none of that name. */
+/**
+ * A lesson gets a manifest of these folders when its lesson.yaml names the file and its own folder
+ * has none of that name.
+ */
 const sharedFolders = ['lessons/_shared', 'src/ui/panels/editor/examples'];
 /** The same holds for these add-ons. */
 const addOns = { 'ingress-nginx.yaml': ingress, 'metrics-server.yaml': metrics };
@@ -18,7 +21,9 @@ const foldersIn = (parent: string) =>
     .map((name) => [name, join(parent, name)] as const);
 
 /** The folder of every lesson and incident, by id. */
-export const folders: ReadonlyMap<string, string> = new Map(['lessons', 'lessons/_incidents'].flatMap(foldersIn));
+export const folders: ReadonlyMap<string, string> = new Map(
+  ['lessons', 'lessons/_incidents'].flatMap(foldersIn),
+);
 export const taskFolders: ReadonlyMap<string, string> = new Map(foldersIn('lessons/_tasks'));
 export const folderOf = (id: string): string | undefined => folders.get(id) ?? taskFolders.get(id);
 
@@ -26,11 +31,16 @@ export const folderOf = (id: string): string | undefined => folders.get(id) ?? t
 export function filesOf(id: string): Record<string, string> {
   const folder = folderOf(id);
   if (folder === undefined) throw new Error(`there is no lesson "${id}"`);
-  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => statSync(join(folder, name)).isFile());
-  const files = Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]));
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    statSync(join(folder, name)).isFile(),
+  );
+  const files = Object.fromEntries(
+    names.map((name) => [name, readFileSync(join(folder, name), 'utf8')]),
+  );
   const named = new Set(files['lesson.yaml']?.match(/[\w-]+\.yaml/g));
   for (const shared of sharedFolders)
-    for (const name of readdirSync(shared)) if (named.has(name)) files[name] ??= readFileSync(join(shared, name), 'utf8');
+    for (const name of readdirSync(shared))
+      if (named.has(name)) files[name] ??= readFileSync(join(shared, name), 'utf8');
   for (const [name, text] of Object.entries(addOns)) if (named.has(name)) files[name] ??= text;
   return files;
 }
@@ -42,11 +52,15 @@ export function fingerprintOf(id: string): string {
 }
 
 export function readOrder(): readonly Track[] {
-  return (parse(readFileSync('lessons/_order.yaml', 'utf8')) as { readonly tracks: readonly Track[] }).tracks;
+  return (
+    parse(readFileSync('lessons/_order.yaml', 'utf8')) as { readonly tracks: readonly Track[] }
+  ).tracks;
 }
 
 export function headOf({ id, task, minutes, needs, prose }: Lesson): TaskHead | undefined {
-  const title = Object.fromEntries(Object.entries(prose).map(([language, each]) => [language, each.title]));
+  const title = Object.fromEntries(
+    Object.entries(prose).map(([language, each]) => [language, each.title]),
+  );
   return task && { id, ...task, minutes, needs, title };
 }
 

@@ -1,4 +1,5 @@
-// A page without a browser: holds the scene as the page does, from the same messages, on a clock that the test turns. For proving lessons.
+// A page without a browser: holds the scene as the page does, from the same messages, on a clock
+// that the test turns. For proving lessons.
 import type { Apps } from '#scene/apps/apps.ts';
 import type { SceneRecord } from '#scene/records.ts';
 import { openCluster } from '#session/open-cluster.ts';
@@ -33,7 +34,12 @@ export class HeadlessPage implements LessonView {
   private lesson: Pick<Lesson, 'files'> = { files: {} };
 
   constructor() {
-    this.session = new Session({ open: openCluster, send: (message) => this.take(message), realMs: () => this.realMs, budgetMs: 1000 });
+    this.session = new Session({
+      open: openCluster,
+      send: (message) => this.take(message),
+      realMs: () => this.realMs,
+      budgetMs: 1000,
+    });
   }
 
   /** Shows a run at that moment, as after a reload of the page. */
@@ -114,7 +120,10 @@ export class HeadlessPage implements LessonView {
     }
   }
 
-  /** Lets virtual time pass until `done` or for `limitMs`; `look` after every frame. Returns whether it was done. */
+  /**
+   * Lets virtual time pass until `done` or for `limitMs`; `look` after every frame. Returns whether
+   * it was done.
+   */
   pass(limitMs: number, done: () => boolean, look: () => void = () => {}): boolean {
     const until = this.nowMs + limitMs;
     for (let turns = 0; this.nowMs < until && turns < 2_000_000; turns++) {

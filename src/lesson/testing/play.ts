@@ -1,4 +1,5 @@
-// Plays a lesson as a quick learner would, and says where they got stuck or where a goal was met that should not have been.
+// Plays a lesson as a quick learner would, and says where they got stuck or where a goal was met
+// that should not have been.
 import { withActions, withSetupAt } from '../actions.ts';
 import { LessonRun, type StepState } from '../judge.ts';
 import type { Action, Lesson, LessonStep, StepProse } from '../lesson.ts';
@@ -20,7 +21,10 @@ export interface Played {
 
 export interface PlayOptions {
   readonly seed?: number;
-  /** Before each solution, tries waiting, the wrong ways, and the solution without its last action. None may complete the step. */
+  /**
+   * Before each solution, tries waiting, the wrong ways, and the solution without its last action.
+   * None may complete the step.
+   */
   readonly probes?: boolean;
   /** A slow learner: this much virtual time passes before each step's first action. */
   readonly readingMs?: number;
@@ -31,7 +35,13 @@ export interface PlayOptions {
 
 export function play(
   lesson: Lesson,
-  { seed = lesson.setup.seed, probes = false, readingMs = 0, onStep, actionsFor = (step) => step.solution }: PlayOptions = {},
+  {
+    seed = lesson.setup.seed,
+    probes = false,
+    readingMs = 0,
+    onStep,
+    actionsFor = (step) => step.solution,
+  }: PlayOptions = {},
 ): Played {
   const page = new HeadlessPage();
   const tooEasy: string[] = [];
@@ -49,7 +59,12 @@ export function play(
   };
   const act = (actions: readonly Action[], limitMs = Infinity): void => {
     for (const action of actions) {
-      if (action.do === 'wait') page.pass(Math.min(limitMs, action.ms), () => state?.done === true || state?.trial === 'due', look);
+      if (action.do === 'wait')
+        page.pass(
+          Math.min(limitMs, action.ms),
+          () => state?.done === true || state?.trial === 'due',
+          look,
+        );
       else page.do(action);
       look();
     }
@@ -65,8 +80,10 @@ export function play(
       run = new LessonRun(lesson, run.place);
     }
     const obstacles = findObstacles(present, page);
-    const [blamed] = lesson.incident === undefined ? unwantedObstacles(present, index, obstacles, obstacles) : [];
-    if (blamed !== undefined) return stuck(`${step.id}: the page would report the obstacle ${blamed.key} ${blamed.name}`);
+    const [blamed] =
+      lesson.incident === undefined ? unwantedObstacles(present, index, obstacles, obstacles) : [];
+    if (blamed !== undefined)
+      return stuck(`${step.id}: the page would report the obstacle ${blamed.key} ${blamed.name}`);
     page.speed = step.speed;
     if (step.ask !== undefined) run.answer(step.ask.answer);
     look();
@@ -74,7 +91,10 @@ export function play(
       if (state?.done === true) tooEasy.push(`${step.id}: ${what}`);
     };
     for (const check of state?.checks ?? [])
-      if (check.state === 'green' && step.checks.some(({ id, never, hold }) => id === check.id && !never && !hold))
+      if (
+        check.state === 'green' &&
+        step.checks.some(({ id, never, hold }) => id === check.id && !never && !hold)
+      )
         tooEasy.push(`${step.id}/${check.id} at the start`);
     const solution = actionsFor(step);
     const lastAction = solution.findLastIndex((action) => action.do !== 'wait');
@@ -83,14 +103,25 @@ export function play(
     if (probes && lastAction >= 0) {
       const maxMs = Math.max(0, ...step.checks.map(({ forMs = 0 }) => forMs));
       const clues = index === 0 ? lesson.incident?.clues : undefined;
-      if (clues !== undefined) act([{ do: 'run', machine: 'laptop', line: commandsIn(lesson.prose['en']?.steps[step.id]).join('; ') }]);
+      if (clues !== undefined)
+        act([
+          {
+            do: 'run',
+            machine: 'laptop',
+            line: commandsIn(lesson.prose['en']?.steps[step.id]).join('; '),
+          },
+        ]);
       act(solution.slice(lastAction + 1), idleMs + maxMs);
-      if (clues !== undefined && !run.hasShown(clues, page)) return stuck(`${step.id}: no command of the hints prints a clue`);
+      if (clues !== undefined && !run.hasShown(clues, page))
+        return stuck(`${step.id}: no command of the hints prints a clue`);
       noteIfSolved('without any action');
       for (const wrong of step.wrong) {
-        const isOnCopy = step.checks.some((check) => check.id === wrong.staysRed && isTried(lesson, check));
+        const isOnCopy = step.checks.some(
+          (check) => check.id === wrong.staysRed && isTried(lesson, check),
+        );
         if (!isOnCopy) act(wrong.do);
-        const isGreen = () => state?.checks.find((check) => check.id === wrong.staysRed)?.state === 'green';
+        const isGreen = () =>
+          state?.checks.find((check) => check.id === wrong.staysRed)?.state === 'green';
         if (isOnCopy ? tryWith(step, wrong.do)[wrong.staysRed]?.met : isGreen())
           tooEasy.push(`${step.id}/${wrong.staysRed} by a wrong way`);
       }
@@ -114,5 +145,7 @@ export function commandsIn(section: StepProse | undefined): readonly string[] {
 
 function describe(state: StepState | undefined): string {
   const open = state?.checks.filter((check) => check.state !== 'green') ?? [];
-  return open.map((check) => `${check.id} is ${check.state}, ${JSON.stringify(check.now)}`).join('; ');
+  return open
+    .map((check) => `${check.id} is ${check.state}, ${JSON.stringify(check.now)}`)
+    .join('; ');
 }

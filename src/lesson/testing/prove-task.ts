@@ -1,4 +1,5 @@
-// Proves a task without a browser: it is red at the start, green for its solutions, and red for near misses and blind tries.
+// Proves a task without a browser: it is red at the start, green for its solutions, and red for
+// near misses and blind tries.
 import { openCluster } from '#session/open-cluster.ts';
 import { newRun, openingMs } from '#session/opening.ts';
 import type { Trial, TrialOutcome } from '#session/protocol.ts';
@@ -15,14 +16,17 @@ const everywhere = (lines: string): readonly Action[] => [
   },
   { do: 'wait', ms: 20_000 },
 ];
-const eachDeployment = (lines: string) => `for d in $(kubectl get deploy -n $ns -o name | cut -d/ -f2); do ${lines}; done`;
+const eachDeployment = (lines: string) =>
+  `for d in $(kubectl get deploy -n $ns -o name | cut -d/ -f2); do ${lines}; done`;
 const remove = (probe: string) =>
   `kubectl patch deploy $d -n $ns --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/${probe}Probe"}]'`;
 
 /** What somebody tries who has not read the task. */
 export const blindTries: Readonly<Record<string, readonly Action[]>> = {
   'deleting and recreating': everywhere(
-    eachDeployment('kubectl delete deploy $d -n $ns; kubectl create deploy $d -n $ns --image=nginx --replicas=3'),
+    eachDeployment(
+      'kubectl delete deploy $d -n $ns; kubectl create deploy $d -n $ns --image=nginx --replicas=3',
+    ),
   ),
   'allowing everything': everywhere(
     [
@@ -56,7 +60,10 @@ export interface ProofOptions {
 }
 
 /** Yields what is wrong with this variant of a task. */
-export function* proveTask(task: Lesson, { isThorough, onVerdict }: ProofOptions): Iterable<string> {
+export function* proveTask(
+  task: Lesson,
+  { isThorough, onVerdict }: ProofOptions,
+): Iterable<string> {
   const step = task.steps[0] as LessonStep;
   const everRed = new Set<string>();
   const redAfter = (how: string, actions: readonly Action[]) => {
@@ -67,15 +74,20 @@ export function* proveTask(task: Lesson, { isThorough, onVerdict }: ProofOptions
     for (const [id] of red) everRed.add(id);
     return new Map(red);
   };
-  if (step.also.length === 0 || step.wrong.length === 0) yield 'needs a second solution (also) and a near miss (wrong)';
-  if (step.solution.some((action) => !['run', 'apply', 'wait'].includes(action.do))) yield 'its solution needs more than a terminal';
+  if (step.also.length === 0 || step.wrong.length === 0)
+    yield 'needs a second solution (also) and a near miss (wrong)';
+  if (step.solution.some((action) => !['run', 'apply', 'wait'].includes(action.do)))
+    yield 'its solution needs more than a terminal';
   for (const [at, solution] of [step.solution, ...(isThorough ? step.also : [])].entries())
     for (const [id, { now }] of redAfter(`solution ${at + 1}`, solution))
       yield `solution ${at + 1} leaves ${id} red: ${JSON.stringify(now)}`;
   if (!isThorough) return;
   if (redAfter('the start', []).size === 0) yield 'is solved at the start';
   for (const [at, { do: actions, staysRed }] of step.wrong.entries())
-    if (!redAfter(`near miss ${at + 1}`, actions).has(staysRed)) yield `near miss ${at + 1} makes ${staysRed} green`;
-  for (const [how, actions] of Object.entries(blindTries)) if (redAfter(how, actions).size === 0) yield `is solved by ${how}`;
-  for (const { id } of step.checks) if (!everRed.has(id)) yield `nothing makes ${id} red: add a near miss`;
+    if (!redAfter(`near miss ${at + 1}`, actions).has(staysRed))
+      yield `near miss ${at + 1} makes ${staysRed} green`;
+  for (const [how, actions] of Object.entries(blindTries))
+    if (redAfter(how, actions).size === 0) yield `is solved by ${how}`;
+  for (const { id } of step.checks)
+    if (!everRed.has(id)) yield `nothing makes ${id} red: add a near miss`;
 }

@@ -1,4 +1,5 @@
-// Finds the subjects that a lesson names as lit, but that their step's picture draws neither before the step nor after it.
+// Finds the subjects that a lesson names as lit, but that their step's picture draws neither before
+// the step nor after it.
 import type { AppGraph, Card } from '#scene/apps/graph.ts';
 import { objectThing, type Thing } from '#scene/story/story.ts';
 import type { Lesson, LessonStep, StepPicture } from '../lesson.ts';
@@ -16,7 +17,11 @@ const partsOf = ({ sets, runs, chips, fence }: Card) => [
 function drawnInApps({ spaces }: AppGraph): readonly Thing[] {
   return spaces
     .filter(({ isSystem }) => !isSystem)
-    .flatMap(({ nodes, unused }) => [...nodes, ...unused, ...nodes.flatMap((node) => (node.shape === 'card' ? partsOf(node) : []))])
+    .flatMap(({ nodes, unused }) => [
+      ...nodes,
+      ...unused,
+      ...nodes.flatMap((node) => (node.shape === 'card' ? partsOf(node) : [])),
+    ])
     .map(({ ref }) => (ref.startsWith('Pod/') ? ref.replace('Pod/', 'pod:') : objectThing(ref)));
 }
 
@@ -32,11 +37,14 @@ export function watchLit({ steps }: Lesson) {
   const unlit: string[] = [];
   let before: readonly string[] = [];
   const drawnAt = (index: number, page: HeadlessPage) =>
-    steps[index]?.staging.lit.filter((subject) => isDrawn(subject, pictureAt(steps, index), page)) ?? [];
+    steps[index]?.staging.lit.filter((subject) =>
+      isDrawn(subject, pictureAt(steps, index), page),
+    ) ?? [];
   const onStep = (step: LessonStep, page: HeadlessPage): void => {
     const index = steps.indexOf(step);
     const drawn = [...before, ...drawnAt(index, page)];
-    for (const subject of step.staging.lit) if (!drawn.includes(subject)) unlit.push(`${step.id}: the picture has no ${subject}`);
+    for (const subject of step.staging.lit)
+      if (!drawn.includes(subject)) unlit.push(`${step.id}: the picture has no ${subject}`);
     before = drawnAt(index + 1, page);
   };
   return { onStep, unlit };

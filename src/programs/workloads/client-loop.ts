@@ -1,4 +1,5 @@
-// A load generator as demos ship one: it asks its frontend for a page, over and over, and reports when that fails.
+// A load generator as demos ship one: it asks its frontend for a page, over and over, and reports
+// when that fails.
 import type { Program } from '#kernel/host.ts';
 import { HttpClient } from '#wire/http-client.ts';
 import { findServerError, isUnreachable, traceCall } from './traced-call.ts';
@@ -6,14 +7,22 @@ import { findServerError, isUnreachable, traceCall } from './traced-call.ts';
 export const clientLoop: Program = {
   name: 'client-loop',
   *main(host) {
-    const [name = '', port = '80'] = (host.env['FRONTEND_ADDR'] ?? host.env['TARGET'] ?? 'frontend').split(':');
+    const [name = '', port = '80'] = (
+      host.env['FRONTEND_ADDR'] ??
+      host.env['TARGET'] ??
+      'frontend'
+    ).split(':');
     const target = `${name}:${port}`;
     const users = Number(host.env['USERS'] ?? '10');
     const pauseMs = Math.max(1000, 10_000 / Math.max(1, users));
     let failed = 0;
     for (let n = 1; ; n++) {
       yield* host.clock.sleep(pauseMs);
-      const client = new HttpClient(host, target, { family: 'data', timeoutMs: 5000, dialTimeoutMs: 3000 });
+      const client = new HttpClient(host, target, {
+        family: 'data',
+        timeoutMs: 5000,
+        dialTimeoutMs: 3000,
+      });
       try {
         const response = yield* traceCall(
           host,

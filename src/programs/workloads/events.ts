@@ -1,6 +1,9 @@
 // Trace events of the programs in pods.
 
-/** One call to another server has ended. `host` is the name as the program knows it: `cart`, `db.shop`, `api.shop.svc.cluster.local`. */
+/**
+ * One call to another server has ended. `host` is the name as the program knows it: `cart`,
+ * `db.shop`, `api.shop.svc.cluster.local`.
+ */
 export interface WorkloadEvent {
   readonly type: 'workload.called';
   readonly host: string;

@@ -1,5 +1,5 @@
-// A server for images of which only the declared ports are known. It answers on each port, supports gRPC health checks, and names itself,
-// so that load balancing is visible.
+// A server for images of which only the declared ports are known. It answers on each port, supports
+// gRPC health checks, and names itself, so that load balancing is visible.
 import type { Host, Program } from '#kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { serveApp } from '#images/http-app.ts';
@@ -10,7 +10,9 @@ export const genericServer: Program = {
     host.usage.memoryBytes = 24 * 1024 * 1024;
     const ports = declaredPorts(host);
     host.output.write(
-      ports.length === 0 ? `${host.hostname}: started, no ports declared\n` : `${host.hostname}: listening on ${ports.join(', ')}\n`,
+      ports.length === 0
+        ? `${host.hostname}: started, no ports declared\n`
+        : `${host.hostname}: listening on ${ports.join(', ')}\n`,
     );
     return yield* serveApp(
       host,
@@ -26,8 +28,13 @@ function declaredPorts(host: Host): readonly number[] {
   const ports = new Set<number>();
   const declared = host.env['TERRARIUM_PORTS'];
   if (declared !== undefined) {
-    const parsed = JSON.parse(declared) as readonly { readonly containerPort?: number; readonly protocol?: string }[];
-    for (const each of parsed) if (each.containerPort !== undefined && (each.protocol ?? 'TCP') === 'TCP') ports.add(each.containerPort);
+    const parsed = JSON.parse(declared) as readonly {
+      readonly containerPort?: number;
+      readonly protocol?: string;
+    }[];
+    for (const each of parsed)
+      if (each.containerPort !== undefined && (each.protocol ?? 'TCP') === 'TCP')
+        ports.add(each.containerPort);
   }
   const port = Number(host.env['PORT']);
   if (port > 0 && port < 65536) ports.add(port);
@@ -36,6 +43,10 @@ function declaredPorts(host: Host): readonly number[] {
 
 function answer(host: Host, request: HttpRequest): HttpResponse {
   if (request.path === '/grpc.health.v1.Health/Check')
-    return { status: 200, headers: { 'content-type': 'application/grpc' }, body: { status: 'SERVING' } };
+    return {
+      status: 200,
+      headers: { 'content-type': 'application/grpc' },
+      body: { status: 'SERVING' },
+    };
   return { status: 200, headers: { 'content-type': 'text/plain' }, body: `${host.hostname}\n` };
 }

@@ -1,4 +1,5 @@
-// registry.k8s.io/hpa-example, from the autoscaling walkthrough: every request uses some CPU and returns "OK!".
+// registry.k8s.io/hpa-example, from the autoscaling walkthrough: every request uses some CPU and
+// returns "OK!".
 import type { Program } from '#kernel/host.ts';
 import { serveApp } from '#images/http-app.ts';
 

@@ -1,4 +1,5 @@
-// Two servers of files with one name. Apache's serves /usr/local/apache2/htdocs on port 80. BusyBox's takes port and folder as options.
+// Two servers of files with one name. Apache's serves /usr/local/apache2/htdocs on port 80.
+// BusyBox's takes port and folder as options.
 import type { Program } from '#kernel/host.ts';
 import { answerWithFile, serveApp } from '#images/http-app.ts';
 import { imageProgram } from '#images/image-content.ts';
@@ -12,7 +13,11 @@ export const httpd: Program = {
       host.output.write(`Server version: Apache/${host.env['HTTPD_VERSION'] ?? '2.4'} (Unix)\n`);
       return 0;
     }
-    if (!host.disk.exists(documentRoot)) host.disk.write(`${documentRoot}/index.html`, '<html><body><h1>It works!</h1></body></html>\n');
+    if (!host.disk.exists(documentRoot))
+      host.disk.write(
+        `${documentRoot}/index.html`,
+        '<html><body><h1>It works!</h1></body></html>\n',
+      );
     return yield* serveApp(
       host,
       [80],

@@ -1,4 +1,5 @@
-// Programs that only images hold, by their names below `images/`; known/ says which image holds which.
+// Programs that only images hold, by their names below `images/`; known/ says which image holds
+// which.
 import type { Program } from '#kernel/host.ts';
 import { serveLiveness } from './agnhost/servers.ts';
 import { httpbin } from './apps/httpbin.ts';

@@ -20,7 +20,13 @@ server {
 
 function shell(config: string, line: string): string {
   const world = createWorld({ seed: 1, programs: [nginx, ...shellPrograms] });
-  world.addMachine({ name: 'm', address: '10.0.0.1', files: { [file]: config, '/www/index.html': 'page' } }).powerOn();
+  world
+    .addMachine({
+      name: 'm',
+      address: '10.0.0.1',
+      files: { [file]: config, '/www/index.html': 'page' },
+    })
+    .powerOn();
   world.spawn('m', { program: 'nginx' });
   return run(world, 'm', 'sh', ['-c', `sleep 1; ${line}`]).text;
 }
@@ -32,7 +38,10 @@ it.each([
   ['curl localhost/dead', '502 Bad Gateway'],
   ['curl localhost/loop', '502 Bad Gateway'],
   ['curl -I -H Host:other localhost/a', 'https://other/a'],
-  [`sed -i s/ok/new/ ${file}; curl localhost/healthz; nginx -s reload; curl localhost/healthz`, 'ok;\nnew;\n'],
+  [
+    `sed -i s/ok/new/ ${file}; curl localhost/healthz; nginx -s reload; curl localhost/healthz`,
+    'ok;\nnew;\n',
+  ],
   [`rm ${file}; nginx -s reload; curl localhost`, 'Welcome'],
   ['nginx -v', 'nginx version: nginx/1.'],
 ])('%s', (line, expected) => expect(shell(site, line)).toContain(expected));
@@ -41,4 +50,6 @@ it.each([
   ['server {\n listen 80\n}', `unexpected "}" in ${file}:3`],
   ['server {', 'unexpected end of file'],
   ['server { location / { proxy_pass http://nowhere; } }', 'host not found in upstream "nowhere"'],
-])('refuses %j', (config, expected) => expect(shell(config, 'nginx -t')).toContain(`nginx: [emerg] ${expected}`));
+])('refuses %j', (config, expected) =>
+  expect(shell(config, 'nginx -t')).toContain(`nginx: [emerg] ${expected}`),
+);

@@ -1,5 +1,5 @@
-// nginx as in its official image. Of its configuration it obeys listen, server_name, location, root, index, try_files, return, proxy_pass
-// and upstream, and it ignores the other directives.
+// nginx as in its official image. Of its configuration it obeys listen, server_name, location,
+// root, index, try_files, return, proxy_pass and upstream, and it ignores the other directives.
 import { formatTime } from '#api/meta/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
@@ -11,11 +11,22 @@ import type { Task } from '#kernel/task.ts';
 import { DnsError, resolve } from '#wire/dns-resolver.ts';
 import { HttpClient } from '#wire/http-client.ts';
 import { formatReason } from '#wire/http-text.ts';
-import { type Directive, findLocation, findServer, named, NginxError, portsOf, readHttpBlock } from './nginx-config.ts';
+import {
+  type Directive,
+  findLocation,
+  findServer,
+  named,
+  NginxError,
+  portsOf,
+  readHttpBlock,
+} from './nginx-config.ts';
 import { findServerError, traceCall } from './traced-call.ts';
 import { documentRoot, mainFile, officialEntryPoint, welcome } from '#images/nginx-files.ts';
 
-/** `nginx -s reload` leaves the new configuration here for the running server. The ports stay as they are. */
+/**
+ * `nginx -s reload` leaves the new configuration here for the running server. The ports stay as
+ * they are.
+ */
 const reloadFile = '/run/nginx.reload';
 const logFolder = '/var/log/nginx';
 /** A longer log file begins anew. */
@@ -42,14 +53,16 @@ export const nginx: Program = {
       host.output.error(`${text}\n`);
       return code;
     };
-    if (args.includes('-v') || args.includes('-V')) return say(`nginx version: nginx/${versionOf(host)}`);
+    if (args.includes('-v') || args.includes('-V'))
+      return say(`nginx version: nginx/${versionOf(host)}`);
     const file = args.find((_, at) => args[at - 1] === '-c') ?? mainFile;
     try {
       const config = yield* loadConfig(host, file);
       if (args.includes('-T'))
         for (const path of host.disk.list('/etc/nginx'))
           host.output.write(`# configuration file ${path}:\n${host.disk.readText(path) ?? ''}\n`);
-      if (args.includes('-t') || args.includes('-T')) return say(`nginx: configuration file ${file} test is successful`);
+      if (args.includes('-t') || args.includes('-T'))
+        return say(`nginx: configuration file ${file} test is successful`);
       if (!args.includes('-s')) {
         requireWritableFolders(host, file, config);
         return yield* serve(host, config);
@@ -70,15 +83,27 @@ function* loadConfig(host: Host, file: string): Task<Config> {
   const http = readHttpBlock(host.disk, file);
   const locations = named(http, 'server').flatMap(({ block }) => named(block, 'location'));
   const upstreams: [string, UpstreamServer[]][] = [];
-  for (const name of new Set(locations.flatMap(({ block }) => splitTarget(named(block, 'proxy_pass')[0]?.args[0])[0] ?? []))) {
+  for (const name of new Set(
+    locations.flatMap(({ block }) => splitTarget(named(block, 'proxy_pass')[0]?.args[0])[0] ?? []),
+  )) {
     const group = named(http, 'upstream').find(({ args }) => args[0] === name);
     const servers: UpstreamServer[] = [];
-    for (const server of group === undefined ? [name] : named(group.block, 'server').map(({ args }) => args[0] ?? '')) {
+    for (const server of group === undefined
+      ? [name]
+      : named(group.block, 'server').map(({ args }) => args[0] ?? '')) {
       const [hostname = '', port = '80'] = server.split(':');
       try {
-        servers.push(...(yield* resolve(host, hostname)).map((ip) => ({ host: hostname, port: Number(port), ip })));
+        servers.push(
+          ...(yield* resolve(host, hostname)).map((ip) => ({
+            host: hostname,
+            port: Number(port),
+            ip,
+          })),
+        );
       } catch (error) {
-        throw error instanceof DnsError ? new NginxError(`host not found in upstream "${hostname}"`) : error;
+        throw error instanceof DnsError
+          ? new NginxError(`host not found in upstream "${hostname}"`)
+          : error;
       }
     }
     upstreams.push([name, servers]);
@@ -87,34 +112,50 @@ function* loadConfig(host: Host, file: string): Task<Config> {
 }
 
 /**
- * The official image keeps its buffers and its pid file in folders that belong to root. So it fails as another user, or with a read-only
- * root file system, unless volumes are mounted there, the configuration names other places, or a Dockerfile hands the folders over.
+ * The official image keeps its buffers and its pid file in folders that belong to root. So it fails
+ * as another user, or with a read-only root file system, unless volumes are mounted there, the
+ * configuration names other places, or a Dockerfile hands the folders over.
  */
 function requireWritableFolders(host: Host, file: string, { http }: Config): void {
   const { disk, user } = host;
   if (!disk.exists(officialEntryPoint)) return;
   const requireWritable = (call: string, path: string): void => {
     // /var/run is a link to /run.
-    const [mounted] = [path, `/var${path}`].filter((each) => disk.mountPoints.some((mount) => each.startsWith(`${mount}/`)));
+    const [mounted] = [path, `/var${path}`].filter((each) =>
+      disk.mountPoints.some((mount) => each.startsWith(`${mount}/`)),
+    );
     const refusal = disk.refusesWrite(mounted ?? path);
-    const isForeign = user.uid !== 0 && mounted === undefined && !path.startsWith('/tmp/') && !isHandedOver(host, path);
-    if (refusal === 'read-only file system') throw new NginxError(`${call}() "${path}" failed (30: Read-only file system)`);
-    if (refusal !== undefined || isForeign) throw new NginxError(`${call}() "${path}" failed (13: Permission denied)`);
+    const isForeign =
+      user.uid !== 0 &&
+      mounted === undefined &&
+      !path.startsWith('/tmp/') &&
+      !isHandedOver(host, path);
+    if (refusal === 'read-only file system')
+      throw new NginxError(`${call}() "${path}" failed (30: Read-only file system)`);
+    if (refusal !== undefined || isForeign)
+      throw new NginxError(`${call}() "${path}" failed (13: Permission denied)`);
   };
-  const buffers = http.find(({ name }) => name.endsWith('_temp_path'))?.args[0] ?? '/var/cache/nginx/client_temp';
+  const buffers =
+    http.find(({ name }) => name.endsWith('_temp_path'))?.args[0] ?? '/var/cache/nginx/client_temp';
   requireWritable('mkdir', buffers);
   // As root it hands the folder to its workers' user.
-  if (user.uid === 0 && user.lacksChown === true) throw new NginxError(`chown("${buffers}", 101) failed (1: Operation not permitted)`);
-  requireWritable('open', /^\s*pid\s+(\S+);/m.exec(disk.readText(file) ?? '')?.[1] ?? '/run/nginx.pid');
+  if (user.uid === 0 && user.lacksChown === true)
+    throw new NginxError(`chown("${buffers}", 101) failed (1: Operation not permitted)`);
+  requireWritable(
+    'open',
+    /^\s*pid\s+(\S+);/m.exec(disk.readText(file) ?? '')?.[1] ?? '/run/nginx.pid',
+  );
 }
 
 /** Whether the image's Dockerfile let this user write the path, or a folder above it. */
 function isHandedOver({ env, user }: Host, path: string): boolean {
-  return Object.entries(readImageAttributes(env)).some(([changed, { uid = 0, gid = 0, mode = 0o755 }]) => {
-    const isInGroup = gid === user.gid || user.groups.includes(gid);
-    const isAbove = [path, `/var${path}`].some((each) => `${each}/`.startsWith(`${changed}/`));
-    return isAbove && (uid === user.uid || (mode & (isInGroup ? 0o020 : 0o002)) !== 0);
-  });
+  return Object.entries(readImageAttributes(env)).some(
+    ([changed, { uid = 0, gid = 0, mode = 0o755 }]) => {
+      const isInGroup = gid === user.gid || user.groups.includes(gid);
+      const isAbove = [path, `/var${path}`].some((each) => `${each}/`.startsWith(`${changed}/`));
+      return isAbove && (uid === user.uid || (mode & (isInGroup ? 0o020 : 0o002)) !== 0);
+    },
+  );
 }
 
 function serve(host: Host, config: Config): Task<number> {
@@ -125,12 +166,22 @@ function serve(host: Host, config: Config): Task<number> {
   return serveApp(
     host,
     [...new Set(named(config.http, 'server').flatMap(portsOf))],
-    (request, _remote, port) => answer(host, (host.disk.read(reloadFile) as Config | undefined) ?? config, request, port, turn++),
+    (request, _remote, port) =>
+      answer(
+        host,
+        (host.disk.read(reloadFile) as Config | undefined) ?? config,
+        request,
+        port,
+        turn++,
+      ),
     (request, response, remote) => log(accessLine(host, request, response, remote)),
   );
 }
 
-/** In the image the log files are links to the container's output. A volume hides the links, and a sidecar can follow the files. */
+/**
+ * In the image the log files are links to the container's output. A volume hides the links, and a
+ * sidecar can follow the files.
+ */
 function openAccessLog({ disk, output }: Host): (line: string) => void {
   if (!disk.mountPoints.includes(logFolder)) return (line) => output.write(line);
   const append = (name: string, line: string): void => {
@@ -148,10 +199,19 @@ function openAccessLog({ disk, output }: Host): (line: string) => void {
   return (line) => append('access.log', line);
 }
 
-function respond(host: Host, status: number, body?: string, more: HttpResponse['headers'] = {}): HttpResponse {
+function respond(
+  host: Host,
+  status: number,
+  body?: string,
+  more: HttpResponse['headers'] = {},
+): HttpResponse {
   const headers = { server: `nginx/${versionOf(host)}`, 'content-type': 'text/html', ...more };
   const reason = status === 405 ? 'Not Allowed' : formatReason(status);
-  return { status, headers, body: body ?? (status < 300 ? '' : errorPage(status, reason, versionOf(host))) };
+  return {
+    status,
+    headers,
+    body: body ?? (status < 300 ? '' : errorPage(status, reason, versionOf(host))),
+  };
 }
 
 function answer(
@@ -174,12 +234,17 @@ function answer(
   const [code, text] = setting('return')?.map(fill) ?? [];
   if (code !== undefined) {
     const status = Number(code) || 302;
-    return status >= 300 && status < 400 ? respond(host, status, undefined, { location: text ?? code }) : respond(host, status, text);
+    return status >= 300 && status < 400
+      ? respond(host, status, undefined, { location: text ?? code })
+      : respond(host, status, text);
   }
   if (setting('proxy_pass') !== undefined) {
     const [target, prefix] = splitTarget(setting('proxy_pass')?.[0]);
     const servers = upstreams.find(([name]) => name === target)?.[1] ?? [];
-    const path = prefix === undefined ? request.path : prefix + request.path.slice(location?.args.at(-1)?.length);
+    const path =
+      prefix === undefined
+        ? request.path
+        : prefix + request.path.slice(location?.args.at(-1)?.length);
     return proxy(host, servers[turn % servers.length], { ...request, path });
   }
   if (request.method !== 'GET' && request.method !== 'HEAD') return respond(host, 405);
@@ -192,18 +257,31 @@ function answer(
     const content = host.disk.readText(root + path);
     if (content !== undefined) return respond(host, 200, content);
     // A volume mounted over the document root hides the page that the image brings.
-    if (root + path === `${documentRoot}/index.html` && !host.disk.exists(documentRoot)) return respond(host, 200, welcome);
+    if (root + path === `${documentRoot}/index.html` && !host.disk.exists(documentRoot))
+      return respond(host, 200, welcome);
   }
   return respond(host, 404);
 }
 
-function* proxy(host: Host, server: UpstreamServer | undefined, request: HttpRequest): Task<HttpResponse> {
-  // A proxy that leads back to itself runs out of connections in real life. Here a count ends the loop.
+function* proxy(
+  host: Host,
+  server: UpstreamServer | undefined,
+  request: HttpRequest,
+): Task<HttpResponse> {
+  // A proxy that leads back to itself runs out of connections in real life. Here a count ends the
+  // loop.
   const hops = Number(request.headers['max-forwards'] ?? 20);
   if (server === undefined || !(hops > 0)) return respond(host, 502);
-  const client = new HttpClient(host, `${server.ip}:${server.port}`, { family: 'data', timeoutMs: 60_000, dialTimeoutMs: 60_000 });
+  const client = new HttpClient(host, `${server.ip}:${server.port}`, {
+    family: 'data',
+    timeoutMs: 60_000,
+    dialTimeoutMs: 60_000,
+  });
   try {
-    const call = client.call({ ...request, headers: { ...request.headers, 'max-forwards': `${Math.min(hops, 20) - 1}` } });
+    const call = client.call({
+      ...request,
+      headers: { ...request.headers, 'max-forwards': `${Math.min(hops, 20) - 1}` },
+    });
     return yield* traceCall(host, server, call, findServerError);
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
@@ -220,7 +298,12 @@ function errorPage(status: number, text: string, version: string): string {
   );
 }
 
-function accessLine(host: Host, request: HttpRequest, response: HttpResponse, remote: string): string {
+function accessLine(
+  host: Host,
+  request: HttpRequest,
+  response: HttpResponse,
+  remote: string,
+): string {
   const client = remote.slice(0, remote.lastIndexOf(':'));
   const size = typeof response.body === 'string' ? response.body.length : 0;
   const agent = request.headers['user-agent'] ?? '-';

@@ -6,11 +6,16 @@ import { DnsError } from '#wire/dns-resolver.ts';
 import type { HttpResponse } from '#wire/http.ts';
 import type { WorkloadEvent } from './events.ts';
 
-export const isUnreachable = (error: unknown): error is Error => error instanceof NetworkError || error instanceof DnsError;
+export const isUnreachable = (error: unknown): error is Error =>
+  error instanceof NetworkError || error instanceof DnsError;
 
-export const findServerError = ({ status }: HttpResponse): string | undefined => (status >= 500 ? `HTTP status ${status}` : undefined);
+export const findServerError = ({ status }: HttpResponse): string | undefined =>
+  status >= 500 ? `HTTP status ${status}` : undefined;
 
-/** Runs `call`, and passes on its result or error. `findProblem` says whether an answer that arrived is a failure too. */
+/**
+ * Runs `call`, and passes on its result or error. `findProblem` says whether an answer that arrived
+ * is a failure too.
+ */
 export function* traceCall<T>(
   { trace }: Host,
   { host, port }: Pick<WorkloadEvent, 'host' | 'port'>,
@@ -21,10 +26,15 @@ export function* traceCall<T>(
   try {
     const answer = yield* call;
     const reason = findProblem?.(answer);
-    trace.emit<WorkloadEvent>(reason === undefined ? { type, host, port, outcome: 'ok' } : { type, host, port, outcome: 'failed', reason });
+    trace.emit<WorkloadEvent>(
+      reason === undefined
+        ? { type, host, port, outcome: 'ok' }
+        : { type, host, port, outcome: 'failed', reason },
+    );
     return answer;
   } catch (error) {
-    if (isUnreachable(error)) trace.emit<WorkloadEvent>({ type, host, port, outcome: 'failed', reason: error.message });
+    if (isUnreachable(error))
+      trace.emit<WorkloadEvent>({ type, host, port, outcome: 'failed', reason: error.message });
     throw error;
   }
 }

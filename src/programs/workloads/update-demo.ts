@@ -12,7 +12,13 @@ export const updateDemo: Program = {
         const text = fileAt(path, picture);
         return text === undefined
           ? { status: 404, headers: { 'content-type': 'text/plain' }, body: '404 page not found\n' }
-          : { status: 200, headers: { 'content-type': path === '/data.json' ? 'application/json' : 'image/jpeg' }, body: text };
+          : {
+              status: 200,
+              headers: {
+                'content-type': path === '/data.json' ? 'application/json' : 'image/jpeg',
+              },
+              body: text,
+            };
       },
       () => {},
     ),

@@ -6,7 +6,10 @@ import { computeConf, isJoint, type ConfChange } from './conf-change.ts';
 const members = ['a', 'b', 'c', 'd', 'e'];
 
 /** A slow, obvious reference: each member's final role, computed change by change. */
-function slowRoles(conf: ConfState, changes: readonly ConfChange[]): Map<string, 'voter' | 'learner'> {
+function slowRoles(
+  conf: ConfState,
+  changes: readonly ConfChange[],
+): Map<string, 'voter' | 'learner'> {
   const roles = new Map<string, 'voter' | 'learner'>();
   for (const id of conf.voters) roles.set(id, 'voter');
   for (const id of conf.learners) roles.set(id, 'learner');
@@ -17,13 +20,15 @@ function slowRoles(conf: ConfState, changes: readonly ConfChange[]): Map<string,
   return roles;
 }
 
-const simple = fc.tuple(fc.subarray(members, { minLength: 1 }), fc.subarray(members)).map(([voters, learners]): ConfState => ({
-  voters,
-  learners: learners.filter((id) => !voters.includes(id)),
-  votersOutgoing: [],
-  learnersNext: [],
-  autoLeave: false,
-}));
+const simple = fc
+  .tuple(fc.subarray(members, { minLength: 1 }), fc.subarray(members))
+  .map(([voters, learners]): ConfState => ({
+    voters,
+    learners: learners.filter((id) => !voters.includes(id)),
+    votersOutgoing: [],
+    learnersNext: [],
+    autoLeave: false,
+  }));
 const changeList = fc.array(
   fc.record({
     kind: fc.constantFrom('add-voter' as const, 'add-learner' as const, 'remove' as const),
@@ -31,7 +36,11 @@ const changeList = fc.array(
   }),
   { minLength: 1, maxLength: 4 },
 );
-const transitions = fc.constantFrom('auto' as const, 'joint-implicit' as const, 'joint-explicit' as const);
+const transitions = fc.constantFrom(
+  'auto' as const,
+  'joint-implicit' as const,
+  'joint-explicit' as const,
+);
 
 describe('a change of membership', () => {
   test('reaches the requested members, joint or not, and never has a member as both voter and learner', () => {
@@ -46,14 +55,18 @@ describe('a change of membership', () => {
         }
         if (!result.ok) throw new Error(result.reason);
         const middle = result.conf;
-        for (const id of middle.learners) expect([...middle.voters, ...middle.votersOutgoing]).not.toContain(id);
+        for (const id of middle.learners)
+          expect([...middle.voters, ...middle.votersOutgoing]).not.toContain(id);
         for (const id of middle.learnersNext) expect(middle.votersOutgoing).toContain(id);
         if (isJoint(middle)) expect(middle.votersOutgoing).toEqual(conf.voters);
         else
           expect(
-            votersWanted.filter((id) => !conf.voters.includes(id)).length + conf.voters.filter((id) => !votersWanted.includes(id)).length,
+            votersWanted.filter((id) => !conf.voters.includes(id)).length +
+              conf.voters.filter((id) => !votersWanted.includes(id)).length,
           ).toBeLessThanOrEqual(1);
-        const left = isJoint(middle) ? computeConf(middle, { changes: [], transition: 'auto' }) : result;
+        const left = isJoint(middle)
+          ? computeConf(middle, { changes: [], transition: 'auto' })
+          : result;
         if (!left.ok) throw new Error(left.reason);
         expect(left.conf).toEqual({
           voters: votersWanted,
@@ -67,12 +80,22 @@ describe('a change of membership', () => {
   });
 
   test('does not begin in a joint configuration, nor end outside of one', () => {
-    const joint: ConfState = { voters: ['a'], learners: [], votersOutgoing: ['b'], learnersNext: [], autoLeave: true };
-    expect(computeConf(joint, { changes: [{ kind: 'add-voter', member: 'c' }], transition: 'auto' })).toEqual({
+    const joint: ConfState = {
+      voters: ['a'],
+      learners: [],
+      votersOutgoing: ['b'],
+      learnersNext: [],
+      autoLeave: true,
+    };
+    expect(
+      computeConf(joint, { changes: [{ kind: 'add-voter', member: 'c' }], transition: 'auto' }),
+    ).toEqual({
       ok: false,
       reason: 'config is already joint',
     });
-    expect(computeConf({ ...joint, votersOutgoing: [] }, { changes: [], transition: 'auto' })).toEqual({
+    expect(
+      computeConf({ ...joint, votersOutgoing: [] }, { changes: [], transition: 'auto' }),
+    ).toEqual({
       ok: false,
       reason: "can't leave a non-joint config",
     });

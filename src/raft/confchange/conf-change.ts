@@ -1,5 +1,6 @@
-// Changes of membership: pure functions from one configuration to the next. Section 6 of the Raft paper: one member at a time needs no
-// joint configuration, since any two majorities overlap; more than one goes through a joint one.
+// Changes of membership: pure functions from one configuration to the next. Section 6 of the Raft
+// paper: one member at a time needs no joint configuration, since any two majorities overlap; more
+// than one goes through a joint one.
 import { byCode } from '../quorum/joint.ts';
 import type { ConfState, MemberId } from '../message.ts';
 
@@ -12,15 +13,17 @@ export interface ConfChange {
 export interface ConfChangeEntry {
   readonly changes: readonly ConfChange[];
   /**
-   * auto: joint only if more than one voter changes. The leader leaves an implicit joint configuration by itself; an explicit one needs a
-   * second entry.
+   * auto: joint only if more than one voter changes. The leader leaves an implicit joint
+   * configuration by itself; an explicit one needs a second entry.
    */
   readonly transition: 'auto' | 'joint-implicit' | 'joint-explicit';
   /** Application data, opaque to Raft. */
   readonly context?: unknown;
 }
 
-export type ConfResult = { readonly ok: true; readonly conf: ConfState } | { readonly ok: false; readonly reason: string };
+export type ConfResult =
+  | { readonly ok: true; readonly conf: ConfState }
+  | { readonly ok: false; readonly reason: string };
 
 const refuse = (reason: string): ConfResult => ({ ok: false, reason });
 
@@ -36,8 +39,22 @@ export function computeConf(conf: ConfState, entry: ConfChangeEntry): ConfResult
   if (next.voters.length === 0) return refuse('removed all voters');
   const changed = symmetricDifference(conf.voters, next.voters);
   if (entry.transition === 'auto' && changed <= 1)
-    return { ok: true, conf: { ...next, learners: [...next.learners, ...next.learnersNext].sort(byCode), learnersNext: [] } };
-  return { ok: true, conf: { ...next, votersOutgoing: conf.voters, autoLeave: entry.transition !== 'joint-explicit' } };
+    return {
+      ok: true,
+      conf: {
+        ...next,
+        learners: [...next.learners, ...next.learnersNext].sort(byCode),
+        learnersNext: [],
+      },
+    };
+  return {
+    ok: true,
+    conf: {
+      ...next,
+      votersOutgoing: conf.voters,
+      autoLeave: entry.transition !== 'joint-explicit',
+    },
+  };
 }
 
 function leaveJoint(conf: ConfState): ConfResult {
@@ -66,7 +83,8 @@ function applyAll(conf: ConfState, changes: readonly ConfChange[]): ConfState {
       voters.add(member);
     } else if (kind === 'add-learner') {
       voters.delete(member);
-      // A voter of the outgoing set must not be a learner too: it becomes one when the joint configuration is left.
+      // A voter of the outgoing set must not be a learner too: it becomes one when the joint
+      // configuration is left.
       if (conf.voters.includes(member)) learnersNext.add(member);
       else learners.add(member);
     } else {

@@ -9,7 +9,10 @@ export interface JointVoters {
 }
 
 export function jointCommitted(voters: JointVoters, acked: (id: MemberId) => number): number {
-  return Math.min(majorityCommitted(voters.incoming, acked), majorityCommitted(voters.outgoing, acked));
+  return Math.min(
+    majorityCommitted(voters.incoming, acked),
+    majorityCommitted(voters.outgoing, acked),
+  );
 }
 
 export function jointVote(voters: JointVoters, votes: ReadonlyMap<MemberId, boolean>): VoteResult {

@@ -16,14 +16,20 @@ function slowCommitted(voters: readonly string[], acked: ReadonlyMap<string, num
 
 const members = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
 const subset = fc.subarray(members);
-const acks = fc.dictionary(fc.constantFrom(...members), fc.nat(20)).map((record) => new Map(Object.entries(record)));
-const ballots = fc.dictionary(fc.constantFrom(...members), fc.boolean()).map((record) => new Map(Object.entries(record)));
+const acks = fc
+  .dictionary(fc.constantFrom(...members), fc.nat(20))
+  .map((record) => new Map(Object.entries(record)));
+const ballots = fc
+  .dictionary(fc.constantFrom(...members), fc.boolean())
+  .map((record) => new Map(Object.entries(record)));
 
 describe('quorum', () => {
   test('the committed index is the largest that more than half have', () => {
     fc.assert(
       fc.property(subset, acks, (voters, acked) => {
-        expect(majorityCommitted(voters, (id) => acked.get(id) ?? 0)).toBe(slowCommitted(voters, acked));
+        expect(majorityCommitted(voters, (id) => acked.get(id) ?? 0)).toBe(
+          slowCommitted(voters, acked),
+        );
       }),
     );
   });
@@ -34,7 +40,8 @@ describe('quorum', () => {
         const result = majorityVote(voters, votes);
         const open = voters.filter((id) => !votes.has(id));
         const count = (extra: number): boolean =>
-          (voters.filter((id) => votes.get(id) === true).length + extra) * 2 > voters.length || voters.length === 0;
+          (voters.filter((id) => votes.get(id) === true).length + extra) * 2 > voters.length ||
+          voters.length === 0;
         if (count(0)) expect(result).toBe('won');
         else if (count(open.length)) expect(result).toBe('pending');
         else expect(result).toBe('lost');
@@ -49,10 +56,16 @@ describe('quorum', () => {
         const both = jointCommitted({ incoming, outgoing }, ack);
         expect(both).toBe(Math.min(slowCommitted(incoming, acked), slowCommitted(outgoing, acked)));
         expect(both).toBe(jointCommitted({ incoming: outgoing, outgoing: incoming }, ack));
-        expect(jointCommitted({ incoming, outgoing: incoming }, ack)).toBe(majorityCommitted(incoming, ack));
+        expect(jointCommitted({ incoming, outgoing: incoming }, ack)).toBe(
+          majorityCommitted(incoming, ack),
+        );
         const result = jointVote({ incoming, outgoing }, votes);
-        expect(result === 'won').toBe(majorityVote(incoming, votes) === 'won' && majorityVote(outgoing, votes) === 'won');
-        expect(result === 'lost').toBe(majorityVote(incoming, votes) === 'lost' || majorityVote(outgoing, votes) === 'lost');
+        expect(result === 'won').toBe(
+          majorityVote(incoming, votes) === 'won' && majorityVote(outgoing, votes) === 'won',
+        );
+        expect(result === 'lost').toBe(
+          majorityVote(incoming, votes) === 'lost' || majorityVote(outgoing, votes) === 'lost',
+        );
       }),
     );
   });

@@ -10,7 +10,10 @@ export interface Player {
     readonly preVote: boolean;
     readonly inflight: number;
     readonly maxEntries: number;
-    readonly bytes: Pick<RaftOptions, 'maxBytesPerMessage' | 'maxInflightBytes' | 'maxUncommittedBytes'>;
+    readonly bytes: Pick<
+      RaftOptions,
+      'maxBytesPerMessage' | 'maxInflightBytes' | 'maxUncommittedBytes'
+    >;
   };
   /** Its persisted state. */
   hardState: HardState | undefined;

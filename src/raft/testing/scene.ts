@@ -6,7 +6,12 @@ import { describeConf, describeEntry, describeMessage } from './describe.ts';
 import { sizeOfEntry, byteLimits, parseChange } from './script-arguments.ts';
 import { type Player } from './player.ts';
 
-const short = { follower: 'Follower', 'pre-candidate': 'PreCandidate', candidate: 'Candidate', leader: 'Leader' } as const;
+const short = {
+  follower: 'Follower',
+  'pre-candidate': 'PreCandidate',
+  candidate: 'Candidate',
+  leader: 'Leader',
+} as const;
 
 export class Scene {
   private readonly players = new Map<MemberId, Player>();
@@ -20,7 +25,9 @@ export class Scene {
   run(line: string): string {
     const words = line.trim().split(/\s+/);
     const flags = new Map(
-      words.filter((word) => word.includes('=')).map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]),
+      words
+        .filter((word) => word.includes('='))
+        .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]),
     );
     const [command, ...args] = words.filter((word) => !word.includes('='));
     this.out = [];
@@ -40,7 +47,11 @@ export class Scene {
     return player;
   }
 
-  private execute(command: string, args: readonly string[], flags: ReadonlyMap<string, string>): void {
+  private execute(
+    command: string,
+    args: readonly string[],
+    flags: ReadonlyMap<string, string>,
+  ): void {
     const id = args[0] as string;
     switch (command) {
       case 'add-nodes': {
@@ -49,7 +60,13 @@ export class Scene {
         const ids = Array.from({ length: count }, (_, i) => String(first + i));
         const voters = (flags.get('voters') ?? ids.join(',')).split(',');
         const learners = flags.has('learners') ? (flags.get('learners') as string).split(',') : [];
-        const conf: ConfState = { voters, learners, votersOutgoing: [], learnersNext: [], autoLeave: false };
+        const conf: ConfState = {
+          voters,
+          learners,
+          votersOutgoing: [],
+          learnersNext: [],
+          autoLeave: false,
+        };
         const options = {
           checkQuorum: flags.get('check-quorum') !== 'false',
           preVote: flags.get('pre-vote') !== 'false',
@@ -131,15 +148,23 @@ export class Scene {
       case 'compact': {
         const player = this.player(id);
         const index = Number(args[1]);
-        player.snapshot = { index, term: player.node.termOf(index) as number, conf: player.conf, data: this.stateAt(player, index) };
+        player.snapshot = {
+          index,
+          term: player.node.termOf(index) as number,
+          conf: player.conf,
+          data: this.stateAt(player, index),
+        };
         player.entries = player.entries.filter((entry) => entry.index > index);
         player.node.compact(index);
         return;
       }
       case 'raft-log':
-        for (const entry of this.player(id).node.entries(0, Infinity)) this.say(describeEntry(entry));
+        for (const entry of this.player(id).node.entries(0, Infinity))
+          this.say(describeEntry(entry));
         if (this.out.length === 0)
-          this.say(`log is empty: first index=${this.player(id).node.status.firstIndex}, last index=${this.player(id).node.lastIndex}`);
+          this.say(
+            `log is empty: first index=${this.player(id).node.status.firstIndex}, last index=${this.player(id).node.lastIndex}`,
+          );
         return;
       case 'raft-state':
         for (const [each, { node }] of this.players) {
@@ -165,7 +190,8 @@ export class Scene {
   }
 
   private stateAt(player: Player, index: number): string[] {
-    // The state is the applied values in order; the entries tell how many of them lie behind `index`.
+    // The state is the applied values in order; the entries tell how many of them lie behind
+    // `index`.
     const later = player.node
       .entries(index + 1, player.applied)
       .filter((entry) => entry.type === 'normal' && entry.data !== undefined).length;
@@ -188,7 +214,12 @@ export class Scene {
         snapshot: () => {
           const player = this.player(id);
           const { applied } = player;
-          return { index: applied, term: player.node.termOf(applied) as number, conf: player.conf, data: [...player.state] };
+          return {
+            index: applied,
+            term: player.node.termOf(applied) as number,
+            conf: player.conf,
+            data: [...player.state],
+          };
         },
       },
       recovered,
@@ -224,7 +255,8 @@ export class Scene {
     const start = whole[0]?.index ?? Infinity;
     player.entries = [...player.entries.filter((entry) => entry.index < start), ...whole];
     // The hard state is written behind the entries: a log that lost its end has lost it too.
-    if (kept >= ready.entries.length && how !== 'before-sync' && ready.hardState !== undefined) player.hardState = ready.hardState;
+    if (kept >= ready.entries.length && how !== 'before-sync' && ready.hardState !== undefined)
+      player.hardState = ready.hardState;
     this.say(`${id} loses its power`);
     this.restart(id);
   }
@@ -252,7 +284,11 @@ export class Scene {
   }
 
   /** Duplicates, drops or delays messages on the wire. */
-  private disturbMessages(how: 'duplicate' | 'drop' | 'delay', args: readonly string[], flags: ReadonlyMap<string, string>): void {
+  private disturbMessages(
+    how: 'duplicate' | 'drop' | 'delay',
+    args: readonly string[],
+    flags: ReadonlyMap<string, string>,
+  ): void {
     const [to] = args;
     const isMeant = (m: RaftMessage): boolean =>
       m.to === to &&
@@ -266,8 +302,8 @@ export class Scene {
   }
 
   /**
-   * `crash`: the power goes `before-sync` (nothing is on the disk) or `after-sync` (it is, and no response was sent); `torn-N`: of the
-   * entries only the first N are.
+   * `crash`: the power goes `before-sync` (nothing is on the disk) or `after-sync` (it is, and no
+   * response was sent); `torn-N`: of the entries only the first N are.
    */
   private handleReady(id: MemberId, crash?: string): boolean {
     const player = this.player(id);
@@ -278,14 +314,20 @@ export class Scene {
       return true;
     }
     if (ready.softState !== undefined)
-      this.say(`State:${short[ready.softState.role]} Lead:${ready.softState.leader === '' ? '-' : ready.softState.leader}`);
+      this.say(
+        `State:${short[ready.softState.role]} Lead:${ready.softState.leader === '' ? '-' : ready.softState.leader}`,
+      );
     if (ready.hardState !== undefined) {
       const { term, vote, commit } = ready.hardState;
-      this.say(`HardState Term:${term}${vote === '' ? '' : ` Vote:${vote}`} Commit:${commit}${ready.mustSync ? '' : ' (no sync)'}`);
+      this.say(
+        `HardState Term:${term}${vote === '' ? '' : ` Vote:${vote}`} Commit:${commit}${ready.mustSync ? '' : ' (no sync)'}`,
+      );
       player.hardState = ready.hardState;
     }
     if (ready.snapshot !== undefined) {
-      this.say(`Snapshot Index:${ready.snapshot.index} Term:${ready.snapshot.term} ${describeConf(ready.snapshot.conf)}`);
+      this.say(
+        `Snapshot Index:${ready.snapshot.index} Term:${ready.snapshot.term} ${describeConf(ready.snapshot.conf)}`,
+      );
       player.snapshot = ready.snapshot;
       player.entries = [];
       player.state = [...(ready.snapshot.data as string[])];
@@ -319,7 +361,8 @@ export class Scene {
       this.say(`  ${describeMessage(m)}`);
       this.wire.push(m);
     }
-    for (const read of ready.readStates) this.say(`ReadState Index:${read.index} Context:${read.context}`);
+    for (const read of ready.readStates)
+      this.say(`ReadState Index:${read.index} Context:${read.context}`);
     player.node.advance(ready);
     return true;
   }

@@ -10,7 +10,8 @@ export function sizeOfEntry(entry: Entry): number {
 }
 
 export function byteLimits(flags: ReadonlyMap<string, string>): Player['options']['bytes'] {
-  const limit = (flag: string): number | undefined => (flags.has(flag) ? Number(flags.get(flag)) : undefined);
+  const limit = (flag: string): number | undefined =>
+    flags.has(flag) ? Number(flags.get(flag)) : undefined;
   const [maxBytesPerMessage, maxInflightBytes, maxUncommittedBytes] = [
     limit('max-bytes'),
     limit('inflight-bytes'),

@@ -10,12 +10,19 @@ export interface Grant {
   readonly subjects: readonly string[];
   /** Empty for the whole cluster. */
   readonly namespace: string;
-  readonly rules: readonly { readonly verbs: readonly string[]; readonly resources: readonly string[] }[];
+  readonly rules: readonly {
+    readonly verbs: readonly string[];
+    readonly resources: readonly string[];
+  }[];
 }
 
-const label = (entry: Entry | undefined): string => (entry === undefined ? '' : `${entry.kind} ${entry.name}`);
+const label = (entry: Entry | undefined): string =>
+  entry === undefined ? '' : `${entry.kind} ${entry.name}`;
 
-function grantOf(binding: Entry<Pick<RoleBinding, 'subjects'>> | undefined, role: Entry | undefined): Grant {
+function grantOf(
+  binding: Entry<Pick<RoleBinding, 'subjects'>> | undefined,
+  role: Entry | undefined,
+): Grant {
   const rules = (valueAt(role?.object, ['rules']) ?? []) as readonly PolicyRule[];
   return {
     binding: label(binding as Entry | undefined),
@@ -25,18 +32,27 @@ function grantOf(binding: Entry<Pick<RoleBinding, 'subjects'>> | undefined, role
     rules: rules.map(({ verbs, resources = [], nonResourceURLs = [], resourceNames = [] }) => ({
       verbs,
       resources: [
-        ...resources.map((each) => (resourceNames.length === 0 ? each : `${each} (${resourceNames.join(', ')})`)),
+        ...resources.map((each) =>
+          resourceNames.length === 0 ? each : `${each} (${resourceNames.join(', ')})`,
+        ),
         ...nonResourceURLs,
       ],
     })),
   };
 }
 
-/** The bindings that name `entry`, or that it is. What every account gets through its groups is left out. */
+/**
+ * The bindings that name `entry`, or that it is. What every account gets through its groups is left
+ * out.
+ */
 export function grantsOf(catalog: Catalog, entry: Entry): readonly Grant[] {
-  const grants = [...catalog.list('RoleBinding'), ...catalog.list('ClusterRoleBinding')].flatMap((binding) => {
-    const targets = referencesOf(binding.object).map(({ target }) => target);
-    return binding.ref === entry.ref || targets.includes(entry.ref) ? [grantOf(binding, catalog.find(targets[0] ?? ''))] : [];
-  });
+  const grants = [...catalog.list('RoleBinding'), ...catalog.list('ClusterRoleBinding')].flatMap(
+    (binding) => {
+      const targets = referencesOf(binding.object).map(({ target }) => target);
+      return binding.ref === entry.ref || targets.includes(entry.ref)
+        ? [grantOf(binding, catalog.find(targets[0] ?? ''))]
+        : [];
+    },
+  );
   return grants.length === 0 && entry.kind.endsWith('Role') ? [grantOf(undefined, entry)] : grants;
 }

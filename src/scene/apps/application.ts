@@ -1,5 +1,5 @@
-// The workloads of a cluster at one moment, with their pods, the Services in front of them and the Services that they call. The picture and
-// the rules for problems both read this.
+// The workloads of a cluster at one moment, with their pods, the Services in front of them and the
+// Services that they call. The picture and the rules for problems both read this.
 import { findNamedHosts, type NamedHost, type Setting } from '#api/core/named-hosts.ts';
 import { parseStandInAnnotations } from '#api/core/stand-in-annotations.ts';
 import type { Container, Pod, PodSpec, PodTemplateSpec, Service } from '#api/generated/core-v1.ts';
@@ -40,25 +40,39 @@ export const isSystemNamespace = (name: string): boolean =>
   );
 
 export const isReady = ({ object }: Entry<Pod>): boolean =>
-  object.metadata.deletionTimestamp === undefined && isConditionTrue(object.status?.conditions, 'Ready');
-export const hasEnded = ({ object }: Entry<Pod>): boolean => object.status?.phase === 'Succeeded' || object.status?.phase === 'Failed';
-export const isAlive = (pod: Entry<Pod>): boolean => !hasEnded(pod) && pod.object.metadata.deletionTimestamp === undefined;
-export const createdMs = ({ object }: Entry): number => parseTime(object.metadata.creationTimestamp) ?? 0;
+  object.metadata.deletionTimestamp === undefined &&
+  isConditionTrue(object.status?.conditions, 'Ready');
+export const hasEnded = ({ object }: Entry<Pod>): boolean =>
+  object.status?.phase === 'Succeeded' || object.status?.phase === 'Failed';
+export const isAlive = (pod: Entry<Pod>): boolean =>
+  !hasEnded(pod) && pod.object.metadata.deletionTimestamp === undefined;
+export const createdMs = ({ object }: Entry): number =>
+  parseTime(object.metadata.creationTimestamp) ?? 0;
 
 /** Init containers first. */
-export function containersOf({ spec, template }: Pick<Workload, 'spec' | 'template'>): readonly ContainerAt[] {
+export function containersOf({
+  spec,
+  template,
+}: Pick<Workload, 'spec' | 'template'>): readonly ContainerAt[] {
   return (['initContainers', 'containers'] as const).flatMap((list) =>
-    (spec[list] ?? []).map((container, index) => ({ container, field: [...template, 'spec', list, index] })),
+    (spec[list] ?? []).map((container, index) => ({
+      container,
+      field: [...template, 'spec', list, index],
+    })),
   );
 }
 
 /** Whether it passes requests on as Ingresses or routes say. */
 export const isRouter = ({ spec }: Workload): boolean =>
-  spec.containers.some(({ image = '' }) => /ingress|traefik|envoy|contour|kong|gateway-fabric/.test(image));
+  spec.containers.some(({ image = '' }) =>
+    /ingress|traefik|envoy|contour|kong|gateway-fabric/.test(image),
+  );
 
 /** A pod, ReplicaSet or Job that one of these owns is part of its owner. */
 const isOwnedByWorkload = ({ metadata }: ApiObject): boolean =>
-  metadata.ownerReferences?.some(({ kind }) => Object.hasOwn(templateFields, kind) && kind !== 'Pod') === true;
+  metadata.ownerReferences?.some(
+    ({ kind }) => Object.hasOwn(templateFields, kind) && kind !== 'Pod',
+  ) === true;
 
 export class Application {
   readonly catalog: Catalog;
@@ -76,18 +90,27 @@ export class Application {
     this.observed = observed;
     this.nowMs = nowMs;
     this.workloads = Object.entries(templateFields).flatMap(([kind, template]) =>
-      catalog.list(kind).flatMap((entry) => (isOwnedByWorkload(entry.object) ? [] : this.readWorkload(entry, template))),
+      catalog
+        .list(kind)
+        .flatMap((entry) =>
+          isOwnedByWorkload(entry.object) ? [] : this.readWorkload(entry, template),
+        ),
     );
     for (const workload of this.workloads) {
       append(this.byNamespace, workload.namespace, workload);
       for (const pod of workload.pods) this.byPod.set(pod.uid, workload);
     }
     for (const pod of catalog.list('Pod'))
-      if (!hasEnded(pod) && pod.object.spec?.hostNetwork !== true) this.podsByIp.set(pod.object.status?.podIP ?? '', pod);
+      if (!hasEnded(pod) && pod.object.spec?.hostNetwork !== true)
+        this.podsByIp.set(pod.object.status?.podIP ?? '', pod);
     this.podsByIp.delete('');
     for (const { namespace, object } of catalog.list('EndpointSlice'))
       for (const endpoint of object.endpoints ?? [])
-        append(this.endpoints, `${namespace}/${object.metadata.labels?.['kubernetes.io/service-name']}`, endpoint);
+        append(
+          this.endpoints,
+          `${namespace}/${object.metadata.labels?.['kubernetes.io/service-name']}`,
+          endpoint,
+        );
   }
 
   private readWorkload(entry: Entry, template: Field): Workload[] {
@@ -110,19 +133,30 @@ export class Application {
     return this.podsByIp.get(address.replace(/:\d+$/, ''));
   }
 
-  /** The Service that a client meant by dialing `ip:port`: by its cluster IP, external address or node port, or as one of its endpoints. */
+  /**
+   * The Service that a client meant by dialing `ip:port`: by its cluster IP, external address or
+   * node port, or as one of its endpoints.
+   */
   serviceAt(address: string): Entry<Service> | undefined {
     const [ip = '', port] = address.split(':');
     const pod = this.podAt(ip);
     return this.catalog.list('Service', pod?.namespace).find((service) => {
       const { spec, status } = service.object;
-      if (pod !== undefined) return this.endpointsOf(service).some(({ addresses }) => addresses.includes(ip));
+      if (pod !== undefined)
+        return this.endpointsOf(service).some(({ addresses }) => addresses.includes(ip));
       const isExternal = status?.loadBalancer?.ingress?.some((each) => each.ip === ip) === true;
-      return spec?.clusterIP === ip || isExternal || spec?.ports?.some(({ nodePort }) => nodePort === Number(port));
+      return (
+        spec?.clusterIP === ip ||
+        isExternal ||
+        spec?.ports?.some(({ nodePort }) => nodePort === Number(port))
+      );
     });
   }
 
-  /** The Service of a visitors' client: `name`, `name.namespace` or an address, with or without a port. */
+  /**
+   * The Service of a visitors' client: `name`, `name.namespace` or an address, with or without a
+   * port.
+   */
   serviceNamed(target: string): Entry<Service> | undefined {
     const [name = '', namespace = 'default'] = target.replace(/:\d+$/, '').split('.');
     return /^\d/.test(name) ? this.serviceAt(target) : this.catalog.get('Service', namespace, name);
@@ -130,7 +164,9 @@ export class Application {
 
   /** The endpoints in the Service's EndpointSlices that get traffic. */
   endpointsOf({ namespace, name }: Entry<Service>): readonly Endpoint[] {
-    return (this.endpoints.get(`${namespace}/${name}`) ?? []).filter(({ conditions }) => conditions?.ready !== false);
+    return (this.endpoints.get(`${namespace}/${name}`) ?? []).filter(
+      ({ conditions }) => conditions?.ready !== false,
+    );
   }
 
   /** The workloads whose template or pods carry the labels that a Service selects. */
@@ -138,11 +174,16 @@ export class Application {
     const selector = object.spec?.selector ?? {};
     if (Object.keys(selector).length === 0 || object.spec?.type === 'ExternalName') return [];
     return this.workloadsIn(namespace).filter(
-      ({ labels, pods }) => matchesMap(selector, labels) || pods.some((pod) => matchesMap(selector, pod.object.metadata.labels)),
+      ({ labels, pods }) =>
+        matchesMap(selector, labels) ||
+        pods.some((pod) => matchesMap(selector, pod.object.metadata.labels)),
     );
   }
 
-  /** The hosts that a workload's annotations declare, or else that its environment, arguments and ConfigMaps name, each once. */
+  /**
+   * The hosts that a workload's annotations declare, or else that its environment, arguments and
+   * ConfigMaps name, each once.
+   */
   callsOf(workload: Workload): readonly NamedCall[] {
     const calls = new Map<string, NamedCall>();
     for (const { field, hosts } of this.hostsOf(workload))
@@ -150,19 +191,29 @@ export class Application {
         const namespace = host.namespace ?? workload.namespace;
         const service = this.catalog.get('Service', namespace, host.name);
         // The API server's Service has no selector.
-        const isApi = host.name === 'kubernetes' && workload.labels['component'] === 'kube-apiserver';
-        const isOwn = isApi || (service !== undefined && this.selectedBy(service).includes(workload));
-        if (!isOwn && !calls.has(`${namespace}/${host.name}`)) calls.set(`${namespace}/${host.name}`, { ...host, field, service });
+        const isApi =
+          host.name === 'kubernetes' && workload.labels['component'] === 'kube-apiserver';
+        const isOwn =
+          isApi || (service !== undefined && this.selectedBy(service).includes(workload));
+        if (!isOwn && !calls.has(`${namespace}/${host.name}`))
+          calls.set(`${namespace}/${host.name}`, { ...host, field, service });
       }
     return [...calls.values()];
   }
 
-  private hostsOf(workload: Workload): readonly { readonly field: Field; readonly hosts: readonly NamedHost[] }[] {
+  private hostsOf(
+    workload: Workload,
+  ): readonly { readonly field: Field; readonly hosts: readonly NamedHost[] }[] {
     const field = [...workload.template, 'metadata', 'annotations'];
     const annotations = valueAt(workload.object, field) as Labels | undefined;
-    const declared = workload.spec.containers.map((container) => parseStandInAnnotations(annotations, container).behaviour.calls);
+    const declared = workload.spec.containers.map(
+      (container) => parseStandInAnnotations(annotations, container).behaviour.calls,
+    );
     if (declared.every((calls) => calls === undefined))
-      return [...this.settingsOf(workload)].map(({ field, settings }) => ({ field, hosts: findNamedHosts(settings) }));
+      return [...this.settingsOf(workload)].map(({ field, settings }) => ({
+        field,
+        hosts: findNamedHosts(settings),
+      }));
     const hosts = declared.flatMap((calls = []) =>
       calls.map(({ host, port }) => {
         const [name = '', namespace] = host.split('.');
@@ -172,21 +223,34 @@ export class Application {
     return [{ field, hosts }];
   }
 
-  private *settingsOf(workload: Workload): Iterable<{ readonly field: Field; readonly settings: readonly Setting[] }> {
-    const dataOf = (name = '') => this.catalog.get('ConfigMap', workload.namespace, name)?.object.data ?? {};
-    const entriesOf = (name?: string) => Object.entries(dataOf(name)).map(([key, value]) => ({ key, value }));
+  private *settingsOf(
+    workload: Workload,
+  ): Iterable<{ readonly field: Field; readonly settings: readonly Setting[] }> {
+    const dataOf = (name = '') =>
+      this.catalog.get('ConfigMap', workload.namespace, name)?.object.data ?? {};
+    const entriesOf = (name?: string) =>
+      Object.entries(dataOf(name)).map(([key, value]) => ({ key, value }));
     for (const { container, field } of containersOf(workload)) {
       for (const [index, { name: key, value, valueFrom }] of (container.env ?? []).entries()) {
         const source = valueFrom?.configMapKeyRef;
-        yield { field: [...field, 'env', index], settings: [{ key, value: value ?? dataOf(source?.name)[source?.key ?? ''] ?? '' }] };
+        yield {
+          field: [...field, 'env', index],
+          settings: [{ key, value: value ?? dataOf(source?.name)[source?.key ?? ''] ?? '' }],
+        };
       }
       for (const list of ['command', 'args'] as const)
-        yield { field: [...field, list], settings: [{ key: '', value: container[list]?.join(' ') ?? '' }] };
+        yield {
+          field: [...field, list],
+          settings: [{ key: '', value: container[list]?.join(' ') ?? '' }],
+        };
       for (const { configMapRef } of container.envFrom ?? [])
         yield { field: [...field, 'envFrom'], settings: entriesOf(configMapRef?.name) };
     }
     for (const [index, { configMap }] of (workload.spec.volumes ?? []).entries())
-      yield { field: [...workload.template, 'spec', 'volumes', index], settings: entriesOf(configMap?.name) };
+      yield {
+        field: [...workload.template, 'spec', 'volumes', index],
+        settings: entriesOf(configMap?.name),
+      };
   }
 
   /** How long ago something happened, in milliseconds. */

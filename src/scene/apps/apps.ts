@@ -1,4 +1,5 @@
-// Everything that the page asks of an Application. A simulated and a real cluster answer through these same functions.
+// Everything that the page asks of an Application. A simulated and a real cluster answer through
+// these same functions.
 import type { ApiObject } from '#api/meta/object.ts';
 import { grantsOf, type Grant } from './access.ts';
 import type { Application } from './application.ts';
@@ -12,7 +13,10 @@ import { lookInside, type PodInterior } from './pod-interior.ts';
 import type { Problem } from './problem.ts';
 
 export interface AppsQuestion {
-  /** The objects of an edit that is not applied yet. One without a namespace is taken to be in `default`. */
+  /**
+   * The objects of an edit that is not applied yet. One without a namespace is taken to be in
+   * `default`.
+   */
   readonly plan?: readonly ApiObject[] | undefined;
   /** A pod to look into. */
   readonly pod?: Ref | undefined;
@@ -44,10 +48,15 @@ function tryPlan(app: Application, plan: readonly ApiObject[]): AppGraph | undef
       kind === 'Namespace' || app.catalog.get(kind, '', metadata.name ?? '') !== undefined;
     return planGraph(
       app,
-      plan.map((object) => (isClusterWide(object) ? object : { ...object, metadata: { namespace: 'default', ...object.metadata } })),
+      plan.map((object) =>
+        isClusterWide(object)
+          ? object
+          : { ...object, metadata: { namespace: 'default', ...object.metadata } },
+      ),
     );
   } catch {
-    // A half-typed manifest may have any shape. The editor marks its errors, and the picture shows the cluster as it is.
+    // A half-typed manifest may have any shape. The editor marks its errors, and the picture shows
+    // the cluster as it is.
     return undefined;
   }
 }

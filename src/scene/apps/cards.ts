@@ -1,4 +1,5 @@
-// A workload as a card: its pods by version, its health, the objects that it uses and the policies around it.
+// A workload as a card: its pods by version, its health, the objects that it uses and the policies
+// around it.
 import { nextTime, parseSchedule } from '#api/batch/cron-schedule.ts';
 import type { DaemonSet, Deployment, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { HorizontalPodAutoscaler } from '#api/generated/autoscaling-v2.ts';
@@ -10,7 +11,15 @@ import { formatLabelSelector, matchesLabelSelector } from '#api/meta/labels.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import { podRecord } from '../folds/pods.ts';
 import { shortMachine } from '../story/names.ts';
-import { containersOf, createdMs, hasEnded, isAlive, isReady, type Application, type Workload } from './application.ts';
+import {
+  containersOf,
+  createdMs,
+  hasEnded,
+  isAlive,
+  isReady,
+  type Application,
+  type Workload,
+} from './application.ts';
 import { append, parseRef, refOf, type Entry, type Ref } from './catalog.ts';
 import { dataChipOf } from './disks.ts';
 import type { Card, Chip, Drawn, Fence, Health, PodMark, PodSet } from './graph.ts';
@@ -22,12 +31,18 @@ const maxRuns = 5;
 export const drawn = ({ ref, id, kind, name }: Entry<unknown>): Drawn => ({ ref, id, kind, name });
 
 const markOf = memoizeByIdentity((pod: Pod): PodMark => {
-  const { id, namespace, name, node, mark, status, restarts } = podRecord(pod, pod.metadata.uid ?? '', 0);
+  const { id, namespace, name, node, mark, status, restarts } = podRecord(
+    pod,
+    pod.metadata.uid ?? '',
+    0,
+  );
   return { ref: refOf('Pod', namespace, name), id, name, node, mark, status, restarts };
 });
 
 export function imagesOf(spec: PodSpec | undefined): string {
-  const [first = '', ...others] = (spec?.containers ?? []).map(({ image = '' }) => image.replace(/@.*/, '').replace(/^.*\//, ''));
+  const [first = '', ...others] = (spec?.containers ?? []).map(({ image = '' }) =>
+    image.replace(/@.*/, '').replace(/^.*\//, ''),
+  );
   return others.length === 0 ? first : `${first} +${others.length}`;
 }
 
@@ -45,29 +60,44 @@ interface Version {
 
 /** Oldest first. The current version is listed even if it has no pods. */
 function versionsOf({ catalog }: Application, workload: Workload): readonly Version[] {
-  const revision = ({ object }: Entry) => Number(object.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
+  const revision = ({ object }: Entry) =>
+    Number(object.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
   if (workload.kind === 'Deployment') {
-    const sets = catalog.ownedBy(workload, 'ReplicaSet').toSorted((a, b) => revision(a) - revision(b));
-    const podsOf = ({ uid }: Entry) => workload.pods.filter(({ object }) => object.metadata.ownerReferences?.[0]?.uid === uid);
+    const sets = catalog
+      .ownedBy(workload, 'ReplicaSet')
+      .toSorted((a, b) => revision(a) - revision(b));
+    const podsOf = ({ uid }: Entry) =>
+      workload.pods.filter(({ object }) => object.metadata.ownerReferences?.[0]?.uid === uid);
     return sets.map((owner) => ({ owner, isCurrent: owner === sets.at(-1), pods: podsOf(owner) }));
   }
   const byHash = new Map<string, Entry<Pod>[]>();
-  for (const pod of workload.pods) append(byHash, pod.object.metadata.labels?.['controller-revision-hash'] ?? '', pod);
-  const hashOfNewest = workload.pods.at(-1)?.object.metadata.labels?.['controller-revision-hash'] ?? '';
+  for (const pod of workload.pods)
+    append(byHash, pod.object.metadata.labels?.['controller-revision-hash'] ?? '', pod);
+  const hashOfNewest =
+    workload.pods.at(-1)?.object.metadata.labels?.['controller-revision-hash'] ?? '';
   const current = (workload.object as StatefulSet).status?.updateRevision ?? hashOfNewest;
-  const others = [...byHash].filter(([hash]) => hash !== current).map(([, pods]) => ({ owner: undefined, isCurrent: false, pods }));
+  const others = [...byHash]
+    .filter(([hash]) => hash !== current)
+    .map(([, pods]) => ({ owner: undefined, isCurrent: false, pods }));
   return [...others, { owner: undefined, isCurrent: true, pods: byHash.get(current) ?? [] }];
 }
 
 function setsOf(workload: Workload, versions: readonly Version[]): readonly PodSet[] {
   const shown = versions.filter(({ isCurrent, pods }) => isCurrent || pods.length > 0);
-  const kind = { Deployment: 'ReplicaSet', StatefulSet: 'revision', DaemonSet: 'revision' }[workload.kind] ?? 'none';
+  const kind =
+    { Deployment: 'ReplicaSet', StatefulSet: 'revision', DaemonSet: 'revision' }[workload.kind] ??
+    'none';
   return shown.map(({ owner, isCurrent, pods }) => {
     // Where there are too many, those in trouble are listed.
-    const listed = pods.length <= maxListedPods ? pods : pods.toSorted((a, b) => Number(isReady(a)) - Number(isReady(b)));
+    const listed =
+      pods.length <= maxListedPods
+        ? pods
+        : pods.toSorted((a, b) => Number(isReady(a)) - Number(isReady(b)));
     const age = isCurrent ? 'new' : 'old';
     return {
-      ref: owner?.ref ?? `${workload.ref}#${pods[0]?.object.metadata.labels?.['controller-revision-hash']}`,
+      ref:
+        owner?.ref ??
+        `${workload.ref}#${pods[0]?.object.metadata.labels?.['controller-revision-hash']}`,
       id: owner?.id ?? '',
       kind: kind as PodSet['kind'],
       age: shown.length === 1 ? 'only' : age,
@@ -88,22 +118,44 @@ function jobHealth({ spec, status }: Job): Health {
 /** Whether the update strategy leaves this pod in its old version. */
 function isHeldBack({ object }: Workload, pod: Entry<Pod>): boolean {
   const { type, rollingUpdate } = (object as StatefulSet).spec?.updateStrategy ?? {};
-  return type === 'OnDelete' || Number(pod.name.split('-').at(-1)) < (rollingUpdate?.partition ?? 0);
+  return (
+    type === 'OnDelete' || Number(pod.name.split('-').at(-1)) < (rollingUpdate?.partition ?? 0)
+  );
 }
 
-export function healthOf(app: Application, workload: Workload): Pick<Card, 'health' | 'ready' | 'wanted'> {
+export function healthOf(
+  app: Application,
+  workload: Workload,
+): Pick<Card, 'health' | 'ready' | 'wanted'> {
   const { kind, object, pods } = workload;
   const wanted = wantedOf(workload);
-  const isFailing = pods.some((pod) => (kind === 'Pod' || !hasEnded(pod)) && markOf(pod.object).mark === 'failing');
-  if (kind === 'CronJob') return { health: (object as CronJob).spec?.suspend === true ? 'suspended' : 'scheduled', ready: 0, wanted: 0 };
+  const isFailing = pods.some(
+    (pod) => (kind === 'Pod' || !hasEnded(pod)) && markOf(pod.object).mark === 'failing',
+  );
+  if (kind === 'CronJob')
+    return {
+      health: (object as CronJob).spec?.suspend === true ? 'suspended' : 'scheduled',
+      ready: 0,
+      wanted: 0,
+    };
   if (kind === 'Job')
-    return { health: isFailing ? 'failing' : jobHealth(object as Job), ready: (object as Job).status?.succeeded ?? 0, wanted };
-  if (kind === 'Pod' && (object as Pod).status?.phase === 'Succeeded') return { health: 'done', ready: 1, wanted };
+    return {
+      health: isFailing ? 'failing' : jobHealth(object as Job),
+      ready: (object as Job).status?.succeeded ?? 0,
+      wanted,
+    };
+  if (kind === 'Pod' && (object as Pod).status?.phase === 'Succeeded')
+    return { health: 'done', ready: 1, wanted };
   const versions = versionsOf(app, workload);
-  const outdated = versions.flatMap(({ isCurrent, pods }) => (isCurrent ? [] : pods.filter((pod) => !isHeldBack(workload, pod))));
-  const ready = versions.flatMap((version) => version.pods).filter(isReady).length - outdated.filter(isReady).length;
+  const outdated = versions.flatMap(({ isCurrent, pods }) =>
+    isCurrent ? [] : pods.filter((pod) => !isHeldBack(workload, pod)),
+  );
+  const ready =
+    versions.flatMap((version) => version.pods).filter(isReady).length -
+    outdated.filter(isReady).length;
   const { generation = 0 } = object.metadata;
-  const isSeen = kind === 'Pod' || ((object as Deployment).status?.observedGeneration ?? 0) >= generation;
+  const isSeen =
+    kind === 'Pod' || ((object as Deployment).status?.observedGeneration ?? 0) >= generation;
   if (isFailing) return { health: 'failing', ready, wanted };
   if (outdated.some(isAlive)) return { health: 'updating', ready, wanted };
   if (!isSeen || ready < wanted) return { health: 'starting', ready, wanted };
@@ -111,31 +163,52 @@ export function healthOf(app: Application, workload: Workload): Pick<Card, 'heal
 }
 
 export const autoscalersOf = ({ catalog }: Application, workload: Workload) =>
-  catalog.list('HorizontalPodAutoscaler', workload.namespace).filter(({ object }) => referencesOf(object)[0]?.target === workload.ref);
+  catalog
+    .list('HorizontalPodAutoscaler', workload.namespace)
+    .filter(({ object }) => referencesOf(object)[0]?.target === workload.ref);
 
 function describeAutoscaler({ spec, status }: HorizontalPodAutoscaler): string {
   const range = `${spec?.minReplicas ?? 1}–${spec?.maxReplicas}`;
   const { name, target } = spec?.metrics?.[0]?.resource ?? {};
   const now = status?.currentMetrics?.[0]?.resource?.current.averageUtilization ?? '?';
-  return target?.averageUtilization === undefined ? range : `${range} · ${name} ${now}/${target.averageUtilization} %`;
+  return target?.averageUtilization === undefined
+    ? range
+    : `${range} · ${name} ${now}/${target.averageUtilization} %`;
 }
 
 /** Its size, and its node if the volume is bound to one. */
-export function describeClaim({ catalog }: Application, { spec, status }: PersistentVolumeClaim): string {
+export function describeClaim(
+  { catalog }: Application,
+  { spec, status }: PersistentVolumeClaim,
+): string {
   if (status?.phase !== 'Bound') return status?.phase ?? '';
-  const terms = catalog.get('PersistentVolume', '', spec?.volumeName ?? '')?.object.spec?.nodeAffinity?.required?.nodeSelectorTerms;
+  const terms = catalog.get('PersistentVolume', '', spec?.volumeName ?? '')?.object.spec
+    ?.nodeAffinity?.required?.nodeSelectorTerms;
   const place = terms?.[0]?.matchExpressions?.[0]?.values?.[0];
-  return [status.capacity?.['storage'], place === undefined ? undefined : shortMachine(place)].filter(Boolean).join(' · ');
+  return [status.capacity?.['storage'], place === undefined ? undefined : shortMachine(place)]
+    .filter(Boolean)
+    .join(' · ');
 }
 
-/** The references of a workload and of its pods: a StatefulSet's template does not name their claims. */
+/**
+ * The references of a workload and of its pods: a StatefulSet's template does not name their
+ * claims.
+ */
 export function usesOf(workload: Workload): readonly Reference[] {
-  const claims = workload.kind === 'StatefulSet' ? workload.pods.flatMap(({ object }) => referencesOf(object)) : [];
-  return [...referencesOf(workload.object), ...claims.filter(({ target }) => target.startsWith('PersistentVolumeClaim/'))];
+  const claims =
+    workload.kind === 'StatefulSet'
+      ? workload.pods.flatMap(({ object }) => referencesOf(object))
+      : [];
+  return [
+    ...referencesOf(workload.object),
+    ...claims.filter(({ target }) => target.startsWith('PersistentVolumeClaim/')),
+  ];
 }
 
 function mountPathOf(workload: Workload, { field }: Reference): string {
-  const volume = field.includes('volumes') ? valueAt(workload.object, [...field.slice(0, field.indexOf('volumes') + 2), 'name']) : '';
+  const volume = field.includes('volumes')
+    ? valueAt(workload.object, [...field.slice(0, field.indexOf('volumes') + 2), 'name'])
+    : '';
   return (
     containersOf(workload)
       .flatMap(({ container }) => container.volumeMounts ?? [])
@@ -145,7 +218,8 @@ function mountPathOf(workload: Workload, { field }: Reference): string {
 
 const chipKinds = new Set(['ConfigMap', 'Secret', 'PersistentVolumeClaim', 'ServiceAccount']);
 /** Kubernetes puts these into every namespace. */
-export const isGiven = (ref: Ref): boolean => /^(ConfigMap\/[^/]+\/kube-root-ca\.crt|ServiceAccount\/[^/]+\/default)$/.test(ref);
+export const isGiven = (ref: Ref): boolean =>
+  /^(ConfigMap\/[^/]+\/kube-root-ca\.crt|ServiceAccount\/[^/]+\/default)$/.test(ref);
 
 function chipsOf(app: Application, workload: Workload): readonly Chip[] {
   const { catalog } = app;
@@ -155,9 +229,17 @@ function chipsOf(app: Application, workload: Workload): readonly Chip[] {
     const { kind, name } = parseRef(ref);
     const entry = catalog.find(ref);
     const isMissing = entry === undefined && catalog.knows(kind);
-    if (!chipKinds.has(kind) || isGiven(ref) || chips.get(ref)?.detail || (isMissing && beside.optional === true)) continue;
+    if (
+      !chipKinds.has(kind) ||
+      isGiven(ref) ||
+      chips.get(ref)?.detail ||
+      (isMissing && beside.optional === true)
+    )
+      continue;
     const isClaim = entry?.kind === 'PersistentVolumeClaim';
-    const detail = isClaim ? describeClaim(app, entry.object as PersistentVolumeClaim) : mountPathOf(workload, reference);
+    const detail = isClaim
+      ? describeClaim(app, entry.object as PersistentVolumeClaim)
+      : mountPathOf(workload, reference);
     chips.set(ref, { ref, id: entry?.id ?? '', kind, name, detail, isMissing });
   }
   const budgets = catalog
@@ -166,37 +248,64 @@ function chipsOf(app: Application, workload: Workload): readonly Chip[] {
   return [
     ...chips.values(),
     ...[dataChipOf(workload) ?? []].flat(),
-    ...autoscalersOf(app, workload).map((entry) => ({ ...drawn(entry), detail: describeAutoscaler(entry.object), isMissing: false })),
+    ...autoscalersOf(app, workload).map((entry) => ({
+      ...drawn(entry),
+      detail: describeAutoscaler(entry.object),
+      isMissing: false,
+    })),
     ...budgets.map((entry) => {
       const { minAvailable, maxUnavailable } = entry.object.spec ?? {};
-      return { ...drawn(entry), detail: minAvailable === undefined ? `≤ ${maxUnavailable ?? 0} ↓` : `≥ ${minAvailable}`, isMissing: false };
+      return {
+        ...drawn(entry),
+        detail: minAvailable === undefined ? `≤ ${maxUnavailable ?? 0} ↓` : `≥ ${minAvailable}`,
+        isMissing: false,
+      };
     }),
   ];
 }
 
-export const policiesOf = ({ catalog }: Application, { namespace, labels }: Workload): readonly Entry<NetworkPolicy>[] =>
-  catalog.list('NetworkPolicy', namespace).filter(({ object }) => matchesLabelSelector(object.spec?.podSelector ?? {}, labels));
+export const policiesOf = (
+  { catalog }: Application,
+  { namespace, labels }: Workload,
+): readonly Entry<NetworkPolicy>[] =>
+  catalog
+    .list('NetworkPolicy', namespace)
+    .filter(({ object }) => matchesLabelSelector(object.spec?.podSelector ?? {}, labels));
 
 /** The workloads of the policy's own namespace by name; anything else as its selector or range. */
-function namePeer(app: Application, namespace: string, { ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer): readonly string[] {
+function namePeer(
+  app: Application,
+  namespace: string,
+  { ipBlock, namespaceSelector, podSelector }: NetworkPolicyPeer,
+): readonly string[] {
   if (ipBlock !== undefined) return [ipBlock.cidr];
   if (namespaceSelector !== undefined) {
-    const spaces = app.catalog.list('Namespace').filter(({ object }) => matchesLabelSelector(namespaceSelector, object.metadata.labels));
+    const spaces = app.catalog
+      .list('Namespace')
+      .filter(({ object }) => matchesLabelSelector(namespaceSelector, object.metadata.labels));
     const pods = podSelector === undefined ? '*' : formatLabelSelector(podSelector);
     return spaces.length > 2 ? [`*/${pods}`] : spaces.map(({ name }) => `${name}/${pods}`);
   }
-  return app.workloadsIn(namespace).flatMap(({ name, labels }) => (matchesLabelSelector(podSelector, labels) ? [name] : []));
+  return app
+    .workloadsIn(namespace)
+    .flatMap(({ name, labels }) => (matchesLabelSelector(podSelector, labels) ? [name] : []));
 }
 
 function fenceOf(app: Application, workload: Workload): Fence | undefined {
   const policies = policiesOf(app, workload);
   if (policies.length === 0) return undefined;
   const allowed = (type: 'Ingress' | 'Egress') => {
-    const limiting = policies.filter(({ object }) => (object.spec?.policyTypes ?? ['Ingress']).includes(type));
-    const lists = limiting.flatMap(({ object: { spec } }) =>
-      type === 'Ingress' ? (spec?.ingress ?? []).map(({ from = [] }) => from) : (spec?.egress ?? []).map(({ to = [] }) => to),
+    const limiting = policies.filter(({ object }) =>
+      (object.spec?.policyTypes ?? ['Ingress']).includes(type),
     );
-    const names = lists.flatMap((peers) => (peers.length === 0 ? ['*'] : peers.flatMap((peer) => namePeer(app, workload.namespace, peer))));
+    const lists = limiting.flatMap(({ object: { spec } }) =>
+      type === 'Ingress'
+        ? (spec?.ingress ?? []).map(({ from = [] }) => from)
+        : (spec?.egress ?? []).map(({ to = [] }) => to),
+    );
+    const names = lists.flatMap((peers) =>
+      peers.length === 0 ? ['*'] : peers.flatMap((peer) => namePeer(app, workload.namespace, peer)),
+    );
     return limiting.length === 0 ? undefined : [...new Set(names)];
   };
   return { policies: policies.map(drawn), from: allowed('Ingress'), to: allowed('Egress') };
@@ -212,7 +321,9 @@ export function cardOf(app: Application, workload: Workload): Card {
   const health = healthOf(app, workload);
   const isCronJob = workload.kind === 'CronJob';
   const most = autoscalersOf(app, workload)[0]?.object.spec?.maxReplicas ?? health.wanted;
-  const jobs = isCronJob ? app.catalog.ownedBy(workload, 'Job').toSorted((a, b) => createdMs(a) - createdMs(b)) : [];
+  const jobs = isCronJob
+    ? app.catalog.ownedBy(workload, 'Job').toSorted((a, b) => createdMs(a) - createdMs(b))
+    : [];
   return {
     ...drawn(workload),
     ...health,

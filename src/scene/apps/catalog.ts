@@ -15,9 +15,14 @@ import type { KeyStore } from '../key-store.ts';
 
 /** `Kind/namespace/name`. The namespace of a cluster-wide object is empty. */
 export type Ref = string;
-export const refOf = (kind: string, namespace: string, name: string): Ref => `${kind}/${namespace}/${name}`;
+export const refOf = (kind: string, namespace: string, name: string): Ref =>
+  `${kind}/${namespace}/${name}`;
 
-export function parseRef(ref: Ref): { readonly kind: string; readonly namespace: string; readonly name: string } {
+export function parseRef(ref: Ref): {
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+} {
   const [kind = '', namespace = '', name = ''] = ref.split('/');
   return { kind, namespace, name };
 }
@@ -73,7 +78,8 @@ export interface Warning {
 }
 
 /** Add-ons have groups below k8s.io too, such as gateway.networking.k8s.io. */
-const builtInGroup = /^(v1|(apps|batch|autoscaling|policy|([a-z]+|rbac\.authorization|[a-z]+\.apiserver)\.k8s\.io)\/\w+)$/;
+const builtInGroup =
+  /^(v1|(apps|batch|autoscaling|policy|([a-z]+|rbac\.authorization|[a-z]+\.apiserver)\.k8s\.io)\/\w+)$/;
 const none: readonly never[] = [];
 
 export function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
@@ -86,28 +92,51 @@ export class Catalog {
   private readonly byRef = new Map<Ref, Entry>();
   private readonly lists = new Map<string, Entry[]>();
   private readonly warnings = new Map<string, Warning[]>();
-  /** Whether all objects of a kind are here. Of a real cluster some kinds are not read, and so none of them can be called missing. */
+  /**
+   * Whether all objects of a kind are here. Of a real cluster some kinds are not read, and so none
+   * of them can be called missing.
+   */
   readonly knows: (kind: string) => boolean;
 
-  /** `objects` come with the ids of their records. Of two with the same kind and name, the later one counts. */
-  constructor(objects: Iterable<readonly [id: string, object: ApiObject]>, knows: Catalog['knows'] = () => true) {
+  /**
+   * `objects` come with the ids of their records. Of two with the same kind and name, the later one
+   * counts.
+   */
+  constructor(
+    objects: Iterable<readonly [id: string, object: ApiObject]>,
+    knows: Catalog['knows'] = () => true,
+  ) {
     this.knows = knows;
     for (const [id, object] of objects) {
       const { namespace = '', name = '', uid = '' } = object.metadata;
       const isCustom = !builtInGroup.test(object.apiVersion);
       const ref = refOf(object.kind, namespace, name);
       // Knative has a kind `Service` of its own.
-      this.byRef.set(isCustom ? `custom/${ref}` : ref, { ref, id, kind: object.kind, namespace, name, uid, object, isCustom });
+      this.byRef.set(isCustom ? `custom/${ref}` : ref, {
+        ref,
+        id,
+        kind: object.kind,
+        namespace,
+        name,
+        uid,
+        object,
+        isCustom,
+      });
     }
     for (const entry of [...this.byRef.values()].sort((a, b) => ascending(a.ref, b.ref))) {
       const kind = entry.isCustom ? 'custom' : entry.kind;
       append(this.lists, kind, entry);
       append(this.lists, `${kind}/${entry.namespace}`, entry);
-      for (const { uid } of entry.object.metadata.ownerReferences ?? none) append(this.lists, `owner:${uid}`, entry);
+      for (const { uid } of entry.object.metadata.ownerReferences ?? none)
+        append(this.lists, `owner:${uid}`, entry);
     }
   }
 
-  get<Kind extends string>(kind: Kind, namespace: string, name: string): Entry<ObjectOf<Kind>> | undefined {
+  get<Kind extends string>(
+    kind: Kind,
+    namespace: string,
+    name: string,
+  ): Entry<ObjectOf<Kind>> | undefined {
     return this.byRef.get(refOf(kind, namespace, name)) as Entry<ObjectOf<Kind>> | undefined;
   }
   find(ref: Ref): Entry | undefined {
@@ -118,11 +147,17 @@ export class Catalog {
   }
   /** Sorted by namespace and name. The kind `custom` lists all custom resources. */
   list<Kind extends string>(kind: Kind, namespace?: string): readonly Entry<ObjectOf<Kind>>[] {
-    return (this.lists.get(namespace === undefined ? kind : `${kind}/${namespace}`) ?? none) as readonly Entry<ObjectOf<Kind>>[];
+    return (this.lists.get(namespace === undefined ? kind : `${kind}/${namespace}`) ??
+      none) as readonly Entry<ObjectOf<Kind>>[];
   }
-  ownedBy<Kind extends string>({ uid }: Entry<unknown>, kind?: Kind): readonly Entry<ObjectOf<Kind>>[] {
+  ownedBy<Kind extends string>(
+    { uid }: Entry<unknown>,
+    kind?: Kind,
+  ): readonly Entry<ObjectOf<Kind>>[] {
     const owned = this.lists.get(`owner:${uid}`) ?? none;
-    return owned.filter((entry) => kind === undefined || entry.kind === kind) as Entry<ObjectOf<Kind>>[];
+    return owned.filter((entry) => kind === undefined || entry.kind === kind) as Entry<
+      ObjectOf<Kind>
+    >[];
   }
 
   warn(uid: string, warning: Warning): void {
@@ -134,7 +169,8 @@ export class Catalog {
   }
 }
 
-const unread = /^\/registry\/(leases|masterleases|ranges|services\/endpoints|flowschemas|prioritylevelconfigurations|ipaddresses)\//;
+const unread =
+  /^\/registry\/(leases|masterleases|ranges|services\/endpoints|flowschemas|prioritylevelconfigurations|ipaddresses)\//;
 
 /** The objects that etcd held at a virtual time. `epochMs` is the date at virtual time 0. */
 export function catalogAt(keys: KeyStore, atMs: number, epochMs: number): Catalog {
@@ -143,21 +179,37 @@ export function catalogAt(keys: KeyStore, atMs: number, epochMs: number): Catalo
   /** Encrypted objects cannot be read here, so no object of their kind can be called missing. */
   const encryptedKinds = new Set<string>();
   for (const key of keys.keysUnder('/registry/')) {
-    const version = unread.test(key) ? undefined : keys.versions(key).findLast((each) => each.atMs <= atMs);
+    const version = unread.test(key)
+      ? undefined
+      : keys.versions(key).findLast((each) => each.atMs <= atMs);
     if (typeof version?.value === 'string' && version.value.startsWith('k8s:enc:'))
       encryptedKinds.add(key.startsWith('/registry/secrets/') ? 'Secret' : 'ConfigMap');
     // etcdctl can store any value under any key.
     const object = version?.value as ApiObject | null | undefined;
-    if (version === undefined || typeof object?.kind !== 'string' || typeof object.metadata?.name !== 'string') continue;
+    if (
+      version === undefined ||
+      typeof object?.kind !== 'string' ||
+      typeof object.metadata?.name !== 'string'
+    )
+      continue;
     if (key.startsWith('/registry/events/')) {
       const { type, involvedObject, reason = '', message = '' } = object as core.Event;
-      if (type === 'Warning') warnings.push([involvedObject?.uid ?? '', { reason, message, atMs: epochMs + version.atMs }]);
+      if (type === 'Warning')
+        warnings.push([
+          involvedObject?.uid ?? '',
+          { reason, message, atMs: epochMs + version.atMs },
+        ]);
       continue;
     }
     const parts = parseKey(key, object);
     if (parts === undefined) continue;
     const { group, resource, namespace, name } = parts;
-    objects.push([object.kind === 'Pod' ? `pod:${object.metadata.uid}` : `object:${group}/${resource}/${namespace}/${name}`, object]);
+    objects.push([
+      object.kind === 'Pod'
+        ? `pod:${object.metadata.uid}`
+        : `object:${group}/${resource}/${namespace}/${name}`,
+      object,
+    ]);
   }
   const catalog = new Catalog(objects, (kind) => !encryptedKinds.has(kind));
   for (const [uid, warning] of warnings) catalog.warn(uid, warning);

@@ -13,7 +13,9 @@ export function* waitingClaims(
     if (claim.object.status?.phase !== 'Pending') continue;
     const users = app
       .workloadsIn(claim.namespace)
-      .flatMap((each) => (usesOf(each).some(({ target }) => target === claim.ref) ? [each.ref] : []));
+      .flatMap((each) =>
+        usesOf(each).some(({ target }) => target === claim.ref) ? [each.ref] : [],
+      );
     if (!users.some((user) => told.has(user))) yield { claim, users };
     for (const user of users) told.add(user);
   }

@@ -1,4 +1,5 @@
-// Derives the application's picture from stored objects and observations: which nodes there are in each namespace, and which wires.
+// Derives the application's picture from stored objects and observations: which nodes there are in
+// each namespace, and which wires.
 import { shortAddress } from '../story/names.ts';
 import type { PersistentVolumeClaim, Service } from '#api/generated/core-v1.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
@@ -7,7 +8,16 @@ import { milliValue } from '#api/meta/quantity.ts';
 import { isRouter, isSystemNamespace, type Application, type Workload } from './application.ts';
 import { cardOf, describeClaim, drawn, isGiven } from './cards.ts';
 import { parseRef, refOf, type Entry, type Ref } from './catalog.ts';
-import { wireId, type AppGraph, type AppNode, type Chip, type Dropped, type Pill, type Space, type Wire } from './graph.ts';
+import {
+  wireId,
+  type AppGraph,
+  type AppNode,
+  type Chip,
+  type Dropped,
+  type Pill,
+  type Space,
+  type Wire,
+} from './graph.ts';
 import { disksOf } from './disks.ts';
 import { findNearMiss } from './near-miss.ts';
 import type { Rate } from './observations.ts';
@@ -32,9 +42,13 @@ const apiService = refOf('Service', 'default', 'kubernetes');
 
 const mostAllowed = 3;
 
-export const visitorsRef = (namespace: string, name: string): Ref => refOf('Visitors', namespace, name);
+export const visitorsRef = (namespace: string, name: string): Ref =>
+  refOf('Visitors', namespace, name);
 
-/** The nodes and wires of one namespace. Every wire stays inside it: a pill stands in for what is elsewhere. */
+/**
+ * The nodes and wires of one namespace. Every wire stays inside it: a pill stands in for what is
+ * elsewhere.
+ */
 class Drawing {
   readonly nodes = new Map<Ref, AppNode>();
   readonly wires = new Map<string, Wire>();
@@ -66,8 +80,13 @@ class GraphBuilder {
     const { catalog } = app;
     const custom = catalog.list('custom');
     for (const workload of app.workloads) this.in(workload.namespace).add(cardOf(app, workload));
-    for (const service of catalog.list('Service')) if (service.ref !== apiService) this.addService(service);
-    for (const route of [...catalog.list('Ingress'), ...custom.filter(({ kind }) => routeKinds.has(kind))]) this.addRoute(route);
+    for (const service of catalog.list('Service'))
+      if (service.ref !== apiService) this.addService(service);
+    for (const route of [
+      ...catalog.list('Ingress'),
+      ...custom.filter(({ kind }) => routeKinds.has(kind)),
+    ])
+      this.addRoute(route);
     for (const entry of custom) if (!routeKinds.has(entry.kind)) this.addCustom(entry);
     for (const workload of app.workloads)
       for (const { service } of isRouter(workload) ? [] : app.callsOf(workload))
@@ -77,13 +96,22 @@ class GraphBuilder {
     for (const { name } of catalog.list('Namespace')) this.in(name);
     // An add-on that somebody applied is their application, as long as they have no other.
     const isOwn = ({ namespace }: Workload) => !isSystemNamespace(namespace);
-    const brought = app.workloads.some(isOwn) ? [] : app.workloads.filter(wasApplied).map(({ namespace }) => namespace);
+    const brought = app.workloads.some(isOwn)
+      ? []
+      : app.workloads.filter(wasApplied).map(({ namespace }) => namespace);
     const spaces = [...this.drawings].map(([name, drawing]) =>
-      this.finish(name, drawing, (name === '' || isSystemNamespace(name)) && !brought.includes(name)),
+      this.finish(
+        name,
+        drawing,
+        (name === '' || isSystemNamespace(name)) && !brought.includes(name),
+      ),
     );
     return {
       spaces: spaces
-        .filter(({ name, isSystem, nodes, unused }) => nodes.length > 0 || (!isSystem && (unused.length > 0 || name !== 'default')))
+        .filter(
+          ({ name, isSystem, nodes, unused }) =>
+            nodes.length > 0 || (!isSystem && (unused.length > 0 || name !== 'default')),
+        )
         .sort((a, b) => Number(a.isSystem) - Number(b.isSystem) || ascending(a.name, b.name)),
       disks: disksOf(catalog),
       rates: Object.fromEntries(this.rates),
@@ -97,12 +125,20 @@ class GraphBuilder {
     return drawing;
   }
 
-  /** Draws a wire to an object that may be missing, or in another namespace. Returns the wire's id. */
-  private lead(from: Pick<Entry, 'ref' | 'namespace'>, target: Ref, kind: Wire['kind'], label = ''): string {
+  /**
+   * Draws a wire to an object that may be missing, or in another namespace. Returns the wire's id.
+   */
+  private lead(
+    from: Pick<Entry, 'ref' | 'namespace'>,
+    target: Ref,
+    kind: Wire['kind'],
+    label = '',
+  ): string {
     const drawing = this.in(from.namespace);
     const entry = this.app.catalog.find(target);
     const named = parseRef(target);
-    if (entry === undefined) drawing.add({ ...named, ...pill('missing', named.name, named.kind), ref: target, id: '' });
+    if (entry === undefined)
+      drawing.add({ ...named, ...pill('missing', named.name, named.kind), ref: target, id: '' });
     else if (entry.namespace !== from.namespace || target === apiService)
       drawing.add({ ...drawn(entry), ...pill('elsewhere', entry.name, entry.namespace) });
     return drawing.wire(from.ref, target, entry === undefined ? 'broken' : kind, label);
@@ -138,16 +174,22 @@ class GraphBuilder {
     if (meant !== undefined) drawing.wire(nothing, meant.ref, 'near');
   }
 
-  /** A program may have its callees' names built in. Then a policy that lets a few workloads in is all that tells of the call. */
+  /**
+   * A program may have its callees' names built in. Then a policy that lets a few workloads in is
+   * all that tells of the call.
+   */
   private addAllowed(service: Entry<Service>): void {
     const drawing = this.in(service.namespace);
     const workloads = this.app.workloadsIn(service.namespace);
     const [callee] = this.app.selectedBy(service);
     const card = drawing.nodes.get(callee?.ref ?? '');
     const names = (card?.shape === 'card' && card.fence?.from) || [];
-    const callers = workloads.filter(({ name, ref }) => names.includes(name) && ref !== callee?.ref);
+    const callers = workloads.filter(
+      ({ name, ref }) => names.includes(name) && ref !== callee?.ref,
+    );
     if (names.length > mostAllowed || names.length >= workloads.length) return;
-    for (const { ref } of callers) if (!drawing.wires.has(wireId(ref, service.ref))) drawing.wire(ref, service.ref, 'allowed');
+    for (const { ref } of callers)
+      if (!drawing.wires.has(wireId(ref, service.ref))) drawing.wire(ref, service.ref, 'allowed');
   }
 
   private addRoute(route: Entry): void {
@@ -156,9 +198,16 @@ class GraphBuilder {
     this.in(route.namespace).add({ ...drawn(route), ...pill('entrance', title, route.kind) });
     for (const reference of referencesOf(route.object)) {
       const { kind, namespace } = parseRef(reference.target);
-      if (kind === 'Service') this.lead(route, reference.target, 'route', describeRule(route, reference, hosts.length > 1));
+      if (kind === 'Service')
+        this.lead(
+          route,
+          reference.target,
+          'route',
+          describeRule(route, reference, hosts.length > 1),
+        );
       if (kind !== 'Gateway') continue;
-      const isBeside = namespace === route.namespace && this.app.catalog.find(reference.target) !== undefined;
+      const isBeside =
+        namespace === route.namespace && this.app.catalog.find(reference.target) !== undefined;
       if (isBeside) this.in(namespace).wire(reference.target, route.ref, 'route');
       else this.lead(route, reference.target, 'owns');
     }
@@ -168,12 +217,17 @@ class GraphBuilder {
     const drawing = this.in(entry.namespace);
     drawing.add({ ...drawn(entry), ...pill('custom', entry.name, entry.kind) });
     for (const owned of this.app.catalog.ownedBy(entry))
-      if (owned.isCustom || drawing.nodes.has(owned.ref)) drawing.wire(entry.ref, owned.ref, 'owns');
+      if (owned.isCustom || drawing.nodes.has(owned.ref))
+        drawing.wire(entry.ref, owned.ref, 'owns');
   }
 
   private count(key: string, { sent, failed }: Rate): void {
     const before = this.rates.get(key);
-    if (sent > 0) this.rates.set(key, { sent: sent + (before?.sent ?? 0), failed: failed + (before?.failed ?? 0) });
+    if (sent > 0)
+      this.rates.set(key, {
+        sent: sent + (before?.sent ?? 0),
+        failed: failed + (before?.failed ?? 0),
+      });
   }
 
   /** Draws the visitors and the calls that were traced, and counts the requests on each wire. */
@@ -183,10 +237,18 @@ class GraphBuilder {
     for (const client of visitors) {
       const service = app.serviceNamed(client.target);
       const [name = '', namespace = 'default'] =
-        service === undefined ? client.target.replace(/:\d+$/, '').split('.') : [service.name, service.namespace];
+        service === undefined
+          ? client.target.replace(/:\d+$/, '').split('.')
+          : [service.name, service.namespace];
       if (/^\d/.test(name)) continue;
       const ref = visitorsRef(namespace, client.name);
-      this.in(namespace).add({ ref, id: '', kind: 'Visitors', name: client.name, ...pill('visitors', '', String(client.ratePerSecond)) });
+      this.in(namespace).add({
+        ref,
+        id: '',
+        kind: 'Visitors',
+        name: client.name,
+        ...pill('visitors', '', String(client.ratePerSecond)),
+      });
       this.count(ref, client);
       this.count(this.lead({ ref, namespace }, refOf('Service', namespace, name), 'route'), client);
     }
@@ -195,12 +257,14 @@ class GraphBuilder {
       if (service === undefined) continue;
       const pod = app.podAt(call.target);
       const callee = app.workloadOf(pod);
-      if (pod !== undefined && callee !== undefined) for (const end of [pod.id, callee.ref]) this.count(wireId(service.ref, end), call);
+      if (pod !== undefined && callee !== undefined)
+        for (const end of [pod.id, callee.ref]) this.count(wireId(service.ref, end), call);
       const caller = app.workloadOf(app.podAt(call.source));
       if (caller === undefined || app.selectedBy(service).includes(caller)) continue;
       const route = isRouter(caller)
         ? [...this.in(service.namespace).wires.values()].find(
-            ({ kind, to, from }) => kind === 'route' && to === service.ref && routeKinds.has(parseRef(from).kind),
+            ({ kind, to, from }) =>
+              kind === 'route' && to === service.ref && routeKinds.has(parseRef(from).kind),
           )
         : undefined;
       this.count(route?.id ?? this.lead(caller, service.ref, 'call'), call);
@@ -210,9 +274,13 @@ class GraphBuilder {
       const caller = app.workloadOf(app.podAt(source));
       const callee = app.workloadOf(app.podAt(target));
       if (service === undefined) continue;
-      const dropped = { direction, policies: policies.map((policy) => policy.slice(policy.indexOf('/') + 1)) };
+      const dropped = {
+        direction,
+        policies: policies.map((policy) => policy.slice(policy.indexOf('/') + 1)),
+      };
       if (caller !== undefined) this.dropped.set(this.lead(caller, service.ref, 'call'), dropped);
-      if (callee !== undefined && direction === 'ingress') this.dropped.set(wireId(service.ref, callee.ref), dropped);
+      if (callee !== undefined && direction === 'ingress')
+        this.dropped.set(wireId(service.ref, callee.ref), dropped);
     }
   }
 
@@ -222,7 +290,9 @@ class GraphBuilder {
       name,
       isSystem,
       nodes: all,
-      wires: [...wires.values()].filter(({ from, to }) => nodes.has(from) && nodes.has(to)).sort((a, b) => ascending(a.id, b.id)),
+      wires: [...wires.values()]
+        .filter(({ from, to }) => nodes.has(from) && nodes.has(to))
+        .sort((a, b) => ascending(a.id, b.id)),
       unused: name === '' || isSystemNamespace(name) ? [] : findUnused(this.app, name, all),
       quota: name === '' ? undefined : fullestQuota(this.app, name),
     };
@@ -234,12 +304,16 @@ export const deriveGraph = (app: Application): AppGraph => new GraphBuilder(app)
 const wasApplied = ({ object }: Workload): boolean =>
   object.metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] !== undefined;
 
-const pill = (role: Pill['role'], title: string, detail: string) => ({ shape: 'pill', role, title, detail }) as const;
+const pill = (role: Pill['role'], title: string, detail: string) =>
+  ({ shape: 'pill', role, title, detail }) as const;
 
 function describeService({ spec = {}, status }: Service): string {
   if (spec.type === 'ExternalName') return `ExternalName → ${spec.externalName}`;
   const [first, ...others] = spec.ports ?? [];
-  const type = spec.clusterIP === 'None' ? 'headless' : (spec.type ?? 'ClusterIP').replace('ClusterIP', 'Service');
+  const type =
+    spec.clusterIP === 'None'
+      ? 'headless'
+      : (spec.type ?? 'ClusterIP').replace('ClusterIP', 'Service');
   if (first === undefined) return type;
   const port = spec.type === 'NodePort' ? (first.nodePort ?? first.port) : first.port;
   const { targetPort = first.port } = first;
@@ -248,17 +322,29 @@ function describeService({ spec = {}, status }: Service): string {
 }
 
 function hostsOf({ kind, object }: Entry): readonly string[] {
-  const hosts = kind === 'Ingress' ? (object as Ingress).spec?.rules?.map(({ host = '' }) => host) : valueAt(object, ['spec', 'hostnames']);
+  const hosts =
+    kind === 'Ingress'
+      ? (object as Ingress).spec?.rules?.map(({ host = '' }) => host)
+      : valueAt(object, ['spec', 'hostnames']);
   return Array.isArray(hosts) ? [...new Set(hosts.map(String))].filter((host) => host !== '') : [];
 }
 
 /** The host, path and weight of the rule that holds a backend. */
-function describeRule({ kind, object }: Entry, { field, beside }: Reference, showsHost: boolean): string {
+function describeRule(
+  { kind, object }: Entry,
+  { field, beside }: Reference,
+  showsHost: boolean,
+): string {
   const rule = field.slice(0, 3);
   if (kind !== 'Ingress') {
     const path = valueAt(object, [...rule, 'matches', 0, 'path', 'value']) ?? '';
-    const backends = valueAt(object, [...rule, 'backendRefs']) as readonly { readonly weight?: number }[];
-    const share = Math.round((100 * (beside.weight ?? 1)) / (backends.reduce((sum, { weight = 1 }) => sum + weight, 0) || 1));
+    const backends = valueAt(object, [...rule, 'backendRefs']) as readonly {
+      readonly weight?: number;
+    }[];
+    const share = Math.round(
+      (100 * (beside.weight ?? 1)) /
+        (backends.reduce((sum, { weight = 1 }) => sum + weight, 0) || 1),
+    );
     return backends.length > 1 ? `${String(path)} ${share} %`.trim() : String(path);
   }
   if (field[1] === 'defaultBackend') return '*';
@@ -267,23 +353,38 @@ function describeRule({ kind, object }: Entry, { field, beside }: Reference, sho
   return `${String(host)}${String(valueAt(object, [...field.slice(0, 6), 'path']) ?? '/')}${canary === undefined ? '' : ` ${canary} %`}`;
 }
 
-function findUnused(app: Application, namespace: string, nodes: readonly AppNode[]): readonly Chip[] {
+function findUnused(
+  app: Application,
+  namespace: string,
+  nodes: readonly AppNode[],
+): readonly Chip[] {
   const { catalog } = app;
   const used = new Set(
-    nodes.flatMap((node) => (node.shape === 'card' ? [...node.chips, ...(node.fence?.policies ?? [])] : []).map(({ ref }) => ref)),
+    nodes.flatMap((node) =>
+      (node.shape === 'card' ? [...node.chips, ...(node.fence?.policies ?? [])] : []).map(
+        ({ ref }) => ref,
+      ),
+    ),
   );
-  for (const { object } of catalog.list('Ingress', namespace)) for (const { target } of referencesOf(object)) used.add(target);
+  for (const { object } of catalog.list('Ingress', namespace))
+    for (const { target } of referencesOf(object)) used.add(target);
   // A binding and its role open from the chip of their service account.
   for (const { ref, object } of catalog.list('RoleBinding', namespace)) {
     const targets = referencesOf(object).map(({ target }) => target);
-    if (targets.some((target) => used.has(target))) for (const each of [ref, ...targets]) used.add(each);
+    if (targets.some((target) => used.has(target)))
+      for (const each of [ref, ...targets]) used.add(each);
   }
   return looseKinds
     .flatMap((kind) => catalog.list(kind, namespace))
-    .filter(({ ref, name }) => !used.has(ref) && !isGiven(ref) && !name.startsWith('sh.helm.release.'))
+    .filter(
+      ({ ref, name }) => !used.has(ref) && !isGiven(ref) && !name.startsWith('sh.helm.release.'),
+    )
     .map((entry) => ({
       ...drawn(entry),
-      detail: entry.kind === 'PersistentVolumeClaim' ? describeClaim(app, entry.object as PersistentVolumeClaim) : '',
+      detail:
+        entry.kind === 'PersistentVolumeClaim'
+          ? describeClaim(app, entry.object as PersistentVolumeClaim)
+          : '',
       isMissing: false,
     }));
 }
@@ -292,7 +393,13 @@ function fullestQuota({ catalog }: Application, namespace: string): Space['quota
   const all = catalog.list('ResourceQuota', namespace).flatMap((entry) =>
     Object.entries(entry.object.status?.hard ?? {}).map(([resource, hard]) => {
       const used = entry.object.status?.used?.[resource] ?? '0';
-      return { ...drawn(entry), resource, used, hard, share: Math.min(1, milliValue(used) / (milliValue(hard) || 1)) };
+      return {
+        ...drawn(entry),
+        resource,
+        used,
+        hard,
+        share: Math.min(1, milliValue(used) / (milliValue(hard) || 1)),
+      };
     }),
   );
   return all.sort((a, b) => b.share - a.share)[0];

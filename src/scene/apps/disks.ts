@@ -1,4 +1,5 @@
-// Where data lies: the volumes that are on a node or attached to one, and the folder of a well-known database that has no claim.
+// Where data lies: the volumes that are on a node or attached to one, and the folder of a
+// well-known database that has no claim.
 import type { PersistentVolume } from '#api/generated/core-v1.ts';
 import type { Workload } from './application.ts';
 import { refOf, type Catalog } from './catalog.ts';
@@ -7,18 +8,28 @@ import type { Chip, Disk } from './graph.ts';
 /** The node whose own disk holds the volume. */
 export function nodeOfVolume(volume: PersistentVolume | undefined): string | undefined {
   const [term, ...others] = volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms ?? [];
-  const { values = [] } = term?.matchExpressions?.find(({ key }) => key === 'kubernetes.io/hostname') ?? {};
+  const { values = [] } =
+    term?.matchExpressions?.find(({ key }) => key === 'kubernetes.io/hostname') ?? {};
   return others.length === 0 && values.length === 1 ? values[0] : undefined;
 }
 
 /** A volume goes by the name of its claim, if it has one. */
 export function disksOf(catalog: Catalog): readonly Disk[] {
-  const attachments = catalog.list('VolumeAttachment').flatMap(({ object }) => (object.status?.attached === true ? [object.spec] : []));
+  const attachments = catalog
+    .list('VolumeAttachment')
+    .flatMap(({ object }) => (object.status?.attached === true ? [object.spec] : []));
   return catalog.list('PersistentVolume').flatMap((volume) => {
     const { claimRef, capacity } = volume.object.spec ?? {};
-    const node = nodeOfVolume(volume.object) ?? attachments.find(({ source }) => source.persistentVolumeName === volume.name)?.nodeName;
-    const { ref, id, kind, name } = catalog.find(refOf('PersistentVolumeClaim', claimRef?.namespace ?? '', claimRef?.name ?? '')) ?? volume;
-    return node === undefined ? [] : [{ ref, id, kind, name, node, size: capacity?.['storage'] ?? '' }];
+    const node =
+      nodeOfVolume(volume.object) ??
+      attachments.find(({ source }) => source.persistentVolumeName === volume.name)?.nodeName;
+    const { ref, id, kind, name } =
+      catalog.find(
+        refOf('PersistentVolumeClaim', claimRef?.namespace ?? '', claimRef?.name ?? ''),
+      ) ?? volume;
+    return node === undefined
+      ? []
+      : [{ ref, id, kind, name, node, size: capacity?.['storage'] ?? '' }];
   });
 }
 
@@ -35,7 +46,10 @@ const dataFolders: Readonly<Record<string, string>> = {
   valkey: '/data',
 };
 
-/** A chip of the kind `Data` for a database whose files are in its container, an emptyDir or a hostPath. `detail` says which. */
+/**
+ * A chip of the kind `Data` for a database whose files are in its container, an emptyDir or a
+ * hostPath. `detail` says which.
+ */
 export function dataChipOf({ ref, kind, spec }: Workload): Chip | undefined {
   // These run a database's image for its client.
   if (kind === 'Job' || kind === 'CronJob') return undefined;
@@ -43,13 +57,26 @@ export function dataChipOf({ ref, kind, spec }: Workload): Chip | undefined {
     const repository = image.replace(/[:@][^/]*$/, '').replace(/^.*\//, '');
     if (!Object.hasOwn(dataFolders, repository)) continue;
     const folder = `${dataFolders[repository]}/`;
-    const sourceOf = ({ name }: { readonly name: string }) => spec.volumes?.find((volume) => volume.name === name);
-    // A setting may move the data into any claim. A StatefulSet's claims are not among its template's volumes.
-    if (volumeMounts.some((mount) => sourceOf(mount) === undefined || sourceOf(mount)?.persistentVolumeClaim !== undefined)) continue;
+    const sourceOf = ({ name }: { readonly name: string }) =>
+      spec.volumes?.find((volume) => volume.name === name);
+    // A setting may move the data into any claim. A StatefulSet's claims are not among its
+    // template's volumes.
+    if (
+      volumeMounts.some(
+        (mount) =>
+          sourceOf(mount) === undefined || sourceOf(mount)?.persistentVolumeClaim !== undefined,
+      )
+    )
+      continue;
     const paths = volumeMounts.map(({ mountPath }) => `${mountPath.replace(/\/$/, '')}/`);
-    const mount = volumeMounts[paths.findIndex((path) => path.startsWith(folder) || folder.startsWith(path))];
-    const detail = mount === undefined ? 'container' : (['emptyDir', 'hostPath'] as const).find((type) => sourceOf(mount)?.[type]);
-    if (detail !== undefined) return { ref: `${ref}#data`, id: '', kind: 'Data', name: '', detail, isMissing: false };
+    const mount =
+      volumeMounts[paths.findIndex((path) => path.startsWith(folder) || folder.startsWith(path))];
+    const detail =
+      mount === undefined
+        ? 'container'
+        : (['emptyDir', 'hostPath'] as const).find((type) => sourceOf(mount)?.[type]);
+    if (detail !== undefined)
+      return { ref: `${ref}#data`, id: '', kind: 'Data', name: '', detail, isMissing: false };
   }
   return undefined;
 }

@@ -1,4 +1,5 @@
-// Runs every rule. To add one, write a file in `rules/`, list it here, and give it its texts in `ui/i18n/<language>/problems.json`.
+// Runs every rule. To add one, write a file in `rules/`, list it here, and give it its texts in
+// `ui/i18n/<language>/problems.json`.
 import type { Application } from './application.ts';
 import type { Ref } from './catalog.ts';
 import { describe, type Problem, type Rule } from './problem.ts';
@@ -82,7 +83,10 @@ export const rules: readonly Rule[] = [
 ];
 
 const levels = ['broken', 'warning', 'note'];
-/** The objects of one file are stored one after the other, so a new one may name another that is about to come. */
+/**
+ * The objects of one file are stored one after the other, so a new one may name another that is
+ * about to come.
+ */
 const settlingMs = 2000;
 
 /** The worst first. Objects younger than `youngMs` are spared. */
@@ -90,17 +94,36 @@ export function findProblems(app: Application, youngMs = settlingMs): readonly P
   const problems: Problem[] = [];
   const explained = new Set<Ref>();
   for (const rule of rules) {
-    const findings = [...rule.find(app)].filter(({ about }) => rule.isSymptom !== true || !explained.has(about.ref));
-    for (const { about, field, against, level = rule.level, params, affects = [], commands = [describe(about)], install } of findings) {
+    const findings = [...rule.find(app)].filter(
+      ({ about }) => rule.isSymptom !== true || !explained.has(about.ref),
+    );
+    for (const {
+      about,
+      field,
+      against,
+      level = rule.level,
+      params,
+      affects = [],
+      commands = [describe(about)],
+      install,
+    } of findings) {
       if (level === 'broken') for (const ref of [about.ref, ...affects]) explained.add(ref);
       const stored = app.catalog.find(about.ref)?.object;
-      if (stored !== undefined && rule !== refused && app.since(stored.metadata.creationTimestamp) < youngMs) continue;
+      if (
+        stored !== undefined &&
+        rule !== refused &&
+        app.since(stored.metadata.creationTimestamp) < youngMs
+      )
+        continue;
       problems.push({
         rule: rule.name,
         level,
         object: about.ref,
         params: { kind: about.kind, name: about.name, ...params },
-        places: [{ object: about.ref, field: field ?? [] }, ...(against === undefined ? [] : [against])],
+        places: [
+          { object: about.ref, field: field ?? [] },
+          ...(against === undefined ? [] : [against]),
+        ],
         affects,
         commands,
         lesson: rule.lesson,

@@ -1,4 +1,5 @@
-// The application's picture as plain data, in no language and without positions. `derive-graph.ts` makes it, and the page lays it out.
+// The application's picture as plain data, in no language and without positions. `derive-graph.ts`
+// makes it, and the page lays it out.
 import type { PodRecord } from '../records.ts';
 import type { Ref } from './catalog.ts';
 import type { Rate } from './observations.ts';
@@ -15,7 +16,9 @@ export interface Drawn {
   readonly planned?: Planned | undefined;
 }
 
-export type PodMark = Pick<PodRecord, 'id' | 'name' | 'node' | 'mark' | 'status' | 'restarts'> & { readonly ref: Ref };
+export type PodMark = Pick<PodRecord, 'id' | 'name' | 'node' | 'mark' | 'status' | 'restarts'> & {
+  readonly ref: Ref;
+};
 
 /** The pods of one ReplicaSet or revision. */
 export interface PodSet {
@@ -49,12 +52,25 @@ export interface Disk extends Drawn {
 
 export interface Fence {
   readonly policies: readonly Drawn[];
-  /** The allowed sources and destinations of the pods' traffic; undefined if no policy limits that direction. `*` is everybody, on some ports. */
+  /**
+   * The allowed sources and destinations of the pods' traffic; undefined if no policy limits that
+   * direction. `*` is everybody, on some ports.
+   */
   readonly from: readonly string[] | undefined;
   readonly to: readonly string[] | undefined;
 }
 
-export type Health = 'ready' | 'starting' | 'updating' | 'failing' | 'failed' | 'stopped' | 'running' | 'done' | 'scheduled' | 'suspended';
+export type Health =
+  | 'ready'
+  | 'starting'
+  | 'updating'
+  | 'failing'
+  | 'failed'
+  | 'stopped'
+  | 'running'
+  | 'done'
+  | 'scheduled'
+  | 'suspended';
 
 export interface Card extends Drawn {
   readonly shape: 'card';
@@ -74,7 +90,10 @@ export interface Card extends Drawn {
 
 export interface Pill extends Drawn {
   readonly shape: 'pill';
-  /** `elsewhere` stands for an object of another namespace, and `missing` for one that a reference expects. */
+  /**
+   * `elsewhere` stands for an object of another namespace, and `missing` for one that a reference
+   * expects.
+   */
   readonly role: 'visitors' | 'entrance' | 'service' | 'custom' | 'elsewhere' | 'missing';
   readonly title: string;
   readonly detail: string;
@@ -89,7 +108,10 @@ export interface Wire {
   readonly id: string;
   readonly from: Ref;
   readonly to: Ref;
-  /** `allowed` is a call that only a NetworkPolicy speaks of. `near` is not drawn. It keeps a workload under the Service that was probably meant to select it. */
+  /**
+   * `allowed` is a call that only a NetworkPolicy speaks of. `near` is not drawn. It keeps a
+   * workload under the Service that was probably meant to select it.
+   */
   readonly kind: 'route' | 'call' | 'allowed' | 'endpoints' | 'owns' | 'broken' | 'near';
   readonly label: string;
   /** For `endpoints`: the ids of the pods that get traffic. */
@@ -106,10 +128,20 @@ export interface Space {
   /** The objects that nothing uses. */
   readonly unused: readonly Chip[];
   /** The fullest resource of its quotas. */
-  readonly quota: (Drawn & { readonly resource: string; readonly used: string; readonly hard: string; readonly share: number }) | undefined;
+  readonly quota:
+    | (Drawn & {
+        readonly resource: string;
+        readonly used: string;
+        readonly hard: string;
+        readonly share: number;
+      })
+    | undefined;
 }
 
-/** The fence at which requests end: the caller's (`egress`) or the callee's, and the names of its policies. */
+/**
+ * The fence at which requests end: the caller's (`egress`) or the callee's, and the names of its
+ * policies.
+ */
 export interface Dropped {
   readonly direction: 'ingress' | 'egress';
   readonly policies: readonly string[];
@@ -120,6 +152,9 @@ export interface AppGraph {
   readonly disks: readonly Disk[];
   /** By the id of a wire, by `wireId(service, pod id)`, and by the ref of visitors. */
   readonly rates: Readonly<Record<string, Rate>>;
-  /** By the id of a wire. A request that is dropped on its way in marks both its call and the Service's wire. */
+  /**
+   * By the id of a wire. A request that is dropped on its way in marks both its call and the
+   * Service's wire.
+   */
   readonly dropped: Readonly<Record<string, Dropped>>;
 }

@@ -1,6 +1,12 @@
 // Maps between the lines of a manifest and the objects and fields that they describe. Pure.
 import type { ApiObject } from '#api/meta/object.ts';
-import { keyText, parseYamlNodes, toValue, YamlError, type YamlNode } from '#api/yaml/parse-yaml.ts';
+import {
+  keyText,
+  parseYamlNodes,
+  toValue,
+  YamlError,
+  type YamlNode,
+} from '#api/yaml/parse-yaml.ts';
 import { contains } from './plan.ts';
 import { valueAt, type Field } from './relations.ts';
 
@@ -19,7 +25,8 @@ export function stepInto(
   node: YamlNode | undefined,
   step: string | number,
 ): { readonly key: YamlNode; readonly value: YamlNode } | undefined {
-  if (node?.kind === 'mapping') return node.entries.find(({ key }) => key.kind === 'scalar' && keyText(key) === String(step));
+  if (node?.kind === 'mapping')
+    return node.entries.find(({ key }) => key.kind === 'scalar' && keyText(key) === String(step));
   const item = node?.kind === 'sequence' ? node.items[Number(step)] : undefined;
   return item && { key: item, value: item };
 }
@@ -34,7 +41,15 @@ function objectsOf(node: YamlNode): readonly WrittenObject[] {
   const items = stepInto(node, 'items')?.value;
   if (kind === 'List' && items?.kind === 'sequence') return items.items.flatMap(objectsOf);
   if (kind === undefined || name === undefined) return [];
-  return [{ kind, name, namespace: textAt(node, 'metadata', 'namespace'), value: toValue(node) as object as ApiObject, node }];
+  return [
+    {
+      kind,
+      name,
+      namespace: textAt(node, 'metadata', 'namespace'),
+      value: toValue(node) as object as ApiObject,
+      node,
+    },
+  ];
 }
 
 /** The objects of a file, in order. A text that is no YAML has none. */
@@ -47,14 +62,25 @@ export function objectsIn(text: string): readonly WrittenObject[] {
   }
 }
 
-/** `key` is `Kind/namespace/name`. An object that names no namespace may have been applied to any. */
-export function findObject(objects: readonly WrittenObject[], key: string): WrittenObject | undefined {
+/**
+ * `key` is `Kind/namespace/name`. An object that names no namespace may have been applied to any.
+ */
+export function findObject(
+  objects: readonly WrittenObject[],
+  key: string,
+): WrittenObject | undefined {
   const [kind, namespace, name] = key.split('/');
   const named = objects.filter((object) => object.kind === kind && object.name === name);
-  return named.find((object) => object.namespace === namespace) ?? named.find((object) => object.namespace === undefined);
+  return (
+    named.find((object) => object.namespace === namespace) ??
+    named.find((object) => object.namespace === undefined)
+  );
 }
 
-/** The line of a field, counted from 1. If the file does not have the field, the line of the nearest one that would contain it. */
+/**
+ * The line of a field, counted from 1. If the file does not have the field, the line of the nearest
+ * one that would contain it.
+ */
 export function lineOf({ node }: WrittenObject, field: Field): number {
   let at = { key: node, value: node };
   for (const step of field) {
@@ -65,19 +91,32 @@ export function lineOf({ node }: WrittenObject, field: Field): number {
   return at.key.start.line + 1;
 }
 
-export const objectAt = (objects: readonly WrittenObject[], line: number): WrittenObject | undefined =>
-  objects.findLast((object) => lineOf(object, []) <= line);
+export const objectAt = (
+  objects: readonly WrittenObject[],
+  line: number,
+): WrittenObject | undefined => objects.findLast((object) => lineOf(object, []) <= line);
 
 function linesThatDiffer(node: YamlNode, stored: unknown): readonly number[] {
   if (node.kind === 'scalar') return contains(stored, toValue(node)) ? [] : [node.start.line + 1];
-  if (node.kind === 'sequence') return node.items.flatMap((item, index) => linesThatDiffer(item, valueAt(stored, [index])));
+  if (node.kind === 'sequence')
+    return node.items.flatMap((item, index) => linesThatDiffer(item, valueAt(stored, [index])));
   // The server does not store `stringData` as it is written, and a file's `status` changes nothing.
-  const entries = node.entries.filter(({ key }) => key.kind === 'scalar' && !['stringData', 'status', '<<'].includes(keyText(key)));
-  return entries.flatMap(({ key, value }) => linesThatDiffer(value, valueAt(stored, [keyText(key)])));
+  const entries = node.entries.filter(
+    ({ key }) => key.kind === 'scalar' && !['stringData', 'status', '<<'].includes(keyText(key)),
+  );
+  return entries.flatMap(({ key, value }) =>
+    linesThatDiffer(value, valueAt(stored, [keyText(key)])),
+  );
 }
 
-/** The lines whose values the stored object does not have. An object that is not stored at all has none. */
-export function differingLines({ kind, namespace, name, node }: WrittenObject, stored: readonly ApiObject[]): readonly number[] {
+/**
+ * The lines whose values the stored object does not have. An object that is not stored at all has
+ * none.
+ */
+export function differingLines(
+  { kind, namespace, name, node }: WrittenObject,
+  stored: readonly ApiObject[],
+): readonly number[] {
   const isSame = ({ metadata }: ApiObject): boolean =>
     metadata.name === name && (metadata.namespace ?? 'default') === (namespace ?? 'default');
   const object = stored.find((each) => each.kind === kind && isSame(each));

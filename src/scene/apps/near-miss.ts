@@ -3,7 +3,10 @@ import { findMeant } from '#api/meta/distance.ts';
 import type { Labels } from '#api/meta/labels.ts';
 import type { Workload } from './application.ts';
 
-export function findNearMiss(selector: Labels, workloads: readonly Workload[]): Workload | undefined {
+export function findNearMiss(
+  selector: Labels,
+  workloads: readonly Workload[],
+): Workload | undefined {
   const score = ({ labels }: Workload): number =>
     Object.entries(selector).reduce((sum, [key, value]) => {
       if (labels[key] === value) return sum + 2;

@@ -1,11 +1,15 @@
-// Facts about applications that only the trace has: open ports, requests, dropped packets, refused manifests, probes and usage. Each is kept with
-// its time, so that the past can be asked too. All lists are bounded; the oldest entries go first.
+// Facts about applications that only the trace has: open ports, requests, dropped packets, refused
+// manifests, probes and usage. Each is kept with its time, so that the past can be asked too. All
+// lists are bounded; the oldest entries go first.
 import type { KernelEvent, MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { HttpFrame } from '#wire/http.ts';
 import type { TracedEvent } from '../describe-event.ts';
 import { refOf, type Ref } from './catalog.ts';
 
-export type Connection = Pick<KernelEvent & { readonly type: 'net.opened' }, 'source' | 'remote' | 'target' | 'path'>;
+export type Connection = Pick<
+  KernelEvent & { readonly type: 'net.opened' },
+  'source' | 'remote' | 'target' | 'path'
+>;
 export type Drop = KernelEvent & { readonly type: 'net.dropped' };
 
 /** Requests a second. */
@@ -27,7 +31,10 @@ export interface Refusal {
 
 /** The observations of one moment. Lists hold the latest first. */
 export interface Observed {
-  /** The `ip:port` addresses that were bound in the pod with this address. Undefined if that is not known. */
+  /**
+   * The `ip:port` addresses that were bound in the pod with this address. Undefined if that is not
+   * known.
+   */
   listenersOf(ip: string): readonly string[] | undefined;
   /** The memory that a container wanted when a limit last killed it. */
   killedAtBytes(podUid: string, container: string): number | undefined;
@@ -51,7 +58,10 @@ export type Timed<T> = T & { readonly atMs: number };
 /** The recent life of one container of a pod, over all its restarts. */
 export interface ContainerHistory {
   readonly usage: readonly Timed<{ readonly cpuMilli: number; readonly memoryBytes: number }>[];
-  readonly probes: readonly Timed<{ readonly probe: 'startup' | 'readiness' | 'liveness'; readonly success: boolean }>[];
+  readonly probes: readonly Timed<{
+    readonly probe: 'startup' | 'readiness' | 'liveness';
+    readonly success: boolean;
+  }>[];
   readonly deaths: readonly Timed<{ readonly exitCode: number; readonly reason: string }>[];
   readonly backoffs: readonly Timed<{ readonly delayMs: number }>[];
 }
@@ -103,7 +113,9 @@ export class Observations {
   private readonly policyChanges = new Logs<object>(400);
   private readonly refusals = new Logs<{ readonly message: string }>(16);
   private readonly visitors = new Logs<Visitors>(4000);
-  private readonly usage = new Logs<{ readonly cpuMilli: number; readonly memoryBytes: number }>(48);
+  private readonly usage = new Logs<{ readonly cpuMilli: number; readonly memoryBytes: number }>(
+    48,
+  );
   private readonly probes = new Logs<Omit<ContainerHistory['probes'][number], 'atMs'>>(160);
   private readonly deaths = new Logs<{ readonly exitCode: number; readonly reason: string }>(16);
   private readonly kills = new Logs<{ readonly bytes: number | undefined }>(16);
@@ -117,7 +129,9 @@ export class Observations {
     const data = event.data as TracedEvent;
     switch (data.type) {
       case 'net.listening':
-        this.listeners.add(data.ip, atMs, { addresses: [...new Set(this.listeners.latest(data.ip)?.addresses).add(data.address)] });
+        this.listeners.add(data.ip, atMs, {
+          addresses: [...new Set(this.listeners.latest(data.ip)?.addresses).add(data.address)],
+        });
         return;
       case 'containerd.sandbox':
         // The address may have been another pod's.
@@ -125,7 +139,8 @@ export class Observations {
         return;
       case 'net.opened':
         if (data.family !== 'data') return;
-        this.count(remember(this.connections, data.connection, { ...data, isNew: true }), atMs).sent++;
+        this.count(remember(this.connections, data.connection, { ...data, isNew: true }), atMs)
+          .sent++;
         return;
       case 'net.closed':
         this.connections.delete(data.connection);
@@ -138,12 +153,14 @@ export class Observations {
       }
       case 'net.dropped': {
         const key = `${data.source} ${data.target}`;
-        if (atMs - (this.drops.latest(key)?.atMs ?? -Infinity) >= 1000) this.drops.add(key, atMs, data);
+        if (atMs - (this.drops.latest(key)?.atMs ?? -Infinity) >= 1000)
+          this.drops.add(key, atMs, data);
         return;
       }
       case 'kubectl.loaded':
       case 'helm.rendered':
-        for (const { kind, namespace, name } of data.objects) this.forgive(refOf(kind, namespace, name), atMs);
+        for (const { kind, namespace, name } of data.objects)
+          this.forgive(refOf(kind, namespace, name), atMs);
         return;
       case 'traffic.started':
         this.visitors.add(data.name, atMs, { ...data, sent: 0, failed: 0, error: '' });
@@ -152,10 +169,16 @@ export class Observations {
         this.visitorErrors.set(data.name, data.error);
         return;
       case 'traffic.second':
-        this.visitors.add(data.name, atMs, { ...data, sent: data.ok + data.failed, error: this.visitorErrors.get(data.name) ?? '' });
+        this.visitors.add(data.name, atMs, {
+          ...data,
+          sent: data.ok + data.failed,
+          error: this.visitorErrors.get(data.name) ?? '',
+        });
         return;
       case 'process.exited': {
-        const last = data.name.startsWith('traffic/') ? this.visitors.latest(data.name.slice('traffic/'.length)) : undefined;
+        const last = data.name.startsWith('traffic/')
+          ? this.visitors.latest(data.name.slice('traffic/'.length))
+          : undefined;
         if (last !== undefined) this.visitors.add(last.name, atMs, { ...last, ratePerSecond: 0 });
         return;
       }
@@ -169,13 +192,20 @@ export class Observations {
         }
         return;
       case 'kubelet.probe':
-        this.probes.add(`${data.uid}/${data.container}`, atMs, { probe: data.probe, success: data.success });
+        this.probes.add(`${data.uid}/${data.container}`, atMs, {
+          probe: data.probe,
+          success: data.success,
+        });
         return;
       case 'kubelet.container-died':
-        this.deaths.add(`${data.uid}/${data.container}`, atMs, { exitCode: data.exitCode, reason: data.reason });
+        this.deaths.add(`${data.uid}/${data.container}`, atMs, {
+          exitCode: data.exitCode,
+          reason: data.reason,
+        });
         return;
       case 'containerd.exited':
-        if (data.reason === 'OOMKilled') this.kills.add(`${data.podUid}/${data.name}`, atMs, { bytes: data.killedAtBytes });
+        if (data.reason === 'OOMKilled')
+          this.kills.add(`${data.podUid}/${data.name}`, atMs, { bytes: data.killedAtBytes });
         return;
       case 'kubelet.backoff':
         this.backoffs.add(`${data.uid}/${data.container}`, atMs, { delayMs: data.delayMs });
@@ -184,12 +214,16 @@ export class Observations {
     }
   }
 
-  /** A message of the family `data`. A connection counts as its own first request, so that protocols other than HTTP count too. */
+  /**
+   * A message of the family `data`. A connection counts as its own first request, so that protocols
+   * other than HTTP count too.
+   */
   seeMessage(atMs: number, { connection: id, body }: MessageEvent): void {
     const connection = this.connections.get(id);
     const frame = body as HttpFrame | null | undefined;
     if (connection === undefined) return;
-    if (frame?.kind === 'response' && frame.response.status >= 500) this.count(connection, atMs).failed++;
+    if (frame?.kind === 'response' && frame.response.status >= 500)
+      this.count(connection, atMs).failed++;
     if (frame?.kind !== 'request') return;
     if (!connection.isNew) this.count(connection, atMs).sent++;
     connection.isNew = false;
@@ -226,15 +260,24 @@ export class Observations {
     const endMs = atMs - (atMs % 1000);
     return {
       listenersOf: (ip) => this.listeners.latest(ip, atMs)?.addresses,
-      killedAtBytes: (podUid, container) => this.kills.latest(`${podUid}/${container}`, atMs)?.bytes,
+      killedAtBytes: (podUid, container) =>
+        this.kills.latest(`${podUid}/${container}`, atMs)?.bytes,
       calls: recent(this.seconds).map(({ key }) => {
         const [source = '', remote = '', target = ''] = key.split(' ');
-        const seconds = this.seconds.until(key, endMs - 1).filter((second) => second.atMs >= endMs - rateSeconds * 1000);
-        const mean = (of: keyof Rate) => seconds.reduce((sum, second) => sum + second[of], 0) / rateSeconds;
+        const seconds = this.seconds
+          .until(key, endMs - 1)
+          .filter((second) => second.atMs >= endMs - rateSeconds * 1000);
+        const mean = (of: keyof Rate) =>
+          seconds.reduce((sum, second) => sum + second[of], 0) / rateSeconds;
         return { source, remote, target, sent: mean('sent'), failed: mean('failed') };
       }),
-      drops: recent(this.drops, Math.max(atMs - rememberedMs, (this.policyChanges.latest('', atMs)?.atMs ?? -Infinity) + 1)),
-      refusals: recent(this.refusals).flatMap(({ key, message }) => (message === '' ? [] : [{ object: key, message }])),
+      drops: recent(
+        this.drops,
+        Math.max(atMs - rememberedMs, (this.policyChanges.latest('', atMs)?.atMs ?? -Infinity) + 1),
+      ),
+      refusals: recent(this.refusals).flatMap(({ key, message }) =>
+        message === '' ? [] : [{ object: key, message }],
+      ),
       visitors: recent(this.visitors).filter(({ ratePerSecond }) => ratePerSecond > 0),
     };
   }

@@ -1,4 +1,5 @@
-// Draws an edit that is not applied yet: a pure comparison of a file's objects with the stored ones. Nothing is sent to the cluster.
+// Draws an edit that is not applied yet: a pure comparison of a file's objects with the stored
+// ones. Nothing is sent to the cluster.
 import type { ApiObject } from '#api/meta/object.ts';
 import { canonicalQuantity, quantityProblem } from '#api/meta/quantity.ts';
 import { Application } from './application.ts';
@@ -8,21 +9,31 @@ import { deriveGraph } from './derive-graph.ts';
 import type { AppGraph, Card, Drawn, Planned, PodSet } from './graph.ts';
 import { valueAt } from './relations.ts';
 
-/** Whether `whole` says everything that `part` says. The server adds defaults and rewrites quantities. */
+/**
+ * Whether `whole` says everything that `part` says. The server adds defaults and rewrites
+ * quantities.
+ */
 export function contains(whole: unknown, part: unknown): boolean {
   if (part === null || part === undefined) return true;
   if (Array.isArray(part))
     return part.length === 0
       ? !valueAt(whole, ['length'])
-      : valueAt(whole, ['length']) === part.length && part.every((item, index) => contains(valueAt(whole, [index]), item));
-  if (typeof part === 'object') return Object.entries(part).every(([key, item]) => contains(valueAt(whole, [key]), item));
+      : valueAt(whole, ['length']) === part.length &&
+          part.every((item, index) => contains(valueAt(whole, [index]), item));
+  if (typeof part === 'object')
+    return Object.entries(part).every(([key, item]) => contains(valueAt(whole, [key]), item));
   if (whole === undefined) return !part;
-  return whole === part || (quantityProblem(String(part)) === undefined && canonicalQuantity(String(part)) === whole);
+  return (
+    whole === part ||
+    (quantityProblem(String(part)) === undefined && canonicalQuantity(String(part)) === whole)
+  );
 }
 
 function lastAppliedOf({ metadata }: ApiObject): unknown {
   try {
-    return JSON.parse(metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] ?? '');
+    return JSON.parse(
+      metadata.annotations?.['kubectl.kubernetes.io/last-applied-configuration'] ?? '',
+    );
   } catch {
     return undefined;
   }
@@ -30,20 +41,25 @@ function lastAppliedOf({ metadata }: ApiObject): unknown {
 
 /** Whether `next` leaves out something that `last` sets. */
 function omits(next: unknown, last: unknown): boolean {
-  if (typeof last !== 'object' || last === null) return Boolean(last) && (next === undefined || next === null);
+  if (typeof last !== 'object' || last === null)
+    return Boolean(last) && (next === undefined || next === null);
   return Object.entries(last).some(([key, item]) => omits(valueAt(next, [key]), item));
 }
 
 /** Admission appends these to a pod's lists: the token's volume and mount, and two tolerations. */
 const isInjected = (item: unknown): boolean =>
   String(valueAt(item, ['name'])).startsWith('kube-api-access-') ||
-  (valueAt(item, ['tolerationSeconds']) === 300 && String(valueAt(item, ['key'])).startsWith('node.kubernetes.io/'));
+  (valueAt(item, ['tolerationSeconds']) === 300 &&
+    String(valueAt(item, ['key'])).startsWith('node.kubernetes.io/'));
 const withoutInjected = (pod: unknown): unknown =>
   JSON.parse(JSON.stringify(pod ?? null), (_key, value: unknown) =>
     Array.isArray(value) ? value.filter((item) => !isInjected(item)) : value,
   );
 
-/** Whether applying would change the stored value at `field`. What the last apply set and the file now omits is removed. */
+/**
+ * Whether applying would change the stored value at `field`. What the last apply set and the file
+ * now omits is removed.
+ */
 function differs(stored: ApiObject, wanted: ApiObject, field: readonly string[]): boolean {
   const [now, next, last] = [stored, wanted, lastAppliedOf(stored)].map((object) =>
     valueAt(stored.kind === 'Pod' ? withoutInjected(object) : object, field),
@@ -53,10 +69,15 @@ function differs(stored: ApiObject, wanted: ApiObject, field: readonly string[])
 
 const comparedFields = (stored: ApiObject, wanted: ApiObject): readonly (readonly string[])[] => [
   ['metadata', 'labels'],
-  ...Object.keys({ ...stored, ...wanted }).flatMap((key) => (['apiVersion', 'kind', 'metadata', 'status'].includes(key) ? [] : [[key]])),
+  ...Object.keys({ ...stored, ...wanted }).flatMap((key) =>
+    ['apiVersion', 'kind', 'metadata', 'status'].includes(key) ? [] : [[key]],
+  ),
 ];
 
-/** `objects` come from an editor and may be malformed. They need their namespace. @throws if one cannot be drawn */
+/**
+ * `objects` come from an editor and may be malformed. They need their namespace. @throws if one
+ * cannot be drawn
+ */
 export function planGraph(app: Application, objects: readonly ApiObject[]): AppGraph {
   const planned = new Map<Ref, Planned>();
   const overlay: [string, ApiObject][] = [];
@@ -64,28 +85,52 @@ export function planGraph(app: Application, objects: readonly ApiObject[]): AppG
     const { namespace = '', name = '' } = object.metadata;
     const ref = `${object.kind}/${namespace}/${name}`;
     const stored = app.catalog.find(ref);
-    if (stored !== undefined && !comparedFields(stored.object, object).some((field) => differs(stored.object, object, field))) continue;
+    if (
+      stored !== undefined &&
+      !comparedFields(stored.object, object).some((field) => differs(stored.object, object, field))
+    )
+      continue;
     planned.set(ref, stored === undefined ? 'new' : 'changed');
-    const spec = { ...(valueAt(stored?.object, ['spec']) as object), ...(valueAt(object, ['spec']) as object) };
+    const spec = {
+      ...(valueAt(stored?.object, ['spec']) as object),
+      ...(valueAt(object, ['spec']) as object),
+    };
     overlay.push([
       stored?.id ?? '',
-      { ...stored?.object, ...object, metadata: { uid: ref, ...stored?.object.metadata, ...object.metadata }, spec } as ApiObject,
+      {
+        ...stored?.object,
+        ...object,
+        metadata: { uid: ref, ...stored?.object.metadata, ...object.metadata },
+        spec,
+      } as ApiObject,
     ]);
   }
-  const catalog = new Catalog([...[...app.catalog.all()].map(({ id, object }) => [id, object] as const), ...overlay]);
+  const catalog = new Catalog([
+    ...[...app.catalog.all()].map(({ id, object }) => [id, object] as const),
+    ...overlay,
+  ]);
   const after = new Application(catalog, app.observed, app.nowMs);
-  const mark = <T extends Drawn>(item: T): T => (planned.has(item.ref) ? { ...item, planned: planned.get(item.ref) } : item);
+  const mark = <T extends Drawn>(item: T): T =>
+    planned.has(item.ref) ? { ...item, planned: planned.get(item.ref) } : item;
 
   function withPlannedPods(card: Card): Card {
-    const [before, next] = [app, after].map(({ workloads }) => workloads.find(({ ref }) => ref === card.ref));
+    const [before, next] = [app, after].map(({ workloads }) =>
+      workloads.find(({ ref }) => ref === card.ref),
+    );
     if (card.planned === undefined || next === undefined || card.kind === 'CronJob') return card;
-    const wanted = objects.find(({ kind, metadata }) => `${kind}/${metadata.namespace}/${metadata.name}` === card.ref) as ApiObject;
-    const isReplaced = before === undefined || (card.kind !== 'Pod' && differs(before.object, wanted, before.template.map(String)));
+    const wanted = objects.find(
+      ({ kind, metadata }) => `${kind}/${metadata.namespace}/${metadata.name}` === card.ref,
+    ) as ApiObject;
+    const isReplaced =
+      before === undefined ||
+      (card.kind !== 'Pod' && differs(before.object, wanted, before.template.map(String)));
     if (!isReplaced)
       return {
         ...card,
         sets: card.sets.map((set) =>
-          set.age === 'old' ? set : { ...set, planned: Math.max(0, card.wanted - set.pods.length - set.more) },
+          set.age === 'old'
+            ? set
+            : { ...set, planned: Math.max(0, card.wanted - set.pods.length - set.more) },
         ),
       };
     const old = card.sets.filter(({ pods }) => pods.length > 0 && before !== undefined);
@@ -103,7 +148,14 @@ export function planGraph(app: Application, objects: readonly ApiObject[]): AppG
     return {
       ...card,
       places: Math.max(card.places, card.wanted + (before?.pods.length ?? 0)),
-      sets: [...old.map((set): PodSet => ({ ...set, age: 'old', image: set.age === 'old' ? set.image : imagesOf(before?.spec) })), fresh],
+      sets: [
+        ...old.map((set): PodSet => ({
+          ...set,
+          age: 'old',
+          image: set.age === 'old' ? set.image : imagesOf(before?.spec),
+        })),
+        fresh,
+      ],
     };
   }
 
@@ -115,7 +167,9 @@ export function planGraph(app: Application, objects: readonly ApiObject[]): AppG
       unused: space.unused.map(mark),
       nodes: space.nodes
         .map(mark)
-        .map((node) => (node.shape === 'card' ? withPlannedPods({ ...node, chips: node.chips.map(mark) }) : node)),
+        .map((node) =>
+          node.shape === 'card' ? withPlannedPods({ ...node, chips: node.chips.map(mark) }) : node,
+        ),
     })),
   };
 }

@@ -1,4 +1,5 @@
-// One pod from inside, as plain data: its containers in their order, with their probes, usage and mounts.
+// One pod from inside, as plain data: its containers in their order, with their probes, usage and
+// mounts.
 import type { Container, ContainerStatus, Pod, Volume } from '#api/generated/core-v1.ts';
 import { parseTime } from '#api/meta/time.ts';
 import { podRecord, resourcesOf, type Requests } from '../folds/pods.ts';
@@ -29,7 +30,11 @@ export interface ContainerInterior extends ContainerHistory {
   /** 0 if there is none. */
   readonly requests: Requests;
   readonly limits: Requests;
-  readonly checks: readonly { readonly kind: ProbeKind; readonly what: string; readonly periodSeconds: number }[];
+  readonly checks: readonly {
+    readonly kind: ProbeKind;
+    readonly what: string;
+    readonly periodSeconds: number;
+  }[];
   readonly mounts: readonly Mount[];
 }
 
@@ -42,25 +47,45 @@ export interface PodInterior {
 
 export const noHistory: ContainerHistory = { usage: [], probes: [], deaths: [], backoffs: [] };
 
-function stateOf({ state, ready, lastState }: Partial<ContainerStatus>): ContainerInterior['state'] {
+function stateOf({
+  state,
+  ready,
+  lastState,
+}: Partial<ContainerStatus>): ContainerInterior['state'] {
   if (state?.running !== undefined) return ready === true ? 'ready' : 'running';
   if (state?.terminated !== undefined) return state.terminated.exitCode === 0 ? 'done' : 'failed';
-  return lastState?.terminated !== undefined || /Err|BackOff|Invalid/.test(state?.waiting?.reason ?? '') ? 'failed' : 'waiting';
+  return lastState?.terminated !== undefined ||
+    /Err|BackOff|Invalid/.test(state?.waiting?.reason ?? '')
+    ? 'failed'
+    : 'waiting';
 }
 
-function mountsOf({ catalog }: Application, pod: Pod, container: Container, field: readonly (string | number)[]): readonly Mount[] {
+function mountsOf(
+  { catalog }: Application,
+  pod: Pod,
+  container: Container,
+  field: readonly (string | number)[],
+): readonly Mount[] {
   const under = (prefix: readonly (string | number)[]) =>
     referencesOf(pod).filter((each) => prefix.every((step, at) => each.field[at] === step));
   const named = (ref: Ref) => ({ ...parseRef(ref), ref, id: catalog.find(ref)?.id ?? '' });
   const volumes: readonly Volume[] = pod.spec?.volumes ?? [];
-  const mounted = (container.volumeMounts ?? []).flatMap(({ name, mountPath: how, readOnly: isReadOnly = false }) => {
-    const at = volumes.findIndex((volume) => volume.name === name);
-    const [source] = under(['spec', 'volumes', at]);
-    const kind = Object.keys(volumes[at] ?? {}).find((key) => key !== 'name') ?? '';
-    // Every pod has this one.
-    if (name.startsWith('kube-api-access-')) return [];
-    return { ...(source === undefined ? { ref: `Volume//${name}`, id: '', kind, name } : named(source.target)), how, isReadOnly };
-  });
+  const mounted = (container.volumeMounts ?? []).flatMap(
+    ({ name, mountPath: how, readOnly: isReadOnly = false }) => {
+      const at = volumes.findIndex((volume) => volume.name === name);
+      const [source] = under(['spec', 'volumes', at]);
+      const kind = Object.keys(volumes[at] ?? {}).find((key) => key !== 'name') ?? '';
+      // Every pod has this one.
+      if (name.startsWith('kube-api-access-')) return [];
+      return {
+        ...(source === undefined
+          ? { ref: `Volume//${name}`, id: '', kind, name }
+          : named(source.target)),
+        how,
+        isReadOnly,
+      };
+    },
+  );
   const variables = under(field).map((each) => {
     const how = valueAt(pod, [...each.field.slice(0, field.length + 2), 'name']) ?? 'envFrom';
     return { ...named(each.target), how: String(how), isReadOnly: false };
@@ -69,12 +94,20 @@ function mountsOf({ catalog }: Application, pod: Pod, container: Container, fiel
 }
 
 /** `historyOf` takes the name of a container. */
-export function lookInside(app: Application, entry: Entry<Pod>, historyOf: (container: string) => ContainerHistory): PodInterior {
+export function lookInside(
+  app: Application,
+  entry: Entry<Pod>,
+  historyOf: (container: string) => ContainerHistory,
+): PodInterior {
   const { object: pod } = entry;
-  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
+  const statuses = [
+    ...(pod.status?.initContainerStatuses ?? []),
+    ...(pod.status?.containerStatuses ?? []),
+  ];
   const containers = (['initContainers', 'containers'] as const).flatMap((list) =>
     (pod.spec?.[list] ?? []).map((container, index): ContainerInterior => {
-      const status: Partial<ContainerStatus> = statuses.find(({ name }) => name === container.name) ?? {};
+      const status: Partial<ContainerStatus> =
+        statuses.find(({ name }) => name === container.name) ?? {};
       const { waiting, terminated } = status.state ?? {};
       const early = container.restartPolicy === 'Always' ? 'sidecar' : 'init';
       return {
@@ -87,13 +120,17 @@ export function lookInside(app: Application, entry: Entry<Pod>, historyOf: (cont
         restarts: status.restartCount ?? 0,
         end: terminated && {
           exitCode: terminated.exitCode,
-          ranMs: (parseTime(terminated.finishedAt) ?? 0) - (parseTime(terminated.startedAt ?? terminated.finishedAt) ?? 0),
+          ranMs:
+            (parseTime(terminated.finishedAt) ?? 0) -
+            (parseTime(terminated.startedAt ?? terminated.finishedAt) ?? 0),
         },
         requests: resourcesOf(container.resources?.requests),
         limits: resourcesOf(container.resources?.limits),
         checks: (['startup', 'readiness', 'liveness'] as const).flatMap((kind) => {
           const probe = container[`${kind}Probe`];
-          return probe === undefined ? [] : [{ kind, what: describeProbe(probe), periodSeconds: probe.periodSeconds ?? 10 }];
+          return probe === undefined
+            ? []
+            : [{ kind, what: describeProbe(probe), periodSeconds: probe.periodSeconds ?? 10 }];
         }),
         mounts: mountsOf(app, pod, container, ['spec', list, index]),
       };

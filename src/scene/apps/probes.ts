@@ -13,10 +13,20 @@ export function describeProbe({ httpGet, tcpSocket, grpc, exec }: Probe): string
   return grpc === undefined ? (exec?.command ?? []).join(' ') : `gRPC :${grpc.port}`;
 }
 
-/** The parameter `context` is `status` for an HTTP error, `closed` if other ports are open, and `silent` if none is. */
-export function findProbeFailure(app: Application, pod: Entry<Pod>, container: Container, kind: ProbeKind) {
+/**
+ * The parameter `context` is `status` for an HTTP error, `closed` if other ports are open, and
+ * `silent` if none is.
+ */
+export function findProbeFailure(
+  app: Application,
+  pod: Entry<Pod>,
+  container: Container,
+  kind: ProbeKind,
+) {
   const probe = container[`${kind}Probe`];
-  const warning = app.catalog.warningsOf(pod).find(({ message }) => message.toLowerCase().startsWith(`${kind} probe failed`));
+  const warning = app.catalog
+    .warningsOf(pod)
+    .find(({ message }) => message.toLowerCase().startsWith(`${kind} probe failed`));
   if (probe === undefined || warning === undefined) return undefined;
   const answer = warning.message.replace(/^\w+ probe failed:\s*/, '').trim();
   const status = /statuscode: (\d+)/.exec(answer)?.[1];
@@ -26,6 +36,12 @@ export function findProbeFailure(app: Application, pod: Entry<Pod>, container: C
   const context = (status && 'status') ?? (refused && (isElsewhere ? 'closed' : 'silent')) ?? '';
   return {
     atMs: warning.atMs,
-    params: { context, container: container.name, probe: describeProbe(probe), answer: status ?? answer, open: open.join(', ') },
+    params: {
+      context,
+      container: container.name,
+      probe: describeProbe(probe),
+      answer: status ?? answer,
+      open: open.join(', '),
+    },
   };
 }

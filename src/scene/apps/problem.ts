@@ -2,7 +2,13 @@
 import type { AddOn } from '#api/add-ons/add-ons.ts';
 import type { ContainerStatus, Pod } from '#api/generated/core-v1.ts';
 import type { Labels } from '#api/meta/labels.ts';
-import { containersOf, isAlive, type Application, type ContainerAt, type Workload } from './application.ts';
+import {
+  containersOf,
+  isAlive,
+  type Application,
+  type ContainerAt,
+  type Workload,
+} from './application.ts';
 import type { Entry, Ref } from './catalog.ts';
 import type { Field } from './relations.ts';
 
@@ -12,9 +18,15 @@ export interface Place {
 }
 
 export interface Problem {
-  /** The rule's name. Its texts are `problem.<rule>` and `problem.<rule>.title` in `ui/i18n/<language>/problems.json`; the parameter `context` picks a variant. */
+  /**
+   * The rule's name. Its texts are `problem.<rule>` and `problem.<rule>.title` in
+   * `ui/i18n/<language>/problems.json`; the parameter `context` picks a variant.
+   */
   readonly rule: string;
-  /** broken: the application does not work. warning: a part of it does not. note: it may be meant, or it is a limit of Terrarium. */
+  /**
+   * broken: the application does not work. warning: a part of it does not. note: it may be meant,
+   * or it is a limit of Terrarium.
+   */
   readonly level: 'broken' | 'warning' | 'note';
   readonly object: Ref;
   readonly params: Readonly<Record<string, string | number>>;
@@ -28,8 +40,13 @@ export interface Problem {
   readonly install?: AddOn | undefined;
 }
 
-/** A rule's finding about one object. `kind` and `name` are added to the parameters, and `describe` to the commands if there are none. */
-export interface Finding extends Partial<Pick<Problem, 'level' | 'params' | 'affects' | 'commands' | 'install'>> {
+/**
+ * A rule's finding about one object. `kind` and `name` are added to the parameters, and `describe`
+ * to the commands if there are none.
+ */
+export interface Finding extends Partial<
+  Pick<Problem, 'level' | 'params' | 'affects' | 'commands' | 'install'>
+> {
   readonly about: Pick<Entry, 'ref' | 'kind' | 'namespace' | 'name'>;
   readonly field?: Field | undefined;
   readonly against?: Place | undefined;
@@ -39,7 +56,9 @@ export interface Rule {
   readonly name: string;
   readonly level: Problem['level'];
   readonly lesson?: string;
-  /** It finds an effect. It is silent about an object for which an earlier rule has found a cause. */
+  /**
+   * It finds an effect. It is silent about an object for which an earlier rule has found a cause.
+   */
   readonly isSymptom?: true;
   find(app: Application): Iterable<Finding>;
 }
@@ -47,7 +66,8 @@ export interface Rule {
 /** `kubectl <words> -n <namespace>` */
 export const kubectl = (words: string, { namespace }: Pick<Entry, 'namespace'>): string =>
   `kubectl ${words}${namespace === '' || namespace === 'default' ? '' : ` -n ${namespace}`}`;
-export const describe = (entry: Finding['about']): string => kubectl(`describe ${entry.kind.toLowerCase()} ${entry.name}`, entry);
+export const describe = (entry: Finding['about']): string =>
+  kubectl(`describe ${entry.kind.toLowerCase()} ${entry.name}`, entry);
 
 export const formatLabels = (labels: Labels): string =>
   Object.entries(labels)
@@ -56,7 +76,9 @@ export const formatLabels = (labels: Labels): string =>
 
 /** The pods that run or should run, newest first. A bare pod counts also after it has failed. */
 export const livePods = ({ kind, pods }: Workload): readonly Entry<Pod>[] =>
-  pods.filter((pod) => isAlive(pod) || (kind === 'Pod' && pod.object.status?.phase === 'Failed')).reverse();
+  pods
+    .filter((pod) => isAlive(pod) || (kind === 'Pod' && pod.object.status?.phase === 'Failed'))
+    .reverse();
 
 export interface RunningContainer extends ContainerAt {
   readonly workload: Workload;
@@ -64,7 +86,10 @@ export interface RunningContainer extends ContainerAt {
   readonly status: ContainerStatus;
 }
 
-/** For each container of each workload, the newest of its pods in which `isIt` holds. `container` is as that pod has it. */
+/**
+ * For each container of each workload, the newest of its pods in which `isIt` holds. `container` is
+ * as that pod has it.
+ */
 export function* containersWhere(
   app: Application,
   isIt: (status: ContainerStatus, pod: Entry<Pod>) => boolean,
@@ -72,11 +97,14 @@ export function* containersWhere(
   for (const workload of app.workloads) {
     const found = new Set<string>();
     for (const pod of livePods(workload)) {
-      const { spec, status: { initContainerStatuses = [], containerStatuses = [] } = {} } = pod.object;
+      const { spec, status: { initContainerStatuses = [], containerStatuses = [] } = {} } =
+        pod.object;
       for (const status of [...initContainerStatuses, ...containerStatuses]) {
         if (found.has(status.name) || spec === undefined || !isIt(status, pod)) continue;
         found.add(status.name);
-        const at = containersOf({ spec, template: workload.template }).find(({ container }) => container.name === status.name);
+        const at = containersOf({ spec, template: workload.template }).find(
+          ({ container }) => container.name === status.name,
+        );
         if (at !== undefined) yield { ...at, workload, pod, status };
       }
     }
@@ -91,9 +119,17 @@ export function recentEnd(app: Application, { state, lastState }: ContainerStatu
 }
 
 /** The TCP ports that a pod offers to others. Undefined if that is not known. */
-export function openPorts({ observed }: Application, { object }: Entry<Pod>): readonly number[] | undefined {
-  const addresses = object.spec?.hostNetwork === true ? undefined : observed.listenersOf(object.status?.podIP ?? '');
-  return addresses?.filter((address) => !/^(127\.|localhost)/.test(address)).map((address) => Number(address.split(':').at(-1)));
+export function openPorts(
+  { observed }: Application,
+  { object }: Entry<Pod>,
+): readonly number[] | undefined {
+  const addresses =
+    object.spec?.hostNetwork === true
+      ? undefined
+      : observed.listenersOf(object.status?.podIP ?? '');
+  return addresses
+    ?.filter((address) => !/^(127\.|localhost)/.test(address))
+    .map((address) => Number(address.split(':').at(-1)));
 }
 
 /** For each workload, a pod that the scheduler finds no node for, and the scheduler's words. */
@@ -102,9 +138,18 @@ export function* unschedulable(
 ): Iterable<{ readonly workload: Workload; readonly pod: Entry<Pod>; readonly message: string }> {
   for (const workload of app.workloads)
     for (const pod of livePods(workload)) {
-      const condition = pod.object.status?.conditions?.find(({ reason }) => reason === 'Unschedulable');
+      const condition = pod.object.status?.conditions?.find(
+        ({ reason }) => reason === 'Unschedulable',
+      );
       if (condition === undefined) continue;
-      yield { workload, pod, message: (condition.message ?? '').replace(/\s*(no new claims to deallocate, )?preemption:.*/, '') };
+      yield {
+        workload,
+        pod,
+        message: (condition.message ?? '').replace(
+          /\s*(no new claims to deallocate, )?preemption:.*/,
+          '',
+        ),
+      };
       break;
     }
 }
@@ -112,9 +157,13 @@ export function* unschedulable(
 /** Why a workload's controller cannot create pods, in the API server's words. */
 export function creationFailure(app: Application, workload: Workload): string | undefined {
   if (workload.kind === 'Pod' || workload.kind === 'CronJob') return undefined;
-  const newestPodMs = Math.min(...workload.pods.slice(-1).map(({ object }) => app.since(object.metadata.creationTimestamp)));
+  const newestPodMs = Math.min(
+    ...workload.pods.slice(-1).map(({ object }) => app.since(object.metadata.creationTimestamp)),
+  );
   const sets = workload.kind === 'Deployment' ? app.catalog.ownedBy(workload, 'ReplicaSet') : [];
-  const condition = sets.flatMap(({ object }) => object.status?.conditions ?? []).find(({ reason }) => reason === 'FailedCreate');
+  const condition = sets
+    .flatMap(({ object }) => object.status?.conditions ?? [])
+    .find(({ reason }) => reason === 'FailedCreate');
   const warning = app.catalog
     .warningsOf(workload)
     .find(({ reason, atMs }) => reason === 'FailedCreate' && app.nowMs - atMs < newestPodMs - 1000);

@@ -1,4 +1,5 @@
-// Mistakes are found and explained in the reader's own values, and healthy applications are left in peace.
+// Mistakes are found and explained in the reader's own values, and healthy applications are left in
+// peace.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { newRun } from '#session/opening.ts';
 import type { Problem } from './problem.ts';
@@ -13,7 +14,10 @@ describe('a mistake in the second application of a file', () => {
   it.each(mistakes)('is found by $rule, and the story does not end in success', (mistake) => {
     const bench = new Workbench();
     bench.run('kubectl create namespace second');
-    const second = application('web', mistake).replaceAll(/^metadata: \{/gm, 'metadata: {namespace: second, ');
+    const second = application('web', mistake).replaceAll(
+      /^metadata: \{/gm,
+      'metadata: {namespace: second, ',
+    );
     const story = bench.story(bench.apply(`${application('fine')}---\n${second}`));
     bench.wait(70);
     const { problems } = bench.apps();
@@ -21,7 +25,8 @@ describe('a mistake in the second application of a file', () => {
     expect(problems.map(({ rule }) => rule)).toContain(mistake.rule);
     expect(problems.filter(({ object }) => !object.includes('/second/'))).toEqual([]);
     if (problem === undefined) return;
-    for (const value of mistake.shows) expect(wordsOf(problem)).toContain(value.replaceAll('NAME', 'web'));
+    for (const value of mistake.shows)
+      expect(wordsOf(problem)).toContain(value.replaceAll('NAME', 'web'));
     expect(wordsOf(problem, 'ko')).toMatch(/^[^!{]*[가-힣]/);
     const rows = story?.rows ?? [];
     expect(rows.find(({ object }) => object === 'Deployment/default/fine')?.state).toBe('ready');
@@ -30,12 +35,21 @@ describe('a mistake in the second application of a file', () => {
 });
 
 describe('a cluster in which several things go wrong later', () => {
-  const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'closed' }, spec: { podSelector: {} } };
+  const policy = {
+    apiVersion: 'networking.k8s.io/v1',
+    kind: 'NetworkPolicy',
+    metadata: { name: 'closed' },
+    spec: { podSelector: {} },
+  };
   const claim = {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     metadata: { name: 'data' },
-    spec: { storageClassName: 'fats', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+    spec: {
+      storageClassName: 'fats',
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '1Gi' } },
+    },
   };
   const on = (node: string) => `--overrides='{"spec":{"nodeName":"${node}"}}'`;
   const cases = [
@@ -45,22 +59,42 @@ describe('a cluster in which several things go wrong later', () => {
       line: 'kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80; kubectl run caller --image=busybox --env=WEB=web -- sh -c "while true; do wget -T 2 http://web:80; sleep 5; done"',
       object: policy,
     },
-    { rule: 'selects-no-pod', shows: 'app=wbe', line: 'kubectl create pdb spare --selector=app=wbe --min-available=1' },
+    {
+      rule: 'selects-no-pod',
+      shows: 'app=wbe',
+      line: 'kubectl create pdb spare --selector=app=wbe --min-available=1',
+    },
     {
       rule: 'pods-refused',
       shows: 'PodSecurity',
       line: 'kubectl create namespace strict; kubectl label namespace strict pod-security.kubernetes.io/enforce=restricted; kubectl create deployment loose -n strict --image=nginx',
     },
-    { rule: 'unknown-host', shows: '`wbe`', line: 'kubectl run lost --image=example.com/lost --env=WEB_URL=http://wbe:80' },
-    { rule: 'autoscaler-without-requests', shows: '`nginx`', line: 'kubectl autoscale deployment web --max=3' },
+    {
+      rule: 'unknown-host',
+      shows: '`wbe`',
+      line: 'kubectl run lost --image=example.com/lost --env=WEB_URL=http://wbe:80',
+    },
+    {
+      rule: 'autoscaler-without-requests',
+      shows: '`nginx`',
+      line: 'kubectl autoscale deployment web --max=3',
+    },
     { rule: 'claim-unbound', shows: '`fats`', line: 'true', object: claim },
     {
       rule: 'finalizer-holds',
       shows: 'example.com/keep',
       line: `kubectl create configmap kept; kubectl patch configmap kept -p '{"metadata":{"finalizers":["example.com/keep"]}}'; kubectl delete configmap kept --wait=false`,
     },
-    { rule: 'not-simulated', shows: 'does not simulate', line: `kubectl run odd --image=nginx --overrides='{"spec":{"hostIPC":true}}'` },
-    { rule: 'node-lost', shows: 'w3-k8s', line: `kubectl run stranded --image=nginx ${on('w3-k8s')}` },
+    {
+      rule: 'not-simulated',
+      shows: 'does not simulate',
+      line: `kubectl run odd --image=nginx --overrides='{"spec":{"hostIPC":true}}'`,
+    },
+    {
+      rule: 'node-lost',
+      shows: 'w3-k8s',
+      line: `kubectl run stranded --image=nginx ${on('w3-k8s')}`,
+    },
     {
       rule: 'evicted',
       shows: 'w2-k8s',
@@ -72,7 +106,11 @@ describe('a cluster in which several things go wrong later', () => {
   beforeAll(() => {
     const bench = new Workbench({ ...newRun('default'), equipped: true });
     bench.run('kubectl cordon w3-k8s');
-    for (const { line, object } of cases) bench.run(object === undefined ? line : `${line}; kubectl apply -f -`, JSON.stringify(object));
+    for (const { line, object } of cases)
+      bench.run(
+        object === undefined ? line : `${line}; kubectl apply -f -`,
+        JSON.stringify(object),
+      );
     bench.wait(10);
     bench.live.perform({ do: 'power', machine: 'w3-k8s', on: false });
     bench.wait(80);
@@ -80,17 +118,24 @@ describe('a cluster in which several things go wrong later', () => {
   });
 
   it.each(cases)('shows $rule', ({ rule, shows }) => {
-    expect(problems.flatMap((each) => (each.rule === rule ? wordsOf(each) : [])).join()).toContain(shows);
+    expect(problems.flatMap((each) => (each.rule === rule ? wordsOf(each) : [])).join()).toContain(
+      shows,
+    );
   });
 
   it('ends the dropped call at the fence of its callee', () => {
     const fence = { direction: 'ingress', policies: ['closed'] };
-    expect(dropped).toEqual({ 'Pod/default/caller > Service/default/web': fence, 'Service/default/web > Deployment/default/web': fence });
+    expect(dropped).toEqual({
+      'Pod/default/caller > Service/default/web': fence,
+      'Service/default/web > Deployment/default/web': fence,
+    });
   });
 
   it('leaves no rule untried', () => {
     const tried = [...mistakes, ...cases].map(({ rule }) => rule);
-    expect(rules.map(({ name }) => name).filter((name) => !tried.includes(name))).toEqual(['policy-not-enforced']);
+    expect(rules.map(({ name }) => name).filter((name) => !tried.includes(name))).toEqual([
+      'policy-not-enforced',
+    ]);
   });
 });
 
@@ -98,10 +143,15 @@ it('says that the network of a cloud ignores a policy', () => {
   const bench = new Workbench(newRun('eks'));
   const { hasFailed } =
     bench.story(
-      bench.apply('{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {}}}'),
+      bench.apply(
+        '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {}}}',
+      ),
     ) ?? {};
   bench.wait(3);
-  expect([hasFailed, ...bench.apps().problems.map(({ rule }) => rule)]).toEqual([true, 'policy-not-enforced']);
+  expect([hasFailed, ...bench.apps().problems.map(({ rule }) => rule)]).toEqual([
+    true,
+    'policy-not-enforced',
+  ]);
 });
 
 describe('a healthy application', () => {
@@ -110,23 +160,36 @@ describe('a healthy application', () => {
     const bench = new Workbench();
     bench.story(bench.apply(text));
     bench.wait(5);
-    for (const addOn of new Set(bench.apps().problems.flatMap(({ install }) => install ?? []))) bench.install(addOn);
+    for (const addOn of new Set(bench.apps().problems.flatMap(({ install }) => install ?? [])))
+      bench.install(addOn);
     bench.wait(150);
     const { problems, spaces } = bench.apps();
-    expect(problems.filter(({ level }) => level !== 'note').map((each) => wordsOf(each))).toEqual([]);
+    expect(problems.filter(({ level }) => level !== 'note').map((each) => wordsOf(each))).toEqual(
+      [],
+    );
     expect(spaces.some(({ isSystem, nodes }) => !isSystem && nodes.length > 1)).toBe(true);
   };
-  it.each(['shop', 'notes', 'blog'])('shows no problem once the offered add-ons are installed: %s', (name) => check(example(name)));
+  it.each(['shop', 'notes', 'blog'])(
+    'shows no problem once the offered add-ons are installed: %s',
+    (name) => check(example(name)),
+  );
   for (const name of ['online-boutique', 'guestbook', 'voting-app', 'podinfo'])
-    it.skipIf(!existsSync(shared(name)))(`shows no problem: ${name}`, () => check(readFileSync(shared(name), 'utf8')));
+    it.skipIf(!existsSync(shared(name)))(`shows no problem: ${name}`, () =>
+      check(readFileSync(shared(name), 'utf8')),
+    );
 });
 
 it('the offered load balancer carries a request from the laptop to a pod', () => {
   const bench = new Workbench();
-  bench.run('kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80 --type=LoadBalancer');
+  bench.run(
+    'kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80 --type=LoadBalancer',
+  );
   bench.install('load-balancer');
   bench.wait(30);
-  expect(bench.story(bench.run('curl -m 5 192.168.1.240'))?.end?.sentence).toMatchObject({ key: 'end.request', params: { status: 200 } });
+  expect(bench.story(bench.run('curl -m 5 192.168.1.240'))?.end?.sentence).toMatchObject({
+    key: 'end.request',
+    params: { status: 200 },
+  });
 });
 
 it('shows the problems of the moment that is asked for', () => {
@@ -137,7 +200,9 @@ it('shows the problems of the moment that is asked for', () => {
   bench.story(bench.apply(application('web')));
   expect(bench.apps().problems).toEqual([]);
   const places = [{ object: 'Service/default/web' }, { object: 'Deployment/default/web' }];
-  expect(bench.apps({}, brokenMs).problems).toMatchObject([{ rule: 'selector-finds-nothing', places }]);
+  expect(bench.apps({}, brokenMs).problems).toMatchObject([
+    { rule: 'selector-finds-nothing', places },
+  ]);
 });
 
 it('has a title and a sentence in both languages for every rule, and the lesson that it names', () => {
@@ -147,6 +212,7 @@ it('has a title and a sentence in both languages for every rule, and the lesson 
       const keys = Object.keys(textsOf(language, 'problems')).map((key) => key.replace(/_.*/, ''));
       expect(keys).toEqual(expect.arrayContaining([`problem.${name}`, `problem.${name}.title`]));
     }
-    if (lesson !== undefined) expect(lessons.map((folder) => folder.replace(/^\d+-/, ''))).toContain(lesson);
+    if (lesson !== undefined)
+      expect(lessons.map((folder) => folder.replace(/^\d+-/, ''))).toContain(lesson);
   }
 });

@@ -3,8 +3,18 @@ import { expect, it } from 'vitest';
 import { Workbench } from './testing/workbench.ts';
 
 const bench = new Workbench();
-const missing = () => bench.apps().problems.flatMap(({ rule, params }) => (rule === 'missing-reference' ? [params['target']] : []));
-const chips = () => bench.apps().spaces.flatMap(({ nodes }) => nodes.flatMap((node) => (node.shape === 'card' ? node.chips : [])));
+const missing = () =>
+  bench
+    .apps()
+    .problems.flatMap(({ rule, params }) =>
+      rule === 'missing-reference' ? [params['target']] : [],
+    );
+const chips = () =>
+  bench
+    .apps()
+    .spaces.flatMap(({ nodes }) =>
+      nodes.flatMap((node) => (node.shape === 'card' ? node.chips : [])),
+    );
 
 it('draws the ConfigMap of a pod as missing until it is there', () => {
   const ref = 'ConfigMap/default/settings';

@@ -1,5 +1,6 @@
-// Which field of which kind names which other object. The picture's chips and wires, and the search for references that lead nowhere, all
-// read this one table. CONTRIBUTING.md says how to add a relation.
+// Which field of which kind names which other object. The picture's chips and wires, and the search
+// for references that lead nowhere, all read this one table. CONTRIBUTING.md says how to add a
+// relation.
 import type { ApiObject } from '#api/meta/object.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import { refOf, type Ref } from './catalog.ts';
@@ -8,8 +9,9 @@ import { refOf, type Ref } from './catalog.ts';
 export type Field = readonly (string | number)[];
 
 /**
- * `pod` stands for the pod spec of any workload, and `container` for each of its containers. `*` is every item of a list. A target that
- * ends in `?` is the default of the field `kind` beside the name.
+ * `pod` stands for the pod spec of any workload, and `container` for each of its containers. `*` is
+ * every item of a list. A target that ends in `?` is the default of the field `kind` beside the
+ * name.
  */
 const relations: readonly (readonly [kind: string, field: string, target: string])[] = [
   ['container', 'env.*.valueFrom.configMapKeyRef.name', 'ConfigMap'],
@@ -44,7 +46,14 @@ const relations: readonly (readonly [kind: string, field: string, target: string
   ['ClusterRoleBinding', 'subjects.*.name', 'ServiceAccount?'],
 ];
 
-const clusterWide = new Set(['ClusterRole', 'GatewayClass', 'IngressClass', 'PersistentVolume', 'PriorityClass', 'RuntimeClass']);
+const clusterWide = new Set([
+  'ClusterRole',
+  'GatewayClass',
+  'IngressClass',
+  'PersistentVolume',
+  'PriorityClass',
+  'RuntimeClass',
+]);
 const notObjects = new Set(['User', 'Group']);
 
 const template = ['spec', 'template'];
@@ -79,21 +88,28 @@ export interface Reference {
 }
 
 export const valueAt = (object: unknown, field: Field): unknown =>
-  field.reduce<unknown>((value, step) => (value as Readonly<Record<string, unknown>> | null | undefined)?.[step], object);
+  field.reduce<unknown>(
+    (value, step) => (value as Readonly<Record<string, unknown>> | null | undefined)?.[step],
+    object,
+  );
 
 function* expand(value: unknown, [step, ...rest]: Field, field: Field = []): Iterable<Field> {
   if (value === undefined || value === null) return;
   if (step === undefined) yield field;
   else if (step !== '*') yield* expand(valueAt(value, [step]), rest, [...field, step]);
-  else if (Array.isArray(value)) for (const [index, item] of value.entries()) yield* expand(item, rest, [...field, index]);
+  else if (Array.isArray(value))
+    for (const [index, item] of value.entries()) yield* expand(item, rest, [...field, index]);
 }
 
 const patternsOf = (kind: string): readonly (readonly [Field, string])[] =>
   relations.flatMap(([from, path, target]) => {
-    const pod = Object.hasOwn(templateFields, kind) ? [...(templateFields[kind] ?? []), 'spec'] : undefined;
+    const pod = Object.hasOwn(templateFields, kind)
+      ? [...(templateFields[kind] ?? []), 'spec']
+      : undefined;
     const starts = from === kind ? [[]] : ([] as Field[]);
     if (pod !== undefined && from === 'pod') starts.push(pod);
-    if (pod !== undefined && from === 'container') starts.push([...pod, 'initContainers', '*'], [...pod, 'containers', '*']);
+    if (pod !== undefined && from === 'container')
+      starts.push([...pod, 'initContainers', '*'], [...pod, 'containers', '*']);
     return starts.map((start) => [[...start, ...path.split('.')], target] as const);
   });
 
@@ -101,10 +117,15 @@ export const referencesOf = memoizeByIdentity((object: ApiObject): readonly Refe
   patternsOf(object.kind).flatMap(([pattern, target]) =>
     [...expand(object, pattern)].flatMap((field) => {
       const name = valueAt(object, field);
-      const beside = valueAt(object, field.slice(0, -1)) as Reference['beside'] & { readonly kind?: string; readonly namespace?: string };
+      const beside = valueAt(object, field.slice(0, -1)) as Reference['beside'] & {
+        readonly kind?: string;
+        readonly namespace?: string;
+      };
       const kind = target.endsWith('?') ? (beside.kind ?? target.slice(0, -1)) : target;
       if (typeof name !== 'string' || name === '' || notObjects.has(kind)) return [];
-      const namespace = clusterWide.has(kind) ? '' : (beside.namespace ?? object.metadata.namespace ?? '');
+      const namespace = clusterWide.has(kind)
+        ? ''
+        : (beside.namespace ?? object.metadata.namespace ?? '');
       return [{ field, target: refOf(kind, namespace, name), beside }];
     }),
   ),

@@ -2,7 +2,14 @@
 import type { DaemonSet, Deployment } from '#api/generated/apps-v1.ts';
 import type { Stored } from '../folds/stored-object.ts';
 
-export const workloads = new Set(['deployments', 'replicasets', 'statefulsets', 'daemonsets', 'jobs', 'replicationcontrollers']);
+export const workloads = new Set([
+  'deployments',
+  'replicasets',
+  'statefulsets',
+  'daemonsets',
+  'jobs',
+  'replicationcontrollers',
+]);
 
 /** The number of ready pods once the rollout is complete, and undefined before. */
 export function countCompletedPods(resource: string, object: Stored): number | undefined {
@@ -14,6 +21,7 @@ export function countCompletedPods(resource: string, object: Stored): number | u
   }
   const wanted = spec?.replicas ?? 1;
   const counts = [status?.replicas, status?.readyReplicas];
-  if (resource === 'deployments' || resource === 'statefulsets') counts.push(status?.updatedReplicas);
+  if (resource === 'deployments' || resource === 'statefulsets')
+    counts.push(status?.updatedReplicas);
   return counts.every((count = 0) => count === wanted) ? wanted : undefined;
 }

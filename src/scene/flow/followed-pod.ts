@@ -1,4 +1,5 @@
-// The one pod that a flow follows through scheduler, kubelet and runtime. Each other pod gets one hop when it is bound.
+// The one pod that a flow follows through scheduler, kubelet and runtime. Each other pod gets one
+// hop when it is bound.
 import type { TraceEvent } from '#kernel/world.ts';
 import type { TracedEvent } from '../describe-event.ts';
 import { sentence } from '../sentences.ts';
@@ -69,14 +70,19 @@ export class FollowedPod {
       case 'containerd.pull-started':
       case 'containerd.pulled':
       case 'containerd.pull-failed':
-        if (event.machine === this.node && this.hasSandbox) this.hops.addOnce(`${data.type} ${data.image}`, event);
+        if (event.machine === this.node && this.hasSandbox)
+          this.hops.addOnce(`${data.type} ${data.image}`, event);
         return;
       case 'kube-proxy.rules':
-        if (data.changes.length > 0 && (this.isReady || this.name === '')) this.hops.addOnce('rules', event);
+        if (data.changes.length > 0 && (this.isReady || this.name === ''))
+          this.hops.addOnce('rules', event);
     }
   }
 
-  /** Whether an event is about this pod. Remembers the first uid, because a replacement may have the same name. */
+  /**
+   * Whether an event is about this pod. Remembers the first uid, because a replacement may have the
+   * same name.
+   */
   private matches(pod: string, uid = ''): boolean {
     if (this.uid !== '' && uid !== '') return uid === this.uid;
     const isSame = this.name !== '' && (pod === this.name || this.name.endsWith(`/${pod}`));
@@ -89,12 +95,14 @@ export class FollowedPod {
     const hop = hopOf(event);
     if (hop === undefined) return;
     const { key, params } = hop.sentence;
-    if (this.hops.isFirst([key, params['container'], params['probe']].join(' '))) this.hops.append(hop);
+    if (this.hops.isFirst([key, params['container'], params['probe']].join(' ')))
+      this.hops.append(hop);
   }
 
   private addOtherPod(event: TraceEvent, pod: string, node: string): void {
     if (!this.hops.isFirst(`other ${pod}`)) return;
     this.otherPods++;
-    if (this.otherPods <= maxOtherPods) this.hops.addAs(event, 'bind', sentence('flow.other-pod', { pod, node }));
+    if (this.otherPods <= maxOtherPods)
+      this.hops.addAs(event, 'bind', sentence('flow.other-pod', { pod, node }));
   }
 }

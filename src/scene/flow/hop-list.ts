@@ -1,4 +1,5 @@
-// The hops that a flow has collected so far, and the marks that keep it from showing the same thing twice.
+// The hops that a flow has collected so far, and the marks that keep it from showing the same thing
+// twice.
 import type { TraceEvent } from '#kernel/world.ts';
 import { describeEvent, type Stage } from '../describe-event.ts';
 import type { Sentence } from '../sentences.ts';
@@ -15,7 +16,14 @@ const maxHops = 120;
 export function hopOf(event: TraceEvent, description = describeEvent(event)): Hop | undefined {
   if (description === undefined) return undefined;
   const { id, atMs, machine, process } = event;
-  return { event: id, atMs, machine, process, sentence: description.sentence, stage: description.stage };
+  return {
+    event: id,
+    atMs,
+    machine,
+    process,
+    sentence: description.sentence,
+    stage: description.stage,
+  };
 }
 
 export class HopList {

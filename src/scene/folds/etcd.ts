@@ -1,4 +1,5 @@
-// Turns each stored change, at the first etcd member that applies it, into the scene's pods, nodes and objects.
+// Turns each stored change, at the first etcd member that applies it, into the scene's pods, nodes
+// and objects.
 import type { Node, Pod } from '#api/generated/core-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { EtcdChange, EtcdEvent } from '#programs/control-plane/etcd/events.ts';
@@ -29,13 +30,20 @@ export class StoreFold {
   private revision = 0;
   /** The members that have applied a change. */
   private readonly members = new Set<string>();
-  /** What the only member held before it started on an empty data directory. It may come back to it. */
-  private left: { readonly revision: number; readonly values: ReadonlyMap<string, unknown> } | undefined;
+  /**
+   * What the only member held before it started on an empty data directory. It may come back to it.
+   */
+  private left:
+    | { readonly revision: number; readonly values: ReadonlyMap<string, unknown> }
+    | undefined;
   /** A restored data directory on which no member has written yet. */
   private restored: (EtcdEvent & { readonly type: 'etcd.restored' }) | undefined;
   private readonly keys: KeyStore;
   private readonly placed = new Map<string, Placed>();
-  private readonly sums = new Map<string, { cpuMilli: number; memoryBytes: number; pods: number }>();
+  private readonly sums = new Map<
+    string,
+    { cpuMilli: number; memoryBytes: number; pods: number }
+  >();
   private readonly podKeys = new Map<string, string>();
 
   constructor(keys: KeyStore) {
@@ -58,49 +66,83 @@ export class StoreFold {
     for (const change of changes) {
       const after = change.value as Stored | null;
       const before = change.prev as Stored | null;
-      this.keys.put(change.key, { revision: data.revision, atMs: event.atMs, value: after, event: event.id });
+      this.keys.put(change.key, {
+        revision: data.revision,
+        atMs: event.atMs,
+        value: after,
+        event: event.id,
+      });
       // Half of all writes are Events, which are neither drawn nor told.
       if (change.key.startsWith('/registry/events/')) continue;
       const parts = parseKey(change.key, after ?? before);
       if (parts === undefined) continue;
       all.push({ parts, key: change.key, before, after });
       if (undrawn.has(parts.resource)) continue;
-      if (parts.resource === 'pods' && parts.group === '') this.foldPod(context, change.key, after as Pod | null);
+      if (parts.resource === 'pods' && parts.group === '')
+        this.foldPod(context, change.key, after as Pod | null);
       else {
-        if (parts.resource === 'nodes' && parts.group === '') this.foldNode(context, parts.name, after as Node | null);
+        if (parts.resource === 'nodes' && parts.group === '')
+          this.foldNode(context, parts.name, after as Node | null);
         else this.foldObject(context, parts, after);
       }
     }
     return all;
   }
 
-  /** Another data directory changes keys without writing them. If `revision` is the first on one, these changes take the scene there. */
+  /**
+   * Another data directory changes keys without writing them. If `revision` is the first on one,
+   * these changes take the scene there.
+   */
   private noticeOtherData(member: string, revision: number): EtcdChange[] | undefined {
     const { restored, left } = this;
     if (restored?.revision === revision - 1) {
       this.restored = undefined;
-      return this.changesTo((key) => this.keys.versions(key).findLast((each) => each.revision <= restored.snapshotRevision)?.value);
+      return this.changesTo(
+        (key) =>
+          this.keys.versions(key).findLast((each) => each.revision <= restored.snapshotRevision)
+            ?.value,
+      );
     }
     // One of several members that begins again only catches up with the others.
-    if (revision === this.revision + 1 || this.members.size !== 1 || !this.members.has(member)) return undefined;
+    if (revision === this.revision + 1 || this.members.size !== 1 || !this.members.has(member))
+      return undefined;
     if (revision === firstWrite) {
       const removals = this.changesTo(() => null);
-      this.left ??= { revision: this.revision, values: new Map(removals.map(({ key, prev }) => [key, prev])) };
+      this.left ??= {
+        revision: this.revision,
+        values: new Map(removals.map(({ key, prev }) => [key, prev])),
+      };
       return removals;
     }
-    // A member may repeat its last changes after a restart, so the nearer revision tells which directory it is on.
-    if (left === undefined || Math.abs(revision - left.revision) >= Math.abs(revision - this.revision)) return undefined;
+    // A member may repeat its last changes after a restart, so the nearer revision tells which
+    // directory it is on.
+    if (
+      left === undefined ||
+      Math.abs(revision - left.revision) >= Math.abs(revision - this.revision)
+    )
+      return undefined;
     this.left = undefined;
     return this.changesTo((key) => left.values.get(key), left.values.keys());
   }
 
-  private changesTo(valueOf: (key: string) => unknown, moreKeys: Iterable<string> = []): EtcdChange[] {
+  private changesTo(
+    valueOf: (key: string) => unknown,
+    moreKeys: Iterable<string> = [],
+  ): EtcdChange[] {
     return [...new Set([...this.keys.keysUnder(''), ...moreKeys])]
-      .map((key) => ({ key, value: valueOf(key) ?? null, prev: this.keys.versions(key).at(-1)?.value ?? null }))
+      .map((key) => ({
+        key,
+        value: valueOf(key) ?? null,
+        prev: this.keys.versions(key).at(-1)?.value ?? null,
+      }))
       .filter(({ value, prev }) => value !== prev);
   }
 
-  private foldObject(context: FoldContext, { group, resource, namespace, name }: KeyParts, object: Stored | null): void {
+  private foldObject(
+    context: FoldContext,
+    { group, resource, namespace, name }: KeyParts,
+    object: Stored | null,
+  ): void {
     const id = `object:${group}/${resource}/${namespace}/${name}`;
     if (object === null) return context.remove(id);
     context.put(objectRecord(id, { resource, namespace, name }, object, context.epochMs));
@@ -120,10 +162,15 @@ export class StoreFold {
     this.podKeys.set(key, uid);
     const record = podRecord(pod, uid, context.epochMs);
     const staticUid = pod.metadata?.annotations?.['kubernetes.io/config.mirror'];
-    if (staticUid !== undefined && context.podAlias.get(staticUid) !== record.id) this.alias(context, staticUid, record.id);
+    if (staticUid !== undefined && context.podAlias.get(staticUid) !== record.id)
+      this.alias(context, staticUid, record.id);
     context.put(record);
     const over = record.phase === 'Succeeded' || record.phase === 'Failed';
-    this.place(context, uid, record.node === '' || over ? undefined : { node: record.node, ...requestsOf(pod) });
+    this.place(
+      context,
+      uid,
+      record.node === '' || over ? undefined : { node: record.node, ...requestsOf(pod) },
+    );
   }
 
   /** Removes a pod and its exited processes. Running ones are removed when they exit. */
@@ -165,7 +212,8 @@ export class StoreFold {
 
   private count(context: FoldContext, pod: Placed, sign: 1 | -1): void {
     let sum = this.sums.get(pod.node);
-    if (sum === undefined) this.sums.set(pod.node, (sum = { cpuMilli: 0, memoryBytes: 0, pods: 0 }));
+    if (sum === undefined)
+      this.sums.set(pod.node, (sum = { cpuMilli: 0, memoryBytes: 0, pods: 0 }));
     sum.cpuMilli += sign * pod.cpuMilli;
     sum.memoryBytes += sign * pod.memoryBytes;
     sum.pods += sign;
@@ -176,6 +224,13 @@ export class StoreFold {
     const id = `node:${name}`;
     if (node === null) return context.remove(id);
     const before = context.store.get(id);
-    context.put(nodeRecord(name, node, this.sums.get(name), before?.table === 'node' ? before.used : undefined));
+    context.put(
+      nodeRecord(
+        name,
+        node,
+        this.sums.get(name),
+        before?.table === 'node' ? before.used : undefined,
+      ),
+    );
   }
 }

@@ -8,11 +8,26 @@ export function processId(machine: string, name: string): string {
 }
 
 /** A worker that comes while the cluster runs gets the first free slot. */
-export function putWorker(context: FoldContext, { name, address, zone }: Pick<MachineRecord, 'name' | 'address' | 'zone'>): void {
-  const slots = [...context.store.records()].map((record) => (record.table === 'machine' && record.role === 'worker' ? record.slot : -1));
+export function putWorker(
+  context: FoldContext,
+  { name, address, zone }: Pick<MachineRecord, 'name' | 'address' | 'zone'>,
+): void {
+  const slots = [...context.store.records()].map((record) =>
+    record.table === 'machine' && record.role === 'worker' ? record.slot : -1,
+  );
   let slot = 0;
   while (slots.includes(slot)) slot++;
-  context.put({ table: 'machine', id: `machine:${name}`, name, role: 'worker', address, zone, on: false, slot, images: [] });
+  context.put({
+    table: 'machine',
+    id: `machine:${name}`,
+    name,
+    role: 'worker',
+    address,
+    zone,
+    on: false,
+    slot,
+    images: [],
+  });
 }
 
 interface OpenWire {
@@ -27,8 +42,8 @@ interface OpenWire {
 const lingerMs = 1500;
 
 /**
- * Wires are the connections between two processes taken together. Short ones come and go all the time, so a wire outlives its last
- * connection a little.
+ * Wires are the connections between two processes taken together. Short ones come and go all the
+ * time, so a wire outlives its last connection a little.
  */
 export class WireFold {
   private readonly wires = new Map<string, OpenWire>();
@@ -89,11 +104,17 @@ export class WireFold {
       this.empty.delete(wire);
       context.remove(wire.id);
     }
-    for (const [connection, wire] of this.byConnection) if (!this.wires.has(wire.id)) this.byConnection.delete(connection);
+    for (const [connection, wire] of this.byConnection)
+      if (!this.wires.has(wire.id)) this.byConnection.delete(connection);
   }
 }
 
-export function newProcess(machine: string, name: string, program: string, before: ProcessRecord | undefined): ProcessRecord {
+export function newProcess(
+  machine: string,
+  name: string,
+  program: string,
+  before: ProcessRecord | undefined,
+): ProcessRecord {
   return {
     table: 'process',
     id: processId(machine, name),
@@ -132,12 +153,23 @@ function exited(context: FoldContext, machine: string, name: string, code: numbe
   const id = processId(machine, name);
   const record = context.store.get(id);
   if (record?.table !== 'process') return;
-  const orphan = record.pod === null || record.program === 'pause' || context.store.get(record.pod) === undefined;
+  const orphan =
+    record.pod === null ||
+    record.program === 'pause' ||
+    context.store.get(record.pod) === undefined;
   if ((orphan || code === 0) && !longRunningPrograms.has(record.program)) {
     if (record.pod !== null) context.podProcesses.get(record.pod)?.delete(id);
     return context.remove(id);
   }
-  context.put({ ...record, state: 'exited', exitCode: code, ready: false, lease: '', standby: false, raft: null });
+  context.put({
+    ...record,
+    state: 'exited',
+    exitCode: code,
+    ready: false,
+    lease: '',
+    standby: false,
+    raft: null,
+  });
 }
 
 export function foldKernel(context: FoldContext, wires: WireFold, event: TraceEvent): void {
@@ -149,13 +181,21 @@ export function foldKernel(context: FoldContext, wires: WireFold, event: TraceEv
       context.byPid.set(`${event.machine}:${data.pid}`, id);
       // Programs that only images hold are known by their own names.
       const program = data.program.replace(/^images\//, '');
-      context.put(newProcess(event.machine, data.name, program, before?.table === 'process' ? before : undefined));
+      context.put(
+        newProcess(
+          event.machine,
+          data.name,
+          program,
+          before?.table === 'process' ? before : undefined,
+        ),
+      );
       break;
     }
     case 'process.exited':
       context.byPid.delete(`${event.machine}:${data.pid}`);
       exited(context, event.machine, data.name, data.code);
-      if (data.name.startsWith('traffic/')) context.update('traffic', data.name.replace('/', ':'), { ratePerSecond: 0 });
+      if (data.name.startsWith('traffic/'))
+        context.update('traffic', data.name.replace('/', ':'), { ratePerSecond: 0 });
       break;
     case 'process.frozen':
       context.update('process', processId(event.machine, data.name), { state: 'frozen' });
@@ -168,7 +208,11 @@ export function foldKernel(context: FoldContext, wires: WireFold, event: TraceEv
       break;
     case 'machine.removed':
       for (const record of [...context.store.records()])
-        if (record.id === `machine:${data.name}` || (record.table === 'process' && record.machine === data.name)) context.remove(record.id);
+        if (
+          record.id === `machine:${data.name}` ||
+          (record.table === 'process' && record.machine === data.name)
+        )
+          context.remove(record.id);
       break;
     case 'machine.on':
       context.update('machine', `machine:${data.name}`, { on: true });
@@ -179,11 +223,14 @@ export function foldKernel(context: FoldContext, wires: WireFold, event: TraceEv
     case 'machine.off':
       context.update('machine', `machine:${data.name}`, { on: false });
       for (const record of [...context.store.records()]) {
-        if (record.table !== 'process' || record.machine !== data.name || record.state === 'exited') continue;
+        if (record.table !== 'process' || record.machine !== data.name || record.state === 'exited')
+          continue;
         exited(context, record.machine, record.name, 137);
       }
       wires.machineOff(context, data.name);
-      context.update<NodeRecord>('node', `node:${data.name}`, { used: { cpuMilli: 0, memoryBytes: 0 } });
+      context.update<NodeRecord>('node', `node:${data.name}`, {
+        used: { cpuMilli: 0, memoryBytes: 0 },
+      });
       break;
     case 'net.opened':
       wires.opened(context, data);
@@ -198,7 +245,13 @@ export function foldKernel(context: FoldContext, wires: WireFold, event: TraceEv
       });
       break;
     case 'fault.added':
-      context.put({ table: 'fault', id: `fault:${data.fault}`, name: data.fault, rule: data.rule, sinceMs: event.atMs });
+      context.put({
+        table: 'fault',
+        id: `fault:${data.fault}`,
+        name: data.fault,
+        rule: data.rule,
+        sinceMs: event.atMs,
+      });
       break;
     case 'fault.removed':
       context.remove(`fault:${data.fault}`);

@@ -16,7 +16,8 @@ export function objectRecord(
   epochMs: number,
 ): ObjectRecord {
   const meta = object.metadata ?? {};
-  const owner = meta.ownerReferences?.find((each) => each.controller === true) ?? meta.ownerReferences?.[0];
+  const owner =
+    meta.ownerReferences?.find((each) => each.controller === true) ?? meta.ownerReferences?.[0];
   return {
     table: 'object',
     id,
@@ -36,7 +37,9 @@ export function objectRecord(
 }
 
 export const pressureOf = (node: Node): NodeRecord['pressure'] =>
-  (['DiskPressure', 'MemoryPressure'] as const).find((type) => isConditionTrue(node.status?.conditions, type));
+  (['DiskPressure', 'MemoryPressure'] as const).find((type) =>
+    isConditionTrue(node.status?.conditions, type),
+  );
 
 export function nodeRecord(
   name: string,
@@ -54,11 +57,14 @@ export function nodeRecord(
     name,
     machine: name,
     ready: ready === 'True' || ready === 'Unknown' ? ready : 'False',
-    waitsForNetwork: conditions.some(({ message }) => message?.includes('NetworkPluginNotReady') === true),
+    waitsForNetwork: conditions.some(
+      ({ message }) => message?.includes('NetworkPluginNotReady') === true,
+    ),
     ...(pressure === undefined ? {} : { pressure }),
     unschedulable: node.spec?.unschedulable === true,
     taints: (node.spec?.taints ?? []).map(
-      (taint) => `${taint.key}${taint.value === undefined || taint.value === '' ? '' : `=${taint.value}`}:${taint.effect}`,
+      (taint) =>
+        `${taint.key}${taint.value === undefined || taint.value === '' ? '' : `=${taint.value}`}:${taint.effect}`,
     ),
     conditions: conditions.map((condition) => ({
       type: condition.type,
@@ -66,7 +72,11 @@ export function nodeRecord(
       reason: condition.reason ?? '',
       message: condition.message ?? '',
     })),
-    capacity: { cpuMilli, memoryBytes, pods: Number(node.status?.allocatable?.['pods'] ?? node.status?.capacity?.['pods'] ?? 0) },
+    capacity: {
+      cpuMilli,
+      memoryBytes,
+      pods: Number(node.status?.allocatable?.['pods'] ?? node.status?.capacity?.['pods'] ?? 0),
+    },
     requested: { ...requested },
     used,
   };

@@ -60,7 +60,11 @@ export function requestsOf(pod: Pod): Requests {
 }
 
 function isSidecar(pod: Pod, name: string): boolean {
-  return pod.spec?.initContainers?.some((container) => container.name === name && container.restartPolicy === 'Always') === true;
+  return (
+    pod.spec?.initContainers?.some(
+      (container) => container.name === name && container.restartPolicy === 'Always',
+    ) === true
+  );
 }
 
 const healthyStatuses = new Set([
@@ -85,10 +89,14 @@ function markOf(pod: Pod, status: string, ready: boolean): PodRecord['mark'] {
   return phase === 'Running' ? 'running' : 'creating';
 }
 
-function stateOf(status: ContainerStatus | undefined): { readonly state: string; readonly reason: string } {
+function stateOf(status: ContainerStatus | undefined): {
+  readonly state: string;
+  readonly reason: string;
+} {
   const state = status?.state;
   if (state?.running !== undefined) return { state: 'running', reason: '' };
-  if (state?.terminated !== undefined) return { state: 'terminated', reason: state.terminated.reason ?? '' };
+  if (state?.terminated !== undefined)
+    return { state: 'terminated', reason: state.terminated.reason ?? '' };
   return { state: 'waiting', reason: state?.waiting?.reason ?? '' };
 }
 
@@ -98,21 +106,26 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
   // etcdctl can store any value under a pod's key.
   const meta: Partial<ObjectMeta> = pod.metadata ?? {};
   const statuses = pod.status?.containerStatuses ?? [];
-  const sidecars = (pod.spec?.initContainers ?? []).filter((container) => container.restartPolicy === 'Always');
+  const sidecars = (pod.spec?.initContainers ?? []).filter(
+    (container) => container.restartPolicy === 'Always',
+  );
   const initStatuses = pod.status?.initContainerStatuses ?? [];
   const spec = [...(pod.spec?.containers ?? []), ...sidecars];
-  const statusOf = (name: string) => statuses.find((each) => each.name === name) ?? initStatuses.find((each) => each.name === name);
+  const statusOf = (name: string) =>
+    statuses.find((each) => each.name === name) ?? initStatuses.find((each) => each.name === name);
   let readyContainers = 0;
   let restarts = 0;
   for (const status of statuses) restarts += status.restartCount ?? 0;
-  for (const status of initStatuses) restarts += isSidecar(pod, status.name) ? (status.restartCount ?? 0) : 0;
+  for (const status of initStatuses)
+    restarts += isSidecar(pod, status.name) ? (status.restartCount ?? 0) : 0;
   const containers = spec.map(({ name, image }) => {
     const status = statusOf(name);
     if (status?.ready === true) readyContainers++;
     return { name, image: image ?? '', ...stateOf(status) };
   });
   const status = pod.status?.reason === 'Evicted' ? 'Evicted' : podStatusText(pod) || 'Unknown';
-  const owner = meta.ownerReferences?.find((each) => each.controller === true) ?? meta.ownerReferences?.[0];
+  const owner =
+    meta.ownerReferences?.find((each) => each.controller === true) ?? meta.ownerReferences?.[0];
   const mirror = meta.annotations?.['kubernetes.io/config.mirror'] !== undefined;
   return {
     table: 'pod',
@@ -129,7 +142,8 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
     totalContainers: spec.length,
     restarts,
     containers,
-    owner: owner === undefined || mirror ? null : { kind: owner.kind, name: owner.name, uid: owner.uid },
+    owner:
+      owner === undefined || mirror ? null : { kind: owner.kind, name: owner.name, uid: owner.uid },
     labels: meta.labels ?? noLabels,
     isStatic: mirror,
     createdMs: (parseTime(meta.creationTimestamp) ?? epochMs) - epochMs,

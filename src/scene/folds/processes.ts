@@ -1,4 +1,5 @@
-// Folds the programs' events: Raft roles, leases, readiness, the pod of each process, and pulled images.
+// Folds the programs' events: Raft roles, leases, readiness, the pod of each process, and pulled
+// images.
 import type { TraceEvent } from '#kernel/world.ts';
 import type { ClientEvent } from '#client/events.ts';
 import type { ApiserverEvent } from '#programs/control-plane/kube-apiserver/events.ts';
@@ -36,14 +37,19 @@ export function foldEtcd(context: FoldContext, event: TraceEvent): void {
   if (record === undefined) return;
   const raft = record.raft ?? noRaft;
   // The log grows all the time, so it is not recorded as the cause of the member's state.
-  const advance = (log: Partial<RaftRecord>) => context.store.put({ ...record, raft: { ...raft, ...log } }, context.nowMs, 0);
+  const advance = (log: Partial<RaftRecord>) =>
+    context.store.put({ ...record, raft: { ...raft, ...log } }, context.nowMs, 0);
   switch (data.type) {
     case 'etcd.started':
       namesOf(context).set(data.id, data.member);
       // A member that was restored from a snapshot begins with a shorter log.
       context.put({
         ...record,
-        raft: { ...raft, lastIndex: data.lastIndex, commitIndex: Math.min(raft.commitIndex, data.lastIndex) },
+        raft: {
+          ...raft,
+          lastIndex: data.lastIndex,
+          commitIndex: Math.min(raft.commitIndex, data.lastIndex),
+        },
       });
       break;
     case 'etcd.role':
@@ -54,14 +60,19 @@ export function foldEtcd(context: FoldContext, event: TraceEvent): void {
           ...raft,
           role: data.role,
           term: data.term,
-          leader: data.role === 'leader' ? data.member : (namesOf(context).get(data.leader) ?? data.leader),
+          leader:
+            data.role === 'leader'
+              ? data.member
+              : (namesOf(context).get(data.leader) ?? data.leader),
         },
       });
       break;
     case 'etcd.appended': {
       // An append carries how far its sender knows the log to be committed.
       const commitIndex =
-        data.from === data.member ? raft.commitIndex : Math.max(raft.commitIndex, Math.min(committed.get(context) ?? 0, data.index));
+        data.from === data.member
+          ? raft.commitIndex
+          : Math.max(raft.commitIndex, Math.min(committed.get(context) ?? 0, data.index));
       advance({ lastIndex: data.index, commitIndex });
       break;
     }
@@ -104,13 +115,17 @@ export function foldApiserver(context: FoldContext, event: TraceEvent): void {
   const data = event.data as ApiserverEvent;
   const isAccepted = data.type === 'apiserver.authenticated' && data.method === 'certificate';
   const isRefused = data.type === 'apiserver.refused' && data.stage === 'authenticate';
-  const record = isAccepted || isRefused || data.type === 'apiserver.ready' ? process(context, event) : undefined;
+  const record =
+    isAccepted || isRefused || data.type === 'apiserver.ready'
+      ? process(context, event)
+      : undefined;
   if (record === undefined) return;
   if (data.type === 'apiserver.ready') return context.put({ ...record, ready: data.ready });
   const accepted = acceptedMs.get(context) ?? new Map<string, number>();
   if (isAccepted) acceptedMs.set(context, accepted.set(event.machine, event.atMs));
   const refusesCertificates = event.atMs > (accepted.get(event.machine) ?? Infinity) + lockedOutMs;
-  if (refusesCertificates !== (record.refusesCertificates ?? false)) context.put({ ...record, refusesCertificates });
+  if (refusesCertificates !== (record.refusesCertificates ?? false))
+    context.put({ ...record, refusesCertificates });
 }
 
 /** A kubelet has worked out a pod's status: which containers pass their probes. */
@@ -149,13 +164,21 @@ export function foldContainerd(context: FoldContext, event: TraceEvent): void {
     }
     case 'containerd.pulled': {
       const machine = context.store.get(`machine:${event.machine}`);
-      if (machine?.table !== 'machine' || machine.images.some((image) => image.name === data.image)) break;
-      context.put({ ...machine, images: [...machine.images, { name: data.image, sizeBytes: data.sizeBytes }] });
+      if (machine?.table !== 'machine' || machine.images.some((image) => image.name === data.image))
+        break;
+      context.put({
+        ...machine,
+        images: [...machine.images, { name: data.image, sizeBytes: data.sizeBytes }],
+      });
       break;
     }
     case 'containerd.image-removed': {
       const machine = context.store.get(`machine:${event.machine}`);
-      if (machine?.table === 'machine') context.put({ ...machine, images: machine.images.filter((image) => image.name !== data.image) });
+      if (machine?.table === 'machine')
+        context.put({
+          ...machine,
+          images: machine.images.filter((image) => image.name !== data.image),
+        });
       break;
     }
     default:
@@ -192,7 +215,12 @@ export function foldTraffic(context: FoldContext, event: TraceEvent): void {
         target: data.target,
         ratePerSecond: data.ratePerSecond,
         // The log keeps hours of these lists, and a spread would leave each of them room to grow.
-        seconds: seconds.concat({ atMs: Math.round(event.atMs), ok: data.ok, failed: data.failed, meanMs: data.meanMs }),
+        seconds: seconds.concat({
+          atMs: Math.round(event.atMs),
+          ok: data.ok,
+          failed: data.failed,
+          meanMs: data.meanMs,
+        }),
       });
       break;
     }

@@ -1,4 +1,5 @@
-// The parts of stored objects that the scene reads; all optional, since nothing stored is to be trusted to be whole.
+// The parts of stored objects that the scene reads; all optional, since nothing stored is to be
+// trusted to be whole.
 
 export interface StoredMeta {
   readonly name?: string;

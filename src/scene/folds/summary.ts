@@ -1,5 +1,5 @@
-// One line of an object for lists, as short as kubectl's columns and in no language: numbers, names, and where a number needs a word, the
-// heading of kubectl's column.
+// One line of an object for lists, as short as kubectl's columns and in no language: numbers,
+// names, and where a number needs a word, the heading of kubectl's column.
 import { shortAddress } from '../story/names.ts';
 import type { Stored } from './stored-object.ts';
 
@@ -28,7 +28,10 @@ export function wantedPodsOf(object: Stored): number | undefined {
   return replicated.has(object.kind ?? '') ? number(fields(spec)['replicas'] ?? 1) : undefined;
 }
 
-/** An autoscaler's first metric as in kubectl's TARGETS, e.g. `cpu: 170%/50%`. Empty unless it is a utilization. */
+/**
+ * An autoscaler's first metric as in kubectl's TARGETS, e.g. `cpu: 170%/50%`. Empty unless it is a
+ * utilization.
+ */
 function firstMetric(spec: Fields, status: Fields): string {
   const resource = (metrics: unknown) => fields(list(metrics)[0]?.['resource']);
   const wanted = resource(spec['metrics']);
@@ -38,7 +41,8 @@ function firstMetric(spec: Fields, status: Fields): string {
 }
 
 export function summaryOf(object: Stored): string {
-  const { spec, status, data, subsets, endpoints, rules, subjects, roleRef } = object as unknown as Readonly<Record<string, unknown>>;
+  const { spec, status, data, subsets, endpoints, rules, subjects, roleRef } =
+    object as unknown as Readonly<Record<string, unknown>>;
   const want = fields(spec);
   const statusFields = fields(status);
   switch (object.kind) {
@@ -59,7 +63,10 @@ export function summaryOf(object: Stored): string {
           `${text(port['port'])}${text(port['nodePort']) === '' ? '' : `:${text(port['nodePort'])}`}/${text(port['protocol']) || 'TCP'}`,
       );
       const [ingress = {}] = list(fields(statusFields['loadBalancer'])['ingress']);
-      const address = want['type'] === 'LoadBalancer' ? text(ingress['ip'] ?? ingress['hostname'] ?? '<pending>') : text(want['clusterIP']);
+      const address =
+        want['type'] === 'LoadBalancer'
+          ? text(ingress['ip'] ?? ingress['hostname'] ?? '<pending>')
+          : text(want['clusterIP']);
       return `${text(want['type'])} ${shortAddress(address)} ${ports.join(',')}`.trim();
     }
     case 'EndpointSlice': {
@@ -111,11 +118,15 @@ export function selectorOf(object: Stored): Readonly<Record<string, string>> | n
   const spec = fields((object as unknown as { readonly spec?: unknown }).spec);
   if (object.kind === 'NetworkPolicy') {
     const { matchLabels, matchExpressions } = fields(spec['podSelector']);
-    return matchExpressions === undefined ? (fields(matchLabels) as Readonly<Record<string, string>>) : null;
+    return matchExpressions === undefined
+      ? (fields(matchLabels) as Readonly<Record<string, string>>)
+      : null;
   }
   const { selector } = spec;
   if (typeof selector !== 'object' || selector === null) return null;
   if (!('matchLabels' in selector) && object.kind !== 'Service') return null;
   const labels = 'matchLabels' in selector ? selector.matchLabels : selector;
-  return typeof labels === 'object' && labels !== null ? (labels as Readonly<Record<string, string>>) : null;
+  return typeof labels === 'object' && labels !== null
+    ? (labels as Readonly<Record<string, string>>)
+    : null;
 }

@@ -1,4 +1,5 @@
-// The activity of a part of the control plane in a step, for its tile: in one word, and by the gate or the loop that does it.
+// The activity of a part of the control plane in a step, for its tile: in one word, and by the gate
+// or the loop that does it.
 import type { StoryStep, Thing } from './story.ts';
 
 /** The program, the keys of the sentences in which it acts, and what it does there. */
@@ -9,7 +10,11 @@ const activities = [
   ['etcd', /^record\.|\.stored$|^drain\.closed/, 'writing'],
   ['kube-scheduler', /^choose\.|^worker\.placed|^lease\.works|^drain\.elsewhere/, 'choosing'],
   ['kube-controller-manager', /^create\.|^rollout\.(new-set|first)/, 'creating'],
-  ['kube-controller-manager', /^scale\.(surplus|leave)|^leave\.no-owner|^worker\.given-up/, 'deleting'],
+  [
+    'kube-controller-manager',
+    /^scale\.(surplus|leave)|^leave\.no-owner|^worker\.given-up/,
+    'deleting',
+  ],
   ['kube-controller-manager', /^scale\.passed-on|^rollout\.(old-goes|spare|again)/, 'scaling'],
   ['kube-controller-manager', /^worker\.not-ready/, 'noticing'],
   ['kube-controller-manager', /^worker\.perhaps|^rollout\.stops/, 'waiting'],
@@ -18,9 +23,14 @@ const activities = [
 export type Activity = (typeof activities)[number][2] | 'receiving' | 'saving';
 
 /** undefined: the step does not say. */
-export function activityOf({ sentence, lit, letters }: StoryStep, part: Thing): Activity | undefined {
+export function activityOf(
+  { sentence, lit, letters }: StoryStep,
+  part: Thing,
+): Activity | undefined {
   if (!lit.includes(part)) return undefined;
-  const named = activities.find(([program, keys]) => part.endsWith(`/${program}`) && keys.test(sentence.key));
+  const named = activities.find(
+    ([program, keys]) => part.endsWith(`/${program}`) && keys.test(sentence.key),
+  );
   if (named !== undefined || !part.endsWith('/kube-apiserver')) return named?.[2];
   const arriving = letters.filter(({ lost }) => !lost);
   if (arriving.some(({ from, to }) => from === part && to.endsWith('/etcd'))) return 'saving';
@@ -52,7 +62,9 @@ export function gatesOf(step: StoryStep): readonly GateState[] | undefined {
   const here = step.sentence.key.startsWith('refused.') ? 'refused' : 'now';
   // Admission has two parts: one before validation, and one after it.
   const passed = step.sentence.params['stage'] === 'admit' ? gates.length : (at ?? 0);
-  return at === undefined ? undefined : gates.map((_, index) => (index === at && here) || (index < passed ? 'passed' : 'later'));
+  return at === undefined
+    ? undefined
+    : gates.map((_, index) => (index === at && here) || (index < passed ? 'passed' : 'later'));
 }
 
 /** These steps tell what a controller has written, and not its decision. */
@@ -64,10 +76,18 @@ const writers = [
   [/^autoscaler\./, 'horizontalpodautoscaler'],
 ] as const;
 
-const loopOf = ({ loop, sentence }: StoryStep): string | undefined => loop ?? writers.find(([keys]) => keys.test(sentence.key))?.[1];
+const loopOf = ({ loop, sentence }: StoryStep): string | undefined =>
+  loop ?? writers.find(([keys]) => keys.test(sentence.key))?.[1];
 
-/** The loops of `part` that have acted in these steps, the latest last. Empty unless one acts in the last step. */
+/**
+ * The loops of `part` that have acted in these steps, the latest last. Empty unless one acts in the
+ * last step.
+ */
 export function loopsOf(steps: readonly StoryStep[], part: Thing): readonly string[] {
   const loops = steps.map((step) => (step.lit.includes(part) ? loopOf(step) : undefined));
-  return loops.at(-1) === undefined ? [] : loops.filter((loop, at): loop is string => loop !== undefined && loops.lastIndexOf(loop) === at);
+  return loops.at(-1) === undefined
+    ? []
+    : loops.filter(
+        (loop, at): loop is string => loop !== undefined && loops.lastIndexOf(loop) === at,
+      );
 }

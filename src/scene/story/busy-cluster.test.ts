@@ -1,4 +1,5 @@
-// A command keeps its story when it meets the cluster's own requests. At high speeds the page stops in the middle of those.
+// A command keeps its story when it meets the cluster's own requests. At high speeds the page stops
+// in the middle of those.
 import { expect, it } from 'vitest';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
@@ -16,24 +17,27 @@ const commands = [
   [{ line: 'kubectl delete configmap a' }, 'end.deleted-plain'],
 ] as const;
 
-it.each(['default', 'ha'] as const)('%s: every story is the same, wherever its command falls among the writes of others', (preset) => {
-  const live = new LiveRun(openCluster, newRun(preset, 1));
-  const { scene } = live;
-  live.advance(60_000);
-  // Somebody else writes all the time.
-  live.perform({
-    do: 'spawn',
-    machine: 'laptop',
-    program: 'bash',
-    args: ['-c', 'for i in $(seq 99999); do kubectl annotate --overwrite ns default n=$i; done'],
-  });
-  for (const [command, end] of Array.from({ length: 30 }, () => commands).flat()) {
-    const { event } = live.perform({ do: 'run', machine: 'laptop', ...command });
-    const { linesDone } = live;
-    live.advance(live.nowMs + 5000, () => live.linesDone > linesDone);
-    const keys = scene.story(event)?.steps.map(({ sentence }) => sentence.key) ?? [];
-    const what = `${command.line} at ${live.nowMs} ms: ${keys.join()}`;
-    expect(scene.story(event)?.end?.sentence.key, what).toBe(end);
-    expect(new Set(keys).size, what).toBe(keys.length);
-  }
-});
+it.each(['default', 'ha'] as const)(
+  '%s: every story is the same, wherever its command falls among the writes of others',
+  (preset) => {
+    const live = new LiveRun(openCluster, newRun(preset, 1));
+    const { scene } = live;
+    live.advance(60_000);
+    // Somebody else writes all the time.
+    live.perform({
+      do: 'spawn',
+      machine: 'laptop',
+      program: 'bash',
+      args: ['-c', 'for i in $(seq 99999); do kubectl annotate --overwrite ns default n=$i; done'],
+    });
+    for (const [command, end] of Array.from({ length: 30 }, () => commands).flat()) {
+      const { event } = live.perform({ do: 'run', machine: 'laptop', ...command });
+      const { linesDone } = live;
+      live.advance(live.nowMs + 5000, () => live.linesDone > linesDone);
+      const keys = scene.story(event)?.steps.map(({ sentence }) => sentence.key) ?? [];
+      const what = `${command.line} at ${live.nowMs} ms: ${keys.join()}`;
+      expect(scene.story(event)?.end?.sentence.key, what).toBe(end);
+      expect(new Set(keys).size, what).toBe(keys.length);
+    }
+  },
+);

@@ -1,4 +1,5 @@
-// The story of a command or external request: how it is sent, checked and stored, and then its consequences (the sequel).
+// The story of a command or external request: how it is sent, checked and stored, and then its
+// consequences (the sequel).
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Hop } from '../flow/hop-list.ts';
 import type { Sentence } from '../sentences.ts';
@@ -25,7 +26,10 @@ const refusals = new Set([401, 403, 404, 409, 422, 429]);
 export class CommandTeller extends JudgedTeller {
   private readonly manifest: Manifest;
   private readonly flow: Flow;
-  /** The command's first write or, if it only reads, its first read. Its other requests are summarized. */
+  /**
+   * The command's first write or, if it only reads, its first read. Its other requests are
+   * summarized.
+   */
   private lead: Request | undefined;
   private readonly open: Request[] = [];
   private sequel: Sequel | undefined;
@@ -39,7 +43,10 @@ export class CommandTeller extends JudgedTeller {
   private refusal = 0;
   /** An admission plugin, policy or webhook refused, whatever its code. */
   private isAdmission = false;
-  /** kubectl's own word for the result, e.g. `configured`. It is `unchanged` only if that was true of every object. */
+  /**
+   * kubectl's own word for the result, e.g. `configured`. It is `unchanged` only if that was true
+   * of every object.
+   */
   private operation: string | undefined;
   private readonly onlyReads: boolean;
 
@@ -98,7 +105,10 @@ export class CommandTeller extends JudgedTeller {
     if (this.proposal === undefined) this.sequel?.changed(event, change);
   }
 
-  /** A chart, a file with several stories in it, and a request to an application have tellers of their own. The trace says which this line is. */
+  /**
+   * A chart, a file with several stories in it, and a request to an application have tellers of
+   * their own. The trace says which this line is.
+   */
   private handOver(event: TraceEvent, write: Request | undefined): boolean {
     const { root, context, manifest } = this;
     if (
@@ -108,16 +118,24 @@ export class CommandTeller extends JudgedTeller {
       (manifest.chart !== undefined || manifest.objects.filter(hasCloseUp).length > 1)
     )
       context.adopt(new FileTeller(root, context, manifest, event));
-    else if (beginsRequest(event.data as TracedEvent) && !this.isFromOutside) context.adopt(new RequestTeller(root, context, event));
+    else if (beginsRequest(event.data as TracedEvent) && !this.isFromOutside)
+      context.adopt(new RequestTeller(root, context, event));
     return this.isOver;
   }
 
-  /** A command is judged by the objects that it writes. Reads, deletions and drains leave none to judge. */
+  /**
+   * A command is judged by the objects that it writes. Reads, deletions and drains leave none to
+   * judge.
+   */
   private noteSubjects(): void {
     const { manifest } = this;
-    const isWrite = manifest.request === undefined ? this.operation !== undefined : manifest.request.verb !== 'delete';
+    const isWrite =
+      manifest.request === undefined
+        ? this.operation !== undefined
+        : manifest.request.verb !== 'delete';
     if (!isWrite || this.isDryRun || this.sequel instanceof Drained) return;
-    for (const ref of [...manifest.objects, ...manifest.stored]) this.subjects.set(ref, manifest.stored.has(ref));
+    for (const ref of [...manifest.objects, ...manifest.stored])
+      this.subjects.set(ref, manifest.stored.has(ref));
     this.hasClientFailed = manifest.hasFailed;
   }
 
@@ -130,7 +148,8 @@ export class CommandTeller extends JudgedTeller {
         return;
       case 'apiserver.refused':
         if (this.lead === undefined && data.code === 401) this.unknown(event);
-        if (this.lead !== undefined && this.stored === 0 && this.follows(event, this.lead.id)) this.check(event, data);
+        if (this.lead !== undefined && this.stored === 0 && this.follows(event, this.lead.id))
+          this.check(event, data);
         return;
       case 'apiserver.stored':
         this.wasStored(event, data.key, data.revision, data.change);
@@ -139,16 +158,23 @@ export class CommandTeller extends JudgedTeller {
         if (data.request === this.lead?.id) this.responded(event, data.code);
         return;
       case 'kubectl.reported':
-        if (data.operation !== 'unchanged' || this.operation === undefined) this.operation = data.operation;
+        if (data.operation !== 'unchanged' || this.operation === undefined)
+          this.operation = data.operation;
         return;
       case 'process.exited':
-        if (event.machine === this.root.machine && isClient(data.name)) this.answered(event, data.code);
+        if (event.machine === this.root.machine && isClient(data.name))
+          this.answered(event, data.code);
         return;
       case 'shell.done':
         if (this.lead === undefined) this.endWithoutRequest(event);
         return;
       default:
-        if (data.type.startsWith('apiserver.') && this.lead !== undefined && this.stored === 0 && this.follows(event, this.lead.id))
+        if (
+          data.type.startsWith('apiserver.') &&
+          this.lead !== undefined &&
+          this.stored === 0 &&
+          this.follows(event, this.lead.id)
+        )
           this.check(event, data);
     }
   }
@@ -158,15 +184,26 @@ export class CommandTeller extends JudgedTeller {
   private received(event: TraceEvent, request: Request): void {
     this.open.push(request);
     if (this.lead !== undefined) {
-      // A file may start with passive objects. Switch to the first one that has visible consequences.
-      if (this.sequel !== undefined && !isBusy(this.sequel) && this.beats.indexOf(this.steps.at(-1)?.beat ?? '') <= 2) this.turnTo(request);
+      // A file may start with passive objects. Switch to the first one that has visible
+      // consequences.
+      if (
+        this.sequel !== undefined &&
+        !isBusy(this.sequel) &&
+        this.beats.indexOf(this.steps.at(-1)?.beat ?? '') <= 2
+      )
+        this.turnTo(request);
       return;
     }
     this.lead = request;
     if (!this.onlyReads) this.sequel = sequelOf(this, request, this.line);
     this.renew();
     const { kind, client } = request;
-    const params = { kind, name: spokenName(kind, request.name), client, ...this.sequel?.askParams };
+    const params = {
+      kind,
+      name: spokenName(kind, request.name),
+      client,
+      ...this.sequel?.askParams,
+    };
     const word = this.onlyReads || request.verb === 'delete' ? 'request' : 'object';
     this.tell(
       event,
@@ -215,7 +252,8 @@ export class CommandTeller extends JudgedTeller {
   }
 
   private check(event: TraceEvent, data: TracedEvent): void {
-    const tell = (key: string, params: Params = {}) => this.tell(event, 'check', key, params, [this.server]);
+    const tell = (key: string, params: Params = {}) =>
+      this.tell(event, 'check', key, params, [this.server]);
     switch (data.type) {
       case 'apiserver.authenticated':
         tell(`check.who-${data.method}`, { user: data.user });
@@ -223,7 +261,9 @@ export class CommandTeller extends JudgedTeller {
       case 'apiserver.authorized': {
         if (!data.allowed) return;
         const isAdmin = data.reason.includes('ClusterRole "cluster-admin"') || data.reason === '';
-        tell(isAdmin ? 'check.may-admin' : 'check.may', { role: /Role "([^"]+)"/.exec(data.reason)?.[1] ?? '' });
+        tell(isAdmin ? 'check.may-admin' : 'check.may', {
+          role: /Role "([^"]+)"/.exec(data.reason)?.[1] ?? '',
+        });
         return;
       }
       case 'apiserver.mutated':
@@ -256,7 +296,8 @@ export class CommandTeller extends JudgedTeller {
   private seeStore(event: TraceEvent, data: TracedEvent): void {
     if (data.type === 'etcd.proposed' && data.key !== undefined && this.place === Infinity) {
       const { resource, name } = objectOfKey(data.key);
-      if (resource === this.lead?.resource && name.slice(name.indexOf('/') + 1) === this.lead.name) this.place = data.index;
+      if (resource === this.lead?.resource && name.slice(name.indexOf('/') + 1) === this.lead.name)
+        this.place = data.index;
     }
     if (data.type !== 'etcd.committed' || data.index < this.place || this.isCommitted) return;
     this.isCommitted = true;
@@ -264,7 +305,9 @@ export class CommandTeller extends JudgedTeller {
     if (members.length < 2) return;
     this.once('majority');
     const others = members.filter((each) => each !== leader);
-    const letters = others.slice(0, 3).map((each) => letter(partThing(leader, 'etcd'), partThing(each, 'etcd'), 'copy'));
+    const letters = others
+      .slice(0, 3)
+      .map((each) => letter(partThing(leader, 'etcd'), partThing(each, 'etcd'), 'copy'));
     const params = { node: shortMachine(leader), needed, members: members.length };
     this.tell(
       event,
@@ -276,11 +319,19 @@ export class CommandTeller extends JudgedTeller {
     );
   }
 
-  private wasStored(event: TraceEvent, key: string, revision: number, change: 'create' | 'update' | 'delete'): void {
+  private wasStored(
+    event: TraceEvent,
+    key: string,
+    revision: number,
+    change: 'create' | 'update' | 'delete',
+  ): void {
     const object = objectOfKey(key);
     const name = object.name.slice(object.name.indexOf('/') + 1);
     const at = this.open.findIndex(
-      (each) => each.server === event.machine && each.resource === object.resource && (each.name === '' || name === each.name),
+      (each) =>
+        each.server === event.machine &&
+        each.resource === object.resource &&
+        (each.name === '' || name === each.name),
     );
     const request = this.open[at];
     if (request === undefined) return;
@@ -292,9 +343,22 @@ export class CommandTeller extends JudgedTeller {
     const server = partThing(request.server, 'kube-apiserver');
     const etcd = partThing(this.storeOf(request.server), 'etcd');
     const params = { kind: object.kind, name: spokenName(object.kind, name), revision };
-    const letters = [this.has('majority') ? letter(etcd, server, 'revision', params) : letter(server, etcd, 'object', params)];
-    if (this.stored === 1) this.tell(event, 'record', this.sequel?.storedKey ?? `record.${change}`, params, [server, etcd], letters);
-    else if (this.stored <= mostStored) this.tell(event, 'record', 'record.also', params, [server, etcd], letters);
+    const letters = [
+      this.has('majority')
+        ? letter(etcd, server, 'revision', params)
+        : letter(server, etcd, 'object', params),
+    ];
+    if (this.stored === 1)
+      this.tell(
+        event,
+        'record',
+        this.sequel?.storedKey ?? `record.${change}`,
+        params,
+        [server, etcd],
+        letters,
+      );
+    else if (this.stored <= mostStored)
+      this.tell(event, 'record', 'record.also', params, [server, etcd], letters);
   }
 
   /** A server's store is on its own machine, or on machines of its own. */
@@ -354,7 +418,12 @@ export class CommandTeller extends JudgedTeller {
   /** The pod that the picture shows under the requested name. */
   private findFullName({ resource, name, namespace }: Request): string | undefined {
     for (const record of resource === 'pods' ? this.context.store.records() : [])
-      if (record.table === 'pod' && record.namespace === namespace && shortPod(record.name) === name) return record.name;
+      if (
+        record.table === 'pod' &&
+        record.namespace === namespace &&
+        shortPod(record.name) === name
+      )
+        return record.name;
     return undefined;
   }
 
@@ -362,6 +431,12 @@ export class CommandTeller extends JudgedTeller {
     const isLate = this.has('run.started') && sequel.answerKey === 'record.done';
     const word = this.operation ?? sequel.answerWord;
     const letters = [letter(this.server, this.laptop, 'word', { word })];
-    this.tellNow(event, isLate ? 'record.printed' : sequel.answerKey, { client, word }, [this.laptop], letters);
+    this.tellNow(
+      event,
+      isLate ? 'record.printed' : sequel.answerKey,
+      { client, word },
+      [this.laptop],
+      letters,
+    );
   }
 }

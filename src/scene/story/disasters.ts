@@ -1,5 +1,5 @@
-// Ready disasters: a run that sets everything up, and the commands that are the fault. Machines that lead are chosen from the scene, when
-// it is there.
+// Ready disasters: a run that sets everything up, and the commands that are the fault. Machines
+// that lead are chosen from the scene, when it is there.
 import { protocolVersion, type PresetName, type RecordedInput, type Run } from '#actions/run.ts';
 import type { Command } from '#actions/command.ts';
 import type { Sentence } from '../sentences.ts';
@@ -28,30 +28,57 @@ const off = (machine: string): Command => ({ do: 'power', machine, on: false });
 
 /** Six replicas of a web server, their Service, and a traffic client. */
 const visitedSite: readonly RecordedInput[] = [
-  { atMs: clusterReadyMs, command: line('kubectl create deployment web --image=nginx:1.27 --replicas=6') },
+  {
+    atMs: clusterReadyMs,
+    command: line('kubectl create deployment web --image=nginx:1.27 --replicas=6'),
+  },
   { atMs: clusterReadyMs + 10_000, command: line('kubectl expose deployment web --port=80') },
-  { atMs: clusterReadyMs + 15_000, command: { do: 'traffic', name: 'client', target: 'web.default', ratePerSecond: 10 } },
+  {
+    atMs: clusterReadyMs + 15_000,
+    command: { do: 'traffic', name: 'client', target: 'web.default', ratePerSecond: 10 },
+  },
 ];
 
 function disaster(id: string, preset: PresetName, faults: Disaster['faults'], tells = 0): Disaster {
-  const run: Run = { version: protocolVersion, preset, seed: 1, epochMs: 1_767_225_600_000, inputs: visitedSite };
+  const run: Run = {
+    version: protocolVersion,
+    preset,
+    seed: 1,
+    epochMs: 1_767_225_600_000,
+    inputs: visitedSite,
+  };
   return { id, title: text(`disaster.${id}`), run, atMs: readyMs, faults, tells };
 }
 
-const leader = (records: Iterable<SceneRecord>, program: Led): string => leaderOf(records, program) ?? 'm1-k8s';
+const leader = (records: Iterable<SceneRecord>, program: Led): string =>
+  leaderOf(records, program) ?? 'm1-k8s';
 
 export const disasters: readonly Disaster[] = [
   disaster('worker-dies', 'default', () => [off('w2-k8s')]),
   disaster('master-cut-off', 'ha', (records) => {
     const machine = leader(records, 'etcd');
-    return [{ do: 'fault', name: `cut-${machine}`, rule: { kind: 'cut', from: [machine], to: ['*'] } }];
+    return [
+      { do: 'fault', name: `cut-${machine}`, rule: { kind: 'cut', from: [machine], to: ['*'] } },
+    ];
   }),
   disaster('scheduler-freezes', 'ha', (records) => [
     { do: 'freeze', machine: leader(records, 'kube-scheduler'), process: 'kube-scheduler' },
   ]),
-  disaster('majority-lost', 'ha', (records) => followersOf(records, 'etcd').slice(0, 2).map(off), 1),
+  disaster(
+    'majority-lost',
+    'ha',
+    (records) => followersOf(records, 'etcd').slice(0, 2).map(off),
+    1,
+  ),
   disaster('all-masters-die', 'ha', () => ['m1-k8s', 'm2-k8s', 'm3-k8s'].map(off), 2),
-  disaster('bad-image', 'default', () => [line('kubectl set image deployment/web nginx=nginx:9.99')]),
-  disaster('registry-down', 'default', () => [off('docker.io'), line('kubectl create deployment shop  --image=httpd:2.4')]),
-  disaster('certificate-expires', 'default', () => [{ do: 'skew', machine: 'm-k8s', ms: 400 * 86_400_000 }]),
+  disaster('bad-image', 'default', () => [
+    line('kubectl set image deployment/web nginx=nginx:9.99'),
+  ]),
+  disaster('registry-down', 'default', () => [
+    off('docker.io'),
+    line('kubectl create deployment shop  --image=httpd:2.4'),
+  ]),
+  disaster('certificate-expires', 'default', () => [
+    { do: 'skew', machine: 'm-k8s', ms: 400 * 86_400_000 },
+  ]),
 ];

@@ -1,4 +1,5 @@
-// The story of a whole file or chart. It counts, and gives each workload, claim, Ingress and autoscaler a closer story of its own.
+// The story of a whole file or chart. It counts, and gives each workload, claim, Ingress and
+// autoscaler a closer story of its own.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { TraceEvent } from '#kernel/world.ts';
@@ -22,14 +23,19 @@ const maxCloseUps = 40;
 const reactionMs = 400;
 
 const isWorkload = (ref: Ref): boolean => Object.hasOwn(templateFields, parseRef(ref).kind);
-export const hasCloseUp = (ref: Ref): boolean => isWorkload(ref) || Object.hasOwn(awaitedKinds, parseRef(ref).kind);
+export const hasCloseUp = (ref: Ref): boolean =>
+  isWorkload(ref) || Object.hasOwn(awaitedKinds, parseRef(ref).kind);
 
 /** `12 × Deployment, 11 × Service`: the most frequent first. */
 function tally(words: readonly string[], format: (word: string, count: number) => string): string {
   const counts = new Map<string, number>();
   for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
-  const sorted = [...counts].sort(([a, many], [b, more]) => more - many || ascending(a, b)).map(([word, count]) => format(word, count));
-  return sorted.length > 4 ? `${sorted.slice(0, 4).join(', ')} +${sorted.length - 4}` : sorted.join(', ');
+  const sorted = [...counts]
+    .sort(([a, many], [b, more]) => more - many || ascending(a, b))
+    .map(([word, count]) => format(word, count));
+  return sorted.length > 4
+    ? `${sorted.slice(0, 4).join(', ')} +${sorted.length - 4}`
+    : sorted.join(', ');
 }
 
 export class FileTeller extends JudgedTeller {
@@ -53,15 +59,29 @@ export class FileTeller extends JudgedTeller {
     for (const ref of manifest.objects) this.subjects.set(ref, false);
     const laptop = machineThing(root.machine);
     const { chart } = manifest;
-    const params = { count: this.subjects.size, release: chart?.release ?? '', revision: chart?.revision ?? 0 };
+    const params = {
+      count: this.subjects.size,
+      release: chart?.release ?? '',
+      revision: chart?.revision ?? 0,
+    };
     const first = chart === undefined ? 'ask' : 'render';
     this.beats = [first, 'record', 'create', 'choose', 'start-all', 'find-pods', 'result'];
-    this.tell(event, first, `file.${first}`, params, [laptop, this.server], [letter(laptop, this.server, 'objects', params)]);
+    this.tell(
+      event,
+      first,
+      `file.${first}`,
+      params,
+      [laptop, this.server],
+      [letter(laptop, this.server, 'objects', params)],
+    );
     if (manifest.request !== undefined) this.follow(event, manifest.request);
   }
 
   protected get title() {
-    return text('title.file', { objects: this.subjects.size, count: this.manifest.objects.filter(isWorkload).length });
+    return text('title.file', {
+      objects: this.subjects.size,
+      count: this.manifest.objects.filter(isWorkload).length,
+    });
   }
   protected override get extras(): Partial<Story> {
     const closeUps = this.closeUps.map(({ root, object }) => ({ root: root.id, object }));
@@ -71,9 +91,12 @@ export class FileTeller extends JudgedTeller {
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
     this.watch(event);
-    if (!this.isDone && this.context.trace.root(event.id) === this.root.id) this.seeCommand(event, data);
-    if (data.type === 'controller.decided') this.controllers = partThing(event.machine, 'kube-controller-manager');
-    if (data.type === 'scheduler.decided') this.scheduler = partThing(event.machine, 'kube-scheduler');
+    if (!this.isDone && this.context.trace.root(event.id) === this.root.id)
+      this.seeCommand(event, data);
+    if (data.type === 'controller.decided')
+      this.controllers = partThing(event.machine, 'kube-controller-manager');
+    if (data.type === 'scheduler.decided')
+      this.scheduler = partThing(event.machine, 'kube-scheduler');
     if (event.atMs >= this.answeredMs + reactionMs && this.once('pods')) this.tellPods(event);
     if (this.isDone && this.has('pods') && this.once('verdict')) this.awaitVerdict();
   }
@@ -81,8 +104,14 @@ export class FileTeller extends JudgedTeller {
   override changed(_event: TraceEvent, change: ObjectChange): void {
     const { parts, before, after } = change;
     const key = `${parts.namespace}/${parts.name}`;
-    const isOurs = !this.has('pods') && this.owners.filter((owner) => owner.takes(change)).length > 0;
-    if (isOurs && parts.resource === 'pods' && after !== null && (before === null || this.pods.has(key)))
+    const isOurs =
+      !this.has('pods') && this.owners.filter((owner) => owner.takes(change)).length > 0;
+    if (
+      isOurs &&
+      parts.resource === 'pods' &&
+      after !== null &&
+      (before === null || this.pods.has(key))
+    )
       this.pods.set(key, (after as Pod).spec?.nodeName ?? '');
   }
 
@@ -102,7 +131,9 @@ export class FileTeller extends JudgedTeller {
       (kind, count) => `${count} × ${kind}`,
     );
     const params = { count: stored.length, total: this.subjects.size, kinds };
-    const key = (stored.length === 0 && 'file.none') || (stored.length === this.subjects.size ? 'file.stored' : 'file.some');
+    const key =
+      (stored.length === 0 && 'file.none') ||
+      (stored.length === this.subjects.size ? 'file.stored' : 'file.some');
     this.tell(event, 'record', key, params, [this.server, ...stored.map(objectThing)]);
   }
 
@@ -110,7 +141,10 @@ export class FileTeller extends JudgedTeller {
     const ref = this.manifest.refOf(request);
     if (ref === undefined || !hasCloseUp(ref) || request.verb === 'delete') return;
     if (isWorkload(ref)) this.owners.push(new Owned(request, this.context.store.records()));
-    const closeUp = this.closeUps.length < maxCloseUps ? new CloseUp(event, this.context, request, ref, this.root) : undefined;
+    const closeUp =
+      this.closeUps.length < maxCloseUps
+        ? new CloseUp(event, this.context, request, ref, this.root)
+        : undefined;
     if (closeUp?.isWorthTelling !== true) return;
     this.closeUps.push(closeUp);
     this.context.adopt(closeUp);
@@ -120,21 +154,36 @@ export class FileTeller extends JudgedTeller {
     const count = this.pods.size;
     const lit = [...this.pods.keys()].slice(0, 60).map(podThing);
     const nodes = [...this.pods.values()].filter((node) => node !== '');
-    if (count > 0 && this.controllers !== '') this.tell(event, 'create', 'file.pods', { count }, [this.controllers, ...lit]);
+    if (count > 0 && this.controllers !== '')
+      this.tell(event, 'create', 'file.pods', { count }, [this.controllers, ...lit]);
     if (nodes.length > 0 && this.scheduler !== '') {
       const params = {
         count: nodes.length,
         total: count,
-        nodes: tally(nodes, (node, pods) => (nodes.length === 1 ? shortMachine(node) : `${shortMachine(node)} (${pods})`)),
+        nodes: tally(nodes, (node, pods) =>
+          nodes.length === 1 ? shortMachine(node) : `${shortMachine(node)} (${pods})`,
+        ),
       };
-      this.tell(event, 'choose', nodes.length === count ? 'file.placed' : 'file.some-placed', params, [this.scheduler, ...lit]);
+      this.tell(
+        event,
+        'choose',
+        nodes.length === count ? 'file.placed' : 'file.some-placed',
+        params,
+        [this.scheduler, ...lit],
+      );
     }
   }
 
   protected override progressed(event: TraceEvent, rows: readonly Row[], judged: Judged): void {
     const workloads = rows.filter(({ object }) => isWorkload(object));
-    const behind = workloads.filter(({ state }) => ['waiting', 'running', 'stuck', 'refused'].includes(state)).map(({ object }) => object);
-    const params = { count: workloads.length - behind.length, total: workloads.length, name: parseRef(behind[0] ?? '').name };
+    const behind = workloads
+      .filter(({ state }) => ['waiting', 'running', 'stuck', 'refused'].includes(state))
+      .map(({ object }) => object);
+    const params = {
+      count: workloads.length - behind.length,
+      total: workloads.length,
+      name: parseRef(behind[0] ?? '').name,
+    };
     const tellOnce = (key: string, refs: readonly Ref[]) =>
       this.once(key) && this.tell(event, 'start-all', key, params, thingsOf(judged, refs));
     if (this.pods.size === 0) return;
@@ -147,28 +196,48 @@ export class FileTeller extends JudgedTeller {
       );
     const served = rows.flatMap(({ object }) => {
       const { kind, namespace, name } = parseRef(object);
-      const service = kind === 'Service' ? judged.app.catalog.get(kind, namespace, name) : undefined;
-      return service !== undefined && judged.app.endpointsOf(service).length > 0 ? [objectThing(object)] : [];
+      const service =
+        kind === 'Service' ? judged.app.catalog.get(kind, namespace, name) : undefined;
+      return service !== undefined && judged.app.endpointsOf(service).length > 0
+        ? [objectThing(object)]
+        : [];
     });
     if (behind.length === 0 && served.length > 0 && this.once('served'))
       this.tell(event, 'find-pods', 'file.served', { count: served.length }, served);
   }
 }
 
-/** One object of the file, told as if it had been applied alone. Its root is the arrival of its request. */
+/**
+ * One object of the file, told as if it had been applied alone. Its root is the arrival of its
+ * request.
+ */
 class CloseUp extends JudgedTeller {
   readonly object: Ref;
   private readonly sequel: Sequel;
   private readonly whole: TraceEvent;
 
-  constructor(root: TraceEvent, context: StoryContext, request: Request, object: Ref, whole: TraceEvent) {
+  constructor(
+    root: TraceEvent,
+    context: StoryContext,
+    request: Request,
+    object: Ref,
+    whole: TraceEvent,
+  ) {
     super(root, context);
     this.object = object;
     this.whole = whole;
     this.sequel = sequelOf(this, request, '');
     this.subjects.set(object, true);
-    const [laptop, server] = [machineThing(whole.machine), partThing(request.server, 'kube-apiserver')];
-    const params = { kind: request.kind, name: request.name, client: request.client, ...this.sequel.askParams };
+    const [laptop, server] = [
+      machineThing(whole.machine),
+      partThing(request.server, 'kube-apiserver'),
+    ];
+    const params = {
+      kind: request.kind,
+      name: request.name,
+      client: request.client,
+      ...this.sequel.askParams,
+    };
     this.tell(
       root,
       'ask',
@@ -189,13 +258,18 @@ class CloseUp extends JudgedTeller {
     return ['ask', ...this.sequel.beats, 'result'];
   }
   protected override get extras(): Partial<Story> {
-    return { ...super.extras, picture: isWorkload(this.object) ? 'machines' : 'apps', partOf: this.whole.id };
+    return {
+      ...super.extras,
+      picture: isWorkload(this.object) ? 'machines' : 'apps',
+      partOf: this.whole.id,
+    };
   }
 
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
     this.watch(event);
-    if (data.type === 'apiserver.responded' && data.request === this.root.id && data.code >= 400) this.awaitVerdict();
+    if (data.type === 'apiserver.responded' && data.request === this.root.id && data.code >= 400)
+      this.awaitVerdict();
     if (this.proposal === undefined) this.sequel.see(event);
   }
   override changed(event: TraceEvent, change: ObjectChange): void {

@@ -1,5 +1,5 @@
-// A story about objects that somebody wrote. Its steps may propose a conclusion, but it ends only when every object has settled, and it ends
-// well only if no problem stands.
+// A story about objects that somebody wrote. Its steps may propose a conclusion, but it ends only
+// when every object has settled, and it ends well only if no problem stands.
 import type { TraceEvent } from '#kernel/world.ts';
 import { parseRef, type Ref } from '../apps/catalog.ts';
 import type { Problem } from '../apps/problem.ts';
@@ -34,8 +34,11 @@ export abstract class JudgedTeller extends Teller {
     if (this.subjects.size === 0) return super.conclude(conclusion);
     this.proposal ??= conclusion;
     const judged = this.judge(this.latest);
-    // Either the steps have told why the one object failed, or nothing was written that has to start.
-    const isSettled = conclusion.hasFailed ? this.subjects.size === 1 : this.rows.every(({ state }) => state === 'stored');
+    // Either the steps have told why the one object failed, or nothing was written that has to
+    // start.
+    const isSettled = conclusion.hasFailed
+      ? this.subjects.size === 1
+      : this.rows.every(({ state }) => state === 'stored');
     if (isSettled) this.giveVerdict(this.latest, judged);
   }
 
@@ -48,13 +51,18 @@ export abstract class JudgedTeller extends Teller {
     if (states !== this.states) this.changedMs = event.atMs;
     this.states = states;
     const quietMs = event.atMs - this.changedMs;
-    const has = (...wanted: Row['state'][]) => this.rows.some(({ state }) => wanted.includes(state));
+    const has = (...wanted: Row['state'][]) =>
+      this.rows.some(({ state }) => wanted.includes(state));
     const workloads = judged.app.workloads.filter(({ ref }) => this.subjects.has(ref)).length;
-    const dwellMs = Math.max(dwellOf(judged, [...this.subjects.keys()]), has('stuck', 'idle') && workloads > 1 ? troubleMs : 0);
+    const dwellMs = Math.max(
+      dwellOf(judged, [...this.subjects.keys()]),
+      has('stuck', 'idle') && workloads > 1 ? troubleMs : 0,
+    );
     const waitMs = has('waiting', 'running') ? patienceMs : dwellMs;
     if (quietMs >= waitMs) return this.giveVerdict(event, judged);
     // Whole seconds, so that the tellers of one file share a judgement.
-    this.nextCheckMs = Math.floor(event.atMs / 1000) * 1000 + (quietMs < 10_000 && has('waiting') ? 1000 : 3000);
+    this.nextCheckMs =
+      Math.floor(event.atMs / 1000) * 1000 + (quietMs < 10_000 && has('waiting') ? 1000 : 3000);
   }
 
   /** The steps have nothing more to wait for. */
@@ -75,18 +83,32 @@ export abstract class JudgedTeller extends Teller {
   private giveVerdict(event: TraceEvent, judged: Judged): void {
     const { proposal, rows } = this;
     const problems = problemsOf(judged, [...this.subjects.keys()]);
-    const troubled = rows.filter(({ state }) => ['refused', 'stuck', 'warning', 'waiting'].includes(state));
+    const troubled = rows.filter(({ state }) =>
+      ['refused', 'stuck', 'warning', 'waiting'].includes(state),
+    );
     const end = (key: string, hasFailed: boolean, count: number) =>
       super.conclude({ key, params: { count, total: rows.length }, next: undefined, hasFailed });
     if (proposal?.hasFailed === true && rows.length === 1) return super.conclude(proposal);
     for (const problem of problems.slice(0, maxProblemSteps)) {
       const { key, params } = sentenceOf(problem);
-      this.tell(event, 'result', key, params, thingsOf(judged, [problem.object, ...problem.affects]));
+      this.tell(
+        event,
+        'result',
+        key,
+        params,
+        thingsOf(judged, [problem.object, ...problem.affects]),
+      );
     }
     const [waiting] = troubled;
     if (problems.length > 0) return end(endingOf(problems, rows), true, problems.length);
     if (waiting !== undefined) {
-      this.tell(event, 'result', 'result.waiting', { name: parseRef(waiting.object).name }, thingsOf(judged, [waiting.object]));
+      this.tell(
+        event,
+        'result',
+        'result.waiting',
+        { name: parseRef(waiting.object).name },
+        thingsOf(judged, [waiting.object]),
+      );
       return end('waiting', true, troubled.length);
     }
     if (this.hasClientFailed) {
@@ -103,6 +125,10 @@ export abstract class JudgedTeller extends Teller {
 function endingOf(problems: readonly Problem[], rows: readonly Row[]): string {
   if (problems.every(({ install }) => install !== undefined)) return 'add-on';
   // A Service may come before its pods.
-  const isEarly = rows.length === 1 && problems.every(({ rule, params }) => rule === 'selector-finds-nothing' && params['context'] === '');
+  const isEarly =
+    rows.length === 1 &&
+    problems.every(
+      ({ rule, params }) => rule === 'selector-finds-nothing' && params['context'] === '',
+    );
   return isEarly ? 'idle' : 'problems';
 }

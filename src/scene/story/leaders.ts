@@ -4,11 +4,13 @@ import type { ProcessRecord, SceneRecord } from '../records.ts';
 export type Led = 'etcd' | 'kube-scheduler' | 'kube-controller-manager';
 
 export const leads = (record: ProcessRecord): boolean =>
-  record.state === 'running' && (record.raft?.role === 'leader' || (record.lease !== '' && !record.standby));
+  record.state === 'running' &&
+  (record.raft?.role === 'leader' || (record.lease !== '' && !record.standby));
 
 function* running(records: Iterable<SceneRecord>, program: Led): Generator<ProcessRecord, void> {
   // Match the exact name: `etcd/mine` would be a user's own container.
-  for (const record of records) if (record.table === 'process' && record.name === program) yield record;
+  for (const record of records)
+    if (record.table === 'process' && record.name === program) yield record;
 }
 
 /** The machine whose etcd, scheduler or controller manager leads. */

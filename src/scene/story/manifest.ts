@@ -1,4 +1,5 @@
-// Follows the writes of one command: which objects it read from its files, and which of them were stored or refused.
+// Follows the writes of one command: which objects it read from its files, and which of them were
+// stored or refused.
 import type { TraceEvent } from '#kernel/world.ts';
 import { refOf, type Ref } from '../apps/catalog.ts';
 import type { TracedEvent } from '../describe-event.ts';
@@ -37,8 +38,14 @@ export class Manifest {
   }
 
   /** Undefined for a write that is not of an object of its files. */
-  refOf({ resource, namespace, name }: Pick<Request, 'resource' | 'namespace' | 'name'>): Ref | undefined {
-    return this.loaded.get(`${resource}/${namespace}/${name}`) ?? this.loaded.get(`${resource}//${name}`);
+  refOf({
+    resource,
+    namespace,
+    name,
+  }: Pick<Request, 'resource' | 'namespace' | 'name'>): Ref | undefined {
+    return (
+      this.loaded.get(`${resource}/${namespace}/${name}`) ?? this.loaded.get(`${resource}//${name}`)
+    );
   }
 
   /** Takes the events that follow from the command. Returns the write that this one begins. */
@@ -50,7 +57,8 @@ export class Manifest {
       case 'helm.rendered':
         if (data.type === 'helm.rendered') this.chart = data;
         for (const { kind, resource, namespace, name } of data.objects)
-          if (name !== '') this.loaded.set(`${resource}/${namespace}/${name}`, refOf(kind, namespace, name));
+          if (name !== '')
+            this.loaded.set(`${resource}/${namespace}/${name}`, refOf(kind, namespace, name));
         break;
       case 'apiserver.received':
         if (!isWrite(data) || !(this.isFromOutside || this.isOwnWrite(data))) break;
@@ -58,7 +66,8 @@ export class Manifest {
         this.refusal = '';
         return this.request;
       case 'apiserver.refused':
-        if (this.context.trace.ancestor(event.id, 'apiserver.received') === request?.id) this.refusal = data.message;
+        if (this.context.trace.ancestor(event.id, 'apiserver.received') === request?.id)
+          this.refusal = data.message;
         break;
       case 'apiserver.responded':
         if (data.request === request?.id) this.answered(event, request, data.code);
@@ -87,6 +96,7 @@ export class Manifest {
       const ref = loaded ?? refOf(request.kind, request.namespace, request.name);
       this.stored.add(ref);
       observations.forgive(ref, atMs);
-    } else if (loaded !== undefined && code !== 409) observations.refuse(loaded, this.refusal || `HTTP ${code}`, atMs);
+    } else if (loaded !== undefined && code !== 409)
+      observations.refuse(loaded, this.refusal || `HTTP ${code}`, atMs);
   }
 }

@@ -13,12 +13,17 @@ export function shortPod(name: string): string {
 export function shortMachine(name: string): string {
   // The long names of cloud nodes differ only at the end of their first label.
   const [host = name] = name.length > 20 ? name.split('.') : [];
-  if (name.length > 20 && host.length > 12) return `${host.slice(0, 3).replace(/-$/, '')}…${host.slice(-4)}`;
+  if (name.length > 20 && host.length > 12)
+    return `${host.slice(0, 3).replace(/-$/, '')}…${host.slice(-4)}`;
   return /^([a-z]+\d+)-k8s$/.exec(host)?.[1] ?? host;
 }
 
-/** The host name of an AWS load balancer has 70 characters. It keeps its start and its last three labels; an IP address stays whole. */
-export const shortAddress = (address: string): string => address.replace(/^(.{6}).{20,}\.([^.]+\.[^.]+\.[^.]+)$/, '$1….$2');
+/**
+ * The host name of an AWS load balancer has 70 characters. It keeps its start and its last three
+ * labels; an IP address stays whole.
+ */
+export const shortAddress = (address: string): string =>
+  address.replace(/^(.{6}).{20,}\.([^.]+\.[^.]+\.[^.]+)$/, '$1….$2');
 
 /** The name of an object, as its kind is spoken of. */
 export function spokenName(kind: string, name: string): string {

@@ -1,10 +1,18 @@
-// Why a pod came to its node, read from the scheduler's own scores: never a reason that did not decide.
+// Why a pod came to its node, read from the scheduler's own scores: never a reason that did not
+// decide.
 import type { SchedulerEvent } from '#programs/control-plane/kube-scheduler/events.ts';
 
 export type Decided = SchedulerEvent & { readonly type: 'scheduler.decided' };
 
 /** A key below `story.why.` of the page's texts. */
-export type PlacementReason = 'only' | 'equal' | 'room' | 'spread' | 'image' | 'preferred' | 'score';
+export type PlacementReason =
+  | 'only'
+  | 'equal'
+  | 'room'
+  | 'spread'
+  | 'image'
+  | 'preferred'
+  | 'score';
 
 const reasons: Readonly<Record<string, PlacementReason>> = {
   NodeResourcesFit: 'room',
@@ -36,6 +44,9 @@ export function reasonOf({ node, scores, totals }: Decided): PlacementReason {
 }
 
 /** How many nodes there are, and how many of them would take the pod. */
-export function candidatesOf({ feasibleCount, refusedCount }: Decided): { readonly nodes: number; readonly fit: number } {
+export function candidatesOf({ feasibleCount, refusedCount }: Decided): {
+  readonly nodes: number;
+  readonly fit: number;
+} {
   return { nodes: feasibleCount + refusedCount, fit: feasibleCount };
 }

@@ -1,4 +1,5 @@
-// The part of a story in which pods find their nodes and start: told for one of them, counted for the others.
+// The part of a story in which pods find their nodes and start: told for one of them, counted for
+// the others.
 import { ascending } from '#api/meta/order.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import { parseImageName, registryMachineOf } from '#wire/image-name.ts';
@@ -14,7 +15,10 @@ export type Stuck = 'nowhere' | 'image' | 'registry' | 'limit' | 'password' | 'c
 /** How long a story waits for a pod that has a node, and of which nothing is heard. */
 const patienceMs = 120_000;
 
-/** The causes of a failed pull, by the runtime's message. Any other message means that the registry did not answer. */
+/**
+ * The causes of a failed pull, by the runtime's message. Any other message means that the registry
+ * did not answer.
+ */
 const pullProblems = [
   ['limit', /toomanyrequests/i],
   ['image', /not found/i],
@@ -69,7 +73,11 @@ export class PodSteps {
 
   see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
-    if (this.followedNode !== '' && event.atMs > this.teller.latestMs + patienceMs && !this.teller.has('report.ready')) {
+    if (
+      this.followedNode !== '' &&
+      event.atMs > this.teller.latestMs + patienceMs &&
+      !this.teller.has('report.ready')
+    ) {
       this.teller.tell(event, 'run', 'run.unready', this.names, [this.kubelet, this.followedThing]);
       this.stuck = 'unready';
     }
@@ -85,13 +93,19 @@ export class PodSteps {
         this.tellSeen(event, false);
         return;
       case 'containerd.pulled':
-        if (event.machine === this.followedNode && isSameImage(data.image, this.pulling) && !this.pulled) this.gotImage(event, data);
+        if (
+          event.machine === this.followedNode &&
+          isSameImage(data.image, this.pulling) &&
+          !this.pulled
+        )
+          this.gotImage(event, data);
         return;
       case 'kubelet.status':
         if (data.ready && this.pods.has(data.pod)) this.reported(event, data.pod);
         return;
       default:
-        if (this.followed !== '' && 'pod' in data && data.pod === this.followed) this.seeFollowed(event, data);
+        if (this.followed !== '' && 'pod' in data && data.pod === this.followed)
+          this.seeFollowed(event, data);
     }
   }
 
@@ -107,13 +121,17 @@ export class PodSteps {
         return;
       case 'kubelet.container-started':
         if (data.restart === 0 && teller.once('run.started'))
-          teller.tell(event, 'run', this.pulled ? 'run.started' : 'run.started-at-once', { ...this.names, container: data.container }, [
-            partThing(this.followedNode, 'containerd'),
-            this.followedThing,
-          ]);
+          teller.tell(
+            event,
+            'run',
+            this.pulled ? 'run.started' : 'run.started-at-once',
+            { ...this.names, container: data.container },
+            [partThing(this.followedNode, 'containerd'), this.followedThing],
+          );
         return;
       case 'kubelet.probe':
-        if (data.probe === 'readiness' && data.success && teller.once('run.probe')) teller.tell(event, 'run', 'run.probe', this.names, lit);
+        if (data.probe === 'readiness' && data.success && teller.once('run.probe'))
+          teller.tell(event, 'run', 'run.probe', this.names, lit);
         return;
       case 'kubelet.pull-failed':
         this.pullFailed(event, data);
@@ -153,15 +171,31 @@ export class PodSteps {
     const scheduler = partThing(event.machine, 'kube-scheduler');
     const lit = [scheduler, this.followedThing];
     const server = this.teller.serverOf(event.machine, 'kube-scheduler');
-    const letters = server === undefined ? [] : [letter(server, scheduler, 'pod', { pod: this.followedName })];
+    const letters =
+      server === undefined ? [] : [letter(server, scheduler, 'pod', { pod: this.followedName })];
     if (data.node === '') {
       if (this.teller.once('choose.nowhere'))
-        this.teller.tell(event, 'choose', 'choose.nowhere', { pod: this.followedName, nodes, why: reasonsOf(data) }, lit, letters);
+        this.teller.tell(
+          event,
+          'choose',
+          'choose.nowhere',
+          { pod: this.followedName, nodes, why: reasonsOf(data) },
+          lit,
+          letters,
+        );
       this.stuck = 'nowhere';
       return;
     }
     if (this.stuck === 'nowhere') this.stuck = undefined;
-    if (isFirst) this.teller.tell(event, 'choose', 'choose.open', { pod: this.followedName, nodes, fit }, lit, letters);
+    if (isFirst)
+      this.teller.tell(
+        event,
+        'choose',
+        'choose.open',
+        { pod: this.followedName, nodes, fit },
+        lit,
+        letters,
+      );
   }
 
   private bound(event: TraceEvent, pod: string, node: string): void {
@@ -175,51 +209,104 @@ export class PodSteps {
       const params = { pod: shortPod(pod), node: shortMachine(node) };
       const letters = server === undefined ? [] : [letter(scheduler, server, 'placed', params)];
       const why = decided === undefined ? 'score' : reasonOf(decided);
-      this.teller.tell(event, 'choose', `choose.${why}`, params, [scheduler, podThing(pod), machineThing(node)], letters);
+      this.teller.tell(
+        event,
+        'choose',
+        `choose.${why}`,
+        params,
+        [scheduler, podThing(pod), machineThing(node)],
+        letters,
+      );
     }
-    if (this.placed === this.pods.size && this.pods.size >= Math.max(2, this.wanted)) this.tellOthers(event, scheduler);
+    if (this.placed === this.pods.size && this.pods.size >= Math.max(2, this.wanted))
+      this.tellOthers(event, scheduler);
     this.tellSeen(event, false);
   }
 
   private tellOthers(event: TraceEvent, scheduler: Thing): void {
     if (!this.teller.once('choose.others')) return;
     // By node, so that both lists of the sentence have the same order.
-    const others = [...this.pods].filter(([each]) => each !== this.followed).sort(([, a], [, b]) => ascending(a, b));
+    const others = [...this.pods]
+      .filter(([each]) => each !== this.followed)
+      .sort(([, a], [, b]) => ascending(a, b));
     const server = this.teller.serverOf(event.machine, 'kube-scheduler');
     const nodes = listOf(others.map(([, node]) => shortMachine(node)));
-    const params = { count: others.length, pods: others.map(([each]) => shortPod(each)).join(', '), nodes };
+    const params = {
+      count: others.length,
+      pods: others.map(([each]) => shortPod(each)).join(', '),
+      nodes,
+    };
     const lit = [scheduler, ...others.slice(0, 8).map(([each]) => podThing(each))];
     const letters = server === undefined ? [] : [letter(scheduler, server, 'to-nodes', { nodes })];
-    this.teller.tell(event, 'choose', others.length > 2 ? 'choose.many' : 'choose.others', params, lit, letters);
+    this.teller.tell(
+      event,
+      'choose',
+      others.length > 2 ? 'choose.many' : 'choose.others',
+      params,
+      lit,
+      letters,
+    );
   }
 
-  /** The kubelet may find its pod before the scheduler is done with the others: told after them, while it is still the latest news. */
+  /**
+   * The kubelet may find its pod before the scheduler is done with the others: told after them,
+   * while it is still the latest news.
+   */
   private tellSeen(event: TraceEvent, isLast: boolean): void {
-    if (this.seen === undefined || (!isLast && this.wanted > 1 && !this.teller.has('choose.others'))) return;
+    if (
+      this.seen === undefined ||
+      (!isLast && this.wanted > 1 && !this.teller.has('choose.others'))
+    )
+      return;
     if (!this.teller.once('run.seen')) return;
     const server = this.teller.serverOf(this.followedNode, 'kubelet');
-    const letters = server === undefined ? [] : [letter(server, this.kubelet, 'pod', { pod: this.followedName })];
-    this.teller.tell(event, 'run', 'run.seen', this.names, [this.kubelet, this.followedThing], letters);
+    const letters =
+      server === undefined ? [] : [letter(server, this.kubelet, 'pod', { pod: this.followedName })];
+    this.teller.tell(
+      event,
+      'run',
+      'run.seen',
+      this.names,
+      [this.kubelet, this.followedThing],
+      letters,
+    );
   }
 
   private addressed(event: TraceEvent, address: string): void {
     this.tellSeen(event, true);
     const isCalico = event.process.startsWith('cni-calico');
     if (this.teller.once('run.address'))
-      this.teller.tell(event, 'run', isCalico ? 'run.address' : 'run.address-other', { address, pod: this.followedName }, [
-        partThing(this.followedNode, isCalico ? 'calico-node' : 'containerd'),
-        this.followedThing,
-      ]);
+      this.teller.tell(
+        event,
+        'run',
+        isCalico ? 'run.address' : 'run.address-other',
+        { address, pod: this.followedName },
+        [partThing(this.followedNode, isCalico ? 'calico-node' : 'containerd'), this.followedThing],
+      );
   }
 
-  private gotImage(event: TraceEvent, { image, registry, sizeBytes, tookMs, isCached }: Of<'containerd.pulled'>): void {
+  private gotImage(
+    event: TraceEvent,
+    { image, registry, sizeBytes, tookMs, isCached }: Of<'containerd.pulled'>,
+  ): void {
     // The node had every layer, and has only asked the registry whether the tag is still the same.
     if (isCached) return;
     this.pulled = true;
-    const params = { image: shortImage(image), megabytes: Math.round(sizeBytes / 1e6), seconds: Math.round(tookMs / 100) / 10 };
+    const params = {
+      image: shortImage(image),
+      megabytes: Math.round(sizeBytes / 1e6),
+      seconds: Math.round(tookMs / 100) / 10,
+    };
     const runtime = partThing(this.followedNode, 'containerd');
     const from = machineThing(registryMachineOf(registry));
-    this.teller.tell(event, 'run', 'run.pulled', params, [from, runtime, this.followedThing], [letter(from, runtime, 'image', params)]);
+    this.teller.tell(
+      event,
+      'run',
+      'run.pulled',
+      params,
+      [from, runtime, this.followedThing],
+      [letter(from, runtime, 'image', params)],
+    );
   }
 
   private pullFailed(event: TraceEvent, { image, message }: Of<'kubelet.pull-failed'>): void {
@@ -227,8 +314,15 @@ export class PodSteps {
     const trouble = pullProblems.find(([, pattern]) => pattern.test(message))?.[0] ?? 'registry';
     this.trouble = trouble;
     const host = /^[^/]+\.[^/]+(?=\/)/.exec(image)?.[0] ?? 'docker.io';
-    const [registry, runtime] = [machineThing(registryMachineOf(host)), partThing(this.followedNode, 'containerd')];
-    const params = { ...this.names, registry: host, image: image.slice(image.lastIndexOf('/') + 1) };
+    const [registry, runtime] = [
+      machineThing(registryMachineOf(host)),
+      partThing(this.followedNode, 'containerd'),
+    ];
+    const params = {
+      ...this.names,
+      registry: host,
+      image: image.slice(image.lastIndexOf('/') + 1),
+    };
     this.teller.tell(
       event,
       'run',
@@ -243,15 +337,26 @@ export class PodSteps {
     this.ready.add(pod);
     if (pod !== this.followed || !this.teller.once('report.ready')) return;
     const server = this.teller.serverOf(this.followedNode, 'kubelet');
-    const letters = server === undefined ? [] : [letter(this.kubelet, server, 'ready', { pod: this.followedName })];
-    this.teller.tell(event, 'report', 'report.ready', { pod: this.followedName }, [this.kubelet, this.followedThing], letters);
+    const letters =
+      server === undefined
+        ? []
+        : [letter(this.kubelet, server, 'ready', { pod: this.followedName })];
+    this.teller.tell(
+      event,
+      'report',
+      'report.ready',
+      { pod: this.followedName },
+      [this.kubelet, this.followedThing],
+      letters,
+    );
   }
 }
 
 /** The most common filter reasons, e.g. `Insufficient cpu, untolerated taint`. */
 function reasonsOf({ filters }: Decided): string {
   const counts = new Map<string, number>();
-  for (const { reasons } of Object.values(filters)) for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  for (const { reasons } of Object.values(filters))
+    for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
   const [most] = [...counts].sort(([, a], [, b]) => b - a);
   return most?.[0] ?? '';
 }

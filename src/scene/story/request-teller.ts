@@ -1,5 +1,6 @@
-// The story of one request to an application: its name, the Service, the pod and that pod's own calls, to the answer or to the place where
-// it ended. Every step comes from a connection or a message that follows from the typed line.
+// The story of one request to an application: its name, the Service, the pod and that pod's own
+// calls, to the answer or to the place where it ended. Every step comes from a connection or a
+// message that follows from the typed line.
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { HttpFrame } from '#wire/http.ts';
@@ -21,7 +22,9 @@ const maxCallSteps = 6;
 /** Whether the event shows that a line talks to an application. */
 export function beginsRequest(data: TracedEvent): boolean {
   if (data.type === 'net.opened') return data.family === 'data';
-  return data.type === 'net.failed' || data.type === 'net.dropped' || data.type === 'coredns.answered';
+  return (
+    data.type === 'net.failed' || data.type === 'net.dropped' || data.type === 'coredns.answered'
+  );
 }
 
 const thingOf = ({ namespace, name }: Entry<Pod>): Thing => podThing(`${namespace}/${name}`);
@@ -48,7 +51,9 @@ export class RequestTeller extends Teller {
 
   /** Not every request has a name to look up, or an entrance to pass. */
   protected get beats(): readonly string[] {
-    const opening = ['name', 'entrance'].filter((beat) => this.steps.some((step) => step.beat === beat));
+    const opening = ['name', 'entrance'].filter((beat) =>
+      this.steps.some((step) => step.beat === beat),
+    );
     return [...opening, 'service', 'pod', 'calls', 'way-back'];
   }
   protected override get extras(): Partial<Story> {
@@ -58,11 +63,17 @@ export class RequestTeller extends Teller {
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
     if (this.context.trace.root(event.id) !== this.root.id) return;
-    if (data.type === 'coredns.answered' && this.first === undefined) this.lookedUp(event, data.name.replace(/\.$/, ''), data.values);
-    else if (data.type === 'net.opened' && data.family === 'data') this.connected(event, data.connection, data);
+    if (data.type === 'coredns.answered' && this.first === undefined)
+      this.lookedUp(event, data.name.replace(/\.$/, ''), data.values);
+    else if (data.type === 'net.opened' && data.family === 'data')
+      this.connected(event, data.connection, data);
     else if (data.type === 'net.failed') this.failedToConnect(event, data, data.code);
     else if (data.type === 'net.dropped') this.dropped(event, data);
-    else if (data.type === 'workload.called' && data.reason?.includes('no such host') === true && this.once(`unknown ${data.host}`))
+    else if (
+      data.type === 'workload.called' &&
+      data.reason?.includes('no such host') === true &&
+      this.once(`unknown ${data.host}`)
+    )
       this.tell(event, 'calls', 'request.no-name', { name: data.host }, [
         podThing(`${parseRef(this.passed.at(-1) ?? '').namespace}/${event.process.split('/')[1]}`),
       ]);
@@ -97,16 +108,26 @@ export class RequestTeller extends Teller {
     if (address === undefined) this.unknownName = name;
     else if (this.once('name')) {
       const service = this.judged.app.serviceAt(address);
-      const lit = [podThing(`kube-system/${event.process.split('/')[1]}`), ...(service === undefined ? [] : [objectThing(service.ref)])];
+      const lit = [
+        podThing(`kube-system/${event.process.split('/')[1]}`),
+        ...(service === undefined ? [] : [objectThing(service.ref)]),
+      ];
       this.tell(event, 'name', 'request.name', { name, address }, lit);
     }
   }
 
   /** Both ends of a connection, as the stored objects name them. */
-  private endsOf(event: TraceEvent, { source, remote, target }: Pick<Connection, 'source' | 'remote' | 'target'>) {
+  private endsOf(
+    event: TraceEvent,
+    { source, remote, target }: Pick<Connection, 'source' | 'remote' | 'target'>,
+  ) {
     const { app } = this.judged;
     const [sender, pod] = [app.podAt(source), app.podAt(target)];
-    const [caller, callee, service] = [app.workloadOf(sender), app.workloadOf(pod), app.serviceAt(remote)];
+    const [caller, callee, service] = [
+      app.workloadOf(sender),
+      app.workloadOf(pod),
+      app.serviceAt(remote),
+    ];
     const refs = [service?.ref, callee?.ref].filter((ref) => ref !== undefined);
     this.passed.push(...refs.filter((ref) => !this.passed.includes(ref)));
     const from = sender === undefined ? machineThing(event.machine) : thingOf(sender);
@@ -117,7 +138,9 @@ export class RequestTeller extends Teller {
       port: target.split(':')[1] ?? '',
       address: remote,
     };
-    const lit = [from, service && objectThing(service.ref), pod && thingOf(pod)].filter((thing) => thing !== undefined);
+    const lit = [from, service && objectThing(service.ref), pod && thingOf(pod)].filter(
+      (thing) => thing !== undefined,
+    );
     return { pod, caller, callee, service, from, params, lit };
   }
 
@@ -126,13 +149,17 @@ export class RequestTeller extends Teller {
     this.seen.add(id);
     const { pod, caller, callee, service, from, params, lit } = this.endsOf(event, connection);
     const opened = event.data as TracedEvent;
-    const to = pod === undefined ? machineThing(opened.type === 'net.opened' ? opened.to.machine : event.machine) : thingOf(pod);
+    const to =
+      pod === undefined
+        ? machineThing(opened.type === 'net.opened' ? opened.to.machine : event.machine)
+        : thingOf(pod);
     const tell = (beat: string, key: string, more: Params = {}, things = lit) =>
       this.tell(event, beat, key, { ...params, ...more }, things, [letter(from, to, 'request')]);
     this.first ??= { id, from, to };
     if (this.hasArrived) {
       const isNew = this.once(`call ${params.caller} ${params.service}`);
-      if (isNew && ++this.calls <= maxCallSteps && pod !== undefined) tell('calls', 'request.calls');
+      if (isNew && ++this.calls <= maxCallSteps && pod !== undefined)
+        tell('calls', 'request.calls');
       return;
     }
     if (pod === undefined) return void tell('entrance', 'request.outside', {}, [from, to]);
@@ -165,28 +192,44 @@ export class RequestTeller extends Teller {
         [machineThing(start), machineThing(node), to],
         [letter(machineThing(start), to, 'request')],
       );
-    const policies = callee === undefined || !enforcesPolicies(this.judged.app) ? [] : policiesOf(this.judged.app, callee);
+    const policies =
+      callee === undefined || !enforcesPolicies(this.judged.app)
+        ? []
+        : policiesOf(this.judged.app, callee);
     const guards = policies.filter(({ object }) => object.spec?.policyTypes?.includes('Ingress'));
-    if (guards.length > 0) this.tell(event, 'pod', 'request.let-in', params, [to, ...guards.map(({ ref }) => objectThing(ref))]);
+    if (guards.length > 0)
+      this.tell(event, 'pod', 'request.let-in', params, [
+        to,
+        ...guards.map(({ ref }) => objectThing(ref)),
+      ]);
     this.hasArrived = true;
   }
 
   /** The ingress controller has chosen a Service. */
   private routed(event: TraceEvent, router: Thing, service: Entry<Service>): void {
     const { catalog } = this.judged.app;
-    const routes = [...catalog.list('Ingress', service.namespace), ...catalog.list('custom', service.namespace)].filter(({ object }) =>
-      referencesOf(object).some(({ target }) => target === service.ref),
-    );
+    const routes = [
+      ...catalog.list('Ingress', service.namespace),
+      ...catalog.list('custom', service.namespace),
+    ].filter(({ object }) => referencesOf(object).some(({ target }) => target === service.ref));
     const lit = [router, ...[...routes, service].map(({ ref }) => objectThing(ref))];
     this.passed.push(...routes.map(({ ref }) => ref));
-    this.tell(event, 'entrance', 'request.routed', { asked: this.asked, service: service.name }, lit);
+    this.tell(
+      event,
+      'entrance',
+      'request.routed',
+      { asked: this.asked, service: service.name },
+      lit,
+    );
   }
 
   private arrived(event: TraceEvent, connection: Connection): void {
     const { pod, params, lit, from } = this.endsOf(event, connection);
     if (pod === undefined || !this.hasArrived || !this.once('arrived')) return;
     const word = letter(from, thingOf(pod), 'word', { word: this.asked });
-    this.tell(event, 'pod', 'request.arrives', { ...params, asked: this.asked }, lit.slice(1), [word]);
+    this.tell(event, 'pod', 'request.arrives', { ...params, asked: this.asked }, lit.slice(1), [
+      word,
+    ]);
   }
 
   private failedToConnect(event: TraceEvent, connection: Connection, code: string): void {
@@ -196,7 +239,8 @@ export class RequestTeller extends Teller {
     let key = 'request.lost';
     if (last?.kind === 'refused' && service !== undefined) key = 'request.no-endpoints';
     else if (code === 'ECONNREFUSED') key = pod === undefined ? 'request.nobody' : 'request.closed';
-    if (this.once(`${key} ${connection.remote}`)) this.tell(event, this.hasArrived ? 'calls' : 'service', key, where, lit);
+    if (this.once(`${key} ${connection.remote}`))
+      this.tell(event, this.hasArrived ? 'calls' : 'service', key, where, lit);
   }
 
   private dropped(event: TraceEvent, { source, target, policies, direction }: Drop): void {
@@ -204,24 +248,50 @@ export class RequestTeller extends Teller {
     const refs = policies.map((policy) => `NetworkPolicy/${policy}`);
     const names = policies.map((policy) => policy.split('/')[1]).join(', ');
     const key = params.port === '53' ? 'request.dropped-dns' : `request.dropped-${direction}`;
-    this.tell(event, this.hasArrived ? 'calls' : 'service', key, { ...params, policies: names }, [...lit, ...refs.map(objectThing)]);
+    this.tell(event, this.hasArrived ? 'calls' : 'service', key, { ...params, policies: names }, [
+      ...lit,
+      ...refs.map(objectThing),
+    ]);
     this.fail('request-dropped');
   }
 
   private ended(event: TraceEvent): void {
     const { status } = this;
     if (this.steps.length === 0 && this.unknownName !== '') {
-      this.tell(event, 'name', 'request.no-name', { name: this.unknownName.split('.')[0] ?? '' }, []);
+      this.tell(
+        event,
+        'name',
+        'request.no-name',
+        { name: this.unknownName.split('.')[0] ?? '' },
+        [],
+      );
       return this.fail('request-no-name');
     }
-    if (this.first === undefined && this.passed.length === 0 && this.has('name')) return this.finish('request-name');
+    if (this.first === undefined && this.passed.length === 0 && this.has('name'))
+      return this.finish('request-name');
     if (status === 0 && this.first !== undefined) return this.finish('request-connected');
     if (status > 0 && status < 400)
-      return this.finish(this.calls > maxCallSteps ? 'request-many' : 'request', { status, count: this.calls, told: maxCallSteps });
-    const services = this.judged.app.catalog.list('Service').filter(({ ref }) => this.passed.includes(ref));
-    const behind = services.flatMap((service) => this.judged.app.selectedBy(service).map(({ ref }) => ref));
-    const [problem] = problemsOf(this.judged, [...this.passed, ...behind]).filter(({ level }) => level === 'broken');
-    if (problem !== undefined) this.tellNow(event, sentenceOf(problem).key, problem.params, thingsOf(this.judged, [problem.object]));
+      return this.finish(this.calls > maxCallSteps ? 'request-many' : 'request', {
+        status,
+        count: this.calls,
+        told: maxCallSteps,
+      });
+    const services = this.judged.app.catalog
+      .list('Service')
+      .filter(({ ref }) => this.passed.includes(ref));
+    const behind = services.flatMap((service) =>
+      this.judged.app.selectedBy(service).map(({ ref }) => ref),
+    );
+    const [problem] = problemsOf(this.judged, [...this.passed, ...behind]).filter(
+      ({ level }) => level === 'broken',
+    );
+    if (problem !== undefined)
+      this.tellNow(
+        event,
+        sentenceOf(problem).key,
+        problem.params,
+        thingsOf(this.judged, [problem.object]),
+      );
     this.fail(status === 0 ? 'request-unanswered' : 'request-error', { status });
   }
 }

@@ -34,7 +34,8 @@ const asksOnly = /reviews(\.|$)|\/(exec|attach|portforward|proxy|log|token)$/;
 export const isWrite = ({ verb, resource }: Received): boolean =>
   /^(create|update|patch|delete|deletecollection)$/.test(verb) && !asksOnly.test(resource);
 /** Whether the request reads objects. Discovery does not count. */
-export const isRead = ({ verb, resource }: Received): boolean => (verb === 'get' || verb === 'list') && resource !== '';
+export const isRead = ({ verb, resource }: Received): boolean =>
+  (verb === 'get' || verb === 'list') && resource !== '';
 
 /** A second one on a machine is named `kubectl-2`. */
 export const isClient = (process: string): boolean => /^(kubectl|helm)(-\d+)?$/.test(process);
@@ -45,14 +46,21 @@ export function requestOf(
   event: TraceEvent,
   data: Received,
 ): Request {
-  const message = trace.event(trace.ancestor(event.cause, 'net.message', 4))?.data as MessageEvent | undefined;
+  const message = trace.event(trace.ancestor(event.cause, 'net.message', 4))?.data as
+    | MessageEvent
+    | undefined;
   const frame = message?.body as HttpFrame | undefined;
   const body = frame?.kind === 'request' ? (frame.request.body as Stored | undefined) : undefined;
   const [whole = '', subresource = ''] = data.resource.split('/');
   const resource = whole.split('.')[0] as string;
-  const isApply = data.verb === 'patch' && frame?.kind === 'request' && frame.request.headers?.['content-type']?.includes('apply-patch');
+  const isApply =
+    data.verb === 'patch' &&
+    frame?.kind === 'request' &&
+    frame.request.headers?.['content-type']?.includes('apply-patch');
   const isIt = (record: SceneRecord) =>
-    (record.table === 'pod' ? resource === 'pods' : record.table === 'object' && record.resource === resource) &&
+    (record.table === 'pod'
+      ? resource === 'pods'
+      : record.table === 'object' && record.resource === resource) &&
     'namespace' in record &&
     record.namespace === data.namespace &&
     record.name === data.name;

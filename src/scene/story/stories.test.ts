@@ -1,4 +1,5 @@
-// Plays testdata/*.txt: actions, `----`, then the expected story. REWRITE=1 updates the expectation; read it aloud.
+// Plays testdata/*.txt: actions, `----`, then the expected story. REWRITE=1 updates the
+// expectation; read it aloud.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
@@ -8,7 +9,9 @@ import { textsOf } from './testing/words.ts';
 const folder = join(import.meta.dirname, 'testdata');
 const only = process.env['STORY'] ?? '';
 
-for (const name of readdirSync(folder).filter((each) => each.endsWith('.txt') && each.startsWith(only))) {
+for (const name of readdirSync(folder).filter(
+  (each) => each.endsWith('.txt') && each.startsWith(only),
+)) {
   test(name.replace('.txt', '').replaceAll('-', ' '), () => {
     const path = join(folder, name);
     const text = readFileSync(path, 'utf8');
@@ -29,9 +32,11 @@ describe('the texts', () => {
   });
 
   it('use the same parameters', () => {
-    const used = (text = '') => [...new Set([...text.matchAll(/\{\{(\w+)/g)].map((match) => match[1]))].sort();
+    const used = (text = '') =>
+      [...new Set([...text.matchAll(/\{\{(\w+)/g)].map((match) => match[1]))].sort();
     for (const [key, text] of Object.entries(en))
-      for (const name of used(ko[key])) expect(used(text).concat('count', 'pod', 'node', 'name', 'nodes'), key).toContain(name);
+      for (const name of used(ko[key]))
+        expect(used(text).concat('count', 'pod', 'node', 'name', 'nodes'), key).toContain(name);
   });
 
   it('are short, and Korean sentences end as they should', () => {
@@ -42,6 +47,7 @@ describe('the texts', () => {
           key,
         ).toBe(true);
     for (const [key, text] of Object.entries(ko))
-      if (!/^(letter|offer|beat|title)\./.test(key)) expect(text, key).toMatch(/([요죠]|이에요\}\})[.?]?$/);
+      if (!/^(letter|offer|beat|title)\./.test(key))
+        expect(text, key).toMatch(/([요죠]|이에요\}\})[.?]?$/);
   });
 });

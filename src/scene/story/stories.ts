@@ -1,5 +1,5 @@
-// The stories of a run, by the event that began each. Only the latest tellers stay awake, so that a long run costs no more than a short
-// one.
+// The stories of a run, by the event that began each. Only the latest tellers stay awake, so that a
+// long run costs no more than a short one.
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { Application } from '../apps/application.ts';
@@ -26,7 +26,10 @@ export class Stories {
 
   private judged: (Judged & { readonly event: EventId }) | undefined;
 
-  constructor(stores: Omit<StoryContext, 'judgeAt' | 'adopt'>, applicationAt: (atMs: number) => Application) {
+  constructor(
+    stores: Omit<StoryContext, 'judgeAt' | 'adopt'>,
+    applicationAt: (atMs: number) => Application,
+  ) {
     const judgeAt = ({ id, atMs }: TraceEvent): Judged => {
       if (this.judged?.event === id) return this.judged;
       const app = applicationAt(atMs);
@@ -41,7 +44,10 @@ export class Stories {
     this.begin(new CommandTeller(root, this.context, flow));
   }
 
-  /** Starts the story of a fault or repair. `root` is not folded yet, so the records show the previous state. */
+  /**
+   * Starts the story of a fault or repair. `root` is not folded yet, so the records show the
+   * previous state.
+   */
   fault(root: TraceEvent): void {
     const teller = faultTeller(root, this.context);
     if (teller !== undefined) this.begin(teller);
@@ -55,7 +61,8 @@ export class Stories {
 
   /** A mark on the timeline. A fault that has no teller of its own by now gets the general one. */
   moment(event: TraceEvent, moment: Moment): void {
-    if (moment.lane === 'fault' && !this.tellers.has(event.id)) this.begin(new Aftermath(event, this.context, moment, repairOf(event)));
+    if (moment.lane === 'fault' && !this.tellers.has(event.id))
+      this.begin(new Aftermath(event, this.context, moment, repairOf(event)));
     else for (const teller of this.awake) teller.moment(event, moment);
   }
 
@@ -95,7 +102,8 @@ export class Stories {
 
   /** Tellers whose story is over sleep. */
   private rest(): void {
-    if (this.awake.some((teller) => teller.isOver)) this.awake = this.awake.filter((teller) => !teller.isOver);
+    if (this.awake.some((teller) => teller.isOver))
+      this.awake = this.awake.filter((teller) => !teller.isOver);
   }
 
   get(root: EventId): Story | undefined {

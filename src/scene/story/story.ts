@@ -1,4 +1,5 @@
-// The shape of everything that the page tells: a command's way through the cluster, a fault and what follows from it, a lesson's scene.
+// The shape of everything that the page tells: a command's way through the cluster, a fault and
+// what follows from it, a lesson's scene.
 import type { Command } from '#actions/command.ts';
 import type { Ref } from '../apps/catalog.ts';
 import type { Hop } from '../flow/hop-list.ts';
@@ -6,8 +7,8 @@ import type { Sentence } from '../sentences.ts';
 import type { EventId } from '#kernel/host.ts';
 
 /**
- * Something in the picture that a step speaks of: `machine:w2-k8s`, `part:m-k8s/kube-scheduler` (a program on a machine),
- * `pod:default/web-q81z` or `object:Service/default/web`.
+ * Something in the picture that a step speaks of: `machine:w2-k8s`, `part:m-k8s/kube-scheduler` (a
+ * program on a machine), `pod:default/web-q81z` or `object:Service/default/web`.
  */
 export type Thing = string;
 
@@ -32,7 +33,10 @@ export interface StoryStep {
   readonly atMs: number;
   /** The beat that it belongs to: one of the story's `beats`. */
   readonly beat: string;
-  /** Key of the texts `ui/i18n/<language>/story.json`, as all sentences of a story, and its parameters. */
+  /**
+   * Key of the texts `ui/i18n/<language>/story.json`, as all sentences of a story, and its
+   * parameters.
+   */
   readonly sentence: Sentence;
   readonly lit: readonly Thing[];
   readonly letters: readonly Letter[];
@@ -51,7 +55,17 @@ export interface Offer {
 /** The outcome for one object of a command. `idle` is a Service without a ready pod. */
 export interface Row {
   readonly object: Ref;
-  readonly state: 'refused' | 'stuck' | 'waiting' | 'warning' | 'idle' | 'running' | 'ready' | 'done' | 'stored' | 'unchanged';
+  readonly state:
+    | 'refused'
+    | 'stuck'
+    | 'waiting'
+    | 'warning'
+    | 'idle'
+    | 'running'
+    | 'ready'
+    | 'done'
+    | 'stored'
+    | 'unchanged';
   readonly why?: Sentence | undefined;
 }
 
@@ -69,7 +83,9 @@ export interface Story {
   readonly isOver: boolean;
   /** The last beat did not succeed: the request was refused, or the pod cannot start. */
   readonly hasFailed: boolean;
-  /** The conclusion in one or two sentences, and something to try next. Only there once it is over. */
+  /**
+   * The conclusion in one or two sentences, and something to try next. Only there once it is over.
+   */
   readonly end: { readonly sentence: Sentence; readonly next: Offer | undefined } | undefined;
   /** Takes the fault back: heal the wire, give the power back. */
   readonly remedy: Offer | undefined;
@@ -78,7 +94,9 @@ export interface Story {
   /** The objects that a command wrote, and once it is over, what became of each. */
   readonly subjects?: readonly Ref[];
   readonly rows?: readonly Row[];
-  /** The stories of the single workloads of a file. Each of them names the file's story in `partOf`. */
+  /**
+   * The stories of the single workloads of a file. Each of them names the file's story in `partOf`.
+   */
   readonly closeUps?: readonly { readonly root: EventId; readonly object: Ref }[];
   readonly partOf?: EventId;
   /** The picture that shows it best. */

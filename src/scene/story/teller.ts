@@ -1,4 +1,5 @@
-// Builds one story as it happens. It receives every event after the root and adds a step at the event that makes its sentence true.
+// Builds one story as it happens. It receives every event after the root and adds a step at the
+// event that makes its sentence true.
 import type { EventId } from '#kernel/host.ts';
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { Observations } from '../apps/observations.ts';
@@ -10,7 +11,14 @@ import type { ObjectChange } from '../folds/etcd.ts';
 import type { KeyStore } from '../key-store.ts';
 import type { SceneStore } from '../scene-store.ts';
 import type { TraceStore } from '../trace-store.ts';
-import { partThing, type Letter, type Offer, type Story, type StoryStep, type Thing } from './story.ts';
+import {
+  partThing,
+  type Letter,
+  type Offer,
+  type Story,
+  type StoryStep,
+  type Thing,
+} from './story.ts';
 import type { Judged } from './verdict.ts';
 
 /** The stores that a teller may read in addition to its events. */
@@ -19,7 +27,9 @@ export interface StoryContext {
   readonly store: SceneStore;
   readonly keys: KeyStore;
   readonly observations: Observations;
-  /** The application and its problems at this event. It reads every stored object, so ask rarely. */
+  /**
+   * The application and its problems at this event. It reads every stored object, so ask rarely.
+   */
   judgeAt(event: TraceEvent): Judged;
   /** Adds a story. One with the same root is replaced. */
   adopt(teller: Teller): void;
@@ -37,7 +47,13 @@ export type Params = Readonly<Record<string, string | number>>;
 
 export const text = (key: string, params: Params = {}): Sentence => ({ key, params });
 
-export function letter(from: Thing, to: Thing, key: string, params: Params = {}, lost = false): Letter {
+export function letter(
+  from: Thing,
+  to: Thing,
+  key: string,
+  params: Params = {},
+  lost = false,
+): Letter {
   return { from, to, text: text(`letter.${key}`, params), lost };
 }
 
@@ -93,20 +109,52 @@ export abstract class Teller {
   }
 
   /** False when the story has gone on to a later beat: it never goes back. */
-  tell(event: TraceEvent, beat: string, key: string, params: Params, lit: readonly Thing[], letters: readonly Letter[] = []): boolean {
+  tell(
+    event: TraceEvent,
+    beat: string,
+    key: string,
+    params: Params,
+    lit: readonly Thing[],
+    letters: readonly Letter[] = [],
+  ): boolean {
     const last = this.steps.at(-1);
-    if (this.over || (last !== undefined && this.beats.indexOf(beat) < this.beats.indexOf(last.beat))) return false;
+    if (
+      this.over ||
+      (last !== undefined && this.beats.indexOf(beat) < this.beats.indexOf(last.beat))
+    )
+      return false;
     const data = event.data as TracedEvent;
     const loop = data.type === 'controller.decided' ? data.controller : undefined;
-    this.steps.push({ event: event.id, atMs: event.atMs, beat, sentence: text(key, params), lit, letters, loop });
+    this.steps.push({
+      event: event.id,
+      atMs: event.atMs,
+      beat,
+      sentence: text(key, params),
+      lit,
+      letters,
+      loop,
+    });
     this.context.trace.keep(event);
     this.renew();
     return true;
   }
 
   /** Adds a step to the current beat, for events that have no fixed place in the story. */
-  tellNow(event: TraceEvent, key: string, params: Params, lit: readonly Thing[], letters: readonly Letter[] = []): boolean {
-    return this.tell(event, this.steps.at(-1)?.beat ?? this.beats[0] ?? '', key, params, lit, letters);
+  tellNow(
+    event: TraceEvent,
+    key: string,
+    params: Params,
+    lit: readonly Thing[],
+    letters: readonly Letter[] = [],
+  ): boolean {
+    return this.tell(
+      event,
+      this.steps.at(-1)?.beat ?? this.beats[0] ?? '',
+      key,
+      params,
+      lit,
+      letters,
+    );
   }
 
   /** As `finish`, for a story whose last beat did not succeed. */
@@ -162,7 +210,11 @@ export abstract class Teller {
   /** Whether `event` follows from `cause`, a few steps up its chain. */
   follows(event: TraceEvent, cause: EventId): boolean {
     const { trace } = this.context;
-    for (let id = event.cause, steps = 0; id >= cause && id !== 0 && steps < 24; id = trace.cause(id), steps++)
+    for (
+      let id = event.cause, steps = 0;
+      id >= cause && id !== 0 && steps < 24;
+      id = trace.cause(id), steps++
+    )
       if (id === cause) return true;
     return false;
   }
@@ -174,7 +226,8 @@ export abstract class Teller {
       root: this.root.id,
       title: this.title,
       line: this.line,
-      // A story may end early: beats that never came are no longer promised. `result` comes only if something is wrong.
+      // A story may end early: beats that never came are no longer promised. `result` comes only if
+      // something is wrong.
       beats: this.over
         ? this.beats.filter((beat) => this.steps.some((step) => step.beat === beat))
         : this.beats.filter((beat) => beat !== 'result'),

@@ -8,13 +8,20 @@ import { say } from './testing/words.ts';
 
 const seeds = Array.from({ length: Number(process.env['STORY_SEEDS'] ?? 6) }, (_, at) => at + 1);
 
-it.each(seeds)('the stories of seed %i say nothing false', (seed) => expect([...findFalseClaims(seed)]).toEqual([]));
+it.each(seeds)('the stories of seed %i say nothing false', (seed) =>
+  expect([...findFalseClaims(seed)]).toEqual([]),
+);
 
 it('offers power only to the master that has none, although another is cut off', () => {
   const bench = new Workbench(newRun('ha'));
-  bench.live.perform({ do: 'fault', name: 'cut', rule: { kind: 'cut', from: ['m3-k8s'], to: ['*'] } });
+  bench.live.perform({
+    do: 'fault',
+    name: 'cut',
+    rule: { kind: 'cut', from: ['m3-k8s'], to: ['*'] },
+  });
   bench.wait(10);
-  const { remedy } = bench.story(bench.live.perform({ do: 'power', machine: 'm1-k8s', on: false }).event) ?? {};
+  const { remedy } =
+    bench.story(bench.live.perform({ do: 'power', machine: 'm1-k8s', on: false }).event) ?? {};
   expect(remedy && say('en', remedy.label)).toBe('Give m1 power again');
 });
 
@@ -27,8 +34,12 @@ it('tells a line that runs kubectl under another name', () => {
 
 it('tells the download of the followed pod, although its node pulls another image first', () => {
   const bench = new Workbench(newRun('single'));
-  const file = [application('db').replace('nginx:1.27', 'postgres:17'), application('web')].join('---\n');
+  const file = [application('db').replace('nginx:1.27', 'postgres:17'), application('web')].join(
+    '---\n',
+  );
   const { closeUps = [] } = bench.story(bench.apply(file)) ?? {};
-  const downloads = closeUps.map(({ root }) => bench.story(root)?.steps.find(({ sentence }) => sentence.key === 'run.pulled'));
+  const downloads = closeUps.map(({ root }) =>
+    bench.story(root)?.steps.find(({ sentence }) => sentence.key === 'run.pulled'),
+  );
   expect(downloads.map((step) => step?.sentence.params['image'])).toEqual(['postgres', 'nginx']);
 });

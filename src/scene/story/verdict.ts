@@ -1,4 +1,5 @@
-// Judges what became of the objects that a command wrote: a row for each, from the stored objects and the problems of one moment.
+// Judges what became of the objects that a command wrote: a row for each, from the stored objects
+// and the problems of one moment.
 import { containersOf, type Application } from '../apps/application.ts';
 import { healthOf } from '../apps/cards.ts';
 import { parseRef, type Ref } from '../apps/catalog.ts';
@@ -11,7 +12,10 @@ export interface Judged {
   readonly problems: readonly Problem[];
 }
 
-export const sentenceOf = ({ rule, params }: Problem): Sentence => ({ key: `problem.${rule}`, params });
+export const sentenceOf = ({ rule, params }: Problem): Sentence => ({
+  key: `problem.${rule}`,
+  params,
+});
 
 export const isAbout = ({ places, affects, level }: Problem, ref: Ref): boolean =>
   level !== 'note' && (affects.includes(ref) || places[0]?.object === ref);
@@ -19,7 +23,10 @@ export const isAbout = ({ places, affects, level }: Problem, ref: Ref): boolean 
 /** The problems of these objects, and those that they cause elsewhere. */
 export const problemsOf = ({ problems }: Judged, refs: readonly Ref[]): readonly Problem[] =>
   problems.filter((problem) =>
-    refs.some((ref) => isAbout(problem, ref) || (problem.level !== 'note' && problem.places[1]?.object === ref)),
+    refs.some(
+      (ref) =>
+        isAbout(problem, ref) || (problem.level !== 'note' && problem.places[1]?.object === ref),
+    ),
   );
 
 export function rowOf({ app, problems }: Judged, object: Ref, isChanged: boolean): Row {
@@ -27,32 +34,53 @@ export function rowOf({ app, problems }: Judged, object: Ref, isChanged: boolean
   const problem = problems.find((each) => isAbout(each, object));
   const workload = app.workloadsIn(namespace).find(({ ref }) => ref === object);
   const service = kind === 'Service' ? app.catalog.get(kind, namespace, name) : undefined;
-  const { health, ready, wanted } = workload === undefined ? { health: undefined, ready: 0, wanted: 0 } : healthOf(app, workload);
+  const { health, ready, wanted } =
+    workload === undefined ? { health: undefined, ready: 0, wanted: 0 } : healthOf(app, workload);
   const why = problem && sentenceOf(problem);
   if (problem?.rule === 'refused') return { object, state: 'refused', why };
   if (problem?.level === 'broken') return { object, state: 'stuck', why };
   if (health === 'running') return { object, state: 'running' };
   if (health === 'starting' || health === 'updating' || health === 'failing' || health === 'failed')
-    return { object, state: 'waiting', why: why ?? { key: 'row.waiting', params: { ready, count: wanted } } };
+    return {
+      object,
+      state: 'waiting',
+      why: why ?? { key: 'row.waiting', params: { ready, count: wanted } },
+    };
   if (problem !== undefined) return { object, state: 'warning', why };
-  if (service !== undefined && app.selectedBy(service).length > 0 && app.endpointsOf(service).length === 0)
+  if (
+    service !== undefined &&
+    app.selectedBy(service).length > 0 &&
+    app.endpointsOf(service).length === 0
+  )
     return { object, state: 'idle' };
   if (!isChanged) return { object, state: 'unchanged' };
   if (health === 'done') return { object, state: 'done' };
-  return { object, state: health === 'ready' || (service !== undefined && app.endpointsOf(service).length > 0) ? 'ready' : 'stored' };
+  return {
+    object,
+    state:
+      health === 'ready' || (service !== undefined && app.endpointsOf(service).length > 0)
+        ? 'ready'
+        : 'stored',
+  };
 }
 
 /** A program may crash just after it was called ready. */
 const leastDwellMs = 3000;
 const mostDwellMs = 90_000;
 
-/** How long ready pods must be watched before they can be trusted: until a failing liveness probe would have killed them. */
+/**
+ * How long ready pods must be watched before they can be trusted: until a failing liveness probe
+ * would have killed them.
+ */
 export function dwellOf({ app }: Judged, refs: readonly Ref[]): number {
   const probes = app.workloads
     .filter(({ ref }) => refs.includes(ref))
-    .flatMap((each) => containersOf(each).flatMap(({ container }) => container.livenessProbe ?? []));
+    .flatMap((each) =>
+      containersOf(each).flatMap(({ container }) => container.livenessProbe ?? []),
+    );
   const seconds = probes.map(
-    ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }) => initialDelaySeconds + periodSeconds * failureThreshold,
+    ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }) =>
+      initialDelaySeconds + periodSeconds * failureThreshold,
   );
   return Math.min(mostDwellMs, leastDwellMs + 1000 * Math.max(0, ...seconds));
 }
@@ -60,5 +88,8 @@ export function dwellOf({ app }: Judged, refs: readonly Ref[]): number {
 /** The objects, and a few pods of each that is a workload. */
 export function thingsOf({ app }: Judged, refs: readonly Ref[]): readonly Thing[] {
   const pods = app.workloads.flatMap(({ ref, pods }) => (refs.includes(ref) ? pods.slice(-4) : []));
-  return [...refs.map(objectThing), ...pods.map(({ namespace, name }) => podThing(`${namespace}/${name}`))];
+  return [
+    ...refs.map(objectThing),
+    ...pods.map(({ namespace, name }) => podThing(`${namespace}/${name}`)),
+  ];
 }

@@ -1,4 +1,5 @@
-// `terrarium attach`: starts the user's own `kubectl proxy` with the built page as its static files. See docs/attach.md.
+// `terrarium attach`: starts the user's own `kubectl proxy` with the built page as its static
+// files. See docs/attach.md.
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -41,8 +42,10 @@ function fail(message: string): never {
 function readFlags(args: string[]) {
   try {
     const { values } = parseArgs({ args, options });
-    if (!/^[a-z0-9-]{0,63}$/.test(values.namespace)) throw new Error(`--namespace: ${values.namespace} is not the name of a namespace`);
-    if (!/^\d+$/.test(values.port) || Number(values.port) > 65_535) throw new Error('--port must be a number from 0 to 65535');
+    if (!/^[a-z0-9-]{0,63}$/.test(values.namespace))
+      throw new Error(`--namespace: ${values.namespace} is not the name of a namespace`);
+    if (!/^\d+$/.test(values.port) || Number(values.port) > 65_535)
+      throw new Error('--port must be a number from 0 to 65535');
     return values;
   } catch (error) {
     return fail(`${(error as Error).message}\n${usage}`);
@@ -52,17 +55,28 @@ function readFlags(args: string[]) {
 /** Asks kubectl which context `flags` choose, and for its default namespace. */
 function readContext(kubectl: string, flags: readonly string[]) {
   try {
-    const json = execFileSync(kubectl, [...flags, 'config', 'view', '--minify', '-o', 'json'], { encoding: 'utf8', stdio: 'pipe' });
-    const [{ name, context }] = (JSON.parse(json) as { contexts: [{ name: string; context: { namespace?: string } }] }).contexts;
+    const json = execFileSync(kubectl, [...flags, 'config', 'view', '--minify', '-o', 'json'], {
+      encoding: 'utf8',
+      stdio: 'pipe',
+    });
+    const [{ name, context }] = (
+      JSON.parse(json) as { contexts: [{ name: string; context: { namespace?: string } }] }
+    ).contexts;
     return { context: name, defaultNamespace: context.namespace ?? 'default' };
   } catch (error) {
     const { code, stderr, message } = error as NodeJS.ErrnoException & { stderr?: string };
-    if (code === 'ENOENT') fail(`${kubectl} was not found: install kubectl, or give its path with --kubectl`);
-    return fail(`kubectl has no cluster to attach to: ${stderr?.trim() || message}\nChoose one with --context or --kubeconfig.`);
+    if (code === 'ENOENT')
+      fail(`${kubectl} was not found: install kubectl, or give its path with --kubectl`);
+    return fail(
+      `kubectl has no cluster to attach to: ${stderr?.trim() || message}\nChoose one with --context or --kubeconfig.`,
+    );
   }
 }
 
-/** Adds the settings to the page, and a second policy that confines it to its own origin. The page's own policy confines its scripts. */
+/**
+ * Adds the settings to the page, and a second policy that confines it to its own origin. The page's
+ * own policy confines its scripts.
+ */
 function attachedPage(html: string, settings: AttachSettings): string {
   const policy = ["connect-src 'self'", "worker-src 'none'", "frame-src 'none'"];
   const tags = `<meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}" />
@@ -71,7 +85,10 @@ function attachedPage(html: string, settings: AttachSettings): string {
   return html.replace('<title>', `${tags}<title>`).replace(/<link rel="manifest"[^>]*>/, '');
 }
 
-/** Prints `PAGE=<url>` when the proxy listens. The process ends with the proxy or on a signal, and with code 2 on bad flags. */
+/**
+ * Prints `PAGE=<url>` when the proxy listens. The process ends with the proxy or on a signal, and
+ * with code 2 on bad flags.
+ */
 export async function attach(pageFolder: string, args: string[]): Promise<void> {
   const flags = readFlags(args);
   if (flags.help === true) return console.log(usage);
@@ -94,10 +111,15 @@ export async function attach(pageFolder: string, args: string[]): Promise<void> 
     simulatorUrl: `http://127.0.0.1:${(simulator.address() as AddressInfo).port}/`,
   };
   const folder = mkdtempSync(join(tmpdir(), 'terrarium-attach-'));
-  for (const name of ['assets', 'favicon.svg']) cpSync(join(pageFolder, name), join(folder, name), { recursive: true });
-  writeFileSync(join(folder, 'index.html'), attachedPage(readFileSync(join(pageFolder, 'index.html'), 'utf8'), settings));
+  for (const name of ['assets', 'favicon.svg'])
+    cpSync(join(pageFolder, name), join(folder, name), { recursive: true });
+  writeFileSync(
+    join(folder, 'index.html'),
+    attachedPage(readFileSync(join(pageFolder, 'index.html'), 'utf8'), settings),
+  );
 
-  // Any website may open a WebSocket to localhost, and the proxy does not check origins. The secret prefix keeps them out.
+  // Any website may open a WebSocket to localhost, and the proxy does not check origins. The secret
+  // prefix keeps them out.
   const prefix = `/${randomBytes(16).toString('hex')}/`;
   const proxyFlags = [
     '--address=127.0.0.1',

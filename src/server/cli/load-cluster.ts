@@ -1,4 +1,5 @@
-// Runs the package's `cluster.cjs` with V8's code cache, so that only the first start has to parse it (decision 210).
+// Runs the package's `cluster.cjs` with V8's code cache, so that only the first start has to parse
+// it (decision 210).
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +9,10 @@ import { threadId } from 'node:worker_threads';
 const filename = fileURLToPath(new URL('./cluster.cjs', import.meta.url));
 const cache = `${filename}.${process.version}-${process.platform}-${process.arch}.cache`;
 const cachedData = existsSync(cache) ? readFileSync(cache) : undefined;
-const script = new Script(`(function (module, require, __filename) {${readFileSync(filename, 'utf8')}\n})`, { filename, cachedData });
+const script = new Script(
+  `(function (module, require, __filename) {${readFileSync(filename, 'utf8')}\n})`,
+  { filename, cachedData },
+);
 const loaded: { exports?: { readonly started: Promise<void> } } = {};
 script.runInThisContext()(loaded, createRequire(filename), filename);
 await loaded.exports?.started;

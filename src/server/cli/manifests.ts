@@ -11,12 +11,14 @@ export interface Manifest {
 }
 
 /**
- * A file, the result of a folder's kustomization, or else the .yaml, .yml and .json files below a folder in name order. Throws if the path
- * is missing or holds none.
+ * A file, the result of a folder's kustomization, or else the .yaml, .yml and .json files below a
+ * folder in name order. Throws if the path is missing or holds none.
  */
 export function readManifests(path: string): readonly Manifest[] {
   if (!existsSync(path)) throw new Error(`the path ${JSON.stringify(path)} does not exist`);
-  const found = statSync(path).isDirectory() ? readFolder(path) : [{ path, yaml: readFileSync(path, 'utf8') }];
+  const found = statSync(path).isDirectory()
+    ? readFolder(path)
+    : [{ path, yaml: readFileSync(path, 'utf8') }];
   if (found.length === 0) throw new Error(`${path} has no .yaml, .yml or .json file`);
   return found;
 }
@@ -24,7 +26,9 @@ export function readManifests(path: string): readonly Manifest[] {
 function readFolder(path: string): readonly Manifest[] {
   const names = readdirSync(path).sort();
   if (names.some((name) => fileNames.includes(name)))
-    return [{ path, yaml: buildKustomization(readIfFile, resolve(path)).map(printYaml).join('---\n') }];
+    return [
+      { path, yaml: buildKustomization(readIfFile, resolve(path)).map(printYaml).join('---\n') },
+    ];
   return names.flatMap((name) => {
     const inner = join(path, name);
     if (statSync(inner).isDirectory()) return name.startsWith('.') ? [] : readFolder(inner);

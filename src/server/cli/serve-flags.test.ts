@@ -3,12 +3,21 @@ import { readServeFlags } from './serve-flags.ts';
 
 describe('the flags of serve', () => {
   it('have defaults', () => {
-    expect(readServeFlags([])).toEqual({ preset: 'default', host: '127.0.0.1', port: 0, speed: 1, seed: 1 });
+    expect(readServeFlags([])).toEqual({
+      preset: 'default',
+      host: '127.0.0.1',
+      port: 0,
+      speed: 1,
+      seed: 1,
+    });
   });
 
   it('choose the protocols', () => {
     expect(readServeFlags(['--http', '--port', '0'])).toMatchObject({ port: 0, httpPort: 0 });
-    expect(readServeFlags(['--no-https', '--http', '8080'])).toMatchObject({ port: undefined, httpPort: 8080 });
+    expect(readServeFlags(['--no-https', '--http', '8080'])).toMatchObject({
+      port: undefined,
+      httpPort: 8080,
+    });
     expect(readServeFlags(['--help'])).toBe('help');
   });
 

@@ -47,7 +47,9 @@ export type ServeFlags = Omit<ServeOptions, 'onCrash' | 'onReplay'> & {
 
 /** `--http` and `--page` take an optional value, which parseArgs does not support. */
 function withDefaults(args: readonly string[]): string[] {
-  return args.map((arg, at) => ((arg === '--http' || arg === '--page') && !/^\d+$/.test(args[at + 1] ?? '') ? `${arg}=0` : arg));
+  return args.map((arg, at) =>
+    (arg === '--http' || arg === '--page') && !/^\d+$/.test(args[at + 1] ?? '') ? `${arg}=0` : arg,
+  );
 }
 
 function parse(args: readonly string[]) {
@@ -83,19 +85,32 @@ function parse(args: readonly string[]) {
 
 function number(name: string, text: string, least: number, most: number, whole: boolean): number {
   const value = Number(text);
-  if (text.trim() === '' || !Number.isFinite(value) || value < least || value > most || (whole && !Number.isInteger(value)))
-    throw new ServeFlagsError(`--${name} must be a ${whole ? 'whole ' : ''}number from ${least} to ${most}, not ${JSON.stringify(text)}`);
+  if (
+    text.trim() === '' ||
+    !Number.isFinite(value) ||
+    value < least ||
+    value > most ||
+    (whole && !Number.isInteger(value))
+  )
+    throw new ServeFlagsError(
+      `--${name} must be a ${whole ? 'whole ' : ''}number from ${least} to ${most}, not ${JSON.stringify(text)}`,
+    );
   return value;
 }
 
 function readStartsAgo(text: string): number {
   const ms = parseDuration(text) ?? -1;
   if (ms < 0 || ms > 8760 * 3_600_000)
-    throw new ServeFlagsError(`--starts-ago must be a duration from 0s to 8760h, such as 2h, not ${JSON.stringify(text)}`);
+    throw new ServeFlagsError(
+      `--starts-ago must be a duration from 0s to 8760h, such as 2h, not ${JSON.stringify(text)}`,
+    );
   return ms;
 }
 
-/** Rejects flags that conflict with `--page`: the page controls the cluster, its speed and its recording. */
+/**
+ * Rejects flags that conflict with `--page`: the page controls the cluster, its speed and its
+ * recording.
+ */
 function rejectFlagsWithPage(given: Readonly<Record<string, unknown>>): void {
   for (const name of [
     'preset',
@@ -110,9 +125,12 @@ function rejectFlagsWithPage(given: Readonly<Record<string, unknown>>): void {
     'starts-ago',
     'webhook-port',
   ])
-    if (given[name] !== undefined) throw new ServeFlagsError(`--${name} does not go with --page: the page has its own`);
-  if (given['https'] === false) throw new ServeFlagsError('--no-https does not go with --page: kubectl needs HTTPS');
-  if (!isLoopback(String(given['host']))) throw new ServeFlagsError('--page is for this machine: leave --host out');
+    if (given[name] !== undefined)
+      throw new ServeFlagsError(`--${name} does not go with --page: the page has its own`);
+  if (given['https'] === false)
+    throw new ServeFlagsError('--no-https does not go with --page: kubectl needs HTTPS');
+  if (!isLoopback(String(given['host'])))
+    throw new ServeFlagsError('--page is for this machine: leave --host out');
 }
 
 export function readServeFlags(args: readonly string[]): ServeFlags | 'help' {
@@ -120,35 +138,54 @@ export function readServeFlags(args: readonly string[]): ServeFlags | 'help' {
   if (given.help === true) return 'help';
   if (given.state?.trim() === '') throw new ServeFlagsError('--state must name a file');
   for (const image of given['missing-image'] ?? [])
-    if ('problem' in parseImageName(image)) throw new ServeFlagsError(`--missing-image must name an image, not ${JSON.stringify(image)}`);
+    if ('problem' in parseImageName(image))
+      throw new ServeFlagsError(`--missing-image must name an image, not ${JSON.stringify(image)}`);
   if (given.state !== undefined && given['starts-ago'] !== undefined)
-    throw new ServeFlagsError('--starts-ago does not go with --state: a saved run keeps its own clock');
+    throw new ServeFlagsError(
+      '--starts-ago does not go with --state: a saved run keeps its own clock',
+    );
   const preset = (given.preset ?? 'default') as PresetName;
   if (!presetNames.includes(preset))
-    throw new ServeFlagsError(`there is no preset ${JSON.stringify(preset)}; there are ${served.join(', ')}`);
-  if (!served.includes(preset)) throw new ServeFlagsError(`preset ${preset} is machines without a cluster: there is nothing to serve`);
+    throw new ServeFlagsError(
+      `there is no preset ${JSON.stringify(preset)}; there are ${served.join(', ')}`,
+    );
+  if (!served.includes(preset))
+    throw new ServeFlagsError(
+      `preset ${preset} is machines without a cluster: there is nothing to serve`,
+    );
   const { host } = given;
   const defaultPort = given.state === undefined ? '0' : '6443';
   if (host !== 'localhost' && isIP(host) === 0)
-    throw new ServeFlagsError(`--host must be an address, not ${JSON.stringify(host)}; names go to --allow-host`);
+    throw new ServeFlagsError(
+      `--host must be an address, not ${JSON.stringify(host)}; names go to --allow-host`,
+    );
   if (given.http !== undefined && !isLoopback(host))
     throw new ServeFlagsError(
       `--http asks nobody who they are: with --host ${host} anyone on the network would be the administrator. Leave one of them out`,
     );
   if (given.page !== undefined) rejectFlagsWithPage(given);
-  if (given.https === false && given.http === undefined) throw new ServeFlagsError('--no-https without --http leaves nothing to serve');
+  if (given.https === false && given.http === undefined)
+    throw new ServeFlagsError('--no-https without --http leaves nothing to serve');
   return {
     preset,
     host,
-    port: given.https === false ? undefined : number('port', given.port ?? defaultPort, 0, 65_535, true),
-    ...definedFields({ httpPort: given.http === undefined ? undefined : number('http', given.http, 0, 65_535, true) }),
+    port:
+      given.https === false
+        ? undefined
+        : number('port', given.port ?? defaultPort, 0, 65_535, true),
+    ...definedFields({
+      httpPort: given.http === undefined ? undefined : number('http', given.http, 0, 65_535, true),
+    }),
     speed: number('speed', given.speed, 0.01, 1000, false),
     seed: number('seed', given.seed ?? '1', 0, 2 ** 31, true),
     ...definedFields({
       nodes: given.nodes === undefined ? undefined : number('nodes', given.nodes, 0, 5000, true),
-      startsAgoMs: given['starts-ago'] === undefined ? undefined : readStartsAgo(given['starts-ago']),
+      startsAgoMs:
+        given['starts-ago'] === undefined ? undefined : readStartsAgo(given['starts-ago']),
       webhookPorts: given['webhook-port'] && [
-        ...new Set(given['webhook-port'].map((port) => number('webhook-port', port, 1, 65_535, true))),
+        ...new Set(
+          given['webhook-port'].map((port) => number('webhook-port', port, 1, 65_535, true)),
+        ),
       ],
       apply: given.apply,
       missingImages: given['missing-image'],
@@ -157,7 +194,10 @@ export function readServeFlags(args: readonly string[]): ServeFlags | 'help' {
       allowedHosts: given['allow-host'],
       stateFile: given.state,
       pagePort: given.page === undefined ? undefined : number('page', given.page, 0, 65_535, true),
-      chosen: given.preset === undefined && given.seed === undefined && given.nodes === undefined ? undefined : true,
+      chosen:
+        given.preset === undefined && given.seed === undefined && given.nodes === undefined
+          ? undefined
+          : true,
     }),
   };
 }

@@ -1,4 +1,5 @@
-// Built into `serve.mjs` beside the page: `node serve.mjs` serves its own folder, from a USB stick for example.
+// Built into `serve.mjs` beside the page: `node serve.mjs` serves its own folder, from a USB stick
+// for example.
 import { fileURLToPath } from 'node:url';
 import { serveFolder } from './serve-folder.ts';
 

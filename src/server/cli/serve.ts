@@ -1,5 +1,6 @@
-// `npm run serve -- --preset ha --port 0`: a cluster for a real kubectl. Prints one line KUBECONFIG=<path> once the cluster is up; SIGTERM
-// ends it. In the package this file is also the entry of the library's and the drills' threads, so that all share one bundle.
+// `npm run serve -- --preset ha --port 0`: a cluster for a real kubectl. Prints one line
+// KUBECONFIG=<path> once the cluster is up; SIGTERM ends it. In the package this file is also the
+// entry of the library's and the drills' threads, so that all share one bundle.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { isMainThread, workerData } from 'node:worker_threads';
@@ -46,7 +47,9 @@ function crash({ preset, seed }: ServeFlags, error: unknown): void {
 async function servePageOf(options: ServeFlags, pagePort: number): Promise<void> {
   if (!existsSync(`${pageFolder}index.html`)) {
     console.error('building the page...');
-    const built = spawnSync('npm', ['run', '-s', 'build'], { stdio: ['ignore', 'inherit', 'inherit'] });
+    const built = spawnSync('npm', ['run', '-s', 'build'], {
+      stdio: ['ignore', 'inherit', 'inherit'],
+    });
     if (built.status !== 0) fail('the page could not be built');
   }
   const page = await serveWithPage({
@@ -58,7 +61,9 @@ async function servePageOf(options: ServeFlags, pagePort: number): Promise<void>
     onJoin: () => console.error('a tab has joined'),
   });
   served = page;
-  console.error(`serving ${page.url} for the cluster in the open tab; foreign hosts and origins are refused`);
+  console.error(
+    `serving ${page.url} for the cluster in the open tab; foreign hosts and origins are refused`,
+  );
   console.log(`PAGE=${page.pageUrl}`);
   console.log(`KUBECONFIG=${page.kubeconfig}`);
 }
@@ -101,10 +106,12 @@ async function runCommand(): Promise<void> {
     console.log(usage);
     process.exit(0);
   }
-  // Simulation errors go to `crash`. Any other exception belongs to one connection and ends only that.
+  // Simulation errors go to `crash`. Any other exception belongs to one connection and ends only
+  // that.
   process.on('uncaughtException', (error) => {
     if (served === undefined) crash(options, error);
-    else console.error(`a connection failed, and the server goes on: ${error.stack ?? error.message}`);
+    else
+      console.error(`a connection failed, and the server goes on: ${error.stack ?? error.message}`);
   });
   process.on('SIGTERM', () => stop(0));
   process.on('SIGINT', () => stop(0));
@@ -114,14 +121,16 @@ async function runCommand(): Promise<void> {
     else await serveRun(options);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === 'EADDRINUSE') fail(`port already taken: ${message}; choose another with --port or --http, or 0 for any`);
+    if (code === 'EADDRINUSE')
+      fail(`port already taken: ${message}; choose another with --port or --http, or 0 for any`);
     if (code === 'EACCES' || code === 'EADDRNOTAVAIL') fail(`cannot listen there: ${message}`);
     if (options.stateFile !== undefined && message.startsWith(options.stateFile)) fail(message);
     crash(options, error);
   }
 }
 
-const runThread = (): Promise<void> => (workerData === 'drill' ? serveJobs() : serveInThread(workerData));
+const runThread = (): Promise<void> =>
+  workerData === 'drill' ? serveJobs() : serveInThread(workerData);
 
 /** Resolves once a cluster has booted. */
 export const started = isMainThread ? runCommand() : runThread();

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// The package's command: `terrarium [flags]` serves a cluster, `terrarium page` the page, `terrarium attach` shows a real cluster,
-// and `terrarium drill` tests manifests.
+// The package's command: `terrarium [flags]` serves a cluster, `terrarium page` the page,
+// `terrarium attach` shows a real cluster, and `terrarium drill` tests manifests.
 import { release } from '#session/release.ts';
 import { pageFolder } from './page-folder.ts';
 
@@ -9,5 +9,7 @@ if (command === '--version') console.log(release);
 else if (command === 'page') (await import('./serve-folder.ts')).serveFolder(pageFolder, args);
 else if (command === 'attach') await (await import('./attach.ts')).attach(pageFolder, args);
 else if (command === 'drill')
-  process.exitCode = await (await import('../drill/command.ts')).drill(new URL('./worker.js', import.meta.url), args);
+  process.exitCode = await (
+    await import('../drill/command.ts')
+  ).drill(new URL('./worker.js', import.meta.url), args);
 else await import('./load-cluster.ts');

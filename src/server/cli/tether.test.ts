@@ -8,7 +8,12 @@ test('a tethered program ends when its parent is killed', async () => {
     import { spawnTethered } from './tether.ts';
     spawnTethered(process.execPath, ['-e', 'console.error("serving"); setTimeout(() => console.error("left behind"), 60_000)']);
     console.log('started');`;
-  const { outputFiles } = buildSync({ stdin: { contents, resolveDir: 'src/server/cli' }, bundle: true, platform: 'node', write: false });
+  const { outputFiles } = buildSync({
+    stdin: { contents, resolveDir: 'src/server/cli' },
+    bundle: true,
+    platform: 'node',
+    write: false,
+  });
   const parent = spawn(process.execPath, ['-e', outputFiles[0]?.text ?? '']);
   let said = '';
   parent.stderr.on('data', (part) => (said += part));

@@ -1,14 +1,23 @@
-// Starts a program that must not outlive this process. No handler runs after a SIGKILL, so a second, tiny process waits for that.
+// Starts a program that must not outlive this process. No handler runs after a SIGKILL, so a
+// second, tiny process waits for that.
 import { spawn, type ChildProcessByStdio } from 'node:child_process';
 import type { Readable } from 'node:stream';
 
-/** The system closes the guard's input when the process that holds its other end dies, however it dies. */
+/**
+ * The system closes the guard's input when the process that holds its other end dies, however it
+ * dies.
+ */
 const guardCode = "process.stdin.on('close', () => process.kill(Number(process.argv[1]))).resume()";
 
-export function spawnTethered(program: string, args: readonly string[]): ChildProcessByStdio<null, Readable, null> {
+export function spawnTethered(
+  program: string,
+  args: readonly string[],
+): ChildProcessByStdio<null, Readable, null> {
   const child = spawn(program, args, { stdio: ['inherit', 'pipe', 'inherit'] });
   if (child.pid === undefined) return child;
-  const guard = spawn(process.execPath, ['-e', guardCode, String(child.pid)], { stdio: ['pipe', 'ignore', 'ignore'] });
+  const guard = spawn(process.execPath, ['-e', guardCode, String(child.pid)], {
+    stdio: ['pipe', 'ignore', 'ignore'],
+  });
   // The child's pid may soon be another program's.
   child.on('exit', () => guard.kill());
   process.on('exit', () => {

@@ -23,8 +23,16 @@ function folderWith(files: Readonly<Record<string, string>>): string {
 const web = printFile('', server('web')).text;
 
 it.each([
-  [{ 'a.yaml': web.replace('replicas', 'replica') }, [], /a\.yaml:7: unknown field "spec\.replica"/],
-  [{ 'a.yaml': web.replace('kind: Deployment', 'kind: Deploy') }, [], /a\.yaml:2: no matches for kind "Deploy"/],
+  [
+    { 'a.yaml': web.replace('replicas', 'replica') },
+    [],
+    /a\.yaml:7: unknown field "spec\.replica"/,
+  ],
+  [
+    { 'a.yaml': web.replace('kind: Deployment', 'kind: Deploy') },
+    [],
+    /a\.yaml:2: no matches for kind "Deploy"/,
+  ],
   [{ 'a.yaml': 'a: b\n c: d\n' }, [], /a\.yaml:2: /],
   [{ 'Chart.yaml': '' }, [], /this is a chart/],
   [{ 'kustomization.yaml': 'resources: [gone.yaml]' }, [], /gone\.yaml/],
@@ -44,14 +52,25 @@ it('builds an overlay, and supplies its namespace and its Secret', () => {
     'base/kustomization.yaml': 'resources: [web.yaml]',
     'live/kustomization.yaml': 'namespace: shop\nresources: [../base]',
   });
-  const { subject, notes } = readApplication(readInputs(join(folder, 'live')), newRun('default'), 'default');
+  const { subject, notes } = readApplication(
+    readInputs(join(folder, 'live')),
+    newRun('default'),
+    'default',
+  );
   expect(subject.workloads).toEqual(['Deployment/shop/web']);
-  expect(subject.objects.map(({ kind }) => kind)).toEqual(['Namespace', 'Secret', 'Service', 'Deployment']);
+  expect(subject.objects.map(({ kind }) => kind)).toEqual([
+    'Namespace',
+    'Secret',
+    'Service',
+    'Deployment',
+  ]);
   expect(notes).toEqual([expect.stringContaining('Secret keys')]);
 });
 
 it("finds the line of the API server's refusal", () => {
   const refusal = 'The Service "web" is invalid: spec.ports[0].port: Invalid value: 0\n';
   const line = web.split('\n').indexOf('  - port: 80') + 1;
-  expect(locateRefusal(refusal, [{ name: 'a.yaml', text: web }])).toBe(`a.yaml:${line}: ${refusal.trim()}`);
+  expect(locateRefusal(refusal, [{ name: 'a.yaml', text: web }])).toBe(
+    `a.yaml:${line}: ${refusal.trim()}`,
+  );
 });

@@ -1,4 +1,5 @@
-// `terrarium drill`: reads manifests, runs the drills in worker threads, and writes the reports (docs/drills.md).
+// `terrarium drill`: reads manifests, runs the drills in worker threads, and writes the reports
+// (docs/drills.md).
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { runDrills, type Plan, type Report } from '#drill/campaign.ts';
@@ -30,13 +31,24 @@ export async function drill(entry: URL, args: string[]): Promise<number> {
 async function drillFiles(entry: URL, flags: ReturnType<typeof readFlags>): Promise<number> {
   if (flags.paths.length === 0) throw new BadInput(usage);
   const inputs = flags.paths.flatMap(readInputs);
-  const preset = flags.preset ?? (inputs.some(({ text }) => text.includes('topology.kubernetes.io/zone')) ? 'stretched' : 'default');
-  const { subject, sources, notes } = readApplication(inputs, { ...newRun(preset, 1, flags.nodes), equipped: true }, flags.namespace);
-  const stranger = Object.keys(flags.plan.assumptions.calls).find((caller) => !subject.workloads.some((ref) => ref.endsWith(`/${caller}`)));
+  const preset =
+    flags.preset ??
+    (inputs.some(({ text }) => text.includes('topology.kubernetes.io/zone'))
+      ? 'stretched'
+      : 'default');
+  const { subject, sources, notes } = readApplication(
+    inputs,
+    { ...newRun(preset, 1, flags.nodes), equipped: true },
+    flags.namespace,
+  );
+  const stranger = Object.keys(flags.plan.assumptions.calls).find(
+    (caller) => !subject.workloads.some((ref) => ref.endsWith(`/${caller}`)),
+  );
   if (stranger !== undefined) throw new BadInput(`--calls: there is no workload ${stranger}`);
 
   const report = await runInThreads({ ...flags.plan, subject }, entry, flags.jobs);
-  if (report.survey.refusal !== undefined) throw new BadInput(hideInText(locateRefusal(report.survey.refusal, inputs), subject.objects));
+  if (report.survey.refusal !== undefined)
+    throw new BadInput(hideInText(locateRefusal(report.survey.refusal, inputs), subject.objects));
   const { page, reports } = flags;
   const worded = wordReport(report, { say, sources, page, notes });
   const out = Object.values(reports).includes('-') ? process.stderr : process.stdout;
@@ -49,7 +61,8 @@ async function drillFiles(entry: URL, flags: ReturnType<typeof readFlags>): Prom
 
 async function runInThreads(plan: Plan, entry: URL, jobs: number): Promise<Report> {
   const threads = Array.from({ length: jobs }, () => startThread(entry));
-  const status = (text: string) => process.stderr.isTTY && process.stderr.write(`\r\u001b[K${text}`);
+  const status = (text: string) =>
+    process.stderr.isTTY && process.stderr.write(`\r\u001b[K${text}`);
   const told = new Set<number>();
   function showProgress(report: Report): void {
     for (const [index, result] of report.results.entries()) {

@@ -13,4 +13,5 @@ const texts = createInstance({
 });
 void texts.init();
 
-export const sayInEnglish: Say = ({ key, params }) => texts.t(key, { ...params }).replaceAll('`', '');
+export const sayInEnglish: Say = ({ key, params }) =>
+  texts.t(key, { ...params }).replaceAll('`', '');

@@ -66,42 +66,59 @@ function choose<T extends string>(flag: string, names: readonly T[], given: stri
 
 function readCall(given: string): readonly [string, string] {
   const [, caller = '', callees = ''] = /^([^=]+)=(.+)$/.exec(given) ?? [];
-  return standInAnnotations.calls.read(callees) === undefined ? refuse('calls', 'like web=api,db:5432', given) : [caller, callees];
+  return standInAnnotations.calls.read(callees) === undefined
+    ? refuse('calls', 'like web=api,db:5432', given)
+    : [caller, callees];
 }
 
 function parse(args: string[]) {
   try {
     return parseArgs({ args, options, allowPositionals: true });
   } catch (error) {
-    throw new BadInput(`${(error as Error).message.replace(/\. To specify.*/, '')}. See terrarium drill --help`);
+    throw new BadInput(
+      `${(error as Error).message.replace(/\. To specify.*/, '')}. See terrarium drill --help`,
+    );
   }
 }
 
 /** Throws BadInput. */
 export function readFlags(args: string[]) {
   const { values, positionals: paths } = parse(args);
-  const count = (flag: 'max-lost' | 'seeds' | 'nodes' | 'jobs' | 'rate', least: number, most: number): number | undefined => {
+  const count = (
+    flag: 'max-lost' | 'seeds' | 'nodes' | 'jobs' | 'rate',
+    least: number,
+    most: number,
+  ): number | undefined => {
     const given = values[flag];
     if (given === undefined) return undefined;
     return /^\d+$/.test(given) && Number(given) >= least && Number(given) <= most
       ? Number(given)
       : refuse(flag, `from ${least} to ${most}`, given);
   };
-  const durationMs = (flag: 'listens-after' | 'stops-after-sigterm' | 'cpu-per-request'): number | undefined => {
+  const durationMs = (
+    flag: 'listens-after' | 'stops-after-sigterm' | 'cpu-per-request',
+  ): number | undefined => {
     const given = values[flag];
     if (given === undefined) return undefined;
     const read = parseDuration(given) ?? -1;
-    return read >= 0 && read <= 600_000 ? read : refuse(flag, 'a duration such as 5s, of at most 10m', given);
+    return read >= 0 && read <= 600_000
+      ? read
+      : refuse(flag, 'a duration such as 5s, of at most 10m', given);
   };
   const assumptions: Assumptions = {
     ratePerSecond: count('rate', 2, 200) ?? usualAssumptions.ratePerSecond,
     listensAfterMs: durationMs('listens-after') ?? usualAssumptions.listensAfterMs,
     stopsAfterMs: durationMs('stops-after-sigterm') ?? usualAssumptions.stopsAfterMs,
     cpuPerRequestMs: durationMs('cpu-per-request') ?? usualAssumptions.cpuPerRequestMs,
-    onFailedCall: choose('on-failed-call', ['fail', 'ignore'], values['on-failed-call'] ?? usualAssumptions.onFailedCall),
+    onFailedCall: choose(
+      'on-failed-call',
+      ['fail', 'ignore'],
+      values['on-failed-call'] ?? usualAssumptions.onFailedCall,
+    ),
     calls: Object.fromEntries((values.calls ?? []).map(readCall)),
   };
-  if (!/^https?:\/\/[^#\s]+$/.test(values.page)) refuse('page', 'an address such as https://example.org/terrarium/', values.page);
+  if (!/^https?:\/\/[^#\s]+$/.test(values.page))
+    refuse('page', 'an address such as https://example.org/terrarium/', values.page);
   return {
     paths,
     help: values.help === true,

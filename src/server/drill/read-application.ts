@@ -1,4 +1,5 @@
-// Reads the manifests that `terrarium drill` is given, and supplies what a real cluster would have and they do not hold.
+// Reads the manifests that `terrarium drill` is given, and supplies what a real cluster would have
+// and they do not hold.
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { cloudPresets, type Run } from '#actions/run.ts';
@@ -37,10 +38,14 @@ export function readInputs(path: string): readonly Input[] {
   if (fileNames.includes(basename(path))) return readInputs(join(path, '..'));
   if (!statSync(path).isDirectory()) return [{ name: path, text: readFileSync(path, 'utf8') }];
   const names = readdirSync(path).sort();
-  if (names.includes('Chart.yaml')) throw new BadInput(`${path}: this is a chart. Try: helm template ${path} | terrarium drill -`);
+  if (names.includes('Chart.yaml'))
+    throw new BadInput(`${path}: this is a chart. Try: helm template ${path} | terrarium drill -`);
   if (names.some((name) => fileNames.includes(name))) return [kustomize(path)];
-  const isWanted = (name: string) => /\.(ya?ml|json)$/.test(name) || statSync(join(path, name)).isDirectory();
-  return names.filter((name) => !/^(\.|node_modules$)/.test(name) && isWanted(name)).flatMap((name) => readInputs(join(path, name)));
+  const isWanted = (name: string) =>
+    /\.(ya?ml|json)$/.test(name) || statSync(join(path, name)).isDirectory();
+  return names
+    .filter((name) => !/^(\.|node_modules$)/.test(name) && isWanted(name))
+    .flatMap((name) => readInputs(join(path, name)));
 }
 
 /** Kustomize asks for a folder by a path that ends in a slash. */
@@ -53,7 +58,11 @@ function readIfThere(path: string): string | undefined {
 function kustomize(folder: string): Input {
   try {
     const objects = buildKustomization(readIfThere, resolve(folder));
-    return { name: `${folder} (as kustomize builds it)`, text: objects.map((object) => printYaml(object)).join('---\n'), isBuilt: true };
+    return {
+      name: `${folder} (as kustomize builds it)`,
+      text: objects.map((object) => printYaml(object)).join('---\n'),
+      isBuilt: true,
+    };
   } catch (error) {
     throw new BadInput(`${folder}: ${(error as Error).message}`);
   }
@@ -61,46 +70,83 @@ function kustomize(folder: string): Input {
 
 const groupOf = (apiVersion: string): string => apiVersion.replace(/\/?[^/]*$/, '');
 const builtInGroups = new Set(kinds.map(({ group }) => group));
-const isCustom = (apiVersion: string): boolean => groupOf(apiVersion).includes('.') && !builtInGroups.has(groupOf(apiVersion));
+const isCustom = (apiVersion: string): boolean =>
+  groupOf(apiVersion).includes('.') && !builtInGroups.has(groupOf(apiVersion));
 
 function requireValid({ name, text }: Source): void {
   const wrong = checkYaml(text).problems.filter(({ severity, key, params }) =>
     key === 'yaml.unknown-kind' ? !isCustom(String(params['apiVersion'])) : severity === 'error',
   );
-  if (wrong.length > 0) throw new BadInput(wrong.map(({ line, message }) => `${name}:${line}: ${message}`).join('\n'));
+  if (wrong.length > 0)
+    throw new BadInput(wrong.map(({ line, message }) => `${name}:${line}: ${message}`).join('\n'));
 }
 
 const definitionOf = ({ apiVersion, kind }: ApiObject, objects: readonly ApiObject[]) =>
-  objects.find((each) => valueAt(each, ['spec', 'group']) === groupOf(apiVersion) && valueAt(each, ['spec', 'names', 'kind']) === kind);
+  objects.find(
+    (each) =>
+      valueAt(each, ['spec', 'group']) === groupOf(apiVersion) &&
+      valueAt(each, ['spec', 'names', 'kind']) === kind,
+  );
 
 /** Helm runs these only for `helm test`, or later in a release's life. */
-const isIdleHook = ({ metadata }: ApiObject): boolean => /^(?!.*install)/.test(metadata.annotations?.['helm.sh/hook'] ?? 'install');
+const isIdleHook = ({ metadata }: ApiObject): boolean =>
+  /^(?!.*install)/.test(metadata.annotations?.['helm.sh/hook'] ?? 'install');
 
 /** Throws BadInput. */
-export function readApplication(inputs: readonly Input[], settings: Run, namespace: string): Application {
+export function readApplication(
+  inputs: readonly Input[],
+  settings: Run,
+  namespace: string,
+): Application {
   inputs.forEach(requireValid);
   const written = inputs.flatMap(({ text }) => objectsIn(text).map(({ value }) => value));
   const all = written.map((object) => {
     const isNamespaced =
-      findKind(object.apiVersion, object.kind)?.namespaced ?? valueAt(definitionOf(object, written), ['spec', 'scope']) !== 'Cluster';
+      findKind(object.apiVersion, object.kind)?.namespaced ??
+      valueAt(definitionOf(object, written), ['spec', 'scope']) !== 'Cluster';
     const { namespace: own, ...metadata } = object.metadata;
-    return { ...object, metadata: isNamespaced ? { ...metadata, namespace: own || namespace } : metadata };
+    return {
+      ...object,
+      metadata: isNamespaced ? { ...metadata, namespace: own || namespace } : metadata,
+    };
   });
-  const leftOut = all.filter((object) => isIdleHook(object) || (isCustom(object.apiVersion) && definitionOf(object, all) === undefined));
-  const own = [...new Map(all.filter((object) => !leftOut.includes(object)).map((object) => [refOfObject(object), object])).values()];
+  const leftOut = all.filter(
+    (object) =>
+      isIdleHook(object) ||
+      (isCustom(object.apiVersion) && definitionOf(object, all) === undefined),
+  );
+  const own = [
+    ...new Map(
+      all
+        .filter((object) => !leftOut.includes(object))
+        .map((object) => [refOfObject(object), object]),
+    ).values(),
+  ];
   const workloads = own.filter(isWorkload).map(refOfObject);
   if (workloads.length === 0)
-    throw new BadInput(`${inputs.map(({ name }) => name).join(', ') || 'the folder'}: there is no workload to drill`);
+    throw new BadInput(
+      `${inputs.map(({ name }) => name).join(', ') || 'the folder'}: there is no workload to drill`,
+    );
 
   const supplied = [...supplySecrets(own), ...supplyClasses(own, settings)];
-  const metrics = needsMetrics(own, settings) ? objectsIn(metricsServer).map(({ value }) => value) : [];
-  const names = (objects: readonly ApiObject[]) => objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`).join(', ');
+  const metrics = needsMetrics(own, settings)
+    ? objectsIn(metricsServer).map(({ value }) => value)
+    : [];
+  const names = (objects: readonly ApiObject[]) =>
+    objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`).join(', ');
   const notes = [
-    leftOut.length > 0 && `Left out, as hooks that no install runs or as kinds without a definition: ${names(leftOut)}.`,
-    supplied.length > 0 && `Made up, because the manifests name them but do not hold them: ${names(supplied)}.`,
+    leftOut.length > 0 &&
+      `Left out, as hooks that no install runs or as kinds without a definition: ${names(leftOut)}.`,
+    supplied.length > 0 &&
+      `Made up, because the manifests name them but do not hold them: ${names(supplied)}.`,
     metrics.length > 0 && 'metrics-server was added for the autoscalers.',
   ].filter((note) => note !== false);
-  const objects = [...supplyNamespaces(own), ...supplied, ...metrics, ...own.filter(({ kind }) => kind !== 'Namespace')];
+  const objects = [
+    ...supplyNamespaces(own),
+    ...supplied,
+    ...metrics,
+    ...own.filter(({ kind }) => kind !== 'Namespace'),
+  ];
   const subject = { settings, objects, workloads, entrances: findRouted(all), isCopy: false };
   return { subject, sources: inputs.filter(({ isBuilt }) => isBuilt === undefined), notes };
 }
@@ -109,26 +155,42 @@ function supplyNamespaces(objects: readonly ApiObject[]): readonly ApiObject[] {
   const given = objects.filter(({ kind }) => kind === 'Namespace');
   const used = new Set(objects.flatMap(({ metadata }) => metadata.namespace ?? []));
   const missing = [...used].filter(
-    (name) => !/^(default|kube-system)$/.test(name) && !given.some(({ metadata }) => metadata.name === name),
+    (name) =>
+      !/^(default|kube-system)$/.test(name) &&
+      !given.some(({ metadata }) => metadata.name === name),
   );
-  return [...given, ...missing.map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }))];
+  return [
+    ...given,
+    ...missing.map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })),
+  ];
 }
 
-/** Secrets are seldom kept beside the manifests. One that a program's flag names is made by that program. */
+/**
+ * Secrets are seldom kept beside the manifests. One that a program's flag names is made by that
+ * program.
+ */
 function supplySecrets(objects: readonly ApiObject[]): readonly ApiObject[] {
   const given = objects.map(refOfObject);
   const workloads = objects.filter(isWorkload);
   const text = JSON.stringify(workloads);
   return (placeholdersFor(workloads) as readonly ApiObject[]).filter(
-    (secret) => secret.kind === 'Secret' && !given.includes(refOfObject(secret)) && !text.includes(`=${secret.metadata.name}"`),
+    (secret) =>
+      secret.kind === 'Secret' &&
+      !given.includes(refOfObject(secret)) &&
+      !text.includes(`=${secret.metadata.name}"`),
   );
 }
 
-/** Another name for the cluster's own class. A cloud has its real classes, and a class of given volumes needs no provisioner. */
+/**
+ * Another name for the cluster's own class. A cloud has its real classes, and a class of given
+ * volumes needs no provisioner.
+ */
 function supplyClasses(objects: readonly ApiObject[], { preset }: Run): readonly ApiObject[] {
   if (cloudPresets.includes(preset)) return [];
   const classesOf = (some: readonly ApiObject[]) =>
-    [...JSON.stringify(some).matchAll(/"storageClassName":"([^"]+)"/g)].map(([, name = '']) => name);
+    [...JSON.stringify(some).matchAll(/"storageClassName":"([^"]+)"/g)].map(
+      ([, name = '']) => name,
+    );
   const given = [
     'local-path',
     ...objects.filter(({ kind }) => kind === 'StorageClass').map(({ metadata }) => metadata.name),
@@ -136,23 +198,36 @@ function supplyClasses(objects: readonly ApiObject[], { preset }: Run): readonly
   ];
   const rest = { provisioner: 'rancher.io/local-path', volumeBindingMode: 'WaitForFirstConsumer' };
   const missing = new Set(classesOf(objects).filter((name) => !given.includes(name)));
-  return [...missing].map((name) => ({ apiVersion: 'storage.k8s.io/v1', kind: 'StorageClass', metadata: { name }, ...rest }));
+  return [...missing].map((name) => ({
+    apiVersion: 'storage.k8s.io/v1',
+    kind: 'StorageClass',
+    metadata: { name },
+    ...rest,
+  }));
 }
 
 function needsMetrics(objects: readonly ApiObject[], { preset }: Run): boolean {
-  const hasMetrics = cloudPresets.includes(preset) || objects.some(({ metadata }) => metadata.name === 'v1beta1.metrics.k8s.io');
+  const hasMetrics =
+    cloudPresets.includes(preset) ||
+    objects.some(({ metadata }) => metadata.name === 'v1beta1.metrics.k8s.io');
   return !hasMetrics && objects.some(({ kind }) => kind === 'HorizontalPodAutoscaler');
 }
 
 /** Puts the file and the line of its object and field before each of kubectl's errors. */
 export function locateRefusal(refusal: string, inputs: readonly Source[]): string {
-  const written = inputs.flatMap(({ name, text }) => objectsIn(text).map((object) => ({ file: name, object })));
+  const written = inputs.flatMap(({ name, text }) =>
+    objectsIn(text).map((object) => ({ file: name, object })),
+  );
   const locate = (error: string): string => {
     const named = written.filter(({ object }) => error.includes(`"${object.name}"`));
-    const found = named.find(({ object }) => error.toLowerCase().includes(object.kind.toLowerCase())) ?? named[0];
+    const found =
+      named.find(({ object }) => error.toLowerCase().includes(object.kind.toLowerCase())) ??
+      named[0];
     const field = /\b((?:spec|metadata|data)[\w.[\]]*):/.exec(error)?.[1]?.match(/\w+/g) ?? [];
     const message = error.replace(/error when \w+ "\w+\.yaml": /, '');
-    return found === undefined ? message : `${found.file}:${lineOf(found.object, field)}: ${message}`;
+    return found === undefined
+      ? message
+      : `${found.file}:${lineOf(found.object, field)}: ${message}`;
   };
   const errors = refusal.trim().split(/\n(?=Error|error|The |Warning)/);
   return errors

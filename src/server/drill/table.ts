@@ -3,8 +3,12 @@ import type { WordedReport } from '#drill/report/worded.ts';
 
 const marks = { fails: ['FAIL', 31], warns: ['warn', 33], holds: ['ok', 32] } as const;
 
-export function printTable({ title, about, summary, assumptions, notes, results }: WordedReport, hasColours: boolean): string {
-  const paint = (code: number, text: string): string => (hasColours ? `\u001b[${code}m${text}\u001b[0m` : text);
+export function printTable(
+  { title, about, summary, assumptions, notes, results }: WordedReport,
+  hasColours: boolean,
+): string {
+  const paint = (code: number, text: string): string =>
+    hasColours ? `\u001b[${code}m${text}\u001b[0m` : text;
   const [titleWidth = 0, badgeWidth = 0] = (['title', 'badge'] as const).map((column) =>
     Math.max(...results.map((row) => row[column].length)),
   );
@@ -17,12 +21,18 @@ export function printTable({ title, about, summary, assumptions, notes, results 
   }
   // Many drills may share one repair.
   const printed = new Map<string, string>();
-  for (const { title: drill, cause, facts, repair } of results.filter(({ verdict }) => verdict === 'fails')) {
+  for (const { title: drill, cause, facts, repair } of results.filter(
+    ({ verdict }) => verdict === 'fails',
+  )) {
     const details = [cause, ...facts];
     if (repair !== undefined) {
       const earlier = printed.get(repair.diff);
       details.push(`Repair. ${repair.steps.join('. ')}.`, repair.proof);
-      details.push(...(earlier === undefined ? repair.diff.trimEnd().split('\n') : [`The diff stands under "${earlier}".`]));
+      details.push(
+        ...(earlier === undefined
+          ? repair.diff.trimEnd().split('\n')
+          : [`The diff stands under "${earlier}".`]),
+      );
       printed.set(repair.diff, earlier ?? drill);
     }
     lines.push('', paint(1, drill), ...details.map((line) => `  ${line}`));

@@ -5,7 +5,10 @@ import type { Lane } from '#drill/campaign.ts';
 import type { Job, Trial } from '#drill/trial.ts';
 
 /** In a thread whose `workerData` is 'drill', `entry` must call `serveJobs`. */
-export function startThread(entry: URL): { readonly lane: Lane; readonly stop: () => Promise<unknown> } {
+export function startThread(entry: URL): {
+  readonly lane: Lane;
+  readonly stop: () => Promise<unknown>;
+} {
   // A simulation makes many short-lived objects.
   const resourceLimits = { maxYoungGenerationSizeMb: 96, maxOldGenerationSizeMb: 4096 };
   const worker = new Worker(entry, { workerData: 'drill', resourceLimits });

@@ -1,5 +1,6 @@
-// `import { startCluster } from 'kube-terrarium'`: a client of the control interface, for a cluster in a worker thread (docs/testing.md).
-// The exported types import nothing, so this file alone yields the package's declarations.
+// `import { startCluster } from 'kube-terrarium'`: a client of the control interface, for a cluster
+// in a worker thread (docs/testing.md). The exported types import nothing, so this file alone
+// yields the package's declarations.
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
@@ -15,7 +16,10 @@ import { formatDuration, parseDuration } from '#api/meta/time.ts';
 export type Duration = `${number}${string}`;
 
 export interface ClusterOptions {
-  /** `default` (machines m-k8s and w1-k8s to w3-k8s), `ha`, `single`, or another that `terrarium --help` lists. */
+  /**
+   * `default` (machines m-k8s and w1-k8s to w3-k8s), `ha`, `single`, or another that
+   * `terrarium --help` lists.
+   */
   readonly preset?: string;
   /** The number of workers, instead of the preset's. */
   readonly nodes?: number;
@@ -24,8 +28,8 @@ export interface ClusterOptions {
   /** Simulated seconds per real second between calls, from 0.01 to 1000. Default: 1. */
   readonly speed?: number;
   /**
-   * Starts the cluster's clock this far in the past. It then never passes the present, so no timestamp lies in your controller's future.
-   * Once it is there, waiting takes real time.
+   * Starts the cluster's clock this far in the past. It then never passes the present, so no
+   * timestamp lies in your controller's future. Once it is there, waiting takes real time.
    */
   readonly startsAgo?: Duration;
   /** The API server may call webhooks at `https://127.0.0.1:PORT` on this machine. */
@@ -34,11 +38,17 @@ export interface ClusterOptions {
   readonly missingImages?: readonly string[];
   /** Paths for `Cluster.apply`, applied in order before the cluster is handed over. */
   readonly apply?: readonly string[];
-  /** Replays a snapshot instead of booting a new cluster. Excludes `preset`, `nodes` and `startsAgo`. */
+  /**
+   * Replays a snapshot instead of booting a new cluster. Excludes `preset`, `nodes` and
+   * `startsAgo`.
+   */
   readonly from?: Snapshot;
 }
 
-/** The cluster's configuration and every input it has had, Secrets included. Plain JSON, valid for this version of the package. */
+/**
+ * The cluster's configuration and every input it has had, Secrets included. Plain JSON, valid for
+ * this version of the package.
+ */
 export interface Snapshot {
   readonly run: unknown;
   /** Simulated milliseconds since the cluster was switched on. */
@@ -61,7 +71,11 @@ export interface NodeOptions {
   /** Extended resources: `{ 'nvidia.com/gpu': 2 }`. */
   readonly resources?: Readonly<Record<string, number | string>>;
   readonly labels?: Readonly<Record<string, string>>;
-  readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect: string }[];
+  readonly taints?: readonly {
+    readonly key: string;
+    readonly value?: string;
+    readonly effect: string;
+  }[];
 }
 
 export interface UntilOptions {
@@ -69,11 +83,17 @@ export interface UntilOptions {
   readonly timeout?: Duration;
   /** Default: 1s. */
   readonly step?: Duration;
-  /** Real time to wait at least before giving up, because your controller's timers do not skip. Default: `timeout`, but at most 1m. */
+  /**
+   * Real time to wait at least before giving up, because your controller's timers do not skip.
+   * Default: `timeout`, but at most 1m.
+   */
   readonly realTimeout?: Duration;
 }
 
-/** `timeout` answers 504 and writes nothing. `timeout-after-write` answers 504 too, but the cluster has done the write. */
+/**
+ * `timeout` answers 504 and writes nothing. `timeout-after-write` answers 504 too, but the cluster
+ * has done the write.
+ */
 export type WriteFailure = 'conflict' | 'timeout' | 'timeout-after-write';
 
 export interface WriteFilter {
@@ -84,21 +104,37 @@ export interface WriteFilter {
   readonly times?: number;
 }
 
-/** Every method rejects with an `Error` that names the bad argument, or says that the cluster has stopped. */
+/**
+ * Every method rejects with an `Error` that names the bad argument, or says that the cluster has
+ * stopped.
+ */
 export interface Cluster {
   /** The path of an administrator's kubeconfig. `stop` deletes the file. */
   readonly kubeconfig: string;
   /** The API server: HTTPS on a free loopback port. */
   readonly url: string;
-  /** Simulates `duration` as fast as possible and returns the cluster's clock. Open watches get every event on the way. */
-  advance(duration: Duration): Promise<Date>;
-  /** Advances step by step until `condition` is truthy, and returns its value. Rejects when both of its timeouts have passed. */
-  until<T>(condition: () => T | Promise<T>, options?: UntilOptions): Promise<NonNullable<T>>;
-  /** Runs a shell line on a simulated machine (default: `laptop`, which has kubectl), skipping any waiting. Default timeout: 10m. */
-  run(line: string, options?: { readonly machine?: string; readonly timeout?: Duration }): Promise<RunResult>;
   /**
-   * Applies YAML text (it has a line break or begins with `{`), or a path on this machine: a file, a folder with a kustomization, or all
-   * manifests below any other folder. Rejects with kubectl's message if the API server refuses one.
+   * Simulates `duration` as fast as possible and returns the cluster's clock. Open watches get
+   * every event on the way.
+   */
+  advance(duration: Duration): Promise<Date>;
+  /**
+   * Advances step by step until `condition` is truthy, and returns its value. Rejects when both of
+   * its timeouts have passed.
+   */
+  until<T>(condition: () => T | Promise<T>, options?: UntilOptions): Promise<NonNullable<T>>;
+  /**
+   * Runs a shell line on a simulated machine (default: `laptop`, which has kubectl), skipping any
+   * waiting. Default timeout: 10m.
+   */
+  run(
+    line: string,
+    options?: { readonly machine?: string; readonly timeout?: Duration },
+  ): Promise<RunResult>;
+  /**
+   * Applies YAML text (it has a line break or begins with `{`), or a path on this machine: a file,
+   * a folder with a kustomization, or all manifests below any other folder. Rejects with kubectl's
+   * message if the API server refuses one.
    */
   apply(yamlOrPath: string): Promise<RunResult>;
   /** Adds a worker, and returns its name when its node is Ready. */
@@ -106,18 +142,27 @@ export interface Cluster {
   /** Destroys a worker's machine and deletes its Node, without a drain. */
   removeNode(name: string): Promise<void>;
   /**
-   * Tells the stand-ins of pods that are created from now on what to do: `{ 'ends-after': '5s', 'exit-code': 1 }` (docs/stand-ins.md).
-   * `image` may lack its tag. A later call for the same pods replaces this one.
+   * Tells the stand-ins of pods that are created from now on what to do:
+   * `{ 'ends-after': '5s', 'exit-code': 1 }` (docs/stand-ins.md). `image` may lack its tag. A later
+   * call for the same pods replaces this one.
    */
   behave(
     pods: { readonly image?: string; readonly labels?: Readonly<Record<string, string>> },
     behaviour: Readonly<Record<string, string | number>>,
   ): Promise<void>;
-  /** Makes a running container of any image exit now. Defaults: the namespace `default`, and the pod's first container. */
-  endContainer(pod: string, exitCode: number, options?: { readonly namespace?: string; readonly container?: string }): Promise<void>;
   /**
-   * Fails the next write of a kind (`Deployment`, or `deployments.apps`), or of its status, that comes in through `url`. The writes of
-   * `run`, `apply` and the cluster's own controllers are not affected.
+   * Makes a running container of any image exit now. Defaults: the namespace `default`, and the
+   * pod's first container.
+   */
+  endContainer(
+    pod: string,
+    exitCode: number,
+    options?: { readonly namespace?: string; readonly container?: string },
+  ): Promise<void>;
+  /**
+   * Fails the next write of a kind (`Deployment`, or `deployments.apps`), or of its status, that
+   * comes in through `url`. The writes of `run`, `apply` and the cluster's own controllers are not
+   * affected.
    */
   failNextWrite(kind: string, failure: WriteFailure, filter?: WriteFilter): Promise<void>;
   /** Cuts a machine's power, or sends SIGKILL to one of its processes, such as `kube-scheduler`. */
@@ -127,10 +172,15 @@ export interface Cluster {
   /** Removes every cut, powers every machine on, and lets every write through. */
   heal(): Promise<void>;
   snapshot(): Promise<Snapshot>;
-  /** Starts a second cluster that has had the same inputs at the same times. With the same seed it has the same history.
-   * Webhooks get only the calls that come after the replay. */
+  /**
+   * Starts a second cluster that has had the same inputs at the same times. With the same seed it
+   * has the same history. Webhooks get only the calls that come after the replay.
+   */
   replay(seed?: number): Promise<Cluster>;
-  /** A link that shows this run in the page at `page` (default: that of `terrarium page`). Rejects if the run is too long for a link. */
+  /**
+   * A link that shows this run in the page at `page` (default: that of `terrarium page`). Rejects
+   * if the run is too long for a link.
+   */
   link(page?: string): Promise<string>;
   /** Ends the thread and frees the port. Safe to call twice. */
   stop(): Promise<void>;
@@ -146,22 +196,31 @@ interface Access {
 
 async function post<T>({ url, ca, token }: Access, operation: string, body: object): Promise<T> {
   const headers = { authorization: `Bearer ${token}` };
-  const sent = request(`${url}/terrarium/v1/${operation}`, { method: 'POST', ca, headers }).end(JSON.stringify(body));
+  const sent = request(`${url}/terrarium/v1/${operation}`, { method: 'POST', ca, headers }).end(
+    JSON.stringify(body),
+  );
   const [response] = (await once(sent, 'response')) as [IncomingMessage];
   const answer = await json(response);
-  if (response.statusCode !== 200) throw new Error(`${operation}: ${(answer as { message: string }).message}`);
+  if (response.statusCode !== 200)
+    throw new Error(`${operation}: ${(answer as { message: string }).message}`);
   return answer as T;
 }
 
 /** Looks often at the condition once no more time may be skipped. */
 const pollMs = 50;
 
-async function until<T>(cluster: Cluster, condition: () => T | Promise<T>, options: UntilOptions = {}): Promise<NonNullable<T>> {
+async function until<T>(
+  cluster: Cluster,
+  condition: () => T | Promise<T>,
+  options: UntilOptions = {},
+): Promise<NonNullable<T>> {
   const { timeout = '10m', step = '1s', realTimeout } = options;
   const timeoutMs = parseDuration(timeout) ?? NaN;
   const steps = timeoutMs / (parseDuration(step) ?? NaN);
-  const realMs = realTimeout === undefined ? Math.min(timeoutMs, 60_000) : (parseDuration(realTimeout) ?? NaN);
-  if (!Number.isFinite(steps + realMs)) throw new Error('until: the timeouts and the step must be durations, such as "90s"');
+  const realMs =
+    realTimeout === undefined ? Math.min(timeoutMs, 60_000) : (parseDuration(realTimeout) ?? NaN);
+  if (!Number.isFinite(steps + realMs))
+    throw new Error('until: the timeouts and the step must be durations, such as "90s"');
   const endMs = performance.now() + realMs;
   for (let done = 0; ; done++) {
     const value = await condition();
@@ -169,7 +228,9 @@ async function until<T>(cluster: Cluster, condition: () => T | Promise<T>, optio
     if (done < steps) await cluster.advance(step);
     else if (performance.now() < endMs) await sleep(pollMs);
     else
-      throw new Error(`until: still false after ${timeout} of simulated and ${formatDuration(realMs)} of real time: ${String(condition)}`);
+      throw new Error(
+        `until: still false after ${timeout} of simulated and ${formatDuration(realMs)} of real time: ${String(condition)}`,
+      );
   }
 }
 
@@ -194,9 +255,18 @@ function removeFolder(folder: string): void {
 }
 process.once('exit', () => folders.forEach(removeFolder));
 
-/** Boots a cluster in its own thread. Resolves when every node is Ready; rejects if an option is wrong. */
-export async function startCluster({ apply = [], ...options }: ClusterOptions = {}): Promise<Cluster> {
-  const worker = new Worker(new URL('./worker.js', import.meta.url), { workerData: options, execArgv: [] });
+/**
+ * Boots a cluster in its own thread. Resolves when every node is Ready; rejects if an option is
+ * wrong.
+ */
+export async function startCluster({
+  apply = [],
+  ...options
+}: ClusterOptions = {}): Promise<Cluster> {
+  const worker = new Worker(new URL('./worker.js', import.meta.url), {
+    workerData: options,
+    execArgv: [],
+  });
   let failure: Error | undefined;
   worker.on('error', (error: Error) => (failure = error));
   const [access] = (await once(worker, 'message')) as [Access];
@@ -209,17 +279,25 @@ export async function startCluster({ apply = [], ...options }: ClusterOptions = 
   const cluster: Cluster = {
     kubeconfig: access.kubeconfig,
     url: access.url,
-    advance: async (duration) => new Date((await call<{ now: string }>('advance', { duration })).now),
+    advance: async (duration) =>
+      new Date((await call<{ now: string }>('advance', { duration })).now),
     until: (condition, more) => until(cluster, condition, more),
     run: (line, more) => call('run', { line, ...more }),
-    apply: (given) => (/\n|^\s*\{/.test(given) ? call('apply', { yaml: given }) : applyPath(cluster, given)),
+    apply: (given) =>
+      /\n|^\s*\{/.test(given) ? call('apply', { yaml: given }) : applyPath(cluster, given),
     addNode: async (node) => (await call<{ name: string }>('add-node', node)).name,
     removeNode: async (name) => void (await call('remove-node', { name })),
     behave: async (pods, behaviour) => void (await call('behave', { ...pods, behaviour })),
-    endContainer: async (pod, exitCode, more) => void (await call('end-container', { pod, exitCode, ...more })),
-    failNextWrite: async (kind, failure, filter) => void (await call('fail-next-write', { kind, failure, ...filter })),
+    endContainer: async (pod, exitCode, more) =>
+      void (await call('end-container', { pod, exitCode, ...more })),
+    failNextWrite: async (kind, failure, filter) =>
+      void (await call('fail-next-write', { kind, failure, ...filter })),
     kill: async (machine, process) => void (await call('kill', { machine, process })),
-    cut: async (from, to) => void (await call('cut', { from: [from].flat(), to: to === undefined ? undefined : [to].flat() })),
+    cut: async (from, to) =>
+      void (await call('cut', {
+        from: [from].flat(),
+        to: to === undefined ? undefined : [to].flat(),
+      })),
     heal: async () => void (await call('heal')),
     snapshot: () => call('snapshot'),
     replay: async (seed) =>

@@ -11,7 +11,11 @@ function invalid(problem = ''): never {
 }
 
 function readSnapshot({ run: saved, momentMs }: Snapshot, options: ClusterOptions) {
-  if (options.preset !== undefined || options.nodes !== undefined || options.startsAgo !== undefined)
+  if (
+    options.preset !== undefined ||
+    options.nodes !== undefined ||
+    options.startsAgo !== undefined
+  )
     throw new Error('from: a snapshot has its own preset, nodes and clock');
   const { run, inputs = [], problem } = readRun(saved);
   if (run === undefined) invalid(problem);
@@ -23,8 +27,15 @@ function readSnapshot({ run: saved, momentMs }: Snapshot, options: ClusterOption
 export async function serveInThread(options: Omit<ClusterOptions, 'apply'>): Promise<void> {
   const { from, webhookPorts, missingImages, startsAgo, ...rest } = options;
   // The options have the names and limits of the command line's flags.
-  const given = Object.entries({ ...rest, 'starts-ago': startsAgo, 'webhook-port': webhookPorts, 'missing-image': missingImages });
-  const args = given.flatMap(([name, values]) => [values ?? []].flat().map((value) => `--${name}=${value}`));
+  const given = Object.entries({
+    ...rest,
+    'starts-ago': startsAgo,
+    'webhook-port': webhookPorts,
+    'missing-image': missingImages,
+  });
+  const args = given.flatMap(([name, values]) =>
+    [values ?? []].flat().map((value) => `--${name}=${value}`),
+  );
   const flags = readServeFlags(args) as ServeFlags;
   const { kubeconfig, url, identity } = await serveCluster({
     ...flags,
@@ -37,5 +48,10 @@ export async function serveInThread(options: Omit<ClusterOptions, 'apply'>): Pro
         throw error;
       }),
   });
-  parentPort?.postMessage({ kubeconfig, url, ca: identity.authority.certificatePem, token: identity.token });
+  parentPort?.postMessage({
+    kubeconfig,
+    url,
+    ca: identity.authority.certificatePem,
+    token: identity.token,
+  });
 }

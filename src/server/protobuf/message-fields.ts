@@ -3,7 +3,10 @@ import { protobufFields } from '#api/vendor/protobuf-fields.ts';
 
 export interface MessageField {
   readonly name: string;
-  /** A struct that Go embeds. `name` is then its message; in JSON its fields stand beside the others. */
+  /**
+   * A struct that Go embeds. `name` is then its message; in JSON its fields stand beside the
+   * others.
+   */
   readonly embedded: boolean;
 }
 export type MessageFields = ReadonlyMap<number, MessageField>;
@@ -11,7 +14,13 @@ export type MessageFields = ReadonlyMap<number, MessageField>;
 /** From generated.proto of k8s.io/kube-aggregator, which the vendored table does not cover. */
 const aggregatorFields = {
   'apiregistration.v1.APIService': { 1: 'metadata', 2: 'spec', 3: 'status' },
-  'apiregistration.v1.APIServiceCondition': { 1: 'type', 2: 'status', 3: 'lastTransitionTime', 4: 'reason', 5: 'message' },
+  'apiregistration.v1.APIServiceCondition': {
+    1: 'type',
+    2: 'status',
+    3: 'lastTransitionTime',
+    4: 'reason',
+    5: 'message',
+  },
   'apiregistration.v1.APIServiceSpec': {
     1: 'service',
     2: 'group',
@@ -33,7 +42,10 @@ for (const [message, names] of Object.entries({ ...protobufFields, ...aggregator
   messages.set(message, fields);
 }
 
-/** `name` is a definition such as `apps.v1.Deployment`. Undefined for unknown messages and for lists. */
+/**
+ * `name` is a definition such as `apps.v1.Deployment`. Undefined for unknown messages and for
+ * lists.
+ */
 export function fieldsOfMessage(name: string): MessageFields | undefined {
   return messages.get(name);
 }

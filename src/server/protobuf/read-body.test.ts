@@ -3,7 +3,13 @@ import { decodeObject } from '#api/meta/decode.ts';
 import { definitionOf } from '#api/meta/structure.ts';
 import { kinds } from '#api/registry.ts';
 import type { Shape } from '#api/meta/definition.ts';
-import { body, configMapBody, field, sentByKubectl, writtenByGo } from '../testing/protobuf-bodies.ts';
+import {
+  body,
+  configMapBody,
+  field,
+  sentByKubectl,
+  writtenByGo,
+} from '../testing/protobuf-bodies.ts';
 import { fieldsOfMessage } from './message-fields.ts';
 import { readProtobuf } from './read-body.ts';
 
@@ -25,11 +31,18 @@ describe('protobuf bodies', () => {
 
   it.each(writtenByGo)('reads a %s as its JSON is read', (_what, base64, json) => {
     const { kind } = json as { readonly kind: string };
-    const definition = kind === 'APIService' ? 'apiregistration.v1.APIService' : 'apiextensions.v1.CustomResourceDefinition';
-    const read = decodeObject<{ readonly spec: object }>(valueOf(Buffer.from(base64, 'base64')), definition);
+    const definition =
+      kind === 'APIService'
+        ? 'apiregistration.v1.APIService'
+        : 'apiextensions.v1.CustomResourceDefinition';
+    const read = decodeObject<{ readonly spec: object }>(
+      valueOf(Buffer.from(base64, 'base64')),
+      definition,
+    );
     const expected = decodeObject<{ readonly spec: object }>(json, definition);
     expect(read.strict).toEqual([]);
-    if (kind === 'APIService' || json === writtenByGo[0]?.[2]) expect(read.object).toEqual(expected.object);
+    if (kind === 'APIService' || json === writtenByGo[0]?.[2])
+      expect(read.object).toEqual(expected.object);
     // Schemas where no structural schema has one keep what says nothing.
     else expect(read.object).toMatchObject(expected.object);
   });
@@ -52,7 +65,16 @@ describe('protobuf bodies', () => {
         'Pod',
         field(
           2,
-          field(1, Buffer.concat([field(1, 'v'), field(2, field(19, Buffer.concat([field(1, field(1, 'c')), Buffer.from([4 << 3, 0])])))])),
+          field(
+            1,
+            Buffer.concat([
+              field(1, 'v'),
+              field(
+                2,
+                field(19, Buffer.concat([field(1, field(1, 'c')), Buffer.from([4 << 3, 0])])),
+              ),
+            ]),
+          ),
         ),
       ),
       { spec: { volumes: [{ name: 'v', configMap: { name: 'c', optional: false } }] } },
@@ -62,28 +84,59 @@ describe('protobuf bodies', () => {
       body(
         'authentication.k8s.io/v1',
         'TokenReview',
-        field(3, field(2, field(4, Buffer.concat([field(1, 'k'), field(2, Buffer.concat([field(1, 'a'), field(1, 'b')]))])))),
+        field(
+          3,
+          field(
+            2,
+            field(
+              4,
+              Buffer.concat([
+                field(1, 'k'),
+                field(2, Buffer.concat([field(1, 'a'), field(1, 'b')])),
+              ]),
+            ),
+          ),
+        ),
       ),
       { status: { user: { extra: { k: ['a', 'b'] } } } },
     ],
     [
       'numbers one by one and packed',
-      body('v1', 'Pod', field(2, field(14, Buffer.concat([Buffer.from([4 << 3, 5]), field(4, Buffer.from([7, 0x80, 1]))])))),
+      body(
+        'v1',
+        'Pod',
+        field(
+          2,
+          field(14, Buffer.concat([Buffer.from([4 << 3, 5]), field(4, Buffer.from([7, 0x80, 1]))])),
+        ),
+      ),
       { spec: { securityContext: { supplementalGroups: [5, 7, 128] } } },
     ],
     [
       'negative numbers',
-      body('scheduling.k8s.io/v1', 'PriorityClass', Buffer.from([2 << 3, 0xf6, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1])),
+      body(
+        'scheduling.k8s.io/v1',
+        'PriorityClass',
+        Buffer.from([2 << 3, 0xf6, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 1]),
+      ),
       { value: -10 },
     ],
     [
       'numbers or texts, and a quantity of nothing',
-      body('v1', 'ResourceQuota', field(2, field(1, Buffer.concat([field(1, 'pods'), field(2, '')])))),
+      body(
+        'v1',
+        'ResourceQuota',
+        field(2, field(1, Buffer.concat([field(1, 'pods'), field(2, '')]))),
+      ),
       { spec: { hard: { pods: '0' } } },
     ],
     [
       'an object in an object, in protobuf itself',
-      body('apps/v1', 'ControllerRevision', field(2, field(1, body('v1', 'Node', field(1, field(1, 'n')))))),
+      body(
+        'apps/v1',
+        'ControllerRevision',
+        field(2, field(1, body('v1', 'Node', field(1, field(1, 'n'))))),
+      ),
       { data: { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n' } } },
     ],
     [
@@ -94,24 +147,42 @@ describe('protobuf bodies', () => {
         field(1, Buffer.concat([field(8, ''), field(9, Buffer.from([8, 60]))])),
         field(2, field(4, Buffer.from([8, 61, 16, 0xb0, 0xea, 1]))),
       ),
-      { metadata: { deletionTimestamp: '1970-01-01T00:01:00Z' }, spec: { renewTime: '1970-01-01T00:01:01.000030Z' } },
+      {
+        metadata: { deletionTimestamp: '1970-01-01T00:01:00Z' },
+        spec: { renewTime: '1970-01-01T00:01:01.000030Z' },
+      },
     ],
     [
       'options of the group that they are sent to',
       body('apps/v1', 'DeleteOptions', Buffer.from([8, 0]), field(4, 'Orphan')),
       { gracePeriodSeconds: 0, propagationPolicy: 'Orphan' },
     ],
-    ['what is new and unknown', body('v1', 'Namespace', Buffer.from([0xf8, 7, 1]), field(1, field(1, 'n'))), { metadata: { name: 'n' } }],
+    [
+      'what is new and unknown',
+      body('v1', 'Namespace', Buffer.from([0xf8, 7, 1]), field(1, field(1, 'n'))),
+      { metadata: { name: 'n' } },
+    ],
   ])('reads %s', (_what, bytes, value) => {
     expect(valueOf(bytes)).toMatchObject(value);
   });
 
   it.each<[string, Buffer, object]>([
     ['nothing', Buffer.alloc(0), { problem: 'empty data' }],
-    ['a text', Buffer.from('hello'), { problem: 'provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]' }],
+    [
+      'a text',
+      Buffer.from('hello'),
+      {
+        problem:
+          'provided data does not appear to be a protobuf message, expected prefix [107 56 115 0]',
+      },
+    ],
     ['a prefix', Buffer.from('k8s\0'), { problem: 'empty body' }],
     ['a body cut in its head', configMapBody('x').subarray(0, 12), { problem: 'unexpected EOF' }],
-    ['a message cut', body('v1', 'ConfigMap', Buffer.from([10, 5, 1])), { problem: 'unexpected EOF', apiVersion: 'v1', kind: 'ConfigMap' }],
+    [
+      'a message cut',
+      body('v1', 'ConfigMap', Buffer.from([10, 5, 1])),
+      { problem: 'unexpected EOF', apiVersion: 'v1', kind: 'ConfigMap' },
+    ],
     [
       'a number where a text should be',
       body('v1', 'ConfigMap', field(1, Buffer.from([8, 1]))),
@@ -126,16 +197,25 @@ describe('protobuf bodies', () => {
       'no kind of that group',
       body('v1', 'Deployment'),
       {
-        problem: 'no kind "Deployment" is registered for version "v1" in scheme "pkg/api/legacyscheme/scheme.go:30"',
+        problem:
+          'no kind "Deployment" is registered for version "v1" in scheme "pkg/api/legacyscheme/scheme.go:30"',
         apiVersion: 'v1',
         kind: 'Deployment',
       },
     ],
-    ['a kind of a group that only begins as a known one', body('apps.example.com/v1', 'Deployment'), { apiVersion: 'apps.example.com/v1' }],
+    [
+      'a kind of a group that only begins as a known one',
+      body('apps.example.com/v1', 'Deployment'),
+      { apiVersion: 'apps.example.com/v1' },
+    ],
     ['a list', body('v1', 'ConfigMapList'), { kind: 'ConfigMapList' }],
     [
       'a year that no time has',
-      body('v1', 'Namespace', field(1, field(9, Buffer.from([8, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x7f])))),
+      body(
+        'v1',
+        'Namespace',
+        field(1, field(9, Buffer.from([8, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x7f]))),
+      ),
       { problem: 'Time.MarshalJSON: year outside of range [0,9999]' },
     ],
   ])('says why %s cannot be read', (_what, bytes, problem) => {
@@ -146,7 +226,11 @@ describe('protobuf bodies', () => {
     const depth = (levels: number): Buffer => {
       let schema: Buffer = Buffer.alloc(0);
       for (let i = 0; i < levels; i++) schema = field(28, schema);
-      return body('apiextensions.k8s.io/v1', 'CustomResourceDefinition', field(2, field(7, field(4, field(1, schema)))));
+      return body(
+        'apiextensions.k8s.io/v1',
+        'CustomResourceDefinition',
+        field(2, field(7, field(4, field(1, schema)))),
+      );
     };
     expect(problemOf(depth(100))).toBeUndefined();
     expect(problemOf(depth(1000))).toMatchObject({ problem: 'exceeded max depth' });
@@ -163,7 +247,8 @@ describe('the tables of messages', () => {
       const definition = definitionOf(name);
       const known = fieldNames(definition.name);
       for (const each of definition.fields.values()) {
-        const isTypeMeta = definition.object !== undefined && (each.name === 'kind' || each.name === 'apiVersion');
+        const isTypeMeta =
+          definition.object !== undefined && (each.name === 'kind' || each.name === 'apiVersion');
         if (!isTypeMeta && !known.has(each.name)) missing.push(`${definition.name}.${each.name}`);
         visitShape(each.shape);
       }

@@ -14,7 +14,10 @@ const utf8 = new TextDecoder();
 /** Error messages match `apimachinery/pkg/runtime/serializer/protobuf`. */
 export function readProtobuf(bytes: Uint8Array): ReadBody {
   if (bytes.length === 0) return { problem: 'empty data' };
-  if (!hasMagic(bytes)) return { problem: `provided data does not appear to be a protobuf message, expected prefix [${magic.join(' ')}]` };
+  if (!hasMagic(bytes))
+    return {
+      problem: `provided data does not appear to be a protobuf message, expected prefix [${magic.join(' ')}]`,
+    };
   if (bytes.length === magic.length) return { problem: 'empty body' };
   let named: { apiVersion?: string; kind?: string } = {};
   try {
@@ -44,7 +47,8 @@ export function readProtobuf(bytes: Uint8Array): ReadBody {
 
 /** DeleteOptions carry the apiVersion of the target's group. Clients never send lists. */
 function messageOf(apiVersion: string, kind: string): string | undefined {
-  const name = kind === 'DeleteOptions' ? 'meta.v1.DeleteOptions' : findKindDefinition(apiVersion, kind)?.name;
+  const name =
+    kind === 'DeleteOptions' ? 'meta.v1.DeleteOptions' : findKindDefinition(apiVersion, kind)?.name;
   return name === undefined || fieldsOfMessage(name) === undefined ? undefined : name;
 }
 

@@ -1,15 +1,28 @@
-// Converts a protobuf message to its JSON value, using the field number tables and the API structure.
+// Converts a protobuf message to its JSON value, using the field number tables and the API
+// structure.
 import { definitionOf } from '#api/meta/structure.ts';
 import type { Definition, Shape } from '#api/meta/definition.ts';
 import { fieldsOfMessage } from './message-fields.ts';
-import { bytesOf, expectBytes, expectDouble, expectVarint, fieldsIn, packedIn, wholeOf, type WireField } from './wire-fields.ts';
+import {
+  bytesOf,
+  expectBytes,
+  expectDouble,
+  expectVarint,
+  fieldsIn,
+  packedIn,
+  wholeOf,
+  type WireField,
+} from './wire-fields.ts';
 
 /** Limit on nested messages, e.g. schemas in schemas. */
 const maxDepth = 500;
 const utf8 = new TextDecoder('utf-8', { ignoreBOM: true });
 const noBytes = new Uint8Array();
 
-/** Throws on a malformed message, with Go's wording where it exists. `readObject` decodes embedded protobuf bodies. */
+/**
+ * Throws on a malformed message, with Go's wording where it exists. `readObject` decodes embedded
+ * protobuf bodies.
+ */
 export class MessageReader {
   private depth = 0;
   private readonly readObject: (bytes: Uint8Array) => unknown;
@@ -18,7 +31,11 @@ export class MessageReader {
   }
 
   /** For an embedded message, `definition` is the enclosing type. */
-  struct(message: string, bytes: Uint8Array, definition: Definition = definitionOf(message)): Record<string, unknown> {
+  struct(
+    message: string,
+    bytes: Uint8Array,
+    definition: Definition = definitionOf(message),
+  ): Record<string, unknown> {
     const fields = fieldsOfMessage(message);
     if (fields === undefined) throw new Error(`no message ${message}`);
     const value: Record<string, unknown> = {};
@@ -35,13 +52,17 @@ export class MessageReader {
       }
       const shape = definition.fields.get(name)?.shape;
       if (shape === undefined) continue;
-      if (shape.kind === 'list') ((value[name] ??= []) as unknown[]).push(...this.items(shape.items, wire, name));
+      if (shape.kind === 'list')
+        ((value[name] ??= []) as unknown[]).push(...this.items(shape.items, wire, name));
       else if (shape.kind === 'map') {
         const entries = maps.get(name) ?? [];
         maps.set(name, entries);
-        entries.push(this.entry(shape.values, expectBytes(wire, name), name, `${definition.name}.${name}`));
+        entries.push(
+          this.entry(shape.values, expectBytes(wire, name), name, `${definition.name}.${name}`),
+        );
       } else {
-        const read = this.special(`${definition.name}.${name}`, wire, name) ?? this.value(shape, wire, name);
+        const read =
+          this.special(`${definition.name}.${name}`, wire, name) ?? this.value(shape, wire, name);
         if (read !== null) value[name] = read;
       }
     }
@@ -53,10 +74,17 @@ export class MessageReader {
   private items(shape: Shape, wire: WireField, name: string): readonly unknown[] {
     const isWhole = shape.kind === 'int32' || shape.kind === 'int64' || shape.kind === 'boolean';
     if (!isWhole || wire.type !== 2) return [this.value(shape, wire, name)];
-    return [...packedIn(wire.value as Uint8Array)].map((value) => this.value(shape, { number: wire.number, type: 0, value }, name));
+    return [...packedIn(wire.value as Uint8Array)].map((value) =>
+      this.value(shape, { number: wire.number, type: 0, value }, name),
+    );
   }
 
-  private entry(shape: Shape, bytes: Uint8Array, name: string, place: string): [key: string, value: unknown] {
+  private entry(
+    shape: Shape,
+    bytes: Uint8Array,
+    name: string,
+    place: string,
+  ): [key: string, value: unknown] {
     let key = '';
     let content: WireField | undefined;
     for (const wire of fieldsIn(bytes)) {
@@ -87,7 +115,9 @@ export class MessageReader {
         return this.struct(shape.definition, bytes);
       case 'list':
         // A list in a list or map is a message that has it as its first field.
-        return [...fieldsIn(bytes)].filter(({ number }) => number === 1).map((item) => this.value(shape.items, item, name));
+        return [...fieldsIn(bytes)]
+          .filter(({ number }) => number === 1)
+          .map((item) => this.value(shape.items, item, name));
       case 'bytes':
         return Buffer.from(bytes).toString('base64');
       case 'time':
@@ -112,7 +142,10 @@ export class MessageReader {
     return this.readObject(bytes) ?? (JSON.parse(utf8.decode(bytes)) as unknown);
   }
 
-  /** Fields that the structure calls any JSON and that have messages of their own; undefined for all others. */
+  /**
+   * Fields that the structure calls any JSON and that have messages of their own; undefined for all
+   * others.
+   */
   private special(place: string, wire: WireField, name: string): unknown {
     switch (place) {
       case 'apiextensions.v1.CustomResourceSubresources.status':
@@ -125,12 +158,16 @@ export class MessageReader {
       case 'apiextensions.v1.JSONSchemaProps.items': {
         const bytes = expectBytes(wire, name);
         const list = [...fieldsIn(bytes)].filter(({ number }) => number === 2);
-        return list.length > 0 ? list.map((each) => this.schema(expectBytes(each, name))) : this.schema(bytesOf(bytes, 1));
+        return list.length > 0
+          ? list.map((each) => this.schema(expectBytes(each, name)))
+          : this.schema(bytesOf(bytes, 1));
       }
       case 'apiextensions.v1.JSONSchemaProps.dependencies': {
         const bytes = expectBytes(wire, name);
         const names = [...fieldsIn(bytes)].filter(({ number }) => number === 2);
-        return names.length > 0 ? names.map((each) => utf8.decode(expectBytes(each, name))) : this.schema(bytesOf(bytes, 1));
+        return names.length > 0
+          ? names.map((each) => utf8.decode(expectBytes(each, name)))
+          : this.schema(bytesOf(bytes, 1));
       }
       default:
         return undefined;
@@ -147,7 +184,10 @@ function readTime(bytes: Uint8Array, kind: 'time' | 'micro-time'): string | null
   if (bytes.length === 0) return null;
   const date = new Date(Number(wholeOf(bytes, 1)) * 1000);
   const year = date.getUTCFullYear();
-  if (!(year >= 0 && year <= 9999)) throw new Error('Time.MarshalJSON: year outside of range [0,9999]');
+  if (!(year >= 0 && year <= 9999))
+    throw new Error('Time.MarshalJSON: year outside of range [0,9999]');
   const seconds = date.toISOString().slice(0, 19);
-  return kind === 'time' ? `${seconds}Z` : `${seconds}.${String(Math.floor(Number(wholeOf(bytes, 2)) / 1000)).padStart(6, '0')}Z`;
+  return kind === 'time'
+    ? `${seconds}Z`
+    : `${seconds}.${String(Math.floor(Number(wholeOf(bytes, 2)) / 1000)).padStart(6, '0')}Z`;
 }

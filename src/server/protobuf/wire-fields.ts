@@ -1,5 +1,5 @@
-// The protobuf wire format: a message is a sequence of fields, each with a number, a wire type and a value. Errors match Go's generated
-// decoders.
+// The protobuf wire format: a message is a sequence of fields, each with a number, a wire type and
+// a value. Errors match Go's generated decoders.
 
 /** A whole number, or bytes: a text, a message, a packed list, eight bytes of a double. */
 export type WireValue = bigint | number | Uint8Array;
@@ -20,7 +20,9 @@ class Reader {
   get done(): boolean {
     return this.at >= this.bytes.length;
   }
-  /** A bigint where a number would not be exact. Negative ones are ten bytes of two's complement. */
+  /**
+   * A bigint where a number would not be exact. Negative ones are ten bytes of two's complement.
+   */
   varint(): bigint | number {
     let value = 0;
     for (let i = 0; i < 7; i++) {
@@ -73,16 +75,20 @@ export function* packedIn(bytes: Uint8Array): Generator<bigint | number, void> {
   while (!reader.done) yield reader.varint();
 }
 
-/** The bytes of the last field of that number, as Go would have it; undefined when there is none. */
+/**
+ * The bytes of the last field of that number, as Go would have it; undefined when there is none.
+ */
 export function bytesOf(message: Uint8Array, number: number): Uint8Array | undefined {
   let found: Uint8Array | undefined;
-  for (const field of fieldsIn(message)) if (field.number === number) found = expectBytes(field, String(number));
+  for (const field of fieldsIn(message))
+    if (field.number === number) found = expectBytes(field, String(number));
   return found;
 }
 
 export function wholeOf(message: Uint8Array, number: number): bigint | number {
   let found: bigint | number = 0;
-  for (const field of fieldsIn(message)) if (field.number === number) found = expectVarint(field, String(number));
+  for (const field of fieldsIn(message))
+    if (field.number === number) found = expectVarint(field, String(number));
   return found;
 }
 
@@ -103,4 +109,6 @@ export function expectDouble({ type, value }: WireField, name: string): number {
 }
 
 const wrongType = (type: number, name: string): Error =>
-  new Error(`proto: wrong wireType = ${type} for field ${name.charAt(0).toUpperCase()}${name.slice(1)}`);
+  new Error(
+    `proto: wrong wireType = ${type} for field ${name.charAt(0).toUpperCase()}${name.slice(1)}`,
+  );

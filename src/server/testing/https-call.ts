@@ -20,12 +20,20 @@ export interface CallOptions {
 
 export function readCredentials(served: ServedCluster): { authority: string; token: string } {
   const kubeconfig = readFileSync(served.kubeconfig, 'utf8');
-  const authority = Buffer.from(/certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? '', 'base64').toString();
+  const authority = Buffer.from(
+    /certificate-authority-data: (\S+)/.exec(kubeconfig)?.[1] ?? '',
+    'base64',
+  ).toString();
   const token = /token: (\S+)/.exec(kubeconfig)?.[1] ?? '';
   return { authority, token };
 }
 
-export function httpsCall(served: ServedCluster, method: string, path: string, options: CallOptions = {}): Promise<Answer> {
+export function httpsCall(
+  served: ServedCluster,
+  method: string,
+  path: string,
+  options: CallOptions = {},
+): Promise<Answer> {
   const { authority, token } = readCredentials(served);
   return new Promise((resolve, reject) => {
     const init: RequestOptions = {
@@ -34,7 +42,9 @@ export function httpsCall(served: ServedCluster, method: string, path: string, o
       servername: 'localhost',
       headers: {
         authorization: `Bearer ${token}`,
-        ...(options.body === undefined ? {} : { 'content-length': Buffer.byteLength(options.body) }),
+        ...(options.body === undefined
+          ? {}
+          : { 'content-length': Buffer.byteLength(options.body) }),
         ...options.headers,
       },
       agent: false,
@@ -42,7 +52,12 @@ export function httpsCall(served: ServedCluster, method: string, path: string, o
     };
     const outgoing = httpsRequest(`${served.url}${path}`, init, (incoming) => {
       let text = '';
-      const done = () => resolve({ status: incoming.statusCode ?? 0, type: incoming.headers['content-type'] ?? '', text });
+      const done = () =>
+        resolve({
+          status: incoming.statusCode ?? 0,
+          type: incoming.headers['content-type'] ?? '',
+          text,
+        });
       incoming.setEncoding('utf8');
       incoming.on('data', (chunk: string) => {
         text += chunk;

@@ -8,7 +8,15 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
     {
       apiVersion: 'v1',
       kind: 'Namespace',
-      metadata: { name: 'shop', generateName: '', namespace: '', selfLink: '', uid: '', resourceVersion: '', generation: 0 },
+      metadata: {
+        name: 'shop',
+        generateName: '',
+        namespace: '',
+        selfLink: '',
+        uid: '',
+        resourceVersion: '',
+        generation: 0,
+      },
       spec: {},
       status: { phase: '' },
     },
@@ -79,7 +87,14 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
         minReadySeconds: 0,
         paused: false,
       },
-      status: { observedGeneration: 0, replicas: 0, updatedReplicas: 0, availableReplicas: 0, unavailableReplicas: 0, readyReplicas: 0 },
+      status: {
+        observedGeneration: 0,
+        replicas: 0,
+        updatedReplicas: 0,
+        availableReplicas: 0,
+        unavailableReplicas: 0,
+        readyReplicas: 0,
+      },
     },
   ],
   [
@@ -88,7 +103,15 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
     {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: { name: 'settings', generateName: '', namespace: '', selfLink: '', uid: '', resourceVersion: '', generation: 0 },
+      metadata: {
+        name: 'settings',
+        generateName: '',
+        namespace: '',
+        selfLink: '',
+        uid: '',
+        resourceVersion: '',
+        generation: 0,
+      },
       data: { mode: 'fast' },
     },
   ],
@@ -98,7 +121,15 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
     {
       apiVersion: 'v1',
       kind: 'Secret',
-      metadata: { name: 'pass', generateName: '', namespace: '', selfLink: '', uid: '', resourceVersion: '', generation: 0 },
+      metadata: {
+        name: 'pass',
+        generateName: '',
+        namespace: '',
+        selfLink: '',
+        uid: '',
+        resourceVersion: '',
+        generation: 0,
+      },
       data: { word: 'aHVzaA==' },
       type: '',
     },
@@ -109,7 +140,15 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
     {
       apiVersion: 'rbac.authorization.k8s.io/v1',
       kind: 'Role',
-      metadata: { name: 'reader', generateName: '', namespace: '', selfLink: '', uid: '', resourceVersion: '', generation: 0 },
+      metadata: {
+        name: 'reader',
+        generateName: '',
+        namespace: '',
+        selfLink: '',
+        uid: '',
+        resourceVersion: '',
+        generation: 0,
+      },
       rules: [{ verbs: ['get', 'list'], apiGroups: [''], resources: ['pods'] }],
     },
   ],
@@ -119,10 +158,26 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
     {
       apiVersion: 'batch/v1',
       kind: 'Job',
-      metadata: { name: 'once', generateName: '', namespace: '', selfLink: '', uid: '', resourceVersion: '', generation: 0 },
+      metadata: {
+        name: 'once',
+        generateName: '',
+        namespace: '',
+        selfLink: '',
+        uid: '',
+        resourceVersion: '',
+        generation: 0,
+      },
       spec: {
         template: {
-          metadata: { name: '', generateName: '', namespace: '', selfLink: '', uid: '', resourceVersion: '', generation: 0 },
+          metadata: {
+            name: '',
+            generateName: '',
+            namespace: '',
+            selfLink: '',
+            uid: '',
+            resourceVersion: '',
+            generation: 0,
+          },
           spec: {
             containers: [
               {
@@ -163,8 +218,26 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
     {
       apiVersion: 'authorization.k8s.io/v1',
       kind: 'SelfSubjectAccessReview',
-      metadata: { name: '', generateName: '', namespace: '', selfLink: '', uid: '', resourceVersion: '', generation: 0 },
-      spec: { resourceAttributes: { namespace: 'shop', verb: 'get', group: '', version: '', resource: 'pods', subresource: '', name: '' } },
+      metadata: {
+        name: '',
+        generateName: '',
+        namespace: '',
+        selfLink: '',
+        uid: '',
+        resourceVersion: '',
+        generation: 0,
+      },
+      spec: {
+        resourceAttributes: {
+          namespace: 'shop',
+          verb: 'get',
+          group: '',
+          version: '',
+          resource: 'pods',
+          subresource: '',
+          name: '',
+        },
+      },
       status: { allowed: false, reason: '', evaluationError: '', denied: false },
     },
   ],
@@ -174,7 +247,15 @@ export const sentByKubectl: readonly (readonly [what: string, base64: string, va
     {
       apiVersion: 'authentication.k8s.io/v1',
       kind: 'TokenRequest',
-      metadata: { name: '', generateName: '', namespace: '', selfLink: '', uid: '', resourceVersion: '', generation: 0 },
+      metadata: {
+        name: '',
+        generateName: '',
+        namespace: '',
+        selfLink: '',
+        uid: '',
+        resourceVersion: '',
+        generation: 0,
+      },
       spec: { expirationSeconds: 3600 },
       status: { token: '' },
     },
@@ -200,7 +281,13 @@ export const writtenByGo: readonly (readonly [what: string, base64: string, json
       metadata: { name: 'widgets.example.com', creationTimestamp: null },
       spec: {
         group: 'example.com',
-        names: { plural: 'widgets', singular: 'widget', shortNames: ['wg'], kind: 'Widget', listKind: 'WidgetList' },
+        names: {
+          plural: 'widgets',
+          singular: 'widget',
+          shortNames: ['wg'],
+          kind: 'Widget',
+          listKind: 'WidgetList',
+        },
         scope: 'Namespaced',
         versions: [
           {
@@ -215,16 +302,34 @@ export const writtenByGo: readonly (readonly [what: string, base64: string, json
                   spec: {
                     type: 'object',
                     properties: {
-                      any: { type: 'object', additionalProperties: true, 'x-kubernetes-preserve-unknown-fields': true },
+                      any: {
+                        type: 'object',
+                        additionalProperties: true,
+                        'x-kubernetes-preserve-unknown-fields': true,
+                      },
                       mode: { type: 'string', minLength: 0, enum: ['fast', null], nullable: true },
                       ports: {
                         type: 'array',
-                        items: { type: 'object', required: ['port'], properties: { port: { 'x-kubernetes-int-or-string': true } } },
+                        items: {
+                          type: 'object',
+                          required: ['port'],
+                          properties: { port: { 'x-kubernetes-int-or-string': true } },
+                        },
                         'x-kubernetes-list-map-keys': ['port'],
                         'x-kubernetes-list-type': 'map',
                       },
-                      size: { type: 'integer', default: 3, maximum: 10, exclusiveMaximum: true, minimum: 0.5 },
-                      tags: { type: 'object', default: { a: 'b' }, additionalProperties: { type: 'string' } },
+                      size: {
+                        type: 'integer',
+                        default: 3,
+                        maximum: 10,
+                        exclusiveMaximum: true,
+                        minimum: 0.5,
+                      },
+                      tags: {
+                        type: 'object',
+                        default: { a: 'b' },
+                        additionalProperties: { type: 'string' },
+                      },
                     },
                   },
                 },
@@ -232,7 +337,11 @@ export const writtenByGo: readonly (readonly [what: string, base64: string, json
             },
             subresources: {
               status: {},
-              scale: { specReplicasPath: '.spec.size', statusReplicasPath: '.status.size', labelSelectorPath: '.spec.selector' },
+              scale: {
+                specReplicasPath: '.spec.size',
+                statusReplicasPath: '.status.size',
+                labelSelectorPath: '.spec.selector',
+              },
             },
             additionalPrinterColumns: [{ name: 'Size', type: 'integer', jsonPath: '.spec.size' }],
           },
@@ -320,7 +429,16 @@ function varint(value: number): Buffer {
 
 /** A whole body: the envelope that says what it is, around the message of those fields. */
 export const body = (apiVersion: string, kind: string, ...fields: readonly Buffer[]): Buffer =>
-  Buffer.concat([Buffer.from('k8s\0'), field(1, Buffer.concat([field(1, apiVersion), field(2, kind)])), field(2, Buffer.concat(fields))]);
+  Buffer.concat([
+    Buffer.from('k8s\0'),
+    field(1, Buffer.concat([field(1, apiVersion), field(2, kind)])),
+    field(2, Buffer.concat(fields)),
+  ]);
 
 export const configMapBody = (name: string): Buffer =>
-  body('v1', 'ConfigMap', field(1, field(1, name)), field(2, Buffer.concat([field(1, 'k'), field(2, 'v')])));
+  body(
+    'v1',
+    'ConfigMap',
+    field(1, field(1, name)),
+    field(2, Buffer.concat([field(1, 'k'), field(2, 'v')])),
+  );

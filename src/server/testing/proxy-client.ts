@@ -12,8 +12,16 @@ export interface Answer {
 
 export interface ProxyClient {
   /** Without credentials unless `headers` has them. */
-  call(method: string, path: string, body?: string | Buffer, headers?: Readonly<Record<string, string>>): Promise<Answer>;
-  /** Writes these bytes, and gives what comes back until the connection closes or `quietMs` have passed. */
+  call(
+    method: string,
+    path: string,
+    body?: string | Buffer,
+    headers?: Readonly<Record<string, string>>,
+  ): Promise<Answer>;
+  /**
+   * Writes these bytes, and gives what comes back until the connection closes or `quietMs` have
+   * passed.
+   */
   write(bytes: string | Buffer, quietMs?: number): Promise<string>;
   readonly token: string;
 }
@@ -21,7 +29,10 @@ export interface ProxyClient {
 /** `kubeconfig`: its path, for HTTPS. */
 export function proxyClient(url: string, kubeconfig?: string): ProxyClient {
   const config = kubeconfig === undefined ? '' : readFileSync(kubeconfig, 'utf8');
-  const ca = Buffer.from(/certificate-authority-data: (\S+)/.exec(config)?.[1] ?? '', 'base64').toString();
+  const ca = Buffer.from(
+    /certificate-authority-data: (\S+)/.exec(config)?.[1] ?? '',
+    'base64',
+  ).toString();
   const { protocol, hostname, port } = new URL(url);
   const isSecure = protocol === 'https:';
   return {
@@ -29,7 +40,9 @@ export function proxyClient(url: string, kubeconfig?: string): ProxyClient {
     call: (method, path, body, headers = {}) =>
       new Promise((resolve, reject) => {
         const options: RequestOptions = { method, path, hostname, port, headers, agent: false };
-        const request = isSecure ? httpsRequest({ ...options, ca, servername: 'localhost' }) : httpRequest(options);
+        const request = isSecure
+          ? httpsRequest({ ...options, ca, servername: 'localhost' })
+          : httpRequest(options);
         request.on('response', (incoming) => {
           let text = '';
           incoming.setEncoding('utf8');
@@ -44,7 +57,9 @@ export function proxyClient(url: string, kubeconfig?: string): ProxyClient {
       new Promise((resolve, reject) => {
         const to = { host: hostname, port: Number(port) };
         let text = '';
-        const socket = isSecure ? connectTls({ ...to, ca, servername: 'localhost' }) : connectPlain(to);
+        const socket = isSecure
+          ? connectTls({ ...to, ca, servername: 'localhost' })
+          : connectPlain(to);
         socket.on(isSecure ? 'secureConnect' : 'connect', () => socket.write(bytes));
         socket.on('data', (chunk: Buffer) => (text += chunk.toString('latin1')));
         socket.on('close', () => resolve(text));

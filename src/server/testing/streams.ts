@@ -1,7 +1,13 @@
 // Real sockets and streams for the tests of the API proxy.
 import { PortForward, type KubeConfig } from '@kubernetes/client-node';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
-import { createServer as createTcpServer, connect, type AddressInfo, type Server, type Socket } from 'node:net';
+import {
+  createServer as createTcpServer,
+  connect,
+  type AddressInfo,
+  type Server,
+  type Socket,
+} from 'node:net';
 import { Duplex, PassThrough, Writable } from 'node:stream';
 
 /** Stands between client and proxy, so that connections can be cut as a network cuts them. */
@@ -40,7 +46,9 @@ export async function until(met: () => Promise<boolean> | boolean): Promise<void
 
 export function collect(): { readonly stream: Writable; text(): string } {
   const chunks: Buffer[] = [];
-  const stream = new Writable({ write: (chunk: Buffer, _encoding, done) => (chunks.push(Buffer.from(chunk)), done()) });
+  const stream = new Writable({
+    write: (chunk: Buffer, _encoding, done) => (chunks.push(Buffer.from(chunk)), done()),
+  });
   return { stream, text: () => Buffer.concat(chunks).toString() };
 }
 
@@ -56,7 +64,11 @@ export async function getOverTls(
   const output = new PassThrough();
   await new PortForward(config).portForward(pod.namespace, pod.name, [port], output, null, input);
   const { authorization, ...tls } = options;
-  const socket = connectTls({ socket: Duplex.from({ readable: output, writable: input }), rejectUnauthorized: false, ...tls });
+  const socket = connectTls({
+    socket: Duplex.from({ readable: output, writable: input }),
+    rejectUnauthorized: false,
+    ...tls,
+  });
   return await new Promise((resolve, reject) => {
     let text = '';
     socket.on('error', reject);

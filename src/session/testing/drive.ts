@@ -1,5 +1,5 @@
-// Drives a session in a test: real time is a number that the test moves, and everything the session says is kept and applied as a page
-// does.
+// Drives a session in a test: real time is a number that the test moves, and everything the session
+// says is kept and applied as a page does.
 import { hashText } from '#kernel/hash.ts';
 import { applyDiff } from '#scene/diff.ts';
 import type { SceneRecord } from '#scene/records.ts';
@@ -27,8 +27,13 @@ export class Driver {
   private readonly answers = new Map<number, FromSession>();
 
   constructor(open: OpenWorld) {
-    // A session whose clock stands still while it works never runs out of its budget: tests do not depend on how fast the machine is.
-    this.session = new Session({ open, send: (message) => this.take(message), realMs: () => this.realMs });
+    // A session whose clock stands still while it works never runs out of its budget: tests do not
+    // depend on how fast the machine is.
+    this.session = new Session({
+      open,
+      send: (message) => this.take(message),
+      realMs: () => this.realMs,
+    });
   }
 
   private take(message: FromSession): void {
@@ -120,6 +125,8 @@ export class Driver {
 
   /** The scene as a list of short texts, in a fixed order, for comparing. */
   picture(): readonly string[] {
-    return [...this.scene.values()].map((record) => `${record.id} ${hashText(JSON.stringify(record)).toString(16)}`).sort();
+    return [...this.scene.values()]
+      .map((record) => `${record.id} ${hashText(JSON.stringify(record)).toString(16)}`)
+      .sort();
   }
 }

@@ -12,16 +12,38 @@ import { useIsWide } from '../design/wide.ts';
 import { useRun } from '../store/run-store.ts';
 import { useView } from '../store/view-store.ts';
 
-const EmbedApp = lazy(() => import('./embed/EmbedApp.tsx').then((module) => ({ default: module.EmbedApp })));
+const EmbedApp = lazy(() =>
+  import('./embed/EmbedApp.tsx').then((module) => ({ default: module.EmbedApp })),
+);
 const dialogs = {
-  break: lazy(() => import('../panels/story/BreakMenu.tsx').then((module) => ({ default: module.BreakMenu }))),
-  class: lazy(() => import('../panels/class/ClassDialog.tsx').then((module) => ({ default: module.ClassDialog }))),
-  clusters: lazy(() => import('../panels/clusters/ClustersDialog.tsx').then((module) => ({ default: module.ClustersDialog }))),
-  drills: lazy(() => import('../panels/drills/DrillsPanel.tsx').then((module) => ({ default: module.DrillsPanel }))),
+  break: lazy(() =>
+    import('../panels/story/BreakMenu.tsx').then((module) => ({ default: module.BreakMenu })),
+  ),
+  class: lazy(() =>
+    import('../panels/class/ClassDialog.tsx').then((module) => ({ default: module.ClassDialog })),
+  ),
+  clusters: lazy(() =>
+    import('../panels/clusters/ClustersDialog.tsx').then((module) => ({
+      default: module.ClustersDialog,
+    })),
+  ),
+  drills: lazy(() =>
+    import('../panels/drills/DrillsPanel.tsx').then((module) => ({ default: module.DrillsPanel })),
+  ),
   help: lazy(() => import('./HelpDialog.tsx').then((module) => ({ default: module.HelpDialog }))),
-  providers: lazy(() => import('../panels/providers/ProvidersDialog.tsx').then((module) => ({ default: module.ProvidersDialog }))),
-  search: lazy(() => import('./SearchDialog.tsx').then((module) => ({ default: module.SearchDialog }))),
-  questions: lazy(() => import('../panels/questions/QuestionsDialog.tsx').then((module) => ({ default: module.QuestionsDialog }))),
+  providers: lazy(() =>
+    import('../panels/providers/ProvidersDialog.tsx').then((module) => ({
+      default: module.ProvidersDialog,
+    })),
+  ),
+  search: lazy(() =>
+    import('./SearchDialog.tsx').then((module) => ({ default: module.SearchDialog })),
+  ),
+  questions: lazy(() =>
+    import('../panels/questions/QuestionsDialog.tsx').then((module) => ({
+      default: module.QuestionsDialog,
+    })),
+  ),
 };
 
 // Created once, so that a change of speed or dialog does not render the whole page again.
@@ -38,7 +60,9 @@ export function App() {
   return (
     <>
       <div style={{ display: 'contents' }} data-run={state} data-speed={speed}>
-        <Boundary fallback={<Broken />}>{embedOptions === undefined ? page : <EmbedApp options={embedOptions} page={page} />}</Boundary>
+        <Boundary fallback={<Broken />}>
+          {embedOptions === undefined ? page : <EmbedApp options={embedOptions} page={page} />}
+        </Boundary>
       </div>
       <Suspense fallback={null}>{dialog && createElement(dialogs[dialog])}</Suspense>
       <Notices />

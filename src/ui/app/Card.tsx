@@ -12,7 +12,9 @@ import { Problem } from './Problem.tsx';
 import { useKept } from '../store/kept/this-tab.ts';
 import { useRun } from '../store/run-store.ts';
 
-const LessonPanel = lazy(() => import('../panels/lesson/LessonPanel.tsx').then((module) => ({ default: module.LessonPanel })));
+const LessonPanel = lazy(() =>
+  import('../panels/lesson/LessonPanel.tsx').then((module) => ({ default: module.LessonPanel })),
+);
 
 export function Card() {
   const { t } = useTranslation('page');
@@ -20,7 +22,9 @@ export function Card() {
   const lesson = useLesson((state) => state.phase);
   const told = useStory((state) => state.told);
   const isBare = useRun((run) => run.run?.preset === 'bare');
-  const isUntouched = useRun(({ inputs, run }) => inputs === (isShop(run) ? shop.run.inputs.length : 0));
+  const isUntouched = useRun(
+    ({ inputs, run }) => inputs === (isShop(run) ? shop.run.inputs.length : 0),
+  );
   const hasWayBack = useKept((kept) => kept.wayBack !== undefined);
   const card = useView((view) => view.card);
   if (phase === 'crashed' || phase === 'unsupported') return <Problem />;

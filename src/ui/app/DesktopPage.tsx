@@ -1,4 +1,5 @@
-// From 900 px: the cluster fills the window. The card or Files stands at its left and the tools below it, and they leave it room.
+// From 900 px: the cluster fills the window. The card or Files stands at its left and the tools
+// below it, and they leave it room.
 import { useLayoutEffect, useRef, useState } from 'react';
 import { PanelLeftClose, PanelLeftOpen } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
@@ -30,13 +31,27 @@ const projectorZoom = 1.25;
 /** The picture's own tools stand below it. */
 const toolsHeight = 46;
 
-/** The picture's pane: its distance from the window's edges, and its width. It begins as the first visit has it. */
+/**
+ * The picture's pane: its distance from the window's edges, and its width. It begins as the first
+ * visit has it.
+ */
 function useRoom(pane: React.RefObject<HTMLElement | null>) {
-  const [room, setRoom] = useState({ left: cardWidth + 34, top: 68, bottom: 88, width: innerWidth - cardWidth - 54 });
+  const [room, setRoom] = useState({
+    left: cardWidth + 34,
+    top: 68,
+    bottom: 88,
+    width: innerWidth - cardWidth - 54,
+  });
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
       const box = entry?.target.getBoundingClientRect();
-      if (box !== undefined) setRoom({ left: box.left, top: box.top, bottom: innerHeight - box.bottom, width: box.width });
+      if (box !== undefined)
+        setRoom({
+          left: box.left,
+          top: box.top,
+          bottom: innerHeight - box.bottom,
+          width: box.width,
+        });
     });
     if (pane.current !== null) observer.observe(pane.current);
     return () => observer.disconnect();
@@ -44,7 +59,10 @@ function useRoom(pane: React.RefObject<HTMLElement | null>) {
   return room;
 }
 
-/** Files takes the card's place, unless the card holds a lesson or an error. Then it opens beside the card, or below the picture. */
+/**
+ * Files takes the card's place, unless the card holds a lesson or an error. Then it opens beside
+ * the card, or below the picture.
+ */
 function useIsCardNeeded(): boolean {
   const isInLesson = useLesson((state) => state.phase !== 'list');
   const isOnShelf = useView((view) => view.card === 'lessons');
@@ -62,7 +80,9 @@ const plainTools: readonly Drawer[] = ['files', 'terminal'];
 function PlainDesk() {
   const drawers = useView((view) => view.drawers);
   const isExam = useLesson(isInExam);
-  const tools = plainTools.filter((name) => drawers.includes(name)).map((id): Pane => ({ id, minSize: 200, content: <Tool name={id} /> }));
+  const tools = plainTools
+    .filter((name) => drawers.includes(name))
+    .map((id): Pane => ({ id, minSize: 200, content: <Tool name={id} /> }));
   const card = (
     <div className={css.side}>
       <main className={css.card}>
@@ -72,10 +92,17 @@ function PlainDesk() {
   );
   const columns = [
     { id: 'card', defaultSize: cardWidth, ...aside, content: card },
-    { id: 'stage', minSize: 420, content: <Split id="tools" orientation="horizontal" panes={tools} /> },
+    {
+      id: 'stage',
+      minSize: 420,
+      content: <Split id="tools" orientation="horizontal" panes={tools} />,
+    },
   ];
   return (
-    <div className={css.desktop} style={{ '--stage-left': `${cardWidth + 34}px` } as React.CSSProperties}>
+    <div
+      className={css.desktop}
+      style={{ '--stage-left': `${cardWidth + 34}px` } as React.CSSProperties}
+    >
       <TopBar />
       <div className={css.desk}>
         <Split id="desk" orientation="horizontal" panes={columns} />
@@ -103,8 +130,12 @@ function Desk() {
     left: room.left,
     top: room.top,
     // Apps pans, so it makes way in any room.
-    right: isInspecting && (isApps || room.width - inspectorWidth >= minPictureWidth - 20) ? inspectorWidth : 16,
-    // The picture does not move when a story begins: the subtitle's place is kept, unless tools need the room.
+    right:
+      isInspecting && (isApps || room.width - inspectorWidth >= minPictureWidth - 20)
+        ? inspectorWidth
+        : 16,
+    // The picture does not move when a story begins: the subtitle's place is kept, unless tools
+    // need the room.
     bottom: room.bottom + (isProjector || hasTools ? toolsHeight + 8 : subtitleHeight),
     spare: isProjector || hasTools ? toolsHeight : subtitleHeight - 8,
   };
@@ -134,16 +165,38 @@ function Desk() {
   const toolPanes = tools.map((id): Pane => ({ id, minSize: 200, content: <Tool name={id} /> }));
   const stage = [
     { id: 'picture', minSize: 160, content: picture },
-    hasTools && { id: 'tools', defaultSize: '36%', minSize: 120, content: <Split id="tools" orientation="horizontal" panes={toolPanes} /> },
+    hasTools && {
+      id: 'tools',
+      defaultSize: '36%',
+      minSize: 120,
+      content: <Split id="tools" orientation="horizontal" panes={toolPanes} />,
+    },
   ];
   const columns = [
     hasCard && { id: 'card', defaultSize: cardWidth, ...aside, content: card },
-    hasFilesAside && { id: 'files-aside', defaultSize: hasCard ? '31%' : '35%', ...aside, content: <Tool name="files" /> },
-    { id: 'stage', minSize: 420, content: <Split id="stage" orientation="vertical" panes={stage} /> },
+    hasFilesAside && {
+      id: 'files-aside',
+      defaultSize: hasCard ? '31%' : '35%',
+      ...aside,
+      content: <Tool name="files" />,
+    },
+    {
+      id: 'stage',
+      minSize: 420,
+      content: <Split id="stage" orientation="vertical" panes={stage} />,
+    },
   ];
-  const edges = { '--stage-left': `${hasCard === hasFilesAside ? cardWidth + 34 : room.left}px`, '--picture-bottom': `${room.bottom}px` };
+  const edges = {
+    '--stage-left': `${hasCard === hasFilesAside ? cardWidth + 34 : room.left}px`,
+    '--picture-bottom': `${room.bottom}px`,
+  };
   return (
-    <div className={css.desktop} data-tools={hasTools} data-projector={isProjector} style={edges as React.CSSProperties}>
+    <div
+      className={css.desktop}
+      data-tools={hasTools}
+      data-projector={isProjector}
+      style={edges as React.CSSProperties}
+    >
       <main className={css.ground}>
         <Picture clear={clear} explains={!hasCard} scale={isProjector ? projectorZoom : 1} />
       </main>

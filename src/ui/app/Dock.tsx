@@ -9,13 +9,26 @@ import { showPanel } from '../store/show-panel.ts';
 import { Maximize2, Minimize2, X } from 'lucide-react';
 import css from './page.module.css';
 
-const terminal = () => import('../panels/terminal/TerminalPanel.tsx').then((module) => ({ default: module.TerminalPanel }));
+const terminal = () =>
+  import('../panels/terminal/TerminalPanel.tsx').then((module) => ({
+    default: module.TerminalPanel,
+  }));
 const panels = {
   terminal: lazy(terminal),
-  files: lazy(() => import('../panels/editor/FilesPanel.tsx').then((module) => ({ default: module.FilesPanel }))),
-  browser: lazy(() => import('../panels/browser/BrowserPanel.tsx').then((module) => ({ default: module.BrowserPanel }))),
-  etcd: lazy(() => import('../panels/etcd/EtcdPanel.tsx').then((module) => ({ default: module.EtcdPanel }))),
-  time: lazy(() => import('../panels/timeline/Timeline.tsx').then((module) => ({ default: module.Timeline }))),
+  files: lazy(() =>
+    import('../panels/editor/FilesPanel.tsx').then((module) => ({ default: module.FilesPanel })),
+  ),
+  browser: lazy(() =>
+    import('../panels/browser/BrowserPanel.tsx').then((module) => ({
+      default: module.BrowserPanel,
+    })),
+  ),
+  etcd: lazy(() =>
+    import('../panels/etcd/EtcdPanel.tsx').then((module) => ({ default: module.EtcdPanel })),
+  ),
+  time: lazy(() =>
+    import('../panels/timeline/Timeline.tsx').then((module) => ({ default: module.Timeline })),
+  ),
 } as const;
 
 // Preload the terminal, because users type as soon as they open it.
@@ -64,7 +77,12 @@ export function Tool({ name }: { readonly name: Drawer }) {
   const { t: desk } = useTranslation('desk');
   const [isMaximised, setMaximised] = useState(false);
   return (
-    <section className={css.drawer} aria-label={t(`dock.${name}`)} data-drawer={name} data-maximised={isMaximised}>
+    <section
+      className={css.drawer}
+      aria-label={t(`dock.${name}`)}
+      data-drawer={name}
+      data-maximised={isMaximised}
+    >
       {titled.includes(name) && (
         <ToolHead>
           <span className={css.drawerTitle}>{t(`dock.${name}`)}</span>
@@ -74,7 +92,10 @@ export function Tool({ name }: { readonly name: Drawer }) {
         <DrawerBody name={name} />
       </div>
       <div className={css.frameButtons}>
-        <IconButton label={desk(isMaximised ? 'restore' : 'maximise')} onClick={() => setMaximised(!isMaximised)}>
+        <IconButton
+          label={desk(isMaximised ? 'restore' : 'maximise')}
+          onClick={() => setMaximised(!isMaximised)}
+        >
           {isMaximised ? <Minimize2 size={14} /> : <Maximize2 size={14} />}
         </IconButton>
         <IconButton label={t('inspector.close')} onClick={() => closeDrawer(name)}>

@@ -6,7 +6,11 @@ import { IconButton } from '../design/Button.tsx';
 import { select, useView } from '../store/view-store.ts';
 import css from './page.module.css';
 
-const InspectorPanel = lazy(() => import('../panels/inspector/InspectorPanel.tsx').then((module) => ({ default: module.InspectorPanel })));
+const InspectorPanel = lazy(() =>
+  import('../panels/inspector/InspectorPanel.tsx').then((module) => ({
+    default: module.InspectorPanel,
+  })),
+);
 
 export function Inspector() {
   const { t } = useTranslation('page');
@@ -17,7 +21,11 @@ export function Inspector() {
       <Suspense fallback={null}>
         <InspectorPanel />
       </Suspense>
-      <IconButton className={css.close} label={t('inspector.close')} onClick={() => select(undefined)}>
+      <IconButton
+        className={css.close}
+        label={t('inspector.close')}
+        onClick={() => select(undefined)}
+      >
         <X size={16} />
       </IconButton>
     </aside>

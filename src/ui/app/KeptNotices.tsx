@@ -16,7 +16,10 @@ export function UnsavedNotice() {
   return (
     <div className={css.notice} data-kept="unsaved">
       <span>{t('unsaved')}</span>
-      <Button kind="primary" onClick={() => unsaved.forEach((cluster) => exportCluster(cluster, cluster.name))}>
+      <Button
+        kind="primary"
+        onClick={() => unsaved.forEach((cluster) => exportCluster(cluster, cluster.name))}
+      >
         {t('download')}
       </Button>
     </div>
@@ -26,7 +29,9 @@ export function UnsavedNotice() {
 export function CopyNotice() {
   const { t } = useTranslation('clusters');
   const offer = useCopyOffer();
-  const isReplaying = useRun((run) => run.phase === 'starting' || run.isRecorded || run.replayed !== undefined);
+  const isReplaying = useRun(
+    (run) => run.phase === 'starting' || run.isRecorded || run.replayed !== undefined,
+  );
   if (offer === undefined || (offer.why === 'long' && !isReplaying)) return null;
   const { why, copy } = offer;
   const objects = [copy?.definitions, copy?.manifest].filter(Boolean).join('---\n');
@@ -38,7 +43,11 @@ export function CopyNotice() {
           {t('copy.menu', { ns: 'page' })}
         </Button>
       )}
-      {objects !== '' && <Button onClick={() => download(new File([objects], 'objects.yaml'))}>{t('offer.objects')}</Button>}
+      {objects !== '' && (
+        <Button onClick={() => download(new File([objects], 'objects.yaml'))}>
+          {t('offer.objects')}
+        </Button>
+      )}
       <Button onClick={withdrawCopyOffer}>{t(why === 'long' ? 'offer.wait' : 'close')}</Button>
     </div>
   );

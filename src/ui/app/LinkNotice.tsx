@@ -1,4 +1,5 @@
-// Says that the opened link shows something else than its author saw, and offers the release that made it.
+// Says that the opened link shows something else than its author saw, and offers the release that
+// made it.
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../design/Button.tsx';
@@ -13,7 +14,10 @@ export function LinkNotice() {
   return (
     <div className={css.notice} data-link-notice={kind} data-problem={kind === 'differs'}>
       <span>
-        {t(`notice.link.${kind}`)} {original && <a href={original.url}>{t('notice.link.original', { release: original.release })}</a>}
+        {t(`notice.link.${kind}`)}{' '}
+        {original && (
+          <a href={original.url}>{t('notice.link.original', { release: original.release })}</a>
+        )}
       </span>
       <IconButton label={t('notice.close')} onClick={dismissLinkNotice}>
         <X size={14} />

@@ -52,7 +52,12 @@ export function Transcript() {
     return () => clearInterval(timer);
   }, []);
   return (
-    <div className="visually-hidden" role="log" aria-live="polite" aria-label={t('transcript.label')}>
+    <div
+      className="visually-hidden"
+      role="log"
+      aria-live="polite"
+      aria-label={t('transcript.label')}
+    >
       {lines.map((line, at) => (
         <p key={at}>{line}</p>
       ))}

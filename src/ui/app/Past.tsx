@@ -50,12 +50,21 @@ function Replaying() {
   const isLesson = useLesson((state) => state.phase !== 'list');
   return (
     <p className={css.past} data-progress>
-      <span role="status">{t(isNew ? 'phase.replaying' : 'phase.replayingAgain', { percent })}</span>
+      <span role="status">
+        {t(isNew ? 'phase.replaying' : 'phase.replayingAgain', { percent })}
+      </span>
       {seconds > 0 && (
         <>
-          <span>{seconds < 100 ? t('phase.secondsLeft', { seconds }) : t('phase.minutesLeft', { minutes: Math.round(seconds / 60) })}</span>
+          <span>
+            {seconds < 100
+              ? t('phase.secondsLeft', { seconds })
+              : t('phase.minutesLeft', { minutes: Math.round(seconds / 60) })}
+          </span>
           {!isLesson && (
-            <Button onClick={() => session.control({ control: 'cancel-replay' })} data-cancel-replay>
+            <Button
+              onClick={() => session.control({ control: 'cancel-replay' })}
+              data-cancel-replay
+            >
               {t('phase.cancel')}
             </Button>
           )}

@@ -5,7 +5,13 @@ import { Picture } from '../pictures/Picture.tsx';
 import { Button } from '../design/Button.tsx';
 import { ShareButton } from '../panels/share/ShareButton.tsx';
 import { useStory } from '../store/story-store.ts';
-import { useView, type Drawer, type PhoneTab, openOnlyDrawer, openPhoneTab } from '../store/view-store.ts';
+import {
+  useView,
+  type Drawer,
+  type PhoneTab,
+  openOnlyDrawer,
+  openPhoneTab,
+} from '../store/view-store.ts';
 import { Subtitle } from '../panels/story/Subtitle.tsx';
 import { Card } from './Card.tsx';
 import { DrawerBody } from './Dock.tsx';
@@ -16,8 +22,12 @@ import { TopBar } from './TopBar.tsx';
 import { isWithoutPicture, useLesson } from '../store/lesson-state.ts';
 import css from './page.module.css';
 
-const BreakList = lazy(() => import('../panels/story/BreakMenu.tsx').then((module) => ({ default: module.BreakList })));
-const Reminder = lazy(() => import('../panels/lesson/Reminder.tsx').then((module) => ({ default: module.Reminder })));
+const BreakList = lazy(() =>
+  import('../panels/story/BreakMenu.tsx').then((module) => ({ default: module.BreakList })),
+);
+const Reminder = lazy(() =>
+  import('../panels/lesson/Reminder.tsx').then((module) => ({ default: module.Reminder })),
+);
 
 const plainTabs: readonly PhoneTab[] = ['story', 'files', 'terminal'];
 const tabs: readonly PhoneTab[] = [...plainTabs, 'break', 'more'];
@@ -43,7 +53,13 @@ export function PhonePage() {
       {tab === 'story' && !isTold && !isInLesson && <TimeBar compact />}
       <nav className={css.tabs} aria-label={t('tabs.label')}>
         {(hasPicture ? tabs : plainTabs).map((name) => (
-          <button key={name} type="button" aria-pressed={tab === name} onClick={() => openPhoneTab(name)} data-tab={name}>
+          <button
+            key={name}
+            type="button"
+            aria-pressed={tab === name}
+            onClick={() => openPhoneTab(name)}
+            data-tab={name}
+          >
             {t(name === 'story' && !hasPicture ? 'tabs.task' : `tabs.${name}`)}
           </button>
         ))}
@@ -53,7 +69,9 @@ export function PhonePage() {
   );
 }
 
-/** The picture above; below it the story's sentence, or the lesson or the card that stands for it. */
+/**
+ * The picture above; below it the story's sentence, or the lesson or the card that stands for it.
+ */
 function StoryTab({ hasPicture }: { readonly hasPicture: boolean }) {
   return (
     <>
@@ -76,7 +94,8 @@ const rest: readonly Drawer[] = ['browser', 'etcd', 'time'];
 
 function More() {
   const { t } = useTranslation('page');
-  const open = useView((view) => view.drawers.findLast((drawer) => rest.includes(drawer))) ?? 'browser';
+  const open =
+    useView((view) => view.drawers.findLast((drawer) => rest.includes(drawer))) ?? 'browser';
   return (
     <>
       <div className={css.choice} role="group" aria-label={t('tabs.more')}>

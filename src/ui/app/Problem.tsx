@@ -25,7 +25,11 @@ export function Problem() {
       {last?.do === 'run' && <pre className={css.crash}>$ {last.line.slice(0, 300)}</pre>}
       <div className={css.choices}>
         {last !== undefined && (
-          <Button kind="primary" className={css.choice} onClick={() => recover('before-last-input')}>
+          <Button
+            kind="primary"
+            className={css.choice}
+            onClick={() => recover('before-last-input')}
+          >
             {t('stopped.back')}
           </Button>
         )}
@@ -36,7 +40,9 @@ export function Problem() {
           {t('stopped.new')}
         </Button>
       </div>
-      {crash.why === 'crashed' && <pre className={css.crash}>{`seed ${run?.seed}\n${crash.message}`}</pre>}
+      {crash.why === 'crashed' && (
+        <pre className={css.crash}>{`seed ${run?.seed}\n${crash.message}`}</pre>
+      )}
     </div>
   );
 }

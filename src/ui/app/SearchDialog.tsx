@@ -1,4 +1,5 @@
-// Ctrl-K: finds an object by its name or label, a machine, a file, a lesson, or something to do. A lazily loaded chunk.
+// Ctrl-K: finds an object by its name or label, a machine, a file, a lesson, or something to do. A
+// lazily loaded chunk.
 import { useEffect, useState } from 'react';
 import { Command } from 'cmdk';
 import { t } from 'i18next';
@@ -19,11 +20,19 @@ import css from './search.module.css';
 
 function inCluster(): readonly Entry[] {
   const { objects, pods, machines } = scene.store.getState();
-  const stored = [...objects.values(), ...[...pods.values()].map((pod) => ({ ...pod, kind: 'Pod' }))];
+  const stored = [
+    ...objects.values(),
+    ...[...pods.values()].map((pod) => ({ ...pod, kind: 'Pod' })),
+  ];
   // The reader's own objects come before Kubernetes' own.
-  const isOwn = ({ namespace }: { readonly namespace: string }): number => Number(namespace !== '' && !namespace.startsWith('kube-'));
+  const isOwn = ({ namespace }: { readonly namespace: string }): number =>
+    Number(namespace !== '' && !namespace.startsWith('kube-'));
   return [
-    ...[...machines.values()].map(({ id, name }) => ({ title: name, about: t('search.machine', { ns: 'desk' }), run: () => select(id) })),
+    ...[...machines.values()].map(({ id, name }) => ({
+      title: name,
+      about: t('search.machine', { ns: 'desk' }),
+      run: () => select(id),
+    })),
     ...stored
       .toSorted((a, b) => isOwn(b) - isOwn(a))
       .map(({ id, kind, namespace, name, labels }) => ({
@@ -38,7 +47,9 @@ function inCluster(): readonly Entry[] {
 function ofMenu(items: MenuItems, about: string): readonly Entry[] {
   return items
     .filter((item) => item !== false)
-    .flatMap(({ label, run, items: inner = [] }) => (run === undefined ? ofMenu(inner, label) : [{ title: label, about, run }]));
+    .flatMap(({ label, run, items: inner = [] }) =>
+      run === undefined ? ofMenu(inner, label) : [{ title: label, about, run }],
+    );
 }
 
 function actions(): readonly Entry[] {
@@ -60,9 +71,16 @@ async function filesAndLessons(): Promise<readonly Entry[]> {
     showPanel('files');
   };
   // A teacher's link may hide the course.
-  const lessons = document.documentElement.dataset['hide']?.includes('course') === true ? [] : Object.values(library.lessons);
+  const lessons =
+    document.documentElement.dataset['hide']?.includes('course') === true
+      ? []
+      : Object.values(library.lessons);
   return [
-    ...Object.keys(files.texts()).map((path) => ({ title: nameOf(path), about: t('search.file', { ns: 'desk' }), run: openFile(path) })),
+    ...Object.keys(files.texts()).map((path) => ({
+      title: nameOf(path),
+      about: t('search.file', { ns: 'desk' }),
+      run: openFile(path),
+    })),
     ...lessons.map((lesson) => ({
       title: proseOf(lesson, settingsStore.getState().language).title,
       about: t('search.lesson', { ns: 'desk' }),
@@ -77,7 +95,10 @@ export function SearchDialog() {
   const { t: desk } = useTranslation('desk');
   const [entries, setEntries] = useState(() => [...actions(), ...inCluster()]);
   const [text, setText] = useState('');
-  useEffect(() => void filesAndLessons().then((more) => setEntries((before) => [...before, ...more])), []);
+  useEffect(
+    () => void filesAndLessons().then((more) => setEntries((before) => [...before, ...more])),
+    [],
+  );
   const choose = ({ run }: Entry) => {
     closeDialog();
     // The dialog gives the focus back first, so that the entry may take it.
@@ -85,8 +106,18 @@ export function SearchDialog() {
   };
   return (
     <DialogFrame title={desk('search.title')} closeLabel={t('help.close')} close={closeDialog}>
-      <Command className={css.search} label={desk('search.title')} shouldFilter={false} vimBindings={false}>
-        <Command.Input value={text} onValueChange={setText} placeholder={desk('search.hint')} ref={focus} />
+      <Command
+        className={css.search}
+        label={desk('search.title')}
+        shouldFilter={false}
+        vimBindings={false}
+      >
+        <Command.Input
+          value={text}
+          onValueChange={setText}
+          placeholder={desk('search.hint')}
+          ref={focus}
+        />
         <Command.List label={desk('search.title')}>
           <Command.Empty>{desk('search.nothing')}</Command.Empty>
           {findEntries(entries, text).map(({ entry, label }) => {

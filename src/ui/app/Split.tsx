@@ -42,9 +42,19 @@ export function Split({ id, orientation, panes }: Props) {
   const { t } = useTranslation('desk');
   const open = panes.filter((pane) => pane !== false);
   const panelIds = open.map((pane) => `pane-${pane.id}`);
-  const { defaultLayout, onLayoutChanged } = useDefaultLayout({ id, panelIds, storage, onlySaveAfterUserInteractions: true });
+  const { defaultLayout, onLayoutChanged } = useDefaultLayout({
+    id,
+    panelIds,
+    storage,
+    onlySaveAfterUserInteractions: true,
+  });
   return (
-    <Group orientation={orientation} defaultLayout={defaultLayout} onLayoutChanged={onLayoutChanged} style={unclipped}>
+    <Group
+      orientation={orientation}
+      defaultLayout={defaultLayout}
+      onLayoutChanged={onLayoutChanged}
+      style={unclipped}
+    >
       {open.map(({ id: name, content, ...sizes }, at) => (
         <Fragment key={name}>
           {at > 0 && <Separator className={css.border} aria-label={t('resize')} />}

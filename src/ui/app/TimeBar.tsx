@@ -29,27 +29,49 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
   const inputs = useRun((run) => run.inputs);
   return (
     <section className={css.time} aria-label={t('time.label')}>
-      <button type="button" className={css.play} aria-label={t(playing ? 'time.pause' : 'time.play')} onClick={togglePlay} data-play-pause>
+      <button
+        type="button"
+        className={css.play}
+        aria-label={t(playing ? 'time.pause' : 'time.play')}
+        onClick={togglePlay}
+        data-play-pause
+      >
         {playing ? <Pause size={17} fill="currentColor" /> : <Play size={17} fill="currentColor" />}
       </button>
       <Clock />
       <Track />
       {past && !isTold ? (
-        <Button onClick={() => session.control({ control: 'live' })} title={t('time.live')} data-live>
+        <Button
+          onClick={() => session.control({ control: 'live' })}
+          title={t('time.live')}
+          data-live
+        >
           {t('time.now')}
         </Button>
       ) : (
-        <Button onClick={() => session.control({ control: 'next-moment' })} title={t('time.skipLong')} data-skip>
+        <Button
+          onClick={() => session.control({ control: 'next-moment' })}
+          title={t('time.skipLong')}
+          data-skip
+        >
           {t('time.skip')}
         </Button>
       )}
       {!compact && <Speed />}
       {!compact && (
-        <Button aria-pressed={hasLanes} onClick={() => (hasLanes ? closeDrawer('time') : openDrawer('time'))}>
+        <Button
+          aria-pressed={hasLanes}
+          onClick={() => (hasLanes ? closeDrawer('time') : openDrawer('time'))}
+        >
           {t('dock.time')}
         </Button>
       )}
-      <Button onClick={undo} disabled={inputs === 0} title={`${t('time.undoLong')} (Ctrl Z)`} data-undo>
+      <Button
+        onClick={undo}
+        disabled={inputs === 0}
+        title={`${t('time.undoLong')} (Ctrl Z)`}
+        data-undo
+      >
         {t('time.undo')}
       </Button>
     </section>
@@ -68,7 +90,12 @@ function Clock() {
 function Speed() {
   const { t } = useTranslation('page');
   const speed = useRun((run) => run.speed);
-  const items = () => speeds.map((one) => ({ label: speedText(one), isChecked: one === speed, run: () => setSpeed(one) }));
+  const items = () =>
+    speeds.map((one) => ({
+      label: speedText(one),
+      isChecked: one === speed,
+      run: () => setSpeed(one),
+    }));
   return (
     <MenuButton label={t('time.speed', { speed: speedText(speed) })} items={items} data-speed>
       {speedText(speed)}
@@ -77,7 +104,8 @@ function Speed() {
 }
 
 const maxMarks = 40;
-const describeMark = ({ atMs, sentence }: Moment): string => `${clock(atMs).slice(0, -4)} ${say(sentence)}`;
+const describeMark = ({ atMs, sentence }: Moment): string =>
+  `${clock(atMs).slice(0, -4)} ${say(sentence)}`;
 
 const Track = memo(function Track() {
   const { language } = useTranslation().i18n;
@@ -135,10 +163,18 @@ function Progress({ axis }: { readonly axis: Axis }) {
 /** Hatches the part of a long run that can no longer be shown. */
 function Dropped({ axis }: { readonly axis: Axis }) {
   const oldestMs = useRun((state) => state.oldestMs);
-  return oldestMs === 0 ? null : <span className={line.dropped} style={{ width: `${axis.toPart(oldestMs) * 100}%` }} data-dropped />;
+  return oldestMs === 0 ? null : (
+    <span
+      className={line.dropped}
+      style={{ width: `${axis.toPart(oldestMs) * 100}%` }}
+      data-dropped
+    />
+  );
 }
 
 function worthAMark(moments: readonly Moment[]): readonly Moment[] {
   const first = moments.find(({ lane }) => lane === 'input' || lane === 'fault');
-  return first === undefined ? [] : moments.filter(({ atMs }) => atMs >= first.atMs).slice(-maxMarks);
+  return first === undefined
+    ? []
+    : moments.filter(({ atMs }) => atMs >= first.atMs).slice(-maxMarks);
 }

@@ -1,4 +1,5 @@
-// The upper edge: the name, which cluster this is, and the few things that are always at hand. Everything rarer is in one menu.
+// The upper edge: the name, which cluster this is, and the few things that are always at hand.
+// Everything rarer is in one menu.
 import { Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { cloudPresets } from '#actions/run.ts';
@@ -38,7 +39,12 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
       <span className={css.space} />
       {hasPicture && <PictureSwitch />}
       {mayLeave && (
-        <Button onClick={() => void import('../panels/lesson/lesson-store.ts').then(({ leaveLesson }) => leaveLesson())} data-lessons>
+        <Button
+          onClick={() =>
+            void import('../panels/lesson/lesson-store.ts').then(({ leaveLesson }) => leaveLesson())
+          }
+          data-lessons
+        >
           {t('top.lessons')}
         </Button>
       )}
@@ -55,7 +61,12 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
           <ApiProxyButton />
         </>
       )}
-      <MenuButton label={t('top.more')} items={() => moreItems(compact)} className={css.square} data-more>
+      <MenuButton
+        label={t('top.more')}
+        items={() => moreItems(compact)}
+        className={css.square}
+        data-more
+      >
         <Ellipsis size={18} aria-hidden="true" />
       </MenuButton>
     </header>
@@ -68,11 +79,17 @@ const maxCountedByEye = 60;
 /** "1 master, 3 workers", as they are drawn. */
 function Place() {
   const { t } = useTranslation('page');
-  const masters = useScene((scene) => [...scene.machines.values()].filter(({ role }) => role === 'master').length);
-  const workers = useScene((scene) => [...scene.machines.values()].filter(({ role }) => role === 'worker').length);
+  const masters = useScene(
+    (scene) => [...scene.machines.values()].filter(({ role }) => role === 'master').length,
+  );
+  const workers = useScene(
+    (scene) => [...scene.machines.values()].filter(({ role }) => role === 'worker').length,
+  );
   const ready = useScene(
     ({ machines, nodes }) =>
-      [...nodes.values()].filter((node) => node.ready === 'True' && machines.get(node.machine)?.role === 'worker').length,
+      [...nodes.values()].filter(
+        (node) => node.ready === 'True' && machines.get(node.machine)?.role === 'worker',
+      ).length,
   );
   const cloud = useRun(({ run }) => cloudPresets.find((preset) => preset === run?.preset));
   if (masters === 0) return null;
@@ -96,7 +113,11 @@ export function LanguageButton() {
   const { t } = useTranslation('page');
   const language = useSettings((settings) => settings.language);
   return (
-    <Button aria-label={t('top.languageLabel')} onClick={() => void setLanguage(language === 'ko' ? 'en' : 'ko')} data-language>
+    <Button
+      aria-label={t('top.languageLabel')}
+      onClick={() => void setLanguage(language === 'ko' ? 'en' : 'ko')}
+      data-language
+    >
       {t('top.language')}
     </Button>
   );

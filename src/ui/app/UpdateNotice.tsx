@@ -1,4 +1,5 @@
-// Says that a newer build has been downloaded. The page never reloads by itself in the middle of a lesson.
+// Says that a newer build has been downloaded. The page never reloads by itself in the middle of a
+// lesson.
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { Button } from '../design/Button.tsx';

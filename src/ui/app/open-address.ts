@@ -1,4 +1,5 @@
-// Starts the scene that the address names: a lesson, a ready story, a manifest, a command, or a plain run.
+// Starts the scene that the address names: a lesson, a ready story, a manifest, a command, or a
+// plain run.
 import i18next from 'i18next';
 import { disasters } from '#scene/story/disasters.ts';
 import { openLessonAt } from '../panels/class/open-lesson.ts';
@@ -15,8 +16,10 @@ import { setCard } from '../store/view-store.ts';
 import type { Opening } from '../store/read-run.ts';
 
 /**
- * Resolves when the scene's first step is shown. `opening` is the cluster for scenes that do not bring their own.
- * @throws an error in the reader's language if the story or lesson does not exist. Nothing has been started then.
+ * Resolves when the scene's first step is shown. `opening` is the cluster for scenes that do not
+ * bring their own.
+ * @throws an error in the reader's language if the story or lesson does not exist. Nothing has been
+ *   started then.
  */
 export async function openAddress({ run, options }: Opening): Promise<void> {
   const { story, lesson, yaml, command, step } = address;
@@ -44,5 +47,7 @@ export async function openAddress({ run, options }: Opening): Promise<void> {
 }
 
 function unknown(name: string, known: readonly string[]): Error {
-  return new Error(i18next.t('embed.unknown', { name: name.slice(0, 60), known: known.join(', ') }));
+  return new Error(
+    i18next.t('embed.unknown', { name: name.slice(0, 60), known: known.join(', ') }),
+  );
 }

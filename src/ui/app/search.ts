@@ -1,4 +1,5 @@
-// Chooses the entries that Ctrl-K shows for a text. A cluster may have tens of thousands, so only the best are drawn. Pure.
+// Chooses the entries that Ctrl-K shows for a text. A cluster may have tens of thousands, so only
+// the best are drawn. Pure.
 
 export interface Entry {
   readonly title: string;
@@ -11,7 +12,10 @@ export interface Entry {
 
 const maxShown = 40;
 
-/** Every word must be in the title, the description or a label. Whole titles come first, then their beginnings. */
+/**
+ * Every word must be in the title, the description or a label. Whole titles come first, then their
+ * beginnings.
+ */
 export function findEntries(
   entries: readonly Entry[],
   text: string,
@@ -20,8 +24,13 @@ export function findEntries(
   const found = entries.flatMap((entry) => {
     const title = entry.title.toLowerCase();
     const rest = words.filter((word) => !`${title} ${entry.about.toLowerCase()}`.includes(word));
-    const labels = rest.map((word) => entry.labels?.find((label) => label.toLowerCase().includes(word)));
-    const rank = Number(words.includes(title)) + Number(words.some((word) => title.startsWith(word))) - rest.length;
+    const labels = rest.map((word) =>
+      entry.labels?.find((label) => label.toLowerCase().includes(word)),
+    );
+    const rank =
+      Number(words.includes(title)) +
+      Number(words.some((word) => title.startsWith(word))) -
+      rest.length;
     return labels.includes(undefined) ? [] : [{ entry, label: labels[0], rank }];
   });
   return found.toSorted((a, b) => b.rank - a.rank).slice(0, maxShown);

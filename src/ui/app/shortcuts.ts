@@ -1,17 +1,28 @@
-// Keys of the whole page, by their place on the keyboard (event.code), so that they work while a Korean keyboard is on.
+// Keys of the whole page, by their place on the keyboard (event.code), so that they work while a
+// Korean keyboard is on.
 import { changeSpeed, togglePlay, undo } from '../store/controls.ts';
 import { showPanel, type Panel } from '../store/show-panel.ts';
 import { runStore } from '../store/run-store.ts';
 import { session } from '../store/session-client.ts';
 import { storyStore } from '../store/story-store.ts';
 import { leaveStory, nextStep, previousStep } from '../store/telling.ts';
-import { openSearch, viewStore, chooseMachines, openDialog, select, setCamera, setHover } from '../store/view-store.ts';
+import {
+  openSearch,
+  viewStore,
+  chooseMachines,
+  openDialog,
+  select,
+  setCamera,
+  setHover,
+} from '../store/view-store.ts';
 
 function isTyping(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&
     (target.isContentEditable ||
-      target.closest('input:not([type="range"]), textarea, select, [role="menu"], [role="dialog"], .monaco-editor, .cm-editor') !== null)
+      target.closest(
+        'input:not([type="range"]), textarea, select, [role="menu"], [role="dialog"], .monaco-editor, .cm-editor',
+      ) !== null)
   );
 }
 
@@ -29,7 +40,9 @@ export function listenToKeys(): () => void {
       return;
     }
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    const onButton = event.target instanceof HTMLElement && event.target.closest('button, a, summary, [role="slider"]') !== null;
+    const onButton =
+      event.target instanceof HTMLElement &&
+      event.target.closest('button, a, summary, [role="slider"]') !== null;
     if (act(event.code, event.shiftKey, onButton)) event.preventDefault();
   };
   window.addEventListener('keydown', onKey);

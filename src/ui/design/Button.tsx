@@ -20,7 +20,13 @@ interface IconButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
 }
 export function IconButton({ label, children, className, ...rest }: IconButtonProps) {
   return (
-    <button type="button" className={[css.icon, className].join(' ')} aria-label={label} title={label} {...rest}>
+    <button
+      type="button"
+      className={[css.icon, className].join(' ')}
+      aria-label={label}
+      title={label}
+      {...rest}
+    >
       {children}
     </button>
   );

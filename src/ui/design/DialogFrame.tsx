@@ -15,7 +15,14 @@ interface DialogFrameProps {
   readonly children: ReactNode;
 }
 
-export function DialogFrame({ title, closeLabel, close, focusAfter, wide = false, children }: DialogFrameProps) {
+export function DialogFrame({
+  title,
+  closeLabel,
+  close,
+  focusAfter,
+  wide = false,
+  children,
+}: DialogFrameProps) {
   return (
     <Dialog.Root
       open

@@ -7,7 +7,13 @@ export function Fields({ children }: { readonly children: ReactNode }) {
   return <div className={css.fields}>{children}</div>;
 }
 
-export function Field({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+export function Field({
+  label,
+  children,
+}: {
+  readonly label: string;
+  readonly children: ReactNode;
+}) {
   return (
     <label className={css.field}>
       <span>{label}</span>
@@ -23,10 +29,19 @@ interface ChoiceProps<T> {
   readonly onChange: (value: T) => void;
 }
 
-export function Choice<T extends string | number>({ label, value, options, onChange }: ChoiceProps<T>) {
+export function Choice<T extends string | number>({
+  label,
+  value,
+  options,
+  onChange,
+}: ChoiceProps<T>) {
   return (
     <Field label={label}>
-      <select aria-label={label} value={value} onChange={({ target }) => onChange(options[target.selectedIndex]?.[0] ?? value)}>
+      <select
+        aria-label={label}
+        value={value}
+        onChange={({ target }) => onChange(options[target.selectedIndex]?.[0] ?? value)}
+      >
         {options.map(([option, text]) => (
           <option key={option} value={option}>
             {text}

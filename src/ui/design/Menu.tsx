@@ -1,4 +1,5 @@
-// Every menu of the page, drawn from a list of items. A submenu replaces the list, so it also fits on a phone.
+// Every menu of the page, drawn from a list of items. A submenu replaces the list, so it also fits
+// on a phone.
 import { useState } from 'react';
 import { DropdownMenu } from 'radix-ui';
 import css from './menu.module.css';
@@ -57,7 +58,8 @@ export function Menu({ label, notes = [], items, anchor, opener, close }: MenuPr
           aria-label={label}
           aria-labelledby={undefined}
           onInteractOutside={(event) => {
-            if (event.target instanceof Element && event.target.className === css.anchor) event.preventDefault();
+            if (event.target instanceof Element && event.target.className === css.anchor)
+              event.preventDefault();
           }}
           onCloseAutoFocus={(event) => {
             event.preventDefault();

@@ -26,7 +26,13 @@ export function MenuButton({ label, items, ...rest }: MenuButtonProps) {
       />
       <Suspense fallback={null}>
         {isOpen && (
-          <Menu label={label} items={items()} anchor={opener.getBoundingClientRect()} opener={opener} close={() => setOpener(undefined)} />
+          <Menu
+            label={label}
+            items={items()}
+            anchor={opener.getBoundingClientRect()}
+            opener={opener}
+            close={() => setOpener(undefined)}
+          />
         )}
       </Suspense>
     </>

@@ -1,4 +1,5 @@
-// The head of a tool that has several things open: a tab for each, which can be closed, and the tool's own buttons.
+// The head of a tool that has several things open: a tab for each, which can be closed, and the
+// tool's own buttons.
 import type { ReactNode } from 'react';
 import { X } from 'lucide-react';
 import css from './tab-strip.module.css';
@@ -21,14 +22,20 @@ interface Props {
   readonly children: ReactNode;
 }
 
-const scrollTo = (tab: HTMLElement | null): void => tab?.parentElement?.scrollTo({ left: tab.offsetLeft - 40 });
+const scrollTo = (tab: HTMLElement | null): void =>
+  tab?.parentElement?.scrollTo({ left: tab.offsetLeft - 40 });
 
 export function TabStrip({ label, tabs, shown, choose, close, closeLabel, children }: Props) {
   return (
     <ToolHead>
       <div className={css.tabs} role="group" aria-label={label}>
         {tabs.map(({ id, title, mark }) => (
-          <span key={id} className={css.tab} data-shown={shown.includes(id)} ref={id === shown[0] ? scrollTo : undefined}>
+          <span
+            key={id}
+            className={css.tab}
+            data-shown={shown.includes(id)}
+            ref={id === shown[0] ? scrollTo : undefined}
+          >
             <button
               type="button"
               aria-pressed={shown.includes(id)}

@@ -1,4 +1,5 @@
-// Pictograms of the control plane's parts, drawn on 16 x 16 with one stroke width, in the colour of the text beside them.
+// Pictograms of the control plane's parts, drawn on 16 x 16 with one stroke width, in the colour of
+// the text beside them.
 import type { ReactNode } from 'react';
 
 const shapes: Readonly<Record<string, ReactNode>> = {

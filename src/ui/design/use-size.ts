@@ -1,9 +1,13 @@
-// Follows the size of an element, in CSS pixels. Until the first measurement it returns the window's size.
+// Follows the size of an element, in CSS pixels. Until the first measurement it returns the
+// window's size.
 import { useLayoutEffect, useState } from 'react';
 import type { Size } from './size.ts';
 
 export function useSize(element: React.RefObject<HTMLElement | null>): Size {
-  const [size, setSize] = useState<Size>(() => ({ width: window.innerWidth, height: window.innerHeight }));
+  const [size, setSize] = useState<Size>(() => ({
+    width: window.innerWidth,
+    height: window.innerHeight,
+  }));
   useLayoutEffect(() => {
     if (element.current === null) return undefined;
     const observer = new ResizeObserver(([entry]) => {

@@ -9,7 +9,10 @@ export function clock(ms: number): string {
   return `${hours > 0 ? `${hours}:` : ''}${two(minutes)}:${two(seconds)}.${String(rest).padStart(3, '0')}`;
 }
 
-/** A span of time in at most three figures: `0.25 ms`, `40 ms`, `3.2 s`, `5 min`; in Korean `3.2초`, `5분`. */
+/**
+ * A span of time in at most three figures: `0.25 ms`, `40 ms`, `3.2 s`, `5 min`; in Korean `3.2초`,
+ * `5분`.
+ */
 export function span(ms: number): string {
   const korean = document.documentElement.lang === 'ko';
   const seconds = korean ? '초' : ' s';

@@ -1,4 +1,5 @@
-// Korean and English are equals. Both are in the first chunk, so the first paint waits for no further request.
+// Korean and English are equals. Both are in the first chunk, so the first paint waits for no
+// further request.
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import { actionTexts } from '#actions/actions.ts';
@@ -7,11 +8,16 @@ import { settingsStore, type Language, keepLanguage } from '../store/settings.ts
 import { runStore } from '../store/run-store.ts';
 
 /** Each file `<language>/<namespace>.json` is one namespace. */
-const files = import.meta.glob<Record<string, unknown>>('./*/*.json', { eager: true, import: 'default' });
+const files = import.meta.glob<Record<string, unknown>>('./*/*.json', {
+  eager: true,
+  import: 'default',
+});
 
 function textsOf(language: Language) {
   const own = Object.entries(files).filter(([path]) => path.startsWith(`./${language}/`));
-  const namespaces = Object.fromEntries(own.map(([path, texts]) => [path.replace(/^.*\/|\.json$/g, ''), texts]));
+  const namespaces = Object.fromEntries(
+    own.map(([path, texts]) => [path.replace(/^.*\/|\.json$/g, ''), texts]),
+  );
   return { ...namespaces, hops: { ...namespaces['hops'], ...actionTexts(language) } };
 }
 

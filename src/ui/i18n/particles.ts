@@ -1,5 +1,6 @@
-// Words that texts cannot hold because they depend on what is filled in: Korean particles after names, numbers as words, lists.
-// In a text: `{{node, 이}}` is "w2가" or "w1이"; `{{nodes, and}}` joins "w1, w3"; `{{kind, kind}}` names a kind; `{{count, word}}` is "three".
+// Words that texts cannot hold because they depend on what is filled in: Korean particles after
+// names, numbers as words, lists. In a text: `{{node, 이}}` is "w2가" or "w1이"; `{{nodes, and}}`
+// joins "w1, w3"; `{{kind, kind}}` names a kind; `{{count, word}}` is "three".
 import type { i18n } from 'i18next';
 
 /** After a consonant, after a vowel. */
@@ -16,9 +17,23 @@ const particles: Readonly<Record<string, readonly [string, string]>> = {
 
 type Ending = 'vowel' | 'consonant' | 'l';
 
-const koreanDigits: readonly Ending[] = ['consonant', 'l', 'vowel', 'consonant', 'vowel', 'vowel', 'consonant', 'l', 'l', 'vowel'];
+const koreanDigits: readonly Ending[] = [
+  'consonant',
+  'l',
+  'vowel',
+  'consonant',
+  'vowel',
+  'vowel',
+  'consonant',
+  'l',
+  'l',
+  'vowel',
+];
 
-/** How a name ends when a Korean reader says it aloud: Hangul as written, digits in English (w1: "one"), words by their last sound. */
+/**
+ * How a name ends when a Korean reader says it aloud: Hangul as written, digits in English (w1:
+ * "one"), words by their last sound.
+ */
 function endingOf(text: string): Ending {
   const last = text.at(-1)?.toLowerCase() ?? '';
   const code = last.charCodeAt(0);
@@ -27,7 +42,8 @@ function endingOf(text: string): Ending {
     if (final === 0) return 'vowel';
     return final === 8 ? 'l' : 'consonant';
   }
-  // Plain numbers are read in Korean (3: "sam"), digits at the end of a name in English (w1: "one").
+  // Plain numbers are read in Korean (3: "sam"), digits at the end of a name in English (w1:
+  // "one").
   if (/^[\d.]+$/.test(text)) return koreanDigits[Number(last)] ?? 'vowel';
   if (/[179]/.test(last)) return 'consonant';
   if (last === 'l') return 'l';
@@ -45,14 +61,28 @@ export function withParticle(text: string, particle: string): string {
   return text + (takesClosed ? closed : open);
 }
 
-const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+const numbers = [
+  'no',
+  'one',
+  'two',
+  'three',
+  'four',
+  'five',
+  'six',
+  'seven',
+  'eight',
+  'nine',
+  'ten',
+];
 
 function joined(list: string, language: string): string {
   const names = list.split(', ');
   const last = names.pop() ?? '';
   if (names.length === 0) return last;
   if (language !== 'ko') return `${names.join(', ')} and ${last}`;
-  return names.length === 1 ? `${withParticle(names[0] ?? '', '과')} ${last}` : `${names.join(', ')}, ${last}`;
+  return names.length === 1
+    ? `${withParticle(names[0] ?? '', '과')} ${last}`
+    : `${names.join(', ')}, ${last}`;
 }
 
 const koreanKinds: Readonly<Record<string, string>> = {
@@ -82,19 +112,28 @@ const parts: Readonly<Record<string, readonly [string, string]>> = {
 
 /** Call it after `init`. */
 export function addFormats({ services }: i18n): void {
-  // Korean grammar has no plural, so i18next would never take a text `_one`. But "all of the 1 pods" is as wrong there as in English.
+  // Korean grammar has no plural, so i18next would never take a text `_one`. But "all of the 1
+  // pods" is as wrong there as in English.
   const plurals = new Intl.PluralRules('en');
   (services.pluralResolver as { getRule: () => Intl.PluralRules }).getRule = () => plurals;
   const formatter = services.formatter;
   if (formatter === undefined) return;
-  for (const particle of Object.keys(particles)) formatter.add(particle, (value: unknown) => withParticle(String(value), particle));
-  formatter.add('and', (value: unknown, language: string | undefined) => joined(String(value), language ?? 'en'));
+  for (const particle of Object.keys(particles))
+    formatter.add(particle, (value: unknown) => withParticle(String(value), particle));
+  formatter.add('and', (value: unknown, language: string | undefined) =>
+    joined(String(value), language ?? 'en'),
+  );
   formatter.add('word', (value: unknown) => numbers[Number(value)] ?? String(value));
-  formatter.add('all', (value: unknown) => (value === 2 ? 'Both' : `All ${numbers[Number(value)] ?? String(value)}`));
-  formatter.add('capital', (value: unknown) => String(value).replace(/^./, (first) => first.toUpperCase()));
+  formatter.add('all', (value: unknown) =>
+    value === 2 ? 'Both' : `All ${numbers[Number(value)] ?? String(value)}`,
+  );
+  formatter.add('capital', (value: unknown) =>
+    String(value).replace(/^./, (first) => first.toUpperCase()),
+  );
   formatter.add(
     'part',
-    (value: unknown, language: string | undefined) => parts[String(value)]?.[language === 'ko' ? 1 : 0] ?? String(value),
+    (value: unknown, language: string | undefined) =>
+      parts[String(value)]?.[language === 'ko' ? 1 : 0] ?? String(value),
   );
   formatter.add('kind', (value: unknown, language: string | undefined) =>
     language === 'ko' ? (koreanKinds[String(value)] ?? String(value)) : String(value),

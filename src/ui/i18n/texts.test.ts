@@ -4,16 +4,22 @@ import { expect, it } from 'vitest';
 import { say } from '#scene/story/testing/words.ts';
 
 function keysOf(texts: object, prefix = ''): string[] {
-  return Object.entries(texts).flatMap(([key, value]) => (typeof value === 'object' ? keysOf(value, `${prefix}${key}.`) : prefix + key));
+  return Object.entries(texts).flatMap(([key, value]) =>
+    typeof value === 'object' ? keysOf(value, `${prefix}${key}.`) : prefix + key,
+  );
 }
-const read = (language: string, file: string) => keysOf(JSON.parse(readFileSync(`${import.meta.dirname}/${language}/${file}`, 'utf8')));
+const read = (language: string, file: string) =>
+  keysOf(JSON.parse(readFileSync(`${import.meta.dirname}/${language}/${file}`, 'utf8')));
 
 it.each(readdirSync(`${import.meta.dirname}/en`))('%s has the same keys in Korean', (file) => {
   const [en, ko] = [read('en', file), read('ko', file)];
   // One Korean text may serve every count.
-  const withoutCount = (keys: string[]) => new Set(keys.map((key) => key.replace(/_(one|other)$/, '')));
+  const withoutCount = (keys: string[]) =>
+    new Set(keys.map((key) => key.replace(/_(one|other)$/, '')));
   expect(withoutCount(ko)).toEqual(withoutCount(en));
-  expect(ko.filter((key) => key.endsWith('_other') && !ko.includes(key.replace(/other$/, 'one')))).toEqual([]);
+  expect(
+    ko.filter((key) => key.endsWith('_other') && !ko.includes(key.replace(/other$/, 'one'))),
+  ).toEqual([]);
 });
 
 it('takes the Korean text for one thing', () => {

@@ -1,4 +1,5 @@
-// Wraps what is read from a process's memory or disk. That has no history, so at an earlier moment it is folded away and says why.
+// Wraps what is read from a process's memory or disk. That has no history, so at an earlier moment
+// it is folded away and says why.
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useRun } from '../store/run-store.ts';

@@ -7,7 +7,8 @@ export function useStarted(frame: RefObject<HTMLIFrameElement | null>): boolean 
   const [isStarted, setStarted] = useState(false);
   useEffect(() => {
     const receive = ({ source, data }: MessageEvent<SceneEvent>): void => {
-      if (source === frame.current?.contentWindow && data.event === 'state') setStarted(data.started);
+      if (source === frame.current?.contentWindow && data.event === 'state')
+        setStarted(data.started);
     };
     addEventListener('message', receive);
     return () => removeEventListener('message', receive);

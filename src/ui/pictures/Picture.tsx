@@ -1,9 +1,17 @@
-// The stage: the machines, the application, one pod from inside, or the told story as a sequence diagram.
+// The stage: the machines, the application, one pod from inside, or the told story as a sequence
+// diagram.
 import { lazy, Suspense, useLayoutEffect } from 'react';
 import { Network, Server } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { storyStore, type StoryState, useStory } from '../store/story-store.ts';
-import { appsStore, type PictureName, pictures, pinnedPicture, showPicture, useApps } from '../store/apps-store.ts';
+import {
+  appsStore,
+  type PictureName,
+  pictures,
+  pinnedPicture,
+  showPicture,
+  useApps,
+} from '../store/apps-store.ts';
 import { isAttached } from '../store/attach-mode.ts';
 import { useShownProblems } from '../store/shown-problems.ts';
 import { useView } from '../store/view-store.ts';
@@ -13,19 +21,32 @@ import { Canvas } from './machines/Canvas.tsx';
 import { nothingCovered, type StageProps } from './stage.ts';
 import css from './picture.module.css';
 
-const ThingMenu = lazy(() => import('./ThingMenu.tsx').then((module) => ({ default: module.ThingMenu })));
-const InsidePod = lazy(() => import('./apps/InsidePod.tsx').then((module) => ({ default: module.InsidePod })));
-const Sequence = lazy(() => import('./Sequence.tsx').then((module) => ({ default: module.Sequence })));
+const ThingMenu = lazy(() =>
+  import('./ThingMenu.tsx').then((module) => ({ default: module.ThingMenu })),
+);
+const InsidePod = lazy(() =>
+  import('./apps/InsidePod.tsx').then((module) => ({ default: module.InsidePod })),
+);
+const Sequence = lazy(() =>
+  import('./Sequence.tsx').then((module) => ({ default: module.Sequence })),
+);
 
 const pictureOf = ({ told }: StoryState): PictureName | undefined =>
-  told?.isAtEnd === false && told.story.onMachines?.includes(told.story.steps.at(-1)?.beat ?? '') ? 'machines' : told?.story.picture;
+  told?.isAtEnd === false && told.story.onMachines?.includes(told.story.steps.at(-1)?.beat ?? '')
+    ? 'machines'
+    : told?.story.picture;
 
-/** A story that begins, or comes to a beat of the other picture, shows that picture. The reader may switch back at any time. */
+/**
+ * A story that begins, or comes to a beat of the other picture, shows that picture. The reader may
+ * switch back at any time.
+ */
 function followStory(now: StoryState, before: StoryState | undefined): void {
   const picture = pictureOf(now);
   if (picture === undefined || pinnedPicture !== undefined) return;
-  if (before === undefined || now.told?.story.root !== before.told?.story.root) showPicture(picture);
-  else if (picture !== pictureOf(before) && !appsStore.getState().isSequence) queueMicrotask(() => flyPods(() => showPicture(picture)));
+  if (before === undefined || now.told?.story.root !== before.told?.story.root)
+    showPicture(picture);
+  else if (picture !== pictureOf(before) && !appsStore.getState().isSequence)
+    queueMicrotask(() => flyPods(() => showPicture(picture)));
 }
 
 export function Picture(props: StageProps) {
@@ -43,7 +64,10 @@ export function Picture(props: StageProps) {
   return (
     <div className={css.stage} data-view={picture}>
       {isSequence || isInside ? (
-        <div className={css.sheet} style={{ left, top, right, bottom: isTold ? bottom : bottom - spare }}>
+        <div
+          className={css.sheet}
+          style={{ left, top, right, bottom: isTold ? bottom : bottom - spare }}
+        >
           <Suspense fallback={null}>{isSequence ? <Sequence /> : <InsidePod />}</Suspense>
         </div>
       ) : (
@@ -63,8 +87,18 @@ export function PictureSwitch() {
   return (
     <div className={css.switch} role="group" aria-label={t('switch')}>
       {pictures.map((name) => (
-        <button key={name} type="button" aria-pressed={name === shown} data-picture={name} onClick={() => flyPods(() => showPicture(name))}>
-          {name === 'apps' ? <Network size={17} aria-hidden="true" /> : <Server size={17} aria-hidden="true" />}
+        <button
+          key={name}
+          type="button"
+          aria-pressed={name === shown}
+          data-picture={name}
+          onClick={() => flyPods(() => showPicture(name))}
+        >
+          {name === 'apps' ? (
+            <Network size={17} aria-hidden="true" />
+          ) : (
+            <Server size={17} aria-hidden="true" />
+          )}
           {t(name)}
           {name === 'apps' && problems > 0 && <i aria-hidden="true">{problems}</i>}
         </button>

@@ -1,4 +1,5 @@
-// One problem: its cause in the reader's own values, the commands that show it on any cluster, and the ways on.
+// One problem: its cause in the reader's own values, the commands that show it on any cluster, and
+// the ways on.
 import { useTranslation } from 'react-i18next';
 import type { Problem } from '#scene/apps/problem.ts';
 import { Button } from '../design/Button.tsx';
@@ -13,7 +14,13 @@ import { revealInFiles } from '../store/files-store.ts';
 import { showPanel } from '../store/show-panel.ts';
 import css from './picture.module.css';
 
-export function ProblemNote({ problem, isOpen }: { readonly problem: Problem; readonly isOpen: boolean }) {
+export function ProblemNote({
+  problem,
+  isOpen,
+}: {
+  readonly problem: Problem;
+  readonly isOpen: boolean;
+}) {
   const { t } = useTranslation('apps');
   const say = useSay();
   const { rule, level, object, params, commands, lesson, install, places } = problem;
@@ -42,7 +49,13 @@ export function ProblemNote({ problem, isOpen }: { readonly problem: Problem; re
       </summary>
       {commands.length > 0 && <small>{t('problem.commands')}</small>}
       {commands.map((line) => (
-        <button key={line} type="button" className={css.command} disabled={isAttached} onClick={() => run(line)}>
+        <button
+          key={line}
+          type="button"
+          className={css.command}
+          disabled={isAttached}
+          onClick={() => run(line)}
+        >
           {line}
         </button>
       ))}
@@ -53,12 +66,18 @@ export function ProblemNote({ problem, isOpen }: { readonly problem: Problem; re
               {t('problem.line')}
             </Button>
           ) : (
-            <Button kind="primary" onClick={() => void installAddOn(install)} data-install={install}>
+            <Button
+              kind="primary"
+              onClick={() => void installAddOn(install)}
+              data-install={install}
+            >
               {t(`problem.install.${install}`)}
             </Button>
           )}
           {lesson !== undefined && (
-            <Button onClick={() => open(`${pageUrl}?lesson=${lesson}`, '_blank', 'noopener')}>{t('problem.lesson')}</Button>
+            <Button onClick={() => open(`${pageUrl}?lesson=${lesson}`, '_blank', 'noopener')}>
+              {t('problem.lesson')}
+            </Button>
           )}
         </div>
       )}

@@ -1,4 +1,5 @@
-// The told story as a sequence diagram: actors across, time down, long waits folded. A press on a row goes to that step.
+// The told story as a sequence diagram: actors across, time down, long waits folded. A press on a
+// row goes to that step.
 import { Fragment } from 'react';
 import { t as translate } from 'i18next';
 import { useTranslation } from 'react-i18next';
@@ -22,7 +23,8 @@ const actorsOf = ({ letters, lit }: StoryStep): readonly Thing[] =>
 function nameOf(thing: Thing): readonly [string, string] {
   const [, table, rest = ''] = /^(\w+):(.*)/.exec(thing) ?? [];
   const [machine = '', program = ''] = rest.split('/');
-  if (table === 'part') return [translate(`process.${program}`, { defaultValue: program }), shortMachine(machine)];
+  if (table === 'part')
+    return [translate(`process.${program}`, { defaultValue: program }), shortMachine(machine)];
   if (table === 'object') return [parseRef(rest).name, parseRef(rest).kind];
   return table === 'pod' ? [shortPod(rest), 'Pod'] : [shortMachine(rest), ''];
 }
@@ -62,7 +64,9 @@ export function Sequence() {
         const start = Math.max(2, Math.min(lineOf(step.lit[0]) - 1, halves - 4));
         return (
           <Fragment key={index}>
-            {waitMs >= longWaitMs && <div className={css.wait}>{t('sequence.wait', { span: span(waitMs) })}</div>}
+            {waitMs >= longWaitMs && (
+              <div className={css.wait}>{t('sequence.wait', { span: span(waitMs) })}</div>
+            )}
             <button
               type="button"
               className={css.step}

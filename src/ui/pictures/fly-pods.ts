@@ -1,17 +1,25 @@
-// When the picture changes, each pod flies from its place in the old one to its place in the new one.
+// When the picture changes, each pod flies from its place in the old one to its place in the new
+// one.
 import { flushSync } from 'react-dom';
 import { prefersReducedMotion } from '../store/presentation.ts';
 
 const flightMs = 650;
 const maxPods = 200;
 
-const drawnPods = () => [...document.querySelectorAll<HTMLElement>('[data-view] button[data-thing^="pod:"]')].slice(0, maxPods);
+const drawnPods = () =>
+  [...document.querySelectorAll<HTMLElement>('[data-view] button[data-thing^="pod:"]')].slice(
+    0,
+    maxPods,
+  );
 
 export function flyPods(changePicture: () => void): void {
-  const before = new Map(drawnPods().map((pod) => [pod.dataset['thing'], pod.getBoundingClientRect()]));
+  const before = new Map(
+    drawnPods().map((pod) => [pod.dataset['thing'], pod.getBoundingClientRect()]),
+  );
   flushSync(changePicture);
   if (prefersReducedMotion.matches) return;
-  // The new picture learns its size before the next paint, and has its final layout in the frame after.
+  // The new picture learns its size before the next paint, and has its final layout in the frame
+  // after.
   const stage = document.querySelector('[data-view]');
   stage?.animate({ opacity: [0, 0, 1] }, 90);
   requestAnimationFrame(() =>
@@ -20,7 +28,10 @@ export function flyPods(changePicture: () => void): void {
         const [from, to] = [before.get(pod.dataset['thing']), pod.getBoundingClientRect()];
         if (from === undefined) continue;
         const zoom = to.width / pod.offsetWidth || 1;
-        const translate = [`${(from.left - to.left) / zoom}px ${(from.top - to.top) / zoom}px`, '0 0'];
+        const translate = [
+          `${(from.left - to.left) / zoom}px ${(from.top - to.top) / zoom}px`,
+          '0 0',
+        ];
         pod.animate({ translate }, { duration: flightMs, easing: 'cubic-bezier(.5, 0, .2, 1)' });
       }
     }),

@@ -8,7 +8,10 @@ scene.store.subscribe((now, before) => {
   if (now.epoch !== before.epoch) known.clear();
 });
 
-/** The name of a colour in design/tokens.css. Workloads get theirs in the order in which they appear. */
+/**
+ * The name of a colour in design/tokens.css. Workloads get theirs in the order in which they
+ * appear.
+ */
 export function workloadColour(namespace: string, name: string): string {
   const key = `${namespace}/${name}`;
   const number = known.get(key) ?? known.size;

@@ -1,4 +1,5 @@
-// Arrow keys on the graph: from the focused thing to the nearest one in that direction. The graph is one stop of the Tab key.
+// Arrow keys on the graph: from the focused thing to the nearest one in that direction. The graph
+// is one stop of the Tab key.
 import { openMenu, viewStore } from '../store/view-store.ts';
 import { storyStore } from '../store/story-store.ts';
 
@@ -12,7 +13,8 @@ const directions: Readonly<Record<string, readonly [number, number]>> = {
 export function moveAmongThings(event: React.KeyboardEvent, wrapper: HTMLElement | null): void {
   if (wrapper === null || event.altKey || event.ctrlKey || event.metaKey) return;
   const focused =
-    document.activeElement instanceof HTMLElement && document.activeElement.dataset['thing'] !== undefined
+    document.activeElement instanceof HTMLElement &&
+    document.activeElement.dataset['thing'] !== undefined
       ? document.activeElement
       : undefined;
   if (event.code === 'Escape' && focused !== undefined) {
@@ -21,21 +23,32 @@ export function moveAmongThings(event: React.KeyboardEvent, wrapper: HTMLElement
     wrapper.focus();
     return;
   }
-  if ((event.code === 'ContextMenu' || (event.shiftKey && event.code === 'F10') || event.code === 'KeyM') && focused !== undefined) {
+  if (
+    (event.code === 'ContextMenu' ||
+      (event.shiftKey && event.code === 'F10') ||
+      event.code === 'KeyM') &&
+    focused !== undefined
+  ) {
     event.preventDefault();
     const rect = focused.getBoundingClientRect();
     openMenu(focused.dataset['thing'] ?? '', rect.left + rect.width / 2, rect.bottom);
     return;
   }
   // During a story, left and right mean Back and Next.
-  if (storyStore.getState().told !== undefined && (event.code === 'ArrowLeft' || event.code === 'ArrowRight')) return;
+  if (
+    storyStore.getState().told !== undefined &&
+    (event.code === 'ArrowLeft' || event.code === 'ArrowRight')
+  )
+    return;
   const direction = directions[event.code];
   if (direction === undefined && !(event.code === 'Enter' && focused === undefined)) return;
   event.preventDefault();
   event.stopPropagation();
   const things = [...wrapper.querySelectorAll<HTMLElement>('button[data-thing]')];
   if (focused === undefined || direction === undefined) {
-    (things.find((thing) => thing.dataset['thing'] === viewStore.getState().selected) ?? things[0])?.focus();
+    (
+      things.find((thing) => thing.dataset['thing'] === viewStore.getState().selected) ?? things[0]
+    )?.focus();
     return;
   }
   const [dx, dy] = direction;

@@ -6,7 +6,10 @@ export interface Edges {
   readonly top: number;
   readonly right: number;
   readonly bottom: number;
-  /** This much of `bottom` is kept for the subtitle. A picture may use it, and pan when a story needs it. */
+  /**
+   * This much of `bottom` is kept for the subtitle. A picture may use it, and pan when a story
+   * needs it.
+   */
   readonly spare?: number;
 }
 export const nothingCovered: Edges = { left: 0, top: 0, right: 0, bottom: 0 };
@@ -17,6 +20,8 @@ export interface StageProps {
   readonly clear?: Edges;
   /** Draws this much larger, as far as the room allows. */
   readonly scale?: number;
-  /** No card beside the picture lists the problems, so the picture explains the first one itself. */
+  /**
+   * No card beside the picture lists the problems, so the picture explains the first one itself.
+   */
   readonly explains?: boolean;
 }

@@ -1,9 +1,17 @@
-// Lists what the reader can do to a machine, process, pod, wire or workload. The inspector and the context menu show the list.
+// Lists what the reader can do to a machine, process, pod, wire or workload. The inspector and the
+// context menu show the list.
 import { t } from 'i18next';
 import { menuEntries } from '#actions/actions.ts';
 import { faultSentence } from '#actions/kinds/network-fault.ts';
 import { forecastLoss } from '#scene/impact.ts';
-import type { FaultRecord, MachineRecord, ObjectRecord, PodRecord, ProcessRecord, WireRecord } from '#scene/records.ts';
+import type {
+  FaultRecord,
+  MachineRecord,
+  ObjectRecord,
+  PodRecord,
+  ProcessRecord,
+  WireRecord,
+} from '#scene/records.ts';
 import { isNodeRole } from './machines/layout.ts';
 import { cutSide, partsTheCluster } from './machines/looks.ts';
 import { faultBetween } from './machines/WireLayer.tsx';
@@ -53,7 +61,8 @@ const forecastOf = (lost: MachineRecord | ProcessRecord | PodRecord): readonly s
 
 const plain = (label: string, run: () => void): MenuItem => ({ label, run });
 const danger = (label: string, run: () => void): MenuItem => ({ label, run, isDanger: true });
-const healing = ({ name, rule }: FaultRecord) => plain(`${t('menu.heal')}: ${say(faultSentence(name, rule))}`, () => act.heal(name));
+const healing = ({ name, rule }: FaultRecord) =>
+  plain(`${t('menu.heal')}: ${say(faultSentence(name, rule))}`, () => act.heal(name));
 
 function machineActions({ name, role, on }: MachineRecord): ThingActions {
   const state = scene.store.getState();
@@ -61,9 +70,13 @@ function machineActions({ name, role, on }: MachineRecord): ThingActions {
   const node = state.nodes.get(name);
   const isChosen = viewStore.getState().chosenMachines.includes(name);
   const others = [...state.machines.keys()].filter((other) => other !== name);
-  const faults = [...state.faults.values()].filter(({ rule }) => rule.from.includes(name) || rule.to.includes(name));
+  const faults = [...state.faults.values()].filter(
+    ({ rule }) => rule.from.includes(name) || rule.to.includes(name),
+  );
   const isolation = faults.find((fault) => partsTheCluster(fault) && cutSide(fault).includes(name));
-  const powerOff = danger(t(role === 'registry' ? 'menu.registryDown' : 'menu.powerOff'), () => act.power(name, false));
+  const powerOff = danger(t(role === 'registry' ? 'menu.registryDown' : 'menu.powerOff'), () =>
+    act.power(name, false),
+  );
   const openTerminal = () => {
     chooseTerminal(name);
     select(undefined);
@@ -80,10 +93,18 @@ function machineActions({ name, role, on }: MachineRecord): ThingActions {
     more: [
       ...faults.filter((fault) => fault !== isolation).map(healing),
       (isNode || role === 'client') && plain(t('menu.terminal'), openTerminal),
-      node !== undefined && plain(t(node.unschedulable ? 'menu.uncordon' : 'menu.cordon'), () => act.cordon(name, !node.unschedulable)),
+      node !== undefined &&
+        plain(t(node.unschedulable ? 'menu.uncordon' : 'menu.cordon'), () =>
+          act.cordon(name, !node.unschedulable),
+        ),
       node !== undefined && plain(t('menu.drain'), () => act.drain(name)),
-      node !== undefined && on && danger(t('menu.exhaustMemory'), () => act.exhaustMemory(name, node.capacity.memoryBytes)),
-      { label: t('menu.cutTo'), items: others.map((other) => danger(other, () => act.cut(name, other))) },
+      node !== undefined &&
+        on &&
+        danger(t('menu.exhaustMemory'), () => act.exhaustMemory(name, node.capacity.memoryBytes)),
+      {
+        label: t('menu.cutTo'),
+        items: others.map((other) => danger(other, () => act.cut(name, other))),
+      },
       isNode && plain(t(isChosen ? 'menu.unchoose' : 'menu.choose'), () => toggleChosen(name)),
       ...faultItems(name, role, on),
     ],
@@ -92,9 +113,15 @@ function machineActions({ name, role, on }: MachineRecord): ThingActions {
 
 /** The entries that the files in src/actions/kinds offer for a machine. */
 function faultItems(machine: string, role: MachineRecord['role'], on: boolean): MenuItems {
-  const members = (scene.store.getState().processesByMachine.get(machine) ?? []).filter((one) => one.program === 'etcd');
+  const members = (scene.store.getState().processesByMachine.get(machine) ?? []).filter(
+    (one) => one.program === 'etcd',
+  );
   const member = members.find((one) => one.state === 'running') ?? members[0];
-  const entries = menuEntries({ machine, on, etcd: member && { process: member.name, isRunning: member.state === 'running' } });
+  const entries = menuEntries({
+    machine,
+    on,
+    etcd: member && { process: member.name, isRunning: member.state === 'running' },
+  });
   const itemsOf = (submenu?: string): MenuItems =>
     entries
       .filter((entry) => entry.submenu === submenu)
@@ -117,7 +144,8 @@ function processActions({ machine, name, state }: ProcessRecord): ThingActions {
     main: [
       state === 'running' && danger(t('menu.freeze'), () => act.freeze(machine, name)),
       state === 'frozen' && plain(t('menu.thaw'), () => act.thaw(machine, name)),
-      (state === 'running' || state === 'frozen') && danger(t('menu.kill'), () => act.kill(machine, name)),
+      (state === 'running' || state === 'frozen') &&
+        danger(t('menu.kill'), () => act.kill(machine, name)),
     ],
   };
 }
@@ -129,7 +157,9 @@ function podActions(pod: PodRecord): ThingActions {
     main: [
       plain(t('apps:inside.open'), () => lookInside(refOf('Pod', pod.namespace, pod.name))),
       danger(t('menu.deletePod'), () => act.deletePod(pod)),
-      ...running.map(({ name }) => danger(t('menu.killContainer', { name }), () => act.killContainer(pod, name))),
+      ...running.map(({ name }) =>
+        danger(t('menu.killContainer', { name }), () => act.killContainer(pod, name)),
+      ),
     ],
   };
 }
@@ -151,7 +181,10 @@ function wireActions({ from: { machine: a }, to: { machine: b } }: WireRecord): 
 function objectActions({ kind, name, namespace, wantedPods = 0 }: ObjectRecord): ThingActions {
   const target = `${kind.toLowerCase()} ${name} -n ${namespace || 'default'}`;
   const scaleTo = (count: number) =>
-    plain(t('menu.scale', { replicas: count }), () => void act.runAndTell(`kubectl scale ${target} --replicas=${count}`));
+    plain(
+      t('menu.scale', { replicas: count }),
+      () => void act.runAndTell(`kubectl scale ${target} --replicas=${count}`),
+    );
   const ref = refOf(kind, namespace, name);
   const scales = kind === 'Deployment' || kind === 'StatefulSet';
   return {
@@ -159,7 +192,10 @@ function objectActions({ kind, name, namespace, wantedPods = 0 }: ObjectRecord):
     main: [
       kind === 'Service' && plain(t('apps:card.follow'), () => void followRequest(ref)),
       kind === 'Service' &&
-        plain(t(visitorsOf(ref) === undefined ? 'apps:service.visit' : 'apps:service.stop'), () => void toggleVisitors(ref)),
+        plain(
+          t(visitorsOf(ref) === undefined ? 'apps:service.visit' : 'apps:service.stop'),
+          () => void toggleVisitors(ref),
+        ),
       scales && wantedPods > 0 && scaleTo(wantedPods - 1),
       scales && scaleTo(wantedPods + 1),
       danger(t('menu.delete'), () => void act.runAndTell(`kubectl delete ${target} --wait=false`)),

@@ -14,7 +14,10 @@ export function thingOf(target: EventTarget): string | undefined {
   return machine === null || machine === undefined ? undefined : `machine:${machine}`;
 }
 
-/** Props for a picture's element, which is one stop of the Tab key. A `quiet` picture takes no focus and has no menu. */
+/**
+ * Props for a picture's element, which is one stop of the Tab key. A `quiet` picture takes no focus
+ * and has no menu.
+ */
 export function useThingEvents(quiet: boolean) {
   const press = useRef<{ timer: number; x: number; y: number } | undefined>(undefined);
   const endPress = () => {
@@ -41,7 +44,11 @@ export function useThingEvents(quiet: boolean) {
       event.preventDefault();
       const rect = (event.target as Element).getBoundingClientRect();
       const byKey = event.clientX === 0 && event.clientY === 0;
-      openMenu(thing, byKey ? rect.left + rect.width / 2 : event.clientX, byKey ? rect.bottom : event.clientY);
+      openMenu(
+        thing,
+        byKey ? rect.left + rect.width / 2 : event.clientX,
+        byKey ? rect.bottom : event.clientY,
+      );
     },
     onPointerDown({ pointerType, target, clientX: x, clientY: y }) {
       const thing = thingOf(target);
@@ -52,11 +59,18 @@ export function useThingEvents(quiet: boolean) {
     onPointerUp: endPress,
     onPointerCancel: endPress,
     onPointerMove(event) {
-      if (press.current !== undefined && Math.hypot(event.clientX - press.current.x, event.clientY - press.current.y) > 8) endPress();
+      if (
+        press.current !== undefined &&
+        Math.hypot(event.clientX - press.current.x, event.clientY - press.current.y) > 8
+      )
+        endPress();
       if (event.pointerType !== 'mouse') return;
       const bounds = event.currentTarget.getBoundingClientRect();
       const thing = thingOf(event.target);
-      const hover = thing === undefined ? undefined : { thing, x: event.clientX - bounds.left, y: event.clientY - bounds.top };
+      const hover =
+        thing === undefined
+          ? undefined
+          : { thing, x: event.clientX - bounds.left, y: event.clientY - bounds.top };
       if (thing !== viewStore.getState().hover?.thing) setHover(hover);
     },
     onPointerLeave: () => setHover(undefined),

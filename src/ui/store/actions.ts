@@ -1,4 +1,5 @@
-// The actions of menus and buttons. Where the terminal has a command for an action, the action prints that command.
+// The actions of menus and buttons. Where the terminal has a command for an action, the action
+// prints that command.
 import { t } from 'i18next';
 import type { Command, HomeFile } from '#actions/command.ts';
 import type { InFlightMessage } from '#session/protocol.ts';
@@ -17,10 +18,14 @@ import type { MenuEntry } from '#actions/action-kind.ts';
 import type { Action } from '#actions/actions.ts';
 
 /**
- * Sends the command and shows its line in the terminal. With `isTold` (a button press) its story starts at once and the cluster pauses
- * until then.
+ * Sends the command and shows its line in the terminal. With `isTold` (a button press) its story
+ * starts at once and the cluster pauses until then.
  */
-async function send(command: Command, line?: string, isTold = false): Promise<Accepted | undefined> {
+async function send(
+  command: Command,
+  line?: string,
+  isTold = false,
+): Promise<Accepted | undefined> {
   // The inspector closes, so that the reader sees what follows.
   if (isTold) selectFromMenu(undefined);
   const tells = isTold && storyStore.getState().tellsAtOnce;
@@ -31,7 +36,8 @@ async function send(command: Command, line?: string, isTold = false): Promise<Ac
     const accepted = await session.command(command, tells);
     // Shown after it is accepted: a command in the past forks the run, and with it the terminal.
     if (line !== undefined) showNote(line);
-    if (!tells && isTold) offerStory({ root: accepted.event, line: command.do === 'run' ? command.line : '' });
+    if (!tells && isTold)
+      offerStory({ root: accepted.event, line: command.do === 'run' ? command.line : '' });
     else if (!tells && command.do === 'run') void offerStoryOf(accepted.event, command);
     return accepted;
   } catch (problem) {
@@ -53,20 +59,38 @@ function programOf(name: string): string {
 type Brought = Pick<Command & { readonly do: 'run' }, 'file' | 'downloads'>;
 
 /** A machine's name stands for its first terminal. */
-export function runLine(line: string, terminal: TerminalId = 'laptop', brought: Brought = {}): Promise<Accepted | undefined> {
+export function runLine(
+  line: string,
+  terminal: TerminalId = 'laptop',
+  brought: Brought = {},
+): Promise<Accepted | undefined> {
   const place = placeOf(terminal);
-  const name = place.machine === 'laptop' && brought.file === undefined ? findUnsavedIn(line, drafts.all()) : undefined;
+  const name =
+    place.machine === 'laptop' && brought.file === undefined
+      ? findUnsavedIn(line, drafts.all())
+      : undefined;
   if (name !== undefined) showProblem(t('desk:files.readsSaved', { name }));
   return send({ do: 'run', ...place, line, ...brought });
 }
 
 /** A line that a button stands for: its story is told at once. */
-export function runAndTell(line: string, file?: HomeFile, terminal: TerminalId = 'laptop'): Promise<Accepted | undefined> {
-  return send({ do: 'run', ...placeOf(terminal), line, ...(file === undefined ? {} : { file }) }, undefined, true);
+export function runAndTell(
+  line: string,
+  file?: HomeFile,
+  terminal: TerminalId = 'laptop',
+): Promise<Accepted | undefined> {
+  return send(
+    { do: 'run', ...placeOf(terminal), line, ...(file === undefined ? {} : { file }) },
+    undefined,
+    true,
+  );
 }
 
 /** An offer of a story: heal the wire, try something next. */
-export async function takeOffer({ command, then = [] }: Omit<Offer, 'label'>): Promise<Accepted | undefined> {
+export async function takeOffer({
+  command,
+  then = [],
+}: Omit<Offer, 'label'>): Promise<Accepted | undefined> {
   const accepted = await send(command, undefined, true);
   for (const more of then) await send(more);
   return accepted;
@@ -86,10 +110,13 @@ export function stop(terminal: TerminalId): void {
 }
 
 /**
- * Writes the text of an editor that a program opened, closes that editor, or both. Its draft goes once the run has the step.
- * Resolves to false if the run refused the step.
+ * Writes the text of an editor that a program opened, closes that editor, or both. Its draft goes
+ * once the run has the step. Resolves to false if the run refused the step.
  */
-export async function stepEditor(edit: OpenEdit, step: { readonly text?: string; readonly staysOpen?: true }): Promise<boolean> {
+export async function stepEditor(
+  edit: OpenEdit,
+  step: { readonly text?: string; readonly staysOpen?: true },
+): Promise<boolean> {
   const path = draftPathOf(edit);
   const draft = drafts.all()[path];
   const accepted = await send({ do: 'edit', machine: edit.machine, editor: edit.editor, ...step });
@@ -108,41 +135,64 @@ export async function applyYaml(text: string, name = 'my.yaml'): Promise<EventId
 }
 
 export const power = (machine: string, on: boolean) => inject({ do: 'power', machine, on });
-const signal = (action: 'kill' | 'freeze' | 'thaw', name: string) => (machine: string, process: string) =>
-  inject({ do: action, machine, process }, `ssh ${machine} pkill -${name} -x ${programOf(process)}`);
+const signal =
+  (action: 'kill' | 'freeze' | 'thaw', name: string) => (machine: string, process: string) =>
+    inject(
+      { do: action, machine, process },
+      `ssh ${machine} pkill -${name} -x ${programOf(process)}`,
+    );
 export const kill = signal('kill', 'KILL');
 export const freeze = signal('freeze', 'STOP');
 export const thaw = signal('thaw', 'CONT');
 
 const addRule = (name: string, rule: FaultRecord['rule']) => inject({ do: 'fault', name, rule });
-export const cut = (a: string, b: string) => addRule(`cut-${[a, b].sort().join('-')}`, { kind: 'cut', from: [a], to: [b] });
-export const slow = (a: string, b: string) => addRule(`slow-${a}-${b}`, { kind: 'slow', from: [a], to: [b], delayMs: 500 });
-export const lossy = (a: string, b: string) => addRule(`lossy-${a}-${b}`, { kind: 'lossy', from: [a], to: [b], probability: 0.3 });
-export const isolate = (machine: string) => addRule(`cut-${machine}`, { kind: 'cut', from: [machine], to: ['*'] });
+export const cut = (a: string, b: string) =>
+  addRule(`cut-${[a, b].sort().join('-')}`, { kind: 'cut', from: [a], to: [b] });
+export const slow = (a: string, b: string) =>
+  addRule(`slow-${a}-${b}`, { kind: 'slow', from: [a], to: [b], delayMs: 500 });
+export const lossy = (a: string, b: string) =>
+  addRule(`lossy-${a}-${b}`, { kind: 'lossy', from: [a], to: [b], probability: 0.3 });
+export const isolate = (machine: string) =>
+  addRule(`cut-${machine}`, { kind: 'cut', from: [machine], to: ['*'] });
 export const heal = (name: string) => inject({ do: 'heal', name });
 export const healAll = () => inject({ do: 'heal-all' });
 /** Cuts all connections between these machines and all others. */
 export function partition(side: readonly string[]): void {
   const others = [...scene.store.getState().machines.keys()].filter((name) => !side.includes(name));
-  if (side.length > 0 && others.length > 0) addRule(`partition-${side.join('-')}`, { kind: 'cut', from: side, to: others });
+  if (side.length > 0 && others.length > 0)
+    addRule(`partition-${side.join('-')}`, { kind: 'cut', from: side, to: others });
 }
 
 type Message = Pick<InFlightMessage, 'id' | 'from' | 'to' | 'note'>;
 export async function dropMessage({ id, from, to, note }: Message): Promise<void> {
-  await send({ do: 'message', id, action: 'drop' }, `# drop: ${from.machine} -> ${to.machine} ${note}`);
+  await send(
+    { do: 'message', id, action: 'drop' },
+    `# drop: ${from.machine} -> ${to.machine} ${note}`,
+  );
 }
-export async function delayMessage({ id, from, to, note }: Message, delayMs: number): Promise<void> {
-  await send({ do: 'message', id, action: 'delay', delayMs }, `# hold ${delayMs} ms: ${from.machine} -> ${to.machine} ${note}`);
+export async function delayMessage(
+  { id, from, to, note }: Message,
+  delayMs: number,
+): Promise<void> {
+  await send(
+    { do: 'message', id, action: 'delay', delayMs },
+    `# hold ${delayMs} ms: ${from.machine} -> ${to.machine} ${note}`,
+  );
 }
 
-/** Deletes a folder, then kills the machine's etcd: it notices only when it reads its files again. */
+/**
+ * Deletes a folder, then kills the machine's etcd: it notices only when it reads its files again.
+ */
 export async function loseDisk(machine: string, folder: string): Promise<void> {
   const etcd = scene.store.getState().processes.get(`process:${machine}/etcd`);
   await send({ do: 'wipe-disk', machine, folder }, `ssh ${machine} rm -rf ${folder}`);
   if (etcd?.state === 'running') await send({ do: 'kill', machine, process: etcd.name });
 }
 /** Sends the actions of a menu entry in order, and tells the story of the first. */
-export async function runMenuEntry({ actions: [first, ...rest], shellLine }: MenuEntry<Action>): Promise<void> {
+export async function runMenuEntry({
+  actions: [first, ...rest],
+  shellLine,
+}: MenuEntry<Action>): Promise<void> {
   if (first !== undefined) await send(first, shellLine, true);
   for (const action of rest) await send(action);
 }
@@ -151,7 +201,9 @@ export async function runMenuEntry({ actions: [first, ...rest], shellLine }: Men
 export function exhaustMemory(node: string, bytes: number): void {
   const place = `--overrides='{"spec":{"nodeName":"${node}"}}'`;
   const stress = `stress --vm 1 --vm-bytes ${Math.floor(bytes / 2 ** 20)}M`;
-  const earlier = [...scene.store.getState().pods.values()].map(({ name }) => Number(/^greedy-(\d+)$/.exec(name)?.[1] ?? 0));
+  const earlier = [...scene.store.getState().pods.values()].map(({ name }) =>
+    Number(/^greedy-(\d+)$/.exec(name)?.[1] ?? 0),
+  );
   const name = `greedy-${earlier.reduce((a, b) => Math.max(a, b), 0) + 1}`;
   void runLine(`kubectl run ${name} --image=polinux/stress ${place} --command -- ${stress}`);
 }

@@ -1,4 +1,5 @@
-// Installs an add-on that a problem offers, by applying its manifest on the laptop as a person would.
+// Installs an add-on that a problem offers, by applying its manifest on the laptop as a person
+// would.
 import type { AddOn } from '#api/add-ons/add-ons.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { takeOffer } from './actions.ts';
@@ -7,5 +8,7 @@ export async function installAddOn(name: AddOn): Promise<void> {
   const { manifest, kinds } = (await import('#api/add-ons/add-ons.ts')).addOns[name];
   const file = { name: `${name}.yaml`, text: manifest };
   const line = `${kinds === undefined ? '' : 'kubectl apply -f - && sleep 2 && '}kubectl apply -f ${file.name}`;
-  await takeOffer({ command: { do: 'run', machine: 'laptop', line, file, ...definedFields({ stdin: kinds }) } });
+  await takeOffer({
+    command: { do: 'run', machine: 'laptop', line, file, ...definedFields({ stdin: kinds }) },
+  });
 }

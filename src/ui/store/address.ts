@@ -1,9 +1,13 @@
-// The scene that the page's address names. The whole page and an embed read the same parameters (docs/embedding.md).
+// The scene that the page's address names. The whole page and an embed read the same parameters
+// (docs/embedding.md).
 export interface Address {
   /** `apply`, or the id of a ready disaster. */
   readonly story: string | undefined;
   readonly lesson: string | undefined;
-  /** A manifest to apply. It travels in the fragment, so that no server sees it or limits its length. */
+  /**
+   * A manifest to apply. It travels in the fragment, so that no server sees it or limits its
+   * length.
+   */
   readonly yaml: string | undefined;
   /** A shell line to run on the simulated laptop. */
   readonly command: string | undefined;
@@ -24,11 +28,16 @@ function parseAddress({ search, hash }: Location): Address {
 }
 
 export const address = parseAddress(location);
-export const namesScene = [address.story, address.lesson, address.yaml, address.command].some((part) => part !== undefined);
+export const namesScene = [address.story, address.lesson, address.yaml, address.command].some(
+  (part) => part !== undefined,
+);
 
 const clusterParameters = ['preset', 'seed', 'nodes', 'story', 'lesson', 'command', 'step'];
 
-/** Whether the address brings a cluster of its own. Any other address opens the one that was worked on. */
+/**
+ * Whether the address brings a cluster of its own. Any other address opens the one that was worked
+ * on.
+ */
 export const namesCluster =
   namesScene ||
   /^#(run|lesson|task|lesson-files|replay)=/.test(location.hash) ||

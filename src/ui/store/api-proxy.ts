@@ -1,5 +1,5 @@
-// A page that was served by the API proxy connects to it: requests of a real kubectl come in over a WebSocket and go to the session as any
-// other input does.
+// A page that was served by the API proxy connects to it: requests of a real kubectl come in over a
+// WebSocket and go to the session as any other input does.
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import { joinParameter, joinPath, type FromPage, type ToPage } from '#session/page-protocol.ts';
@@ -16,7 +16,12 @@ export interface ApiProxyState {
   readonly requests: number;
 }
 
-const apiProxyStore = createStore<ApiProxyState>(() => ({ link: 'absent', kubeconfig: '', url: '', requests: 0 }));
+const apiProxyStore = createStore<ApiProxyState>(() => ({
+  link: 'absent',
+  kubeconfig: '',
+  url: '',
+  requests: 0,
+}));
 export function useApiProxy<T>(select: (state: ApiProxyState) => T): T {
   return useStore(apiProxyStore, select);
 }
@@ -65,7 +70,9 @@ function open(token: string): void {
   address.search = new URLSearchParams({ [joinParameter]: token }).toString();
   const mine = new WebSocket(address);
   socket = mine;
-  mine.addEventListener('message', (event: MessageEvent<string>) => hear(JSON.parse(event.data) as ToPage));
+  mine.addEventListener('message', (event: MessageEvent<string>) =>
+    hear(JSON.parse(event.data) as ToPage),
+  );
   mine.addEventListener('close', () => {
     if (socket !== mine) return;
     socket = undefined;
@@ -102,7 +109,10 @@ function perform(command: ExternalCommand): void {
       say({
         kind: 'answer',
         id: command.id,
-        answer: { answer: 'fail', message: problem instanceof Error ? problem.message : String(problem) },
+        answer: {
+          answer: 'fail',
+          message: problem instanceof Error ? problem.message : String(problem),
+        },
       });
   });
 }

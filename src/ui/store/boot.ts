@@ -1,4 +1,5 @@
-// Starting a run. Every run begins at a moment at which its cluster is up: the worker replays it to there in a fraction of the time.
+// Starting a run. Every run begins at a moment at which its cluster is up: the worker replays it to
+// there in a fraction of the time.
 import type { PresetName, Run } from '#actions/run.ts';
 import { openingMs } from '#session/opening.ts';
 import type { Landmark } from '#session/protocol.ts';
@@ -48,7 +49,10 @@ export function playRun(run: Run, options: StartOptions & { readonly untilMs: nu
     playing: options.playing ?? true,
     speed: options.speed ?? 1,
     landmark: options.landmark,
-    keepsSpare: isWide() && embedOptions === undefined && (run.nodes ?? run.shape?.workers ?? 0) <= maxNodesWithSpare,
+    keepsSpare:
+      isWide() &&
+      embedOptions === undefined &&
+      (run.nodes ?? run.shape?.workers ?? 0) <= maxNodesWithSpare,
     untilMs: options.untilMs,
   });
   session.control({ control: 'fold-idle', on: runStore.getState().foldIdle });

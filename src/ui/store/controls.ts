@@ -23,9 +23,14 @@ export function undo(): void {
   const { inputs, moments } = runStore.getState();
   if (inputs === 0) return;
   const actions = moments.filter(({ lane }) => lane === 'input' || lane === 'fault');
-  // Some inputs leave no mark, such as a key pressed in the terminal. Then the last mark may belong to another one.
+  // Some inputs leave no mark, such as a key pressed in the terminal. Then the last mark may belong
+  // to another one.
   const last = actions.length === inputs ? actions.at(-1) : undefined;
-  showNews(last === undefined ? t('page:time.undone') : t('page:time.undoneWhat', { what: say(last.sentence) }));
+  showNews(
+    last === undefined
+      ? t('page:time.undone')
+      : t('page:time.undoneWhat', { what: say(last.sentence) }),
+  );
   session.control({ control: 'undo' });
 }
 
@@ -36,7 +41,10 @@ export function setSpeed(speed: number): void {
 export const speeds = [0.1, 0.5, 1, 5, 10, 50, 100, 500];
 export function changeSpeed(direction: 1 | -1): void {
   const { speed } = runStore.getState();
-  const next = direction === 1 ? speeds.find((one) => one > speed * 1.01) : speeds.findLast((one) => one < speed * 0.99);
+  const next =
+    direction === 1
+      ? speeds.find((one) => one > speed * 1.01)
+      : speeds.findLast((one) => one < speed * 0.99);
   if (next === undefined) return;
   setSpeed(next);
 }

@@ -1,4 +1,5 @@
-// Starts a ready disaster: its cluster is replayed to the moment before, then the fault is made and told. The reader's own cluster waits.
+// Starts a ready disaster: its cluster is replayed to the moment before, then the fault is made and
+// told. The reader's own cluster waits.
 import type { Disaster } from '#scene/story/disasters.ts';
 import { startRun } from './boot.ts';
 import { keeper } from './kept/this-tab.ts';

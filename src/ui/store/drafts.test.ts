@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
 import { findUnsavedIn } from './drafts.ts';
 
-const unsaved = { '/root/shop/web.yaml': '', '/root/pod.yaml': '', '/root/unsaved/laptop-1/note': '' };
+const unsaved = {
+  '/root/shop/web.yaml': '',
+  '/root/pod.yaml': '',
+  '/root/unsaved/laptop-1/note': '',
+};
 
 it.each([
   ['kubectl apply -f pod.yaml', 'pod.yaml'],

@@ -1,4 +1,5 @@
-// Text that was typed into a file and is not saved yet. Typing is not an input of the run, so it is kept beside the run.
+// Text that was typed into a file and is not saved yet. Typing is not an input of the run, so it is
+// kept beside the run.
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { home } from '#actions/home.ts';
@@ -9,17 +10,25 @@ export type Drafts = Readonly<Record<string, string>>;
 
 const editorFolder = `${home}/unsaved/`;
 
-/** The draft of vi or nano. A replay opens the same editor again. If the editor is gone, Files shows its text under this path. */
+/**
+ * The draft of vi or nano. A replay opens the same editor again. If the editor is gone, Files shows
+ * its text under this path.
+ */
 export const draftPathOf = ({ machine, editor, what }: OpenEditor): string =>
   `${editorFolder}${machine}-${editor}/${what.split('/').at(-1)}`;
 export const isEditorDraft = (path: string): boolean => path.startsWith(editorFolder);
 
-/** The name, below the home folder, of a file with unsaved text that a shell line names: itself, or by `-f` or `-k` a folder around it. */
+/**
+ * The name, below the home folder, of a file with unsaved text that a shell line names: itself, or
+ * by `-f` or `-k` a folder around it.
+ */
 export function findUnsavedIn(line: string, unsaved: Drafts): string | undefined {
   const words = line.split(/[\s=<>|;&'"]+/);
-  const pathOf = (word: string) => (word.startsWith('/') ? word : `${home}/${word.replace(/^[.~](\/|$)/, '')}`).replace(/\/$/, '');
+  const pathOf = (word: string) =>
+    (word.startsWith('/') ? word : `${home}/${word.replace(/^[.~](\/|$)/, '')}`).replace(/\/$/, '');
   const names = (path: string) => (word: string, at: number) =>
-    pathOf(word) === path || (/^-[fk]$/.test(words[at - 1] ?? '') && path.startsWith(`${pathOf(word)}/`));
+    pathOf(word) === path ||
+    (/^-[fk]$/.test(words[at - 1] ?? '') && path.startsWith(`${pathOf(word)}/`));
   return Object.keys(unsaved)
     .find((path) => !isEditorDraft(path) && words.some(names(path)))
     ?.slice(home.length + 1);

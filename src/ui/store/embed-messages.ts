@@ -1,17 +1,27 @@
-// Version 1 of the postMessage interface between an article and an embedded page. Every message also carries `terrarium: 1`.
+// Version 1 of the postMessage interface between an article and an embedded page. Every message
+// also carries `terrarium: 1`.
 import * as v from 'valibot';
 
 const commandSchema = v.variant('command', [
   v.object({ command: v.picklist(['play', 'pause', 'next', 'back', 'restart', 'state']) }),
-  v.object({ command: v.literal('goto'), step: v.pipe(v.number(), v.safeInteger(), v.minValue(1)) }),
+  v.object({
+    command: v.literal('goto'),
+    step: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
+  }),
   v.object({ command: v.literal('seek'), atMs: v.pipe(v.number(), v.finite(), v.minValue(0)) }),
-  v.object({ command: v.literal('run'), line: v.pipe(v.string(), v.nonEmpty(), v.maxLength(10_000)) }),
+  v.object({
+    command: v.literal('run'),
+    line: v.pipe(v.string(), v.nonEmpty(), v.maxLength(10_000)),
+  }),
 ]);
 
 /** From the article to the scene. */
 export type SceneCommand = v.InferOutput<typeof commandSchema>;
 
-/** From the scene to the article. Steps count from 1; times are simulated milliseconds since the cluster was switched on. */
+/**
+ * From the scene to the article. Steps count from 1; times are simulated milliseconds since the
+ * cluster was switched on.
+ */
 export type SceneEvent =
   | { readonly event: 'ready' }
   | { readonly event: 'step'; readonly step: number; readonly text: string; readonly atMs: number }

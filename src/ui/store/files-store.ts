@@ -1,4 +1,5 @@
-// The laptop's files as Files shows them: what is saved there, which tabs are open, and the line to go to. Unsaved text is in drafts.ts.
+// The laptop's files as Files shows them: what is saved there, which tabs are open, and the line to
+// go to. Unsaved text is in drafts.ts.
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { home } from '#actions/home.ts';
@@ -24,7 +25,13 @@ export interface FilesState {
   readonly reveal: { readonly line: number; readonly column: number } | undefined;
 }
 
-const store = createStore<FilesState>(() => ({ saved: {}, samples: {}, opened: [], chosen: undefined, reveal: undefined }));
+const store = createStore<FilesState>(() => ({
+  saved: {},
+  samples: {},
+  opened: [],
+  chosen: undefined,
+  reveal: undefined,
+}));
 const openListeners = new Set<() => void>();
 
 export const useFiles = (): FilesState => useStore(store);
@@ -33,7 +40,11 @@ export const pathOf = (name: string): string => `${home}/${name}`;
 export const nameOf = (path: string): string => path.slice(home.length + 1);
 
 /** Every file as the editor shows it. */
-export const textsOf = ({ samples, saved }: FilesState, unsaved: Drafts): Texts => ({ ...samples, ...saved, ...unsaved });
+export const textsOf = ({ samples, saved }: FilesState, unsaved: Drafts): Texts => ({
+  ...samples,
+  ...saved,
+  ...unsaved,
+});
 
 /** A file with unsaved text always has a tab, so that a reload brings it back. */
 export function tabsOf(state: FilesState, unsaved: Drafts): readonly string[] {
@@ -65,10 +76,15 @@ export const files = {
     drafts.discard(path);
     const { opened, samples } = store.getState();
     const { [path]: _closed, ...rest } = samples;
-    store.setState({ opened: opened.filter((each) => each !== path), samples: rest, reveal: undefined });
+    store.setState({
+      opened: opened.filter((each) => each !== path),
+      samples: rest,
+      reveal: undefined,
+    });
   },
   /** Closes the tabs that have no unsaved text. */
-  closeSaved: (): void => store.setState({ opened: [], samples: {}, chosen: undefined, reveal: undefined }),
+  closeSaved: (): void =>
+    store.setState({ opened: [], samples: {}, chosen: undefined, reveal: undefined }),
   goTo: (line: number, column = 1): void => store.setState({ reveal: { line, column } }),
 
   edit(path: string, text: string): void {
@@ -81,14 +97,21 @@ export const files = {
   async save(paths: readonly string[]): Promise<void> {
     const texts = files.texts();
     const changed = paths.filter((path) => texts[path] !== store.getState().saved[path]);
-    if (changed.length > 0) await saveFiles(changed.map((path) => ({ name: nameOf(path), text: texts[path] ?? '' })));
+    if (changed.length > 0)
+      await saveFiles(changed.map((path) => ({ name: nameOf(path), text: texts[path] ?? '' })));
   },
 
-  /** Reads the laptop's disk again. A draft that the disk has caught up with is no draft any more. */
+  /**
+   * Reads the laptop's disk again. A draft that the disk has caught up with is no draft any more.
+   */
   async refresh(): Promise<void> {
     const saved = (await session.query({ query: 'files' })) ?? {};
-    store.setState({ saved, opened: [...new Set([...store.getState().opened, ...Object.keys(drafts.all())])] });
-    for (const [path, text] of Object.entries(drafts.all())) if (saved[path] === text) drafts.discard(path);
+    store.setState({
+      saved,
+      opened: [...new Set([...store.getState().opened, ...Object.keys(drafts.all())])],
+    });
+    for (const [path, text] of Object.entries(drafts.all()))
+      if (saved[path] === text) drafts.discard(path);
   },
 };
 
@@ -104,12 +127,14 @@ async function keepUndoneText(): Promise<void> {
 
 // Files change by an input, or by a line that ends. Nobody needs to know while no file is open.
 runStore.subscribe(({ run, inputs }, before) => {
-  if ((inputs === before.inputs && run === before.run) || store.getState().opened.length === 0) return;
+  if ((inputs === before.inputs && run === before.run) || store.getState().opened.length === 0)
+    return;
   // Another cluster may have fewer inputs too, but the keeper still awaits that one.
   void (inputs < before.inputs && keeper.isPlaceShown ? keepUndoneText() : files.refresh());
 });
 terminalStore.subscribe(({ busy, edits }, before) => {
-  if ((busy !== before.busy || edits !== before.edits) && store.getState().opened.length > 0) void files.refresh();
+  if ((busy !== before.busy || edits !== before.edits) && store.getState().opened.length > 0)
+    void files.refresh();
 });
 
 export interface FileLine {
@@ -117,9 +142,18 @@ export interface FileLine {
   readonly line: number;
 }
 
-/** Where a file of the laptop describes the object (`Kind/namespace/name`), or that field of it. Open files come first. */
-export async function findInFiles(object: string, field: Field = []): Promise<FileLine | undefined> {
-  const [{ findObject, lineOf, objectsIn }] = await Promise.all([import('#scene/apps/manifest-lines.ts'), files.refresh()]);
+/**
+ * Where a file of the laptop describes the object (`Kind/namespace/name`), or that field of it.
+ * Open files come first.
+ */
+export async function findInFiles(
+  object: string,
+  field: Field = [],
+): Promise<FileLine | undefined> {
+  const [{ findObject, lineOf, objectsIn }] = await Promise.all([
+    import('#scene/apps/manifest-lines.ts'),
+    files.refresh(),
+  ]);
   const texts = files.texts();
   for (const path of new Set([...files.tabs(), ...Object.keys(texts)])) {
     const found = findObject(objectsIn(texts[path] ?? ''), object);
@@ -128,7 +162,9 @@ export async function findInFiles(object: string, field: Field = []): Promise<Fi
   return undefined;
 }
 
-/** Opens Files at that line. Resolves with false, and does nothing, if no file describes the object. */
+/**
+ * Opens Files at that line. Resolves with false, and does nothing, if no file describes the object.
+ */
 export async function revealInFiles(object: string, field?: Field): Promise<boolean> {
   const found = await findInFiles(object, field);
   if (found === undefined) return false;

@@ -1,12 +1,16 @@
-// The first paint: a cluster as the build recorded it, a minute after its start. The worker reaches the same moment a little later (same
-// seed, same history), and what was pressed until then waits for it.
+// The first paint: a cluster as the build recorded it, a minute after its start. The worker reaches
+// the same moment a little later (same seed, same history), and what was pressed until then waits
+// for it.
 import type { Opening } from '#session/opening.ts';
 import type { Run } from '#actions/run.ts';
 import { showApps } from './apps-store.ts';
 import { restartRun, runStore } from './run-store.ts';
 import { scene } from './scene-store.ts';
 
-const presets = import.meta.glob<Opening>(['../generated/openings/*.json', '!../generated/openings/shop.json'], { import: 'default' });
+const presets = import.meta.glob<Opening>(
+  ['../generated/openings/*.json', '!../generated/openings/shop.json'],
+  { import: 'default' },
+);
 
 export function showOpening({ run, moments, nowMs, scene: records, apps }: Opening): void {
   if (runStore.getState().phase !== 'starting') return;
@@ -15,10 +19,18 @@ export function showOpening({ run, moments, nowMs, scene: records, apps }: Openi
   showApps(apps);
 }
 
-/** Shows the recorded scene of the cluster that `run` begins with, if there is one and the worker is not there before it. */
+/**
+ * Shows the recorded scene of the cluster that `run` begins with, if there is one and the worker is
+ * not there before it.
+ */
 export async function showFirstScene(run: Run): Promise<void> {
   const opening = await presets[`../generated/openings/${run.preset}.json`]?.();
-  if (opening !== undefined && run.seed === opening.run.seed && (run.nodes ?? run.shape) === undefined && run.inputs.length === 0)
+  if (
+    opening !== undefined &&
+    run.seed === opening.run.seed &&
+    (run.nodes ?? run.shape) === undefined &&
+    run.inputs.length === 0
+  )
     showOpening(opening);
 }
 

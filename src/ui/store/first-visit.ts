@@ -1,4 +1,5 @@
-// A first visit shows a small shop that already serves visitors. Whoever chooses "Start empty" is not shown it again.
+// A first visit shows a small shop that already serves visitors. Whoever chooses "Start empty" is
+// not shown it again.
 import type { Run } from '#actions/run.ts';
 import { newRun, type Opening } from '#session/opening.ts';
 import recorded from '../generated/openings/shop.json';
@@ -14,7 +15,8 @@ export const shop = recorded as unknown as Opening;
 export const startsEmpty = (): boolean => device.read(emptyKey) !== undefined;
 
 /** Whether the run is the shop of the first visit, with or without later inputs. */
-export const isShop = (run: Run | undefined): boolean => JSON.stringify(run?.inputs[0]) === JSON.stringify(shop.run.inputs[0]);
+export const isShop = (run: Run | undefined): boolean =>
+  JSON.stringify(run?.inputs[0]) === JSON.stringify(shop.run.inputs[0]);
 
 export function startEmpty(): void {
   device.write(emptyKey, 'yes');

@@ -1,10 +1,19 @@
-// Moves through the current story on behalf of a link or a script, which must know when a step has been reached.
+// Moves through the current story on behalf of a link or a script, which must know when a step has
+// been reached.
 import { nextStep, settledStory, tell } from './telling.ts';
 
-/** Shows step `step` (from 1), running the cluster as far as needed. A step past the last one shows the story's end. */
+/**
+ * Shows step `step` (from 1), running the cluster as far as needed. A step past the last one shows
+ * the story's end.
+ */
 export async function goToStep(step: number): Promise<void> {
   let told = await settledStory();
   if (told === undefined || (told.story.steps.length === step && !told.isAtEnd)) return;
   tell(told.story.root, step);
-  for (told = await settledStory(); told?.isAtEnd === false && told.story.steps.length < step; told = await settledStory()) nextStep();
+  for (
+    told = await settledStory();
+    told?.isAtEnd === false && told.story.steps.length < step;
+    told = await settledStory()
+  )
+    nextStep();
 }

@@ -1,5 +1,13 @@
 // The course: its tracks, lessons and tasks, loaded on first use.
-import type { Curriculum, Lesson, LessonProse, TaskHead, Track, Term, LessonFiles } from '#lesson/lesson.ts';
+import type {
+  Curriculum,
+  Lesson,
+  LessonProse,
+  TaskHead,
+  Track,
+  Term,
+  LessonFiles,
+} from '#lesson/lesson.ts';
 import { maxSeed } from '#lesson/variants.ts';
 
 export interface Library {
@@ -11,13 +19,20 @@ export interface Library {
 }
 
 export async function importLibrary(): Promise<Library> {
-  const { default: library } = (await import('#lesson/generated/lessons.json')) as unknown as { readonly default: Library };
+  const { default: library } = (await import('#lesson/generated/lessons.json')) as unknown as {
+    readonly default: Library;
+  };
   return library;
 }
 
 /** A lesson, or the variant of a task that belongs to this seed. */
-export async function findLesson(library: Library, id: string, seed: number): Promise<Lesson | undefined> {
-  if (!library.tasks.some((task) => task.id === id)) return Object.hasOwn(library.lessons, id) ? library.lessons[id] : undefined;
+export async function findLesson(
+  library: Library,
+  id: string,
+  seed: number,
+): Promise<Lesson | undefined> {
+  if (!library.tasks.some((task) => task.id === id))
+    return Object.hasOwn(library.lessons, id) ? library.lessons[id] : undefined;
   const [{ default: tasks }, { parseLesson }] = await Promise.all([
     import('#lesson/generated/tasks.json'),
     import('#lesson/parse-lesson.ts'),
@@ -29,11 +44,16 @@ export function randomSeed(): number {
   return Math.floor(Math.random() * maxSeed);
 }
 
-/** A task belongs to the track of the last lesson that it needs, and the tasks stand in the order of those lessons. */
+/**
+ * A task belongs to the track of the last lesson that it needs, and the tasks stand in the order of
+ * those lessons.
+ */
 export function tasksOf(library: Library, track: Track): readonly TaskHead[] {
   const ids = lessonIds(library);
   const placeOf = ({ needs }: TaskHead) => Math.max(0, ...needs.map((id) => ids.indexOf(id)));
-  return library.tasks.filter((task) => track.lessons.includes(ids[placeOf(task)] ?? '')).toSorted((a, b) => placeOf(a) - placeOf(b));
+  return library.tasks
+    .filter((task) => track.lessons.includes(ids[placeOf(task)] ?? ''))
+    .toSorted((a, b) => placeOf(a) - placeOf(b));
 }
 
 /** In the order in which they are taken. */
@@ -43,13 +63,18 @@ export function lessonIds(library: Library): readonly string[] {
 
 /** The easiest first. */
 export function incidentsOf(library: Library): readonly Lesson[] {
-  const incidents = Object.values(library.lessons).filter((lesson) => lesson.incident !== undefined);
+  const incidents = Object.values(library.lessons).filter(
+    (lesson) => lesson.incident !== undefined,
+  );
   return incidents.toSorted((a, b) => (a.incident?.level ?? 0) - (b.incident?.level ?? 0));
 }
 
 /** The next lesson, or the next incident; undefined after the last one and after a foreign one. */
 export function lessonAfter(library: Library, lesson: Lesson): Lesson | undefined {
-  const all = lesson.incident === undefined ? lessonIds(library).map((id) => library.lessons[id]) : incidentsOf(library);
+  const all =
+    lesson.incident === undefined
+      ? lessonIds(library).map((id) => library.lessons[id])
+      : incidentsOf(library);
   return all.includes(lesson) ? all[all.indexOf(lesson) + 1] : undefined;
 }
 

@@ -1,5 +1,5 @@
-// Course progress, saved between visits (never in an embed): lessons that are done, and where others were left, with the recorded run that
-// brings the cluster back to exactly that moment.
+// Course progress, saved between visits (never in an embed): lessons that are done, and where
+// others were left, with the recorded run that brings the cluster back to exactly that moment.
 import * as v from 'valibot';
 import type { SavedStep } from '#lesson/attempt.ts';
 import type { Exam, ExamPlan } from '#lesson/exam.ts';
@@ -33,20 +33,28 @@ export interface Progress extends Marks {
 }
 
 /** `cka-short:7`, as in a teacher's link. */
-export const scoreKey = ({ curriculum, size, seed }: ExamPlan): string => `${curriculum}-${size}:${seed}`;
+export const scoreKey = ({ curriculum, size, seed }: ExamPlan): string =>
+  `${curriculum}-${size}:${seed}`;
 
 export const progressKey = 'terrarium.lessons';
 
 const amount = v.pipe(v.number(), v.finite(), v.minValue(0));
 const texts = v.array(v.string());
-/** A list or object whose parts only the judge reads. A lesson checks its run with the link's schema before it plays it. */
+/**
+ * A list or object whose parts only the judge reads. A lesson checks its run with the link's schema
+ * before it plays it.
+ */
 const shaped = <T>(schema: v.GenericSchema) => v.custom<T>((value) => v.is(schema, value));
 
 const workSchema = v.object({
   inputs: shaped<Run['inputs']>(v.array(v.unknown())),
   atMs: amount,
   memory: shaped<StepMemory>(
-    v.object({ startedMs: amount, podsAtStart: texts, tracked: v.array(v.tuple([v.string(), v.object({ state: v.string() })])) }),
+    v.object({
+      startedMs: amount,
+      podsAtStart: texts,
+      tracked: v.array(v.tuple([v.string(), v.object({ state: v.string() })])),
+    }),
   ),
   obstaclesAtStart: shaped<Obstacle[]>(v.array(v.object({ key: v.string(), name: v.string() }))),
 });
@@ -61,7 +69,9 @@ const stepSchema = v.object({
     wasHelped: v.exactOptional(v.boolean()),
     sawPicture: v.exactOptional(v.boolean()),
     question: v.exactOptional(amount),
-    milestones: v.exactOptional(shaped<Milestone[]>(v.array(v.object({ kind: v.string(), atMs: amount, lost: amount })))),
+    milestones: v.exactOptional(
+      shaped<Milestone[]>(v.array(v.object({ kind: v.string(), atMs: amount, lost: amount }))),
+    ),
     isShared: v.exactOptional(v.boolean()),
   }),
   run: v.exactOptional(shaped<Run>(v.object({ inputs: v.array(v.unknown()) }))),
@@ -86,7 +96,10 @@ const examSchema = v.object({
   ),
 });
 
-/** Each field, and each lesson within a field, is read by itself, so that a bad one does not affect the others. */
+/**
+ * Each field, and each lesson within a field, is read by itself, so that a bad one does not affect
+ * the others.
+ */
 export function readProgress(storage: WebStorage): Progress {
   const stored = storage.readJson(progressKey);
   let isDamaged = stored === undefined && storage.read(progressKey) !== undefined;

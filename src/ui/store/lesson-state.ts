@@ -1,4 +1,5 @@
-// The state of the lesson card, and the saved progress. The machine of `lesson/machine.ts` decides most of the state.
+// The state of the lesson card, and the saved progress. The machine of `lesson/machine.ts` decides
+// most of the state.
 import { t } from 'i18next';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -21,14 +22,24 @@ export interface LessonState extends Omit<AttemptState, 'phase'> {
   /** The lesson came from a link or from the editor. It leaves the saved progress alone. */
   readonly isForeign: boolean;
   readonly phase: 'list' | AttemptState['phase'];
-  /** The machines that the lesson acts on, this step's first. The picture shows them, also on a phone. */
+  /**
+   * The machines that the lesson acts on, this step's first. The picture shows them, also on a
+   * phone.
+   */
   readonly machines: readonly string[];
   /** The id of the last terminal entry before this step. */
   readonly printedBefore: number;
   readonly progress: Progress;
 }
 
-const noLesson = { ...atRest, lesson: undefined, phase: 'list', attempt: {}, rebuildsTo: undefined, machines: [] } as const;
+const noLesson = {
+  ...atRest,
+  lesson: undefined,
+  phase: 'list',
+  attempt: {},
+  rebuildsTo: undefined,
+  machines: [],
+} as const;
 
 export const lessonStore = createStore<LessonState>(() => ({
   ...noLesson,
@@ -58,7 +69,10 @@ export function showLesson(lesson: Lesson, isForeign: boolean): void {
   lessonStore.setState({ ...noLesson, lesson, isForeign, phase: 'preparing' });
 }
 
-export function showStepStart(printedBefore: number, machines = lessonStore.getState().machines): void {
+export function showStepStart(
+  printedBefore: number,
+  machines = lessonStore.getState().machines,
+): void {
   lessonStore.setState({ printedBefore, machines });
 }
 
@@ -69,7 +83,11 @@ export function isInExam({ attempt }: LessonState): boolean {
 /** In an exam, and in an outage until the learner asks for the picture. */
 export function isWithoutPicture(state: LessonState): boolean {
   const { phase, lesson, attempt, stepIndex } = state;
-  const isOutage = lesson?.incident !== undefined && stepIndex === 0 && phase !== 'finished' && attempt.isShared !== true;
+  const isOutage =
+    lesson?.incident !== undefined &&
+    stepIndex === 0 &&
+    phase !== 'finished' &&
+    attempt.isShared !== true;
   return isInExam(state) || (isOutage && attempt.sawPicture !== true);
 }
 
@@ -79,7 +97,9 @@ export function today(): number {
   return Math.floor(Date.now() / dayMs);
 }
 
-/** Stands in `progress.current` while a question of the exam is open. No lesson can have this id. */
+/**
+ * Stands in `progress.current` while a question of the exam is open. No lesson can have this id.
+ */
 export const examMark = '_exam';
 
 export function isExamRunning(exam: Exam | undefined): exam is Exam {
@@ -89,13 +109,21 @@ export function isExamRunning(exam: Exam | undefined): exam is Exam {
 export function changeQuestion(at: number, change: Partial<Question>): void {
   const { exam } = lessonStore.getState().progress;
   if (exam !== undefined)
-    setProgress({ exam: { ...exam, questions: exam.questions.map((each, index) => (index === at ? { ...each, ...change } : each)) } });
+    setProgress({
+      exam: {
+        ...exam,
+        questions: exam.questions.map((each, index) =>
+          index === at ? { ...each, ...change } : each,
+        ),
+      },
+    });
 }
 
 export function keepPlace(id: string, saved: SavedStep): void {
   const { left, exam } = lessonStore.getState().progress;
   const { question } = saved.attempt;
-  if (question === undefined) return setProgress({ current: id, last: id, left: { ...left, [id]: saved } });
+  if (question === undefined)
+    return setProgress({ current: id, last: id, left: { ...left, [id]: saved } });
   if (!isExamRunning(exam) || exam.questions[question]?.id !== id) return;
   changeQuestion(question, { saved });
   setProgress({ current: examMark });
@@ -137,7 +165,10 @@ addEventListener('storage', ({ key }) => {
   if (key === progressKey) lessonStore.setState({ progress: readProgress(device) });
 });
 
-/** The lesson slows or stops time. The picture may then be slightly behind the run, which is not worth a warning. */
+/**
+ * The lesson slows or stops time. The picture may then be slightly behind the run, which is not
+ * worth a warning.
+ */
 export function holdsTime({ step }: LessonState): boolean {
   return step !== undefined && (step.step.speed !== undefined || (step.done && step.step.pause));
 }

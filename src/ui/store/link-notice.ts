@@ -13,16 +13,22 @@ export interface LinkSource {
 }
 
 export interface LinkNotice {
-  /** `unchecked`: the link has no digest. Its release proves nothing, because a host may serve many builds under one number. */
+  /**
+   * `unchecked`: the link has no digest. Its release proves nothing, because a host may serve many
+   * builds under one number.
+   */
   readonly kind: 'differs' | 'unchecked';
   /** The same link in the release that made it, if this host has that release. */
   readonly original?: { readonly release: string; readonly url: string };
 }
 
-const noticeStore = createStore<{ readonly notice: LinkNotice | undefined }>(() => ({ notice: undefined }));
+const noticeStore = createStore<{ readonly notice: LinkNotice | undefined }>(() => ({
+  notice: undefined,
+}));
 let awaited: LinkSource | undefined;
 
-export const useLinkNotice = (): LinkNotice | undefined => useStore(noticeStore, (state) => state.notice);
+export const useLinkNotice = (): LinkNotice | undefined =>
+  useStore(noticeStore, (state) => state.notice);
 export const dismissLinkNotice = (): void => noticeStore.setState({ notice: undefined });
 
 /** Another run starts, from a link or not. */
@@ -41,5 +47,7 @@ export async function judgeLink(differs: boolean): Promise<void> {
   if (release === undefined || release === ownRelease) return;
   const folder = await findRelease(release);
   if (folder === undefined || noticeStore.getState().notice !== notice) return;
-  noticeStore.setState({ notice: { ...notice, original: { release, url: `${folder}${location.search}${hash}` } } });
+  noticeStore.setState({
+    notice: { ...notice, original: { release, url: `${folder}${location.search}${hash}` } },
+  });
 }

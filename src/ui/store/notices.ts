@@ -20,5 +20,7 @@ function show(text: string, isProblem: boolean): void {
   setTimeout(() => dismiss(notice.id), isProblem ? 8000 : 4000);
 }
 export function dismiss(id: number): void {
-  noticeStore.setState((state) => ({ notices: state.notices.filter((notice) => notice.id !== id) }));
+  noticeStore.setState((state) => ({
+    notices: state.notices.filter((notice) => notice.id !== id),
+  }));
 }

@@ -1,4 +1,5 @@
-// Installs the service worker that keeps the whole build on this device, and reports when a newer build is waiting.
+// Installs the service worker that keeps the whole build on this device, and reports when a newer
+// build is waiting.
 import { createStore } from 'zustand/vanilla';
 import { isPinned } from './pinned.ts';
 import { runStore } from './run-store.ts';
@@ -11,13 +12,19 @@ export interface OfflineState {
   readonly update: (() => void) | undefined;
 }
 
-export const offlineStore = createStore<OfflineState>(() => ({ isReady: false, update: undefined }));
+export const offlineStore = createStore<OfflineState>(() => ({
+  isReady: false,
+  update: undefined,
+}));
 
 export function postponeUpdate(): void {
   offlineStore.setState({ update: undefined });
 }
 
-/** On a first visit the download waits this long after the cluster runs, so that the first command has the network to itself. */
+/**
+ * On a first visit the download waits this long after the cluster runs, so that the first command
+ * has the network to itself.
+ */
 const headStartMs = 8000;
 
 export async function keepOffline(): Promise<void> {

@@ -1,17 +1,23 @@
-// Which run the page opens with: the one that a link carries, or a new one of the preset that the address names.
+// Which run the page opens with: the one that a link carries, or a new one of the preset that the
+// address names.
 import { maxPageNodes } from '#session/opening.ts';
 import { presetNames } from '#actions/run.ts';
 import { newRun } from './session-client.ts';
 import type { Opening } from './read-run.ts';
 
-/** Links that carry a whole run (`#run=...`) are read by the share panel, which is loaded only then. */
+/**
+ * Links that carry a whole run (`#run=...`) are read by the share panel, which is loaded only then.
+ */
 async function linkedRun(isFirst: boolean): Promise<Opening | undefined> {
   if (!location.hash.startsWith('#run=')) return undefined;
   const { readRun } = await import('./read-run.ts');
   return readRun(location.hash, isFirst);
 }
 
-/** A link that is put into the address of the open page opens there; one that cannot be opened leaves the cluster as it is. */
+/**
+ * A link that is put into the address of the open page opens there; one that cannot be opened
+ * leaves the cluster as it is.
+ */
 export function followAddress(open: (opening: Opening) => void): void {
   addEventListener('hashchange', () => {
     void linkedRun(false).then((opening) => {

@@ -1,5 +1,5 @@
-// Which place each pod has in its machine. A pod keeps its place for life; the place of one that is gone stays empty for a moment
-// (a ghost), so that nothing jumps.
+// Which place each pod has in its machine. A pod keeps its place for life; the place of one that is
+// gone stays empty for a moment (a ghost), so that nothing jumps.
 import type { PodRecord } from '#scene/records.ts';
 
 export interface Ghost {
@@ -56,7 +56,10 @@ export function createPodSlots() {
         return;
       }
       const list = gone.get(place.node) ?? [];
-      gone.set(place.node, [...list, { id: pod.id, name: pod.name, slot: place.slot, untilMs: realMs + ghostMs }]);
+      gone.set(place.node, [
+        ...list,
+        { id: pod.id, name: pod.name, slot: place.slot, untilMs: realMs + ghostMs },
+      ]);
       ghostsOut = undefined;
     },
     /** True when some ghost went. */

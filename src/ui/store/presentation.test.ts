@@ -9,7 +9,9 @@ const page = vi.hoisted(() => {
   vi.useFakeTimers();
   vi.stubGlobal('document', document);
   vi.stubGlobal('matchMedia', () => ({ matches: false }));
-  vi.stubGlobal('requestAnimationFrame', (paint: (nowMs: number) => void) => setTimeout(() => paint(performance.now()), 16));
+  vi.stubGlobal('requestAnimationFrame', (paint: (nowMs: number) => void) =>
+    setTimeout(() => paint(performance.now()), 16),
+  );
   return document;
 });
 beforeEach(() => {
@@ -24,12 +26,25 @@ afterAll(() => {
 
 function frame(nowMs: number): Frame {
   const diff = { added: [], updated: [], removed: [] };
-  return { seq: nowMs, nowMs, endMs: nowMs, playing: true, speed: 1, actualSpeed: 1, diff, flights: [], moments: [] };
+  return {
+    seq: nowMs,
+    nowMs,
+    endMs: nowMs,
+    playing: true,
+    speed: 1,
+    actualSpeed: 1,
+    diff,
+    flights: [],
+    moments: [],
+  };
 }
 /** The frame of a story's nth step, which happens at n seconds and sends one letter. */
 function step(n: number): Frame {
   const steps = Array.from({ length: n }, (_, event) => ({ event, lit: [], letters: [{}] }));
-  return { ...frame(n * 1000), story: { story: { steps }, isAtEnd: false } as unknown as ShownStory };
+  return {
+    ...frame(n * 1000),
+    story: { story: { steps }, isAtEnd: false } as unknown as ShownStory,
+  };
 }
 function shownAfter(ms: number): number {
   vi.advanceTimersByTime(ms);

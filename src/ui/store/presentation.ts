@@ -1,5 +1,5 @@
-// Decides when the picture changes. Frames are applied once per animation frame. A story step waits until its letters arrive, so that no
-// effect appears before its cause.
+// Decides when the picture changes. Frames are applied once per animation frame. A story step waits
+// until its letters arrive, so that no effect appears before its cause.
 import type { Flight, Frame, ShownStory } from '#session/protocol.ts';
 import { showFrames } from './run-store.ts';
 import { scene } from './scene-store.ts';
@@ -14,7 +14,10 @@ export const letterMs = 1100;
 /** From so many pods on, the scene is changed at most once in `crowdGapMs`. */
 const crowdPods = 150;
 const crowdGapMs = 110;
-/** The same from this speed on: single frames are too fast to follow, and the worker needs the processor. */
+/**
+ * The same from this speed on: single frames are too fast to follow, and the worker needs the
+ * processor.
+ */
 const crowdSpeed = 100;
 
 type FlightListener = (flights: readonly Flight[]) => void;
@@ -41,7 +44,8 @@ export function onFlights(listener: FlightListener): () => void {
 export function receiveFrame(frame: Frame): void {
   if (frame.flights.length > 0) for (const listener of flightListeners) listener(frame.flights);
   if (frame.story !== undefined) turnStory(frame.story);
-  if (frame.skippedMs !== undefined) showNews(t('time.skipped', { ns: 'page', span: span(frame.skippedMs) }));
+  if (frame.skippedMs !== undefined)
+    showNews(t('time.skipped', { ns: 'page', span: span(frame.skippedMs) }));
   waiting.push(frame);
   // A hidden tab and an off-screen iframe get no animation frames.
   if (document.hidden || !isOnScreen) applyAll();
@@ -79,8 +83,10 @@ function schedule(): void {
 
 function tick(realMs: number): void {
   scheduled = 0;
-  const isCrowd = scene.store.getState().pods.size > crowdPods || (waiting.at(-1)?.speed ?? 1) >= crowdSpeed;
-  const mayApply = performance.now() >= lettersUntilMs && (!isCrowd || realMs - lastApplyMs >= crowdGapMs);
+  const isCrowd =
+    scene.store.getState().pods.size > crowdPods || (waiting.at(-1)?.speed ?? 1) >= crowdSpeed;
+  const mayApply =
+    performance.now() >= lettersUntilMs && (!isCrowd || realMs - lastApplyMs >= crowdGapMs);
   if (waiting.length > 0 && mayApply) {
     lastApplyMs = realMs;
     applyAll();

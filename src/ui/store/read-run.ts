@@ -1,5 +1,5 @@
-// Opens a link from Share: the run is replayed to its moment and stands still there. A link that cannot be opened says what is wrong with
-// it.
+// Opens a link from Share: the run is replayed to its moment and stands still there. A link that
+// cannot be opened says what is wrong with it.
 import i18next from 'i18next';
 import { decodeLink, trimLink, type LinkProblem } from '#session/link.ts';
 import type { Run } from '#actions/run.ts';
@@ -21,7 +21,9 @@ function whenTextsAreThere(then: () => void): void {
 }
 
 export function problemText({ key, params }: LinkProblem): string {
-  return i18next.t(`panels:share.problem.${key.replace('link.', '')}` as 'app.title', { ...params });
+  return i18next.t(`panels:share.problem.${key.replace('link.', '')}` as 'app.title', {
+    ...params,
+  });
 }
 
 /** `isFirst`: no cluster is there yet, and without this one a new one starts. */
@@ -38,11 +40,15 @@ export async function readRun(hash: string, isFirst: boolean): Promise<Opening |
   const { run, momentMs, language, camera, view = 'machines', release, landmark = {} } = value;
   // An embed has its own size, and an address that names a language overrides the link's.
   if (camera !== undefined && embedOptions === undefined) setCamera(camera);
-  if (language !== undefined && !new URLSearchParams(location.search).has('lang')) whenTextsAreThere(() => void setLanguage(language));
+  if (language !== undefined && !new URLSearchParams(location.search).has('lang'))
+    whenTextsAreThere(() => void setLanguage(language));
   if (!new URLSearchParams(location.search).has('view')) showPicture(view);
   // A cluster with a history opens on its objects and on what was done, not on the welcome.
   if (run.inputs.length > 0) setCard('play');
   const lastMs = run.inputs.at(-1)?.atMs ?? 0;
   const link = { hash: `#run=${packed}`, release, hasDigest: landmark.digest !== undefined };
-  return { run, options: { untilMs: momentMs ?? lastMs, playing: false, speed: 1, landmark, link } };
+  return {
+    run,
+    options: { untilMs: momentMs ?? lastMs, playing: false, speed: 1, landmark, link },
+  };
 }

@@ -14,7 +14,13 @@ const visitorsPerSecond = 10;
 async function readService(ref: Ref): Promise<Service | undefined> {
   const { namespace, name } = parseRef(ref);
   await whenLive();
-  return (await session.query({ query: 'object', apiVersion: 'v1', resource: 'services', namespace, name })) as Service | undefined;
+  return (await session.query({
+    query: 'object',
+    apiVersion: 'v1',
+    resource: 'services',
+    namespace,
+    name,
+  })) as Service | undefined;
 }
 
 /** The Service at which requests from outside would begin. */
@@ -22,9 +28,14 @@ export function firstService(spaces: readonly Space[]): Ref | undefined {
   const own = spaces.filter(({ isSystem }) => !isSystem);
   const wires = own.flatMap((space) => space.wires);
   const services = own.flatMap(({ nodes }) =>
-    nodes.flatMap((node) => (node.shape === 'pill' && node.kind === 'Service' && node.endpoints !== undefined ? [node] : [])),
+    nodes.flatMap((node) =>
+      node.shape === 'pill' && node.kind === 'Service' && node.endpoints !== undefined
+        ? [node]
+        : [],
+    ),
   );
-  const entering = (ref: Ref, kind: string) => wires.some((wire) => wire.to === ref && wire.kind === kind);
+  const entering = (ref: Ref, kind: string) =>
+    wires.some((wire) => wire.to === ref && wire.kind === kind);
   return (
     services.find(({ ref }) => entering(ref, 'route')) ??
     services.find(({ role }) => role === 'entrance') ??
@@ -33,31 +44,52 @@ export function firstService(spaces: readonly Space[]): Ref | undefined {
 }
 
 /** A headless Service has no address, so a client calls one of its pods. */
-async function addressOf({ metadata: { namespace = '', name = '' }, spec }: Service): Promise<string | undefined> {
-  if (spec?.clusterIP !== 'None') return spec?.clusterIP && spec.ports?.[0] && `${spec.clusterIP}:${spec.ports[0].port}`;
-  const endpoints = await session.query({ query: 'object', apiVersion: 'v1', resource: 'endpoints', namespace, name });
-  const { addresses: [pod] = [], ports: [port] = [] } = (endpoints as Endpoints | undefined)?.subsets?.[0] ?? {};
+async function addressOf({
+  metadata: { namespace = '', name = '' },
+  spec,
+}: Service): Promise<string | undefined> {
+  if (spec?.clusterIP !== 'None')
+    return spec?.clusterIP && spec.ports?.[0] && `${spec.clusterIP}:${spec.ports[0].port}`;
+  const endpoints = await session.query({
+    query: 'object',
+    apiVersion: 'v1',
+    resource: 'endpoints',
+    namespace,
+    name,
+  });
+  const { addresses: [pod] = [], ports: [port] = [] } =
+    (endpoints as Endpoints | undefined)?.subsets?.[0] ?? {};
   return pod && port && `${pod.ip}:${port.port}`;
 }
 
-/** A node port is reached from the laptop. A cluster IP exists only on the nodes, so that request starts on one. */
+/**
+ * A node port is reached from the laptop. A cluster IP exists only on the nodes, so that request
+ * starts on one.
+ */
 export async function followRequest(ref: Ref): Promise<void> {
   const service = await readService(ref);
   const address = service && (await addressOf(service));
   if (address === undefined) return void showProblem(t('apps:service.noAddress'));
   const nodePort = service?.spec?.ports?.[0]?.nodePort;
   const { nodes, machines } = scene.store.getState();
-  const node = [...nodes.values()].findLast(({ ready, machine }) => ready === 'True' && machines.get(machine)?.on === true)?.machine;
+  const node = [...nodes.values()].findLast(
+    ({ ready, machine }) => ready === 'True' && machines.get(machine)?.on === true,
+  )?.machine;
   if (node === undefined) return;
   const inside = `ssh ${node} curl -sS -m 10 http://${address}/`;
-  await runAndTell(nodePort === undefined ? inside : `curl -sS -m 10 http://${machines.get(node)?.address}:${nodePort}/`);
+  await runAndTell(
+    nodePort === undefined
+      ? inside
+      : `curl -sS -m 10 http://${machines.get(node)?.address}:${nodePort}/`,
+  );
 }
 
 /** The name of the running client that visits a Service. */
 export function visitorsOf(ref: Ref): string | undefined {
   const { namespace, name } = parseRef(ref);
   return [...scene.store.getState().traffic.values()].find(
-    ({ target, ratePerSecond }) => ratePerSecond > 0 && target.split(':')[0] === `${name}.${namespace}`,
+    ({ target, ratePerSecond }) =>
+      ratePerSecond > 0 && target.split(':')[0] === `${name}.${namespace}`,
   )?.name;
 }
 
@@ -65,5 +97,9 @@ export async function toggleVisitors(ref: Ref): Promise<void> {
   const { namespace, name } = parseRef(ref);
   const running = visitorsOf(ref);
   const port = (await readService(ref))?.spec?.ports?.[0]?.port ?? 80;
-  traffic(running ?? `${name}.${namespace}`, `${name}.${namespace}:${port}`, running === undefined ? visitorsPerSecond : 0);
+  traffic(
+    running ?? `${name}.${namespace}`,
+    `${name}.${namespace}:${port}`,
+    running === undefined ? visitorsPerSecond : 0,
+  );
 }

@@ -16,9 +16,14 @@ export interface Crash {
 export interface RunState {
   readonly phase: Phase;
   readonly run: Run | undefined;
-  /** The scene is one that the build or an earlier visit recorded; the worker is on its way to the same moment. */
+  /**
+   * The scene is one that the build or an earlier visit recorded; the worker is on its way to the
+   * same moment.
+   */
   readonly isRecorded: boolean;
-  /** How much of the run has been replayed, from 0 to 1, while it is on its way to the moment shown. */
+  /**
+   * How much of the run has been replayed, from 0 to 1, while it is on its way to the moment shown.
+   */
   readonly replayed: number | undefined;
   /** The real time that the replay may still take, once that can be estimated. */
   readonly replayLeftMs: number | undefined;
@@ -28,7 +33,10 @@ export interface RunState {
   /** The earliest moment that can still be shown. */
   readonly oldestMs: number;
   readonly playing: boolean;
-  /** The speed that the page last asked for. Frames do not set it: an old frame would undo a key press. */
+  /**
+   * The speed that the page last asked for. Frames do not set it: an old frame would undo a key
+   * press.
+   */
   readonly speed: number;
   readonly actualSpeed: number;
   readonly foldIdle: boolean;
@@ -65,7 +73,12 @@ export function useRun<T>(select: (state: RunState) => T): T {
   return useStore(runStore, select);
 }
 
-export function restartRun(run: Run, moments: readonly Moment[], nowMs: number, isRecorded = false): void {
+export function restartRun(
+  run: Run,
+  moments: readonly Moment[],
+  nowMs: number,
+  isRecorded = false,
+): void {
   runStore.setState({
     phase: 'live',
     run,
@@ -82,9 +95,13 @@ export function restartRun(run: Run, moments: readonly Moment[], nowMs: number, 
   });
 }
 
-const isLive = ({ isRecorded, replayed }: RunState): boolean => !isRecorded && replayed === undefined;
+const isLive = ({ isRecorded, replayed }: RunState): boolean =>
+  !isRecorded && replayed === undefined;
 
-/** Resolves once the picture is the worker's own. Until then it is a recorded one, or that of the run before. */
+/**
+ * Resolves once the picture is the worker's own. Until then it is a recorded one, or that of the
+ * run before.
+ */
 export function whenLive(): Promise<void> {
   return new Promise((resolve) => {
     if (isLive(runStore.getState())) return resolve();
@@ -106,7 +123,10 @@ export function stopRun(crash: Crash): void {
 }
 
 export function forgetCrash(): void {
-  runStore.setState(({ run }) => ({ phase: run === undefined ? 'starting' : 'live', crash: undefined }));
+  runStore.setState(({ run }) => ({
+    phase: run === undefined ? 'starting' : 'live',
+    crash: undefined,
+  }));
 }
 
 export function markUnsupported(): void {
@@ -142,5 +162,7 @@ export function showFrames(frames: readonly Frame[]): void {
 function mergeMoments(old: readonly Moment[], more: readonly Moment[]): readonly Moment[] {
   const known = new Set(old.map((moment) => moment.id));
   const added = more.filter((moment) => !known.has(moment.id));
-  return added.length === 0 ? old : [...old, ...added].sort((a, b) => a.atMs - b.atMs || a.id - b.id);
+  return added.length === 0
+    ? old
+    : [...old, ...added].sort((a, b) => a.atMs - b.atMs || a.id - b.id);
 }

@@ -60,7 +60,11 @@ describe('scene store', () => {
         .getState()
         [table].get('n')
         ?.map(({ name }) => name);
-    room.restart([{ table: 'machine', name: 'master-1', provider: 'Google' } as MachineRecord, agent, pod('web', 'n')]);
+    room.restart([
+      { table: 'machine', name: 'master-1', provider: 'Google' } as MachineRecord,
+      agent,
+      pod('web', 'n'),
+    ]);
     room.applyFrame([{ ...none, updated: [{ ...agent, mark: 'failing' }] }], 0);
     expect([names('podsByNode'), names('foldedByNode')]).toEqual([['web', 'agent'], []]);
     room.applyFrame([{ ...none, updated: [agent] }], 0);

@@ -1,7 +1,8 @@
-// The cluster as it is drawn now. `applyFrame` and `restart` are the only writers; everything else reads.
-// Tables are replaced only when they changed, and the lists per machine only for machines that changed, so that a component that
-// selects one machine's pods renders again only when those pods did. The tables with an entry for each pod are too large to
-// copy in every frame and change in place: select a record from them, never the table (decision 310).
+// The cluster as it is drawn now. `applyFrame` and `restart` are the only writers; everything else
+// reads. Tables are replaced only when they changed, and the lists per machine only for machines
+// that changed, so that a component that selects one machine's pods renders again only when those
+// pods did. The tables with an entry for each pod are too large to copy in every frame and change
+// in place: select a record from them, never the table (decision 310).
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type {
@@ -34,9 +35,15 @@ export interface SceneState {
   readonly pods: ReadonlyMap<string, PodRecord>;
   /** By the name that stories use. Changes in place. */
   readonly podsByThing: ReadonlyMap<Thing, PodRecord>;
-  /** By node name; '' holds those that have none yet. Pods that are drawn as a process chip are left out. */
+  /**
+   * By node name; '' holds those that have none yet. Pods that are drawn as a process chip are left
+   * out.
+   */
   readonly podsByNode: ReadonlyMap<string, readonly PlacedPod[]>;
-  /** By node name: the ready system pods that a phone only counts, because a cloud has so many. They are not in `podsByNode`. */
+  /**
+   * By node name: the ready system pods that a phone only counts, because a cloud has so many. They
+   * are not in `podsByNode`.
+   */
   readonly foldedByNode: ReadonlyMap<string, readonly PodRecord[]>;
   readonly ghosts: ReadonlyMap<string, readonly Ghost[]>;
   readonly objects: ReadonlyMap<string, ObjectRecord>;
@@ -66,7 +73,10 @@ const emptyScene = (epoch: number): SceneState => ({
   traffic: new Map(),
 });
 
-/** Pods that a master or worker runs as one of its own processes: drawn as that process, not as a pod mark. */
+/**
+ * Pods that a master or worker runs as one of its own processes: drawn as that process, not as a
+ * pod mark.
+ */
 export function isChipPod(pod: PodRecord): boolean {
   if (pod.namespace !== 'kube-system') return false;
   if (pod.isStatic) return true;
@@ -84,20 +94,37 @@ const tableNames = {
   fault: 'faults',
   traffic: 'traffic',
 } as const;
-const keyOf = (record: SceneRecord) => (record.table === 'machine' || record.table === 'node' ? record.name : record.id);
+const keyOf = (record: SceneRecord) =>
+  record.table === 'machine' || record.table === 'node' ? record.name : record.id;
 
 /** The record of anything that can be selected, by its id. */
 export function recordOf({ machines, processes, pods, wires, objects }: SceneState, id: string) {
-  return machines.get(id.replace(/^machine:/, '')) ?? processes.get(id) ?? pods.get(id) ?? wires.get(id) ?? objects.get(id);
+  return (
+    machines.get(id.replace(/^machine:/, '')) ??
+    processes.get(id) ??
+    pods.get(id) ??
+    wires.get(id) ??
+    objects.get(id)
+  );
 }
 
 /** The main process of one container of a pod. */
-export function containerProcess(state: SceneState, pod: PodRecord, container: string): ProcessRecord | undefined {
-  return state.processesByMachine.get(pod.node)?.find((process) => process.pod === pod.id && process.name.split('/')[0] === container);
+export function containerProcess(
+  state: SceneState,
+  pod: PodRecord,
+  container: string,
+): ProcessRecord | undefined {
+  return state.processesByMachine
+    .get(pod.node)
+    ?.find((process) => process.pod === pod.id && process.name.split('/')[0] === container);
 }
 
 export function hasStandIn(state: SceneState, pod: PodRecord): boolean {
-  return state.processesByMachine.get(pod.node)?.some((each) => each.pod === pod.id && each.program === 'stand-in') === true;
+  return (
+    state.processesByMachine
+      .get(pod.node)
+      ?.some((each) => each.pod === pod.id && each.program === 'stand-in') === true
+  );
 }
 
 export function createSceneStore(isPhone = () => false) {
@@ -108,7 +135,12 @@ export function createSceneStore(isPhone = () => false) {
   const slots = createPodSlots();
   let foldsSystemPods = false;
 
-  function index<T>(groups: Map<string, Map<string, T>>, group: string, id: string, value: T | undefined): void {
+  function index<T>(
+    groups: Map<string, Map<string, T>>,
+    group: string,
+    id: string,
+    value: T | undefined,
+  ): void {
     let members = groups.get(group);
     if (value === undefined) {
       members?.delete(id);
@@ -130,7 +162,8 @@ export function createSceneStore(isPhone = () => false) {
     const tableOf = (record: SceneRecord): Map<string, SceneRecord> => {
       const name = tableNames[record.table];
       const isLarge = name === 'pods' || name === 'processes';
-      if (!isLarge && next[name] === state[name]) Object.assign(next, { [name]: new Map<string, SceneRecord>(state[name]) });
+      if (!isLarge && next[name] === state[name])
+        Object.assign(next, { [name]: new Map<string, SceneRecord>(state[name]) });
       return next[name] as Map<string, SceneRecord>;
     };
     const unplace = (pod: PodRecord, asGhost: boolean): void => {
@@ -147,9 +180,11 @@ export function createSceneStore(isPhone = () => false) {
       if (record.table === 'pod' && !isChipPod(record)) {
         const before = next.pods.get(record.id);
         const isFolded = foldsSystemPods && record.mark === 'ready' && isSystem(record);
-        if (before !== undefined && (before.node !== record.node || isFolded)) unplace(before, false);
+        if (before !== undefined && (before.node !== record.node || isFolded))
+          unplace(before, false);
         index(folded, record.node, record.id, isFolded ? record : undefined);
-        if (!isFolded) index(byNode, record.node, record.id, { ...record, slot: slots.enter(record) });
+        if (!isFolded)
+          index(byNode, record.node, record.id, { ...record, slot: slots.enter(record) });
         touchedNodes.add(record.node);
       }
       if (record.table === 'pod') podsByThing.set(thingOfPod(record), record);
@@ -173,14 +208,16 @@ export function createSceneStore(isPhone = () => false) {
 
     if (touchedMachines.size > 0) {
       const groups = new Map(state.processesByMachine);
-      for (const machine of touchedMachines) groups.set(machine, [...(byMachine.get(machine)?.values() ?? [])]);
+      for (const machine of touchedMachines)
+        groups.set(machine, [...(byMachine.get(machine)?.values() ?? [])]);
       next.processesByMachine = groups;
     }
     if (touchedNodes.size > 0) {
       const groups = new Map(state.podsByNode);
       for (const node of touchedNodes) groups.set(node, [...(byNode.get(node)?.values() ?? [])]);
       next.podsByNode = groups;
-      if (foldsSystemPods) next.foldedByNode = new Map([...folded].map(([node, pods]) => [node, [...pods.values()]]));
+      if (foldsSystemPods)
+        next.foldedByNode = new Map([...folded].map(([node, pods]) => [node, [...pods.values()]]));
       next.ghosts = slots.ghosts();
     }
     return next;
@@ -190,7 +227,10 @@ export function createSceneStore(isPhone = () => false) {
     store,
     /** The only way in while a run goes on. */
     applyFrame(diffs: readonly SceneDiff[], realMs: number): void {
-      if (diffs.every((diff) => diff.added.length + diff.updated.length + diff.removed.length === 0)) return;
+      if (
+        diffs.every((diff) => diff.added.length + diff.updated.length + diff.removed.length === 0)
+      )
+        return;
       store.setState((state) => write(state, diffs, realMs), true);
     },
     /** Replaces all records for a new run. */
@@ -199,9 +239,14 @@ export function createSceneStore(isPhone = () => false) {
       byMachine.clear();
       folded.clear();
       slots.clear();
-      foldsSystemPods = isPhone() && records.some((record) => record.table === 'machine' && record.provider !== undefined);
+      foldsSystemPods =
+        isPhone() &&
+        records.some((record) => record.table === 'machine' && record.provider !== undefined);
       const epoch = store.getState().epoch + 1;
-      store.setState(write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }], 0), true);
+      store.setState(
+        write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }], 0),
+        true,
+      );
     },
     /** Everything that is drawn now, flat. */
     *records(): Iterable<SceneRecord> {

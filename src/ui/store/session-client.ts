@@ -1,7 +1,13 @@
-// The page's end of the line to one running session. Everything goes through `command`, `control` and `query`; everything that comes
-// back is handed to the stores.
+// The page's end of the line to one running session. Everything goes through `command`, `control`
+// and `query`; everything that comes back is handed to the stores.
 import type { Command } from '#actions/command.ts';
-import type { Control, FromSession, ExternalResponse, Query, ToSession } from '#session/protocol.ts';
+import type {
+  Control,
+  FromSession,
+  ExternalResponse,
+  Query,
+  ToSession,
+} from '#session/protocol.ts';
 import type { RecordedInput, Run } from '#actions/run.ts';
 import type { Answer, Answers } from '#session/answers.ts';
 import i18next from 'i18next';
@@ -36,7 +42,10 @@ type Restart = FromSession & { readonly kind: 'restart' };
 export const workerPort = (): SessionPort => watchedPort(startWorker);
 
 export const newWorker = (): Worker =>
-  new Worker(new URL('../../worker/worker.main.ts', import.meta.url), { type: 'module', name: 'terrarium' });
+  new Worker(new URL('../../worker/worker.main.ts', import.meta.url), {
+    type: 'module',
+    name: 'terrarium',
+  });
 
 function startWorker(): SessionPort {
   const worker = newWorker();
@@ -56,7 +65,10 @@ let port: SessionPort | undefined;
 let ready: Promise<void> = Promise.resolve();
 let lentFiles: Answers['files'] | undefined;
 let nextId = 1;
-const commands = new Map<number, { resolve(accepted: Accepted): void; reject(problem: Error): void }>();
+const commands = new Map<
+  number,
+  { resolve(accepted: Accepted): void; reject(problem: Error): void }
+>();
 const queries = new Map<number, (answer: unknown) => void>();
 const outsideListeners = new Set<(id: number, answer: ExternalResponse) => void>();
 const restartListeners = new Set<(run: Run, restart: Restart) => void>();
@@ -93,7 +105,11 @@ function take(message: FromSession): void {
       chooseMachines([]);
       for (const listener of restartListeners) listener(message.run, message);
       for (const { refusal } of message.leftOut?.slice(0, 3) ?? [])
-        showProblem(i18next.t('notice.leftOut', { why: i18next.t(`refusal.${refusal.key}`, { ...refusal.params }) }));
+        showProblem(
+          i18next.t('notice.leftOut', {
+            why: i18next.t(`refusal.${refusal.key}`, { ...refusal.params }),
+          }),
+        );
       break;
     case 'replaying':
       showReplay(message.nowMs / message.untilMs, message.leftMs);
@@ -113,7 +129,11 @@ function take(message: FromSession): void {
       commands.delete(message.id);
       break;
     case 'refused':
-      commands.get(message.id)?.reject(new Error(i18next.t(`refusal.${message.refusal.key}`, { ...message.refusal.params })));
+      commands
+        .get(message.id)
+        ?.reject(
+          new Error(i18next.t(`refusal.${message.refusal.key}`, { ...message.refusal.params })),
+        );
       commands.delete(message.id);
       break;
     case 'answer':
@@ -127,7 +147,10 @@ function take(message: FromSession): void {
       showProblem(i18next.t('notice.noTools'));
       break;
     case 'crashed':
-      session.stop({ why: message.isSilent === true ? 'silent' : 'crashed', message: message.message });
+      session.stop({
+        why: message.isSilent === true ? 'silent' : 'crashed',
+        message: message.message,
+      });
       break;
   }
 }
@@ -139,7 +162,10 @@ function post(message: ToSession): void {
 export { newRun } from '#session/opening.ts';
 
 export const session = {
-  /** Resolves with the event that is the root of what follows; rejects with the reason, in the page's language, when refused. */
+  /**
+   * Resolves with the event that is the root of what follows; rejects with the reason, in the
+   * page's language, when refused.
+   */
   command(command: Command, isTold = false): Promise<Accepted> {
     const id = nextId++;
     post({ kind: 'command', id, command, ...(isTold ? { isTold } : {}) });
@@ -156,10 +182,13 @@ export const session = {
   },
   /** Resolves with undefined before a run has started, and on a real cluster. */
   query<Q extends Query>(query: Q): Promise<Answer<Q> | undefined> {
-    if (query.query === 'files' && lentFiles !== undefined) return Promise.resolve(lentFiles as Answer<Q>);
+    if (query.query === 'files' && lentFiles !== undefined)
+      return Promise.resolve(lentFiles as Answer<Q>);
     const id = nextId++;
     post({ kind: 'query', id, query });
-    return new Promise((resolve) => queries.set(id, (answer) => resolve(answer as Answer<Q> | undefined)));
+    return new Promise((resolve) =>
+      queries.set(id, (answer) => resolve(answer as Answer<Q> | undefined)),
+    );
   },
   /** Until the next run is there, these are the laptop's files. */
   lendFiles(files: Answers['files'] | undefined): void {
@@ -178,14 +207,16 @@ export const session = {
       forgetCrash();
       select(undefined);
     }
-    if ('speed' in control && control.speed !== runStore.getState().speed) notePace({ speed: control.speed });
+    if ('speed' in control && control.speed !== runStore.getState().speed)
+      notePace({ speed: control.speed });
     if (control.control === 'fold-idle') notePace({ foldIdle: control.on });
     post({ kind: 'control', control });
   },
   /** Ends the worker and whatever waits for it. The next `start` gets a new one. */
   stop(crash: Crash): void {
     port?.close();
-    for (const id of commands.keys()) take({ kind: 'refused', id, refusal: { key: 'no-run', params: {} } });
+    for (const id of commands.keys())
+      take({ kind: 'refused', id, refusal: { key: 'no-run', params: {} } });
     for (const id of queries.keys()) take({ kind: 'answer', id, answer: undefined });
     stopRun(crash);
     revealCard();

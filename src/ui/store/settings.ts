@@ -18,7 +18,8 @@ settingsStore.subscribe((settings, before) => {
   document.documentElement.dataset['theme'] = settings.theme;
   if (embedOptions !== undefined) return;
   try {
-    // Store only explicit choices, so that an unchosen theme or language keeps following the system.
+    // Store only explicit choices, so that an unchosen theme or language keeps following the
+    // system.
     localStorage.setItem(key, storeChange(localStorage.getItem(key), settings, before));
   } catch {
     // A full or forbidden storage only means that nothing is remembered.

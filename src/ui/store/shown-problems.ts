@@ -1,4 +1,5 @@
-// The problems that the reader may see. Where a lesson leaves the diagnosis to the learner, none are shown.
+// The problems that the reader may see. Where a lesson leaves the diagnosis to the learner, none
+// are shown.
 import type { Problem } from '#scene/apps/problem.ts';
 import { useApps } from './apps-store.ts';
 import { useLesson } from './lesson-state.ts';
@@ -7,7 +8,8 @@ const none: readonly Problem[] = [];
 
 export function useShownProblems(): readonly Problem[] {
   const isHidden = useLesson(
-    ({ phase, step }) => (phase === 'preparing' || phase === 'running') && step?.step.staging.showsProblems !== true,
+    ({ phase, step }) =>
+      (phase === 'preparing' || phase === 'running') && step?.step.staging.showsProblems !== true,
   );
   return useApps(({ problems }) => (isHidden ? none : problems));
 }

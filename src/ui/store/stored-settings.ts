@@ -1,4 +1,5 @@
-// Parses and serializes the stored settings. Each field is validated separately, so a bad one does not affect the others.
+// Parses and serializes the stored settings. Each field is validated separately, so a bad one does
+// not affect the others.
 import * as v from 'valibot';
 
 const parts = {
@@ -6,7 +7,9 @@ const parts = {
   theme: v.picklist(['light', 'dark']),
 };
 
-export type Settings = { readonly [Name in keyof typeof parts]: v.InferOutput<(typeof parts)[Name]> };
+export type Settings = {
+  readonly [Name in keyof typeof parts]: v.InferOutput<(typeof parts)[Name]>;
+};
 export type Language = Settings['language'];
 export type Theme = Settings['theme'];
 
@@ -26,8 +29,13 @@ export function readSettings(text: string | null): Partial<Settings> {
   return Object.fromEntries(good.map(([name]) => [name, stored.get(name)]));
 }
 
-/** Merges the fields that differ from `before` into the stored text, which another tab may have changed. */
+/**
+ * Merges the fields that differ from `before` into the stored text, which another tab may have
+ * changed.
+ */
 export function storeChange(stored: string | null, settings: Settings, before: Settings): string {
-  const changed = Object.entries(settings).filter(([name, value]) => value !== before[name as keyof Settings]);
+  const changed = Object.entries(settings).filter(
+    ([name, value]) => value !== before[name as keyof Settings],
+  );
   return JSON.stringify({ ...readSettings(stored), ...Object.fromEntries(changed) });
 }

@@ -1,4 +1,5 @@
-// The story that is told now, as the session says it, and the letters that travel in its present step.
+// The story that is told now, as the session says it, and the letters that travel in its present
+// step.
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { ShownStory } from '#session/protocol.ts';
@@ -11,7 +12,10 @@ export interface StoryState {
   readonly isComing: boolean;
   /** Under way now. The scene of their step is put in place when they have arrived. */
   readonly letters: readonly Letter[];
-  /** The things that the step of a story or a lesson highlights. While it is undefined, nothing is dimmed. */
+  /**
+   * The things that the step of a story or a lesson highlights. While it is undefined, nothing is
+   * dimmed.
+   */
   readonly lit: ReadonlySet<Thing> | undefined;
   /** An action whose story is offered but not started: a typed line, or any action in a lesson. */
   readonly offered: { readonly root: EventId; readonly line: string } | undefined;
@@ -39,7 +43,8 @@ export function useStory<T>(select: (state: StoryState) => T): T {
 export function lightThings(things: readonly Thing[]): void {
   const { told, lit = new Set() } = storyStore.getState();
   const next = new Set(things);
-  if (told !== undefined || (next.size === lit.size && things.every((thing) => lit.has(thing)))) return;
+  if (told !== undefined || (next.size === lit.size && things.every((thing) => lit.has(thing))))
+    return;
   storyStore.setState({ lit: next.size === 0 ? undefined : next });
 }
 
@@ -50,7 +55,11 @@ export function stopAwaitingStory(): void {
   storyStore.setState({ isComing: false });
 }
 /** Without `letters`, those under way travel on. */
-export function showStep(told: ShownStory, lit: StoryState['lit'], letters = storyStore.getState().letters): void {
+export function showStep(
+  told: ShownStory,
+  lit: StoryState['lit'],
+  letters = storyStore.getState().letters,
+): void {
   storyStore.setState({ told, isComing: false, lit, letters });
 }
 export function landLetters(): void {
@@ -69,12 +78,18 @@ export function setTellsAtOnce(tellsAtOnce: boolean): void {
   storyStore.setState({ tellsAtOnce });
 }
 
-/** How a thing stands while a story is told: `lit` when the step speaks of it, `dim` when it does not. */
+/**
+ * How a thing stands while a story is told: `lit` when the step speaks of it, `dim` when it does
+ * not.
+ */
 export function useLight(thing: Thing): 'lit' | 'dim' | undefined {
   return useStory(({ lit }) => lightOf(lit, thing));
 }
 
-export function lightOf(lit: ReadonlySet<Thing> | undefined, thing: Thing): 'lit' | 'dim' | undefined {
+export function lightOf(
+  lit: ReadonlySet<Thing> | undefined,
+  thing: Thing,
+): 'lit' | 'dim' | undefined {
   if (lit === undefined) return undefined;
   return lit.has(thing) ? 'lit' : 'dim';
 }

@@ -29,7 +29,10 @@ export function openCopy(copy: OwnCopy): void {
   // The text in the editor comes along, and this gives the copy a record of its own.
   drafts.replace({ ...texts });
   showNews(t('copy.opened', { ns: 'page' }));
-  if (copy.withoutData.length > 0) showProblem(t('copy.withoutData', { ns: 'page', names: copy.withoutData.slice(0, 5).join(', ') }));
+  if (copy.withoutData.length > 0)
+    showProblem(
+      t('copy.withoutData', { ns: 'page', names: copy.withoutData.slice(0, 5).join(', ') }),
+    );
 }
 
 export async function continueFromCopy(): Promise<void> {
@@ -39,11 +42,21 @@ export async function continueFromCopy(): Promise<void> {
 
 const software = { proxyMode: proxyModes, runtime: runtimeNames };
 
-/** A submenu that starts the present preset again with another kube-proxy mode or container runtime. */
-export function softwareMenu(field: keyof typeof software): { readonly label: string; readonly items: MenuItems } | false {
+/**
+ * A submenu that starts the present preset again with another kube-proxy mode or container runtime.
+ */
+export function softwareMenu(
+  field: keyof typeof software,
+): { readonly label: string; readonly items: MenuItems } | false {
   const { run } = runStore.getState();
   // A provider chooses for its customers, and on bare machines the user runs kubeadm.
-  if (run === undefined || run.preset === 'bare' || run.preset === 'conformance' || cloudPresets.includes(run.preset)) return false;
+  if (
+    run === undefined ||
+    run.preset === 'bare' ||
+    run.preset === 'conformance' ||
+    cloudPresets.includes(run.preset)
+  )
+    return false;
   const items = software[field].map((value) => ({
     label: t(`software.${value}`),
     isChecked: value === (run[field] ?? software[field][0]),

@@ -7,7 +7,10 @@ import { storyStore, offerStory, setPlaysOn } from './story-store.ts';
 import type { EventId } from './types.ts';
 import { waitFor } from './wait-for.ts';
 
-/** Tells the story that began with that event, from its first step or from the one named (counted from 1). */
+/**
+ * Tells the story that began with that event, from its first step or from the one named (counted
+ * from 1).
+ */
 export function tell(root: EventId, step?: number): void {
   offerStory(undefined);
   setPlaysOn(false);
@@ -18,11 +21,17 @@ export async function retell(root: EventId): Promise<void> {
   tell(root);
   if ((await settledStory()) === undefined) showNews(t('story.none', { ns: 'page' }));
 }
-/** The current story, once the session has handled everything sent so far and has found the step it was looking for. */
+/**
+ * The current story, once the session has handled everything sent so far and has found the step it
+ * was looking for.
+ */
 export async function settledStory(): Promise<ShownStory | undefined> {
-  // The session handles messages in order, so any answer means that earlier controls have been handled.
+  // The session handles messages in order, so any answer means that earlier controls have been
+  // handled.
   await session.query({ query: 'presets' });
-  return (await waitFor(storyStore, ({ told, isComing }) => !isComing && told?.isSearching !== true)).told;
+  return (
+    await waitFor(storyStore, ({ told, isComing }) => !isComing && told?.isSearching !== true)
+  ).told;
 }
 /** Leaves the story; the cluster goes on. */
 export function leaveStory(): void {

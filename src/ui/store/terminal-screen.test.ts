@@ -9,7 +9,10 @@ const texts = (...parts: readonly Written[]) => after(...parts).map(({ text }) =
 describe('the screen of a terminal', () => {
   it('goes on with a line that was begun, also with what is typed behind it', () => {
     expect(texts(['stdout', 'a'], ['stdout', 'b\n'], ['stdout', 'c\n'])).toEqual(['ab\n', 'c\n']);
-    expect(texts(['stdout', '/ # '], ['typed', 'ls\n'], ['stdout', 'bin\n'])).toEqual(['/ # ls\n', 'bin\n']);
+    expect(texts(['stdout', '/ # '], ['typed', 'ls\n'], ['stdout', 'bin\n'])).toEqual([
+      '/ # ls\n',
+      'bin\n',
+    ]);
     expect(texts(['stdout', 'a\n'], ['typed', 'ls\n'])).toEqual(['a\n', 'ls\n']);
   });
   it('knows the line that is still open', () => {
@@ -26,13 +29,26 @@ describe('the screen of a terminal', () => {
     expect(texts(...flood).map((text) => text[0])).toEqual(['b', 'c']);
   });
   it('is emptied by clear', () => {
-    expect(texts(['line', '# ls'], ['stdout', 'a\n'], ['line', '# clear'], ['stdout', '\u001b[H\u001b[2J\u001b[3J'])).toEqual([]);
+    expect(
+      texts(
+        ['line', '# ls'],
+        ['stdout', 'a\n'],
+        ['line', '# clear'],
+        ['stdout', '\u001b[H\u001b[2J\u001b[3J'],
+      ),
+    ).toEqual([]);
   });
   it('keeps what was there before watch', () => {
     const watch: Written = ['stdout', '\u001b[H\u001b[2JEvery 2s\n'];
-    expect(texts(['stdout', 'a\n'], ['line', '# watch'], watch, watch)).toEqual(['a\n', '# watch', 'Every 2s\n']);
+    expect(texts(['stdout', 'a\n'], ['line', '# watch'], watch, watch)).toEqual([
+      'a\n',
+      '# watch',
+      'Every 2s\n',
+    ]);
   });
   it('leaves out bells and window titles, and keeps colours', () => {
-    expect(texts(['stdout', '\u001b]0;title\u0007\u001b[31mred\u001b[0m\u0007\n'])).toEqual(['\u001b[31mred\u001b[0m\n']);
+    expect(texts(['stdout', '\u001b]0;title\u0007\u001b[31mred\u001b[0m\u0007\n'])).toEqual([
+      '\u001b[31mred\u001b[0m\n',
+    ]);
   });
 });

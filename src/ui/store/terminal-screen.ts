@@ -1,5 +1,5 @@
-// Turns the text that programs write into the lines of a terminal: lines that go on, lines that are written over, and an emptied screen.
-// Pure.
+// Turns the text that programs write into the lines of a terminal: lines that go on, lines that are
+// written over, and an emptied screen. Pure.
 import { maxPrintedLength } from '#session/opening.ts';
 
 export interface TerminalEntry {
@@ -19,7 +19,11 @@ const clearCode = /\u001b\[(?:H\u001b\[)?([0-3]?)J/g;
 const silentCodes = /\u0007|\u001b\][^\u0007\u001b]*(?:\u0007|\u001b\\)|\u001b[()][A-Z0-9]/g;
 
 export function isOpen(entry: TerminalEntry | undefined): entry is TerminalEntry {
-  return entry !== undefined && (entry.kind === 'stdout' || entry.kind === 'stderr') && !entry.text.endsWith('\n');
+  return (
+    entry !== undefined &&
+    (entry.kind === 'stdout' || entry.kind === 'stderr') &&
+    !entry.text.endsWith('\n')
+  );
 }
 
 /** After a carriage return, the following text replaces the line. */
@@ -29,34 +33,51 @@ function overwrite(text: string): string {
 }
 
 /** The entries after a program wrote `text`, or the user typed it. */
-export function write(entries: readonly TerminalEntry[], kind: TerminalEntry['kind'], text: string): readonly TerminalEntry[] {
+export function write(
+  entries: readonly TerminalEntry[],
+  kind: TerminalEntry['kind'],
+  text: string,
+): readonly TerminalEntry[] {
   let rest = text.replace(silentCodes, '');
   let before = entries;
   const clears = [...rest.matchAll(clearCode)];
   const last = clears.at(-1);
   if (last !== undefined) {
     const isAll = clears.some((match) => match[1] === '3');
-    before = isAll ? [] : entries.slice(0, entries.findLastIndex((entry) => entry.kind === 'line') + 1);
+    before = isAll
+      ? []
+      : entries.slice(0, entries.findLastIndex((entry) => entry.kind === 'line') + 1);
     rest = rest.slice(last.index + last[0].length);
   }
   if (rest === '') return before;
   const open = before.at(-1);
-  const goesOn = isOpen(open) && open.text.length < longestLine && (open.kind === kind || kind === 'typed');
+  const goesOn =
+    isOpen(open) && open.text.length < longestLine && (open.kind === kind || kind === 'typed');
   const whole = goesOn
     ? [...before.slice(0, -1), { ...open, text: overwrite(open.text + rest) }]
     : [...before, { id: nextId++, kind, text: overwrite(rest) }];
   let length = 0;
-  const lastDropped = whole.findLastIndex((entry) => (length += entry.text.length) > maxPrintedLength);
-  return whole.slice(Math.max(whole.length - maxEntries, Math.min(lastDropped + 1, whole.length - 1)));
+  const lastDropped = whole.findLastIndex(
+    (entry) => (length += entry.text.length) > maxPrintedLength,
+  );
+  return whole.slice(
+    Math.max(whole.length - maxEntries, Math.min(lastDropped + 1, whole.length - 1)),
+  );
 }
 
-/** A running program's unfinished last line, e.g. a container shell's prompt `/ # `. Input continues on it. */
+/**
+ * A running program's unfinished last line, e.g. a container shell's prompt `/ # `. Input continues
+ * on it.
+ */
 export function openLine(entries: readonly TerminalEntry[] | undefined): string {
   const last = entries?.at(-1);
   return isOpen(last) ? last.text.slice(last.text.lastIndexOf('\n') + 1) : '';
 }
 
-/** Whether most lines stand in columns, which wrapping would tear apart. A table of events ends in sentences, which matter more. */
+/**
+ * Whether most lines stand in columns, which wrapping would tear apart. A table of events ends in
+ * sentences, which matter more.
+ */
 export function hasColumns(text: string): boolean {
   if (/ {2}message$/im.test(text)) return false;
   const lines = text.split('\n', 200).filter((line) => line.trim() !== '');

@@ -27,7 +27,13 @@ it('is busy until a line ends, and shows the next line behind the prompt that th
 });
 
 it("keeps repeats, blank lines and the Browser's requests out of the history", () => {
-  showOutput([line('ls'), line('ls'), line(' '), line('curl web', browserTerminal), line('pwd', 'm-k8s')]);
+  showOutput([
+    line('ls'),
+    line('ls'),
+    line(' '),
+    line('curl web', browserTerminal),
+    line('pwd', 'm-k8s'),
+  ]);
   expect(state()).toMatchObject({ history: ['ls', 'pwd'], tabs: ['laptop', 'm-k8s'] });
 });
 

@@ -1,5 +1,5 @@
-// The terminals: their lines, their tabs, and the editors that are open in them. Text comes from the session; buttons add the line that
-// stands for them.
+// The terminals: their lines, their tabs, and the editors that are open in them. Text comes from
+// the session; buttons add the line that stands for them.
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { TerminalPlace } from '#actions/command.ts';
@@ -12,13 +12,17 @@ export type TerminalId = string;
 /** The Browser sends its requests as `curl` lines in a terminal that has no tab. */
 export const browserTerminal: TerminalId = 'laptop#0';
 
-export const idOf = ({ machine, terminal }: TerminalPlace): TerminalId => (terminal === undefined ? machine : `${machine}#${terminal}`);
+export const idOf = ({ machine, terminal }: TerminalPlace): TerminalId =>
+  terminal === undefined ? machine : `${machine}#${terminal}`;
 export function placeOf(id: TerminalId): TerminalPlace {
   const [machine = '', terminal] = id.split('#');
   return terminal === undefined ? { machine } : { machine, terminal: Number(terminal) };
 }
 
-/** `text` is the file as it was opened or last written. `turn` tells the editors apart that one program opens one after the other. */
+/**
+ * `text` is the file as it was opened or last written. `turn` tells the editors apart that one
+ * program opens one after the other.
+ */
 export type OpenEdit = OpenEditor & { readonly text: string; readonly turn: number };
 let nextTurn = 1;
 
@@ -51,7 +55,8 @@ export function useTerminal<T>(select: (state: TerminalState) => T): T {
 
 /** The prompt of the first line, before a shell has said its own. */
 export const firstPrompt = (id: TerminalId): string => `root@${placeOf(id).machine}:~# `;
-export const promptOf = (state: TerminalState, id: TerminalId): string => state.prompts[id] ?? firstPrompt(id);
+export const promptOf = (state: TerminalState, id: TerminalId): string =>
+  state.prompts[id] ?? firstPrompt(id);
 
 export function showOutput(outputs: readonly TerminalOutput[]): void {
   if (outputs.length > 0) terminalStore.setState(outputs.reduce(take, terminalStore.getState()));
@@ -60,23 +65,40 @@ export function showOutput(outputs: readonly TerminalOutput[]): void {
 function take(state: TerminalState, output: TerminalOutput): TerminalState {
   const { kind, text } = output;
   const id = idOf(output);
-  const withEdit = (edit: OpenEdit | undefined): TerminalState => ({ ...state, edits: { ...state.edits, [id]: edit } });
+  const withEdit = (edit: OpenEdit | undefined): TerminalState => ({
+    ...state,
+    edits: { ...state.edits, [id]: edit },
+  });
   switch (kind) {
     case 'line': {
-      const shown = add(state, id, 'line', `${output.isBeside === true ? firstPrompt(id) : promptOf(state, id)}${text}`);
+      const shown = add(
+        state,
+        id,
+        'line',
+        `${output.isBeside === true ? firstPrompt(id) : promptOf(state, id)}${text}`,
+      );
       const busy = output.isBeside === true ? state.busy : { ...state.busy, [id]: true };
       if (id === browserTerminal) return { ...shown, busy };
-      const history = text.trim() === '' || state.history.at(-1) === text ? state.history : [...state.history, text];
+      const history =
+        text.trim() === '' || state.history.at(-1) === text
+          ? state.history
+          : [...state.history, text];
       return { ...shown, busy, history, tabs: withTab(state, id) };
     }
     case 'exit':
       return {
         ...withEdit(undefined),
-        prompts: output.prompt === undefined ? state.prompts : { ...state.prompts, [id]: output.prompt || firstPrompt(id) },
+        prompts:
+          output.prompt === undefined
+            ? state.prompts
+            : { ...state.prompts, [id]: output.prompt || firstPrompt(id) },
         busy: { ...state.busy, [id]: false },
       };
     case 'edit':
-      return { ...withEdit(output.edit && { ...output.edit, text, turn: nextTurn++ }), ...activate(state, id) };
+      return {
+        ...withEdit(output.edit && { ...output.edit, text, turn: nextTurn++ }),
+        ...activate(state, id),
+      };
     case 'written':
       return withEdit(state.edits[id] && { ...state.edits[id], text, problem: undefined });
     case 'edited':
@@ -86,14 +108,30 @@ function take(state: TerminalState, output: TerminalOutput): TerminalState {
   }
 }
 
-function add(state: TerminalState, id: TerminalId, kind: TerminalEntry['kind'], text: string): TerminalState {
-  return { ...state, entries: { ...state.entries, [id]: write(state.entries[id] ?? [], kind, text) } };
+function add(
+  state: TerminalState,
+  id: TerminalId,
+  kind: TerminalEntry['kind'],
+  text: string,
+): TerminalState {
+  return {
+    ...state,
+    entries: { ...state.entries, [id]: write(state.entries[id] ?? [], kind, text) },
+  };
 }
 
-const withTab = ({ tabs }: TerminalState, id: TerminalId): readonly TerminalId[] => (tabs.includes(id) ? tabs : [...tabs, id]);
+const withTab = ({ tabs }: TerminalState, id: TerminalId): readonly TerminalId[] =>
+  tabs.includes(id) ? tabs : [...tabs, id];
 
-function activate(state: TerminalState, id: TerminalId): Pick<TerminalState, 'tabs' | 'active' | 'beside'> {
-  return { tabs: withTab(state, id), active: id, beside: state.beside === id ? state.active : state.beside };
+function activate(
+  state: TerminalState,
+  id: TerminalId,
+): Pick<TerminalState, 'tabs' | 'active' | 'beside'> {
+  return {
+    tabs: withTab(state, id),
+    active: id,
+    beside: state.beside === id ? state.active : state.beside,
+  };
 }
 
 export function chooseTerminal(id: TerminalId): void {
@@ -108,7 +146,10 @@ export function addTerminal(machine: string): void {
   chooseTerminal(id);
 }
 
-/** Shows a second terminal beside the active one, a new one if there is none; or only the active one again. */
+/**
+ * Shows a second terminal beside the active one, a new one if there is none; or only the active one
+ * again.
+ */
 export function toggleSplit(): void {
   const { tabs, active, beside } = terminalStore.getState();
   if (beside !== undefined) return terminalStore.setState({ beside: undefined });
@@ -120,7 +161,9 @@ export function toggleSplit(): void {
 export function closeTerminal(id: TerminalId): void {
   const state = terminalStore.getState();
   const tabs = state.tabs.filter((each) => each !== id);
-  const [active = tabs.at(-1), beside] = [state.active, state.beside].filter((each) => each !== undefined && each !== id);
+  const [active = tabs.at(-1), beside] = [state.active, state.beside].filter(
+    (each) => each !== undefined && each !== id,
+  );
   if (active !== undefined) terminalStore.setState({ tabs, active, beside });
 }
 
@@ -142,8 +185,19 @@ export function clearTerminal(id: TerminalId): void {
 export function restartTerminals(outputs: readonly TerminalOutput[]): void {
   const { machines } = scene.store.getState();
   const before = terminalStore.getState();
-  const tabs = [...new Set(['laptop', ...before.tabs.filter((id) => machines.has(placeOf(id).machine))])];
-  const [active = 'laptop', beside] = [before.active, before.beside].filter((id) => id !== undefined && tabs.includes(id));
-  const replayed = outputs.reduce(take, { ...before, tabs, entries: {}, busy: {}, prompts: {}, edits: {} });
+  const tabs = [
+    ...new Set(['laptop', ...before.tabs.filter((id) => machines.has(placeOf(id).machine))]),
+  ];
+  const [active = 'laptop', beside] = [before.active, before.beside].filter(
+    (id) => id !== undefined && tabs.includes(id),
+  );
+  const replayed = outputs.reduce(take, {
+    ...before,
+    tabs,
+    entries: {},
+    busy: {},
+    prompts: {},
+    edits: {},
+  });
   terminalStore.setState({ ...replayed, active, beside });
 }

@@ -1,5 +1,5 @@
-// Pauses the cluster while nobody is there: while the tab is hidden, or when nobody has touched it for long. Every simulated hour makes
-// a later replay longer. (An embed has its own, finer rule.)
+// Pauses the cluster while nobody is there: while the tab is hidden, or when nobody has touched it
+// for long. Every simulated hour makes a later replay longer. (An embed has its own, finer rule.)
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import { isJoined } from './api-proxy.ts';
@@ -26,7 +26,8 @@ export function pauseWhenUnattended(): void {
     session.control({ control: 'play' });
   };
   document.addEventListener('visibilitychange', () => (document.hidden ? leave() : arrive()));
-  for (const type of ['pointermove', 'pointerdown', 'keydown', 'wheel']) addEventListener(type, arrive, { capture: true, passive: true });
+  for (const type of ['pointermove', 'pointerdown', 'keydown', 'wheel'])
+    addEventListener(type, arrive, { capture: true, passive: true });
   setInterval(() => {
     if (++quietMinutes >= patienceMinutes) leave();
   }, 60_000);

@@ -9,7 +9,10 @@ const everyRealMs = 700;
 
 /** undefined until the first answer, and when there is none. */
 export function useAnswer<Q extends Query>(query: Q | undefined): Answer<Q> | undefined {
-  const [state, setState] = useState<{ readonly key: string | undefined; readonly value: Answer<Q> | undefined }>({
+  const [state, setState] = useState<{
+    readonly key: string | undefined;
+    readonly value: Answer<Q> | undefined;
+  }>({
     key: undefined,
     value: undefined,
   });
@@ -38,7 +41,12 @@ export function useAnswer<Q extends Query>(query: Q | undefined): Answer<Q> | un
   return state.key === key ? state.value : undefined;
 }
 
-/** A value that a process exposes for debugging. Its program decides the shape, so the caller names it. */
-export function useProcessView<T>(query: (Query & { readonly query: 'view' }) | undefined): T | undefined {
+/**
+ * A value that a process exposes for debugging. Its program decides the shape, so the caller names
+ * it.
+ */
+export function useProcessView<T>(
+  query: (Query & { readonly query: 'view' }) | undefined,
+): T | undefined {
   return useAnswer(query) as T | undefined;
 }

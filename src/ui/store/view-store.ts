@@ -4,12 +4,21 @@ import { useStore } from 'zustand';
 import type { TrafficClass, Place } from './types.ts';
 
 /**
- * Anything on the graph that can be chosen. `id` is a record's id, e.g. `machine:w1-k8s`, `process:m-k8s/etcd`, `pod:<uid>`, `wire:...`.
+ * Anything on the graph that can be chosen. `id` is a record's id, e.g. `machine:w1-k8s`,
+ * `process:m-k8s/etcd`, `pod:<uid>`, `wire:...`.
  */
 export type ThingId = string;
 /** The tools. Files opens in the card's place, the others below the picture. */
 export type Drawer = 'files' | 'terminal' | 'browser' | 'etcd' | 'time';
-export type Dialog = 'break' | 'class' | 'clusters' | 'drills' | 'help' | 'providers' | 'questions' | 'search';
+export type Dialog =
+  | 'break'
+  | 'class'
+  | 'clusters'
+  | 'drills'
+  | 'help'
+  | 'providers'
+  | 'questions'
+  | 'search';
 export type PhoneTab = 'story' | 'files' | 'terminal' | 'break' | 'more';
 
 export interface ViewState {
@@ -18,7 +27,10 @@ export interface ViewState {
   readonly chosenMachines: readonly string[];
   readonly menu: { readonly thing: ThingId; readonly x: number; readonly y: number } | undefined;
   readonly hover: { readonly thing: ThingId; readonly x: number; readonly y: number } | undefined;
-  /** A view of the reader's own: its middle in the graph's coordinates. undefined: the whole cluster. */
+  /**
+   * A view of the reader's own: its middle in the graph's coordinates. undefined: the whole
+   * cluster.
+   */
   readonly camera: { readonly x: number; readonly y: number; readonly zoom: number } | undefined;
   /** A packet's way from place to place, drawn on the graph. */
   readonly way: readonly Place[];
@@ -134,7 +146,11 @@ export function chooseMachines(chosenMachines: readonly string[]): void {
 }
 export function toggleChosen(machine: string): void {
   const chosen = viewStore.getState().chosenMachines;
-  viewStore.setState({ chosenMachines: chosen.includes(machine) ? chosen.filter((name) => name !== machine) : [...chosen, machine] });
+  viewStore.setState({
+    chosenMachines: chosen.includes(machine)
+      ? chosen.filter((name) => name !== machine)
+      : [...chosen, machine],
+  });
 }
 export function parseThing(id: ThingId): {
   readonly table: string;
@@ -146,5 +162,10 @@ export function parseThing(id: ThingId): {
   const table = id.slice(0, colon);
   const rest = id.slice(colon + 1);
   const slash = rest.indexOf('/');
-  return { table, rest, machine: slash < 0 ? rest : rest.slice(0, slash), process: slash < 0 ? '' : rest.slice(slash + 1) };
+  return {
+    table,
+    rest,
+    machine: slash < 0 ? rest : rest.slice(0, slash),
+    process: slash < 0 ? '' : rest.slice(slash + 1),
+  };
 }

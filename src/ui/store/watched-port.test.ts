@@ -7,11 +7,16 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 test('a worker that falls silent is ended, and the next run gets a new one', () => {
-  const workers: { got: ToSession[]; say: (message: FromSession) => void; isClosed: boolean }[] = [];
+  const workers: { got: ToSession[]; say: (message: FromSession) => void; isClosed: boolean }[] =
+    [];
   const port = watchedPort(() => {
     const worker: (typeof workers)[number] = { got: [], say: () => undefined, isClosed: false };
     workers.push(worker);
-    return { post: (message) => worker.got.push(message), listen: (take) => (worker.say = take), close: () => (worker.isClosed = true) };
+    return {
+      post: (message) => worker.got.push(message),
+      listen: (take) => (worker.say = take),
+      close: () => (worker.isClosed = true),
+    };
   });
   const heard: string[] = [];
   port.listen(({ kind }) => heard.push(kind));
@@ -30,7 +35,10 @@ test('a worker that falls silent is ended, and the next run gets a new one', () 
   port.post({ kind: 'query', id: 1, query: { query: 'run' } });
   expect(heard).toEqual(['ready', 'alive', 'crashed', 'answer']);
 
-  const start: ToSession = { kind: 'control', control: { control: 'start', run: newRun('default'), playing: false, speed: 1 } };
+  const start: ToSession = {
+    kind: 'control',
+    control: { control: 'start', run: newRun('default'), playing: false, speed: 1 },
+  };
   port.post(start);
   expect(workers[1]?.got).toEqual([]);
   workers[1]?.say({ kind: 'ready', version: 1 });

@@ -1,4 +1,5 @@
-// A line to a worker that may die. One that crashes or stops answering is ended, and the next run gets a new one.
+// A line to a worker that may die. One that crashes or stops answering is ended, and the next run
+// gets a new one.
 import type { FromSession, ToSession } from '#session/protocol.ts';
 
 export interface SessionPort {
@@ -8,10 +9,17 @@ export interface SessionPort {
 }
 
 const checkEveryMs = 1000;
-/** Checks are counted, not time, so that a computer which wakes from sleep blames nobody. A worker sends `alive` every second. */
+/**
+ * Checks are counted, not time, so that a computer which wakes from sleep blames nobody. A worker
+ * sends `alive` every second.
+ */
 export const maxSilentChecks = 20;
 
-const silence: FromSession = { kind: 'crashed', message: 'The simulation stopped answering.', isSilent: true };
+const silence: FromSession = {
+  kind: 'crashed',
+  message: 'The simulation stopped answering.',
+  isSilent: true,
+};
 
 export function watchedPort(open: () => SessionPort): SessionPort {
   let port: SessionPort | undefined;
@@ -45,10 +53,13 @@ export function watchedPort(open: () => SessionPort): SessionPort {
   }
 
   function post(message: ToSession): void {
-    if (port === undefined && message.kind === 'control' && message.control.control === 'start') start();
-    if (port !== undefined) return waiting === undefined ? port.post(message) : void waiting.push(message);
+    if (port === undefined && message.kind === 'control' && message.control.control === 'start')
+      start();
+    if (port !== undefined)
+      return waiting === undefined ? port.post(message) : void waiting.push(message);
     if (message.kind === 'query') take({ kind: 'answer', id: message.id, answer: undefined });
-    if (message.kind === 'command') take({ kind: 'refused', id: message.id, refusal: { key: 'no-run', params: {} } });
+    if (message.kind === 'command')
+      take({ kind: 'refused', id: message.id, refusal: { key: 'no-run', params: {} } });
   }
 
   start();

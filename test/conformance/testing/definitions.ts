@@ -26,12 +26,29 @@ export function define(
     spec: {
       group,
       scope,
-      names: { plural, singular: plural.slice(0, -1), kind: plural.slice(0, -1).replace(/^./, (letter) => letter.toUpperCase()) },
-      versions: versions.map((each, n) => ({ name: each, served: true, storage: n === 0, schema: { openAPIV3Schema: schema } })),
+      names: {
+        plural,
+        singular: plural.slice(0, -1),
+        kind: plural.slice(0, -1).replace(/^./, (letter) => letter.toUpperCase()),
+      },
+      versions: versions.map((each, n) => ({
+        name: each,
+        served: true,
+        storage: n === 0,
+        schema: { openAPIV3Schema: schema },
+      })),
     },
   });
-  bench.until(() => String(bench.ask('GET', `/apis/${group}/${versions[0] as string}/${plural}`).status), '200', 30_000);
-  return { name, path: `/apis/${group}/${versions[0] as string}/${plural}`, crd: bench.ok('GET', `${definitions}/${name}`) };
+  bench.until(
+    () => String(bench.ask('GET', `/apis/${group}/${versions[0] as string}/${plural}`).status),
+    '200',
+    30_000,
+  );
+  return {
+    name,
+    path: `/apis/${group}/${versions[0] as string}/${plural}`,
+    crd: bench.ok('GET', `${definitions}/${name}`),
+  };
 }
 
 export const anything: Json = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };

@@ -16,9 +16,14 @@ interface Row {
   readonly names?: readonly [string, string, string];
 }
 
-const pod = { containers: [{ name: 'c', image: busybox, command: ['/bin/true'] }], restartPolicy: 'OnFailure' };
+const pod = {
+  containers: [{ name: 'c', image: busybox, command: ['/bin/true'] }],
+  restartPolicy: 'OnFailure',
+};
 export const quantity = { requests: { storage: '1Mi' } };
-const claim = { devices: { requests: [{ name: 'req-0', exactly: { deviceClassName: 'example-class' } }] } };
+const claim = {
+  devices: { requests: [{ name: 'req-0', exactly: { deviceClassName: 'example-class' } }] },
+};
 
 export const rows: readonly Row[] = [
   {
@@ -27,11 +32,25 @@ export const rows: readonly Row[] = [
     api: 'apis/batch/v1',
     resource: 'cronjobs',
     body: {
-      spec: { schedule: '* */1 * * ?', concurrencyPolicy: 'Allow', suspend: true, jobTemplate: { spec: { template: { spec: pod } } } },
+      spec: {
+        schedule: '* */1 * * ?',
+        concurrencyPolicy: 'Allow',
+        suspend: true,
+        jobTemplate: { spec: { template: { spec: pod } } },
+      },
     },
-    status: { lastScheduleTime: '2027-03-01T00:00:00Z', lastSuccessfulTime: '2027-03-01T00:00:10Z' },
+    status: {
+      lastScheduleTime: '2027-03-01T00:00:00Z',
+      lastSuccessfulTime: '2027-03-01T00:00:10Z',
+    },
   },
-  { test: 'PodTemplates', kind: 'PodTemplate', api: 'api/v1', resource: 'podtemplates', body: { template: { spec: pod } } },
+  {
+    test: 'PodTemplates',
+    kind: 'PodTemplate',
+    api: 'api/v1',
+    resource: 'podtemplates',
+    body: { template: { spec: pod } },
+  },
   {
     test: 'Lease',
     kind: 'Lease',
@@ -60,14 +79,21 @@ export const rows: readonly Row[] = [
     kind: 'EndpointSlice',
     api: 'apis/discovery.k8s.io/v1',
     resource: 'endpointslices',
-    body: { addressType: 'IPv4', endpoints: [{ addresses: ['1.2.3.4', '5.6.7.8'] }, { addresses: ['2.2.3.4', '6.6.7.8'] }] },
+    body: {
+      addressType: 'IPv4',
+      endpoints: [{ addresses: ['1.2.3.4', '5.6.7.8'] }, { addresses: ['2.2.3.4', '6.6.7.8'] }],
+    },
   },
   {
     test: 'Endpoints',
     kind: 'Endpoints',
     api: 'api/v1',
     resource: 'endpoints',
-    body: { subsets: [{ addresses: [{ ip: '10.0.0.24' }], ports: [{ name: 'http', port: 80, protocol: 'TCP' }] }] },
+    body: {
+      subsets: [
+        { addresses: [{ ip: '10.0.0.24' }], ports: [{ name: 'http', port: 80, protocol: 'TCP' }] },
+      ],
+    },
   },
   {
     test: 'Ingress',
@@ -80,7 +106,15 @@ export const rows: readonly Row[] = [
         rules: [
           {
             host: 'foo.bar.com',
-            http: { paths: [{ path: '/', pathType: 'Prefix', backend: { service: { name: 'test-backend', port: { number: 8080 } } } }] },
+            http: {
+              paths: [
+                {
+                  path: '/',
+                  pathType: 'Prefix',
+                  backend: { service: { name: 'test-backend', port: { number: 8080 } } },
+                },
+              ],
+            },
           },
         ],
       },
@@ -102,7 +136,11 @@ export const rows: readonly Row[] = [
     resource: 'ipaddresses',
     namespaced: false,
     names: ['255.255.255.255', 'fe80::42:1dff:fe84:f9e2', '255.255.255.254'],
-    body: { spec: { parentRef: { group: 'mygroup', resource: 'myresources', namespace: 'foo', name: 'bar' } } },
+    body: {
+      spec: {
+        parentRef: { group: 'mygroup', resource: 'myresources', namespace: 'foo', name: 'bar' },
+      },
+    },
   },
   {
     test: 'StorageClasses',
@@ -126,7 +164,9 @@ export const rows: readonly Row[] = [
     api: 'apis/storage.k8s.io/v1',
     resource: 'csidrivers',
     namespaced: false,
-    body: { spec: { attachRequired: false, podInfoOnMount: true, volumeLifecycleModes: ['Ephemeral'] } },
+    body: {
+      spec: { attachRequired: false, podInfoOnMount: true, volumeLifecycleModes: ['Ephemeral'] },
+    },
   },
   {
     test: 'CSINodes',
@@ -149,7 +189,13 @@ export const rows: readonly Row[] = [
     api: 'apis/storage.k8s.io/v1',
     resource: 'volumeattachments',
     namespaced: false,
-    body: { spec: { attacher: 'e2e-attacher', nodeName: 'e2e-node', source: { persistentVolumeName: 'e2e-pv' } } },
+    body: {
+      spec: {
+        attacher: 'e2e-attacher',
+        nodeName: 'e2e-node',
+        source: { persistentVolumeName: 'e2e-pv' },
+      },
+    },
     status: { attached: true },
   },
   {
@@ -174,8 +220,23 @@ export const rows: readonly Row[] = [
     kind: 'PersistentVolumeClaim',
     api: 'api/v1',
     resource: 'persistentvolumeclaims',
-    body: { spec: { accessModes: ['ReadWriteOnce'], resources: quantity, storageClassName: 'e2e-nothing' } },
-    status: { conditions: [{ type: 'StatusPatched', status: 'True', reason: 'E2E patchedStatus', message: 'Set from e2e test' }] },
+    body: {
+      spec: {
+        accessModes: ['ReadWriteOnce'],
+        resources: quantity,
+        storageClassName: 'e2e-nothing',
+      },
+    },
+    status: {
+      conditions: [
+        {
+          type: 'StatusPatched',
+          status: 'True',
+          reason: 'E2E patchedStatus',
+          message: 'Set from e2e test',
+        },
+      ],
+    },
   },
   {
     test: 'DeviceClass',
@@ -192,7 +253,13 @@ export const rows: readonly Row[] = [
     resource: 'resourceclaims',
     body: { spec: claim },
     status: {
-      allocation: { devices: { results: [{ request: 'req-0', driver: 'dra.example.com', pool: 'some-pool', device: 'device-0' }] } },
+      allocation: {
+        devices: {
+          results: [
+            { request: 'req-0', driver: 'dra.example.com', pool: 'some-pool', device: 'device-0' },
+          ],
+        },
+      },
       reservedFor: [{ resource: 'pods', name: 'some-pod', uid: '1234' }],
     },
   },
@@ -225,14 +292,31 @@ export const rows: readonly Row[] = [
     resource: 'poddisruptionbudgets',
     body: { spec: { minAvailable: '1%', selector: { matchLabels: { foo: 'bar' } } } },
   },
-  { test: 'Secrets', kind: 'Secret', api: 'api/v1', resource: 'secrets', body: { data: { key: 'dmFsdWU=' }, type: 'Opaque' } },
-  { test: 'ConfigMap', kind: 'ConfigMap', api: 'api/v1', resource: 'configmaps', body: { data: { valueName: 'value' } } },
+  {
+    test: 'Secrets',
+    kind: 'Secret',
+    api: 'api/v1',
+    resource: 'secrets',
+    body: { data: { key: 'dmFsdWU=' }, type: 'Opaque' },
+  },
+  {
+    test: 'ConfigMap',
+    kind: 'ConfigMap',
+    api: 'api/v1',
+    resource: 'configmaps',
+    body: { data: { valueName: 'value' } },
+  },
   {
     test: 'Services',
     kind: 'Service',
     api: 'api/v1',
     resource: 'services',
-    body: { spec: { type: 'LoadBalancer', ports: [{ name: 'http', port: 80, protocol: 'TCP', targetPort: 80 }] } },
+    body: {
+      spec: {
+        type: 'LoadBalancer',
+        ports: [{ name: 'http', port: 80, protocol: 'TCP', targetPort: 80 }],
+      },
+    },
     status: { loadBalancer: { ingress: [{ ip: '203.0.113.1' }] } },
   },
   {

@@ -1,11 +1,33 @@
 // The cases of pods.test.ts: pods that run once, and the output that each must print.
-import { busybox, type Json, podOf, type RunToEnd, shell } from '../../testing/conformance-bench.ts';
+import {
+  busybox,
+  type Json,
+  podOf,
+  type RunToEnd,
+  shell,
+} from '../../testing/conformance-bench.ts';
 
-export const field = (name: string, fieldPath: string): Json => ({ name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath } } });
-const resource = (name: string, what: string): Json => ({ name, valueFrom: { resourceFieldRef: { resource: what } } });
+export const field = (name: string, fieldPath: string): Json => ({
+  name,
+  valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath } },
+});
+const resource = (name: string, what: string): Json => ({
+  name,
+  valueFrom: { resourceFieldRef: { resource: what } },
+});
 export const objects: readonly Json[] = [
-  { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'env-config' }, data: { 'data-1': 'value-1', data_2: 'value-2' } },
-  { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'env-secret' }, stringData: { 'data-1': 'value-1', data_2: 'value-2' } },
+  {
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'env-config' },
+    data: { 'data-1': 'value-1', data_2: 'value-2' },
+  },
+  {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'env-secret' },
+    stringData: { 'data-1': 'value-1', data_2: 'value-2' },
+  },
   {
     apiVersion: 'v1',
     kind: 'Service',
@@ -15,17 +37,32 @@ export const objects: readonly Json[] = [
 ];
 
 export function environmentRows(): RunToEnd[] {
-  const printed = (name: string, test: string, env: readonly Json[], says: readonly (string | RegExp)[], more: Json = {}): RunToEnd => ({
+  const printed = (
+    name: string,
+    test: string,
+    env: readonly Json[],
+    says: readonly (string | RegExp)[],
+    more: Json = {},
+  ): RunToEnd => ({
     test,
     pod: podOf(name, { test: { ...shell('env'), env, ...more } }),
     says,
   });
-  const limits = { resources: { requests: { cpu: '250m', memory: '32Mi' }, limits: { cpu: '1250m', memory: '64Mi' } } };
+  const limits = {
+    resources: {
+      requests: { cpu: '250m', memory: '32Mi' },
+      limits: { cpu: '1250m', memory: '64Mi' },
+    },
+  };
   const rows = [
     printed(
       'downward-meta',
       'Downward API should provide pod name, namespace and IP address as env vars',
-      [field('POD_NAME', 'metadata.name'), field('POD_NAMESPACE', 'metadata.namespace'), field('POD_IP', 'status.podIP')],
+      [
+        field('POD_NAME', 'metadata.name'),
+        field('POD_NAMESPACE', 'metadata.namespace'),
+        field('POD_IP', 'status.podIP'),
+      ],
       ['POD_NAME=downward-meta', 'POD_NAMESPACE=default', /POD_IP=(\d+\.){3}\d+/],
     ),
     printed(
@@ -100,7 +137,13 @@ export function environmentRows(): RunToEnd[] {
         `${id}-from`,
         `${title} should be consumable via the environment / variable names with various prefixes`,
         [],
-        ['data-1=value-1', 'data_2=value-2', 'p-data-1=value-1', 'p-data_2=value-2', '#data_2=value-2'],
+        [
+          'data-1=value-1',
+          'data_2=value-2',
+          'p-data-1=value-1',
+          'p-data_2=value-2',
+          '#data_2=value-2',
+        ],
         {
           envFrom: [
             { [from]: { name: `env-${id}` } },
@@ -132,7 +175,9 @@ export const once: readonly RunToEnd[] = [
   },
   {
     test: "Containers should be able to override the image's default command and arguments",
-    pod: podOf('ep-both', { test: { command: ['/agnhost-2'], args: ['entrypoint-tester', 'override', 'arguments'] } }),
+    pod: podOf('ep-both', {
+      test: { command: ['/agnhost-2'], args: ['entrypoint-tester', 'override', 'arguments'] },
+    }),
     says: ['[/agnhost-2 entrypoint-tester override arguments]'],
   },
   {
@@ -184,23 +229,40 @@ export const once: readonly RunToEnd[] = [
   {
     test: 'Kubelet when scheduling a read only busybox container should not write to root filesystem',
     pod: podOf('read-only', {
-      test: { image: busybox, command: ['/bin/sh', '-c', 'echo test > /file; sleep 1'], securityContext: { readOnlyRootFilesystem: true } },
+      test: {
+        image: busybox,
+        command: ['/bin/sh', '-c', 'echo test > /file; sleep 1'],
+        securityContext: { readOnlyRootFilesystem: true },
+      },
     }),
     says: ["/bin/sh: can't create /file: Read-only file system\n"],
   },
   {
     test: 'Kubelet when scheduling an agnhost Pod with hostAliases should write entries to /etc/hosts',
-    pod: podOf('aliases', { test: { args: ['etc-hosts'] } }, { hostAliases: [{ ip: '123.45.67.89', hostnames: ['foo', 'bar'] }] }),
+    pod: podOf(
+      'aliases',
+      { test: { args: ['etc-hosts'] } },
+      { hostAliases: [{ ip: '123.45.67.89', hostnames: ['foo', 'bar'] }] },
+    ),
     says: ['# Entries added by HostAliases.\n123.45.67.89\tfoo\tbar\n'],
   },
   {
     test: 'Security Context should run the container with uid 65534',
-    pod: podOf('user', { test: { ...shell('test $(id -u) -eq 65534 && echo same'), securityContext: { runAsUser: 65534 } } }),
+    pod: podOf('user', {
+      test: {
+        ...shell('test $(id -u) -eq 65534 && echo same'),
+        securityContext: { runAsUser: 65534 },
+      },
+    }),
     says: ['same'],
   },
   {
     test: 'Security Context should support pod.Spec.SecurityContext.RunAsUser And RunAsGroup',
-    pod: podOf('user-pod', { test: shell('id') }, { securityContext: { runAsUser: 1001, runAsGroup: 2002 } }),
+    pod: podOf(
+      'user-pod',
+      { test: shell('id') },
+      { securityContext: { runAsUser: 1001, runAsGroup: 2002 } },
+    ),
     says: ['uid=1001', 'gid=2002'],
   },
   {
@@ -214,12 +276,19 @@ export const once: readonly RunToEnd[] = [
   },
   {
     test: 'Security Context should run the container with writable rootfs when readOnlyRootFilesystem=false',
-    pod: podOf('writable', { test: { ...shell('touch checkfile'), securityContext: { readOnlyRootFilesystem: false } } }),
+    pod: podOf('writable', {
+      test: { ...shell('touch checkfile'), securityContext: { readOnlyRootFilesystem: false } },
+    }),
     says: [],
   },
   {
     test: 'Security Context should run the container as unprivileged when false',
-    pod: podOf('unprivileged', { test: { ...shell('ip link add dummy0 type dummy || true'), securityContext: { privileged: false } } }),
+    pod: podOf('unprivileged', {
+      test: {
+        ...shell('ip link add dummy0 type dummy || true'),
+        securityContext: { privileged: false },
+      },
+    }),
     says: ['ip: RTNETLINK answers: Operation not permitted'],
   },
   {
@@ -272,11 +341,19 @@ export const once: readonly RunToEnd[] = [
   },
 ];
 
-export const messages: readonly (readonly [test: string, name: string, container: Json, message: string])[] = [
+export const messages: readonly (readonly [
+  test: string,
+  name: string,
+  container: Json,
+  message: string,
+])[] = [
   [
     'from file when pod succeeds',
     'says-file',
-    { ...shell('/bin/echo -n OK > /dev/termination-log'), terminationMessagePolicy: 'FallbackToLogsOnError' },
+    {
+      ...shell('/bin/echo -n OK > /dev/termination-log'),
+      terminationMessagePolicy: 'FallbackToLogsOnError',
+    },
     'OK',
   ],
   [
@@ -285,7 +362,15 @@ export const messages: readonly (readonly [test: string, name: string, container
     { ...shell('/bin/echo -n DONE; /bin/true'), terminationMessagePolicy: 'FallbackToLogsOnError' },
     '',
   ],
-  ['from log output', 'says-log', { ...shell('/bin/echo -n DONE; /bin/false'), terminationMessagePolicy: 'FallbackToLogsOnError' }, 'DONE'],
+  [
+    'from log output',
+    'says-log',
+    {
+      ...shell('/bin/echo -n DONE; /bin/false'),
+      terminationMessagePolicy: 'FallbackToLogsOnError',
+    },
+    'DONE',
+  ],
   [
     'if set, as a non-root user, at a non-default path',
     'says-path',

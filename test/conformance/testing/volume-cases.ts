@@ -1,5 +1,11 @@
 // The cases of files.test.ts: pods that inspect their volumes, and the output that each must print.
-import { type Json, mounttest, podOf, type RunToEnd, shell } from '../../testing/conformance-bench.ts';
+import {
+  type Json,
+  mounttest,
+  podOf,
+  type RunToEnd,
+  shell,
+} from '../../testing/conformance-bench.ts';
 
 export const configMap = (name: string, data: Json, more: Json = {}): Json => ({
   apiVersion: 'v1',
@@ -8,8 +14,17 @@ export const configMap = (name: string, data: Json, more: Json = {}): Json => ({
   data,
   ...more,
 });
-export const secret = (name: string, stringData: Json): Json => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData });
-export const at = (name: string, mountPath: string, more: Json = {}): Json => ({ name, mountPath, ...more });
+export const secret = (name: string, stringData: Json): Json => ({
+  apiVersion: 'v1',
+  kind: 'Secret',
+  metadata: { name },
+  stringData,
+});
+export const at = (name: string, mountPath: string, more: Json = {}): Json => ({
+  name,
+  mountPath,
+  ...more,
+});
 
 const data = { 'data-1': 'value-1', 'data-2': 'value-2', 'data-3': 'value-3' };
 export const objects = [configMap('config', data), secret('secret', data)];
@@ -44,7 +59,14 @@ const sources: readonly (readonly [title: string, id: string, volume: (more: Jso
 export function volumeRows(): RunToEnd[] {
   const rows: RunToEnd[] = [];
   for (const [title, id, volume] of sources) {
-    const row = (suffix: string, test: string, source: Json, file: string, says: readonly string[], more: Json = {}): void => {
+    const row = (
+      suffix: string,
+      test: string,
+      source: Json,
+      file: string,
+      says: readonly string[],
+      more: Json = {},
+    ): void => {
       rows.push({
         test: `${title} ${test}`,
         pod: podOf(
@@ -64,9 +86,13 @@ export function volumeRows(): RunToEnd[] {
       'content of file "FILE": value-1',
       'mode of file "FILE": -rw-r--r--',
     ]);
-    row('mode', 'should be consumable from pods in volume with defaultMode set', { defaultMode: 0o400 }, 'data-1', [
-      'mode of file "FILE": -r--------',
-    ]);
+    row(
+      'mode',
+      'should be consumable from pods in volume with defaultMode set',
+      { defaultMode: 0o400 },
+      'data-1',
+      ['mode of file "FILE": -r--------'],
+    );
     row(
       'map',
       'should be consumable from pods in volume with mappings',
@@ -81,9 +107,16 @@ export function volumeRows(): RunToEnd[] {
       'path/to/data-2',
       ['content of file "FILE": value-2', 'mode of file "FILE": -r--------'],
     );
-    row('user', 'should be consumable from pods in volume as non-root', {}, 'data-1', ['content of file "FILE": value-1'], {
-      securityContext: { runAsUser: 1000 },
-    });
+    row(
+      'user',
+      'should be consumable from pods in volume as non-root',
+      {},
+      'data-1',
+      ['content of file "FILE": value-1'],
+      {
+        securityContext: { runAsUser: 1000 },
+      },
+    );
     row(
       'group',
       'should be consumable from pods in volume as non-root with defaultMode and fsGroup set',
@@ -99,7 +132,10 @@ export function volumeRows(): RunToEnd[] {
         {
           test: {
             ...mounttest('--file_content=/etc/one/data-1'),
-            volumeMounts: [at('one', '/etc/one', { readOnly: true }), at('two', '/etc/two', { readOnly: true })],
+            volumeMounts: [
+              at('one', '/etc/one', { readOnly: true }),
+              at('two', '/etc/two', { readOnly: true }),
+            ],
           },
         },
         {
@@ -125,13 +161,23 @@ export function emptyDirRows(): RunToEnd[] {
       test: `EmptyDir volumes volume on ${id} medium should have the correct mode`,
       pod: podOf(
         `empty-mode-${id}`,
-        { test: { ...mounttest('--fs_type=/test-volume', '--file_perm=/test-volume'), volumeMounts } },
+        {
+          test: {
+            ...mounttest('--fs_type=/test-volume', '--file_perm=/test-volume'),
+            volumeMounts,
+          },
+        },
         { volumes },
       ),
-      says: ['perms of file "/test-volume": -rwxrwxrwx', ...(medium === '' ? [] : ['mount type of "/test-volume": tmpfs'])],
+      says: [
+        'perms of file "/test-volume": -rwxrwxrwx',
+        ...(medium === '' ? [] : ['mount type of "/test-volume": tmpfs']),
+      ],
     });
     for (const mode of ['0644', '0666', '0777']) {
-      const text = { '0644': '-rw-r--r--', '0666': '-rw-rw-rw-', '0777': '-rwxrwxrwx' }[mode] as string;
+      const text = { '0644': '-rw-r--r--', '0666': '-rw-rw-rw-', '0777': '-rwxrwxrwx' }[
+        mode
+      ] as string;
       for (const user of [0, 1001]) {
         rows.push({
           test: `EmptyDir volumes should support (${user === 0 ? 'root' : 'non-root'},${mode},${id})`,
@@ -166,12 +212,22 @@ export function emptyDirRows(): RunToEnd[] {
 
 export function downwardRows(): RunToEnd[] {
   const rows: RunToEnd[] = [];
-  const limits = { resources: { requests: { cpu: '250m', memory: '32Mi' }, limits: { cpu: '1250m', memory: '64Mi' } } };
+  const limits = {
+    resources: {
+      requests: { cpu: '250m', memory: '32Mi' },
+      limits: { cpu: '1250m', memory: '64Mi' },
+    },
+  };
   for (const kind of ['downwardAPI', 'projected'] as const) {
     const id = kind === 'projected' ? 'pda' : 'da';
     const volume = (items: readonly Json[], defaultMode?: number): Json =>
       kind === 'projected'
-        ? { projected: { ...(defaultMode === undefined ? {} : { defaultMode }), sources: [{ downwardAPI: { items } }] } }
+        ? {
+            projected: {
+              ...(defaultMode === undefined ? {} : { defaultMode }),
+              sources: [{ downwardAPI: { items } }],
+            },
+          }
         : { downwardAPI: { items, ...(defaultMode === undefined ? {} : { defaultMode }) } };
     const row = (
       suffix: string,
@@ -198,11 +254,38 @@ export function downwardRows(): RunToEnd[] {
       });
     };
     const field = { fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.name' } };
-    const resource = (name: string): Json => ({ resourceFieldRef: { containerName: 'client', resource: name } });
-    row('name', 'should provide podname only', field, [`content of file "/etc/podinfo/file": ${id}-name\n`], {});
-    row('default-mode', 'should set DefaultMode on files', field, ['mode of file "/etc/podinfo/file": -r--------'], {}, 0o400);
-    row('item-mode', 'should set mode on item file', { ...field, mode: 0o400 }, ['mode of file "/etc/podinfo/file": -r--------'], {});
-    row('cpu-limit', "should provide container's cpu limit", resource('limits.cpu'), ['content of file "/etc/podinfo/file": 2\n'], limits);
+    const resource = (name: string): Json => ({
+      resourceFieldRef: { containerName: 'client', resource: name },
+    });
+    row(
+      'name',
+      'should provide podname only',
+      field,
+      [`content of file "/etc/podinfo/file": ${id}-name\n`],
+      {},
+    );
+    row(
+      'default-mode',
+      'should set DefaultMode on files',
+      field,
+      ['mode of file "/etc/podinfo/file": -r--------'],
+      {},
+      0o400,
+    );
+    row(
+      'item-mode',
+      'should set mode on item file',
+      { ...field, mode: 0o400 },
+      ['mode of file "/etc/podinfo/file": -r--------'],
+      {},
+    );
+    row(
+      'cpu-limit',
+      "should provide container's cpu limit",
+      resource('limits.cpu'),
+      ['content of file "/etc/podinfo/file": 2\n'],
+      limits,
+    );
     row(
       'cpu-request',
       "should provide container's cpu request",
@@ -246,14 +329,23 @@ export const combined: RunToEnd = {
   test: 'Projected combined should project all components that make up the projection API',
   pod: podOf(
     'combined',
-    { test: { ...shell('cat /all/podname && cat /all/secret-data && cat /all/configmap-data'), volumeMounts: [at('all', '/all')] } },
+    {
+      test: {
+        ...shell('cat /all/podname && cat /all/secret-data && cat /all/configmap-data'),
+        volumeMounts: [at('all', '/all')],
+      },
+    },
     {
       volumes: [
         {
           name: 'all',
           projected: {
             sources: [
-              { downwardAPI: { items: [{ path: 'podname', fieldRef: { fieldPath: 'metadata.name' } }] } },
+              {
+                downwardAPI: {
+                  items: [{ path: 'podname', fieldRef: { fieldPath: 'metadata.name' } }],
+                },
+              },
               { secret: { name: 'secret', items: [{ key: 'data-1', path: 'secret-data' }] } },
               { configMap: { name: 'config', items: [{ key: 'data-2', path: 'configmap-data' }] } },
             ],
@@ -269,7 +361,9 @@ export function subPathRows(): RunToEnd[] {
   const volumes: Readonly<Record<string, Json>> = {
     configmap: { configMap: { name: 'config' } },
     secret: { secret: { secretName: 'secret' } },
-    downward: { downwardAPI: { items: [{ path: 'data-1', fieldRef: { fieldPath: 'metadata.name' } }] } },
+    downward: {
+      downwardAPI: { items: [{ path: 'data-1', fieldRef: { fieldPath: 'metadata.name' } }] },
+    },
     projected: { projected: { sources: [{ configMap: { name: 'config' } }] } },
   };
   const rows = Object.entries(volumes).map(([kind, volume]): RunToEnd => ({

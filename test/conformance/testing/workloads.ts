@@ -14,7 +14,15 @@ export interface Condition {
 export const template = (labels: Json, image = httpd, more: Json = {}, name = 'app'): Json => ({
   metadata: { labels },
   spec: {
-    containers: [{ name, image, ...(image === agnhost ? { args: ['serve-hostname'], ports: [{ containerPort: 9376 }] } : {}) }],
+    containers: [
+      {
+        name,
+        image,
+        ...(image === agnhost
+          ? { args: ['serve-hostname'], ports: [{ containerPort: 9376 }] }
+          : {}),
+      },
+    ],
     ...more,
   },
 });
@@ -24,4 +32,5 @@ export const set = (kind: string, name: string, labels: Json, spec: Json, image 
   metadata: { name, labels },
   spec: { selector: { matchLabels: labels }, template: template(labels, image), ...spec },
 });
-export const conditionsOf = (object: TestObject): readonly Condition[] => (object.status['conditions'] ?? []) as readonly Condition[];
+export const conditionsOf = (object: TestObject): readonly Condition[] =>
+  (object.status['conditions'] ?? []) as readonly Condition[];

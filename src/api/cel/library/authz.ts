@@ -1,4 +1,5 @@
-// CEL's `authorizer`: expressions ask what the requester may do (k8s.io/apiserver/pkg/cel/library/authz).
+// CEL's `authorizer`: expressions ask what the requester may do
+// (k8s.io/apiserver/pkg/cel/library/authz).
 import { declare, opaqueType, type Library } from '../function.ts';
 import type { CelType } from '../types.ts';
 import { CelError, type OpaqueValue } from '../values.ts';
@@ -108,33 +109,54 @@ class Decision extends Handle {
 }
 
 export const authorizerLibrary: Library = [
-  declare(`${name('Authorizer')}.path(string): ${name('PathCheck')}`, (of: AuthorizerHandle, path: string) => {
-    if (path === '') throw new CelError('path must not be empty');
-    return new PathCheck(of, path);
-  }),
-  declare(`${name('Authorizer')}.group(string): ${name('GroupCheck')}`, (of: AuthorizerHandle, group: string) => new GroupCheck(of, group)),
+  declare(
+    `${name('Authorizer')}.path(string): ${name('PathCheck')}`,
+    (of: AuthorizerHandle, path: string) => {
+      if (path === '') throw new CelError('path must not be empty');
+      return new PathCheck(of, path);
+    },
+  ),
+  declare(
+    `${name('Authorizer')}.group(string): ${name('GroupCheck')}`,
+    (of: AuthorizerHandle, group: string) => new GroupCheck(of, group),
+  ),
   declare(
     `${name('Authorizer')}.serviceAccount(string, string): ${name('Authorizer')}`,
-    (of: AuthorizerHandle, namespace: string, account: string) => new AuthorizerHandle(of.access.forServiceAccount(namespace, account)),
+    (of: AuthorizerHandle, namespace: string, account: string) =>
+      new AuthorizerHandle(of.access.forServiceAccount(namespace, account)),
   ),
   declare(
     `${name('GroupCheck')}.resource(string): ${name('ResourceCheck')}`,
-    (of: GroupCheck, resource: string) => new ResourceCheck(of.of, { isResource: true, group: of.group, resource }),
+    (of: GroupCheck, resource: string) =>
+      new ResourceCheck(of.of, { isResource: true, group: of.group, resource }),
   ),
-  declare(`${name('ResourceCheck')}.subresource(string): ${name('ResourceCheck')}`, (of: ResourceCheck, subresource: string) =>
-    of.with({ subresource }),
+  declare(
+    `${name('ResourceCheck')}.subresource(string): ${name('ResourceCheck')}`,
+    (of: ResourceCheck, subresource: string) => of.with({ subresource }),
   ),
-  declare(`${name('ResourceCheck')}.namespace(string): ${name('ResourceCheck')}`, (of: ResourceCheck, namespace: string) =>
-    of.with({ namespace }),
+  declare(
+    `${name('ResourceCheck')}.namespace(string): ${name('ResourceCheck')}`,
+    (of: ResourceCheck, namespace: string) => of.with({ namespace }),
   ),
-  declare(`${name('ResourceCheck')}.name(string): ${name('ResourceCheck')}`, (of: ResourceCheck, text: string) => of.with({ name: text })),
-  declare(`${name('ResourceCheck')}.fieldSelector(string): ${name('ResourceCheck')}`, (of: ResourceCheck, fieldSelector: string) =>
-    of.with({ fieldSelector }),
+  declare(
+    `${name('ResourceCheck')}.name(string): ${name('ResourceCheck')}`,
+    (of: ResourceCheck, text: string) => of.with({ name: text }),
   ),
-  declare(`${name('ResourceCheck')}.labelSelector(string): ${name('ResourceCheck')}`, (of: ResourceCheck) => of),
-  declare(`${name('PathCheck')}.check(string): ${name('Decision')}`, (of: PathCheck, verb: string) => of.of.ask({ path: of.path, verb })),
-  declare(`${name('ResourceCheck')}.check(string): ${name('Decision')}`, (of: ResourceCheck, verb: string) =>
-    of.of.ask({ ...of.attributes, verb }),
+  declare(
+    `${name('ResourceCheck')}.fieldSelector(string): ${name('ResourceCheck')}`,
+    (of: ResourceCheck, fieldSelector: string) => of.with({ fieldSelector }),
+  ),
+  declare(
+    `${name('ResourceCheck')}.labelSelector(string): ${name('ResourceCheck')}`,
+    (of: ResourceCheck) => of,
+  ),
+  declare(
+    `${name('PathCheck')}.check(string): ${name('Decision')}`,
+    (of: PathCheck, verb: string) => of.of.ask({ path: of.path, verb }),
+  ),
+  declare(
+    `${name('ResourceCheck')}.check(string): ${name('Decision')}`,
+    (of: ResourceCheck, verb: string) => of.of.ask({ ...of.attributes, verb }),
   ),
   declare(`${name('Decision')}.allowed(): bool`, (of: Decision) => of.allowed),
   declare(`${name('Decision')}.reason(): string`, (of: Decision) => of.reason),

@@ -1,6 +1,13 @@
 // Named formats in expressions: `!format.dns1123Label().validate(self.name).hasValue()`.
 import { decodeBase64Bytes } from '../../meta/base64.ts';
-import { isDns1035Label, isDns1123Label, isDns1123Subdomain, isQualifiedName, isValidLabelValue, validateName } from '../../meta/names.ts';
+import {
+  isDns1035Label,
+  isDns1123Label,
+  isDns1123Subdomain,
+  isQualifiedName,
+  isValidLabelValue,
+  validateName,
+} from '../../meta/names.ts';
 import { declare, opaqueType, type Library } from '../function.ts';
 import { parseTimestamp } from '../time.ts';
 import { parseUrl } from '../url.ts';
@@ -18,7 +25,10 @@ class FormatValue implements OpaqueValue {
     this.check = check;
   }
   get patternSize(): number {
-    return patternSizes[this.name] ?? (this.name.startsWith('dns1123Subdomain') || this.name === 'qualifiedName' ? 60 : 30);
+    return (
+      patternSizes[this.name] ??
+      (this.name.startsWith('dns1123Subdomain') || this.name === 'qualifiedName' ? 60 : 30)
+    );
   }
   equals(other: OpaqueValue): boolean {
     return other instanceof FormatValue && other.name === this.name;
@@ -39,7 +49,14 @@ const isTime = (text: string): boolean => {
   }
 };
 
-const patternSizes: Readonly<Record<string, number>> = { labelValue: 40, uri: 1103, uuid: 70, byte: 84, date: 71, datetime: 71 };
+const patternSizes: Readonly<Record<string, number>> = {
+  labelValue: 40,
+  uri: 1103,
+  uuid: 70,
+  byte: 84,
+  date: 71,
+  datetime: 71,
+};
 const formats: Readonly<Record<string, Check>> = {
   dns1123Label: isDns1123Label,
   dns1123Subdomain: isDns1123Subdomain,
@@ -53,9 +70,15 @@ const formats: Readonly<Record<string, Check>> = {
     const url = parseUrl(text);
     return typeof url === 'string' ? [url] : [];
   },
-  uuid: checkWith((text) => /^[0-9a-fA-F]{8}(-?[0-9a-fA-F]{4}){3}-?[0-9a-fA-F]{12}$/.test(text), 'does not match the UUID format'),
+  uuid: checkWith(
+    (text) => /^[0-9a-fA-F]{8}(-?[0-9a-fA-F]{4}){3}-?[0-9a-fA-F]{12}$/.test(text),
+    'does not match the UUID format',
+  ),
   byte: checkWith((text) => decodeBase64Bytes(text) !== undefined, 'invalid base64'),
-  date: checkWith((text) => /^\d{4}-\d\d-\d\d$/.test(text) && isTime(`${text}T00:00:00Z`), 'invalid date'),
+  date: checkWith(
+    (text) => /^\d{4}-\d\d-\d\d$/.test(text) && isTime(`${text}T00:00:00Z`),
+    'invalid date',
+  ),
   datetime: checkWith(isTime, 'invalid datetime'),
 };
 
@@ -68,8 +91,11 @@ export const formatLibrary = (): Library => [
     const check = Object.hasOwn(formats, name) ? formats[name] : undefined;
     return check === undefined ? none : new Optional(new FormatValue(name, check));
   }),
-  declare('kubernetes.NamedFormat.validate(string): optional(list(string))', (format: FormatValue, text: string) => {
-    const problems = format.check(text);
-    return problems.length === 0 ? none : new Optional(new CelList(problems));
-  }),
+  declare(
+    'kubernetes.NamedFormat.validate(string): optional(list(string))',
+    (format: FormatValue, text: string) => {
+      const problems = format.check(text);
+      return problems.length === 0 ? none : new Optional(new CelList(problems));
+    },
+  ),
 ];

@@ -1,5 +1,12 @@
 // Kubernetes' quantities in expressions: `quantity("1Gi").isLessThan(quantity("2Gi"))`.
-import { addQuantity, compareQuantity, parseQuantity, quantityFromWhole, subtractQuantity, type Quantity } from '../../meta/quantity.ts';
+import {
+  addQuantity,
+  compareQuantity,
+  parseQuantity,
+  quantityFromWhole,
+  subtractQuantity,
+  type Quantity,
+} from '../../meta/quantity.ts';
 import { declare, opaqueType, type Library } from '../function.ts';
 import { CelError, type OpaqueValue } from '../values.ts';
 
@@ -29,12 +36,18 @@ const whole = (value: bigint): Quantity => quantityFromWhole(Number(value));
 export const quantityLibrary = (): Library => [
   declare('quantity(string): kubernetes.Quantity', readQuantity),
   declare('isQuantity(string): bool', (text: string) => typeof parseQuantity(text) !== 'string'),
-  declare('kubernetes.Quantity.isInteger(): bool', ({ quantity }: QuantityValue) => quantity.nanos % giga === 0n),
+  declare(
+    'kubernetes.Quantity.isInteger(): bool',
+    ({ quantity }: QuantityValue) => quantity.nanos % giga === 0n,
+  ),
   declare('kubernetes.Quantity.asInteger(): int', ({ quantity }: QuantityValue) => {
     if (quantity.nanos % giga !== 0n) throw new CelError('cannot convert value to integer');
     return quantity.nanos / giga;
   }),
-  declare('kubernetes.Quantity.asApproximateFloat(): double', ({ quantity }: QuantityValue) => Number(quantity.nanos) / 1e9),
+  declare(
+    'kubernetes.Quantity.asApproximateFloat(): double',
+    ({ quantity }: QuantityValue) => Number(quantity.nanos) / 1e9,
+  ),
   declare('kubernetes.Quantity.sign(): int', ({ quantity }: QuantityValue) => {
     if (quantity.nanos < 0n) return -1n;
     return quantity.nanos > 0n ? 1n : 0n;
@@ -47,8 +60,9 @@ export const quantityLibrary = (): Library => [
     'kubernetes.Quantity.isLessThan(kubernetes.Quantity): bool',
     (a: QuantityValue, b: QuantityValue) => compareQuantity(a.quantity, b.quantity) < 0,
   ),
-  declare('kubernetes.Quantity.compareTo(kubernetes.Quantity): int', (a: QuantityValue, b: QuantityValue) =>
-    BigInt(compareQuantity(a.quantity, b.quantity)),
+  declare(
+    'kubernetes.Quantity.compareTo(kubernetes.Quantity): int',
+    (a: QuantityValue, b: QuantityValue) => BigInt(compareQuantity(a.quantity, b.quantity)),
   ),
   declare(
     'kubernetes.Quantity.add(kubernetes.Quantity): kubernetes.Quantity',
@@ -60,7 +74,8 @@ export const quantityLibrary = (): Library => [
   ),
   declare(
     'kubernetes.Quantity.sub(kubernetes.Quantity): kubernetes.Quantity',
-    (a: QuantityValue, b: QuantityValue) => new QuantityValue(subtractQuantity(a.quantity, b.quantity)),
+    (a: QuantityValue, b: QuantityValue) =>
+      new QuantityValue(subtractQuantity(a.quantity, b.quantity)),
   ),
   declare(
     'kubernetes.Quantity.sub(int): kubernetes.Quantity',

@@ -49,7 +49,10 @@ function parse(text: string, normalize = false): SemverValue | undefined {
   if (match === null) return undefined;
   const pre = match[4] === undefined ? [] : match[4].split('.');
   if (pre.some((each) => /^0\d+$/.test(each))) return undefined;
-  return new SemverValue([BigInt(match[1] as string), BigInt(match[2] as string), BigInt(match[3] as string)], pre);
+  return new SemverValue(
+    [BigInt(match[1] as string), BigInt(match[2] as string), BigInt(match[3] as string)],
+    pre,
+  );
 }
 
 /** `v1.2` is 1.2.0, `01.02.03` is 1.2.3. */
@@ -63,7 +66,9 @@ export function readSemver(text: string, normalize = false): SemverValue {
   const version = parse(text, normalize);
   if (version === undefined)
     throw new CelError(
-      text.split('.').length < 3 ? 'No Major.Minor.Patch elements found' : `Invalid character(s) found in version ${JSON.stringify(text)}`,
+      text.split('.').length < 3
+        ? 'No Major.Minor.Patch elements found'
+        : `Invalid character(s) found in version ${JSON.stringify(text)}`,
     );
   return version;
 }
@@ -73,11 +78,22 @@ export const semverLibrary = (): Library => [
   declare('semver(string): kubernetes.Semver', readSemver),
   declare('semver(string, bool): kubernetes.Semver', readSemver),
   declare('isSemver(string): bool', (text: string) => parse(text) !== undefined),
-  declare('isSemver(string, bool): bool', (text: string, normalize: boolean) => parse(text, normalize) !== undefined),
+  declare(
+    'isSemver(string, bool): bool',
+    (text: string, normalize: boolean) => parse(text, normalize) !== undefined,
+  ),
   declare('kubernetes.Semver.major(): int', ({ numbers }: SemverValue) => numbers[0]),
   declare('kubernetes.Semver.minor(): int', ({ numbers }: SemverValue) => numbers[1]),
   declare('kubernetes.Semver.patch(): int', ({ numbers }: SemverValue) => numbers[2]),
-  declare('kubernetes.Semver.isLessThan(kubernetes.Semver): bool', (a: SemverValue, b: SemverValue) => compareVersions(a, b) < 0),
-  declare('kubernetes.Semver.isGreaterThan(kubernetes.Semver): bool', (a: SemverValue, b: SemverValue) => compareVersions(a, b) > 0),
-  declare('kubernetes.Semver.compareTo(kubernetes.Semver): int', (a: SemverValue, b: SemverValue) => BigInt(compareVersions(a, b))),
+  declare(
+    'kubernetes.Semver.isLessThan(kubernetes.Semver): bool',
+    (a: SemverValue, b: SemverValue) => compareVersions(a, b) < 0,
+  ),
+  declare(
+    'kubernetes.Semver.isGreaterThan(kubernetes.Semver): bool',
+    (a: SemverValue, b: SemverValue) => compareVersions(a, b) > 0,
+  ),
+  declare('kubernetes.Semver.compareTo(kubernetes.Semver): int', (a: SemverValue, b: SemverValue) =>
+    BigInt(compareVersions(a, b)),
+  ),
 ];

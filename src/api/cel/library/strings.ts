@@ -1,8 +1,20 @@
-// Texts, as CEL's strings extension and Kubernetes' regex library have them. Positions count characters (code points).
+// Texts, as CEL's strings extension and Kubernetes' regex library have them. Positions count
+// characters (code points).
 import { compileRegex, type Regex } from '../../regex/regex.ts';
 import { declare, type Library } from '../function.ts';
 import { formatType } from '../types.ts';
-import { Bytes, CelError, CelList, Duration, isMap, Timestamp, TypeValue, typeOfValue, Uint, type CelValue } from '../values.ts';
+import {
+  Bytes,
+  CelError,
+  CelList,
+  Duration,
+  isMap,
+  Timestamp,
+  TypeValue,
+  typeOfValue,
+  Uint,
+  type CelValue,
+} from '../values.ts';
 import { formatDuration, formatTimestamp } from '../time.ts';
 import { formatDouble, typeName } from './standard.ts';
 
@@ -34,7 +46,8 @@ function lastIndexOf(text: string, part: string, from?: bigint): bigint {
   if (part === '') return from ?? BigInt(all.length);
   let i = from === undefined ? all.length - wanted.length : position(all, from);
   if (i + wanted.length > all.length) i = all.length - wanted.length;
-  for (; i >= 0; i--) if (wanted.every((letter, index) => all[i + index] === letter)) return BigInt(i);
+  for (; i >= 0; i--)
+    if (wanted.every((letter, index) => all[i + index] === letter)) return BigInt(i);
   return -1n;
 }
 
@@ -49,7 +62,10 @@ function substring(text: string, from: bigint, to?: bigint): string {
 function replace(text: string, old: string, by: string, limit = -1n): string {
   const parts = old === '' ? ['', ...letters(text), ''] : text.split(old);
   const count = limit < 0n ? parts.length - 1 : Number(limit);
-  return parts.reduce((sum, part, index) => (index === 0 ? part : sum + (index <= count ? by : old) + part), '');
+  return parts.reduce(
+    (sum, part, index) => (index === 0 ? part : sum + (index <= count ? by : old) + part),
+    '',
+  );
 }
 
 function split(text: string, by: string, limit = -1n): CelList {
@@ -60,35 +76,43 @@ function split(text: string, by: string, limit = -1n): CelList {
   return new CelList([...parts.slice(0, count - 1), parts.slice(count - 1).join(by)]);
 }
 
-const ascii = (text: string, change: (letter: string) => string): string => text.replace(/[A-Za-z]/g, change);
+const ascii = (text: string, change: (letter: string) => string): string =>
+  text.replace(/[A-Za-z]/g, change);
 const white = /^[\s\u0085\u180e]+|[\s\u0085\u180e]+$/gu;
 
 /** strings.format: `"%s has %d".format(["a", 2])`. */
 function format(text: string, args: CelList): string {
   let next = 0;
-  return text.replace(/%%|%(?:\.(\d+))?([a-zA-Z]?)/g, (whole, precision: string | undefined, verb: string) => {
-    if (whole === '%%') return '%';
-    const value = args.items[next];
-    if (value === undefined) throw new CelError(`index ${next} out of range`);
-    next++;
-    return formatOne(value, verb, precision === undefined ? undefined : Number(precision));
-  });
+  return text.replace(
+    /%%|%(?:\.(\d+))?([a-zA-Z]?)/g,
+    (whole, precision: string | undefined, verb: string) => {
+      if (whole === '%%') return '%';
+      const value = args.items[next];
+      if (value === undefined) throw new CelError(`index ${next} out of range`);
+      next++;
+      return formatOne(value, verb, precision === undefined ? undefined : Number(precision));
+    },
+  );
 }
 
 function formatOne(value: CelValue, verb: string, precision: number | undefined): string {
   const whole = integerOf(value);
-  const wrong = (what: string): CelError => new CelError(`error during formatting: ${what} was given ${typeName(value)}`);
+  const wrong = (what: string): CelError =>
+    new CelError(`error during formatting: ${what} was given ${typeName(value)}`);
   switch (verb) {
     case 's':
       return plain(value);
     case 'd':
-      if (whole === undefined && typeof value !== 'number') throw wrong('decimal clause can only be used on integers and doubles,');
+      if (whole === undefined && typeof value !== 'number')
+        throw wrong('decimal clause can only be used on integers and doubles,');
       return whole === undefined ? formatDouble(value as number) : String(whole);
     case 'f':
-      if (whole === undefined && typeof value !== 'number') throw wrong('fixed-point clause can only be used on doubles,');
+      if (whole === undefined && typeof value !== 'number')
+        throw wrong('fixed-point clause can only be used on doubles,');
       return Number(whole ?? value).toFixed(precision ?? 6);
     case 'e':
-      if (whole === undefined && typeof value !== 'number') throw wrong('scientific clause can only be used on doubles,');
+      if (whole === undefined && typeof value !== 'number')
+        throw wrong('scientific clause can only be used on doubles,');
       return Number(whole ?? value)
         .toExponential(precision ?? 6)
         .replace(/e([+-])(\d)$/, 'e$10$2');
@@ -102,11 +126,14 @@ function formatOne(value: CelValue, verb: string, precision: number | undefined)
     case 'x':
     case 'X': {
       const hex = whole !== undefined ? whole.toString(16) : hexOf(value);
-      if (hex === undefined) throw wrong('only integers, byte buffers, and strings can be formatted as hex,');
+      if (hex === undefined)
+        throw wrong('only integers, byte buffers, and strings can be formatted as hex,');
       return verb === 'x' ? hex : hex.toUpperCase();
     }
     default:
-      throw new CelError(`could not parse formatting clause: unrecognized formatting clause "${verb}"`);
+      throw new CelError(
+        `could not parse formatting clause: unrecognized formatting clause "${verb}"`,
+      );
   }
 }
 
@@ -146,8 +173,17 @@ const quoted = (text: string): string => {
   const escaped = text.replace(
     /[\\"\u0007\b\f\n\r\t\v]/g,
     (each) =>
-      ({ '\\': '\\\\', '"': '\\"', '\u0007': '\\a', '\b': '\\b', '\f': '\\f', '\n': '\\n', '\r': '\\r', '\t': '\\t', '\v': '\\v' })[each] ??
-      each,
+      ({
+        '\\': '\\\\',
+        '"': '\\"',
+        '\u0007': '\\a',
+        '\b': '\\b',
+        '\f': '\\f',
+        '\n': '\\n',
+        '\r': '\\r',
+        '\t': '\\t',
+        '\v': '\\v',
+      })[each] ?? each,
   );
   return `"${escaped}"`;
 };
@@ -170,13 +206,20 @@ export const stringLibrary = (): Library => [
   declare('string.split(string, int): list(string)', split),
   declare('list(string).join(): string', (list: CelList) => list.items.join('')),
   declare('list(string).join(string): string', (list: CelList, by: string) => list.items.join(by)),
-  declare('string.lowerAscii(): string', (text: string) => ascii(text, (each) => each.toLowerCase())),
-  declare('string.upperAscii(): string', (text: string) => ascii(text, (each) => each.toUpperCase())),
+  declare('string.lowerAscii(): string', (text: string) =>
+    ascii(text, (each) => each.toLowerCase()),
+  ),
+  declare('string.upperAscii(): string', (text: string) =>
+    ascii(text, (each) => each.toUpperCase()),
+  ),
   declare('string.trim(): string', (text: string) => text.replace(white, '')),
   declare('string.reverse(): string', (text: string) => letters(text).reverse().join('')),
   declare('string.format(list(dyn)): string', format),
   declare('strings::quote(string): string', quoted),
-  declare('string.find(string): string', (text: string, pattern: string) => regexOf(pattern).find(text)?.groups[0] ?? ''),
+  declare(
+    'string.find(string): string',
+    (text: string, pattern: string) => regexOf(pattern).find(text)?.groups[0] ?? '',
+  ),
   declare(
     'string.findAll(string): list(string)',
     (text: string, pattern: string) =>

@@ -1,4 +1,5 @@
-// Sets of fields, as managedFields keep them: a trie of path elements. Serialised as FieldsV1. Imitates sigs.k8s.io/structured-merge-diff.
+// Sets of fields, as managedFields keep them: a trie of path elements. Serialised as FieldsV1.
+// Imitates sigs.k8s.io/structured-merge-diff.
 import type { Json } from '../object.ts';
 import { ascending } from '../order.ts';
 import { get, isObject, type JsonObject } from './values.ts';
@@ -29,8 +30,10 @@ export class FieldSet {
   union(other: FieldSet): FieldSet {
     const result = new FieldSet();
     result.member = this.member || other.member;
-    for (const [element, child] of this.children) result.children.set(element, child.union(other.children.get(element) ?? new FieldSet()));
-    for (const [element, child] of other.children) if (!this.children.has(element)) result.children.set(element, child);
+    for (const [element, child] of this.children)
+      result.children.set(element, child.union(other.children.get(element) ?? new FieldSet()));
+    for (const [element, child] of other.children)
+      if (!this.children.has(element)) result.children.set(element, child);
     return result;
   }
 

@@ -8,20 +8,35 @@ const operations = ['add', 'remove', 'replace', 'move', 'copy', 'test'];
 
 export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
   if (!Array.isArray(patch))
-    return { problem: 'error decoding patch: json: cannot unmarshal object into Go value of type jsonpatch.Patch' };
+    return {
+      problem:
+        'error decoding patch: json: cannot unmarshal object into Go value of type jsonpatch.Patch',
+    };
   for (const each of patch as readonly Json[]) {
     const operation = each as { readonly op?: unknown; readonly path?: unknown };
-    if (typeof operation !== 'object' || operation === null || typeof operation.op !== 'string' || !operations.includes(operation.op))
-      return { problem: `Unexpected kind: ${typeof operation?.op === 'string' ? operation.op : 'unknown'}` };
-    if (typeof operation.path !== 'string') return { problem: `${operation.op} operation failed to decode path: missing path` };
+    if (
+      typeof operation !== 'object' ||
+      operation === null ||
+      typeof operation.op !== 'string' ||
+      !operations.includes(operation.op)
+    )
+      return {
+        problem: `Unexpected kind: ${typeof operation?.op === 'string' ? operation.op : 'unknown'}`,
+      };
+    if (typeof operation.path !== 'string')
+      return { problem: `${operation.op} operation failed to decode path: missing path` };
     const from = (operation as { readonly from?: unknown }).from;
     if ((operation.op === 'move' || operation.op === 'copy') && typeof from !== 'string')
       return { problem: `${operation.op} operation failed to decode from: missing from` };
     for (const pointer of [operation.path, ...(typeof from === 'string' ? [from] : [])])
       if (pointer !== '' && !pointer.startsWith('/'))
-        return { problem: `${operation.op} operation does not apply: doc is missing path: ${JSON.stringify(pointer)}: missing value` };
+        return {
+          problem: `${operation.op} operation does not apply: doc is missing path: ${JSON.stringify(pointer)}: missing value`,
+        };
     if (/(^|\/)(__proto__|constructor|prototype)(\/|$)/.test(operation.path))
-      return { problem: `${operation.op} operation does not apply: doc is missing path: ${JSON.stringify(operation.path)}: missing value` };
+      return {
+        problem: `${operation.op} operation does not apply: doc is missing path: ${JSON.stringify(operation.path)}: missing value`,
+      };
   }
   const copy = structuredCopy(target);
   let copied = 0;
@@ -29,11 +44,14 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
     const operation = { ...given, path: placeInList(copy, given) } as Operation;
     const { op, path } = operation;
     // Go has no missing value: it is null.
-    if ('value' in operation === false && (op === 'add' || op === 'replace' || op === 'test')) Object.assign(operation, { value: null });
+    if ('value' in operation === false && (op === 'add' || op === 'replace' || op === 'test'))
+      Object.assign(operation, { value: null });
     if (op === 'copy') {
       copied += JSON.stringify(valueAt(copy, operation.from) ?? null).length;
       if (copied > maxCopiedBytes)
-        return { problem: `Unable to copy, the accumulated size increase of copy is ${copied}, exceeding the limit ${maxCopiedBytes}` };
+        return {
+          problem: `Unable to copy, the accumulated size increase of copy is ${copied}, exceeding the limit ${maxCopiedBytes}`,
+        };
     }
     // A missing value tests equal to null if its parent exists.
     if (
@@ -46,7 +64,9 @@ export function applyJsonPatch(target: Json, patch: Json): JsonPatchResult {
     const failure = applyPatch(copy, [operation])[0];
     if (failure === null || failure === undefined) continue;
     if (op === 'test') return { problem: `testing value ${path} failed: test failed` };
-    return { problem: `${op} operation does not apply: doc is missing ${op === 'add' ? 'path' : 'key'}: ${path}: missing value` };
+    return {
+      problem: `${op} operation does not apply: doc is missing ${op === 'add' ? 'path' : 'key'}: ${path}: missing value`,
+    };
   }
   return { value: copy };
 }
@@ -77,6 +97,8 @@ function valueAt(root: Json, pointer: string): Json | undefined {
 function structuredCopy(value: Json): Json {
   if (Array.isArray(value)) return (value as readonly Json[]).map(structuredCopy);
   if (typeof value === 'object' && value !== null)
-    return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, structuredCopy(each)]));
+    return Object.fromEntries(
+      Object.entries(value).map(([key, each]) => [key, structuredCopy(each)]),
+    );
   return value;
 }

@@ -1,5 +1,5 @@
-// Migration from client-side to server-side apply: kubectl owns the fields in the last-applied annotation, and the annotation is kept
-// current.
+// Migration from client-side to server-side apply: kubectl owns the fields in the last-applied
+// annotation, and the annotation is kept current.
 import { canonicalText } from '../hash.ts';
 import type { ApiObject, Json } from '../object.ts';
 import { lastAppliedAnnotation } from '../well-known.ts';
@@ -19,7 +19,8 @@ function parsed(text: string): Json | undefined {
 /** Fields that are as client-side apply left them. */
 export function appliedBefore(live: ApiObject, schema: PatchSchema | undefined): FieldSet {
   const config = parsed(live.metadata.annotations?.[lastAppliedAnnotation] ?? '');
-  if (config === undefined || !isObject(config) || config['apiVersion'] !== live.apiVersion) return new FieldSet();
+  if (config === undefined || !isObject(config) || config['apiVersion'] !== live.apiVersion)
+    return new FieldSet();
   const now = live as unknown as Json;
   return fieldsOf(config, schema)
     .difference(changedFields(config, now, schema))
@@ -31,7 +32,19 @@ export function withLastApplied<T extends ApiObject>(object: T, sent: ApiObject)
   const { annotations } = object.metadata;
   if (!annotations?.[lastAppliedAnnotation]) return object;
   const { [lastAppliedAnnotation]: _, ...own } = sent.metadata.annotations ?? {};
-  const config = sent.metadata.annotations === undefined ? sent : { ...sent, metadata: { ...sent.metadata, annotations: own } };
-  const text = canonicalText(config).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
-  return { ...object, metadata: { ...object.metadata, annotations: { ...annotations, [lastAppliedAnnotation]: `${text}\n` } } };
+  const config =
+    sent.metadata.annotations === undefined
+      ? sent
+      : { ...sent, metadata: { ...sent.metadata, annotations: own } };
+  const text = canonicalText(config).replace(
+    /[<>&]/g,
+    (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`,
+  );
+  return {
+    ...object,
+    metadata: {
+      ...object.metadata,
+      annotations: { ...annotations, [lastAppliedAnnotation]: `${text}\n` },
+    },
+  };
 }

@@ -1,4 +1,5 @@
-// Field ownership: server-side apply with conflicts and force, and the bookkeeping of every other write.
+// Field ownership: server-side apply with conflicts and force, and the bookkeeping of every other
+// write.
 import type { ApiObject, Json, ManagedFieldsEntry } from '../object.ts';
 import { ascending } from '../order.ts';
 import { FieldSet, parseFields, pathText, printFields } from './field-set.ts';
@@ -25,7 +26,9 @@ export interface Conflict {
   readonly field: string;
 }
 
-export type ApplyResult = { readonly object: ApiObject } | { readonly conflicts: readonly Conflict[]; readonly message: string };
+export type ApplyResult =
+  | { readonly object: ApiObject }
+  | { readonly conflicts: readonly Conflict[]; readonly message: string };
 
 /** Fields that no manager owns: the object's identity and server-set metadata. */
 const unownable = parseFields({
@@ -62,7 +65,10 @@ function ownable(fields: FieldSet, { reset }: Writer): FieldSet {
 
 /** Parses an object's managedFields. */
 function read(object: ApiObject | undefined): readonly Owned[] {
-  return (object?.metadata.managedFields ?? []).map((entry) => ({ entry, fields: parseFields(entry.fieldsV1) }));
+  return (object?.metadata.managedFields ?? []).map((entry) => ({
+    entry,
+    fields: parseFields(entry.fieldsV1),
+  }));
 }
 
 function write(object: ApiObject, owned: readonly Owned[]): ApiObject {
@@ -77,9 +83,15 @@ function write(object: ApiObject, owned: readonly Owned[]): ApiObject {
       order(a.entry.subresource ?? '', b.entry.subresource ?? '')
     );
   });
-  const managedFields = sorted.map(({ entry, fields }) => ({ ...entry, fieldsV1: printFields(fields) as Json }));
+  const managedFields = sorted.map(({ entry, fields }) => ({
+    ...entry,
+    fieldsV1: printFields(fields) as Json,
+  }));
   const { managedFields: _old, ...metadata } = object.metadata;
-  return { ...object, metadata: managedFields.length === 0 ? metadata : { ...metadata, managedFields } };
+  return {
+    ...object,
+    metadata: managedFields.length === 0 ? metadata : { ...metadata, managedFields },
+  };
 }
 
 function order(a: string, b: string): number {
@@ -87,7 +99,11 @@ function order(a: string, b: string): number {
 }
 
 function isOf(entry: ManagedFieldsEntry, writer: Writer, operation: 'Apply' | 'Update'): boolean {
-  return entry.manager === writer.manager && entry.operation === operation && (entry.subresource ?? '') === writer.subresource;
+  return (
+    entry.manager === writer.manager &&
+    entry.operation === operation &&
+    (entry.subresource ?? '') === writer.subresource
+  );
 }
 
 function withoutManagers(object: ApiObject): Json {
@@ -95,7 +111,11 @@ function withoutManagers(object: ApiObject): Json {
   return { ...object, metadata } as unknown as Json;
 }
 
-function newEntry(writer: Writer, operation: 'Apply' | 'Update', apiVersion: string): Mutable<ManagedFieldsEntry> {
+function newEntry(
+  writer: Writer,
+  operation: 'Apply' | 'Update',
+  apiVersion: string,
+): Mutable<ManagedFieldsEntry> {
   return {
     manager: writer.manager,
     operation,
@@ -110,18 +130,34 @@ function newEntry(writer: Writer, operation: 'Apply' | 'Update', apiVersion: str
 const asJson = (object: ApiObject): JsonObject => object as unknown as JsonObject;
 
 /**
- * After a create, update or patch: the writer becomes the only owner of the fields that it changed. `managedFields: []` from the client
- * resets.
+ * After a create, update or patch: the writer becomes the only owner of the fields that it changed.
+ * `managedFields: []` from the client resets.
  */
-export function trackUpdate(live: ApiObject | undefined, object: ApiObject, schema: PatchSchema | undefined, writer: Writer): ApiObject {
+export function trackUpdate(
+  live: ApiObject | undefined,
+  object: ApiObject,
+  schema: PatchSchema | undefined,
+  writer: Writer,
+): ApiObject {
   const before = live === undefined ? undefined : asJson(live);
   const changed = ownable(changedFields(before, asJson(object), schema), writer);
-  const removed = live === undefined ? new FieldSet() : ownable(removedFields(before, asJson(object), schema), writer);
+  const removed =
+    live === undefined
+      ? new FieldSet()
+      : ownable(removedFields(before, asJson(object), schema), writer);
   const others: Owned[] = [];
-  let mine: Owned = { entry: newEntry(writer, 'Update', object.apiVersion), fields: new FieldSet() };
+  let mine: Owned = {
+    entry: newEntry(writer, 'Update', object.apiVersion),
+    fields: new FieldSet(),
+  };
   for (const each of read(object)) {
-    if (isOf(each.entry, writer, 'Update') && each.entry.apiVersion === object.apiVersion) mine = each;
-    else others.push({ entry: each.entry, fields: each.fields.difference(changed).difference(removed) });
+    if (isOf(each.entry, writer, 'Update') && each.entry.apiVersion === object.apiVersion)
+      mine = each;
+    else
+      others.push({
+        entry: each.entry,
+        fields: each.fields.difference(changed).difference(removed),
+      });
   }
   const kept = mine.fields.difference(removed);
   const fields = kept.union(changed);
@@ -134,10 +170,15 @@ const maxUpdaters = 10;
 
 /** If there are too many Update entries, merges the oldest ones per API version. */
 function mergeOldestUpdates(owned: readonly Owned[]): readonly Owned[] {
-  const updaters = owned.filter(({ entry, fields }) => entry.operation === 'Update' && !fields.isEmpty);
+  const updaters = owned.filter(
+    ({ entry, fields }) => entry.operation === 'Update' && !fields.isEmpty,
+  );
   let surplus = updaters.length - maxUpdaters;
   if (surplus <= 0) return owned;
-  updaters.sort((a, b) => order(a.entry.time ?? '', b.entry.time ?? '') || order(a.entry.manager, b.entry.manager));
+  updaters.sort(
+    (a, b) =>
+      order(a.entry.time ?? '', b.entry.time ?? '') || order(a.entry.manager, b.entry.manager),
+  );
   const merged = new Map<string, Owned>();
   const gone = new Set<Owned>();
   for (const each of updaters) {
@@ -149,16 +190,22 @@ function mergeOldestUpdates(owned: readonly Owned[]): readonly Owned[] {
     const { subresource: _, ...entry } = each.entry;
     merged.set(
       apiVersion,
-      before === undefined ? each : { entry: { ...entry, manager: 'ancient-changes' }, fields: before.fields.union(each.fields) },
+      before === undefined
+        ? each
+        : {
+            entry: { ...entry, manager: 'ancient-changes' },
+            fields: before.fields.union(each.fields),
+          },
     );
   }
   return [...owned.filter((each) => !gone.has(each)), ...merged.values()];
 }
 
 /**
- * Server-side apply. `applied` is what the client sent, complete with apiVersion, kind and name. Fields that the manager applied before
- * and leaves out now are removed, unless another manager owns them. Fields that others own with another value are conflicts; with `force`
- * it takes them over.
+ * Server-side apply. `applied` is what the client sent, complete with apiVersion, kind and name.
+ * Fields that the manager applied before and leaves out now are removed, unless another manager
+ * owns them. Fields that others own with another value are conflicts; with `force` it takes them
+ * over.
  */
 export function applyServerSide(
   stored: ApiObject | undefined,
@@ -171,23 +218,41 @@ export function applyServerSide(
   const live =
     stored === undefined || (stored.metadata.managedFields ?? []).length > 0
       ? stored
-      : trackUpdate(undefined, stored, schema, { ...writer, manager: 'before-first-apply', subresource: '' });
+      : trackUpdate(undefined, stored, schema, {
+          ...writer,
+          manager: 'before-first-apply',
+          subresource: '',
+        });
   const { managedFields: _none, ...appliedMetadata } = applied.metadata;
   const config: ApiObject = { ...applied, metadata: appliedMetadata };
   const wanted = ownable(fieldsOf(asJson(config), schema), writer);
   const owned = read(live);
   const mine = owned.find((each) => isOf(each.entry, writer, 'Apply'));
   const others = owned.filter((each) => each !== mine);
-  if (live === undefined) return { object: write(config, [{ entry: newEntry(writer, 'Apply', applied.apiVersion), fields: wanted }]) };
+  if (live === undefined)
+    return {
+      object: write(config, [
+        { entry: newEntry(writer, 'Apply', applied.apiVersion), fields: wanted },
+      ]),
+    };
 
-  const differing = ownable(changedFields(asJson(live), mergeTyped(asJson(live), asJson(config), schema), schema), writer);
+  const differing = ownable(
+    changedFields(asJson(live), mergeTyped(asJson(live), asJson(config), schema), schema),
+    writer,
+  );
   const clashes = others.map((other) => other.fields.intersection(wanted).intersection(differing));
   const allowedConflicts =
-    !force && writer.manager === 'kubectl' && clashes.some((each) => !each.isEmpty) ? appliedBefore(live, schema) : new FieldSet();
+    !force && writer.manager === 'kubectl' && clashes.some((each) => !each.isEmpty)
+      ? appliedBefore(live, schema)
+      : new FieldSet();
   const conflicts: Conflict[] = [];
   for (const [index, other] of others.entries()) {
     for (const path of (clashes[index] as FieldSet).difference(allowedConflicts).paths())
-      conflicts.push({ manager: other.entry.manager, message: describeConflict(other.entry, applied.apiVersion), field: pathText(path) });
+      conflicts.push({
+        manager: other.entry.manager,
+        message: describeConflict(other.entry, applied.apiVersion),
+        field: pathText(path),
+      });
   }
   if (conflicts.length > 0 && !force) return { conflicts, message: conflictText(conflicts) };
 
@@ -198,7 +263,10 @@ export function applyServerSide(
   const droppable = leavesOf(givenUp, wanted.union(fieldsOfOthers));
   merged = removeFields(merged, schema, droppable) ?? {};
   const object = merged as unknown as ApiObject;
-  const rest = others.map((each, index) => ({ entry: each.entry, fields: each.fields.difference(clashes[index] as FieldSet) }));
+  const rest = others.map((each, index) => ({
+    entry: each.entry,
+    fields: each.fields.difference(clashes[index] as FieldSet),
+  }));
   // The time changes only if the object did. A manager that only starts sharing fields has none.
   const entry = newEntry(writer, 'Apply', applied.apiVersion);
   if (equal(withoutManagers(object), withoutManagers(live))) {
@@ -226,7 +294,8 @@ function hasChildren(fields: FieldSet): boolean {
 
 function describeConflict(entry: ManagedFieldsEntry, apiVersion: string): string {
   let text = `conflict with ${JSON.stringify(entry.manager)}`;
-  if (entry.subresource !== undefined && entry.subresource !== '') text += ` with subresource ${JSON.stringify(entry.subresource)}`;
+  if (entry.subresource !== undefined && entry.subresource !== '')
+    text += ` with subresource ${JSON.stringify(entry.subresource)}`;
   if (entry.operation === 'Update') text += ` using ${entry.apiVersion}`;
   else if (entry.apiVersion !== apiVersion) text += ` using ${entry.apiVersion}`;
   return text;
@@ -235,12 +304,17 @@ function describeConflict(entry: ManagedFieldsEntry, apiVersion: string): string
 /** `Apply failed with 2 conflicts: conflicts with "alice":\n- .data.color\n...` */
 function conflictText(conflicts: readonly Conflict[]): string {
   const first = conflicts[0] as Conflict;
-  if (conflicts.length === 1) return `Apply failed with 1 conflict: ${first.message}: ${first.field}`;
+  if (conflicts.length === 1)
+    return `Apply failed with 1 conflict: ${first.message}: ${first.field}`;
   const groups = new Map<string, string[]>();
-  for (const each of conflicts) groups.set(each.message, [...(groups.get(each.message) ?? []), each.field]);
+  for (const each of conflicts)
+    groups.set(each.message, [...(groups.get(each.message) ?? []), each.field]);
   const text = [...groups]
     .sort(([a], [b]) => order(a, b))
-    .map(([message, fields]) => `${message.replace(/^conflict /, 'conflicts ')}:\n${fields.map((field) => `- ${field}`).join('\n')}`);
+    .map(
+      ([message, fields]) =>
+        `${message.replace(/^conflict /, 'conflicts ')}:\n${fields.map((field) => `- ${field}`).join('\n')}`,
+    );
   return `Apply failed with ${conflicts.length} conflicts: ${text.join('\n')}`;
 }
 

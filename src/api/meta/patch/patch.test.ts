@@ -29,7 +29,12 @@ const containers: PatchSchema = {
   listType: 'map',
   listMapKeys: ['name'],
 };
-const finalizers: PatchSchema = { field: () => undefined, item: () => leaf, patchStrategy: ['merge'], listType: 'set' };
+const finalizers: PatchSchema = {
+  field: () => undefined,
+  item: () => leaf,
+  patchStrategy: ['merge'],
+  listType: 'set',
+};
 const podSchema = schema({
   metadata: schema({ finalizers, labels: schema({ '*': leaf }) }),
   spec: schema({ containers }, { isEmbedded: true }),
@@ -52,9 +57,15 @@ describe('patches', () => {
   });
 
   it('json patch names the missing path', () => {
-    expect(applyJsonPatch({ a: 1 }, [{ op: 'replace', path: '/b', value: 2 }])).toHaveProperty('problem');
-    expect(applyJsonPatch({ a: 1 }, [{ op: 'replace', path: '/a', value: 2 }])).toEqual({ value: { a: 2 } });
-    expect(applyJsonPatch({ a: 1 }, [{ op: 'test', path: '/a', value: 2 }])).toEqual({ problem: 'testing value /a failed: test failed' });
+    expect(applyJsonPatch({ a: 1 }, [{ op: 'replace', path: '/b', value: 2 }])).toHaveProperty(
+      'problem',
+    );
+    expect(applyJsonPatch({ a: 1 }, [{ op: 'replace', path: '/a', value: 2 }])).toEqual({
+      value: { a: 2 },
+    });
+    expect(applyJsonPatch({ a: 1 }, [{ op: 'test', path: '/a', value: 2 }])).toEqual({
+      problem: 'testing value /a failed: test failed',
+    });
   });
 
   it.each<[string, JsonObject, JsonObject, JsonObject]>([
@@ -95,7 +106,10 @@ describe('patches', () => {
     [
       'orders',
       { containers: [{ name: 'a' }, { name: 'b' }] },
-      { '$setElementOrder/containers': [{ name: 'b' }, { name: 'a' }], containers: [{ name: 'a', image: 'x' }] },
+      {
+        '$setElementOrder/containers': [{ name: 'b' }, { name: 'a' }],
+        containers: [{ name: 'a', image: 'x' }],
+      },
       { containers: [{ name: 'b' }, { name: 'a', image: 'x' }] },
     ],
   ])('strategic patch %s', (_name, target, patch, result) => {
@@ -104,36 +118,65 @@ describe('patches', () => {
 
   it('strategic patch deletes from primitive lists', () => {
     expect(
-      applyStrategicPatch({ finalizers: ['a', 'b'] }, { '$deleteFromPrimitiveList/finalizers': ['a'] }, podSchema.field('metadata')),
+      applyStrategicPatch(
+        { finalizers: ['a', 'b'] },
+        { '$deleteFromPrimitiveList/finalizers': ['a'] },
+        podSchema.field('metadata'),
+      ),
     ).toEqual({ finalizers: ['b'] });
   });
 
   it('a three-way patch deletes only what was applied before', () => {
     const original = { spec: { containers: [{ name: 'a', image: '1' }, { name: 'gone' }] } };
     const modified = { spec: { containers: [{ name: 'a', image: '2' }] } };
-    const current = { spec: { containers: [{ name: 'a', image: '1', injected: true }, { name: 'gone' }, { name: 'sidecar' }] } };
+    const current = {
+      spec: {
+        containers: [
+          { name: 'a', image: '1', injected: true },
+          { name: 'gone' },
+          { name: 'sidecar' },
+        ],
+      },
+    };
     const patch = createThreeWayStrategicPatch(original, modified, current, podSchema);
     expect(applyStrategicPatch(current, patch, podSchema)).toEqual({
       spec: { containers: [{ name: 'a', image: '2', injected: true }, { name: 'sidecar' }] },
     });
     expect(
-      createThreeWayStrategicPatch(modified, modified, { spec: { containers: [{ name: 'a', image: '2', injected: true }] } }, podSchema),
+      createThreeWayStrategicPatch(
+        modified,
+        modified,
+        { spec: { containers: [{ name: 'a', image: '2', injected: true }] } },
+        podSchema,
+      ),
     ).toEqual({});
   });
 });
 
 const writer = (manager: string) => ({ manager, subresource: '', time: '2026-01-01T00:00:00Z' });
 const map = (data: Record<string, string>): ApiObject =>
-  ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'shared', namespace: 'default' }, data }) as ApiObject;
+  ({
+    apiVersion: 'v1',
+    kind: 'ConfigMap',
+    metadata: { name: 'shared', namespace: 'default' },
+    data,
+  }) as ApiObject;
 
-function apply(live: ApiObject | undefined, data: Record<string, string>, manager: string, force = false): ApiObject | string {
+function apply(
+  live: ApiObject | undefined,
+  data: Record<string, string>,
+  manager: string,
+  force = false,
+): ApiObject | string {
   const result = applyServerSide(live, map(data), podSchema, writer(manager), force);
   return 'object' in result ? result.object : result.message;
 }
 const owners = (object: ApiObject | string) =>
   typeof object === 'string'
     ? object
-    : object.metadata.managedFields?.map((entry) => `${entry.manager} ${entry.operation} ${JSON.stringify(entry.fieldsV1)}`);
+    : object.metadata.managedFields?.map(
+        (entry) => `${entry.manager} ${entry.operation} ${JSON.stringify(entry.fieldsV1)}`,
+      );
 const data = (object: ApiObject | string) => (object as unknown as { data?: unknown }).data;
 
 describe('server-side apply', () => {
@@ -142,14 +185,22 @@ describe('server-side apply', () => {
 
   it('merges what two managers apply', () => {
     expect(data(both)).toEqual({ color: 'blue', size: '1', shape: 'round' });
-    expect(owners(both)).toEqual(['alice Apply {"f:data":{"f:color":{},"f:size":{}}}', 'bob Apply {"f:data":{"f:shape":{}}}']);
+    expect(owners(both)).toEqual([
+      'alice Apply {"f:data":{"f:color":{},"f:size":{}}}',
+      'bob Apply {"f:data":{"f:shape":{}}}',
+    ]);
   });
   it('refuses to take a field silently', () => {
-    expect(apply(both, { shape: 'round', color: 'red' }, 'bob')).toBe('Apply failed with 1 conflict: conflict with "alice": .data.color');
+    expect(apply(both, { shape: 'round', color: 'red' }, 'bob')).toBe(
+      'Apply failed with 1 conflict: conflict with "alice": .data.color',
+    );
   });
   it('takes it with force, and releases omitted fields', () => {
     const forced = apply(both, { shape: 'round', color: 'red' }, 'bob', true) as ApiObject;
-    expect(owners(forced)).toEqual(['alice Apply {"f:data":{"f:size":{}}}', 'bob Apply {"f:data":{"f:color":{},"f:shape":{}}}']);
+    expect(owners(forced)).toEqual([
+      'alice Apply {"f:data":{"f:size":{}}}',
+      'bob Apply {"f:data":{"f:color":{},"f:shape":{}}}',
+    ]);
     expect(data(apply(forced, {}, 'alice'))).toEqual({ color: 'red', shape: 'round' });
   });
   it('shares a field that both set to the same value', () => {
@@ -162,14 +213,23 @@ describe('server-side apply', () => {
     const note = 'kubectl.kubernetes.io/last-applied-configuration';
     const before = {
       ...map({ a: '1', b: '1' }),
-      metadata: { name: 'shared', namespace: 'default', annotations: { [note]: JSON.stringify(map({ a: '1', b: '1' })) } },
+      metadata: {
+        name: 'shared',
+        namespace: 'default',
+        annotations: { [note]: JSON.stringify(map({ a: '1', b: '1' })) },
+      },
     } as ApiObject;
     const created = trackUpdate(undefined, before, podSchema, writer('kubectl-client-side-apply'));
     expect(apply(created, { a: '2', b: '1' }, 'other')).toBe(
       'Apply failed with 1 conflict: conflict with "kubectl-client-side-apply" using v1: .data.a',
     );
     expect(data(apply(created, { a: '2', b: '1' }, 'kubectl'))).toEqual({ a: '2', b: '1' });
-    const edited = trackUpdate(created, { ...created, data: { a: '1', b: '3' } } as ApiObject, podSchema, writer('kubectl-edit'));
+    const edited = trackUpdate(
+      created,
+      { ...created, data: { a: '1', b: '3' } } as ApiObject,
+      podSchema,
+      writer('kubectl-edit'),
+    );
     expect(apply(edited, { a: '2', b: '1' }, 'kubectl')).toBe(
       'Apply failed with 1 conflict: conflict with "kubectl-edit" using v1: .data.b',
     );
@@ -180,8 +240,16 @@ describe('server-side apply', () => {
   it('tracks what an update changes', () => {
     const created = trackUpdate(undefined, map({ a: '1' }), podSchema, writer('kubectl-create'));
     expect(owners(created)).toEqual(['kubectl-create Update {"f:data":{".":{},"f:a":{}}}']);
-    const changed = trackUpdate(created, { ...created, data: { a: '2', b: '3' } } as ApiObject, podSchema, writer('kubectl-edit'));
-    expect(owners(changed)).toEqual(['kubectl-create Update {"f:data":{}}', 'kubectl-edit Update {"f:data":{"f:a":{},"f:b":{}}}']);
+    const changed = trackUpdate(
+      created,
+      { ...created, data: { a: '2', b: '3' } } as ApiObject,
+      podSchema,
+      writer('kubectl-edit'),
+    );
+    expect(owners(changed)).toEqual([
+      'kubectl-create Update {"f:data":{}}',
+      'kubectl-edit Update {"f:data":{"f:a":{},"f:b":{}}}',
+    ]);
   });
   it('lists the members of a path before their children', () => {
     const fields = parseFields({ 'f:a': { 'f:b': {} }, 'f:c': {} });
@@ -190,7 +258,10 @@ describe('server-side apply', () => {
   it('keeps the time of the last change, and assigns unowned fields to a manager', () => {
     const { managedFields: _, ...metadata } = alice.metadata;
     const entries = (object: ApiObject | string) =>
-      (object as ApiObject).metadata.managedFields?.map(({ manager, time }) => [manager, time === undefined ? '-' : 'told']);
+      (object as ApiObject).metadata.managedFields?.map(({ manager, time }) => [
+        manager,
+        time === undefined ? '-' : 'told',
+      ]);
     expect(entries(apply(alice, { color: 'blue' }, 'bob'))).toEqual([
       ['bob', '-'],
       ['alice', 'told'],
@@ -225,6 +296,8 @@ describe('server-side apply', () => {
     const free: PatchSchema = { field: () => undefined, item: () => undefined, patchStrategy: [] };
     const kind = schema({ free, containers });
     const owned = (value: JsonObject) => JSON.stringify(printFields(fieldsOf(value, kind)));
-    expect(owned({ free: { x: { y: '1' } }, containers: [] })).toBe('{"f:free":{"f:x":{".":{},"f:y":{}}}}');
+    expect(owned({ free: { x: { y: '1' } }, containers: [] })).toBe(
+      '{"f:free":{"f:x":{".":{},"f:y":{}}}}',
+    );
   });
 });

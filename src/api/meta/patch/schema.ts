@@ -1,9 +1,13 @@
-// The schema for patches: how a field's lists and maps are merged. Answered by the structure (built-in kinds) or a CRD's schema.
+// The schema for patches: how a field's lists and maps are merged. Answered by the structure
+// (built-in kinds) or a CRD's schema.
 
 export interface PatchSchema {
   /** The schema of a field or map value; undefined: nothing is known, lists are replaced. */
   field(name: string): PatchSchema | undefined;
-  /** Whether the name is a declared field rather than a map key. Map entries are owned in addition to their contents. */
+  /**
+   * Whether the name is a declared field rather than a map key. Map entries are owned in addition
+   * to their contents.
+   */
   declares?(name: string): boolean;
   /** The schema of a list's items. */
   item(): PatchSchema | undefined;
@@ -11,7 +15,9 @@ export interface PatchSchema {
   readonly takes?: 'string' | 'numeric' | 'boolean' | 'scalar' | 'list' | 'map' | undefined;
   /** An object that has no other fields than those that are known. */
   readonly isClosed?: boolean | undefined;
-  /** Strategic merge: `x-kubernetes-patch-strategy` split at commas, e.g. ['merge', 'retainKeys']. */
+  /**
+   * Strategic merge: `x-kubernetes-patch-strategy` split at commas, e.g. ['merge', 'retainKeys'].
+   */
   readonly patchStrategy: readonly string[];
   readonly patchMergeKey?: string | undefined;
   /** Server-side apply. Lists without a type are atomic. */

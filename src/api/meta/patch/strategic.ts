@@ -4,7 +4,15 @@ import { goValue } from '../go-value.ts';
 import { merged } from '../merged.ts';
 import type { Json } from '../object.ts';
 import type { PatchSchema } from './schema.ts';
-import { equal, get, isList, isObject, set, type JsonObject, type MutableObject } from './values.ts';
+import {
+  equal,
+  get,
+  isList,
+  isObject,
+  set,
+  type JsonObject,
+  type MutableObject,
+} from './values.ts';
 
 const patchDirective = '$patch';
 const retainKeysDirective = '$retainKeys';
@@ -15,16 +23,25 @@ export class StrategicPatchError extends Error {}
 /** The real server answers this one with 500, not 400. */
 export class MissingMergeKey extends StrategicPatchError {}
 
-export function applyStrategicPatch(target: Json | undefined, patch: Json, schema: PatchSchema | undefined): Json {
+export function applyStrategicPatch(
+  target: Json | undefined,
+  patch: Json,
+  schema: PatchSchema | undefined,
+): Json {
   if (!isObject(patch)) throw new StrategicPatchError('Invalid JSON Patch');
   return mergeObject(isObject(target) ? target : {}, patch, schema);
 }
 
-function mergeObject(target: JsonObject, patch: JsonObject, schema: PatchSchema | undefined): JsonObject {
+function mergeObject(
+  target: JsonObject,
+  patch: JsonObject,
+  schema: PatchSchema | undefined,
+): JsonObject {
   const directive = get(patch, patchDirective);
   if (directive === 'replace') return without(patch, patchDirective);
   if (directive === 'delete') return {};
-  if (directive !== undefined && directive !== 'merge') throw new StrategicPatchError(`Unknown patch type found: ${String(directive)}`);
+  if (directive !== undefined && directive !== 'merge')
+    throw new StrategicPatchError(`Unknown patch type found: ${String(directive)}`);
   let base = target;
   const retained = get(patch, retainKeysDirective);
   if (isList(retained)) {
@@ -36,7 +53,8 @@ function mergeObject(target: JsonObject, patch: JsonObject, schema: PatchSchema 
   const keys = Object.keys(patch);
   for (const key of keys) {
     const value = patch[key] as Json;
-    if (key === patchDirective || key === retainKeysDirective || key.startsWith(setElementOrder)) continue;
+    if (key === patchDirective || key === retainKeysDirective || key.startsWith(setElementOrder))
+      continue;
     if (key.startsWith(deleteFromPrimitiveList)) {
       const field = key.slice(deleteFromPrimitiveList.length);
       const current = get(result, field);
@@ -61,11 +79,16 @@ function mergeObject(target: JsonObject, patch: JsonObject, schema: PatchSchema 
         continue;
       }
       // A map with the strategy `replace` is not merged.
-      if (isObject(before) && inner?.patchStrategy.includes('replace') === true) set(result, key, without(value, patchDirective));
+      if (isObject(before) && inner?.patchStrategy.includes('replace') === true)
+        set(result, key, without(value, patchDirective));
       else set(result, key, mergeObject(isObject(before) ? before : {}, value, inner));
     } else if (isList(value)) {
       const order = get(patch, `${setElementOrder}${key}`);
-      set(result, key, mergeList(isList(before) ? before : [], value, inner, isList(order) ? order : undefined));
+      set(
+        result,
+        key,
+        mergeList(isList(before) ? before : [], value, inner, isList(order) ? order : undefined),
+      );
     } else set(result, key, value);
   }
   // An order alone also orders a list of which nothing else changes.
@@ -95,7 +118,9 @@ function mergeList(
 ): readonly Json[] {
   const key = schema?.patchMergeKey;
   if (schema === undefined || !schema.patchStrategy.includes('merge')) {
-    const items = patch.filter((item) => !isObject(item) || get(item, patchDirective) === undefined);
+    const items = patch.filter(
+      (item) => !isObject(item) || get(item, patchDirective) === undefined,
+    );
     return items.length === patch.length ? patch : items;
   }
   if (key === undefined) {
@@ -107,9 +132,13 @@ function mergeList(
     return patch.filter((item) => isObject(item) && get(item, patchDirective) === undefined);
   let items = [...target];
   for (const item of patch) {
-    if (!isObject(item)) throw new StrategicPatchError(`merging lists cannot mix objects with other values`);
+    if (!isObject(item))
+      throw new StrategicPatchError(`merging lists cannot mix objects with other values`);
     const id = get(item, key);
-    if (id === undefined) throw new MissingMergeKey(`map: ${goValue(item)} does not contain declared merge key: ${key}`);
+    if (id === undefined)
+      throw new MissingMergeKey(
+        `map: ${goValue(item)} does not contain declared merge key: ${key}`,
+      );
     const matches = (each: Json) => isObject(each) && equal(get(each, key), id);
     if (get(item, patchDirective) === 'delete') {
       items = items.filter((each) => !matches(each));
@@ -124,10 +153,15 @@ function mergeList(
 }
 
 /**
- * Sorts the items by `order`, and merges in those that only the server has. Such an item precedes a named one only if it did so on the
- * server; so a new item comes first.
+ * Sorts the items by `order`, and merges in those that only the server has. Such an item precedes a
+ * named one only if it did so on the server; so a new item comes first.
  */
-function ordered(list: readonly Json[], order: readonly Json[], server: readonly Json[], key: string | undefined): readonly Json[] {
+function ordered(
+  list: readonly Json[],
+  order: readonly Json[],
+  server: readonly Json[],
+  key: string | undefined,
+): readonly Json[] {
   const idOf = (item: Json): Json => {
     if (key === undefined) return item;
     return isObject(item) ? (get(item, key) ?? null) : null;
@@ -150,7 +184,8 @@ function ordered(list: readonly Json[], order: readonly Json[], server: readonly
     const theirs = named[right] as Json;
     if (right >= named.length) result.push(serverOnly[left++] as Json);
     else if (left >= serverOnly.length) result.push(named[right++] as Json);
-    else if (serverRank(theirs) >= 0 && serverRank(mine) < serverRank(theirs)) result.push(serverOnly[left++] as Json);
+    else if (serverRank(theirs) >= 0 && serverRank(mine) < serverRank(theirs))
+      result.push(serverOnly[left++] as Json);
     else result.push(named[right++] as Json);
   }
   return result;
@@ -164,13 +199,18 @@ interface DiffOptions {
 }
 
 /** The strategic merge patch that leads from `from` to `to`. */
-export function createStrategicPatch(from: JsonObject, to: JsonObject, schema: PatchSchema | undefined): JsonObject {
+export function createStrategicPatch(
+  from: JsonObject,
+  to: JsonObject,
+  schema: PatchSchema | undefined,
+): JsonObject {
   return diffObject(from, to, schema, { ignoreDeletions: false, ignoreChangesAndAdditions: false });
 }
 
 /**
- * The patch of client-side apply: additions and changes between `current` and `modified`, deletions between `original` (the last applied
- * configuration) and `modified`. `{}` means that nothing is to be done.
+ * The patch of client-side apply: additions and changes between `current` and `modified`, deletions
+ * between `original` (the last applied configuration) and `modified`. `{}` means that nothing is to
+ * be done.
  */
 export function createThreeWayStrategicPatch(
   original: JsonObject | undefined,
@@ -178,8 +218,14 @@ export function createThreeWayStrategicPatch(
   current: JsonObject,
   schema: PatchSchema | undefined,
 ): JsonObject {
-  const delta = diffObject(current, modified, schema, { ignoreDeletions: true, ignoreChangesAndAdditions: false });
-  const deletions = diffObject(original ?? {}, modified, schema, { ignoreDeletions: false, ignoreChangesAndAdditions: true });
+  const delta = diffObject(current, modified, schema, {
+    ignoreDeletions: true,
+    ignoreChangesAndAdditions: false,
+  });
+  const deletions = diffObject(original ?? {}, modified, schema, {
+    ignoreDeletions: false,
+    ignoreChangesAndAdditions: true,
+  });
   return mergePatches(deletions, delta, schema);
 }
 
@@ -205,14 +251,24 @@ function diffObject(
         if (!options.ignoreChangesAndAdditions) set(patch, key, after);
         continue;
       }
-      const deeper = diffObject(before, after, inner, options, inner?.patchStrategy.includes('retainKeys') === true);
+      const deeper = diffObject(
+        before,
+        after,
+        inner,
+        options,
+        inner?.patchStrategy.includes('retainKeys') === true,
+      );
       if (Object.keys(deeper).length > 0) set(patch, key, deeper);
     } else if (isList(before) && isList(after)) diffList(patch, key, before, after, inner, options);
     else if (!equal(before, after) && !options.ignoreChangesAndAdditions) set(patch, key, after);
   }
   if (!options.ignoreChangesAndAdditions)
-    for (const [key, after] of Object.entries(to)) if (!Object.hasOwn(from, key)) set(patch, key, after);
-  if (retainKeys && (Object.keys(patch).length > 0 || Object.keys(from).some((key) => !Object.hasOwn(to, key))))
+    for (const [key, after] of Object.entries(to))
+      if (!Object.hasOwn(from, key)) set(patch, key, after);
+  if (
+    retainKeys &&
+    (Object.keys(patch).length > 0 || Object.keys(from).some((key) => !Object.hasOwn(to, key)))
+  )
     patch[retainKeysDirective] = Object.keys(to)
       .filter((key) => to[key] !== null)
       .sort();
@@ -234,10 +290,17 @@ function diffList(
     return;
   }
   const mergeKey = schema.patchMergeKey;
-  const order = mergeKey === undefined ? after : after.map((item) => (isObject(item) ? { [mergeKey]: get(item, mergeKey) ?? null } : item));
+  const order =
+    mergeKey === undefined
+      ? after
+      : after.map((item) => (isObject(item) ? { [mergeKey]: get(item, mergeKey) ?? null } : item));
   if (mergeKey === undefined) {
-    const added = options.ignoreChangesAndAdditions ? [] : after.filter((item) => !before.some((each) => equal(each, item)));
-    const gone = options.ignoreDeletions ? [] : before.filter((item) => !after.some((each) => equal(each, item)));
+    const added = options.ignoreChangesAndAdditions
+      ? []
+      : after.filter((item) => !before.some((each) => equal(each, item)));
+    const gone = options.ignoreDeletions
+      ? []
+      : before.filter((item) => !after.some((each) => equal(each, item)));
     if (added.length > 0) set(patch, key, added);
     if (gone.length > 0) set(patch, `${deleteFromPrimitiveList}${key}`, gone);
     if (added.length > 0 || gone.length > 0) set(patch, `${setElementOrder}${key}`, order);
@@ -253,8 +316,15 @@ function diffList(
       if (!options.ignoreChangesAndAdditions) items.push(item);
       continue;
     }
-    const deeper = diffObject(old, item, schema.item(), options, schema.patchStrategy.includes('retainKeys'));
-    if (Object.keys(deeper).length > 0) items.push({ ...deeper, [mergeKey]: get(item, mergeKey) ?? null });
+    const deeper = diffObject(
+      old,
+      item,
+      schema.item(),
+      options,
+      schema.patchStrategy.includes('retainKeys'),
+    );
+    if (Object.keys(deeper).length > 0)
+      items.push({ ...deeper, [mergeKey]: get(item, mergeKey) ?? null });
   }
   if (!options.ignoreDeletions)
     for (const item of before)
@@ -267,7 +337,11 @@ function diffList(
 }
 
 /** Both patches in one; `second` wins on overlap. */
-function mergePatches(first: JsonObject, second: JsonObject, schema: PatchSchema | undefined): JsonObject {
+function mergePatches(
+  first: JsonObject,
+  second: JsonObject,
+  schema: PatchSchema | undefined,
+): JsonObject {
   const result: MutableObject = { ...first };
   for (const [key, value] of Object.entries(second)) {
     const before = get(result, key);
@@ -277,7 +351,10 @@ function mergePatches(first: JsonObject, second: JsonObject, schema: PatchSchema
       const mergeKey = inner.patchMergeKey;
       const items = [...before];
       for (const item of value) {
-        const at = items.findIndex((each) => isObject(each) && isObject(item) && equal(get(each, mergeKey), get(item, mergeKey)));
+        const at = items.findIndex(
+          (each) =>
+            isObject(each) && isObject(item) && equal(get(each, mergeKey), get(item, mergeKey)),
+        );
         if (at < 0) items.push(item);
         else items[at] = mergePatches(items[at] as JsonObject, item as JsonObject, inner.item());
       }

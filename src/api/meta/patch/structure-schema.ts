@@ -97,8 +97,14 @@ function fieldSchema(definition: string, field: Field): PatchSchema {
     takes: base.takes,
     isClosed: base.isClosed,
     patchStrategy: patchStrategiesOf(field),
-    ...omitEmpty({ patchMergeKey: field.patchKey, listMapKeys: field.keys, keyDefaults: field.keys.includes('protocol') && portDefaults }),
+    ...omitEmpty({
+      patchMergeKey: field.patchKey,
+      listMapKeys: field.keys,
+      keyDefaults: field.keys.includes('protocol') && portDefaults,
+    }),
     ...(list ? { listType } : { mapType }),
-    isEmbedded: list ? field.required : field.shape.kind === 'struct' && embeddedNames.has(field.name) && !pointers.has(path),
+    isEmbedded: list
+      ? field.required
+      : field.shape.kind === 'struct' && embeddedNames.has(field.name) && !pointers.has(path),
   };
 }

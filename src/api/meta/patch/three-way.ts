@@ -1,5 +1,5 @@
-// Client-side apply's patch: three-way, strategic where the kind's structure is known, a JSON merge patch where it is not (custom
-// resources).
+// Client-side apply's patch: three-way, strategic where the kind's structure is known, a JSON merge
+// patch where it is not (custom resources).
 import type { PatchSchema } from './schema.ts';
 import { createThreeWayStrategicPatch } from './strategic.ts';
 import { equal, get, isObject, set, type JsonObject, type MutableObject } from './values.ts';
@@ -22,14 +22,21 @@ export function createThreeWayPatch(
       ? createThreeWayMergePatch(original, modified, current)
       : createThreeWayStrategicPatch(original, modified, current, schema);
   return {
-    type: schema === undefined ? 'application/merge-patch+json' : 'application/strategic-merge-patch+json',
+    type:
+      schema === undefined
+        ? 'application/merge-patch+json'
+        : 'application/strategic-merge-patch+json',
     patch,
     isEmpty: Object.keys(patch).length === 0,
   };
 }
 
 /** Additions and changes against `current`, deletions against `original`. */
-function createThreeWayMergePatch(original: JsonObject | undefined, modified: JsonObject, current: JsonObject): JsonObject {
+function createThreeWayMergePatch(
+  original: JsonObject | undefined,
+  modified: JsonObject,
+  current: JsonObject,
+): JsonObject {
   const patch: MutableObject = {};
   for (const [key, value] of Object.entries(modified)) {
     const now = get(current, key);
@@ -39,6 +46,7 @@ function createThreeWayMergePatch(original: JsonObject | undefined, modified: Js
       if (Object.keys(inner).length > 0) set(patch, key, inner);
     } else if (!equal(value, now)) set(patch, key, value);
   }
-  for (const key of Object.keys(original ?? {})) if (!Object.hasOwn(modified, key)) set(patch, key, null);
+  for (const key of Object.keys(original ?? {}))
+    if (!Object.hasOwn(modified, key)) set(patch, key, null);
   return patch;
 }

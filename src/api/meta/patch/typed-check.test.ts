@@ -6,9 +6,18 @@ import { typedProblems, typedProblemText } from './typed-check.ts';
 const deployment = patchSchemaOf('apps.v1.Deployment');
 const check = (spec: object): string =>
   typedProblemText(
-    typedProblems({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec } as unknown as JsonObject, deployment),
+    typedProblems(
+      {
+        apiVersion: 'apps/v1',
+        kind: 'Deployment',
+        metadata: { name: 'web' },
+        spec,
+      } as unknown as JsonObject,
+      deployment,
+    ),
   );
-const containers = (...list: object[]): string => check({ template: { spec: { containers: list } } });
+const containers = (...list: object[]): string =>
+  check({ template: { spec: { containers: list } } });
 
 describe('an applied object', () => {
   it('that fits has no problems', () => {
@@ -39,7 +48,9 @@ describe('an applied object', () => {
     ).toEqual([]);
   });
   it('reports wrong types as structured-merge-diff does', () => {
-    expect(check({ replicas: 'three' })).toBe('.spec.replicas: expected numeric (int or float), got string');
+    expect(check({ replicas: 'three' })).toBe(
+      '.spec.replicas: expected numeric (int or float), got string',
+    );
     expect(check({ paused: 'yes' })).toBe('.spec.paused: expected boolean, got &{yes}');
     expect(containers({ name: 'a', env: [{ name: 'X', value: true }] })).toBe(
       '.spec.template.spec.containers[name="a"].env[name="X"].value: expected string, got &value.valueUnstructured{Value:true}',
@@ -53,7 +64,12 @@ describe('an applied object', () => {
     expect(containers({ name: 'a', imagePolicy: 'x', other: 1 })).toBe(
       '.spec.template.spec.containers[name="a"].imagePolicy: field not declared in schema',
     );
-    expect(containers({ name: 'a', ports: [{ containerPort: 80 }, { containerPort: 80, protocol: 'TCP' }] })).toBe(
+    expect(
+      containers({
+        name: 'a',
+        ports: [{ containerPort: 80 }, { containerPort: 80, protocol: 'TCP' }],
+      }),
+    ).toBe(
       '.spec.template.spec.containers[name="a"].ports: duplicate entries for key [containerPort=80,protocol="TCP"]',
     );
     expect(containers({ image: 'nginx' })).toBe(

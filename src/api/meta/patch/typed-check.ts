@@ -1,11 +1,14 @@
-// Validates an applied object before the merge: unknown fields, wrong types, and missing or duplicate list keys. The errors and their
-// order follow structured-merge-diff's typed/validate.go.
+// Validates an applied object before the merge: unknown fields, wrong types, and missing or
+// duplicate list keys. The errors and their order follow structured-merge-diff's typed/validate.go.
 import type { Json } from '../object.ts';
 import { ascending } from '../order.ts';
 import type { PatchSchema } from './schema.ts';
 import { get, isList, isObject, type JsonObject } from './values.ts';
 
-/** `.spec.containers[name="a"].image: expected string, got ...`, in the order of the fields; none when the object fits. */
+/**
+ * `.spec.containers[name="a"].image: expected string, got ...`, in the order of the fields; none
+ * when the object fits.
+ */
 export function typedProblems(object: JsonObject, schema: PatchSchema): readonly string[] {
   const { apiVersion: _a, kind: _k, ...rest } = object as Readonly<Record<string, Json>>;
   return problemsOf(rest as JsonObject, schema);
@@ -13,7 +16,9 @@ export function typedProblems(object: JsonObject, schema: PatchSchema): readonly
 
 /** Joins the problems into one error message. */
 export function typedProblemText(problems: readonly string[]): string {
-  return problems.length === 1 ? (problems[0] as string) : ['errors:', ...problems.map((each) => `  ${each}`)].join('\n');
+  return problems.length === 1
+    ? (problems[0] as string)
+    : ['errors:', ...problems.map((each) => `  ${each}`)].join('\n');
 }
 
 const withPathPrefix = (path: string, problems: readonly string[]): readonly string[] =>
@@ -23,17 +28,25 @@ function problemsOf(value: Json, schema: PatchSchema | undefined): readonly stri
   if (value === null || schema?.takes === undefined) return [];
   switch (schema.takes) {
     case 'string':
-      return typeof value === 'string' ? [] : [`expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}`];
+      return typeof value === 'string'
+        ? []
+        : [`expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}`];
     case 'numeric':
-      return typeof value === 'number' ? [] : [`expected numeric (int or float), got ${goType(value)}`];
+      return typeof value === 'number'
+        ? []
+        : [`expected numeric (int or float), got ${goType(value)}`];
     case 'boolean':
       return typeof value === 'boolean' ? [] : [`expected boolean, got &{${goText(value)}}`];
     case 'scalar':
       return typeof value === 'object' ? [`expected any scalar, got &{${goText(value)}}`] : [];
     case 'list':
-      return isList(value) ? listProblems(value, schema) : [`expected list, got &{${goText(value)}}`];
+      return isList(value)
+        ? listProblems(value, schema)
+        : [`expected list, got &{${goText(value)}}`];
     case 'map':
-      return isObject(value) ? mapProblems(value, schema) : [`expected map, got &{${goText(value)}}`];
+      return isObject(value)
+        ? mapProblems(value, schema)
+        : [`expected map, got &{${goText(value)}}`];
   }
 }
 
@@ -41,7 +54,8 @@ function mapProblems(value: JsonObject, schema: PatchSchema): readonly string[] 
   const problems: string[] = [];
   for (const [name, each] of Object.entries(value)) {
     const field = schema.field(name);
-    if (field === undefined && schema.isClosed === true) return [...problems, `.${name}: field not declared in schema`];
+    if (field === undefined && schema.isClosed === true)
+      return [...problems, `.${name}: field not declared in schema`];
     problems.push(...withPathPrefix(`.${name}`, problemsOf(each, field)));
   }
   return problems;
@@ -70,14 +84,17 @@ type ItemPath = { readonly path: string; readonly isKey: boolean } | { readonly 
 function itemPathOf(item: Json, index: number, schema: PatchSchema): ItemPath {
   const keys = schema.listMapKeys ?? [];
   if (schema.listType === 'set') {
-    if (item === null) return { problem: "associative list without keys has an element that's an explicit null" };
-    if (isObject(item)) return { problem: "associative list without keys has an element that's a map type" };
+    if (item === null)
+      return { problem: "associative list without keys has an element that's an explicit null" };
+    if (isObject(item))
+      return { problem: "associative list without keys has an element that's a map type" };
     if (isList(item)) return { problem: 'not supported: associative list with lists as elements' };
     return { path: `[=${JSON.stringify(item)}]`, isKey: true };
   }
   if (schema.listType !== 'map' || keys.length === 0) return { path: `[${index}]`, isKey: false };
   if (item === null) return { problem: 'associative list with keys may not have a null element' };
-  if (!isObject(item)) return { problem: 'associative list with keys may not have non-map elements' };
+  if (!isObject(item))
+    return { problem: 'associative list with keys may not have non-map elements' };
   const keyValues: string[] = [];
   for (const key of [...keys].sort()) {
     const value = get(item, key) ?? schema.keyDefaults?.[key];
@@ -103,7 +120,8 @@ function goType(value: Json): string {
   return Number.isInteger(value) ? 'int64' : 'float64';
 }
 
-const sorted = (value: JsonObject): readonly (readonly [string, Json])[] => Object.entries(value).sort(([a], [b]) => ascending(a, b));
+const sorted = (value: JsonObject): readonly (readonly [string, Json])[] =>
+  Object.entries(value).sort(([a], [b]) => ascending(a, b));
 
 /** `%v` */
 function goText(value: Json): string {

@@ -2,7 +2,15 @@
 import type { Json } from '../object.ts';
 import { FieldSet } from './field-set.ts';
 import type { PatchSchema } from './schema.ts';
-import { equal, get, isList, isObject, set, type JsonObject, type MutableObject } from './values.ts';
+import {
+  equal,
+  get,
+  isList,
+  isObject,
+  set,
+  type JsonObject,
+  type MutableObject,
+} from './values.ts';
 
 type Shape = 'scalar' | 'atomic' | 'map' | 'list-map' | 'list-set';
 
@@ -26,7 +34,10 @@ function itemElement(item: Json, schema: PatchSchema | undefined): string {
   return `k:${JSON.stringify(keys)}`;
 }
 
-/** All fields that `value` sets: leaves, and items of lists and values of maps themselves. An empty associative list sets nothing. */
+/**
+ * All fields that `value` sets: leaves, and items of lists and values of maps themselves. An empty
+ * associative list sets nothing.
+ */
 export function fieldsOf(value: Json, schema: PatchSchema | undefined): FieldSet {
   const fields = new FieldSet();
   collect(value, schema, fields);
@@ -60,7 +71,11 @@ function collect(value: Json, schema: PatchSchema | undefined, into: FieldSet): 
 }
 
 /** Merges `applied` into `live`. */
-export function mergeTyped(live: Json | undefined, applied: Json, schema: PatchSchema | undefined): Json {
+export function mergeTyped(
+  live: Json | undefined,
+  applied: Json,
+  schema: PatchSchema | undefined,
+): Json {
   if (live === undefined || live === null) return applied;
   const shape = shapeOf(applied, schema);
   if (shape === 'map' && isObject(live)) {
@@ -69,12 +84,17 @@ export function mergeTyped(live: Json | undefined, applied: Json, schema: PatchS
       set(result, key, mergeTyped(get(live, key), value, schema?.field(key)));
     return result;
   }
-  if ((shape === 'list-map' || shape === 'list-set') && isList(live)) return mergeLists(live, applied as readonly Json[], schema);
+  if ((shape === 'list-map' || shape === 'list-set') && isList(live))
+    return mergeLists(live, applied as readonly Json[], schema);
   return applied;
 }
 
 /** Applied items keep their order. Items that only `live` has keep their place between them. */
-function mergeLists(live: readonly Json[], applied: readonly Json[], schema: PatchSchema | undefined): readonly Json[] {
+function mergeLists(
+  live: readonly Json[],
+  applied: readonly Json[],
+  schema: PatchSchema | undefined,
+): readonly Json[] {
   const theirs = new Map(applied.map((item) => [itemElement(item, schema), item]));
   const mine = new Map(live.map((item) => [itemElement(item, schema), item]));
   const merged = (element: string): Json => {
@@ -103,14 +123,24 @@ function mergeLists(live: readonly Json[], applied: readonly Json[], schema: Pat
 }
 
 /** Fields whose value in `after` is not that in `before`: changed or new. */
-export function changedFields(before: Json | undefined, after: Json, schema: PatchSchema | undefined): FieldSet {
+export function changedFields(
+  before: Json | undefined,
+  after: Json,
+  schema: PatchSchema | undefined,
+): FieldSet {
   const fields = new FieldSet();
   compare(before, after, schema, fields, true);
   return fields;
 }
 
 /** `isThere` means that the struct or list always exists in Go, so it never counts as added. */
-function compare(before: Json | undefined, after: Json, schema: PatchSchema | undefined, into: FieldSet, isThere: boolean): void {
+function compare(
+  before: Json | undefined,
+  after: Json,
+  schema: PatchSchema | undefined,
+  into: FieldSet,
+  isThere: boolean,
+): void {
   if (equal(before, after)) return;
   const shape = shapeOf(after, schema);
   if (shape === 'map') {
@@ -127,7 +157,9 @@ function compare(before: Json | undefined, after: Json, schema: PatchSchema | un
       );
     }
   } else if (shape === 'list-map' || shape === 'list-set') {
-    const old = new Map((isList(before) ? before : []).map((item) => [itemElement(item, schema), item]));
+    const old = new Map(
+      (isList(before) ? before : []).map((item) => [itemElement(item, schema), item]),
+    );
     if (before === undefined && !isThere) into.member = true;
     for (const item of after as readonly Json[]) {
       const element = itemElement(item, schema);
@@ -140,8 +172,14 @@ function compare(before: Json | undefined, after: Json, schema: PatchSchema | un
 }
 
 /** Fields that `before` set and `after` does not have any more. */
-export function removedFields(before: Json | undefined, after: Json, schema: PatchSchema | undefined): FieldSet {
-  return before === undefined ? new FieldSet() : everyField(before, schema).difference(everyField(after, schema));
+export function removedFields(
+  before: Json | undefined,
+  after: Json,
+  schema: PatchSchema | undefined,
+): FieldSet {
+  return before === undefined
+    ? new FieldSet()
+    : everyField(before, schema).difference(everyField(after, schema));
 }
 
 /** Like fieldsOf, but also includes the maps and lists themselves. */
@@ -151,16 +189,22 @@ function everyField(value: Json, schema: PatchSchema | undefined): FieldSet {
     into.member = true;
     const shape = shapeOf(each, valueSchema);
     if (shape === 'map')
-      for (const [key, inner] of Object.entries(each as JsonObject)) walk(inner, valueSchema?.field(key), into.child(`f:${key}`));
+      for (const [key, inner] of Object.entries(each as JsonObject))
+        walk(inner, valueSchema?.field(key), into.child(`f:${key}`));
     else if (shape === 'list-map' || shape === 'list-set')
-      for (const item of each as readonly Json[]) walk(item, valueSchema?.item(), into.child(itemElement(item, valueSchema)));
+      for (const item of each as readonly Json[])
+        walk(item, valueSchema?.item(), into.child(itemElement(item, valueSchema)));
   };
   walk(value, schema, fields);
   return fields;
 }
 
 /** `value` without the given fields. Maps and lists that become empty are removed too. */
-export function removeFields(value: Json, schema: PatchSchema | undefined, fields: FieldSet): Json | undefined {
+export function removeFields(
+  value: Json,
+  schema: PatchSchema | undefined,
+  fields: FieldSet,
+): Json | undefined {
   if (fields.isEmpty) return value;
   const shape = shapeOf(value, schema);
   if (shape === 'map') {
@@ -172,7 +216,10 @@ export function removeFields(value: Json, schema: PatchSchema | undefined, field
         set(result, key, each);
         continue;
       }
-      const kept = inner.member && inner.children.size === 0 ? undefined : removeFields(each, schema?.field(key), inner);
+      const kept =
+        inner.member && inner.children.size === 0
+          ? undefined
+          : removeFields(each, schema?.field(key), inner);
       if (kept === undefined) removed = true;
       else set(result, key, kept);
     }

@@ -11,11 +11,30 @@ export interface Planted {
 export const leads = (member: string, term: number): Planted => ({
   data: { type: 'etcd.role', member, role: 'leader', term, leader: member },
 });
-export const applies = (member: string, revision: number, value: unknown, key = '/registry/pods/default/a'): Planted => ({
-  data: { type: 'etcd.revision', member, revision, index: revision, changes: [{ key, value, prev: null }] },
+export const applies = (
+  member: string,
+  revision: number,
+  value: unknown,
+  key = '/registry/pods/default/a',
+): Planted => ({
+  data: {
+    type: 'etcd.revision',
+    member,
+    revision,
+    index: revision,
+    changes: [{ key, value, prev: null }],
+  },
 });
 export const restarts = (member: string, revision: number): Planted => ({
-  data: { type: 'etcd.started', member, id: '1', members: [], recovered: true, lastIndex: 0, revision },
+  data: {
+    type: 'etcd.started',
+    member,
+    id: '1',
+    members: [],
+    recovered: true,
+    lastIndex: 0,
+    revision,
+  },
 });
 export const sends = (key: string, revision: number): Planted => ({
   process: 'kube-apiserver',
@@ -23,15 +42,39 @@ export const sends = (key: string, revision: number): Planted => ({
 });
 export const runs = (machine: string, pid: number, podUid = 'u'): Planted => ({
   machine,
-  data: { type: 'containerd.container-started', id: `c${pid}`, sandbox: 's', podUid, name: 'web', pid, program: 'nginx' },
+  data: {
+    type: 'containerd.container-started',
+    id: `c${pid}`,
+    sandbox: 's',
+    podUid,
+    name: 'web',
+    pid,
+    program: 'nginx',
+  },
 });
-export const ends = (machine: string, pid: number): Planted => ({ machine, data: { type: 'process.exited', pid, name: 'nginx', code: 0 } });
+export const ends = (machine: string, pid: number): Planted => ({
+  machine,
+  data: { type: 'process.exited', pid, name: 'nginx', code: 0 },
+});
 export const starts = (machine: string, program: string): Planted => ({
   machine,
-  data: { type: 'process.started', pid: 1, name: program, program, parentPid: 0, namespace: 'host' },
+  data: {
+    type: 'process.started',
+    pid: 1,
+    name: program,
+    program,
+    parentPid: 0,
+    namespace: 'host',
+  },
 });
 export const exits = (name: string, error?: string): Planted => ({
-  data: { type: 'process.exited', pid: 1, name, code: 1, ...(error === undefined ? {} : { error }) },
+  data: {
+    type: 'process.exited',
+    pid: 1,
+    name,
+    code: 1,
+    ...(error === undefined ? {} : { error }),
+  },
 });
 export const dials = (from: string, to: string, family: string): Planted => ({
   data: {
@@ -43,9 +86,21 @@ export const dials = (from: string, to: string, family: string): Planted => ({
     family,
   },
 });
-export const log = (term: number, commit: number, ...entries: string[]) => ({ log: { term, commit, entries } });
-export const appends = (member: string, ...[term, commit, ...entries]: Parameters<typeof log>): Planted => ({
-  data: { type: 'etcd.appended', member, index: entries.length, from: 'm1', entries: entries.length, ...log(term, commit, ...entries) },
+export const log = (term: number, commit: number, ...entries: string[]) => ({
+  log: { term, commit, entries },
+});
+export const appends = (
+  member: string,
+  ...[term, commit, ...entries]: Parameters<typeof log>
+): Planted => ({
+  data: {
+    type: 'etcd.appended',
+    member,
+    index: entries.length,
+    from: 'm1',
+    entries: entries.length,
+    ...log(term, commit, ...entries),
+  },
 });
 export const commits = (
   member: string,
@@ -53,10 +108,26 @@ export const commits = (
   entryTerm: number,
   ...[term, commit, ...entries]: Parameters<typeof log>
 ): Planted => ({
-  data: { type: 'etcd.committed', member, index, term: entryTerm, ...log(term, commit, ...entries) },
+  data: {
+    type: 'etcd.committed',
+    member,
+    index,
+    term: entryTerm,
+    ...log(term, commit, ...entries),
+  },
 });
-export const elected = (member: string, ...[term, commit, ...entries]: Parameters<typeof log>): Planted => ({
-  data: { type: 'etcd.role', member, role: 'leader', term, leader: member, ...log(term, commit, ...entries) },
+export const elected = (
+  member: string,
+  ...[term, commit, ...entries]: Parameters<typeof log>
+): Planted => ({
+  data: {
+    type: 'etcd.role',
+    member,
+    role: 'leader',
+    term,
+    leader: member,
+    ...log(term, commit, ...entries),
+  },
 });
 export const votes = (from: string, to: string, term: number): Planted => ({
   data: {
@@ -83,12 +154,19 @@ export const remembers = (id: string, term: number, vote: string): Planted => ({
 });
 
 export const at = (atMs: number, planted: Planted): Planted => ({ ...planted, atMs });
-export const lease = (holderIdentity: string): unknown => ({ spec: { holderIdentity, leaseDurationSeconds: 15 } });
+export const lease = (holderIdentity: string): unknown => ({
+  spec: { holderIdentity, leaseDurationSeconds: 15 },
+});
 export const leaseKey = '/registry/leases/kube-system/kube-scheduler';
 export const holds = (machine: string): Planted => ({
   machine,
   process: 'kube-scheduler',
-  data: { type: 'lease.acquired', lease: 'kube-system/kube-scheduler', identity: machine, transitions: 0 },
+  data: {
+    type: 'lease.acquired',
+    lease: 'kube-system/kube-scheduler',
+    identity: machine,
+    transitions: 0,
+  },
 });
 export const loses = (machine: string): Planted => ({
   machine,
@@ -99,7 +177,10 @@ export const freezes = (machine: string, type: 'process.frozen' | 'process.thawe
   machine,
   data: { type, pid: 1, name: 'kube-scheduler' },
 });
-/** A write as it comes from a scheduler: sent, received, answered. `first` is the number of its first event. */
+/**
+ * A write as it comes from a scheduler: sent, received, answered. `first` is the number of its
+ * first event.
+ */
 export const writes = (machine: string, first: number, atMs: number): Planted[] => [
   at(atMs, {
     data: {
@@ -127,15 +208,31 @@ export const writes = (machine: string, first: number, atMs: number): Planted[] 
   at(atMs, { data: { type: 'apiserver.responded', code: 201, request: first + 1 } }),
 ];
 
-export const called = (id: number, call: unknown): Planted => ({ data: { type: 'checker.called', id, key: 'a', call } });
+export const called = (id: number, call: unknown): Planted => ({
+  data: { type: 'checker.called', id, key: 'a', call },
+});
 export const answered = (id: number, answer: unknown, more: object = {}): Planted => ({
   data: { type: 'checker.answered', id, key: 'a', answer, ...more },
 });
 export const register = (revision: number, value: string | null, name = 'register-a'): Planted =>
-  applies('m1', revision, value === null ? null : { data: { value } }, `/registry/configmaps/default/${name}`);
+  applies(
+    'm1',
+    revision,
+    value === null ? null : { data: { value } },
+    `/registry/configmaps/default/${name}`,
+  );
 export const watched = (what: string, revision: number, name = ''): Planted => ({
   data: { type: 'checker.watched', watcher: 'w', what, revision, name },
 });
 export const sandbox = (uid: string, pod: string): Planted => ({
-  data: { type: 'containerd.sandbox', change: 'created', id: 's', pod, podUid: uid, namespace: '', ip: '', pid: 1 },
+  data: {
+    type: 'containerd.sandbox',
+    change: 'created',
+    id: 's',
+    pod,
+    podUid: uid,
+    namespace: '',
+    ip: '',
+    pid: 1,
+  },
 });

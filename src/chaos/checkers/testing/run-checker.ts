@@ -13,8 +13,18 @@ export function judge(checker: Checker, events: readonly Planted[]): string[] {
   checker.attach?.(fakeWorld(events));
   events.forEach(({ machine = 'm1-k8s', process = 'main', cause = 0, data, atMs: given }, at) => {
     atMs = given ?? atMs + 1;
-    expect(checker.sees === undefined || checker.sees.includes(data.type), `${checker.name} does not ask for ${data.type}`).toBe(true);
-    const text = checker.see({ id: (at + 1) as EventId, atMs, machine, process, cause: cause as EventId, data: data as TraceData });
+    expect(
+      checker.sees === undefined || checker.sees.includes(data.type),
+      `${checker.name} does not ask for ${data.type}`,
+    ).toBe(true);
+    const text = checker.see({
+      id: (at + 1) as EventId,
+      atMs,
+      machine,
+      process,
+      cause: cause as EventId,
+      data: data as TraceData,
+    });
     if (text !== undefined) output.push(text);
   });
   const end = checker.finish?.();
@@ -22,12 +32,19 @@ export function judge(checker: Checker, events: readonly Planted[]): string[] {
   return output;
 }
 /**
- * A log as those who check logs ask for it, for each event that has one: `term` is the member's, entries are `term content`, from index 1
- * on.
+ * A log as those who check logs ask for it, for each event that has one: `term` is the member's,
+ * entries are `term content`, from index 1 on.
  */
-let logs: { readonly term: number; readonly vote?: string; readonly commit: number; readonly entries: readonly string[] }[] = [];
+let logs: {
+  readonly term: number;
+  readonly vote?: string;
+  readonly commit: number;
+  readonly entries: readonly string[];
+}[] = [];
 function fakeWorld(events: readonly Planted[]): World {
-  logs = events.flatMap(({ data }) => (data['log'] === undefined ? [] : [data['log'] as (typeof logs)[number]]));
+  logs = events.flatMap(({ data }) =>
+    data['log'] === undefined ? [] : [data['log'] as (typeof logs)[number]],
+  );
   let at = 0;
   const view = (): LogView => {
     const { term, vote = '', commit, entries } = logs[at++] as (typeof logs)[number];

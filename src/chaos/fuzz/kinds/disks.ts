@@ -1,4 +1,5 @@
-// Fuzzes state files with full disks, truncation and corruption. Every accepted line must be in the file, complete and in order.
+// Fuzzes state files with full disks, truncation and corruption. Every accepted line must be in the
+// file, complete and in order.
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -40,7 +41,12 @@ export function disks(): Kind {
         try {
           if (writer.isEmpty) writer.append([head]);
           writer.append(
-            lines.map((line) => JSON.stringify({ atMs: 1, command: { do: 'run', machine: 'laptop', line } } satisfies RecordedInput)),
+            lines.map((line) =>
+              JSON.stringify({
+                atMs: 1,
+                command: { do: 'run', machine: 'laptop', line },
+              } satisfies RecordedInput),
+            ),
           );
           taken.push(...lines);
         } catch (error) {
@@ -58,7 +64,9 @@ export function disks(): Kind {
       const found = [...readLines(path)].flatMap((line) =>
         'input' in line && line.input.command.do === 'run' ? [line.input.command.line] : [],
       );
-      return JSON.stringify(found) === JSON.stringify(taken) ? undefined : `${taken.length} lines were taken, ${found.length} are there`;
+      return JSON.stringify(found) === JSON.stringify(taken)
+        ? undefined
+        : `${taken.length} lines were taken, ${found.length} are there`;
     },
     close: () => rmSync(folder, { recursive: true, force: true }),
   };

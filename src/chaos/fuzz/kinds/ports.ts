@@ -1,5 +1,5 @@
-// Sends malformed requests to the page's port and the proxy's. Each must be answered or closed, and the server must survive. Only a
-// recorder is behind the proxy here; fuzz.ts covers the API server.
+// Sends malformed requests to the page's port and the proxy's. Each must be answered or closed, and
+// the server must survive. Only a recorder is behind the proxy here; fuzz.ts covers the API server.
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -35,7 +35,20 @@ const paths = [
   exec.replace('exec', 'portforward'),
   '/version',
 ];
-const methods = ['GET', 'GET', 'GET', 'GET', 'HEAD', 'POST', 'PUT', 'OPTIONS', 'PROPFIND', 'CONNECT', 'TRACE', 'get'];
+const methods = [
+  'GET',
+  'GET',
+  'GET',
+  'GET',
+  'HEAD',
+  'POST',
+  'PUT',
+  'OPTIONS',
+  'PROPFIND',
+  'CONNECT',
+  'TRACE',
+  'get',
+];
 const upgrades = [
   'Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n' +
     'Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\nSec-WebSocket-Protocol: v5.channel.k8s.io\r\n',
@@ -45,9 +58,13 @@ const upgrades = [
 ];
 
 function oddPath(random: Random): string {
-  if (chance(random, 0.5)) return pick(random, paths) + (chance(random, 0.3) ? pick(random, paths) : '');
+  if (chance(random, 0.5))
+    return pick(random, paths) + (chance(random, 0.3) ? pick(random, paths) : '');
   const name = pick(random, nastyNames);
-  const raw = (chance(random, 0.5) ? encodeURIComponent(name.toWellFormed()) : name).replace(/[\r\n]/g, '');
+  const raw = (chance(random, 0.5) ? encodeURIComponent(name.toWellFormed()) : name).replace(
+    /[\r\n]/g,
+    '',
+  );
   const repeated = raw.repeat(1 + random.below(chance(random, 0.1) ? 2000 : 3));
   const query = chance(random, 0.2) ? `?${'a&'.repeat(random.below(3000))}` : '';
   return `/${repeated}${query}`;
@@ -97,13 +114,24 @@ async function openPorts(
         const part = unreadablePart(command);
         if (part !== undefined) onUnreadable(part);
         if (command.do !== 'request') return;
-        requests.take(command.id, { answer: 'respond', status: 200, headers: {}, body: 'the cluster', streaming: false });
+        requests.take(command.id, {
+          answer: 'respond',
+          status: 200,
+          headers: {},
+          body: 'the cluster',
+          streaming: false,
+        });
         requests.take(command.id, { answer: 'end' });
       },
     },
     1,
   );
-  const proxy = await startApiProxy(requests, { host: '127.0.0.1', https: undefined, http: 0, identity: makeIdentity(['localhost']) });
+  const proxy = await startApiProxy(requests, {
+    host: '127.0.0.1',
+    https: undefined,
+    http: 0,
+    identity: makeIdentity(['localhost']),
+  });
   return {
     ports: [
       { name: "the page's port", number: Number(new URL(page.pageUrl).port) },
@@ -129,10 +157,17 @@ export function ports(): Kind {
       const request = oddRequest(random);
       note(`${port.name}: ${JSON.stringify(request.slice(0, 600))}`);
       const answer = await exchange(port.number, request, oddQuietMs);
-      if (unreadable !== undefined) return `was handed to the run, which cannot record it: ${unreadable}`;
+      if (unreadable !== undefined)
+        return `was handed to the run, which cannot record it: ${unreadable}`;
       if (/^HTTP\/1\.1 500/.test(answer)) return answer.slice(0, 300);
-      const next = await exchange(port.number, 'GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n', nextQuietMs);
-      return next.startsWith('HTTP/1.1 200') ? undefined : `the next request is answered ${JSON.stringify(next.slice(0, 100))}`;
+      const next = await exchange(
+        port.number,
+        'GET / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n',
+        nextQuietMs,
+      );
+      return next.startsWith('HTTP/1.1 200')
+        ? undefined
+        : `the next request is answered ${JSON.stringify(next.slice(0, 100))}`;
     },
     close: () => {
       void opened?.then((each) => each.close());

@@ -1,4 +1,5 @@
-// Fuzzes YAML with aliases, deep nesting and corruption. Every parser must finish quickly with a value or its own error type.
+// Fuzzes YAML with aliases, deep nesting and corruption. Every parser must finish quickly with a
+// value or its own error type.
 import { duplicateKeysProblem } from '#api/yaml/duplicate-keys.ts';
 import { parseYaml, splitDocuments, YamlError } from '#api/yaml/parse-yaml.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
@@ -10,7 +11,9 @@ import { chance, pick, spoilText } from '../nasty.ts';
 import { goodSample, isGood } from '../samples.ts';
 import type { Kind, Verdict } from './kind.ts';
 
-const samples = kinds.filter((kind) => isGood(kind.kind)).map((kind) => printYaml(goodSample(kind, 'a')));
+const samples = kinds
+  .filter((kind) => isGood(kind.kind))
+  .map((kind) => printYaml(goodSample(kind, 'a')));
 
 /** Generates an alias bomb, wide or deep. */
 function aliased(random: Random): string {

@@ -1,4 +1,5 @@
-// calico-node runs on every node. It maintains routes to the other nodes' pod CIDRs and enforces network policies.
+// calico-node runs on every node. It maintains routes to the other nodes' pod CIDRs and enforces
+// network policies.
 import { ascending } from '#api/meta/order.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import { refs } from '#client/resources.ts';
@@ -17,22 +18,39 @@ export const calicoNode: Program = {
     const { os } = host as PrivilegedHost;
     const node = host.env['NODENAME'] ?? host.hostname;
     const kubeconfig = parseFlags(args).get('kubeconfig');
-    const client = createApiClient(host, { ...connectionOf(host, kubeconfig), userAgent: 'calico-node/v3.31.3' });
+    const client = createApiClient(host, {
+      ...connectionOf(host, kubeconfig),
+      userAgent: 'calico-node/v3.31.3',
+    });
     host.usage.memoryBytes = 80 << 20;
     host.disk.write('/var/lib/calico/nodename', node);
     const router = host.env['POD_ROUTER'];
-    const nodes = startInformer(host, client, refs.nodes, router === undefined ? {} : { fieldSelector: `metadata.name=${node}` });
+    const nodes = startInformer(
+      host,
+      client,
+      refs.nodes,
+      router === undefined ? {} : { fieldSelector: `metadata.name=${node}` },
+    );
     host.output.write(`[INFO][startup] Starting node ${node} with version v3.31.3\n`);
     let isReady = false;
     host.tasks.spawn(
       'health',
-      serveHttp(host, host.network.listen('localhost:9099', { family: 'probe' }), function* (request) {
-        if (request.path === '/liveness' || isReady) return { status: request.path === '/liveness' ? 200 : 204, headers: {} };
-        return { status: 503, headers: {}, body: 'calico/node is not ready: felix is not ready: readiness probe reporting 503' };
-      }),
+      serveHttp(
+        host,
+        host.network.listen('localhost:9099', { family: 'probe' }),
+        function* (request) {
+          if (request.path === '/liveness' || isReady)
+            return { status: request.path === '/liveness' ? 200 : 204, headers: {} };
+          return {
+            status: 503,
+            headers: {},
+            body: 'calico/node is not ready: felix is not ready: readiness probe reporting 503',
+          };
+        },
+      ),
     );
-    // Start the policy agent only when the first policy exists, because it caches every pod of the cluster. When calico-node runs as a
-    // unit, it models a plain bridge network without policies.
+    // Start the policy agent only when the first policy exists, because it caches every pod of the
+    // cluster. When calico-node runs as a unit, it models a plain bridge network without policies.
     if (kubeconfig === undefined)
       os.onFirstEvent('apiserver.network-policy', () => {
         host.tasks.spawn('policies', enforcePolicies(host as PrivilegedHost, client, node, router));
@@ -61,7 +79,8 @@ export const calicoNode: Program = {
         const known = new Set(programmed.split('\n'));
         programmed = text;
         os.setRoutes('calico', routes);
-        for (const line of text.split('\n')) if (line !== '' && !known.has(line)) host.output.write(`[INFO][felix] route: ${line}\n`);
+        for (const line of text.split('\n'))
+          if (line !== '' && !known.has(line)) host.output.write(`[INFO][felix] route: ${line}\n`);
         host.trace.emit<CalicoEvent>({
           type: 'calico.routes',
           node,
@@ -70,7 +89,11 @@ export const calicoNode: Program = {
       }
       if (!isReady) {
         isReady = true;
-        host.trace.emit<CalicoEvent>({ type: 'calico.ready', node, podCIDR: nodes.get(node)?.spec?.podCIDR ?? '' });
+        host.trace.emit<CalicoEvent>({
+          type: 'calico.ready',
+          node,
+          podCIDR: nodes.get(node)?.spec?.podCIDR ?? '',
+        });
       }
       // A long table is rewritten in batches.
       if (routes.length > 10) yield* host.clock.sleep(1000);
@@ -80,7 +103,10 @@ export const calicoNode: Program = {
 };
 
 /** A pod uses its service account; a unit uses a kubeconfig. */
-function connectionOf(host: Host, kubeconfig: string | undefined): Pick<ApiClientOptions, 'server' | 'tls' | 'tokenFile'> {
+function connectionOf(
+  host: Host,
+  kubeconfig: string | undefined,
+): Pick<ApiClientOptions, 'server' | 'tls' | 'tokenFile'> {
   if (kubeconfig !== undefined) {
     const { server, tls } = loadKubeconfig(host, kubeconfig);
     return { server, tls };
@@ -96,7 +122,13 @@ export function computeRoutes(nodes: readonly Node[], self: string): readonly Ro
   for (const node of nodes) {
     const destination = node.spec?.podCIDR;
     const via = internalAddress(node);
-    if (node.metadata.name === self || destination === undefined || destination === '' || via === undefined) continue;
+    if (
+      node.metadata.name === self ||
+      destination === undefined ||
+      destination === '' ||
+      via === undefined
+    )
+      continue;
     routes.push({ destination, via, owner: 'calico' });
   }
   return routes.sort((a, b) => ascending(a.destination, b.destination));

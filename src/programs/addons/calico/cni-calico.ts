@@ -1,4 +1,5 @@
-// The CNI plugin that containerd runs for each sandbox: gives it an address of the node's pod CIDR, or takes it back.
+// The CNI plugin that containerd runs for each sandbox: gives it an address of the node's pod CIDR,
+// or takes it back.
 import { memoize } from '#api/meta/memoize.ts';
 import type { Host, PrivilegedHost, Program } from '#kernel/host.ts';
 import { parseIpv4 } from '#kernel/network/cidr.ts';
@@ -24,7 +25,9 @@ export const cniCalico: Program = {
     const store = (host.disk.read(path) as AddressStore | undefined) ?? { last: 0, taken: {} };
     const containerId = host.env['CNI_CONTAINERID'] ?? '';
     const args = new Map(
-      (host.env['CNI_ARGS'] ?? '').split(';').map((pair) => [pair.split('=')[0] ?? '', pair.split('=')[1] ?? ''] as const),
+      (host.env['CNI_ARGS'] ?? '')
+        .split(';')
+        .map((pair) => [pair.split('=')[0] ?? '', pair.split('=')[1] ?? ''] as const),
     );
     const pod = `${args.get('K8S_POD_NAMESPACE') ?? ''}/${args.get('K8S_POD_NAME') ?? ''}`;
     const namespace = host.env['CNI_NETNS'] ?? '';
@@ -35,11 +38,21 @@ export const cniCalico: Program = {
         host.disk.write(path, { ...store, taken } satisfies AddressStore);
         // The pod may have a newer sandbox by now.
         if (host.disk.readText(endpointFile(pod)) === address) host.disk.remove(endpointFile(pod));
-        host.trace.emit<CalicoEvent>({ type: 'calico.address', change: 'released', address, namespace, pod, containerId });
+        host.trace.emit<CalicoEvent>({
+          type: 'calico.address',
+          change: 'released',
+          address,
+          namespace,
+          pod,
+          containerId,
+        });
       }
       return 0;
     }
-    if (config.nodename_file !== undefined && host.disk.readText(config.nodename_file) === undefined) {
+    if (
+      config.nodename_file !== undefined &&
+      host.disk.readText(config.nodename_file) === undefined
+    ) {
       return fail(
         host,
         1,
@@ -59,7 +72,14 @@ export const cniCalico: Program = {
     } satisfies AddressStore);
     host.disk.write(endpointFile(pod), address);
     (host as PrivilegedHost).os.addAddress(namespace, address);
-    host.trace.emit<CalicoEvent>({ type: 'calico.address', change: 'assigned', address, namespace, pod, containerId });
+    host.trace.emit<CalicoEvent>({
+      type: 'calico.address',
+      change: 'assigned',
+      address,
+      namespace,
+      pod,
+      containerId,
+    });
     const result: CniResult = {
       cniVersion: '1.0.0',
       ips: [{ address: `${address}/32`, gateway: '169.254.1.1' }],

@@ -20,6 +20,10 @@ export type CalicoEvent =
   | {
       readonly type: 'calico.policies';
       readonly node: string;
-      readonly filters: readonly { readonly address: string; readonly ingress?: readonly string[]; readonly egress?: readonly string[] }[];
+      readonly filters: readonly {
+        readonly address: string;
+        readonly ingress?: readonly string[];
+        readonly egress?: readonly string[];
+      }[];
     }
   | { readonly type: 'calico.exhausted'; readonly subnet: string; readonly pod: string };

@@ -1,4 +1,5 @@
-// The init container of calico-node. It writes the CNI configuration, which tells the runtime that the network is ready.
+// The init container of calico-node. It writes the CNI configuration, which tells the runtime that
+// the network is ready.
 import type { Program } from '#kernel/host.ts';
 import type { CniConfig } from '#wire/cni.ts';
 import type { CalicoEvent } from './events.ts';

@@ -12,19 +12,29 @@ import { followTypha } from './typha.ts';
 
 const endpointFolder = '/var/lib/calico/endpoints';
 /**
- * The file in which the CNI plugin notes the address of a pod (`namespace/name`), so that the pod is protected before its containers run.
- * A new sandbox, e.g. after a reboot, overwrites the old address.
+ * The file in which the CNI plugin notes the address of a pod (`namespace/name`), so that the pod
+ * is protected before its containers run. A new sandbox, e.g. after a reboot, overwrites the old
+ * address.
  */
 export const endpointFile = (pod: string): string => `${endpointFolder}/${pod.replace('/', '_')}`;
 
-/** Runs for as long as calico-node does. Without the address of a `typha`, the node watches the API server itself. */
-export function* enforcePolicies(host: PrivilegedHost, client: ApiClient, node: string, typha: string | undefined): Task<void> {
+/**
+ * Runs for as long as calico-node does. Without the address of a `typha`, the node watches the API
+ * server itself.
+ */
+export function* enforcePolicies(
+  host: PrivilegedHost,
+  client: ApiClient,
+  node: string,
+  typha: string | undefined,
+): Task<void> {
   const changes = host.tasks.mailbox<unknown>();
   const noteChange = (): void => {
     if (changes.size === 0) changes.put(true);
   };
   const addressOf: AddressOf = (pod) =>
-    (pod.spec?.nodeName === node ? host.disk.readText(endpointFile(keyOf(pod))) : undefined) ?? pod.status?.podIP;
+    (pod.spec?.nodeName === node ? host.disk.readText(endpointFile(keyOf(pod))) : undefined) ??
+    pod.status?.podIP;
   host.tasks.spawn('endpoints', forward(host, noteChange));
   const takeSnapshot = yield* typha === undefined
     ? watchPolicies(host, client, addressOf, noteChange)
@@ -32,7 +42,10 @@ export function* enforcePolicies(host: PrivilegedHost, client: ApiClient, node: 
   let programmed: readonly object[] = [];
   for (;;) {
     const snapshot = takeSnapshot();
-    const filters = computeFilters(snapshot, findEndpoints(snapshot.podsByNode.get(node) ?? [], addressOf));
+    const filters = computeFilters(
+      snapshot,
+      findEndpoints(snapshot.podsByNode.get(node) ?? [], addressOf),
+    );
     host.os.setFilters('calico', filters);
     const summary = filters.map(summarize);
     if (!sameJson(summary, programmed)) {

@@ -4,7 +4,12 @@ import type { NetworkPolicy, NetworkPolicySpec } from '#api/generated/networking
 import { FilterTable } from '#kernel/network/filter.ts';
 import { computeFilters, type PodEndpoint } from './policy-filters.ts';
 
-const pod = (namespace: string, name: string, address: string, isLocal = false): PodEndpoint & { readonly isLocal: boolean } => ({
+const pod = (
+  namespace: string,
+  name: string,
+  address: string,
+  isLocal = false,
+): PodEndpoint & { readonly isLocal: boolean } => ({
   namespace,
   labels: { name },
   address,
@@ -54,7 +59,8 @@ function allowed(
   return [...names]
     .filter(([other]) => other !== db)
     .filter(([other]) => {
-      const packet = direction === 'ingress' ? { source: other, target: db } : { source: db, target: other };
+      const packet =
+        direction === 'ingress' ? { source: other, target: db } : { source: db, target: other };
       return table.findDrop(db, direction, { transport, port, ...packet }) === undefined;
     })
     .map(([, name]) => name)
@@ -71,17 +77,46 @@ describe('ingress', () => {
     ['no rules', [{}], 3306, ''],
     ['an empty rule', [{ ingress: [{}] }], 3306, everybody],
     ['pods of the same namespace', [{ ingress: [{ from: [cart] }] }], 3306, 'shop/cart'],
-    ['all pods of the same namespace', [{ ingress: [{ from: [{ podSelector: {} }] }] }], 3306, 'shop/cart shop/front'],
-    ['a namespace', [{ ingress: [{ from: [{ namespaceSelector: { matchLabels: { team: 'b' } } }] }] }], 3306, 'else/cart'],
-    ['pods of any namespace', [{ ingress: [{ from: [{ namespaceSelector: {}, ...cart }] }] }], 3306, 'shop/cart else/cart'],
+    [
+      'all pods of the same namespace',
+      [{ ingress: [{ from: [{ podSelector: {} }] }] }],
+      3306,
+      'shop/cart shop/front',
+    ],
+    [
+      'a namespace',
+      [{ ingress: [{ from: [{ namespaceSelector: { matchLabels: { team: 'b' } } }] }] }],
+      3306,
+      'else/cart',
+    ],
+    [
+      'pods of any namespace',
+      [{ ingress: [{ from: [{ namespaceSelector: {}, ...cart }] }] }],
+      3306,
+      'shop/cart else/cart',
+    ],
     [
       'a block without a part',
-      [{ ingress: [{ from: [{ ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.2.0/24'] } }] }] }],
+      [
+        {
+          ingress: [{ from: [{ ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.2.0/24'] } }] }],
+        },
+      ],
       3306,
       'shop/cart',
     ],
-    ['the port', [{ ingress: [{ from: [cart], ports: [{ protocol: 'TCP', port: 3306 }] }] }], 3306, 'shop/cart'],
-    ['another port', [{ ingress: [{ from: [cart], ports: [{ protocol: 'TCP', port: 80 }] }] }], 3306, ''],
+    [
+      'the port',
+      [{ ingress: [{ from: [cart], ports: [{ protocol: 'TCP', port: 3306 }] }] }],
+      3306,
+      'shop/cart',
+    ],
+    [
+      'another port',
+      [{ ingress: [{ from: [cart], ports: [{ protocol: 'TCP', port: 80 }] }] }],
+      3306,
+      '',
+    ],
     ['a range', [{ ingress: [{ ports: [{ port: 3300, endPort: 3310 }] }] }], 3306, everybody],
     ['behind the range', [{ ingress: [{ ports: [{ port: 3300, endPort: 3305 }] }] }], 3306, ''],
     ['the port by name', [{ ingress: [{ ports: [{ port: 'sql' }] }] }], 3306, everybody],
@@ -90,7 +125,10 @@ describe('ingress', () => {
     ['a protocol alone', [{ ingress: [{ ports: [{ protocol: 'UDP' }] }] }], 3306, ''],
     [
       'two policies add up',
-      [{ ingress: [{ from: [cart] }] }, { ingress: [{ from: [{ ipBlock: { cidr: '8.8.8.8/32' } }] }] }],
+      [
+        { ingress: [{ from: [cart] }] },
+        { ingress: [{ from: [{ ipBlock: { cidr: '8.8.8.8/32' } }] }] },
+      ],
       3306,
       'shop/cart out',
     ],
@@ -103,16 +141,31 @@ describe('ingress', () => {
       ),
     ).toBe(expected),
   );
-  it('does not reach over to another namespace', () => expect(allowed('ingress', [policyOf({}, 'p', 'else')], 3306)).toBe(everybody));
+  it('does not reach over to another namespace', () =>
+    expect(allowed('ingress', [policyOf({}, 'p', 'else')], 3306)).toBe(everybody));
 });
 
 describe('egress', () => {
   it.each<[string, NetworkPolicySpec, number, string]>([
     ['no rules', {}, 80, ''],
     ['pods', { egress: [{ to: [cart] }] }, 80, 'shop/cart'],
-    ['the name that the peers give the port', { egress: [{ ports: [{ port: 'sql' }] }] }, 3307, 'shop/cart shop/front else/cart'],
-    ['a block', { egress: [{ to: [{ ipBlock: { cidr: '0.0.0.0/0', except: ['10.0.0.0/8'] } }] }] }, 80, 'out'],
-  ])('%s', (_, spec, port, expected) => expect(allowed('egress', [policyOf({ policyTypes: ['Egress'], ...spec })], port)).toBe(expected));
+    [
+      'the name that the peers give the port',
+      { egress: [{ ports: [{ port: 'sql' }] }] },
+      3307,
+      'shop/cart shop/front else/cart',
+    ],
+    [
+      'a block',
+      { egress: [{ to: [{ ipBlock: { cidr: '0.0.0.0/0', except: ['10.0.0.0/8'] } }] }] },
+      80,
+      'out',
+    ],
+  ])('%s', (_, spec, port, expected) =>
+    expect(allowed('egress', [policyOf({ policyTypes: ['Egress'], ...spec })], port)).toBe(
+      expected,
+    ),
+  );
 });
 
 it('names the policies that select a pod, and guards only pods of the node', () => {

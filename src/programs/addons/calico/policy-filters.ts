@@ -2,17 +2,35 @@
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
-import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '#api/generated/networking-v1.ts';
+import type {
+  NetworkPolicy,
+  NetworkPolicyPeer,
+  NetworkPolicyPort,
+} from '#api/generated/networking-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { type Labels, matchesLabelSelector } from '#api/meta/labels.ts';
-import type { FilterChain, FilterPeer, FilterPort, FilterRule, PacketFilter, Transport } from '#kernel/host.ts';
+import type {
+  FilterChain,
+  FilterPeer,
+  FilterPort,
+  FilterRule,
+  PacketFilter,
+  Transport,
+} from '#kernel/host.ts';
 
-/** A pod with an address of its own; pods in their node's network are neither guarded nor found by selectors. */
+/**
+ * A pod with an address of its own; pods in their node's network are neither guarded nor found by
+ * selectors.
+ */
 export interface PodEndpoint {
   readonly namespace: string;
   readonly labels: Labels;
   readonly address: string;
-  readonly ports: readonly { readonly name: string; readonly transport: string; readonly port: number }[];
+  readonly ports: readonly {
+    readonly name: string;
+    readonly transport: string;
+    readonly port: number;
+  }[];
 }
 
 export interface PolicyState {
@@ -22,11 +40,15 @@ export interface PolicyState {
   readonly namespaces: ReadonlyMap<string, Labels>;
 }
 
-const nameOf = ({ metadata }: NetworkPolicy): string => `${metadata.namespace ?? ''}/${metadata.name}`;
+const nameOf = ({ metadata }: NetworkPolicy): string =>
+  `${metadata.namespace ?? ''}/${metadata.name}`;
 const transportOf = ({ protocol }: NetworkPolicyPort): string => (protocol ?? 'TCP').toLowerCase();
 
 /** Filters of the local pods, by address. A pod that no policy selects has none. */
-export function computeFilters(state: PolicyState, localPods: readonly PodEndpoint[]): readonly PacketFilter[] {
+export function computeFilters(
+  state: PolicyState,
+  localPods: readonly PodEndpoint[],
+): readonly PacketFilter[] {
   const compiler = compilerOf(state);
   const filters: PacketFilter[] = [];
   for (const pod of localPods) {
@@ -60,27 +82,45 @@ class PolicyCompiler {
   /** Any selecting policy isolates the direction. Each policy's rules then allow traffic. */
   chain(pod: PodEndpoint, type: 'Ingress' | 'Egress'): FilterChain | undefined {
     const selecting = (this.#byNamespace.get(pod.namespace) ?? []).filter(
-      ({ spec }) => spec.policyTypes?.includes(type) === true && matchesLabelSelector(spec.podSelector ?? {}, pod.labels),
+      ({ spec }) =>
+        spec.policyTypes?.includes(type) === true &&
+        matchesLabelSelector(spec.podSelector ?? {}, pod.labels),
     );
     if (selecting.length === 0) return undefined;
     const rulesOf = ({ spec }: NetworkPolicy): readonly FilterRule[] =>
       type === 'Ingress'
-        ? (spec.ingress ?? []).map((rule) => this.#ingressRule(pod, rule.from ?? [], rule.ports ?? []))
+        ? (spec.ingress ?? []).map((rule) =>
+            this.#ingressRule(pod, rule.from ?? [], rule.ports ?? []),
+          )
         : (spec.egress ?? []).map((rule) => this.#egressRule(pod, rule.to ?? [], rule.ports ?? []));
-    const rules = selecting.flatMap((policy) => rulesOf(policy).map((rule) => ({ ...rule, policy: nameOf(policy) })));
+    const rules = selecting.flatMap((policy) =>
+      rulesOf(policy).map((rule) => ({ ...rule, policy: nameOf(policy) })),
+    );
     return { policies: selecting.map(nameOf), rules };
   }
 
-  #ingressRule(pod: PodEndpoint, from: readonly NetworkPolicyPeer[], ports: readonly NetworkPolicyPort[]): FilterRule {
+  #ingressRule(
+    pod: PodEndpoint,
+    from: readonly NetworkPolicyPeer[],
+    ports: readonly NetworkPolicyPort[],
+  ): FilterRule {
     const own = (port: NetworkPolicyPort): readonly FilterPort[] =>
       pod.ports
         .filter(({ name, transport }) => name === port.port && transport === transportOf(port))
-        .map((named) => ({ transport: named.transport as Transport, first: named.port, last: named.port }));
+        .map((named) => ({
+          transport: named.transport as Transport,
+          first: named.port,
+          last: named.port,
+        }));
     return this.#rule(pod, from, ports, own);
   }
 
   /** A named port is resolved separately for each peer. */
-  #egressRule(pod: PodEndpoint, to: readonly NetworkPolicyPeer[], ports: readonly NetworkPolicyPort[]): FilterRule {
+  #egressRule(
+    pod: PodEndpoint,
+    to: readonly NetworkPolicyPeer[],
+    ports: readonly NetworkPolicyPort[],
+  ): FilterRule {
     const ofPeers = (port: NetworkPolicyPort): readonly FilterPort[] => {
       const transport = transportOf(port);
       const sockets = this.#cached(
@@ -107,12 +147,18 @@ class PolicyCompiler {
   ): FilterRule {
     return definedFields({
       peers: peers.length === 0 ? undefined : peers.map((peer) => this.#peer(pod.namespace, peer)),
-      ports: ports.length === 0 ? undefined : ports.flatMap((port) => (typeof port.port === 'string' ? findNamed(port) : [rangeOf(port)])),
+      ports:
+        ports.length === 0
+          ? undefined
+          : ports.flatMap((port) =>
+              typeof port.port === 'string' ? findNamed(port) : [rangeOf(port)],
+            ),
     });
   }
 
   #peer(namespace: string, peer: NetworkPolicyPeer): FilterPeer {
-    if (peer.ipBlock !== undefined) return { cidr: peer.ipBlock.cidr, except: peer.ipBlock.except ?? [] };
+    if (peer.ipBlock !== undefined)
+      return { cidr: peer.ipBlock.cidr, except: peer.ipBlock.except ?? [] };
     const inNamespace = peer.namespaceSelector === undefined ? namespace : undefined;
     const { namespaceSelector, podSelector = {} } = peer;
     return {
@@ -129,11 +175,19 @@ class PolicyCompiler {
     return addresses;
   }
 
-  #select(inNamespace: string | undefined, namespaceSelector: LabelSelector | undefined, podSelector: LabelSelector): ReadonlySet<string> {
+  #select(
+    inNamespace: string | undefined,
+    namespaceSelector: LabelSelector | undefined,
+    podSelector: LabelSelector,
+  ): ReadonlySet<string> {
     const namespaces = new Set<string>();
     if (inNamespace !== undefined) namespaces.add(inNamespace);
-    else for (const [name, labels] of this.#state.namespaces) if (matchesLabelSelector(namespaceSelector, labels)) namespaces.add(name);
-    const selected = this.#state.pods.filter((pod) => namespaces.has(pod.namespace) && matchesLabelSelector(podSelector, pod.labels));
+    else
+      for (const [name, labels] of this.#state.namespaces)
+        if (matchesLabelSelector(namespaceSelector, labels)) namespaces.add(name);
+    const selected = this.#state.pods.filter(
+      (pod) => namespaces.has(pod.namespace) && matchesLabelSelector(podSelector, pod.labels),
+    );
     return new Set(selected.map((pod) => pod.address));
   }
 }

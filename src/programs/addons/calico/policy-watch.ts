@@ -14,10 +14,19 @@ export interface PolicySnapshot extends PolicyState {
 
 export type AddressOf = (pod: Pod) => string | undefined;
 
-const isOver = (pod: Pod): boolean => pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+const isOver = (pod: Pod): boolean =>
+  pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
 
-/** Waits for the first lists, and returns a function that takes a snapshot. Calls `noteChange` when the next one may differ. */
-export function* watchPolicies(host: Host, client: ApiClient, addressOf: AddressOf, noteChange: () => void): Task<() => PolicySnapshot> {
+/**
+ * Waits for the first lists, and returns a function that takes a snapshot. Calls `noteChange` when
+ * the next one may differ.
+ */
+export function* watchPolicies(
+  host: Host,
+  client: ApiClient,
+  addressOf: AddressOf,
+  noteChange: () => void,
+): Task<() => PolicySnapshot> {
   const policies = startInformer(host, client, refs.networkPolicies);
   const namespaces = startInformer(host, client, refs.namespaces);
   const pods = startInformer(host, client, refs.pods);
@@ -46,7 +55,9 @@ export function* watchPolicies(host: Host, client: ApiClient, addressOf: Address
     return {
       policies: policies.list(),
       pods: findEndpoints(pods.list(), addressOf),
-      namespaces: new Map(namespaces.list().map(({ metadata }) => [metadata.name, metadata.labels ?? {}])),
+      namespaces: new Map(
+        namespaces.list().map(({ metadata }) => [metadata.name, metadata.labels ?? {}]),
+      ),
       podsByNode,
     };
   };
@@ -58,13 +69,20 @@ export function findEndpoints(pods: readonly Pod[], addressOf: AddressOf): reado
   for (const pod of pods) {
     const address = pod.spec?.hostNetwork === true || isOver(pod) ? undefined : addressOf(pod);
     if (address)
-      endpoints.push({ namespace: pod.metadata.namespace ?? '', labels: pod.metadata.labels ?? {}, address, ports: portsOf(pod) });
+      endpoints.push({
+        namespace: pod.metadata.namespace ?? '',
+        labels: pod.metadata.labels ?? {},
+        address,
+        ports: portsOf(pod),
+      });
   }
   return endpoints;
 }
 
 function portsOf({ spec }: Pod): PodEndpoint['ports'] {
-  const sidecars = (spec?.initContainers ?? []).filter((container) => container.restartPolicy === 'Always');
+  const sidecars = (spec?.initContainers ?? []).filter(
+    (container) => container.restartPolicy === 'Always',
+  );
   return [...(spec?.containers ?? []), ...sidecars].flatMap(({ ports }) =>
     (ports ?? []).flatMap(({ name, protocol = 'TCP', containerPort }) =>
       name === undefined ? [] : [{ name, transport: protocol.toLowerCase(), port: containerPort }],

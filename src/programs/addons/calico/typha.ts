@@ -1,5 +1,6 @@
-// Typha watches the API server once for all nodes of a large cluster, and sends them snapshots (decision 111).
-// The real Typha sends changes over TLS. A snapshot is cheaper here, because all nodes share it by reference.
+// Typha watches the API server once for all nodes of a large cluster, and sends them snapshots
+// (decision 111). The real Typha sends changes over TLS. A snapshot is cheaper here, because all
+// nodes share it by reference.
 import { parseFlags } from '#client/flags.ts';
 import { loadKubeconfig } from '#client/kubeconfig.ts';
 import { createApiClient } from '#client/rest-client.ts';
@@ -9,7 +10,10 @@ import type { Task } from '#kernel/task.ts';
 import { type PolicySnapshot, watchPolicies } from './policy-watch.ts';
 
 const port = 5473;
-/** Less than the time from a pod's binding to the start of its first container, so that a new pod is protected in time. */
+/**
+ * Less than the time from a pod's binding to the start of its first container, so that a new pod is
+ * protected in time.
+ */
 const batchMs = 150;
 const keepAlive = { idleMs: 10_000, timeoutMs: 20_000 };
 
@@ -24,7 +28,11 @@ export const typha: Program = {
       if (changes.size === 0) changes.put(true);
     };
     function* accept(): Task<void> {
-      for (let node = yield* listener.accept(); node !== undefined; node = yield* listener.accept()) {
+      for (
+        let node = yield* listener.accept();
+        node !== undefined;
+        node = yield* listener.accept()
+      ) {
         nodes.add(node);
         noteChange();
       }
@@ -46,15 +54,26 @@ export const typha: Program = {
   },
 };
 
-/** Like `watchPolicies`, through the Typha at `address`. While that is unreachable, the last snapshot stays. */
-export function* followTypha(host: Host, address: string, noteChange: () => void): Task<() => PolicySnapshot> {
+/**
+ * Like `watchPolicies`, through the Typha at `address`. While that is unreachable, the last
+ * snapshot stays.
+ */
+export function* followTypha(
+  host: Host,
+  address: string,
+  noteChange: () => void,
+): Task<() => PolicySnapshot> {
   let latest: PolicySnapshot;
   const synced = host.tasks.latch();
   function* follow(): Task<void> {
     for (;;) {
       try {
         const connection = yield* host.network.dial(`${address}:${port}`, { keepAlive });
-        for (let next = yield* connection.receive(); next !== undefined; next = yield* connection.receive()) {
+        for (
+          let next = yield* connection.receive();
+          next !== undefined;
+          next = yield* connection.receive()
+        ) {
           latest = next as PolicySnapshot;
           synced.set();
           noteChange();

@@ -12,7 +12,11 @@ const service = (name: string, spec: Service['spec']): Service => ({
   spec,
 });
 const services = [
-  service('web', { clusterIP: '10.96.1.1', clusterIPs: ['10.96.1.1'], ports: [{ name: 'http', port: 80, protocol: 'TCP' }] }),
+  service('web', {
+    clusterIP: '10.96.1.1',
+    clusterIPs: ['10.96.1.1'],
+    ports: [{ name: 'http', port: 80, protocol: 'TCP' }],
+  }),
   service('db', { clusterIP: 'None', ports: [{ name: 'sql', port: 5432, protocol: 'TCP' }] }),
   service('out', { type: 'ExternalName', externalName: 'example.com' }),
 ];
@@ -28,7 +32,8 @@ const slice: EndpointSlice = {
   ports: [{ name: 'sql', port: 5432, protocol: 'TCP' }],
 };
 const directory: Directory = {
-  service: (namespace, name) => services.find((each) => each.metadata.name === name && namespace === 'default'),
+  service: (namespace, name) =>
+    services.find((each) => each.metadata.name === name && namespace === 'default'),
   hasNamespace: (name) => name === 'default',
   slicesOf: (_namespace, name) => (name === 'db' ? [slice] : []),
   serviceByIp: (ip) => services.find((each) => each.spec.clusterIP === ip),
@@ -45,10 +50,18 @@ describe('names of the cluster', () => {
   it.each([
     ['web.default.svc.cluster.local', 'A', ['10.96.1.1']],
     ['web.default.svc.cluster.local', 'TXT', []],
-    ['_http._tcp.web.default.svc.cluster.local', 'SRV', ['0 100 80 web.default.svc.cluster.local.']],
+    [
+      '_http._tcp.web.default.svc.cluster.local',
+      'SRV',
+      ['0 100 80 web.default.svc.cluster.local.'],
+    ],
     ['db.default.svc.cluster.local', 'A', ['10.244.1.5']],
     ['db-0.db.default.svc.cluster.local', 'A', ['10.244.1.5']],
-    ['_sql._tcp.db.default.svc.cluster.local', 'SRV', ['0 100 5432 db-0.db.default.svc.cluster.local.']],
+    [
+      '_sql._tcp.db.default.svc.cluster.local',
+      'SRV',
+      ['0 100 5432 db-0.db.default.svc.cluster.local.'],
+    ],
     ['nope.default.svc.cluster.local', 'A', 'NXDOMAIN'],
     ['web.other.svc.cluster.local', 'A', 'NXDOMAIN'],
     ['web.default.svc.cluster.local.default.svc.cluster.local', 'A', 'NXDOMAIN'],
@@ -57,13 +70,19 @@ describe('names of the cluster', () => {
     ['dns-version.cluster.local', 'TXT', ['1.1.0']],
   ] as const)('%s %s', (name, type, expected) => expect(ask(name, type)).toEqual(expected));
   it('reverse lookups', () => {
-    expect(answerReverse({ id: 1, name: '1.1.96.10.in-addr.arpa', type: 'PTR' }, directory, options)).toMatchObject({
+    expect(
+      answerReverse({ id: 1, name: '1.1.96.10.in-addr.arpa', type: 'PTR' }, directory, options),
+    ).toMatchObject({
       records: [{ value: 'web.default.svc.cluster.local.' }],
     });
-    expect(answerReverse({ id: 1, name: '5.1.244.10.in-addr.arpa', type: 'PTR' }, directory, options)).toMatchObject({
+    expect(
+      answerReverse({ id: 1, name: '5.1.244.10.in-addr.arpa', type: 'PTR' }, directory, options),
+    ).toMatchObject({
       records: [{ value: 'db-0.db.default.svc.cluster.local.' }],
     });
-    expect(answerReverse({ id: 1, name: '9.9.9.9.in-addr.arpa', type: 'PTR' }, directory, options)).toBeUndefined();
+    expect(
+      answerReverse({ id: 1, name: '9.9.9.9.in-addr.arpa', type: 'PTR' }, directory, options),
+    ).toBeUndefined();
   });
 });
 
@@ -78,7 +97,11 @@ describe('the Corefile', () => {
         {
           zone: '',
           port: 53,
-          kubernetes: { zones: ['cluster.local', 'in-addr.arpa', 'ip6.arpa'], ttl: 30, pods: 'insecure' },
+          kubernetes: {
+            zones: ['cluster.local', 'in-addr.arpa', 'ip6.arpa'],
+            ttl: 30,
+            pods: 'insecure',
+          },
           forwards: [{ zone: '', to: ['/etc/resolv.conf'] }],
         },
       ],
@@ -94,23 +117,45 @@ describe('the Corefile', () => {
     ['name suffix .a.org .b.org answer auto', 'x.a.org', 'x.b.org'],
     ['name prefix old- new-', 'old-x.org', 'new-x.org'],
     ['name substring prod test', 'x.prod.org', 'x.test.org'],
-    ['stop {\nname regex (.*)\\.corp\\.$ {1}.svc\nanswer name (.*)\\.svc {1}.corp\n}', 'web.corp', 'web.svc'],
+    [
+      'stop {\nname regex (.*)\\.corp\\.$ {1}.svc\nanswer name (.*)\\.svc {1}.corp\n}',
+      'web.corp',
+      'web.svc',
+    ],
     ['name a b\nrewrite name b c', 'a', 'b'],
     ['continue name a b\nrewrite name b c', 'a', 'c'],
   ])('rewrite %s: %s becomes %s', (rule, name, expected) =>
-    expect(rewriteName(name, parseCorefile(`. {\nrewrite ${rule}\n}`, 'Corefile').servers[0]?.rewrites ?? [])).toBe(expected),
+    expect(
+      rewriteName(
+        name,
+        parseCorefile(`. {\nrewrite ${rule}\n}`, 'Corefile').servers[0]?.rewrites ?? [],
+      ),
+    ).toBe(expected),
   );
   // As CoreDNS 1.8.4 printed them.
   it.each([
     ['errors\nlog', "Corefile:3 - Syntax error: Unexpected token 'log', expecting '}'"],
     ['health {\nlameduck 5s', 'Corefile:3 - Error during parsing: Unexpected EOF'],
     ['forward . nonsense\n}', 'plugin/forward: not an IP address or file: "nonsense"'],
-    ['forward .\n}', "plugin/forward: Corefile:2 - Error during parsing: Wrong argument count or unexpected line ending after '.'"],
-    ['kubernetes a {\npodz insecure\n}\n}', "plugin/kubernetes: Corefile:3 - Error during parsing: unknown property 'podz'"],
-    ['kubernetes a {\npods bad\n}\n}', 'plugin/kubernetes: wrong value for pods: bad,  must be one of'],
-  ])('refuses %j', (lines, message) => expect(() => parseCorefile(`. {\n${lines}\n`, 'Corefile')).toThrow(message));
+    [
+      'forward .\n}',
+      "plugin/forward: Corefile:2 - Error during parsing: Wrong argument count or unexpected line ending after '.'",
+    ],
+    [
+      'kubernetes a {\npodz insecure\n}\n}',
+      "plugin/kubernetes: Corefile:3 - Error during parsing: unknown property 'podz'",
+    ],
+    [
+      'kubernetes a {\npods bad\n}\n}',
+      'plugin/kubernetes: wrong value for pods: bad,  must be one of',
+    ],
+  ])('refuses %j', (lines, message) =>
+    expect(() => parseCorefile(`. {\n${lines}\n`, 'Corefile')).toThrow(message),
+  );
   it('names a property that has no effect', () =>
-    expect(parseCorefile('. {\nforward . 1.1.1.1 {\nexcept a\n}\n}', 'Corefile').gaps).toEqual(['the property except of forward']));
+    expect(parseCorefile('. {\nforward . 1.1.1.1 {\nexcept a\n}\n}', 'Corefile').gaps).toEqual([
+      'the property except of forward',
+    ]));
   it('refuses unknown directives', () =>
     expect(() => parseCorefile('.:53 {\n  nonsense\n}\n', 'Corefile')).toThrow(
       "Corefile:2 - Error during parsing: Unknown directive 'nonsense'",

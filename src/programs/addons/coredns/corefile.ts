@@ -2,7 +2,10 @@
 import { parseDuration } from '#api/meta/time.ts';
 import { parseRewrite, type Rewrite } from './rewrite.ts';
 
-/** One zone of a server block. Zones and names are in lower case without a final dot, so the root is ''. */
+/**
+ * One zone of a server block. Zones and names are in lower case without a final dot, so the root is
+ * ''.
+ */
 export interface ServerBlock {
   readonly zone: string;
   readonly port: number;
@@ -56,7 +59,10 @@ interface Directive {
   readonly place: string;
 }
 
-const simulated = 'cache debug errors forward health hosts kubernetes loadbalance log loop prometheus ready reload rewrite'.split(' ');
+const simulated =
+  'cache debug errors forward health hosts kubernetes loadbalance log loop prometheus ready reload rewrite'.split(
+    ' ',
+  );
 /** The other names of CoreDNS's plugin.cfg. */
 const unsimulated =
   `acl any auto autopath azure bind bufsize cancel chaos clouddns dns64 dnssec dnstap erratic etcd file geoip grpc header import
@@ -64,17 +70,20 @@ const unsimulated =
   tsig view whoami`.split(/\s+/);
 
 export const normalise = (name: string): string => name.toLowerCase().replace(/\.$/, '');
-export const isInZone = (name: string, zone: string): boolean => zone === '' || name === zone || name.endsWith(`.${zone}`);
+export const isInZone = (name: string, zone: string): boolean =>
+  zone === '' || name === zone || name.endsWith(`.${zone}`);
 
 function readDirectives(text: string, path: string): readonly Directive[] {
   const lines = text.split('\n').map((line) => line.replace(/#.*$/, '').trim());
-  const parseError = (line: number, problem: string) => new CorefileError(`${path}:${line} - Error during parsing: ${problem}`);
+  const parseError = (line: number, problem: string) =>
+    new CorefileError(`${path}:${line} - Error during parsing: ${problem}`);
   const top: Directive[] = [];
   const open: Directive[] = [];
   for (const [index, line] of lines.entries()) {
     if (line === '') continue;
     if (line === '}') {
-      if (open.pop() === undefined) throw parseError(index + 1, "Unexpected '}' because no matching opening brace");
+      if (open.pop() === undefined)
+        throw parseError(index + 1, "Unexpected '}' because no matching opening brace");
       continue;
     }
     const words = line.split(/\s+/);
@@ -91,27 +100,36 @@ function readDirectives(text: string, path: string): readonly Directive[] {
   const lastWord = lines[lastLine]?.split(/\s+/).at(-1);
   // After a plugin's block, its brace passes for that of the server.
   if (open.length > 0 && lastWord !== '}')
-    throw new CorefileError(`${path}:${lastLine + 1} - Syntax error: Unexpected token '${lastWord}', expecting '}'`);
+    throw new CorefileError(
+      `${path}:${lastLine + 1} - Syntax error: Unexpected token '${lastWord}', expecting '}'`,
+    );
   return top;
 }
 
 const find = (directives: readonly Directive[] | undefined, name: string): Directive | undefined =>
   directives?.find((each) => each.name === name);
-const optionOf = (plugin: Directive | undefined, name: string): string | undefined => find(plugin?.block, name)?.args[0];
+const optionOf = (plugin: Directive | undefined, name: string): string | undefined =>
+  find(plugin?.block, name)?.args[0];
 
 /** Throws CorefileError. */
 export function parseCorefile(text: string, path: string): Corefile {
   const top = readDirectives(text, path);
   const blocks = top.filter(({ name }) => name !== 'import');
   const plugins = blocks.flatMap(({ block }) => block);
-  const gaps = new Set([...top, ...plugins].filter(({ name }) => unsimulated.includes(name)).map(({ name }) => `the plugin ${name}`));
+  const gaps = new Set(
+    [...top, ...plugins]
+      .filter(({ name }) => unsimulated.includes(name))
+      .map(({ name }) => `the plugin ${name}`),
+  );
   for (const plugin of plugins) checkPlugin(plugin, gaps);
   const servers: ServerBlock[] = [];
   for (const { name, args, block } of blocks)
     for (const key of [name, ...args]) {
       const server = readServer(key, block, gaps);
       if (servers.some(({ zone, port }) => zone === server.zone && port === server.port))
-        throw new CorefileError(`cannot serve dns://${server.zone}.:${server.port} - it is already defined`);
+        throw new CorefileError(
+          `cannot serve dns://${server.zone}.:${server.port} - it is already defined`,
+        );
       servers.push(server);
     }
   const portOf = (name: string, fallback: number): number | undefined => {
@@ -131,7 +149,9 @@ export function parseCorefile(text: string, path: string): Corefile {
   };
 }
 
-/** For each plugin: the properties that are read or would change nothing here, and its other ones. */
+/**
+ * For each plugin: the properties that are read or would change nothing here, and its other ones.
+ */
 const properties = new Map([
   [
     'kubernetes',
@@ -153,16 +173,21 @@ function checkPlugin({ name, args, block, place }: Directive, gaps: Set<string>)
   const fail = (problem: string) => new CorefileError(`plugin/${name}: ${problem}`);
   if (name === 'forward') {
     if (args.length < 2)
-      throw fail(`${place} - Error during parsing: Wrong argument count or unexpected line ending after '${args[0] ?? name}'`);
+      throw fail(
+        `${place} - Error during parsing: Wrong argument count or unexpected line ending after '${args[0] ?? name}'`,
+      );
     const wrong = args.slice(1).find((to) => !/^(\/|(\w+:\/\/)?(\d+\.|\[|[\da-f]*:))/.test(to));
     if (wrong !== undefined) throw fail(`not an IP address or file: "${wrong}"`);
   }
   const [known, others] = properties.get(name)?.map((names) => names.split(' ')) ?? [];
   for (const { name: property, args: values, place: at } of known === undefined ? [] : block) {
     if (others?.includes(property)) gaps.add(`the property ${property} of ${name}`);
-    else if (!known?.includes(property)) throw fail(`${at} - Error during parsing: unknown property '${property}'`);
+    else if (!known?.includes(property))
+      throw fail(`${at} - Error during parsing: unknown property '${property}'`);
     if (property === 'pods' && !/^(disabled|verified|insecure)$/.test(values.join(' ')))
-      throw fail(`wrong value for pods: ${values.join(' ')},  must be one of: disabled, verified, insecure`);
+      throw fail(
+        `wrong value for pods: ${values.join(' ')},  must be one of: disabled, verified, insecure`,
+      );
   }
 }
 
@@ -170,8 +195,10 @@ function checkPlugin({ name, args, block, place }: Directive, gaps: Set<string>)
 function readServer(key: string, block: readonly Directive[], gaps: Set<string>): ServerBlock {
   const [name = '', port = '53'] = key.replace(/^dns:\/\/|,$/g, '').split(':');
   const zone = normalise(name);
-  const zonesOf = (names: readonly string[]): readonly string[] => (names.length === 0 ? [zone] : names.map(normalise));
-  const all = (plugin: string): readonly Directive[] => block.filter((each) => each.name === plugin);
+  const zonesOf = (names: readonly string[]): readonly string[] =>
+    names.length === 0 ? [zone] : names.map(normalise);
+  const all = (plugin: string): readonly Directive[] =>
+    block.filter((each) => each.name === plugin);
   const [hosts, kubernetes] = [find(block, 'hosts'), find(block, 'kubernetes')];
   const rewrites = all('rewrite').flatMap(({ args, block: lines }) => {
     const words = [...args, ...lines.flatMap((line) => [line.name, ...line.args])];
@@ -197,6 +224,9 @@ function readServer(key: string, block: readonly Directive[], gaps: Set<string>)
       pods: (optionOf(kubernetes, 'pods') ?? 'disabled') as Kubernetes['pods'],
     },
     detectsLoop: all('loop').length > 0,
-    forwards: all('forward').map(({ args: [from = '.', ...to] }) => ({ zone: normalise(from), to })),
+    forwards: all('forward').map(({ args: [from = '.', ...to] }) => ({
+      zone: normalise(from),
+      to,
+    })),
   };
 }

@@ -1,4 +1,5 @@
-// CoreDNS: the cluster's name server. It opens the ports that its Corefile names, and reloads the file when it changes.
+// CoreDNS: the cluster's name server. It opens the ports that its Corefile names, and reloads the
+// file when it changes.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { parseFlags } from '#client/flags.ts';
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
@@ -17,7 +18,15 @@ export const coredns: Program = {
       args.map((arg) => arg.replace(/^-(?=\w)/, '--')),
       ['plugins', 'quiet', 'version'],
     );
-    const unknown = flags.findUnknown(['conf', 'dns.port', 'p', 'pidfile', 'plugins', 'quiet', 'version']);
+    const unknown = flags.findUnknown([
+      'conf',
+      'dns.port',
+      'p',
+      'pidfile',
+      'plugins',
+      'quiet',
+      'version',
+    ]);
     if (unknown !== undefined) {
       host.output.error(`flag provided but not defined: ${unknown.slice(1)}\n`);
       return 2;
@@ -25,11 +34,15 @@ export const coredns: Program = {
     logIgnoredFlags(host, 'CoreDNS', args, /^conf$/);
     const path = flags.get('conf') ?? '/etc/coredns/Corefile';
     const text = host.disk.readText(path);
-    if (text === undefined) throw new Error(`loading Caddyfile via flag: open ${path}: no such file or directory`);
+    if (text === undefined)
+      throw new Error(`loading Caddyfile via flag: open ${path}: no such file or directory`);
     const corefile = parseCorefile(text, path);
     const terminate = host.signals.catchTerminate();
     host.usage.memoryBytes = 25 << 20;
-    host.trace.emit<CorednsEvent>({ type: 'coredns.started', zones: corefile.servers.flatMap((each) => each.kubernetes?.zones ?? []) });
+    host.trace.emit<CorednsEvent>({
+      type: 'coredns.started',
+      zones: corefile.servers.flatMap((each) => each.kubernetes?.zones ?? []),
+    });
     const server = new NameServer(host, corefile);
     const listeners = new Map<string, Listener>();
     activate(host, server, listeners);
@@ -49,8 +62,17 @@ export const coredns: Program = {
   },
 };
 
-/** The reload plugin. A file with an error leaves the old configuration running, so the error strikes only at the next start. */
-function* reload({ clock, disk, output }: Host, server: NameServer, path: string, first: string, onReload: () => void): Task<void> {
+/**
+ * The reload plugin. A file with an error leaves the old configuration running, so the error
+ * strikes only at the next start.
+ */
+function* reload(
+  { clock, disk, output }: Host,
+  server: NameServer,
+  path: string,
+  first: string,
+  onReload: () => void,
+): Task<void> {
   let seen = first;
   while (server.corefile.reloadMs !== undefined) {
     yield* clock.sleep(server.corefile.reloadMs);
@@ -71,12 +93,20 @@ function* reload({ clock, disk, output }: Host, server: NameServer, path: string
   }
 }
 
-/** Puts the server's Corefile into effect: opens its ports, closes those that it no longer names, and looks for loops. */
+/**
+ * Puts the server's Corefile into effect: opens its ports, closes those that it no longer names,
+ * and looks for loops.
+ */
 function activate(host: Host, server: NameServer, listeners: Map<string, Listener>): void {
   const { servers, healthPort, readyPort, metricsPort, gaps } = server.corefile;
-  for (const gap of gaps) host.output.error(`[WARNING] ${notSimulated(gap, 'It has no effect here.')}\n`);
+  for (const gap of gaps)
+    host.output.error(`[WARNING] ${notSimulated(gap, 'It has no effect here.')}\n`);
   const unused = new Map(listeners);
-  function open(what: Transport | `/${string}`, port: number | undefined, serve: (listener: Listener) => Task<void>): void {
+  function open(
+    what: Transport | `/${string}`,
+    port: number | undefined,
+    serve: (listener: Listener) => Task<void>,
+  ): void {
     const key = `${what} ${port}`;
     unused.delete(key);
     if (port === undefined || listeners.has(key)) return;
@@ -87,7 +117,11 @@ function activate(host: Host, server: NameServer, listeners: Map<string, Listene
     listeners.set(key, listener);
     host.tasks.spawn(key, serve(listener));
   }
-  function openStatus(path: `/${string}`, port: number | undefined, respond: () => [status: number, body: string]): void {
+  function openStatus(
+    path: `/${string}`,
+    port: number | undefined,
+    respond: () => [status: number, body: string],
+  ): void {
     open(path, port, (listener) =>
       serveHttp(host, listener, function* (request) {
         if (request.path !== path) return { status: 404, headers: {}, body: '404 page not found' };
@@ -97,11 +131,15 @@ function activate(host: Host, server: NameServer, listeners: Map<string, Listene
     );
   }
   for (const { port } of servers)
-    for (const transport of ['udp', 'tcp'] as const) open(transport, port, (listener) => server.serve(listener));
+    for (const transport of ['udp', 'tcp'] as const)
+      open(transport, port, (listener) => server.serve(listener));
   const counter = 'coredns_dns_requests_total';
   openStatus('/health', healthPort, () => [200, 'OK']);
   openStatus('/ready', readyPort, () => (server.isReady ? [200, 'OK'] : [503, 'kubernetes']));
-  openStatus('/metrics', metricsPort, () => [200, `# TYPE ${counter} counter\n${counter} ${server.answered}\n`]);
+  openStatus('/metrics', metricsPort, () => [
+    200,
+    `# TYPE ${counter} counter\n${counter} ${server.answered}\n`,
+  ]);
   for (const [key, listener] of unused) {
     listener.close();
     listeners.delete(key);

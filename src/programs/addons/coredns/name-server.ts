@@ -12,15 +12,27 @@ import { type RunningInformer, startInformer, waitForSync } from '#client/inform
 import type { DnsAnswer, DnsQuery } from '#wire/dns.ts';
 import { findInHosts, parseResolvConf } from '#wire/dns-resolver.ts';
 import { answerFromCluster, answerReverse, type Directory, type Outcome } from './answer.ts';
-import { type Corefile, isInZone, type Kubernetes, normalise, type ServerBlock } from './corefile.ts';
+import {
+  type Corefile,
+  isInZone,
+  type Kubernetes,
+  normalise,
+  type ServerBlock,
+} from './corefile.ts';
 import type { CorednsEvent } from './events.ts';
 import { rewriteName } from './rewrite.ts';
 
-/** The forward plugin's `max_concurrent` in kubeadm's Corefile. It also ends a loop that no plugin detects. */
+/**
+ * The forward plugin's `max_concurrent` in kubeadm's Corefile. It also ends a loop that no plugin
+ * detects.
+ */
 const maxForwarded = 1000;
 const forwardTimeoutMs = 2000;
 
-function connectionOf(host: Host, kubeconfig: string | undefined): Pick<ApiClientOptions, 'server' | 'tls' | 'tokenFile'> {
+function connectionOf(
+  host: Host,
+  kubeconfig: string | undefined,
+): Pick<ApiClientOptions, 'server' | 'tls' | 'tokenFile'> {
   if (kubeconfig === undefined) {
     const { server, tls, tokenFile } = loadInClusterConfig(host);
     return { server, tls, tokenFile };
@@ -46,11 +58,18 @@ export class NameServer {
     this.#host = host;
     this.corefile = corefile;
     this.looped = host.tasks.latch();
-    const client = createApiClient(host, { ...connectionOf(host, corefile.kubeconfig), userAgent: 'CoreDNS/1.14.1' });
-    const services = startInformer<Service>(host, client, refs.services, { indexers: { ip: (service) => service.spec.clusterIPs ?? [] } });
+    const client = createApiClient(host, {
+      ...connectionOf(host, corefile.kubeconfig),
+      userAgent: 'CoreDNS/1.14.1',
+    });
+    const services = startInformer<Service>(host, client, refs.services, {
+      indexers: { ip: (service) => service.spec.clusterIPs ?? [] },
+    });
     const slices = startInformer<EndpointSlice>(host, client, refs.endpointSlices, {
       indexers: {
-        service: (slice) => [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`],
+        service: (slice) => [
+          `${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`,
+        ],
         ip: (slice) => (slice.endpoints ?? []).flatMap((endpoint) => endpoint.addresses),
       },
     });
@@ -91,7 +110,10 @@ export class NameServer {
     }
   }
 
-  /** The loop plugin: asks the server itself for a random name. Without an upstream server the query could not come back. */
+  /**
+   * The loop plugin: asks the server itself for a random name. Without an upstream server the query
+   * could not come back.
+   */
   *probeForLoop(block: ServerBlock): Task<void> {
     if (!block.detectsLoop || this.#upstreamsOf(block, block.zone).length === 0) return;
     const digits = (): string => this.#host.random.letters(19, '123456789');
@@ -105,11 +127,20 @@ export class NameServer {
     const name = normalise(query.name);
     let block: ServerBlock | undefined;
     for (const each of this.corefile.servers)
-      if (each.port === port && isInZone(name, each.zone) && each.zone.length >= (block?.zone.length ?? 0)) block = each;
+      if (
+        each.port === port &&
+        isInZone(name, each.zone) &&
+        each.zone.length >= (block?.zone.length ?? 0)
+      )
+        block = each;
     const answer =
       block === undefined
         ? failure(query, 'REFUSED')
-        : yield* this.#askPlugins(block, { ...query, name: rewriteName(name, block.rewrites) }, from);
+        : yield* this.#askPlugins(
+            block,
+            { ...query, name: rewriteName(name, block.rewrites) },
+            from,
+          );
     this.#host.trace.emit<CorednsEvent>({
       type: 'coredns.answered',
       name: query.name,
@@ -119,7 +150,9 @@ export class NameServer {
       from,
     });
     if (block?.log === true)
-      this.#host.output.write(`[INFO] ${from} - ${query.id} "${query.type} IN ${query.name}. udp" ${answer.status}\n`);
+      this.#host.output.write(
+        `[INFO] ${from} - ${query.id} "${query.type} IN ${query.name}. udp" ${answer.status}\n`,
+      );
     return answer;
   }
 
@@ -127,14 +160,22 @@ export class NameServer {
     const { hosts, kubernetes } = block;
     const { name } = query;
     if (hosts?.zones.some((zone) => isInZone(name, zone)) === true) {
-      const addresses = findInHosts(`${hosts.inline}\n${this.#host.disk.readText(hosts.path) ?? ''}`, name);
-      const records = query.type === 'A' ? addresses.map((value) => ({ name, type: query.type, ttl: 3600, value })) : [];
+      const addresses = findInHosts(
+        `${hosts.inline}\n${this.#host.disk.readText(hosts.path) ?? ''}`,
+        name,
+      );
+      const records =
+        query.type === 'A'
+          ? addresses.map((value) => ({ name, type: query.type, ttl: 3600, value }))
+          : [];
       if (addresses.length > 0) return { id: query.id, status: 'NOERROR', records };
       if (!hosts.fallsThrough) return failure(query, 'SERVFAIL');
     }
     const outcome = kubernetes && this.#lookUp(kubernetes, query);
     if (outcome !== undefined) return yield* this.#answerLocally(query, outcome, block.port, from);
-    return this.#isLoop(block, query, from) ? failure(query, 'SERVFAIL') : yield* this.#forward(block, query);
+    return this.#isLoop(block, query, from)
+      ? failure(query, 'SERVFAIL')
+      : yield* this.#forward(block, query);
   }
 
   /** Returns undefined if the query goes on to the next plugin. */
@@ -142,8 +183,13 @@ export class NameServer {
     const zone = zones.find((each) => isInZone(query.name, each));
     if (zone === undefined) return undefined;
     if (!this.isReady) return 'not-ready';
-    if (!zone.endsWith('.arpa')) return answerFromCluster(query, this.#directory, { zone, ttl, pods });
-    return answerReverse(query, this.#directory, { zone: zones.find((each) => !each.endsWith('.arpa')) ?? 'cluster.local', ttl, pods });
+    if (!zone.endsWith('.arpa'))
+      return answerFromCluster(query, this.#directory, { zone, ttl, pods });
+    return answerReverse(query, this.#directory, {
+      zone: zones.find((each) => !each.endsWith('.arpa')) ?? 'cluster.local',
+      ttl,
+      pods,
+    });
   }
 
   #isLoop({ zone, port }: ServerBlock, { name }: DnsQuery, from: string): boolean {
@@ -172,13 +218,24 @@ export class NameServer {
     return shuffled;
   }
 
-  *#answerLocally(query: DnsQuery, outcome: Outcome | 'not-ready', port: number, from: string): Task<DnsAnswer> {
+  *#answerLocally(
+    query: DnsQuery,
+    outcome: Outcome | 'not-ready',
+    port: number,
+    from: string,
+  ): Task<DnsAnswer> {
     const { id, name } = query;
     if (outcome === 'not-ready') return failure(query, 'SERVFAIL');
     if (outcome.kind === 'no-such-name') return failure(query, 'NXDOMAIN');
-    if (outcome.kind !== 'alias') return { id, status: 'NOERROR', records: this.#shuffle(outcome.records) };
+    if (outcome.kind !== 'alias')
+      return { id, status: 'NOERROR', records: this.#shuffle(outcome.records) };
     const target = outcome.target.replace(/\.$/, '');
-    if (query.type === 'CNAME') return { id, status: 'NOERROR', records: [{ name, type: 'CNAME', ttl: 30, value: `${target}.` }] };
+    if (query.type === 'CNAME')
+      return {
+        id,
+        status: 'NOERROR',
+        records: [{ name, type: 'CNAME', ttl: 30, value: `${target}.` }],
+      };
     return { ...(yield* this.#answer({ ...query, name: target }, port, from)), id };
   }
 
@@ -186,20 +243,28 @@ export class NameServer {
   #upstreamsOf({ forwards }: ServerBlock, name: string): readonly string[] {
     const targets = forwards.find(({ zone }) => isInZone(name, zone))?.to ?? [];
     return targets.flatMap((target) =>
-      target.startsWith('/') ? parseResolvConf(this.#host.disk.readText(target) ?? '').servers : target.replace(/^dns:\/\/|:53$/g, ''),
+      target.startsWith('/')
+        ? parseResolvConf(this.#host.disk.readText(target) ?? '').servers
+        : target.replace(/^dns:\/\/|:53$/g, ''),
     );
   }
 
   *#forward(block: ServerBlock, query: DnsQuery): Task<DnsAnswer> {
-    if (!block.forwards.some(({ zone }) => isInZone(query.name, zone))) return failure(query, 'SERVFAIL');
+    if (!block.forwards.some(({ zone }) => isInZone(query.name, zone)))
+      return failure(query, 'SERVFAIL');
     const servers = this.#upstreamsOf(block, query.name);
-    // The machines have no name server, because there is no internet. So names outside the cluster do not exist.
+    // The machines have no name server, because there is no internet. So names outside the cluster
+    // do not exist.
     if (servers.length === 0) return failure(query, 'NXDOMAIN');
     if (this.#forwarded >= maxForwarded) return failure(query, 'REFUSED');
     this.#forwarded++;
     try {
       for (const server of servers) {
-        this.#host.trace.emit<CorednsEvent>({ type: 'coredns.forwarded', name: query.name, to: server });
+        this.#host.trace.emit<CorednsEvent>({
+          type: 'coredns.forwarded',
+          name: query.name,
+          to: server,
+        });
         const answer = yield* this.#ask(server.includes(':') ? server : `${server}:53`, query);
         if (answer !== undefined) return answer;
       }
@@ -212,7 +277,11 @@ export class NameServer {
   /** Undefined without an answer. */
   *#ask(address: string, query: DnsQuery): Task<DnsAnswer | undefined> {
     try {
-      const connection = yield* this.#host.network.dial(address, { transport: 'udp', family: 'dns', timeoutMs: forwardTimeoutMs });
+      const connection = yield* this.#host.network.dial(address, {
+        transport: 'udp',
+        family: 'dns',
+        timeoutMs: forwardTimeoutMs,
+      });
       connection.send(query, `${query.type} ${query.name}`, 'dns');
       const answer = (yield* connection.receive(forwardTimeoutMs)) as DnsAnswer | undefined;
       connection.close();
@@ -224,4 +293,8 @@ export class NameServer {
   }
 }
 
-const failure = ({ id }: DnsQuery, status: DnsAnswer['status']): DnsAnswer => ({ id, status, records: [] });
+const failure = ({ id }: DnsQuery, status: DnsAnswer['status']): DnsAnswer => ({
+  id,
+  status,
+  records: [],
+});

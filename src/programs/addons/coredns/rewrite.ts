@@ -11,12 +11,17 @@ export interface Rewrite {
 const withDot = (name: string): string => (name.endsWith('.') ? name : `${name}.`);
 
 /**
- * `words` follow `rewrite`: `[stop|continue] name [TYPE] FROM TO [answer ...]`. Undefined for a rule about anything but the name.
- * The `answer` options change nothing, because the resolvers here do not check the name of a record.
+ * `words` follow `rewrite`: `[stop|continue] name [TYPE] FROM TO [answer ...]`. Undefined for a
+ * rule about anything but the name. The `answer` options change nothing, because the resolvers here
+ * do not check the name of a record.
  */
-export function parseRewrite(words: readonly string[]): Rewrite | { readonly problem: string } | undefined {
+export function parseRewrite(
+  words: readonly string[],
+): Rewrite | { readonly problem: string } | undefined {
   const continues = words[0] === 'continue';
-  const [field, ...args] = words.slice(continues || words[0] === 'stop' ? 1 : 0).map((word) => word.replace(/^"(.*)"$/, '$1'));
+  const [field, ...args] = words
+    .slice(continues || words[0] === 'stop' ? 1 : 0)
+    .map((word) => word.replace(/^"(.*)"$/, '$1'));
   if (field !== 'name') return undefined;
   if (args.length < 2) return { problem: 'too few arguments for a name rule' };
   const [type, from = '', to = ''] = args.length === 2 ? ['exact', ...args] : args;
@@ -25,22 +30,36 @@ export function parseRewrite(words: readonly string[]): Rewrite | { readonly pro
     case 'exact':
       return { continues, apply: (name) => (name === whole ? withDot(to) : undefined) };
     case 'prefix':
-      return { continues, apply: (name) => (name.startsWith(part) ? to + name.slice(part.length) : undefined) };
+      return {
+        continues,
+        apply: (name) => (name.startsWith(part) ? to + name.slice(part.length) : undefined),
+      };
     case 'suffix':
-      return { continues, apply: (name) => (name.endsWith(whole) ? name.slice(0, -whole.length) + withDot(to) : undefined) };
+      return {
+        continues,
+        apply: (name) =>
+          name.endsWith(whole) ? name.slice(0, -whole.length) + withDot(to) : undefined,
+      };
     case 'substring':
-      return { continues, apply: (name) => (name.includes(part) ? name.split(part).join(to) : undefined) };
+      return {
+        continues,
+        apply: (name) => (name.includes(part) ? name.split(part).join(to) : undefined),
+      };
     case 'regex': {
       const regex = compileRegex(from);
       if ('problem' in regex) return { problem: `invalid regex matching pattern: ${from}` };
       const apply = (name: string): string | undefined => {
         const groups = regex.find(name)?.groups;
-        return groups && withDot(to).replace(/\{(\d+)\}/g, (_, at: string) => groups[Number(at)] ?? '');
+        return (
+          groups && withDot(to).replace(/\{(\d+)\}/g, (_, at: string) => groups[Number(at)] ?? '')
+        );
       };
       return { continues, apply };
     }
     default:
-      return { problem: `name rule supports only exact, prefix, suffix, substring, and regex name matching, received: ${type}` };
+      return {
+        problem: `name rule supports only exact, prefix, suffix, substring, and regex name matching, received: ${type}`,
+      };
   }
 }
 

@@ -1,4 +1,5 @@
-// The CNI plugin of flannel: gives a pod an address of the subnet that flanneld wrote down, or takes it back.
+// The CNI plugin of flannel: gives a pod an address of the subnet that flanneld wrote down, or
+// takes it back.
 import type { Host, PrivilegedHost, Program } from '#kernel/host.ts';
 import { parseIpv4 } from '#kernel/network/cidr.ts';
 import type { CniResult } from '#wire/cni.ts';
@@ -13,18 +14,26 @@ export const cniFlannel: Program = {
       host.output.write(JSON.stringify({ cniVersion: '1.0.0', code, msg }));
       return 1;
     };
-    const { name = 'cbr0' } = JSON.parse(host.env['CNI_CONFIG'] ?? '{}') as { readonly name?: string };
+    const { name = 'cbr0' } = JSON.parse(host.env['CNI_CONFIG'] ?? '{}') as {
+      readonly name?: string;
+    };
     const path = `/var/lib/cni/networks/${name}`;
     const store = (host.disk.read(path) as AddressStore | undefined) ?? { last: 0, taken: {} };
     const containerId = host.env['CNI_CONTAINERID'] ?? '';
     const namespace = host.env['CNI_NETNS'] ?? '';
     if (host.env['CNI_COMMAND'] === 'DEL') {
-      const taken = Object.fromEntries(Object.entries(store.taken).filter(([, holder]) => holder !== containerId));
+      const taken = Object.fromEntries(
+        Object.entries(store.taken).filter(([, holder]) => holder !== containerId),
+      );
       host.disk.write(path, { ...store, taken } satisfies AddressStore);
       return 0;
     }
     const subnet = /^FLANNEL_SUBNET=(.+)$/m.exec(host.disk.readText(subnetFile) ?? '')?.[1];
-    if (subnet === undefined) return fail(999, `loadFlannelSubnetEnv failed: open ${subnetFile}: no such file or directory`);
+    if (subnet === undefined)
+      return fail(
+        999,
+        `loadFlannelSubnetEnv failed: open ${subnetFile}: no such file or directory`,
+      );
     const address = decideAddress(store, subnet);
     if (address === undefined) return fail(11, `no IP addresses available in range set: ${subnet}`);
     host.disk.write(path, {

@@ -1,4 +1,5 @@
-// flanneld runs on every node. It writes the node's pod subnet to a file and maintains routes to the other nodes' pods.
+// flanneld runs on every node. It writes the node's pod subnet to a file and maintains routes to
+// the other nodes' pods.
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { Node } from '#api/generated/core-v1.ts';
@@ -14,14 +15,16 @@ import { serveTasks } from '#images/http-app.ts';
 import { imageProgram } from '#images/image-content.ts';
 
 const annotation = (name: string): string => `flannel.alpha.coreos.com/${name}`;
-const addressOf = ({ status }: Node): string | undefined => status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+const addressOf = ({ status }: Node): string | undefined =>
+  status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
 
 /** One tunnel route to each other node's pod CIDR. */
 function computeTunnels(nodes: readonly Node[], own: string): readonly Route[] {
   const routes: Route[] = [];
   for (const node of nodes) {
     const [destination = '', via] = [node.spec?.podCIDR, addressOf(node)];
-    if (node.metadata.name !== own && destination !== '' && via !== undefined) routes.push({ destination, via, owner: 'flannel' });
+    if (node.metadata.name !== own && destination !== '' && via !== undefined)
+      routes.push({ destination, via, owner: 'flannel' });
   }
   return routes.sort((a, b) => ascending(a.destination, b.destination));
 }
@@ -42,7 +45,12 @@ class Agent {
     const nodes = startInformer(host, client, refs.nodes);
     const changed = host.tasks.mailbox<true>();
     nodes.onChange(({ object, old }) => {
-      if (old === undefined || old.spec?.podCIDR !== object.spec?.podCIDR || addressOf(old) !== addressOf(object)) changed.put(true);
+      if (
+        old === undefined ||
+        old.spec?.podCIDR !== object.spec?.podCIDR ||
+        addressOf(old) !== addressOf(object)
+      )
+        changed.put(true);
     });
     yield* nodes.waitForSync();
     klog(host, 'I', 'kube.go:152', 'Node controller sync successful');
@@ -50,10 +58,22 @@ class Agent {
       const node = nodes.get(own);
       const subnet = node?.spec?.podCIDR;
       if (node === undefined || subnet === undefined || subnet === '')
-        klog(host, 'E', 'main.go:359', `Error registering network: failed to acquire lease: node "${own}" pod cidr not assigned`);
+        klog(
+          host,
+          'E',
+          'main.go:359',
+          `Error registering network: failed to acquire lease: node "${own}" pod cidr not assigned`,
+        );
       else if (!this.isReady) {
         yield* this.#annotate(() =>
-          client.patch(refs.nodes, '', own, mergePatch, { metadata: { annotations: annotationsOf(node) } }, { subresource: 'status' }),
+          client.patch(
+            refs.nodes,
+            '',
+            own,
+            mergePatch,
+            { metadata: { annotations: annotationsOf(node) } },
+            { subresource: 'status' },
+          ),
         );
         this.#writeSubnet(subnet);
         this.isReady = true;
@@ -79,7 +99,9 @@ class Agent {
   /** The plugin reads it for every pod. */
   #writeSubnet(subnet: string): void {
     const host = this.#host;
-    const configuration = JSON.parse(host.disk.readText('/etc/kube-flannel/net-conf.json') ?? '{}') as { readonly Network?: string };
+    const configuration = JSON.parse(
+      host.disk.readText('/etc/kube-flannel/net-conf.json') ?? '{}',
+    ) as { readonly Network?: string };
     const gateway = subnet.replace(/\d+\/(\d+)$/, '1/$1');
     host.disk.write(
       '/run/flannel/subnet.env',
@@ -109,7 +131,11 @@ const flanneld: Program = {
     host.tasks.spawn('flannel', agent.run());
     return yield* serveTasks(host, port === 0 ? [] : [port], function* ({ path }) {
       const isHealthy = path === '/healthz' || (path === '/readyz' && agent.isReady);
-      return { status: isHealthy ? 200 : 503, headers: { 'content-type': 'text/plain' }, body: isHealthy ? 'flanneld is running\n' : '' };
+      return {
+        status: isHealthy ? 200 : 503,
+        headers: { 'content-type': 'text/plain' },
+        body: isHealthy ? 'flanneld is running\n' : '',
+      };
     });
   },
 };

@@ -1,4 +1,5 @@
-// The annotations that decide who may ask and which backend answers. Source: ingress-nginx's user guide, "Annotations".
+// The annotations that decide who may ask and which backend answers. Source: ingress-nginx's user
+// guide, "Annotations".
 import { decodeBase64 } from '#api/meta/base64.ts';
 import { sha256Hex } from '#api/meta/sha256.ts';
 import { isInRanges } from '#kernel/network/cidr.ts';
@@ -11,54 +12,91 @@ const prefix = 'nginx.ingress.kubernetes.io/';
 const obeyed = new Set(
   `rewrite-target use-regex ssl-redirect allowlist-source-range whitelist-source-range denylist-source-range canary canary-by-header
   canary-by-header-value canary-by-cookie canary-weight canary-weight-total auth-type auth-secret auth-secret-type auth-realm affinity
-  session-cookie-name session-cookie-path session-cookie-max-age session-cookie-expires force-ssl-redirect`.split(/\s+/),
+  session-cookie-name session-cookie-path session-cookie-max-age session-cookie-expires force-ssl-redirect`.split(
+    /\s+/,
+  ),
 );
 
 /** `name` comes without the prefix. */
-export const annotation = (annotations: Annotations, name: string): string | undefined => annotations[prefix + name];
+export const annotation = (annotations: Annotations, name: string): string | undefined =>
+  annotations[prefix + name];
 
 /** The annotations that the real controller may obey, and ours does not. */
 export function findIgnored(annotations: Annotations = {}): readonly string[] {
-  return Object.keys(annotations).filter((key) => key.startsWith(prefix) && !obeyed.has(key.slice(prefix.length)));
+  return Object.keys(annotations).filter(
+    (key) => key.startsWith(prefix) && !obeyed.has(key.slice(prefix.length)),
+  );
 }
 
 export function admitsClient(annotations: Annotations, ip: string): boolean {
-  const allowed = annotation(annotations, 'allowlist-source-range') ?? annotation(annotations, 'whitelist-source-range');
+  const allowed =
+    annotation(annotations, 'allowlist-source-range') ??
+    annotation(annotations, 'whitelist-source-range');
   const denied = annotation(annotations, 'denylist-source-range') ?? '';
-  return !isInRanges(denied.split(','), ip) && (allowed === undefined || isInRanges(allowed.split(','), ip));
+  return (
+    !isInRanges(denied.split(','), ip) &&
+    (allowed === undefined || isInRanges(allowed.split(','), ip))
+  );
 }
 
-function readCookie(headers: HttpRequest['headers'], wanted: string | undefined): string | undefined {
+function readCookie(
+  headers: HttpRequest['headers'],
+  wanted: string | undefined,
+): string | undefined {
   const cookies = (headers['cookie'] ?? '').split(';').map((cookie) => cookie.trim().split('='));
   return cookies.find(([name]) => name === wanted)?.[1];
 }
 
-/** The header decides first, then the cookie, then the weight. `draw` returns a random whole number below its argument. */
-export function choosesCanary(annotations: Annotations, headers: HttpRequest['headers'], draw: (below: number) => number): boolean {
+/**
+ * The header decides first, then the cookie, then the weight. `draw` returns a random whole number
+ * below its argument.
+ */
+export function choosesCanary(
+  annotations: Annotations,
+  headers: HttpRequest['headers'],
+  draw: (below: number) => number,
+): boolean {
   const header = headers[annotation(annotations, 'canary-by-header')?.toLowerCase() ?? ''];
   const wanted = annotation(annotations, 'canary-by-header-value');
   if (wanted !== undefined && header === wanted) return true;
   const cookie = readCookie(headers, annotation(annotations, 'canary-by-cookie'));
-  const order = [wanted === undefined ? header : undefined, cookie].find((value) => value === 'always' || value === 'never');
+  const order = [wanted === undefined ? header : undefined, cookie].find(
+    (value) => value === 'always' || value === 'never',
+  );
   if (order !== undefined) return order === 'always';
-  return draw(Number(annotation(annotations, 'canary-weight-total')) || 100) < Number(annotation(annotations, 'canary-weight'));
+  return (
+    draw(Number(annotation(annotations, 'canary-weight-total')) || 100) <
+    Number(annotation(annotations, 'canary-weight'))
+  );
 }
 
 /** The user and password of a request with basic authentication. */
-export function readAccount(headers: HttpRequest['headers']): readonly [user: string, password: string] | undefined {
+export function readAccount(
+  headers: HttpRequest['headers'],
+): readonly [user: string, password: string] | undefined {
   const [, user, password = ''] =
-    /^([^:]+):(.*)$/.exec(decodeBase64(/^Basic (.+)/.exec(headers['authorization'] ?? '')?.[1] ?? '') ?? '') ?? [];
+    /^([^:]+):(.*)$/.exec(
+      decodeBase64(/^Basic (.+)/.exec(headers['authorization'] ?? '')?.[1] ?? '') ?? '',
+    ) ?? [];
   return user === undefined ? undefined : [user, password];
 }
 
-/** `data` is that of the auth-secret. Returns nginx's status for a refusal: 503 for an unusable secret, 500 for an unknown hash. */
+/**
+ * `data` is that of the auth-secret. Returns nginx's status for a refusal: 503 for an unusable
+ * secret, 500 for an unknown hash.
+ */
 export function checkPassword(
   annotations: Annotations,
   data: Annotations | undefined,
   headers: HttpRequest['headers'],
 ): 401 | 500 | 503 | undefined {
   const isMap = annotation(annotations, 'auth-secret-type') === 'auth-map';
-  if (annotation(annotations, 'auth-type') !== 'basic' || data === undefined || (!isMap && data['auth'] === undefined)) return 503;
+  if (
+    annotation(annotations, 'auth-type') !== 'basic' ||
+    data === undefined ||
+    (!isMap && data['auth'] === undefined)
+  )
+    return 503;
   const lines = isMap
     ? Object.entries(data).map(([user, hash]) => `${user}:${decodeBase64(hash)}`)
     : (decodeBase64(data['auth'] ?? '') ?? '').split('\n');
@@ -70,20 +108,34 @@ export function checkPassword(
 }
 
 const sessionCookie = (annotations: Annotations): string | undefined =>
-  annotation(annotations, 'affinity') === 'cookie' ? (annotation(annotations, 'session-cookie-name') ?? 'INGRESSCOOKIE') : undefined;
+  annotation(annotations, 'affinity') === 'cookie'
+    ? (annotation(annotations, 'session-cookie-name') ?? 'INGRESSCOOKIE')
+    : undefined;
 const sessionOf = (endpoint: string): string => sha256Hex(endpoint).slice(0, 32);
 
 /** The endpoint that the request's session cookie names, if it is still there. */
-export function findSticky(annotations: Annotations, headers: HttpRequest['headers'], endpoints: readonly string[]): string | undefined {
+export function findSticky(
+  annotations: Annotations,
+  headers: HttpRequest['headers'],
+  endpoints: readonly string[],
+): string | undefined {
   const session = readCookie(headers, sessionCookie(annotations));
-  return session === undefined ? undefined : endpoints.find((endpoint) => sessionOf(endpoint) === session);
+  return session === undefined
+    ? undefined
+    : endpoints.find((endpoint) => sessionOf(endpoint) === session);
 }
 
 /** The Set-Cookie header that ties a client to an endpoint; undefined without affinity. */
-export function startSession(annotations: Annotations, path: string, endpoint: string): string | undefined {
+export function startSession(
+  annotations: Annotations,
+  path: string,
+  endpoint: string,
+): string | undefined {
   const name = sessionCookie(annotations);
   if (name === undefined) return undefined;
-  const seconds = annotation(annotations, 'session-cookie-max-age') ?? annotation(annotations, 'session-cookie-expires');
+  const seconds =
+    annotation(annotations, 'session-cookie-max-age') ??
+    annotation(annotations, 'session-cookie-expires');
   const age = seconds === undefined ? '' : ` Max-Age=${seconds};`;
   return `${name}=${sessionOf(endpoint)};${age} Path=${annotation(annotations, 'session-cookie-path') ?? path}; HttpOnly`;
 }

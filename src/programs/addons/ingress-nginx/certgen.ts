@@ -1,4 +1,5 @@
-// kube-webhook-certgen. `create` stores a new CA and a serving certificate in a Secret. `patch` puts that CA into a webhook configuration.
+// kube-webhook-certgen. `create` stores a new CA and a serving certificate in a Secret. `patch`
+// puts that CA into a webhook configuration.
 import type { WebhookConfiguration } from '#api/admissionregistration/types.ts';
 import type { Secret } from '#api/generated/core-v1.ts';
 import { encodeBase64 } from '#api/meta/base64.ts';
@@ -22,13 +23,23 @@ export const certgen: Program = {
   *main(host, args) {
     const flags = parseFlags(args.slice(1), []);
     const { server, tls, tokenFile } = loadInClusterConfig(host);
-    const client = createApiClient(host, { server, tls, tokenFile, userAgent: 'kube-webhook-certgen' });
+    const client = createApiClient(host, {
+      server,
+      tls,
+      tokenFile,
+      userAgent: 'kube-webhook-certgen',
+    });
     const log = (level: string, message: string): void =>
-      host.output.error(`{"level":"${level}","msg":${JSON.stringify(message)},"time":"${formatTime(host.clock.wallMs())}"}\n`);
+      host.output.error(
+        `{"level":"${level}","msg":${JSON.stringify(message)},"time":"${formatTime(host.clock.wallMs())}"}\n`,
+      );
     try {
       if (args[0] === 'create') yield* create(host, client, flags, log);
       else if (args[0] === 'patch') yield* patch(client, flags, log);
-      else host.output.write('Use this to create a ca and signed certificates and patch admission webhooks\n');
+      else
+        host.output.write(
+          'Use this to create a ca and signed certificates and patch admission webhooks\n',
+        );
       return 0;
     } catch (error) {
       if (!isRequestError(error)) throw error;
@@ -49,9 +60,18 @@ function* create(host: Host, client: ApiClient, flags: Flags, log: Log): Task<vo
   if (existing !== undefined) return log('info', 'secret already exists');
   const notBeforeMs = host.clock.wallMs() - 300_000;
   const validity = { notBeforeMs, notAfterMs: notBeforeMs + hundredYearsMs };
-  const authority = issueCertificate(host.random, { commonName: 'nil1', isCa: true, usages: [], ...validity });
+  const authority = issueCertificate(host.random, {
+    commonName: 'nil1',
+    isCa: true,
+    usages: [],
+    ...validity,
+  });
   const names = (flags.get('host') ?? '').split(',');
-  const own = issueCertificate(host.random, { commonName: 'nil2', usages: ['server auth'], dnsNames: names, ...validity }, authority);
+  const own = issueCertificate(
+    host.random,
+    { commonName: 'nil2', usages: ['server auth'], dnsNames: names, ...validity },
+    authority,
+  );
   log('info', 'creating new secret');
   yield* client.create<Secret>(refs.secrets, namespace, {
     apiVersion: 'v1',
@@ -67,15 +87,25 @@ function* create(host: Host, client: ApiClient, flags: Flags, log: Log): Task<vo
 
 function* patch(client: ApiClient, flags: Flags, log: Log): Task<void> {
   const secretName = flags.get('secret-name') ?? '';
-  const secret = yield* client.get<Secret>(refs.secrets, flags.get('namespace') ?? 'default', secretName);
+  const secret = yield* client.get<Secret>(
+    refs.secrets,
+    flags.get('namespace') ?? 'default',
+    secretName,
+  );
   const caBundle = secret.data?.['ca'];
   if (caBundle === undefined) throw new NetworkError('EPROTO', `no ca in secret '${secretName}'`);
-  const kinds = { validating: 'validatingwebhookconfigurations', mutating: 'mutatingwebhookconfigurations' };
+  const kinds = {
+    validating: 'validatingwebhookconfigurations',
+    mutating: 'mutatingwebhookconfigurations',
+  };
   for (const [kind, resource] of Object.entries(kinds)) {
     if (flags.get(`patch-${kind}`) === 'false') continue;
     const name = flags.get('webhook-name') ?? '';
     const ref = { group: 'admissionregistration.k8s.io', version: 'v1', resource };
-    log('info', `patching webhook configurations '${name}' ${kind}=true, failurePolicy=${flags.get('patch-failure-policy') ?? ''}`);
+    log(
+      'info',
+      `patching webhook configurations '${name}' ${kind}=true, failurePolicy=${flags.get('patch-failure-policy') ?? ''}`,
+    );
     const configuration = yield* client.get<WebhookConfiguration>(ref, '', name);
     const failurePolicy = flags.get('patch-failure-policy');
     const webhooks = (configuration.webhooks ?? []).map((webhook) => ({

@@ -1,8 +1,12 @@
-// nginx-ingress-controller: routes requests to the pods behind the services that ingresses of its class name, and refuses ingresses that
-// clash.
+// nginx-ingress-controller: routes requests to the pods behind the services that ingresses of its
+// class name, and refuses ingresses that clash.
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
 import type { Secret } from '#api/generated/core-v1.ts';
-import type { Ingress, IngressClass, IngressLoadBalancerIngress } from '#api/generated/networking-v1.ts';
+import type {
+  Ingress,
+  IngressClass,
+  IngressLoadBalancerIngress,
+} from '#api/generated/networking-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { formatTime } from '#api/meta/time.ts';
 import { isRequestError } from '#client/api-error.ts';
@@ -34,8 +38,21 @@ import {
   readAccount,
   startSession,
 } from './annotations.ts';
-import { computeRoutes, findCanary, findClash, findRoute, matchesHost, rewritePath, type Route } from './routes.ts';
-import { issueDefaultCertificate, keyPairOf, queryText, ServiceProxy } from '#client/service-proxy.ts';
+import {
+  computeRoutes,
+  findCanary,
+  findClash,
+  findRoute,
+  matchesHost,
+  rewritePath,
+  type Route,
+} from './routes.ts';
+import {
+  issueDefaultCertificate,
+  keyPairOf,
+  queryText,
+  ServiceProxy,
+} from '#client/service-proxy.ts';
 import { notSimulated, notSimulatedReason } from '#api/limits/not-simulated.ts';
 
 /** The last three are in every manifest. docs/limits.md says that the ConfigMap is not read. */
@@ -54,7 +71,10 @@ const reasons = {
   504: 'Gateway Time-out',
 };
 
-function errorPage(status: keyof typeof reasons, headers: HttpResponse['headers'] = {}): HttpResponse {
+function errorPage(
+  status: keyof typeof reasons,
+  headers: HttpResponse['headers'] = {},
+): HttpResponse {
   const title = `${status} ${reasons[status]}`;
   const body = `<body>\n<center><h1>${title}</h1></center>\n<hr><center>nginx</center>\n</body>`;
   return {
@@ -71,12 +91,15 @@ interface Answer {
   readonly canary?: Route | undefined;
 }
 
-const targetOf = ({ namespace, backend: { service } }: Route) => [`${namespace}/${service?.name}`, service?.port ?? {}] as const;
+const targetOf = ({ namespace, backend: { service } }: Route) =>
+  [`${namespace}/${service?.name}`, service?.port ?? {}] as const;
 
 /** `default-web-80` */
 function upstreamName(route: Route | undefined): string | undefined {
   const service = route?.backend.service;
-  return service === undefined ? undefined : `${route?.namespace}-${service.name}-${service.port?.name ?? service.port?.number}`;
+  return service === undefined
+    ? undefined
+    : `${route?.namespace}-${service.name}-${service.port?.name ?? service.port?.number}`;
 }
 
 class Controller {
@@ -93,8 +116,14 @@ class Controller {
     this.#host = host;
     this.#flags = parseFlags(args, []);
     const { server, tls, tokenFile } = loadInClusterConfig(host);
-    this.#client = createApiClient(host, { server, tls, tokenFile, userAgent: 'nginx-ingress-controller' });
-    const onError = (message: string): void => klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
+    this.#client = createApiClient(host, {
+      server,
+      tls,
+      tokenFile,
+      userAgent: 'nginx-ingress-controller',
+    });
+    const onError = (message: string): void =>
+      klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
     this.#ingresses = startInformer(host, this.#client, refs.ingresses, { onError });
     this.#classes = startInformer(host, this.#client, refs.ingressClasses, { onError });
     this.#secrets = startInformer(host, this.#client, refs.secrets, { onError });
@@ -107,17 +136,26 @@ class Controller {
       '-------------------------------------------------------------------------------\nNGINX Ingress controller\n' +
         '  Release:       v1.15.1\n-------------------------------------------------------------------------------\n\n',
     );
-    yield* waitForSync(this.#ingresses, this.#classes, this.#secrets, this.#proxy.services, this.#proxy.slices);
+    yield* waitForSync(
+      this.#ingresses,
+      this.#classes,
+      this.#secrets,
+      this.#proxy.services,
+      this.#proxy.slices,
+    );
     const forget = (): void => void (this.#routes = undefined);
     this.#classes.onChange(forget);
-    const recorder = createEventRecorder(host, this.#client, { component: 'nginx-ingress-controller' });
+    const recorder = createEventRecorder(host, this.#client, {
+      component: 'nginx-ingress-controller',
+    });
     this.#ingresses.onChange(({ type, object }) => {
       forget();
       if (type === 'delete' || !this.#isOurs(object)) return;
       const subject = { ...object, apiVersion: 'networking.k8s.io/v1', kind: 'Ingress' };
       recorder.event(subject, 'Normal', 'Sync', 'Scheduled for sync');
       const ignored = findIgnored(object.metadata.annotations);
-      if (ignored.length > 0) recorder.event(subject, 'Warning', notSimulatedReason, notSimulated(ignored.join(', ')));
+      if (ignored.length > 0)
+        recorder.event(subject, 'Warning', notSimulatedReason, notSimulated(ignored.join(', ')));
       if (type !== 'add') return;
       const ingress = `${object.metadata.namespace ?? ''}/${object.metadata.name}`;
       klog(host, 'I', 'store.go:443', 'Found valid IngressClass', { ingress });
@@ -125,11 +163,18 @@ class Controller {
     });
     klog(host, 'I', 'nginx.go:339', 'Starting NGINX process');
     this.#listen(80, (request, remote) => this.#forward(request, remote, 'http'));
-    const tls = { own: issueDefaultCertificate(host, 'Kubernetes Ingress Controller Fake Certificate'), ownFor: this.#certificateFor };
+    const tls = {
+      own: issueDefaultCertificate(host, 'Kubernetes Ingress Controller Fake Certificate'),
+      ownFor: this.#certificateFor,
+    };
     this.#listen(443, (request, remote) => this.#forward(request, remote, 'https'), { tls });
     this.#listen(10254, function* ({ path }) {
       const isKnown = path === '/healthz' || path === '/metrics';
-      return { status: isKnown ? 200 : 404, headers: { 'content-type': 'text/plain' }, body: isKnown ? 'ok' : '404 page not found\n' };
+      return {
+        status: isKnown ? 200 : 404,
+        headers: { 'content-type': 'text/plain' },
+        body: isKnown ? 'ok' : '404 page not found\n',
+      };
     });
     const webhook = /:(\d+)$/.exec(this.#flags.get('validating-webhook') ?? '')?.[1];
     if (webhook !== undefined) {
@@ -146,7 +191,11 @@ class Controller {
     }
   }
 
-  #listen(port: number, answer: (request: HttpRequest, remote: string) => Task<HttpResponse>, options: ServeOptions = {}): void {
+  #listen(
+    port: number,
+    answer: (request: HttpRequest, remote: string) => Task<HttpResponse>,
+    options: ServeOptions = {},
+  ): void {
     const listener = this.#host.network.listen(`:${port}`, { family: 'data' });
     this.#host.tasks.spawn(
       `port ${port}`,
@@ -160,7 +209,9 @@ class Controller {
     const controller = this.#flags.get('controller-class') ?? 'k8s.io/ingress-nginx';
     if (name === undefined) return this.#flags.get('watch-ingress-without-class') === 'true';
     const found = this.#classes.get(name);
-    return found === undefined ? metadata.annotations?.[legacyClass] === 'nginx' : found.spec.controller === controller;
+    return found === undefined
+      ? metadata.annotations?.[legacyClass] === 'nginx'
+      : found.spec.controller === controller;
   };
 
   /** The keys of the secrets that ingresses name for a host. */
@@ -170,7 +221,11 @@ class Controller {
       .filter(this.#isOurs)
       .flatMap(({ metadata, spec }) =>
         (spec.tls ?? [])
-          .filter(({ hosts }) => hosts?.some((each) => matchesHost(each, name)) ?? spec.rules?.some(({ host }) => host === name))
+          .filter(
+            ({ hosts }) =>
+              hosts?.some((each) => matchesHost(each, name)) ??
+              spec.rules?.some(({ host }) => host === name),
+          )
           .map(({ secretName }) => `${metadata.namespace}/${secretName}`),
       );
   }
@@ -186,12 +241,15 @@ class Controller {
     const name = request.headers['host'] ?? '';
     const route = findRoute(this.#routes, name, request.path);
     const startedMs = this.#host.clock.nowMs();
-    const refusal = route === undefined ? errorPage(404) : this.#refuse(route, request, remote, scheme);
+    const refusal =
+      route === undefined ? errorPage(404) : this.#refuse(route, request, remote, scheme);
     const {
       response,
       upstream = '-',
       canary,
-    }: Answer = refusal === undefined ? yield* this.#ask(route as Route, request, remote, scheme) : { response: refusal };
+    }: Answer = refusal === undefined
+      ? yield* this.#ask(route as Route, request, remote, scheme)
+      : { response: refusal };
     const tookS = ((this.#host.clock.nowMs() - startedMs) / 1000).toFixed(3);
     const user = readAccount(request.headers)?.[0] ?? '-';
     // As in the real log, a canary's requests name the main backend first and the canary second.
@@ -202,18 +260,34 @@ class Controller {
   }
 
   /** nginx's own answer, if the request may not go on to a pod. */
-  #refuse({ annotations, namespace }: Route, request: HttpRequest, remote: string, scheme: string): HttpResponse | undefined {
+  #refuse(
+    { annotations, namespace }: Route,
+    request: HttpRequest,
+    remote: string,
+    scheme: string,
+  ): HttpResponse | undefined {
     const name = (request.headers['host'] ?? '').replace(/:\d+$/, '');
     const wantsHttps =
       annotation(annotations, 'force-ssl-redirect') === 'true' ||
       (this.#secretsFor(name).length > 0 && annotation(annotations, 'ssl-redirect') !== 'false');
-    if (scheme === 'http' && wantsHttps) return errorPage(308, { location: `https://${name}${request.path}${queryText(request)}` });
+    if (scheme === 'http' && wantsHttps)
+      return errorPage(308, { location: `https://${name}${request.path}${queryText(request)}` });
     if (!admitsClient(annotations, splitAddress(remote).ip)) return errorPage(403);
     if (annotation(annotations, 'auth-type') === undefined) return undefined;
     const secret = (annotation(annotations, 'auth-secret') ?? '').replace(`${namespace}/`, '');
-    const status = checkPassword(annotations, this.#secrets.get(`${namespace}/${secret}`)?.data, request.headers);
-    if (status === 500) this.#host.output.error(`Terrarium checks only $apr1$, {SHA} and {PLAIN} passwords in the secret ${secret}\n`);
-    if (status === 401) return errorPage(401, { 'www-authenticate': `Basic realm="${annotation(annotations, 'auth-realm') ?? ''}"` });
+    const status = checkPassword(
+      annotations,
+      this.#secrets.get(`${namespace}/${secret}`)?.data,
+      request.headers,
+    );
+    if (status === 500)
+      this.#host.output.error(
+        `Terrarium checks only $apr1$, {SHA} and {PLAIN} passwords in the secret ${secret}\n`,
+      );
+    if (status === 401)
+      return errorPage(401, {
+        'www-authenticate': `Basic realm="${annotation(annotations, 'auth-realm') ?? ''}"`,
+      });
     return status === undefined ? undefined : errorPage(status);
   }
 
@@ -226,13 +300,33 @@ class Controller {
     const isCanary =
       candidate !== undefined &&
       stickyIn(route) === undefined &&
-      (stickyIn(candidate) !== undefined || choosesCanary(candidate.annotations, headers, (below) => this.#host.random.below(below)));
+      (stickyIn(candidate) !== undefined ||
+        choosesCanary(candidate.annotations, headers, (below) => this.#host.random.below(below)));
     const canary = isCanary ? candidate : undefined;
     const sticky = stickyIn(canary ?? route);
-    const changed = { ...request, path: rewritePath(route, request.path), headers: { ...headers, 'x-forwarded-proto': scheme } };
-    const [upstream, response] = yield* this.#proxy.forward(...targetOf(canary ?? route), changed, remote, sticky);
-    const cookie = sticky === undefined && upstream !== '-' ? startSession(route.annotations, route.path, upstream) : undefined;
-    return { upstream, canary, response: { ...response, headers: { ...response.headers, ...definedFields({ 'set-cookie': cookie }) } } };
+    const changed = {
+      ...request,
+      path: rewritePath(route, request.path),
+      headers: { ...headers, 'x-forwarded-proto': scheme },
+    };
+    const [upstream, response] = yield* this.#proxy.forward(
+      ...targetOf(canary ?? route),
+      changed,
+      remote,
+      sticky,
+    );
+    const cookie =
+      sticky === undefined && upstream !== '-'
+        ? startSession(route.annotations, route.path, upstream)
+        : undefined;
+    return {
+      upstream,
+      canary,
+      response: {
+        ...response,
+        headers: { ...response.headers, ...definedFields({ 'set-cookie': cookie }) },
+      },
+    };
   }
 
   *#review({ body }: HttpRequest): Task<HttpResponse> {
@@ -241,8 +335,13 @@ class Controller {
     };
     const ingress = review.request?.object;
     const problem =
-      ingress === undefined || !this.#isOurs(ingress) ? undefined : findClash(ingress, this.#ingresses.list().filter(this.#isOurs));
-    const verdict = problem === undefined ? { allowed: true } : { allowed: false, status: { code: 400, message: problem } };
+      ingress === undefined || !this.#isOurs(ingress)
+        ? undefined
+        : findClash(ingress, this.#ingresses.list().filter(this.#isOurs));
+    const verdict =
+      problem === undefined
+        ? { allowed: true }
+        : { allowed: false, status: { code: 400, message: problem } };
     return {
       status: 200,
       headers: { 'content-type': 'application/json' },
@@ -250,30 +349,47 @@ class Controller {
     };
   }
 
-  /** Ingresses show the addresses that the controller was given, or those of the service that publishes it. */
+  /**
+   * Ingresses show the addresses that the controller was given, or those of the service that
+   * publishes it.
+   */
   *#publishAddresses(): Task<void> {
     const service = this.#proxy.services.get(this.#flags.get('publish-service') ?? '');
     const balanced = service?.status?.loadBalancer?.ingress ?? [];
     const outside = (service?.spec.externalIPs ?? []).map((ip) => ({ ip }));
-    const own = service?.spec.type === 'NodePort' || service?.spec.type === 'ClusterIP' ? [{ ip: service.spec.clusterIP ?? '' }] : [];
+    const own =
+      service?.spec.type === 'NodePort' || service?.spec.type === 'ClusterIP'
+        ? [{ ip: service.spec.clusterIP ?? '' }]
+        : [];
     const given = this.#flags
       .get('publish-status-address')
       ?.split(',')
       .map((ip) => ({ ip }));
-    const addresses = (given ?? [...balanced, ...outside, ...own]).map(({ ip, hostname }: IngressLoadBalancerIngress) =>
-      ip === undefined ? { hostname: hostname ?? '' } : { ip },
+    const addresses = (given ?? [...balanced, ...outside, ...own]).map(
+      ({ ip, hostname }: IngressLoadBalancerIngress) =>
+        ip === undefined ? { hostname: hostname ?? '' } : { ip },
     );
     for (const ingress of this.#ingresses.list().filter(this.#isOurs)) {
-      const before = (ingress.status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip ?? hostname).join();
+      const before = (ingress.status?.loadBalancer?.ingress ?? [])
+        .map(({ ip, hostname }) => ip ?? hostname)
+        .join();
       if (before === addresses.map((each) => Object.values(each)[0]).join()) continue;
       const { name, namespace = '' } = ingress.metadata;
       try {
         const status = { loadBalancer: { ingress: addresses } };
-        yield* this.#client.updateStatus<Ingress>(refs.ingresses, namespace, { ...ingress, status });
-        klog(this.#host, 'I', 'status.go:304', 'updating Ingress status', { namespace, ingress: name });
+        yield* this.#client.updateStatus<Ingress>(refs.ingresses, namespace, {
+          ...ingress,
+          status,
+        });
+        klog(this.#host, 'I', 'status.go:304', 'updating Ingress status', {
+          namespace,
+          ingress: name,
+        });
       } catch (error) {
         if (!isRequestError(error)) throw error;
-        klog(this.#host, 'W', 'status.go:309', 'error updating ingress rule', { err: error.message });
+        klog(this.#host, 'W', 'status.go:309', 'error updating ingress rule', {
+          err: error.message,
+        });
       }
     }
   }

@@ -10,7 +10,12 @@ const ingress = (
 ): Ingress => ({
   apiVersion: 'networking.k8s.io/v1',
   kind: 'Ingress',
-  metadata: { name, namespace: 'default', creationTimestamp: `2026-01-0${name.length}T00:00:00Z`, annotations },
+  metadata: {
+    name,
+    namespace: 'default',
+    creationTimestamp: `2026-01-0${name.length}T00:00:00Z`,
+    annotations,
+  },
   spec: {
     rules: [
       {
@@ -48,7 +53,9 @@ it.each([
   ['blog.example', '/cart', 'any'],
   ['deep.blog.example', '/', undefined],
   ['example', '/', undefined],
-])('%s%s goes to %s', (host, path, service) => expect(findRoute(computeRoutes(all), host, path)?.backend.service?.name).toBe(service));
+])('%s%s goes to %s', (host, path, service) =>
+  expect(findRoute(computeRoutes(all), host, path)?.backend.service?.name).toBe(service),
+);
 
 it('rewrites paths, and refuses a route that another ingress has', () => {
   const route = findRoute(computeRoutes(all), 'shop.example', '/api/v1/cats');
@@ -61,9 +68,15 @@ it('rewrites paths, and refuses a route that another ingress has', () => {
 
 it("keeps a host's requests from the rules of other hosts, and gives the rest to its default backend", () => {
   const narrow = ingress('dddd', 'docs.example', [['/v1', 'docs']]);
-  const serviceFor = (own: Ingress) => findRoute(computeRoutes([...all, own]), 'docs.example', '/v2')?.backend.service?.name;
+  const serviceFor = (own: Ingress) =>
+    findRoute(computeRoutes([...all, own]), 'docs.example', '/v2')?.backend.service?.name;
   expect(serviceFor(narrow)).toBeUndefined();
-  expect(serviceFor({ ...narrow, spec: { ...narrow.spec, defaultBackend: { service: { name: 'rest' } } } })).toBe('rest');
+  expect(
+    serviceFor({
+      ...narrow,
+      spec: { ...narrow.spec, defaultBackend: { service: { name: 'rest' } } },
+    }),
+  ).toBe('rest');
 });
 
 it.each([
@@ -75,6 +88,8 @@ it.each([
   ['/(?!admin)', '/admin', false],
   ['/(open', '/open', false],
 ])('the regular expression %s on %s: %s', (pattern, path, isFound) => {
-  const own = ingress('a', '', [[pattern, 'web', 'ImplementationSpecific']], { 'nginx.ingress.kubernetes.io/use-regex': 'true' });
+  const own = ingress('a', '', [[pattern, 'web', 'ImplementationSpecific']], {
+    'nginx.ingress.kubernetes.io/use-regex': 'true',
+  });
   expect(findRoute(computeRoutes([own]), 'shop.example', path) !== undefined).toBe(isFound);
 });

@@ -1,5 +1,5 @@
-// Which backend an ingress controller sends a request to: hosts and paths as networking.k8s.io/v1 defines them, nginx's way where that
-// leaves a choice.
+// Which backend an ingress controller sends a request to: hosts and paths as networking.k8s.io/v1
+// defines them, nginx's way where that leaves a choice.
 import { compilePerlPattern } from '#api/regex/perl-pattern.ts';
 import type { Match } from '#api/regex/regex.ts';
 import { ascending } from '#api/meta/order.ts';
@@ -21,11 +21,15 @@ export interface Route {
 
 /** The routes of all ingresses, oldest first. For the same host and path the oldest wins. */
 export function computeRoutes(ingresses: readonly Ingress[]): readonly Route[] {
-  const age = ({ metadata }: Ingress): string => `${metadata.creationTimestamp ?? ''} ${metadata.namespace ?? ''}/${metadata.name}`;
+  const age = ({ metadata }: Ingress): string =>
+    `${metadata.creationTimestamp ?? ''} ${metadata.namespace ?? ''}/${metadata.name}`;
   const sorted = [...ingresses].sort((a, b) => ascending(age(a), age(b)));
   return sorted.flatMap((ingress) => {
     const { name, namespace = 'default', annotations = {} } = ingress.metadata;
-    const route = (host: string, path: Pick<HTTPIngressPath, 'path' | 'pathType' | 'backend'>): Route => ({
+    const route = (
+      host: string,
+      path: Pick<HTTPIngressPath, 'path' | 'pathType' | 'backend'>,
+    ): Route => ({
       ingress: `${namespace}/${name}`,
       namespace,
       host,
@@ -39,8 +43,16 @@ export function computeRoutes(ingresses: readonly Ingress[]): readonly Route[] {
     const fallback =
       defaultBackend === undefined
         ? []
-        : hosts.map((host) => ({ ...route(host, { path: '/', pathType: 'Prefix', backend: defaultBackend }), isDefault: true }));
-    return [...rules.flatMap((rule) => (rule.http?.paths ?? []).map((path) => route(rule.host ?? '', path))), ...fallback];
+        : hosts.map((host) => ({
+            ...route(host, { path: '/', pathType: 'Prefix', backend: defaultBackend }),
+            isDefault: true,
+          }));
+    return [
+      ...rules.flatMap((rule) =>
+        (rule.http?.paths ?? []).map((path) => route(rule.host ?? '', path)),
+      ),
+      ...fallback,
+    ];
   });
 }
 
@@ -57,27 +69,39 @@ function findGroups(path: string, asked: string): Match['groups'] | undefined {
 }
 
 function matchesPath({ path, pathType, annotations }: Route, asked: string): boolean {
-  const usesRegex = annotation(annotations, 'use-regex') === 'true' || annotation(annotations, 'rewrite-target') !== undefined;
+  const usesRegex =
+    annotation(annotations, 'use-regex') === 'true' ||
+    annotation(annotations, 'rewrite-target') !== undefined;
   if (usesRegex && /[()[\]*+?|$]/.test(path)) return findGroups(path, asked) !== undefined;
   if (pathType === 'Exact') return asked === path;
   const folder = path.endsWith('/') ? path : `${path}/`;
   return asked === path || asked.startsWith(folder) || `${asked}/` === folder;
 }
 
-/** The named host before a wildcard before any. Only that host's paths count: the longest, and an exact one first. */
+/**
+ * The named host before a wildcard before any. Only that host's paths count: the longest, and an
+ * exact one first.
+ */
 export function findRoute(routes: readonly Route[], host: string, path: string): Route | undefined {
   const name = host.replace(/:\d+$/, '');
-  const rank = ({ path: own, pathType, isDefault }: Route): number => (isDefault ? 0 : own.length * 2 + (pathType === 'Exact' ? 1 : 0));
+  const rank = ({ path: own, pathType, isDefault }: Route): number =>
+    isDefault ? 0 : own.length * 2 + (pathType === 'Exact' ? 1 : 0);
   const candidates = routes.filter((each) => !isCanary(each) && matchesHost(each.host, name));
   const ofHost = Math.max(...candidates.map(hostRank));
   let best: Route | undefined;
   for (const route of candidates)
-    if (hostRank(route) === ofHost && matchesPath(route, path) && (best === undefined || rank(route) > rank(best))) best = route;
+    if (
+      hostRank(route) === ofHost &&
+      matchesPath(route, path) &&
+      (best === undefined || rank(route) > rank(best))
+    )
+      best = route;
   return best;
 }
 
 const isCanary = ({ annotations }: Route): boolean => annotation(annotations, 'canary') === 'true';
-const isSamePlace = (a: Route, b: Route): boolean => a.host === b.host && a.path === b.path && a.pathType === b.pathType;
+const isSamePlace = (a: Route, b: Route): boolean =>
+  a.host === b.host && a.path === b.path && a.pathType === b.pathType;
 
 /** The route that takes a part of this one's requests. A canary has no requests of its own. */
 export function findCanary(routes: readonly Route[], main: Route): Route | undefined {
@@ -96,11 +120,19 @@ export function rewritePath({ path, annotations }: Route, asked: string): string
 export function findClash(ingress: Ingress, others: readonly Ingress[]): string | undefined {
   const mine = computeRoutes([ingress]);
   const theirs = computeRoutes(
-    others.filter(({ metadata }) => metadata.name !== ingress.metadata.name || metadata.namespace !== ingress.metadata.namespace),
+    others.filter(
+      ({ metadata }) =>
+        metadata.name !== ingress.metadata.name ||
+        metadata.namespace !== ingress.metadata.namespace,
+    ),
   );
   for (const route of mine) {
     const clash = theirs.find(
-      (each) => !each.isDefault && !route.isDefault && isSamePlace(each, route) && isCanary(each) === isCanary(route),
+      (each) =>
+        !each.isDefault &&
+        !route.isDefault &&
+        isSamePlace(each, route) &&
+        isCanary(each) === isCanary(route),
     );
     if (clash !== undefined && route.host !== '')
       return `host "${route.host}" and path "${route.path}" is already defined in ingress ${clash.ingress}`;

@@ -1,4 +1,5 @@
-// local-path-provisioner: gives each claim of its StorageClass a folder on a node, created and removed by a helper pod.
+// local-path-provisioner: gives each claim of its StorageClass a folder on a node, created and
+// removed by a helper pod.
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
 import { selectedNode, classNameOf } from '#api/core/volume-match.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#api/generated/core-v1.ts';
@@ -63,15 +64,29 @@ class Provisioner {
     private readonly host: Host,
     args: readonly string[],
   ) {
-    logIgnoredFlags(host, 'local-path-provisioner', args, /^(debug|provisioner|config|configmap-name|namespace|service-account-name)$/);
+    logIgnoredFlags(
+      host,
+      'local-path-provisioner',
+      args,
+      /^(debug|provisioner|config|configmap-name|namespace|service-account-name)$/,
+    );
     const flags = parseFlags(args, ['debug']);
     const { server, tls, tokenFile, namespace } = loadInClusterConfig(host);
-    this.client = createApiClient(host, { server, tls, tokenFile, userAgent: 'local-path-provisioner' });
+    this.client = createApiClient(host, {
+      server,
+      tls,
+      tokenFile,
+      userAgent: 'local-path-provisioner',
+    });
     this.name = flags.get('provisioner') ?? host.env['PROVISIONER_NAME'] ?? 'rancher.io/local-path';
     this.configFile = flags.get('config') ?? '/etc/config/config.json';
-    this.configMap = flags.get('configmap-name') ?? host.env['CONFIGMAP_NAME'] ?? 'local-path-config';
+    this.configMap =
+      flags.get('configmap-name') ?? host.env['CONFIGMAP_NAME'] ?? 'local-path-config';
     this.namespace = flags.get('namespace') ?? host.env['POD_NAMESPACE'] ?? namespace;
-    this.account = flags.get('service-account-name') ?? host.env['SERVICE_ACCOUNT_NAME'] ?? 'local-path-provisioner-service-account';
+    this.account =
+      flags.get('service-account-name') ??
+      host.env['SERVICE_ACCOUNT_NAME'] ??
+      'local-path-provisioner-service-account';
   }
 
   *run(): Task<void> {
@@ -79,15 +94,28 @@ class Provisioner {
     const claims = startInformer(host, client, refs.claims);
     const volumes = startInformer(host, client, refs.volumes);
     const queue = createWorkQueue(host, 'provisioner', { baseDelayMs: 15_000 });
-    const recorder = createEventRecorder(host, client, { component: `${this.name}_${host.hostname}` });
+    const recorder = createEventRecorder(host, client, {
+      component: `${this.name}_${host.hostname}`,
+    });
     claims.onChange(({ type, object }) => {
-      if (type !== 'delete') queue.add(`claim/${object.metadata.namespace ?? ''}/${object.metadata.name}`);
+      if (type !== 'delete')
+        queue.add(`claim/${object.metadata.namespace ?? ''}/${object.metadata.name}`);
     });
     volumes.onChange(({ type, object }) => {
       if (type !== 'delete') queue.add(`volume/${object.metadata.name}`);
     });
-    const recordEvent = (claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void =>
-      recorder.event({ ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' }, type, reason, message);
+    const recordEvent = (
+      claim: PersistentVolumeClaim,
+      type: 'Normal' | 'Warning',
+      reason: string,
+      message: string,
+    ): void =>
+      recorder.event(
+        { ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' },
+        type,
+        reason,
+        message,
+      );
     const provision = this.provision.bind(this);
     const remove = this.remove.bind(this);
     const failed = (volume: string, message: string): void => {
@@ -111,7 +139,11 @@ class Provisioner {
         claim.metadata.annotations?.[provisionerAnnotation] === undefined
       )
         return;
-      const storageClass = yield* client.get<StorageClass>(refs.storageClasses, '', storageClassName);
+      const storageClass = yield* client.get<StorageClass>(
+        refs.storageClasses,
+        '',
+        storageClassName,
+      );
       const node = claim.metadata.annotations[selectedNode];
       // A claim that waits for its first consumer has no node yet.
       if (
@@ -121,7 +153,12 @@ class Provisioner {
         return;
       const volume = `pvc-${claim.metadata.uid ?? ''}`;
       if (volumes.get(volume) !== undefined) return;
-      recordEvent(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${name}"`);
+      recordEvent(
+        claim,
+        'Normal',
+        'Provisioning',
+        `External provisioner is provisioning volume for claim "${name}"`,
+      );
       try {
         yield* provision(volume, claim, storageClass, node);
       } catch (error) {
@@ -130,7 +167,12 @@ class Provisioner {
         recordEvent(claim, 'Warning', 'ProvisioningFailed', message);
         throw new RetryError(message);
       }
-      recordEvent(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volume}`);
+      recordEvent(
+        claim,
+        'Normal',
+        'ProvisioningSucceeded',
+        `Successfully provisioned volume ${volume}`,
+      );
     }
     yield* runController(host, {
       name: 'provisioner',
@@ -143,38 +185,80 @@ class Provisioner {
     });
   }
 
-  private *provision(name: string, claim: PersistentVolumeClaim, storageClass: StorageClass, node: string | undefined): Task<void> {
+  private *provision(
+    name: string,
+    claim: PersistentVolumeClaim,
+    storageClass: StorageClass,
+    node: string | undefined,
+  ): Task<void> {
     if (storageClass.provisioner !== this.name) return;
     const { accessModes = [], volumeMode = 'Filesystem', resources } = claim.spec;
-    if (volumeMode === 'Block') throw new RetryError(`${this.name} does not support block volume provisioning`);
+    if (volumeMode === 'Block')
+      throw new RetryError(`${this.name} does not support block volume provisioning`);
     if (accessModes.some((mode) => mode !== 'ReadWriteOnce' && mode !== 'ReadWriteOncePod'))
-      throw new RetryError('NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes');
+      throw new RetryError(
+        'NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes',
+      );
     if (node === undefined) throw new RetryError('configuration error, no node was specified');
     const { namespace = '', name: claimName, uid = '', resourceVersion = '' } = claim.metadata;
     const path = `${this.folderOn(node)}/${[name, namespace, claimName].join('_')}`;
     const storage = resources?.requests?.['storage'] ?? '0';
-    yield* this.runHelperPod('create', 'setup', { volume: name, path, node, volumeMode, bytes: wholeValue(storage) });
-    const hostname = (yield* this.client.get(refs.nodes, '', node)).metadata.labels?.['kubernetes.io/hostname'] ?? node;
+    yield* this.runHelperPod('create', 'setup', {
+      volume: name,
+      path,
+      node,
+      volumeMode,
+      bytes: wholeValue(storage),
+    });
+    const hostname =
+      (yield* this.client.get(refs.nodes, '', node)).metadata.labels?.['kubernetes.io/hostname'] ??
+      node;
     const volume: PersistentVolume = {
       apiVersion: 'v1',
       kind: 'PersistentVolume',
-      metadata: { name, annotations: { 'local.path.provisioner/selected-node': node, [provisionedByAnnotation]: this.name } },
+      metadata: {
+        name,
+        annotations: {
+          'local.path.provisioner/selected-node': node,
+          [provisionedByAnnotation]: this.name,
+        },
+      },
       spec: {
         persistentVolumeReclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
         storageClassName: storageClass.metadata.name,
         accessModes,
         volumeMode,
         capacity: { storage },
-        claimRef: { apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name: claimName, uid, resourceVersion },
+        claimRef: {
+          apiVersion: 'v1',
+          kind: 'PersistentVolumeClaim',
+          namespace,
+          name: claimName,
+          uid,
+          resourceVersion,
+        },
         hostPath: { path, type: 'DirectoryOrCreate' },
         nodeAffinity: {
-          required: { nodeSelectorTerms: [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: [hostname] }] }] },
+          required: {
+            nodeSelectorTerms: [
+              {
+                matchExpressions: [
+                  { key: 'kubernetes.io/hostname', operator: 'In', values: [hostname] },
+                ],
+              },
+            ],
+          },
         },
       },
     };
     yield* this.client.create(refs.volumes, '', volume);
     this.log(`Created volume ${name} on ${node}:${path}`);
-    this.host.trace.emit<LocalPathProvisionerEvent>({ type: 'local-path.provisioned', volume: name, node, path });
+    this.host.trace.emit<LocalPathProvisionerEvent>({
+      type: 'local-path.provisioned',
+      volume: name,
+      node,
+      path,
+    });
   }
 
   /** Deletes one of this provisioner's volumes after its claim is gone. */
@@ -201,29 +285,51 @@ class Provisioner {
     });
     yield* ignoring(isNotFound, this.client.delete(refs.volumes, '', name));
     this.log(`Deleted volume ${name} on ${node}:${path}`);
-    this.host.trace.emit<LocalPathProvisionerEvent>({ type: 'local-path.deleted', volume: name, node, path });
+    this.host.trace.emit<LocalPathProvisionerEvent>({
+      type: 'local-path.deleted',
+      volume: name,
+      node,
+      path,
+    });
   }
 
   /** The configured volume folder of a node; a random one if there are several. */
   private folderOn(node: string): string {
     const { value } = tryParseYaml(this.host.disk.readText(this.configFile) ?? '');
     const map =
-      (value as { readonly nodePathMap?: readonly { readonly node: string; readonly paths: readonly string[] }[] } | null)?.nodePathMap ??
-      [];
+      (
+        value as {
+          readonly nodePathMap?: readonly {
+            readonly node: string;
+            readonly paths: readonly string[];
+          }[];
+        } | null
+      )?.nodePathMap ?? [];
     const paths =
-      (map.find((each) => each.node === node) ?? map.find((each) => each.node === 'DEFAULT_PATH_FOR_NON_LISTED_NODES'))?.paths ?? [];
+      (
+        map.find((each) => each.node === node) ??
+        map.find((each) => each.node === 'DEFAULT_PATH_FOR_NON_LISTED_NODES')
+      )?.paths ?? [];
     const path = paths[paths.length > 1 ? this.host.random.below(paths.length) : 0];
     if (path === undefined) throw new RetryError(`no local path available on node ${node}`);
     return path;
   }
 
   /** Runs one of the configured scripts in a pod on the node, and waits until it has succeeded. */
-  private *runHelperPod(action: string, script: string, { volume, path, node, volumeMode, bytes }: Folder): Task<void> {
+  private *runHelperPod(
+    action: string,
+    script: string,
+    { volume, path, node, volumeMode, bytes }: Folder,
+  ): Task<void> {
     const { client, namespace, host } = this;
-    const template = tryParseYaml(host.disk.readText(`${this.configFile.slice(0, this.configFile.lastIndexOf('/'))}/helperPod.yaml`) ?? '')
-      .value as unknown as Pod | null;
+    const template = tryParseYaml(
+      host.disk.readText(
+        `${this.configFile.slice(0, this.configFile.lastIndexOf('/'))}/helperPod.yaml`,
+      ) ?? '',
+    ).value as unknown as Pod | null;
     const [container] = template?.spec.containers ?? [];
-    if (template === null || container === undefined) throw new RetryError('invalid helper pod: no containers');
+    if (template === null || container === undefined)
+      throw new RetryError('invalid helper pod: no containers');
     const parent = path.slice(0, path.lastIndexOf('/'));
     const name = `${template.metadata.name}-${action}-${volume}`.slice(0, 128);
     const pod = {
@@ -275,7 +381,9 @@ class Provisioner {
       const untilMs = host.clock.nowMs() + timeoutMs;
       while ((yield* client.get<Pod>(refs.pods, namespace, name)).status?.phase !== 'Succeeded') {
         if (host.clock.nowMs() >= untilMs)
-          throw new RetryError(`failed to ${action} volume ${volume}: ${action} process timeout after ${timeoutMs / 1000} seconds`);
+          throw new RetryError(
+            `failed to ${action} volume ${volume}: ${action} process timeout after ${timeoutMs / 1000} seconds`,
+          );
         yield* host.clock.sleep(1000);
       }
     } finally {
@@ -284,6 +392,8 @@ class Provisioner {
   }
 
   private log(message: string, level = 'info'): void {
-    this.host.output.error(`time="${formatTime(this.host.clock.wallMs())}" level=${level} msg=${JSON.stringify(message)}\n`);
+    this.host.output.error(
+      `time="${formatTime(this.host.clock.wallMs())}" level=${level} msg=${JSON.stringify(message)}\n`,
+    );
   }
 }

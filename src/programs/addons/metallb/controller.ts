@@ -1,4 +1,5 @@
-// MetalLB's controller: gives services of type LoadBalancer an address of a pool, and maintains the secrets for its speakers and webhooks.
+// MetalLB's controller: gives services of type LoadBalancer an address of a pool, and maintains the
+// secrets for its speakers and webhooks.
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
 import type { WebhookConfiguration } from '#api/admissionregistration/types.ts';
 import type { Secret, Service } from '#api/generated/core-v1.ts';
@@ -23,13 +24,25 @@ import { serveTasks } from '#images/http-app.ts';
 import { imageProgram } from '#images/image-content.ts';
 import { allocate, type IpAddressPool, parseRange, poolOf } from './pools.ts';
 
-export const metallb = (resource: string) => ({ group: 'metallb.io', version: 'v1beta1', resource });
-export const addressOf = (service: Service): string | undefined => service.status?.loadBalancer?.ingress?.[0]?.ip;
+export const metallb = (resource: string) => ({
+  group: 'metallb.io',
+  version: 'v1beta1',
+  resource,
+});
+export const addressOf = (service: Service): string | undefined =>
+  service.status?.loadBalancer?.ingress?.[0]?.ip;
 const fromPool = 'metallb.io/ip-allocated-from-pool';
 
 /** Writes one line of MetalLB's JSON log. */
-export function logJson(host: Host, level: string, message: string, values: Readonly<Record<string, string>> = {}): void {
-  const shown = Object.entries(values).map(([name, value]) => `,${JSON.stringify(name)}:${JSON.stringify(value)}`);
+export function logJson(
+  host: Host,
+  level: string,
+  message: string,
+  values: Readonly<Record<string, string>> = {},
+): void {
+  const shown = Object.entries(values).map(
+    ([name, value]) => `,${JSON.stringify(name)}:${JSON.stringify(value)}`,
+  );
   host.output.write(
     `{"caller":"main.go:105","level":"${level}","msg":${JSON.stringify(message)},"ts":"${formatTime(host.clock.wallMs())}"${shown.join('')}}\n`,
   );
@@ -41,7 +54,11 @@ export function* serveHealth(host: Host, args: readonly string[]): Task<number> 
   const port = Number(/--port=(\d+)/.exec(args.join(' '))?.[1] ?? 7472);
   return yield* serveTasks(host, [17472, port], function* ({ path }) {
     const isKnown = ['/healthz', '/readyz', '/metrics'].includes(path);
-    return { status: isKnown ? 200 : 404, headers: { 'content-type': 'text/plain' }, body: isKnown ? 'ok' : '404 page not found\n' };
+    return {
+      status: isKnown ? 200 : 404,
+      headers: { 'content-type': 'text/plain' },
+      body: isKnown ? 'ok' : '404 page not found\n',
+    };
   });
 }
 
@@ -51,15 +68,30 @@ class Controller {
   readonly #namespace: string;
   readonly #services: RunningInformer<Service>;
   readonly #pools: RunningInformer<IpAddressPool & ApiObject>;
-  readonly #recordEvent: (service: Service, type: 'Normal' | 'Warning', reason: string, message: string) => void;
+  readonly #recordEvent: (
+    service: Service,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+  ) => void;
 
   constructor(host: Host) {
     const { server, tls, tokenFile, namespace } = loadInClusterConfig(host);
     this.#host = host;
     this.#namespace = namespace;
-    this.#client = createApiClient(host, { server, tls, tokenFile, userAgent: 'metallb-controller' });
+    this.#client = createApiClient(host, {
+      server,
+      tls,
+      tokenFile,
+      userAgent: 'metallb-controller',
+    });
     this.#services = startInformer(host, this.#client, refs.services);
-    this.#pools = startInformer<IpAddressPool & ApiObject>(host, this.#client, metallb('ipaddresspools'), { namespace });
+    this.#pools = startInformer<IpAddressPool & ApiObject>(
+      host,
+      this.#client,
+      metallb('ipaddresspools'),
+      { namespace },
+    );
     const recorder = createEventRecorder(host, this.#client, { component: 'metallb-controller' });
     this.#recordEvent = (service, type, reason, message) =>
       recorder.event({ ...service, apiVersion: 'v1', kind: 'Service' }, type, reason, message);
@@ -77,12 +109,17 @@ class Controller {
       serveHttp(host, listener, (request) => this.#review(request), { tls: { own: identity.own } }),
     );
     const failed = new Map<string, string>();
-    yield* runController(host, { name: 'metallb', watches: [this.#services, this.#pools], reconcile: () => this.#assignAll(failed) });
+    yield* runController(host, {
+      name: 'metallb',
+      watches: [this.#services, this.#pools],
+      reconcile: () => this.#assignAll(failed),
+    });
   }
 
   /** `failed` holds each Service's last problem, so that it is reported once. */
   *#assignAll(failed: Map<string, string>): Task<void> {
-    for (const service of this.#services.list()) yield* this.#keepTrying(() => this.#assign(service, failed));
+    for (const service of this.#services.list())
+      yield* this.#keepTrying(() => this.#assign(service, failed));
   }
 
   *#keepTrying(work: () => Task<void>): Task<void> {
@@ -118,7 +155,12 @@ class Controller {
   #makeIdentity(): { readonly authority: KeyPair; readonly own: KeyPair } {
     const notBeforeMs = this.#host.clock.wallMs();
     const validity = { notBeforeMs, notAfterMs: notBeforeMs + 3650 * 86_400_000 };
-    const authority = issueCertificate(this.#host.random, { commonName: 'cert', isCa: true, usages: [], ...validity });
+    const authority = issueCertificate(this.#host.random, {
+      commonName: 'cert',
+      isCa: true,
+      usages: [],
+      ...validity,
+    });
     const name = `metallb-webhook-service.${this.#namespace}.svc`;
     const own = issueCertificate(
       this.#host.random,
@@ -129,24 +171,44 @@ class Controller {
   }
 
   *#trustWebhook({ certificate }: KeyPair): Task<void> {
-    const ref = { group: 'admissionregistration.k8s.io', version: 'v1', resource: 'validatingwebhookconfigurations' };
-    const configuration = yield* this.#client.get<WebhookConfiguration>(ref, '', 'metallb-webhook-configuration');
+    const ref = {
+      group: 'admissionregistration.k8s.io',
+      version: 'v1',
+      resource: 'validatingwebhookconfigurations',
+    };
+    const configuration = yield* this.#client.get<WebhookConfiguration>(
+      ref,
+      '',
+      'metallb-webhook-configuration',
+    );
     const caBundle = encodeBase64(encodeCertificate(certificate));
-    const webhooks = (configuration.webhooks ?? []).map((webhook) => ({ ...webhook, clientConfig: { ...webhook.clientConfig, caBundle } }));
+    const webhooks = (configuration.webhooks ?? []).map((webhook) => ({
+      ...webhook,
+      clientConfig: { ...webhook.clientConfig, caBundle },
+    }));
     yield* this.#client.update<WebhookConfiguration>(ref, '', { ...configuration, webhooks });
   }
 
   *#review({ body }: HttpRequest): Task<HttpResponse> {
-    type Review = { readonly request?: { readonly uid: string; readonly object?: Partial<IpAddressPool> & ApiObject } };
+    type Review = {
+      readonly request?: {
+        readonly uid: string;
+        readonly object?: Partial<IpAddressPool> & ApiObject;
+      };
+    };
     const review = (typeof body === 'string' ? JSON.parse(body) : body) as Review;
-    const wrong = (review.request?.object?.spec?.addresses ?? []).find((range) => !range.includes(':') && parseRange(range) === undefined);
+    const wrong = (review.request?.object?.spec?.addresses ?? []).find(
+      (range) => !range.includes(':') && parseRange(range) === undefined,
+    );
     const name = review.request?.object?.metadata.name ?? '';
     const problem =
       wrong === undefined
         ? undefined
         : `parsing address pool ${name}: invalid CIDR "${wrong}" in pool "${name}": invalid CIDR address: ${wrong}`;
     const verdict =
-      problem === undefined ? { allowed: true } : { allowed: false, status: { code: 403, message: problem, reason: problem } };
+      problem === undefined
+        ? { allowed: true }
+        : { allowed: false, status: { code: 403, message: problem, reason: problem } };
     return {
       status: 200,
       headers: { 'content-type': 'application/json' },
@@ -159,18 +221,34 @@ class Controller {
     const key = `${namespace}/${name}`;
     const pools = this.#pools.list();
     const address = addressOf(service);
-    const isOurs = service.spec.type === 'LoadBalancer' && service.spec.loadBalancerClass === undefined;
-    if (!isOurs || pools.length === 0 || (address !== undefined && poolOf(pools, address) !== undefined)) return;
-    const others = this.#services.list().filter((each) => each !== service && each.spec.type === 'LoadBalancer');
+    const isOurs =
+      service.spec.type === 'LoadBalancer' && service.spec.loadBalancerClass === undefined;
+    if (
+      !isOurs ||
+      pools.length === 0 ||
+      (address !== undefined && poolOf(pools, address) !== undefined)
+    )
+      return;
+    const others = this.#services
+      .list()
+      .filter((each) => each !== service && each.spec.type === 'LoadBalancer');
     const taken = new Set(others.map(addressOf).filter((each) => each !== undefined));
     const requestedAddress =
-      annotations['metallb.io/loadBalancerIPs'] ?? annotations['metallb.universe.tf/loadBalancerIPs'] ?? service.spec.loadBalancerIP;
-    const pool = annotations['metallb.io/address-pool'] ?? annotations['metallb.universe.tf/address-pool'];
+      annotations['metallb.io/loadBalancerIPs'] ??
+      annotations['metallb.universe.tf/loadBalancerIPs'] ??
+      service.spec.loadBalancerIP;
+    const pool =
+      annotations['metallb.io/address-pool'] ?? annotations['metallb.universe.tf/address-pool'];
     const found = allocate(pools, taken, { namespace, address: requestedAddress, pool });
     if ('problem' in found) {
       if (failed.get(key) === found.problem) return;
       failed.set(key, found.problem);
-      this.#recordEvent(service, 'Warning', 'AllocationFailed', `Failed to allocate IP for "${key}": ${found.problem}`);
+      this.#recordEvent(
+        service,
+        'Warning',
+        'AllocationFailed',
+        `Failed to allocate IP for "${key}": ${found.problem}`,
+      );
       return;
     }
     failed.delete(key);
@@ -179,7 +257,11 @@ class Controller {
       metadata: { ...service.metadata, annotations: { ...annotations, [fromPool]: found.pool } },
       status: { ...service.status, loadBalancer: { ingress: [{ ip: found.address }] } },
     });
-    logJson(this.#host, 'info', 'IP address assigned by controller', { event: 'ipAllocated', ip: `["${found.address}"]`, service: key });
+    logJson(this.#host, 'info', 'IP address assigned by controller', {
+      event: 'ipAllocated',
+      ip: `["${found.address}"]`,
+      service: key,
+    });
     this.#recordEvent(service, 'Normal', 'IPAllocated', `Assigned IP ["${found.address}"]`);
   }
 }

@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
 import { allocate, type IpAddressPool, parseRange } from './pools.ts';
 
-const pool = (name: string, addresses: readonly string[], more: Partial<IpAddressPool['spec']> = {}): IpAddressPool => ({
+const pool = (
+  name: string,
+  addresses: readonly string[],
+  more: Partial<IpAddressPool['spec']> = {},
+): IpAddressPool => ({
   metadata: { name },
   spec: { addresses, ...more },
 });
@@ -14,7 +18,11 @@ const pools = [
 it.each([
   [[], {}, { address: '192.168.1.240', pool: 'few' }],
   [['192.168.1.240', '192.168.1.241'], {}, { address: '10.0.0.1', pool: 'later' }],
-  [['192.168.1.240', '192.168.1.241', '10.0.0.1', '10.0.0.2', '10.0.0.3'], {}, { problem: 'no available IPs' }],
+  [
+    ['192.168.1.240', '192.168.1.241', '10.0.0.1', '10.0.0.2', '10.0.0.3'],
+    {},
+    { problem: 'no available IPs' },
+  ],
   [[], { pool: 'asked' }, { address: '172.16.0.1', pool: 'asked' }],
   [[], { address: '10.0.0.2' }, { address: '10.0.0.2', pool: 'later' }],
   [[], { address: '8.8.8.8' }, { problem: '["8.8.8.8"] is not allowed in config' }],
@@ -24,5 +32,9 @@ it.each([
 
 it('reads ranges', () => {
   expect(parseRange('10.0.0.9/30')).toEqual([167772168, 167772171]);
-  expect(['10.0.0.9', '10.0.0.9-10.0.0.1', 'x/24'].map(parseRange)).toEqual([undefined, undefined, undefined]);
+  expect(['10.0.0.9', '10.0.0.9-10.0.0.1', 'x/24'].map(parseRange)).toEqual([
+    undefined,
+    undefined,
+    undefined,
+  ]);
 });

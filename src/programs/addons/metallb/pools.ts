@@ -7,7 +7,10 @@ export interface IpAddressPool {
     readonly addresses: readonly string[];
     readonly autoAssign?: boolean;
     readonly avoidBuggyIPs?: boolean;
-    readonly serviceAllocation?: { readonly priority?: number; readonly namespaces?: readonly string[] };
+    readonly serviceAllocation?: {
+      readonly priority?: number;
+      readonly namespaces?: readonly string[];
+    };
   };
 }
 
@@ -30,7 +33,8 @@ function* addressesOf({ spec }: IpAddressPool): Generator<string> {
   for (const text of spec.addresses) {
     const [first, last] = parseRange(text) ?? [1, 0];
     for (let number = first; number <= last; number++)
-      if (spec.avoidBuggyIPs !== true || (number % 256 !== 0 && number % 256 !== 255)) yield formatIpv4(number);
+      if (spec.avoidBuggyIPs !== true || (number % 256 !== 0 && number % 256 !== 255))
+        yield formatIpv4(number);
   }
 }
 
@@ -38,7 +42,10 @@ const contains = (pool: IpAddressPool, address: string): boolean => {
   const number = parseIpv4(address);
   return (
     number !== undefined &&
-    pool.spec.addresses.some((text) => number >= (parseRange(text)?.[0] ?? Infinity) && number <= (parseRange(text)?.[1] ?? -1))
+    pool.spec.addresses.some(
+      (text) =>
+        number >= (parseRange(text)?.[0] ?? Infinity) && number <= (parseRange(text)?.[1] ?? -1),
+    )
   );
 };
 
@@ -60,15 +67,27 @@ export function allocate(
   if (request.address !== undefined) {
     const pool = poolOf(pools, request.address);
     if (pool === undefined) return { problem: `["${request.address}"] is not allowed in config` };
-    return taken.has(request.address) ? { problem: `can't change sharing key, address also in use` } : { address: request.address, pool };
+    return taken.has(request.address)
+      ? { problem: `can't change sharing key, address also in use` }
+      : { address: request.address, pool };
   }
   if (request.pool !== undefined && !pools.some(({ metadata }) => metadata.name === request.pool))
     return { problem: `unknown pool "${request.pool}"` };
-  const priority = ({ spec }: IpAddressPool): number => (spec.serviceAllocation?.priority ?? 0) || Infinity;
+  const priority = ({ spec }: IpAddressPool): number =>
+    (spec.serviceAllocation?.priority ?? 0) || Infinity;
   const usable = pools
-    .filter(({ metadata, spec }) => (request.pool === undefined ? spec.autoAssign !== false : metadata.name === request.pool))
+    .filter(({ metadata, spec }) =>
+      request.pool === undefined ? spec.autoAssign !== false : metadata.name === request.pool,
+    )
     .filter(({ spec }) => spec.serviceAllocation?.namespaces?.includes(request.namespace) ?? true)
     .sort((a, b) => (priority(a) < priority(b) ? -1 : Number(priority(a) > priority(b))));
-  for (const pool of usable) for (const address of addressesOf(pool)) if (!taken.has(address)) return { address, pool: pool.metadata.name };
-  return { problem: request.pool === undefined ? 'no available IPs' : `no available IPs in pool "${request.pool}"` };
+  for (const pool of usable)
+    for (const address of addressesOf(pool))
+      if (!taken.has(address)) return { address, pool: pool.metadata.name };
+  return {
+    problem:
+      request.pool === undefined
+        ? 'no available IPs'
+        : `no available IPs in pool "${request.pool}"`,
+  };
 }

@@ -1,4 +1,5 @@
-// MetalLB's speaker runs on every node. For each Service address, one ready node with a speaker answers ARP and so receives its packets.
+// MetalLB's speaker runs on every node. For each Service address, one ready node with a speaker
+// answers ARP and so receives its packets.
 import { hashText } from '#kernel/hash.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
@@ -20,16 +21,23 @@ interface Advertisement extends ApiObject {
   readonly spec?: { readonly ipAddressPools?: readonly string[] };
 }
 
-/** Chooses the node with the lowest hash of node and address, so that all speakers agree without communicating. */
+/**
+ * Chooses the node with the lowest hash of node and address, so that all speakers agree without
+ * communicating.
+ */
 function electNode(nodes: readonly string[], address: string): string | undefined {
   return [...nodes].sort((a, b) => hashText(`${a}#${address}`) - hashText(`${b}#${address}`))[0];
 }
 
-/** The real speakers find each other by memberlist. Ours list the pods, which is all that their role allows. */
+/**
+ * The real speakers find each other by memberlist. Ours list the pods, which is all that their role
+ * allows.
+ */
 const memberPeriodMs = 5000;
 
 const isSpeaker = ({ spec, status }: Pod): boolean =>
-  status?.phase === 'Running' && spec.containers.some(({ image = '' }) => /\/speaker(:|@|$)/.test(image));
+  status?.phase === 'Running' &&
+  spec.containers.some(({ image = '' }) => /\/speaker(:|@|$)/.test(image));
 
 function* announce(host: Host): Task<void> {
   const { server, tls, tokenFile, namespace } = loadInClusterConfig(host);
@@ -39,8 +47,12 @@ function* announce(host: Host): Task<void> {
   const services = startInformer(host, client, refs.services);
   const nodes = startInformer(host, client, refs.nodes);
   const slices = startInformer(host, client, refs.endpointSlices);
-  const pools = startInformer<IpAddressPool & ApiObject>(host, client, metallb('ipaddresspools'), { namespace });
-  const advertisements = startInformer<Advertisement>(host, client, metallb('l2advertisements'), { namespace });
+  const pools = startInformer<IpAddressPool & ApiObject>(host, client, metallb('ipaddresspools'), {
+    namespace,
+  });
+  const advertisements = startInformer<Advertisement>(host, client, metallb('l2advertisements'), {
+    namespace,
+  });
 
   let members = new Set([own]);
   let membersAtMs = -Infinity;
@@ -57,14 +69,25 @@ function* announce(host: Host): Task<void> {
 
   /** Nodes where packets for the service can be answered. */
   const candidates = ({ metadata, spec }: Service): readonly string[] => {
-    const up = nodes.list().filter(({ metadata, status }) => members.has(metadata.name) && isConditionTrue(status?.conditions, 'Ready'));
+    const up = nodes
+      .list()
+      .filter(
+        ({ metadata, status }) =>
+          members.has(metadata.name) && isConditionTrue(status?.conditions, 'Ready'),
+      );
     const serviceEndpoints = slices
       .list(metadata.namespace)
-      .filter(({ metadata: { labels } }) => labels?.['kubernetes.io/service-name'] === metadata.name);
-    const ready = serviceEndpoints.flatMap(({ endpoints }) => (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false));
+      .filter(
+        ({ metadata: { labels } }) => labels?.['kubernetes.io/service-name'] === metadata.name,
+      );
+    const ready = serviceEndpoints.flatMap(({ endpoints }) =>
+      (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false),
+    );
     const names = up.map((node) => node.metadata.name);
     if (ready.length === 0) return [];
-    return spec.externalTrafficPolicy === 'Local' ? names.filter((name) => ready.some(({ nodeName }) => nodeName === name)) : names;
+    return spec.externalTrafficPolicy === 'Local'
+      ? names.filter((name) => ready.some(({ nodeName }) => nodeName === name))
+      : names;
   };
 
   let announced = new Map<string, Service>();
@@ -77,13 +100,23 @@ function* announce(host: Host): Task<void> {
       const pool = address === undefined ? undefined : poolOf(pools.list(), address);
       const isAdvertised = advertisements
         .list()
-        .some(({ spec }) => spec?.ipAddressPools === undefined || (pool !== undefined && spec.ipAddressPools.includes(pool)));
-      if (address !== undefined && pool !== undefined && isAdvertised && electNode(candidates(service), address) === own)
+        .some(
+          ({ spec }) =>
+            spec?.ipAddressPools === undefined ||
+            (pool !== undefined && spec.ipAddressPools.includes(pool)),
+        );
+      if (
+        address !== undefined &&
+        pool !== undefined &&
+        isAdvertised &&
+        electNode(candidates(service), address) === own
+      )
         next.set(address, service);
     }
     for (const address of announced.keys()) if (!next.has(address)) host.network.withdraw(address);
     for (const [address, service] of next) {
-      // Again each time: a speaker with an older list of members may have taken the address for a moment.
+      // Again each time: a speaker with an older list of members may have taken the address for a
+      // moment.
       host.network.announce(address);
       if (announced.has(address)) continue;
       const { namespace: of = '', name } = service.metadata;
@@ -103,7 +136,11 @@ function* announce(host: Host): Task<void> {
     announced = next;
     return hasWork ? memberPeriodMs : undefined;
   }
-  yield* runController(host, { name: 'speaker', watches: [services, nodes, slices, pools, advertisements], reconcile });
+  yield* runController(host, {
+    name: 'speaker',
+    watches: [services, nodes, slices, pools, advertisements],
+    reconcile,
+  });
 }
 
 export const speaker: Program = {

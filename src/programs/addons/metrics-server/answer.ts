@@ -37,10 +37,28 @@ interface Metrics {
   readonly containers?: readonly { readonly name: string; readonly usage: UsageText }[];
 }
 
-const json = (status: number, body: unknown): HttpResponse => ({ status, headers: { 'content-type': 'application/json' }, body });
+const json = (status: number, body: unknown): HttpResponse => ({
+  status,
+  headers: { 'content-type': 'application/json' },
+  body,
+});
 
-export const failure = (code: number, reason: string, message: string, details: object = {}): HttpResponse =>
-  json(code, { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, details, code });
+export const failure = (
+  code: number,
+  reason: string,
+  message: string,
+  details: object = {},
+): HttpResponse =>
+  json(code, {
+    kind: 'Status',
+    apiVersion: 'v1',
+    metadata: {},
+    status: 'Failure',
+    message,
+    reason,
+    details,
+    code,
+  });
 
 const notFound = (resource: string, of: string, name: string): HttpResponse =>
   failure(404, 'NotFound', `${of === '' ? resource : `${resource}.${of}`} "${name}" not found`, {
@@ -79,11 +97,16 @@ export function discovery(path: string): HttpResponse | undefined {
 
 /** `/apis/metrics.k8s.io/v1beta1/[namespaces/NS/]pods[/NAME]`; undefined for any other path. */
 export function readPath(path: string): MetricsPath | undefined {
-  const match = /^\/apis\/metrics\.k8s\.io\/v1beta1\/(?:namespaces\/([^/]+)\/(?=pods))?(nodes|pods)(?:\/([^/]+))?\/?$/.exec(path);
+  const match =
+    /^\/apis\/metrics\.k8s\.io\/v1beta1\/(?:namespaces\/([^/]+)\/(?=pods))?(nodes|pods)(?:\/([^/]+))?\/?$/.exec(
+      path,
+    );
   if (match === null) return undefined;
   const [, namespace = '', resource = '', name = ''] = match;
   // One pod is only found in its namespace.
-  return resource === 'pods' && name !== '' && namespace === '' ? undefined : { resource, namespace, name };
+  return resource === 'pods' && name !== '' && namespace === ''
+    ? undefined
+    : { resource, namespace, name };
 }
 
 export function answer(
@@ -95,13 +118,17 @@ export function answer(
 ): HttpResponse {
   const all: readonly ApiObject[] = resource === 'nodes' ? listed.nodes() : listed.pods(namespace);
   const make = (object: ApiObject): Metrics | undefined =>
-    resource === 'nodes' ? nodeMetrics(object, store, wallMs) : podMetrics(object as Pod, store, wallMs);
+    resource === 'nodes'
+      ? nodeMetrics(object, store, wallMs)
+      : podMetrics(object as Pod, store, wallMs);
   if (name !== '') {
     const object = all.find((each) => each.metadata.name === name);
     if (object === undefined) return notFound(resource, '', name);
     const metrics = make(object);
     if (metrics === undefined)
-      return resource === 'nodes' ? notFound('nodemetrics', group, name) : notFound('podmetrics', group, `${namespace}/${name}`);
+      return resource === 'nodes'
+        ? notFound('nodemetrics', group, name)
+        : notFound('podmetrics', group, `${namespace}/${name}`);
     return json(200, asTable(request) ? tableOf([metrics], request) : metrics);
   }
   const query = new Map(request.query);
@@ -113,9 +140,16 @@ export function answer(
     .filter(
       ({ metadata }) =>
         matchesSelector(labels.selector, metadata.labels) &&
-        matchesFields(fields.selector, { 'metadata.name': metadata.name, 'metadata.namespace': metadata.namespace ?? '' }),
+        matchesFields(fields.selector, {
+          'metadata.name': metadata.name,
+          'metadata.namespace': metadata.namespace ?? '',
+        }),
     )
-    .sort((a, b) => order(a.metadata.namespace ?? '', b.metadata.namespace ?? '') || order(a.metadata.name, b.metadata.name))
+    .sort(
+      (a, b) =>
+        order(a.metadata.namespace ?? '', b.metadata.namespace ?? '') ||
+        order(a.metadata.name, b.metadata.name),
+    )
     .map(make)
     .filter((each) => each !== undefined);
   if (asTable(request)) return json(200, tableOf(items, request));
@@ -131,14 +165,27 @@ const order = (a: string, b: string): number => ascending(a, b);
 
 const usageText = ({ cpuNanoCores, memoryBytes }: Usage): UsageText => ({
   cpu: formatQuantity({ nanos: BigInt(cpuNanoCores), format: 'DecimalSI' }),
-  memory: formatQuantity({ nanos: BigInt(Math.round(memoryBytes)) * 1_000_000_000n, format: 'BinarySI' }),
+  memory: formatQuantity({
+    nanos: BigInt(Math.round(memoryBytes)) * 1_000_000_000n,
+    format: 'BinarySI',
+  }),
 });
 
-function head(kind: Metrics['kind'], { metadata: { name, namespace, labels } }: ApiObject, usage: Usage, wallMs: number): Metrics {
+function head(
+  kind: Metrics['kind'],
+  { metadata: { name, namespace, labels } }: ApiObject,
+  usage: Usage,
+  wallMs: number,
+): Metrics {
   return {
     kind,
     apiVersion: groupVersion,
-    metadata: { name, ...definedFields({ namespace }), creationTimestamp: formatTime(wallMs), ...definedFields({ labels }) },
+    metadata: {
+      name,
+      ...definedFields({ namespace }),
+      creationTimestamp: formatTime(wallMs),
+      ...definedFields({ labels }),
+    },
     timestamp: formatTime(usage.atMs),
     window: formatDuration(usage.windowMs),
   };
@@ -146,7 +193,9 @@ function head(kind: Metrics['kind'], { metadata: { name, namespace, labels } }: 
 
 function nodeMetrics(node: ApiObject, store: MetricStore, wallMs: number): Metrics | undefined {
   const usage = store.node(node.metadata.name);
-  return usage === undefined ? undefined : { ...head('NodeMetrics', node, usage, wallMs), usage: usageText(usage) };
+  return usage === undefined
+    ? undefined
+    : { ...head('NodeMetrics', node, usage, wallMs), usage: usageText(usage) };
 }
 
 function podMetrics(pod: Pod, store: MetricStore, wallMs: number): Metrics | undefined {
@@ -155,16 +204,26 @@ function podMetrics(pod: Pod, store: MetricStore, wallMs: number): Metrics | und
   const [first, ...rest] = usages.map(([, usage]) => usage);
   if (first === undefined) return undefined;
   const earliest = rest.reduce((found, each) => (each.atMs < found.atMs ? each : found), first);
-  return { ...head('PodMetrics', pod, earliest, wallMs), containers: usages.map(([name, usage]) => ({ name, usage: usageText(usage) })) };
+  return {
+    ...head('PodMetrics', pod, earliest, wallMs),
+    containers: usages.map(([name, usage]) => ({ name, usage: usageText(usage) })),
+  };
 }
 
 // ---------------------------------------------------------------- tables
 
-const asTable = ({ headers }: HttpRequest): boolean => (headers['accept'] ?? '').includes('as=Table');
+const asTable = ({ headers }: HttpRequest): boolean =>
+  (headers['accept'] ?? '').includes('as=Table');
 
 function tableOf(items: readonly Metrics[], request: HttpRequest): object {
   const include = new Map(request.query).get('includeObject') ?? 'Metadata';
-  const column = (name: string, format: string, description = ''): object => ({ name, type: 'string', format, description, priority: 0 });
+  const column = (name: string, format: string, description = ''): object => ({
+    name,
+    type: 'string',
+    format,
+    description,
+    priority: 0,
+  });
   return {
     kind: 'Table',
     apiVersion: 'meta.k8s.io/v1',
@@ -178,11 +237,25 @@ function tableOf(items: readonly Metrics[], request: HttpRequest): object {
     rows: items.map((each) => {
       const usage =
         each.usage ??
-        (each.containers ?? []).map((container) => container.usage).reduce<Readonly<Record<string, string>>>(addResources, {});
-      const partial = include === 'None' ? null : { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata: each.metadata };
+        (each.containers ?? [])
+          .map((container) => container.usage)
+          .reduce<Readonly<Record<string, string>>>(addResources, {});
+      const partial =
+        include === 'None'
+          ? null
+          : {
+              kind: 'PartialObjectMetadata',
+              apiVersion: 'meta.k8s.io/v1',
+              metadata: each.metadata,
+            };
       const object = include === 'Object' ? each : partial;
       return {
-        cells: [(each.metadata as { readonly name: string }).name, usage['cpu'] ?? '0', usage['memory'] ?? '0', each.window],
+        cells: [
+          (each.metadata as { readonly name: string }).name,
+          usage['cpu'] ?? '0',
+          usage['memory'] ?? '0',
+          each.window,
+        ],
         object,
       };
     }),

@@ -1,4 +1,5 @@
-// metrics-server: scrapes kubelets and serves their metrics as metrics.k8s.io. See README.md of this folder.
+// metrics-server: scrapes kubelets and serves their metrics as metrics.k8s.io. See README.md of
+// this folder.
 import { isRequestError } from '#client/api-error.ts';
 import { DelegatedAccess } from '#client/delegated-access.ts';
 import { startInformer, waitForSync } from '#client/informer.ts';
@@ -28,7 +29,12 @@ export const metricsServer: Program = {
   *main(host, args) {
     host.usage.memoryBytes = 40 << 20;
     const terminate = host.signals.catchTerminate();
-    const started = readSettings(host, { name: 'metrics-server', flags: metricsServerFlags }, { args, version }, readFlags);
+    const started = readSettings(
+      host,
+      { name: 'metrics-server', flags: metricsServerFlags },
+      { args, version },
+      readFlags,
+    );
     if (typeof started === 'number') return started;
     let server: Server;
     try {
@@ -63,25 +69,42 @@ class Server {
   *run(): Task<void> {
     const { host, flags, config } = this;
     const { server, tls, tokenFile } = config;
-    const client = createApiClient(host, { server, tls, tokenFile, userAgent: `metrics-server/${version}` });
+    const client = createApiClient(host, {
+      server,
+      tls,
+      tokenFile,
+      userAgent: `metrics-server/${version}`,
+    });
     const access = new DelegatedAccess(host, client);
     yield* this.waitForFrontProxyCa(access);
-    const onError = (message: string): void => klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
+    const onError = (message: string): void =>
+      klog(host, 'E', 'reflector.go:205', 'Failed to watch', { err: message });
     const nodes = startInformer(host, client, refs.nodes, { onError });
     const pods = startInformer(host, client, refs.pods, { onError });
     yield* waitForSync(nodes, pods);
-    const loadTrust = () => (flags.certificateAuthority === '' ? tls.trust : loadCertificates(host, flags.certificateAuthority));
+    const loadTrust = () =>
+      flags.certificateAuthority === ''
+        ? tls.trust
+        : loadCertificates(host, flags.certificateAuthority);
     const trust = flags.insecureTls ? undefined : loadTrust();
     host.tasks.spawn(
       'scrape',
-      this.scrapeForEver(new Scraper(host, flags, nodes, trust, tokenFile), () => nodes.list().length),
+      this.scrapeForEver(
+        new Scraper(host, flags, nodes, trust, tokenFile),
+        () => nodes.list().length,
+      ),
     );
     const listed: Listed = { nodes: () => nodes.list(), pods: (namespace) => pods.list(namespace) };
     klog(host, 'I', 'secure_serving.go:211', `Serving securely on [::]:${flags.securePort}`);
     const listener = host.network.listen(`:${flags.securePort}`, { family: 'data' });
-    yield* serveHttp(host, listener, (request, peer) => this.handle(request, peer, access, listed), {
-      tls: { own: this.servingIdentity(), clientAuth: 'request' },
-    });
+    yield* serveHttp(
+      host,
+      listener,
+      (request, peer) => this.handle(request, peer, access, listed),
+      {
+        tls: { own: this.servingIdentity(), clientAuth: 'request' },
+      },
+    );
   }
 
   /** Retries until it has read the front proxy's CA from the cluster. */
@@ -119,7 +142,10 @@ class Server {
   }
 
   private *scrapeForEver(scraper: Scraper, nodeCount: () => number): Task<void> {
-    this.host.trace.emit<MetricsServerEvent>({ type: 'metrics-server.started', resolutionMs: this.flags.resolutionMs });
+    this.host.trace.emit<MetricsServerEvent>({
+      type: 'metrics-server.started',
+      resolutionMs: this.flags.resolutionMs,
+    });
     for (;;) {
       this.lastRoundMs = this.host.clock.nowMs();
       const batch = yield* scraper.scrape();
@@ -131,33 +157,58 @@ class Server {
         pods: batch.pods.size,
         of: nodeCount(),
       });
-      yield* this.host.clock.sleep(this.lastRoundMs + this.flags.resolutionMs - this.host.clock.nowMs());
+      yield* this.host.clock.sleep(
+        this.lastRoundMs + this.flags.resolutionMs - this.host.clock.nowMs(),
+      );
     }
   }
 
-  private *handle(request: HttpRequest, peer: Peer, access: DelegatedAccess, listed: Listed): Task<HttpResponse> {
+  private *handle(
+    request: HttpRequest,
+    peer: Peer,
+    access: DelegatedAccess,
+    listed: Listed,
+  ): Task<HttpResponse> {
     this.host.usage.cpuMs += 0.3;
     const health = this.health(request.path);
     if (health !== undefined) return health;
     const user = yield* access.user(request, peer);
     if (user === undefined) return failure(401, 'Unauthorized', 'Unauthorized');
     const document =
-      user.name === 'system:anonymous' ? undefined : (discovery(request.path) ?? this.openApi.answer(request, this.host.clock.wallMs()));
+      user.name === 'system:anonymous'
+        ? undefined
+        : (discovery(request.path) ?? this.openApi.answer(request, this.host.clock.wallMs()));
     if (document !== undefined) return document;
     const target = readPath(request.path);
-    if (target === undefined) return failure(404, 'NotFound', 'the server could not find the requested resource');
-    const verb = request.method === 'GET' && target.name === '' ? 'list' : request.method.toLowerCase();
-    const refusal = yield* access.refusal(user, { ...target, group: 'metrics.k8s.io', version: 'v1beta1', verb });
+    if (target === undefined)
+      return failure(404, 'NotFound', 'the server could not find the requested resource');
+    const verb =
+      request.method === 'GET' && target.name === '' ? 'list' : request.method.toLowerCase();
+    const refusal = yield* access.refusal(user, {
+      ...target,
+      group: 'metrics.k8s.io',
+      version: 'v1beta1',
+      verb,
+    });
     if (refusal !== undefined) {
       const { resource, name } = target;
-      return failure(403, 'Forbidden', `${resource}.metrics.k8s.io ${name === '' ? '' : `"${name}" `}is forbidden: ${refusal}`, {
-        ...(name === '' ? {} : { name }),
-        group: 'metrics.k8s.io',
-        kind: resource,
-      });
+      return failure(
+        403,
+        'Forbidden',
+        `${resource}.metrics.k8s.io ${name === '' ? '' : `"${name}" `}is forbidden: ${refusal}`,
+        {
+          ...(name === '' ? {} : { name }),
+          group: 'metrics.k8s.io',
+          kind: resource,
+        },
+      );
     }
     if (request.method !== 'GET')
-      return failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource');
+      return failure(
+        405,
+        'MethodNotAllowed',
+        'the server does not allow this method on the requested resource',
+      );
     return answer(request, target, listed, this.store, this.host.clock.wallMs());
   }
 
@@ -168,8 +219,14 @@ class Server {
     const headers = { 'content-type': 'text/plain; charset=utf-8' };
     const isTimely = this.host.clock.nowMs() - this.lastRoundMs <= this.flags.resolutionMs * 1.5;
     const [check, hasPassed] =
-      endpoint === 'readyz' ? ['metric-storage-ready', this.store.isReady] : ['metric-collection-timely', isTimely];
+      endpoint === 'readyz'
+        ? ['metric-storage-ready', this.store.isReady]
+        : ['metric-collection-timely', isTimely];
     if (hasPassed) return { status: 200, headers, body: 'ok' };
-    return { status: 500, headers, body: `[+]ping ok\n[-]${check} failed: reason withheld\n${endpoint} check failed\n` };
+    return {
+      status: 500,
+      headers,
+      body: `[+]ping ok\n[-]${check} failed: reason withheld\n${endpoint} check failed\n`,
+    };
   }
 }

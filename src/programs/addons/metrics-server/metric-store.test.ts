@@ -21,7 +21,13 @@ describe('resource text', () => {
   });
 
   it('takes the time of the scrape where none is given', () => {
-    expect(readResourceText('node_cpu_usage_seconds_total 1.5\nnode_memory_working_set_bytes 10\n', 'w1', 9).nodes.get('w1')).toEqual({
+    expect(
+      readResourceText(
+        'node_cpu_usage_seconds_total 1.5\nnode_memory_working_set_bytes 10\n',
+        'w1',
+        9,
+      ).nodes.get('w1'),
+    ).toEqual({
       atMs: 9,
       startedMs: 0,
       cpuSeconds: 1.5,
@@ -39,7 +45,9 @@ describe('metric store', () => {
     store.store(scrape(115_000, 2.5));
     expect(store.isReady).toBe(true);
     expect(store.pod('default/web')).toEqual(
-      new Map([['c', { atMs: 115_000, windowMs: 15_000, cpuNanoCores: 100_000_000, memoryBytes: 1048576 }]]),
+      new Map([
+        ['c', { atMs: 115_000, windowMs: 15_000, cpuNanoCores: 100_000_000, memoryBytes: 1048576 }],
+      ]),
     );
     expect(store.node('w1')?.cpuNanoCores).toBe(200_000_000);
   });

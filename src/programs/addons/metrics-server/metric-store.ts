@@ -1,4 +1,5 @@
-// The last two points of every node and container; usage is their difference. As metrics-server's pkg/storage.
+// The last two points of every node and container; usage is their difference. As metrics-server's
+// pkg/storage.
 import type { Batch, Point } from './resource-text.ts';
 
 export interface Usage {
@@ -15,8 +16,14 @@ const freshMs = 10_000;
 type Points = ReadonlyMap<string, Point>;
 
 export class MetricStore {
-  private nodes: { readonly last: Points; readonly before: Points } = { last: new Map(), before: new Map() };
-  private pods: { readonly last: ReadonlyMap<string, Points>; readonly before: ReadonlyMap<string, Points> } = {
+  private nodes: { readonly last: Points; readonly before: Points } = {
+    last: new Map(),
+    before: new Map(),
+  };
+  private pods: {
+    readonly last: ReadonlyMap<string, Points>;
+    readonly before: ReadonlyMap<string, Points>;
+  } = {
     last: new Map(),
     before: new Map(),
   };
@@ -40,7 +47,12 @@ export class MetricStore {
       const found = new Map<string, Point>();
       for (const [name, point] of containers) {
         const earlier =
-          this.atStart(point) ?? this.earlier(point, this.pods.last.get(pod)?.get(name), this.pods.before.get(pod)?.get(name));
+          this.atStart(point) ??
+          this.earlier(
+            point,
+            this.pods.last.get(pod)?.get(name),
+            this.pods.before.get(pod)?.get(name),
+          );
         if (earlier !== undefined) found.set(name, earlier);
       }
       if (found.size > 0) podsBefore.set(pod, found);
@@ -75,7 +87,11 @@ export class MetricStore {
   }
 
   /** The point to measure from; undefined if the container restarted in between. */
-  private earlier(point: Point, last: Point | undefined, before: Point | undefined): Point | undefined {
+  private earlier(
+    point: Point,
+    last: Point | undefined,
+    before: Point | undefined,
+  ): Point | undefined {
     if (last === undefined || point.startedMs >= last.atMs) return undefined;
     if (point.atMs > last.atMs) return last;
     return before !== undefined && before.atMs < point.atMs ? before : undefined;
@@ -84,7 +100,13 @@ export class MetricStore {
 
 function usageOf(last: Point | undefined, before: Point | undefined): Usage | undefined {
   // A counter that decreased gives no rate.
-  if (last === undefined || before === undefined || last.atMs <= before.atMs || last.cpuSeconds < before.cpuSeconds) return undefined;
+  if (
+    last === undefined ||
+    before === undefined ||
+    last.atMs <= before.atMs ||
+    last.cpuSeconds < before.cpuSeconds
+  )
+    return undefined;
   const windowMs = last.atMs - before.atMs;
   return {
     atMs: last.atMs,

@@ -18,13 +18,18 @@ const version = 'v1beta1';
 const definitionPrefix = 'io.k8s.metrics.pkg.apis.metrics.v1beta1';
 const meta = 'io.k8s.apimachinery.pkg.apis.meta.v1';
 
-const reference = (name: string, dialect: OpenApiDialect): Schema => ({ $ref: refTo(name, dialect) });
+const reference = (name: string, dialect: OpenApiDialect): Schema => ({
+  $ref: refTo(name, dialect),
+});
 /** OpenAPI v3 allows no keys beside a reference. */
 const described = (description: string, name: string, dialect: OpenApiDialect): Schema =>
-  dialect === 'v2' ? { description, ...reference(name, dialect) } : { description, allOf: [reference(name, dialect)] };
+  dialect === 'v2'
+    ? { description, ...reference(name, dialect) }
+    : { description, allOf: [reference(name, dialect)] };
 
 const usage = (dialect: OpenApiDialect): Schema => ({
-  description: 'What is used, by resource: cpu as an average over the window, memory as the working set at its end.',
+  description:
+    'What is used, by resource: cpu as an average over the window, memory as the working set at its end.',
   type: 'object',
   additionalProperties: reference('io.k8s.apimachinery.pkg.api.resource.Quantity', dialect),
 });
@@ -41,19 +46,39 @@ function metricsSchema(
       type: 'object',
       required: ['timestamp', 'window', name],
       properties: {
-        apiVersion: { description: 'Version of the schema that this object is written in.', type: 'string' },
+        apiVersion: {
+          description: 'Version of the schema that this object is written in.',
+          type: 'string',
+        },
         [name]: schema,
         kind: { description: 'What this object is.', type: 'string' },
-        metadata: described("Standard object's metadata: those of the object that is measured.", `${meta}.ObjectMeta`, dialect),
-        timestamp: described('The end of the time in which the figures were taken.', `${meta}.Time`, dialect),
-        window: described('How long that time was: it began so much before the timestamp.', `${meta}.Duration`, dialect),
+        metadata: described(
+          "Standard object's metadata: those of the object that is measured.",
+          `${meta}.ObjectMeta`,
+          dialect,
+        ),
+        timestamp: described(
+          'The end of the time in which the figures were taken.',
+          `${meta}.Time`,
+          dialect,
+        ),
+        window: described(
+          'How long that time was: it began so much before the timestamp.',
+          `${meta}.Duration`,
+          dialect,
+        ),
       },
       'x-kubernetes-group-version-kind': [{ group, kind, version }],
     };
   };
 }
 
-function kindOf(kind: string, resource: string, namespaced: boolean, openApi: (dialect: OpenApiDialect) => Schema): DescribedKind {
+function kindOf(
+  kind: string,
+  resource: string,
+  namespaced: boolean,
+  openApi: (dialect: OpenApiDialect) => Schema,
+): DescribedKind {
   return {
     group,
     version,
@@ -72,7 +97,10 @@ const kinds: readonly DescribedKind[] = [
     'NodeMetrics',
     'nodes',
     false,
-    metricsSchema('NodeMetrics', 'NodeMetrics are what a node uses.', (dialect) => ['usage', usage(dialect)]),
+    metricsSchema('NodeMetrics', 'NodeMetrics are what a node uses.', (dialect) => [
+      'usage',
+      usage(dialect),
+    ]),
   ),
   kindOf(
     'PodMetrics',
@@ -95,15 +123,24 @@ const parts = (dialect: OpenApiDialect): Schema => ({
     description: 'ContainerMetrics are what one container uses.',
     type: 'object',
     required: ['name', 'usage'],
-    properties: { name: { description: "The container's name in its pod.", type: 'string' }, usage: usage(dialect) },
+    properties: {
+      name: { description: "The container's name in its pod.", type: 'string' },
+      usage: usage(dialect),
+    },
   },
-  [`${meta}.Duration`]: { description: 'Duration is a length of time as Go writes it: 15.2s.', type: 'string' },
+  [`${meta}.Duration`]: {
+    description: 'Duration is a length of time as Go writes it: 15.2s.',
+    type: 'string',
+  },
   ...quantitySchemas(dialect),
 });
 
 export class OpenApi {
   private readonly info: ApiInfo;
-  private readonly documents = new Map<string, { readonly content: Schema; readonly hash: string }>();
+  private readonly documents = new Map<
+    string,
+    { readonly content: Schema; readonly hash: string }
+  >();
 
   /** `release`: `v0.8.0` */
   constructor(
@@ -121,13 +158,20 @@ export class OpenApi {
       headers: { 'content-type': 'application/json', 'cache-control': 'no-cache, private' },
       body,
     });
-    if (path === '/openapi/v3') return respond(openApiV3Index([{ group, version }], (name) => this.document(name)?.hash ?? ''));
+    if (path === '/openapi/v3')
+      return respond(
+        openApiV3Index([{ group, version }], (name) => this.document(name)?.hash ?? ''),
+      );
     if (path !== '/openapi/v2' && !path.startsWith('/openapi/v3/')) return undefined;
     const document = this.document(path.replace(/^\/openapi\/(v3\/)?/, ''));
     if (document === undefined) return undefined;
     const response = respond(document.content);
-    if (path !== '/openapi/v2') return serveHashed(request, path, document.hash, this.madeMs, nowMs, response);
-    return serveContent(request, document.hash, this.madeMs, { ...response, headers: { ...response.headers, vary: 'Accept' } });
+    if (path !== '/openapi/v2')
+      return serveHashed(request, path, document.hash, this.madeMs, nowMs, response);
+    return serveContent(request, document.hash, this.madeMs, {
+      ...response,
+      headers: { ...response.headers, vary: 'Accept' },
+    });
   }
 
   private document(name: string): { readonly content: Schema; readonly hash: string } | undefined {
@@ -147,8 +191,18 @@ export class OpenApi {
     }
     if (name === `apis/${group}/${version}`) {
       const own = openApiV3Document(kinds, this.info);
-      return { ...own, components: { schemas: { ...(own['components'] as { readonly schemas: Schema }).schemas, ...parts('v3') } } };
+      return {
+        ...own,
+        components: {
+          schemas: {
+            ...(own['components'] as { readonly schemas: Schema }).schemas,
+            ...parts('v3'),
+          },
+        },
+      };
     }
-    return name === `apis/${group}` || name === 'apis' || name === 'version' ? openApiV3RootDocument(name, this.info) : undefined;
+    return name === `apis/${group}` || name === 'apis' || name === 'version'
+      ? openApiV3RootDocument(name, this.info)
+      : undefined;
   }
 }

@@ -22,11 +22,12 @@ type Draft = { -readonly [Field in keyof Point]: Point[Field] };
 const draft = (): Draft => ({ atMs: 0, startedMs: 0, cpuSeconds: 0, memoryBytes: 0 });
 
 const line = /^([a-z_]+)(?:\{(.*)\})? (\S+)(?: (\d+))?$/;
-const label = (text: string, name: string): string => new RegExp(`(?:^|,)${name}="([^"]*)"`).exec(text)?.[1] ?? '';
+const label = (text: string, name: string): string =>
+  new RegExp(`(?:^|,)${name}="([^"]*)"`).exec(text)?.[1] ?? '';
 
 /**
- * As metrics-server's decodeBatch: a node or container whose CPU or memory is zero is incomplete, and a pod with an incomplete container
- * is omitted. `nowMs` is the default timestamp.
+ * As metrics-server's decodeBatch: a node or container whose CPU or memory is zero is incomplete,
+ * and a pod with an incomplete container is omitted. `nowMs` is the default timestamp.
  */
 export function readResourceText(text: string, node: string, nowMs: number): Batch {
   const own = draft();
@@ -37,11 +38,15 @@ export function readResourceText(text: string, node: string, nowMs: number): Bat
     const [, name = '', labels = '', value = '', time] = match;
     const container = name.startsWith('container_') ? containerOf(pods, labels) : undefined;
     const point = container ?? (name.startsWith('node_') ? own : undefined);
-    if (point === undefined || !set(point, name.slice(name.indexOf('_') + 1), Number(value))) continue;
+    if (point === undefined || !set(point, name.slice(name.indexOf('_') + 1), Number(value)))
+      continue;
     // The start time metric does not give the sample's time.
-    if (!name.endsWith('_start_time_seconds')) point.atMs = time === undefined ? nowMs : Number(time);
+    if (!name.endsWith('_start_time_seconds'))
+      point.atMs = time === undefined ? nowMs : Number(time);
   }
-  const whole = new Map([...pods].filter(([, containers]) => [...containers.values()].every(isWhole)));
+  const whole = new Map(
+    [...pods].filter(([, containers]) => [...containers.values()].every(isWhole)),
+  );
   return { nodes: isWhole(own) ? new Map([[node, own]]) : new Map<string, Point>(), pods: whole };
 }
 

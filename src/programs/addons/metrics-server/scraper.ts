@@ -28,13 +28,18 @@ export class Scraper {
 
   /** One round over all nodes. */
   *scrape(): Task<Batch> {
-    const nodes = [...this.nodes.list()].sort((a, b) => ascending(a.metadata.name, b.metadata.name));
+    const nodes = [...this.nodes.list()].sort((a, b) =>
+      ascending(a.metadata.name, b.metadata.name),
+    );
     const found = new Map<string, Point>();
     const pods = new Map<string, ReadonlyMap<string, Point>>();
     const answers = this.host.tasks.mailbox<Batch | undefined>();
     const spreadMs = Math.min(delayPerNodeMs * nodes.length, maxDelayMs);
     for (const node of nodes)
-      this.host.tasks.spawn(`scrape ${node.metadata.name}`, this.scrapeLater(node, this.host.random.below(Math.max(1, spreadMs)), answers));
+      this.host.tasks.spawn(
+        `scrape ${node.metadata.name}`,
+        this.scrapeLater(node, this.host.random.below(Math.max(1, spreadMs)), answers),
+      );
     for (let left = nodes.length; left > 0; left--) {
       const batch = yield* answers.take();
       for (const [name, point] of batch?.nodes ?? []) found.set(name, point);
@@ -43,7 +48,11 @@ export class Scraper {
     return { nodes: found, pods };
   }
 
-  private *scrapeLater(node: Node, delayMs: number, answers: { put(batch: Batch | undefined): void }): Task<void> {
+  private *scrapeLater(
+    node: Node,
+    delayMs: number,
+    answers: { put(batch: Batch | undefined): void },
+  ): Task<void> {
     yield* this.host.clock.sleep(delayMs);
     answers.put(yield* this.scrapeNode(node));
   }
@@ -54,7 +63,10 @@ export class Scraper {
       .map((type) => node.status?.addresses?.find((each) => each.type === type)?.address)
       .find((each) => each !== undefined);
     if (address === undefined)
-      return this.fail(node, `failed to determine node address: no address matched types ${JSON.stringify(this.flags.addressTypes)}`);
+      return this.fail(
+        node,
+        `failed to determine node address: no address matched types ${JSON.stringify(this.flags.addressTypes)}`,
+      );
     const port = this.flags.useNodeStatusPort
       ? (node.status?.daemonEndpoints?.kubeletEndpoint?.Port ?? this.flags.kubeletPort)
       : this.flags.kubeletPort;
@@ -63,10 +75,18 @@ export class Scraper {
     const token = this.host.disk.readText(this.tokenFile)?.trim() ?? '';
     try {
       const answer = yield* this.clientOf(target).call(
-        { method: 'GET', path: '/metrics/resource', headers: { authorization: `Bearer ${token}`, 'user-agent': 'metrics-server/v0.8.0' } },
+        {
+          method: 'GET',
+          path: '/metrics/resource',
+          headers: { authorization: `Bearer ${token}`, 'user-agent': 'metrics-server/v0.8.0' },
+        },
         { timeoutMs: this.flags.requestTimeoutMs, note: 'GET /metrics/resource' },
       );
-      if (answer.status !== 200) return this.fail(node, `request failed, status: ${JSON.stringify(statusLine(answer.status))}`);
+      if (answer.status !== 200)
+        return this.fail(
+          node,
+          `request failed, status: ${JSON.stringify(statusLine(answer.status))}`,
+        );
       return readResourceText(String(answer.body ?? ''), name, this.host.clock.wallMs());
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
@@ -75,8 +95,14 @@ export class Scraper {
   }
 
   private fail(node: Node, err: string): undefined {
-    if (node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true)
-      klog(this.host, 'E', 'scraper.go:147', 'Failed to scrape node', { err, node: node.metadata.name });
+    if (
+      node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ===
+      true
+    )
+      klog(this.host, 'E', 'scraper.go:147', 'Failed to scrape node', {
+        err,
+        node: node.metadata.name,
+      });
     return undefined;
   }
 
@@ -85,11 +111,19 @@ export class Scraper {
     if (client === undefined)
       this.clients.set(
         target,
-        (client = new HttpClient(this.host, target, { family: 'kubelet', tls: this.trust === undefined ? {} : { trust: this.trust } })),
+        (client = new HttpClient(this.host, target, {
+          family: 'kubelet',
+          tls: this.trust === undefined ? {} : { trust: this.trust },
+        })),
       );
     return client;
   }
 }
 
 const statusLine = (status: number): string =>
-  ({ 401: '401 Unauthorized', 403: '403 Forbidden', 404: '404 Not Found', 500: '500 Internal Server Error' })[status] ?? String(status);
+  ({
+    401: '401 Unauthorized',
+    403: '403 Forbidden',
+    404: '404 Not Found',
+    500: '500 Internal Server Error',
+  })[status] ?? String(status);

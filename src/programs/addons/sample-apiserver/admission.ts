@@ -1,4 +1,5 @@
-// Admission for flunders: the namespace must exist (NamespaceLifecycle) and no fischer may ban the name (BanFlunder).
+// Admission for flunders: the namespace must exist (NamespaceLifecycle) and no fischer may ban the
+// name (BanFlunder).
 import { startInformer } from '#client/informer.ts';
 import type { ApiError } from '#client/api-error.ts';
 import type { ApiClient, Informer } from '#client/contract.ts';
@@ -9,10 +10,20 @@ import { refs } from '#client/resources.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
-import type { Admission, AdmissionRequest } from '../../control-plane/kube-apiserver/admission/plugin.ts';
-import { forbidden, internalError, namespaceTerminating } from '../../control-plane/kube-apiserver/status.ts';
+import type {
+  Admission,
+  AdmissionRequest,
+} from '../../control-plane/kube-apiserver/admission/plugin.ts';
+import {
+  forbidden,
+  internalError,
+  namespaceTerminating,
+} from '../../control-plane/kube-apiserver/status.ts';
 import type { WatchCaches } from '../../control-plane/kube-apiserver/storage/watch-caches.ts';
-import type { StoredObject, WatchCache } from '../../control-plane/kube-apiserver/storage/watch-cache.ts';
+import type {
+  StoredObject,
+  WatchCache,
+} from '../../control-plane/kube-apiserver/storage/watch-cache.ts';
 
 const readyMs = 10_000;
 
@@ -28,7 +39,8 @@ export class WardleAdmission implements Admission {
   ) {
     this.fischers = watchCaches.cache(fischersPrefix);
     this.namespaces = startInformer(host, client, refs.namespaces, {
-      onError: (err) => klog(host, 'E', 'reflector.go:127', 'Failed to watch *v1.Namespace', { err }),
+      onError: (err) =>
+        klog(host, 'E', 'reflector.go:127', 'Failed to watch *v1.Namespace', { err }),
     });
   }
 
@@ -39,7 +51,8 @@ export class WardleAdmission implements Admission {
   /** NamespaceLifecycle. */
   *prepare(request: AdmissionRequest): Task<void> {
     const { operation, namespace } = request;
-    if (operation !== 'CREATE' || namespace === '' || this.disabled.includes('NamespaceLifecycle')) return;
+    if (operation !== 'CREATE' || namespace === '' || this.disabled.includes('NamespaceLifecycle'))
+      return;
     if (!(yield* this.isReady(() => this.namespaces.synced))) throw notReady(request);
     const found = this.namespaces.get(namespace) ?? (yield* this.ask(namespace));
     if (found.metadata.deletionTimestamp !== undefined)
@@ -59,11 +72,22 @@ export class WardleAdmission implements Admission {
   /** BanFlunder, which the real server runs as a mutating plugin. */
   *mutate(request: AdmissionRequest): Task<StoredObject> {
     const object = request.object as StoredObject;
-    if (request.operation !== 'CREATE' || request.declaration.kind !== 'Flunder' || this.disabled.includes('BanFlunder')) return object;
+    if (
+      request.operation !== 'CREATE' ||
+      request.declaration.kind !== 'Flunder' ||
+      this.disabled.includes('BanFlunder')
+    )
+      return object;
     if (!(yield* this.isReady(() => this.fischers.ready))) throw notReady(request);
     for (const fischer of this.fischers.list(''))
-      if ((fischer as unknown as Fischer).disallowedFlunders?.includes(object.metadata.name) === true)
-        throw forbidden(request, object.metadata.name, 'this name may not be used, please change the resource name');
+      if (
+        (fischer as unknown as Fischer).disallowedFlunders?.includes(object.metadata.name) === true
+      )
+        throw forbidden(
+          request,
+          object.metadata.name,
+          'this name may not be used, please change the resource name',
+        );
     return object;
   }
 
@@ -77,4 +101,8 @@ export class WardleAdmission implements Admission {
 }
 
 const notReady = (request: AdmissionRequest): ApiError =>
-  forbidden(request, request.object?.metadata.name ?? request.name, 'not yet ready to handle request');
+  forbidden(
+    request,
+    request.object?.metadata.name ?? request.name,
+    'not yet ready to handle request',
+  );

@@ -1,4 +1,5 @@
-// Takes the user from the aggregator's headers or a TokenReview, and delegates authorization to kube-apiserver.
+// Takes the user from the aggregator's headers or a TokenReview, and delegates authorization to
+// kube-apiserver.
 import { isRequestError } from '#client/api-error.ts';
 import type { DelegatedAccess, User } from '#client/delegated-access.ts';
 import type { AccessControl } from '../../control-plane/kube-apiserver/stages/access-control.ts';
@@ -20,7 +21,9 @@ export const delegatedAccessControl = (access: DelegatedAccess): AccessControl =
     if (!isResource && open.test(path)) return { allowed: true, reason: '' };
     return yield* access.authorize(
       user as User,
-      isResource ? { verb, group, version: '*', resource, subresource, namespace, name } : { verb, path },
+      isResource
+        ? { verb, group, version: '*', resource, subresource, namespace, name }
+        : { verb, path },
     );
   },
 });

@@ -1,4 +1,5 @@
-// The flags of the sample API server (k8s.io/apiserver's recommended options) that matter here, with their real defaults.
+// The flags of the sample API server (k8s.io/apiserver's recommended options) that matter here,
+// with their real defaults.
 import { parseFlags } from '#client/flags.ts';
 
 export interface SampleApiserverFlags {

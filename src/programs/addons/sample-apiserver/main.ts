@@ -1,4 +1,5 @@
-// sample-apiserver: an API server behind the aggregator, for wardle.example.com. See README.md of this folder.
+// sample-apiserver: an API server behind the aggregator, for wardle.example.com. See README.md of
+// this folder.
 import { flunderVersions } from '#api/wardle/flunder.ts';
 import { fischerKind } from '#api/wardle/fischer.ts';
 import { ApiError, isRequestError } from '#client/api-error.ts';
@@ -20,11 +21,18 @@ import type { ApiserverEvent } from '../../control-plane/kube-apiserver/events.t
 import { ApiHandler } from '../../control-plane/kube-apiserver/handlers/api-handler.ts';
 import { ListWatch } from '../../control-plane/kube-apiserver/handlers/list-watch.ts';
 import { respond } from '../../control-plane/kube-apiserver/handlers/negotiate.ts';
-import { NonResource, pathsWith } from '../../control-plane/kube-apiserver/handlers/non-resource.ts';
+import {
+  NonResource,
+  pathsWith,
+} from '../../control-plane/kube-apiserver/handlers/non-resource.ts';
 import { etcdCheck, alwaysHealthy, type Check } from '../../control-plane/kube-apiserver/health.ts';
 import { apiserverMetrics } from '../../control-plane/kube-apiserver/metrics.ts';
 import { Pipeline } from '../../control-plane/kube-apiserver/pipeline.ts';
-import { ResourceTable, groupVersionOf, type ServedResource } from '../../control-plane/kube-apiserver/registry/resources.ts';
+import {
+  ResourceTable,
+  groupVersionOf,
+  type ServedResource,
+} from '../../control-plane/kube-apiserver/registry/resources.ts';
 import { RestStore } from '../../control-plane/kube-apiserver/registry/rest-store.ts';
 import { WatchCaches } from '../../control-plane/kube-apiserver/storage/watch-caches.ts';
 import { EtcdClient, reachEtcd } from '../../control-plane/kube-apiserver/storage/etcd-client.ts';
@@ -61,7 +69,8 @@ export const sampleApiserver: Program = {
     const serving = serveHttp(host, listener, (request, peer) => pipeline.serve(request, peer), {
       tls: { own, clientAuth: 'request' },
       stopping,
-      onHandshakeError: (remote, problem) => host.output.error(`http: TLS handshake error from ${remote}: ${problem}\n`),
+      onHandshakeError: (remote, problem) =>
+        host.output.error(`http: TLS handshake error from ${remote}: ${problem}\n`),
     });
     host.tasks.spawn('serve', serving);
     yield* terminate.wait();
@@ -78,7 +87,10 @@ interface Server {
   readonly own: KeyPair;
 }
 
-/** Returns an error message if startup fails. Like the real server, it then exits and the kubelet restarts it. */
+/**
+ * Returns an error message if startup fails. Like the real server, it then exits and the kubelet
+ * restarts it.
+ */
 function* start(host: Host, args: readonly string[]): Task<Server | string> {
   let flags: SampleApiserverFlags;
   let own: KeyPair;
@@ -88,12 +100,21 @@ function* start(host: Host, args: readonly string[]): Task<Server | string> {
     flags = readFlags(args);
     own = servingIdentity(host, flags);
     cluster = loadInClusterConfig(host);
-    etcd = new EtcdClient(host, flags.etcdServers, flags.etcdCaFile === '' ? {} : { trust: loadCertificates(host, flags.etcdCaFile) });
+    etcd = new EtcdClient(
+      host,
+      flags.etcdServers,
+      flags.etcdCaFile === '' ? {} : { trust: loadCertificates(host, flags.etcdCaFile) },
+    );
   } catch (error) {
     return (error as Error).message;
   }
   const { server, tls, tokenFile } = cluster;
-  const client = createApiClient(host, { server, tls, tokenFile, userAgent: 'sample-apiserver/v0.0.0' });
+  const client = createApiClient(host, {
+    server,
+    tls,
+    tokenFile,
+    userAgent: 'sample-apiserver/v0.0.0',
+  });
   const access = new DelegatedAccess(host, client);
   const problem = yield* learn(host, access);
   if (problem !== undefined) return problem;
@@ -115,7 +136,10 @@ function* start(host: Host, args: readonly string[]): Task<Server | string> {
     return `failed to create listener: failed to listen on 0.0.0.0:${flags.securePort}: ${error.message}`;
   }
   host.tasks.spawn('compactor', runCompactor(host, etcd, flags.compactionIntervalMs));
-  host.trace.emit<ApiserverEvent>({ type: 'apiserver.started', address: `${host.network.address}:${flags.securePort}` });
+  host.trace.emit<ApiserverEvent>({
+    type: 'apiserver.started',
+    address: `${host.network.address}:${flags.securePort}`,
+  });
   klog(host, 'I', 'secure_serving.go:178', `Serving securely on [::]:${flags.securePort}`);
   return { pipeline, listener, own };
 }
@@ -130,7 +154,12 @@ function* learn(host: Host, access: DelegatedAccess): Task<string | undefined> {
     if (error instanceof ApiError && error.code === 403) {
       const fix =
         "Usually fixed by 'kubectl create rolebinding -n kube-system ROLEBINDING_NAME --role=extension-apiserver-authentication-reader --serviceaccount=YOUR_NS:YOUR_SA'";
-      klog(host, 'W', 'authentication.go:262', `Unable to get configmap/extension-apiserver-authentication in kube-system.  ${fix}`);
+      klog(
+        host,
+        'W',
+        'authentication.go:262',
+        `Unable to get configmap/extension-apiserver-authentication in kube-system.  ${fix}`,
+      );
     }
     return `unable to load configmap based request-header-client-ca-file: ${error.message}`;
   }
@@ -158,17 +187,31 @@ interface Parts {
   readonly admission: WardleAdmission;
 }
 
-function createPipeline(host: Host, flags: SampleApiserverFlags, { etcd, hub, watchCaches, access, admission }: Parts): Pipeline {
+function createPipeline(
+  host: Host,
+  flags: SampleApiserverFlags,
+  { etcd, hub, watchCaches, access, admission }: Parts,
+): Pipeline {
   const startedMs = host.clock.wallMs();
   const table = new ResourceTable();
   for (const resource of served()) table.add(resource);
   const storage = new Storage(host, etcd);
   const remotes = noRemotes();
   const store = new RestStore({ host, storage, watchCaches, admission, hooks: new Map() });
-  const handler = new ApiHandler({ host, table, store, listWatch: new ListWatch({ host, storage, watchCaches, hub }) });
+  const handler = new ApiHandler({
+    host,
+    table,
+    store,
+    listWatch: new ListWatch({ host, storage, watchCaches, hub }),
+  });
   const nonResource = new NonResource({
     discovery: new Discovery(table, `${host.network.address}:${flags.securePort}`, remotes),
-    openApi: new OpenApi(table, { title: 'Wardle', version: '0.1' }, () => host.clock.wallMs(), remotes),
+    openApi: new OpenApi(
+      table,
+      { title: 'Wardle', version: '0.1' },
+      () => host.clock.wallMs(),
+      remotes,
+    ),
     checks: makeChecks(host, etcd, admission),
     metrics: () => apiserverMetrics(host, { startedMs, pipeline, hub, etcd, table }),
     version: () => ({
@@ -184,10 +227,21 @@ function createPipeline(host: Host, flags: SampleApiserverFlags, { etcd, hub, wa
     }),
     own: (path) =>
       path === '/'
-        ? respond(200, pathsWith(['', '/v1alpha1', '/v1beta1'].map((version) => `/apis/wardle.example.com${version}`)))
+        ? respond(
+            200,
+            pathsWith(
+              ['', '/v1alpha1', '/v1beta1'].map((version) => `/apis/wardle.example.com${version}`),
+            ),
+          )
         : undefined,
   });
-  const pipeline: Pipeline = new Pipeline({ host, accessControl: delegatedAccessControl(access), table, handler, nonResource });
+  const pipeline: Pipeline = new Pipeline({
+    host,
+    accessControl: delegatedAccessControl(access),
+    table,
+    handler,
+    nonResource,
+  });
   host.trace.expose('caches', () =>
     hub.all.map((cache) => ({
       prefix: cache.prefix,
@@ -212,6 +266,9 @@ function makeChecks(
     alwaysHealthy('poststarthook/generic-apiserver-start-informers'),
     alwaysHealthy('poststarthook/start-sample-server-informers'),
   ];
-  const informers: Check = { name: 'informer-sync', run: () => (admission.synced ? undefined : 'informers not started yet') };
+  const informers: Check = {
+    name: 'informer-sync',
+    run: () => (admission.synced ? undefined : 'informers not started yet'),
+  };
   return { healthz: live, livez: live, readyz: [...live, informers, alwaysHealthy('shutdown')] };
 }

@@ -1,4 +1,5 @@
-// The fields of gateway.networking.k8s.io/v1 that the controller reads. Source: https://gateway-api.sigs.k8s.io/reference/spec/
+// The fields of gateway.networking.k8s.io/v1 that the controller reads. Source:
+// https://gateway-api.sigs.k8s.io/reference/spec/
 import type { Condition } from '#api/meta/conditions.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -34,14 +35,19 @@ export interface Listener {
   readonly hostname?: string;
   readonly tls?: { readonly certificateRefs?: readonly Reference[] };
   readonly allowedRoutes?: {
-    readonly namespaces?: { readonly from?: 'Same' | 'All' | 'Selector'; readonly selector?: LabelSelector };
+    readonly namespaces?: {
+      readonly from?: 'Same' | 'All' | 'Selector';
+      readonly selector?: LabelSelector;
+    };
     readonly kinds?: readonly { readonly kind: string }[];
   };
 }
 
 export interface Gateway extends ApiObject {
   readonly spec: { readonly gatewayClassName: string; readonly listeners: readonly Listener[] };
-  readonly status?: Conditions & { readonly listeners?: readonly (Conditions & { readonly name: string })[] };
+  readonly status?: Conditions & {
+    readonly listeners?: readonly (Conditions & { readonly name: string })[];
+  };
 }
 
 export interface NamedValue {
@@ -73,7 +79,11 @@ export interface Filter {
   readonly requestHeaderModifier?: HeaderChange;
   readonly responseHeaderModifier?: HeaderChange;
   readonly urlRewrite?: UrlChange;
-  readonly requestRedirect?: UrlChange & { readonly scheme?: string; readonly port?: number; readonly statusCode?: number };
+  readonly requestRedirect?: UrlChange & {
+    readonly scheme?: string;
+    readonly port?: number;
+    readonly statusCode?: number;
+  };
 }
 
 export interface Rule {
@@ -83,13 +93,31 @@ export interface Rule {
 }
 
 export interface HttpRoute extends ApiObject {
-  readonly spec: { readonly parentRefs?: readonly Reference[]; readonly hostnames?: readonly string[]; readonly rules?: readonly Rule[] };
-  readonly status?: { readonly parents?: readonly (Conditions & { readonly parentRef: Reference; readonly controllerName: string })[] };
+  readonly spec: {
+    readonly parentRefs?: readonly Reference[];
+    readonly hostnames?: readonly string[];
+    readonly rules?: readonly Rule[];
+  };
+  readonly status?: {
+    readonly parents?: readonly (Conditions & {
+      readonly parentRef: Reference;
+      readonly controllerName: string;
+    })[];
+  };
 }
 
 export interface ReferenceGrant extends ApiObject {
-  readonly spec: { readonly from: readonly Partial<Reference>[]; readonly to: readonly Partial<Reference>[] };
+  readonly spec: {
+    readonly from: readonly Partial<Reference>[];
+    readonly to: readonly Partial<Reference>[];
+  };
 }
 
-/** `namespace/name` of a reference's target. The namespace defaults to that of the object that holds the reference. */
-export const targetOf = (holder: ApiObject, { namespace = holder.metadata.namespace, name }: Reference): string => `${namespace}/${name}`;
+/**
+ * `namespace/name` of a reference's target. The namespace defaults to that of the object that holds
+ * the reference.
+ */
+export const targetOf = (
+  holder: ApiObject,
+  { namespace = holder.metadata.namespace, name }: Reference,
+): string => `${namespace}/${name}`;

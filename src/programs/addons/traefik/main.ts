@@ -1,4 +1,5 @@
-// Traefik as a Gateway API controller: one process watches Gateways and HTTPRoutes, writes their status and proxies their requests.
+// Traefik as a Gateway API controller: one process watches Gateways and HTTPRoutes, writes their
+// status and proxies their requests.
 import { logIgnoredFlags } from '#client/settings/ignored-flags.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
 import { equal } from '#api/meta/patch/values.ts';
@@ -17,7 +18,14 @@ import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import type { KeyPair } from '#wire/tls.ts';
 import { imageProgram } from '#images/image-content.ts';
 import { imageServer } from '#images/image-server.ts';
-import { attachedRoutes, ownGateways, type Resources, validateBackend, validateCertificate, validateListener } from './attachment.ts';
+import {
+  attachedRoutes,
+  ownGateways,
+  type Resources,
+  validateBackend,
+  validateCertificate,
+  validateListener,
+} from './attachment.ts';
 import {
   controllerName,
   type Gateway,
@@ -29,10 +37,20 @@ import {
   type ReferenceGrant,
   targetOf,
 } from './gateway-api.ts';
-import { chooseBackend, chooseRule, computeRedirect, coversHost, filterRequest, filterResponse, hostOf, rankHost } from './routing.ts';
+import {
+  chooseBackend,
+  chooseRule,
+  computeRedirect,
+  coversHost,
+  filterRequest,
+  filterResponse,
+  hostOf,
+  rankHost,
+} from './routing.ts';
 import { computeClassStatus, computeGatewayStatus, computeRouteStatus } from './status.ts';
 
-const knownFlags = /^(ping|entrypoints\.[^.]+\.address|providers\.kubernetesgateway(\.statusaddress\.service\.name(space)?)?)$/;
+const knownFlags =
+  /^(ping|entrypoints\.[^.]+\.address|providers\.kubernetesgateway(\.statusaddress\.service\.name(space)?)?)$/;
 const provider = 'providers.kubernetesgateway';
 const pingPort = 8080;
 const bodies = {
@@ -43,7 +61,11 @@ const bodies = {
   503: 'no available server\n',
   504: 'Gateway Timeout',
 };
-const page = (status: keyof typeof bodies): HttpResponse => ({ status, headers: { 'content-type': 'text/plain' }, body: bodies[status] });
+const page = (status: keyof typeof bodies): HttpResponse => ({
+  status,
+  headers: { 'content-type': 'text/plain' },
+  body: bodies[status],
+});
 
 class Controller {
   readonly #host: Host;
@@ -65,7 +87,12 @@ class Controller {
       classes: startInformer<GatewayClass>(host, client, v1('gatewayclasses', group), { onError }),
       gateways: startInformer<Gateway>(host, client, v1('gateways', group), { onError }),
       routes: startInformer<HttpRoute>(host, client, v1('httproutes', group), { onError }),
-      grants: startInformer<ReferenceGrant>(host, client, { group, version: 'v1beta1', resource: 'referencegrants' }, { onError }),
+      grants: startInformer<ReferenceGrant>(
+        host,
+        client,
+        { group, version: 'v1beta1', resource: 'referencegrants' },
+        { onError },
+      ),
       namespaces: startInformer(host, client, refs.namespaces, { onError }),
       secrets: startInformer(host, client, refs.secrets, { onError }),
       services: this.#proxy.services,
@@ -81,14 +108,20 @@ class Controller {
     this.#log('INF Starting provider *gateway.Provider');
     const fallback = issueDefaultCertificate(this.#host, 'TRAEFIK DEFAULT CERT');
     for (const port of new Set([...this.#resources.ports, pingPort])) this.#listen(port, fallback);
-    yield* runController(this.#host, { name: 'traefik', watches: Object.values(this.#informers), reconcile: () => this.#writeStatuses() });
+    yield* runController(this.#host, {
+      name: 'traefik',
+      watches: Object.values(this.#informers),
+      reconcile: () => this.#writeStatuses(),
+    });
   }
 
   #listen(port: number, own: KeyPair): void {
     const host = this.#host;
     const tls = { own, ownFor: (name: string) => this.#certificateFor(port, name) };
     const isSecure = (): boolean =>
-      ownGateways(this.#resources).some(({ spec }) => spec.listeners.some((each) => each.port === port && each.protocol === 'HTTPS'));
+      ownGateways(this.#resources).some(({ spec }) =>
+        spec.listeners.some((each) => each.port === port && each.protocol === 'HTTPS'),
+      );
     // The getter decides for each new connection, because listeners come and go.
     const options: ServeOptions = {
       get tls() {
@@ -98,17 +131,29 @@ class Controller {
     const socket = host.network.listen(`:${port}`, { family: 'data' });
     host.tasks.spawn(
       `port ${port}`,
-      serveHttp(host, socket, (request, { remote }) => this.#answer(port, request, remote), options),
+      serveHttp(
+        host,
+        socket,
+        (request, { remote }) => this.#answer(port, request, remote),
+        options,
+      ),
     );
   }
 
-  /** The valid listeners for a host with the most specific hostname. Several Gateways may share a port. */
+  /**
+   * The valid listeners for a host with the most specific hostname. Several Gateways may share a
+   * port.
+   */
   #listenersFor(port: number, name: string): readonly (readonly [Gateway, Listener])[] {
     const resources = this.#resources;
     const found = ownGateways(resources).flatMap((gateway) =>
       gateway.spec.listeners
         .filter((each) => each.port === port && coversHost(each.hostname ?? '', name))
-        .filter((each) => (validateListener(resources, each) ?? validateCertificate(resources, gateway, each)) === undefined)
+        .filter(
+          (each) =>
+            (validateListener(resources, each) ?? validateCertificate(resources, gateway, each)) ===
+            undefined,
+        )
         .map((each) => [gateway, each] as const),
     );
     const best = Math.max(...found.map(([, { hostname }]) => rankHost(hostname)));
@@ -131,12 +176,21 @@ class Controller {
     const redirect = computeRedirect(choice, listener, request);
     if (redirect !== undefined) return filterResponse(choice, redirect);
     const backend = chooseBackend(choice.rule, this.#turns);
-    if (backend?.port === undefined || validateBackend(this.#resources, choice.route, backend) !== undefined) return page(500);
+    if (
+      backend?.port === undefined ||
+      validateBackend(this.#resources, choice.route, backend) !== undefined
+    )
+      return page(500);
     const changed = filterRequest(choice, {
       ...request,
       headers: { ...request.headers, 'x-forwarded-proto': listener.protocol.toLowerCase() },
     });
-    const [, response] = yield* this.#proxy.forward(targetOf(choice.route, backend), { number: backend.port }, changed, remote);
+    const [, response] = yield* this.#proxy.forward(
+      targetOf(choice.route, backend),
+      { number: backend.port },
+      changed,
+      remote,
+    );
     return filterResponse(choice, response);
   }
 
@@ -144,19 +198,34 @@ class Controller {
   *#writeStatuses(): Task<number | undefined> {
     const resources = this.#resources;
     const now = formatTime(this.#host.clock.wallMs());
-    const key = ['namespace', 'name'].map((part) => this.#flags.get(`${provider}.statusaddress.service.${part}`)).join('/');
+    const key = ['namespace', 'name']
+      .map((part) => this.#flags.get(`${provider}.statusaddress.service.${part}`))
+      .join('/');
     const published = resources.services.get(key);
-    const classes = resources.classes.list().filter(({ spec }) => spec.controllerName === controllerName);
+    const classes = resources.classes
+      .list()
+      .filter(({ spec }) => spec.controllerName === controllerName);
     const wanted = [
       ...classes.map((each) => ['gatewayclasses', each, computeClassStatus(each, now)] as const),
-      ...ownGateways(resources).map((each) => ['gateways', each, computeGatewayStatus(resources, each, published, now)] as const),
-      ...resources.routes.list().map((each) => ['httproutes', each, computeRouteStatus(resources, each, now)] as const),
+      ...ownGateways(resources).map(
+        (each) =>
+          ['gateways', each, computeGatewayStatus(resources, each, published, now)] as const,
+      ),
+      ...resources.routes
+        .list()
+        .map((each) => ['httproutes', each, computeRouteStatus(resources, each, now)] as const),
     ];
     let retryMs: number | undefined;
     for (const [resource, object, status] of wanted) {
       if (status === undefined || equal(object.status as Json, status as Json)) continue;
       const changed = { ...object, status };
-      const problem = yield* attempt(this.#client.updateStatus<ApiObject>(v1(resource, group), object.metadata.namespace ?? '', changed));
+      const problem = yield* attempt(
+        this.#client.updateStatus<ApiObject>(
+          v1(resource, group),
+          object.metadata.namespace ?? '',
+          changed,
+        ),
+      );
       if (problem === undefined) continue;
       this.#log(`WRN Unable to update status: ${problem}`);
       retryMs = 5000;
@@ -174,10 +243,15 @@ export const traefik: Program = {
     const isImplied = words.some((word) => word.startsWith(`--${provider}.`));
     if (!flags.bool(provider, isImplied)) return yield* imageServer.main(host, args);
     logIgnoredFlags(host, 'Traefik', words, knownFlags);
-    const ports = words.flatMap((word) => /^--entrypoints\.[^.]+\.address=.*:(\d+)(?:\/tcp)?$/.exec(word)?.[1] ?? []).map(Number);
+    const ports = words
+      .flatMap((word) => /^--entrypoints\.[^.]+\.address=.*:(\d+)(?:\/tcp)?$/.exec(word)?.[1] ?? [])
+      .map(Number);
     host.usage.memoryBytes = 40 << 20;
     const terminate = host.signals.catchTerminate();
-    host.tasks.spawn('controller', new Controller(host, flags, ports.length === 0 ? [80] : ports).run());
+    host.tasks.spawn(
+      'controller',
+      new Controller(host, flags, ports.length === 0 ? [80] : ports).run(),
+    );
     yield* terminate.wait();
     return 0;
   },

@@ -1,14 +1,18 @@
-// cloud-controller-manager: keeps Nodes in step with the cloud's instances, and load balancers in step with Services.
+// cloud-controller-manager: keeps Nodes in step with the cloud's instances, and load balancers in
+// step with Services.
 import { cloudController } from '#client/cloud-controller.ts';
 import { startInformer } from '#client/informer.ts';
 import { refs } from '#client/resources.ts';
 import { startNodeController, startNodeLifecycleController } from './nodes.ts';
 import { startServiceController } from './services.ts';
 
-export const cloudControllerManager = cloudController('cloud-controller-manager', function* (context) {
-  const nodes = startInformer(context.host, context.client, refs.nodes);
-  yield* nodes.waitForSync();
-  startNodeController(context, nodes);
-  startNodeLifecycleController(context, nodes);
-  startServiceController(context, nodes);
-});
+export const cloudControllerManager = cloudController(
+  'cloud-controller-manager',
+  function* (context) {
+    const nodes = startInformer(context.host, context.client, refs.nodes);
+    yield* nodes.waitForSync();
+    startNodeController(context, nodes);
+    startNodeLifecycleController(context, nodes);
+    startServiceController(context, nodes);
+  },
+);

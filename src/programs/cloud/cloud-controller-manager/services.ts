@@ -1,7 +1,13 @@
-// The service controller of kubernetes/cloud-provider: one cloud load balancer for each Service of type LoadBalancer.
+// The service controller of kubernetes/cloud-provider: one cloud load balancer for each Service of
+// type LoadBalancer.
 import type { Node, Service } from '#api/generated/core-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
-import { hasTaint, reconcileEach, setFinalizer, type CloudContext } from '#client/cloud-controller.ts';
+import {
+  hasTaint,
+  reconcileEach,
+  setFinalizer,
+  type CloudContext,
+} from '#client/cloud-controller.ts';
 import { createEventRecorder } from '#client/event-recorder.ts';
 import { keyOf, startInformer, type RunningInformer } from '#client/informer.ts';
 import { mergePatch, refs } from '#client/resources.ts';
@@ -18,10 +24,13 @@ const internalAnnotations: Readonly<Record<string, string>> = {
   gke: 'networking.gke.io/load-balancer-type',
 };
 
-const nameOf = ({ metadata }: Service): string => `a${(metadata.uid ?? '').replaceAll('-', '')}`.slice(0, 32);
+const nameOf = ({ metadata }: Service): string =>
+  `a${(metadata.uid ?? '').replaceAll('-', '')}`.slice(0, 32);
 
 const wantsLoadBalancer = ({ metadata, spec }: Service): boolean =>
-  spec.type === 'LoadBalancer' && spec.loadBalancerClass === undefined && metadata.deletionTimestamp === undefined;
+  spec.type === 'LoadBalancer' &&
+  spec.loadBalancerClass === undefined &&
+  metadata.deletionTimestamp === undefined;
 
 /** Readiness plays no part: the load balancer's own health checks find dead nodes. */
 const isTarget = (node: Node): boolean =>
@@ -32,7 +41,9 @@ function computeLoadBalancer(service: Service, nodes: readonly Node[], provider:
   const { metadata, spec } = service;
   return {
     name: nameOf(service),
-    isInternal: /^(true|internal)$/i.test(metadata.annotations?.[internalAnnotations[provider] ?? ''] ?? ''),
+    isInternal: /^(true|internal)$/i.test(
+      metadata.annotations?.[internalAnnotations[provider] ?? ''] ?? '',
+    ),
     ports: (spec.ports ?? []).map(({ port, nodePort = 0, protocol }) => ({
       port,
       nodePort,
@@ -47,9 +58,17 @@ function computeLoadBalancer(service: Service, nodes: readonly Node[], provider:
   };
 }
 
-export function startServiceController({ host, client, cloud, flags }: CloudContext, nodes: RunningInformer<Node>): void {
+export function startServiceController(
+  { host, client, cloud, flags }: CloudContext,
+  nodes: RunningInformer<Node>,
+): void {
   const recorder = createEventRecorder(host, client, { component: 'service-controller' });
-  const record = (service: Service, reason: string, message: string, type: 'Normal' | 'Warning' = 'Normal'): void =>
+  const record = (
+    service: Service,
+    reason: string,
+    message: string,
+    type: 'Normal' | 'Warning' = 'Normal',
+  ): void =>
     recorder.event({ ...service, apiVersion: 'v1', kind: 'Service' }, type, reason, message);
   const services = startInformer(host, client, refs.services);
   const ensured = new Map<string, Wanted>();
@@ -61,14 +80,31 @@ export function startServiceController({ host, client, cloud, flags }: CloudCont
     const onlyHostsChanged = sameJson({ ...before, instances: wanted.instances }, wanted);
     if (!onlyHostsChanged) record(service, 'EnsuringLoadBalancer', 'Ensuring load balancer');
     if (wanted.instances.length === 0)
-      record(service, 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer', 'Warning');
+      record(
+        service,
+        'UnAvailableLoadBalancer',
+        'There are no available nodes for LoadBalancer',
+        'Warning',
+      );
     yield* setFinalizer(client, refs.services, service, finalizer, true);
-    const made = (yield* cloud.call('EnsureLoadBalancer', wanted)).loadBalancers.filter(({ name }) => name === wanted.name);
-    const ingress = made.map(({ hostname, address }) => (hostname === undefined ? { ip: address, ipMode: 'VIP' } : { hostname }));
+    const made = (yield* cloud.call('EnsureLoadBalancer', wanted)).loadBalancers.filter(
+      ({ name }) => name === wanted.name,
+    );
+    const ingress = made.map(({ hostname, address }) =>
+      hostname === undefined ? { ip: address, ipMode: 'VIP' } : { hostname },
+    );
     const { namespace = '', name } = service.metadata;
-    yield* client.patch(refs.services, namespace, name, mergePatch, { status: { loadBalancer: { ingress } } }, { subresource: 'status' });
+    yield* client.patch(
+      refs.services,
+      namespace,
+      name,
+      mergePatch,
+      { status: { loadBalancer: { ingress } } },
+      { subresource: 'status' },
+    );
     ensured.set(wanted.name, wanted);
-    if (onlyHostsChanged) record(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts');
+    if (onlyHostsChanged)
+      record(service, 'UpdatedLoadBalancer', 'Updated load balancer with new hosts');
     else record(service, 'EnsuredLoadBalancer', 'Ensured load balancer');
   }
 
@@ -86,10 +122,17 @@ export function startServiceController({ host, client, cloud, flags }: CloudCont
     watches: [services],
     retryMs: 5000,
     reconcile: (service) => (wantsLoadBalancer(service) ? ensure(service) : remove(service)),
-    onFailure: (service, message) => record(service, 'SyncLoadBalancerFailed', `Error syncing load balancer: ${message}`, 'Warning'),
+    onFailure: (service, message) =>
+      record(
+        service,
+        'SyncLoadBalancerFailed',
+        `Error syncing load balancer: ${message}`,
+        'Warning',
+      ),
   });
   nodes.onChange(({ type, object, old }) => {
     if (type === 'update' && old !== undefined && isTarget(old) === isTarget(object)) return;
-    for (const service of services.list()) if (wantsLoadBalancer(service)) queue.add(keyOf(service));
+    for (const service of services.list())
+      if (wantsLoadBalancer(service)) queue.add(keyOf(service));
   });
 }

@@ -1,4 +1,5 @@
-// The autoscaler's decisions. Like upstream, it runs the scheduler's filter plugins on a copy of the cluster. Pure.
+// The autoscaler's decisions. Like upstream, it runs the scheduler's filter plugins on a copy of
+// the cluster. Pure.
 import type { Node, Pod } from '#api/generated/core-v1.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { compileSelector } from '#api/meta/compiled-selector.ts';
@@ -17,15 +18,20 @@ export interface Snapshot extends Pick<ClusterView, 'volumes' | 'namespaceLabels
 }
 
 const utilizationThreshold = 0.5;
-const annotation = (object: Pod | Node, name: string) => object.metadata.annotations?.[`cluster-autoscaler.kubernetes.io/${name}`];
-const controllerKind = (pod: Pod): string | undefined => pod.metadata.ownerReferences?.find((owner) => owner.controller === true)?.kind;
+const annotation = (object: Pod | Node, name: string) =>
+  object.metadata.annotations?.[`cluster-autoscaler.kubernetes.io/${name}`];
+const controllerKind = (pod: Pod): string | undefined =>
+  pod.metadata.ownerReferences?.find((owner) => owner.controller === true)?.kind;
 /** Pods of DaemonSets and mirror pods come and go with their node. */
-const belongsToNode = (pod: Pod): boolean => controllerKind(pod) === 'DaemonSet' || controllerKind(pod) === 'Node';
-const podsOn = ({ pods }: Snapshot, node: Node): readonly Pod[] => pods.filter(({ spec }) => spec.nodeName === node.metadata.name);
+const belongsToNode = (pod: Pod): boolean =>
+  controllerKind(pod) === 'DaemonSet' || controllerKind(pod) === 'Node';
+const podsOn = ({ pods }: Snapshot, node: Node): readonly Pod[] =>
+  pods.filter(({ spec }) => spec.nodeName === node.metadata.name);
 const placedOn = (pod: Pod, nodeName: string): Pod => ({ ...pod, spec: { ...pod.spec, nodeName } });
 
 /** The pods that need another node if this one is removed. */
-export const podsToMove = (snapshot: Snapshot, node: Node): readonly Pod[] => podsOn(snapshot, node).filter((pod) => !belongsToNode(pod));
+export const podsToMove = (snapshot: Snapshot, node: Node): readonly Pod[] =>
+  podsOn(snapshot, node).filter((pod) => !belongsToNode(pod));
 
 function simulate({ nodes, pods, volumes, namespaceLabels }: Snapshot): ClusterView {
   const cache = new SchedulerCache();
@@ -51,11 +57,13 @@ export interface ScaleUp {
   readonly refused: ReadonlyMap<Pod, string>;
 }
 
-export const zoneOf = ({ metadata }: Node): string => metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
+export const zoneOf = ({ metadata }: Node): string =>
+  metadata.labels?.['topology.kubernetes.io/zone'] ?? '';
 
 /**
- * Which new nodes the pending pods need, by first fit. `templates` holds a node for each zone, and the emptiest zone that helps is chosen.
- * Nodes in the `upcoming` zones have been requested already, and the group has `room` for so many more.
+ * Which new nodes the pending pods need, by first fit. `templates` holds a node for each zone, and
+ * the emptiest zone that helps is chosen. Nodes in the `upcoming` zones have been requested
+ * already, and the group has `room` for so many more.
  */
 export function decideScaleUp(
   snapshot: Snapshot,
@@ -74,14 +82,22 @@ export function decideScaleUp(
       spec: {},
     });
     for (const pod of podsOn(snapshot, template).filter(belongsToNode))
-      view.cache.setPod(placedOn({ ...pod, metadata: { ...pod.metadata, uid: `${name}/${pod.metadata.uid}` } }, name));
+      view.cache.setPod(
+        placedOn(
+          { ...pod, metadata: { ...pod.metadata, uid: `${name}/${pod.metadata.uid}` } },
+          name,
+        ),
+      );
     return name;
   };
-  for (const zone of upcoming) addNode(templates.find((each) => zoneOf(each) === zone) ?? (templates[0] as Node));
+  for (const zone of upcoming)
+    addNode(templates.find((each) => zoneOf(each) === zone) ?? (templates[0] as Node));
   /** Node name -> zone. */
   const added = new Map<string, string>();
   const sizeOf = (template: Node): number =>
-    [...snapshot.nodes.map(zoneOf), ...upcoming, ...added.values()].filter((zone) => zone === zoneOf(template)).length;
+    [...snapshot.nodes.map(zoneOf), ...upcoming, ...added.values()].filter(
+      (zone) => zone === zoneOf(template),
+    ).length;
   /** Returns the reason if no new node helps. */
   const addNodeFor = (pod: Pod): string | undefined => {
     if (added.size >= room) return 'max node group size reached';
@@ -107,20 +123,29 @@ export function decideScaleUp(
   return { zones: [...added.values()], helped, refused };
 }
 
-/** Requests divided by allocatable, for CPU or memory, whichever is higher. Actual usage plays no part. */
+/**
+ * Requests divided by allocatable, for CPU or memory, whichever is higher. Actual usage plays no
+ * part.
+ */
 export function computeUtilization(snapshot: Snapshot, node: Node): number {
   const info = new NodeInfo(node);
   for (const pod of podsOn(snapshot, node)) info.addPod(podInfo(pod));
-  return Math.max(info.requested.milliCpu / info.allocatable.milliCpu, info.requested.memory / info.allocatable.memory);
+  return Math.max(
+    info.requested.milliCpu / info.allocatable.milliCpu,
+    info.requested.memory / info.allocatable.memory,
+  );
 }
 
 /** Why the node must stay, or undefined if the cluster can do without it. */
 export function decideUnremovable(snapshot: Snapshot, node: Node): string | undefined {
-  if (annotation(node, 'scale-down-disabled') === 'true') return 'the node is marked as no scale down';
+  if (annotation(node, 'scale-down-disabled') === 'true')
+    return 'the node is marked as no scale down';
   const utilization = computeUtilization(snapshot, node);
   if (utilization >= utilizationThreshold)
     return `${Math.round(utilization * 100)}% of allocatable is requested, which is above the scale-down threshold`;
-  const moving = podsToMove(snapshot, node).filter((pod) => pod.metadata.deletionTimestamp === undefined);
+  const moving = podsToMove(snapshot, node).filter(
+    (pod) => pod.metadata.deletionTimestamp === undefined,
+  );
   const view = simulate({ ...snapshot, nodes: snapshot.nodes.filter((other) => other !== node) });
   for (const pod of moving) {
     const obstacle = findObstacle(pod, snapshot.budgets);
@@ -135,9 +160,12 @@ function findObstacle(pod: Pod, budgets: readonly PodDisruptionBudget[]): string
   const { name, namespace, labels } = pod.metadata;
   const own = budgets.filter(
     ({ metadata, spec }) =>
-      metadata.namespace === namespace && spec?.selector !== undefined && compileSelector(spec.selector)(labels ?? {}),
+      metadata.namespace === namespace &&
+      spec?.selector !== undefined &&
+      compileSelector(spec.selector)(labels ?? {}),
   );
-  if (own.some(({ status }) => (status?.disruptionsAllowed ?? 0) < 1)) return `not enough pod disruption budget to move ${keyOf(pod)}`;
+  if (own.some(({ status }) => (status?.disruptionsAllowed ?? 0) < 1))
+    return `not enough pod disruption budget to move ${keyOf(pod)}`;
   const safeToEvict = annotation(pod, 'safe-to-evict');
   if (safeToEvict === 'true') return undefined;
   if (safeToEvict === 'false') return `pod annotated as not safe to evict present: ${name}`;
@@ -145,7 +173,8 @@ function findObstacle(pod: Pod, budgets: readonly PodDisruptionBudget[]): string
   if (namespace === 'kube-system' && own.length === 0)
     return `non-daemonset, non-mirrored, non-pdb-assigned kube-system pod present: ${name}`;
   const hasLocalData = pod.spec.volumes?.some(
-    ({ hostPath, emptyDir }) => hostPath !== undefined || (emptyDir !== undefined && emptyDir.medium !== 'Memory'),
+    ({ hostPath, emptyDir }) =>
+      hostPath !== undefined || (emptyDir !== undefined && emptyDir.medium !== 'Memory'),
   );
   return hasLocalData === true ? `pod with local storage present: ${name}` : undefined;
 }

@@ -10,7 +10,9 @@ it('doubles the backoff up to 30 minutes, and forgets it after three hours', () 
     group.noteScaleUp(start * minute);
     expect(group.checkTimeout(1, (start + 15) * minute)).toBeUndefined();
     expect(group.checkTimeout(1, (start + 16) * minute)).toBe(16 * minute);
-    return Array.from({ length: 60 }).findIndex((_, later) => !group.isBackedOff((start + 16 + later) * minute));
+    return Array.from({ length: 60 }).findIndex(
+      (_, later) => !group.isBackedOff((start + 16 + later) * minute),
+    );
   });
   expect(backoffs).toEqual([5, 10, 20, 30, 30, 5]);
 });

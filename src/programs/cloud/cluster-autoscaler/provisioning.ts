@@ -1,4 +1,5 @@
-// Keeps time for the node group: how long requested nodes may take, and how long the group is left alone after they failed to come. Pure.
+// Keeps time for the node group: how long requested nodes may take, and how long the group is left
+// alone after they failed to come. Pure.
 import type { Instance } from '#wire/cloud.ts';
 
 /** --max-node-provision-time */
@@ -17,13 +18,20 @@ export class Provisioning {
     this.request = { firstMs: this.request?.firstMs ?? nowMs, deadlineMs: nowMs + maxProvisionMs };
   }
 
-  /** Ends the scale-up when its nodes are there or its time is over. After a timeout it backs off and returns how long it waited. */
+  /**
+   * Ends the scale-up when its nodes are there or its time is over. After a timeout it backs off
+   * and returns how long it waited.
+   */
   checkTimeout(missingNodes: number, nowMs: number): number | undefined {
     const { request, backoff } = this;
-    if (request === undefined || (missingNodes > 0 && nowMs <= request.deadlineMs)) return undefined;
+    if (request === undefined || (missingNodes > 0 && nowMs <= request.deadlineMs))
+      return undefined;
     this.request = undefined;
     if (missingNodes <= 0) return undefined;
-    const durationMs = nowMs - backoff.sinceMs > backoffResetMs ? initialBackoffMs : Math.min(2 * backoff.durationMs, maxBackoffMs);
+    const durationMs =
+      nowMs - backoff.sinceMs > backoffResetMs
+        ? initialBackoffMs
+        : Math.min(2 * backoff.durationMs, maxBackoffMs);
     this.backoff = { sinceMs: nowMs, durationMs };
     return nowMs - request.firstMs;
   }
@@ -32,9 +40,15 @@ export class Provisioning {
     return nowMs < this.backoff.sinceMs + this.backoff.durationMs;
   }
 
-  /** Takes the instances that have no Node now, and returns those that have had none for too long. */
+  /**
+   * Takes the instances that have no Node now, and returns those that have had none for too long.
+   */
   findLongUnregistered(instances: readonly Instance[], nowMs: number): readonly Instance[] {
-    this.unregisteredSinceMs = new Map(instances.map(({ name }) => [name, this.unregisteredSinceMs.get(name) ?? nowMs]));
-    return instances.filter(({ name }) => nowMs - (this.unregisteredSinceMs.get(name) ?? nowMs) > maxProvisionMs);
+    this.unregisteredSinceMs = new Map(
+      instances.map(({ name }) => [name, this.unregisteredSinceMs.get(name) ?? nowMs]),
+    );
+    return instances.filter(
+      ({ name }) => nowMs - (this.unregisteredSinceMs.get(name) ?? nowMs) > maxProvisionMs,
+    );
   }
 }

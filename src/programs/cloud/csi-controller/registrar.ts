@@ -1,4 +1,5 @@
-// csi-node-driver-registrar: registers a cloud's disk driver (--driver) with the kubelet of its node.
+// csi-node-driver-registrar: registers a cloud's disk driver (--driver) with the kubelet of its
+// node.
 import { attempt } from '#client/cloud-controller.ts';
 import { parseFlags } from '#client/flags.ts';
 import type { Program } from '#kernel/host.ts';
@@ -14,7 +15,8 @@ export const csiRegistrar: Program = {
     function* serve(): Task<void> {
       const { instances } = yield* new CloudClient(host).call('Describe', {});
       const instance = instances.find((each) => each.name === flags.get('node'));
-      if (instance === undefined) throw new CloudError(`instance "${flags.get('node')}" was not found`);
+      if (instance === undefined)
+        throw new CloudError(`instance "${flags.get('node')}" was not found`);
       const { id, zone } = instance;
       const nodeId = (flags.get('node-id') ?? '').replace('{id}', id).replace('{zone}', zone);
       const endpoint = `${pluginRegistry}/${name}-reg.sock`;

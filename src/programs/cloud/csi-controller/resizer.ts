@@ -1,4 +1,5 @@
-// external-resizer: grows the disk of a claim that asks for more. The kubelet grows the file system afterwards.
+// external-resizer: grows the disk of a claim that asks for more. The kubelet grows the file system
+// afterwards.
 import type { PersistentVolume, PersistentVolumeClaim } from '#api/generated/core-v1.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import { formatTime } from '#api/meta/time.ts';
@@ -10,7 +11,8 @@ import type { Task } from '#kernel/task.ts';
 import { CloudError } from '#wire/cloud.ts';
 
 const gibibyte = 1 << 30;
-const waitingForNode = 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.';
+const waitingForNode =
+  'Waiting for user to (re-)start a pod to finish file system resize of volume on node.';
 
 /** Disks come in whole gibibytes. */
 export const requestedGiB = ({ spec }: PersistentVolumeClaim): number =>
@@ -23,8 +25,18 @@ export function startResizer(
   claims: RunningInformer<PersistentVolumeClaim>,
 ): void {
   const recorder = createEventRecorder(host, client, { component: `external-resizer ${driver}` });
-  const record = (claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void =>
-    recorder.event({ ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' }, type, reason, message);
+  const record = (
+    claim: PersistentVolumeClaim,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+  ): void =>
+    recorder.event(
+      { ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' },
+      type,
+      reason,
+      message,
+    );
 
   function* resize(claim: PersistentVolumeClaim): Task<void> {
     const { metadata, spec, status } = claim;
@@ -32,10 +44,16 @@ export function startResizer(
     if (status?.phase !== 'Bound' || volume?.spec.csi?.driver !== driver) return;
     const storage = `${requestedGiB(claim)}Gi`;
     const isNodesTurn = status.allocatedResourceStatuses?.['storage'] === 'NodeResizePending';
-    if (wholeValue(storage) <= wholeValue((isNodesTurn ? status.allocatedResources : status.capacity)?.['storage'])) return;
+    if (
+      wholeValue(storage) <=
+      wholeValue((isNodesTurn ? status.allocatedResources : status.capacity)?.['storage'])
+    )
+      return;
     // The cloud has refused this size. The user recovers by asking for less.
-    const isRefused = status.allocatedResourceStatuses?.['storage'] === 'ControllerResizeInfeasible';
-    if (isRefused && wholeValue(status.allocatedResources?.['storage']) === wholeValue(storage)) return;
+    const isRefused =
+      status.allocatedResourceStatuses?.['storage'] === 'ControllerResizeInfeasible';
+    if (isRefused && wholeValue(status.allocatedResources?.['storage']) === wholeValue(storage))
+      return;
     const report = (state: string, ...conditions: object[]): Task<unknown> => {
       const since = { status: 'True', lastTransitionTime: formatTime(host.clock.wallMs()) };
       const next = {
@@ -43,26 +61,55 @@ export function startResizer(
         allocatedResourceStatuses: { storage: state },
         conditions: conditions.map((each) => ({ ...each, ...since })),
       };
-      return client.patch(refs.claims, metadata.namespace ?? '', metadata.name, mergePatch, { status: next }, { subresource: 'status' });
+      return client.patch(
+        refs.claims,
+        metadata.namespace ?? '',
+        metadata.name,
+        mergePatch,
+        { status: next },
+        { subresource: 'status' },
+      );
     };
     if (status.allocatedResourceStatuses?.['storage'] !== 'ControllerResizeInProgress') {
       // This write brings the claim here again.
       yield* report('ControllerResizeInProgress', { type: 'Resizing' });
       return;
     }
-    record(claim, 'Normal', 'Resizing', `External resizer is resizing volume ${volume.metadata.name}`);
+    record(
+      claim,
+      'Normal',
+      'Resizing',
+      `External resizer is resizing volume ${volume.metadata.name}`,
+    );
     try {
-      yield* cloud.call('ResizeDisk', { name: volume.spec.csi.volumeHandle, sizeGiB: requestedGiB(claim) });
+      yield* cloud.call('ResizeDisk', {
+        name: volume.spec.csi.volumeHandle,
+        sizeGiB: requestedGiB(claim),
+      });
     } catch (error) {
       if (!(error instanceof CloudError)) throw error;
       const refusal = `rpc error: code = InvalidArgument desc = ${error.message}`;
-      const condition = { type: 'ControllerResizeError', message: `failed to expand pvc with ${refusal}` };
+      const condition = {
+        type: 'ControllerResizeError',
+        message: `failed to expand pvc with ${refusal}`,
+      };
       yield* report('ControllerResizeInfeasible', { type: 'Resizing' }, condition);
       throw new CloudError(refusal);
     }
-    yield* client.patch(refs.volumes, '', volume.metadata.name, mergePatch, { spec: { capacity: { storage } } });
-    yield* report('NodeResizePending', { type: 'Resizing' }, { type: 'FileSystemResizePending', message: waitingForNode });
-    record(claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node');
+    yield* client.patch(refs.volumes, '', volume.metadata.name, mergePatch, {
+      spec: { capacity: { storage } },
+    });
+    yield* report(
+      'NodeResizePending',
+      { type: 'Resizing' },
+      { type: 'FileSystemResizePending', message: waitingForNode },
+    );
+    record(
+      claim,
+      'Normal',
+      'FileSystemResizeRequired',
+      'Require file system resize of volume on node',
+    );
   }
 
   reconcileEach(host, {
@@ -71,6 +118,11 @@ export function startResizer(
     retryMs: 1000,
     reconcile: resize,
     onFailure: (claim, message) =>
-      record(claim, 'Warning', 'VolumeResizeFailed', `resize volume "${claim.spec.volumeName}" by resizer "${driver}" failed: ${message}`),
+      record(
+        claim,
+        'Warning',
+        'VolumeResizeFailed',
+        `resize volume "${claim.spec.volumeName}" by resizer "${driver}" failed: ${message}`,
+      ),
   });
 }

@@ -1,5 +1,5 @@
-// aws, az and gcloud: the commands that list and delete instances and size the node group. The syntax is the provider's, the output is
-// ours.
+// aws, az and gcloud: the commands that list and delete instances and size the node group. The
+// syntax is the provider's, the output is ours.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { attempt } from '#client/cloud-controller.ts';
 import { readOptions, usageExitCode, type Options } from '#client/options.ts';
@@ -16,11 +16,19 @@ interface Call {
   readonly state: CloudState;
   readonly options: Options;
 }
-/** The options in `usage` are those that the command knows; one that a word follows takes a value. */
+/**
+ * The options in `usage` are those that the command knows; one that a word follows takes a value.
+ */
 type Command = readonly [words: string, usage: string, run: (call: Call) => Task<string>];
 
 function* listInstances({ state }: Call): Task<string> {
-  const rows = state.instances.map((each) => [each.name, each.id, each.zone, each.address, each.state]);
+  const rows = state.instances.map((each) => [
+    each.name,
+    each.id,
+    each.zone,
+    each.address,
+    each.state,
+  ]);
   return drawTable(['NAME', 'ID', 'ZONE', 'ADDRESS', 'STATE'], rows);
 }
 
@@ -33,14 +41,17 @@ function* listDisks({ state }: Call): Task<string> {
 
 function* deleteInstance({ cloud, state, options }: Call): Task<string> {
   const [id = '', second] = [...(options.lists.get('instance-ids') ?? []), ...options.operands];
-  if (second !== undefined) throw new CloudError(notSimulated('the deletion of several instances at once'));
+  if (second !== undefined)
+    throw new CloudError(notSimulated('the deletion of several instances at once'));
   const name = state.instances.find((each) => each.id === id)?.name;
   if (name === undefined) throw new CloudError(`no instance has the ID "${id}"`);
   yield* cloud.call('DeleteInstance', { name, shrink: false });
   return `Deleted ${name}. ${state.group.name} will replace it.`;
 }
 
-/** Takes the provider's names for size, minimum and maximum. AWS has them inside --scaling-config. */
+/**
+ * Takes the provider's names for size, minimum and maximum. AWS has them inside --scaling-config.
+ */
 const updateGroup = (...names: readonly [string, string, string]) =>
   function* ({ cloud, options }: Call): Task<string> {
     const pairs =
@@ -49,13 +60,16 @@ const updateGroup = (...names: readonly [string, string, string]) =>
         ?.split(',')
         .map((pair) => pair.split('=')) ?? [];
     const unknown = pairs.find(([key = '']) => !names.includes(key));
-    if (unknown !== undefined) throw new CloudError(`--scaling-config takes ${names.join(', ')}, not "${unknown[0]}"`);
+    if (unknown !== undefined)
+      throw new CloudError(`--scaling-config takes ${names.join(', ')}, not "${unknown[0]}"`);
     const [size, min, max] = names.map((name) => {
       const text = options.values.get(name) ?? pairs.find(([key]) => key === name)?.[1];
-      if (text !== undefined && !/^\d+$/.test(text)) throw new CloudError(`${name} must be a whole number, not "${text}"`);
+      if (text !== undefined && !/^\d+$/.test(text))
+        throw new CloudError(`${name} must be a whole number, not "${text}"`);
       return text === undefined ? undefined : Number(text);
     });
-    if ((size ?? min ?? max) === undefined) throw new CloudError(`give at least one of ${names.join(', ')}`);
+    if ((size ?? min ?? max) === undefined)
+      throw new CloudError(`give at least one of ${names.join(', ')}`);
     const { group } = yield* cloud.call('UpdateNodeGroup', { size, min, max });
     return `${group.name}: size ${group.size}, minimum ${group.min}, maximum ${group.max}`;
   };
@@ -67,8 +81,16 @@ function* createAddon({ cloud, options }: Call): Task<string> {
   return `Creating add-on ${name}.`;
 }
 
-/** `place` lists the options that say which cluster is meant. There is only one, so they change nothing. */
-function cli(name: string, provider: ProviderId, place: string, commands: readonly Command[]): Program {
+/**
+ * `place` lists the options that say which cluster is meant. There is only one, so they change
+ * nothing.
+ */
+function cli(
+  name: string,
+  provider: ProviderId,
+  place: string,
+  commands: readonly Command[],
+): Program {
   return {
     name,
     *main(host, args) {
@@ -80,7 +102,9 @@ function cli(name: string, provider: ProviderId, place: string, commands: readon
         return 2;
       }
       const [words, usage] = command;
-      const own = [...usage.matchAll(/--([\w-]+)( \w)?/g)].map(([, option, value]) => `${option}${value === undefined ? '' : '='}`);
+      const own = [...usage.matchAll(/--([\w-]+)( \w)?/g)].map(
+        ([, option, value]) => `${option}${value === undefined ? '' : '='}`,
+      );
       let options: Options;
       try {
         const all = readOptions(args, [...own, place].join(' '));
@@ -93,12 +117,15 @@ function cli(name: string, provider: ProviderId, place: string, commands: readon
       const cloud = new CloudClient(host);
       function* run([, , action]: Command): Task<void> {
         const state = yield* cloud.call('Describe', {});
-        if (state.provider !== provider) throw new CloudError(`this cluster runs on ${state.provider.toUpperCase()}`);
+        if (state.provider !== provider)
+          throw new CloudError(`this cluster runs on ${state.provider.toUpperCase()}`);
         host.output.write(`${(yield* action({ cloud, state, options })).trimEnd()}\n`);
       }
       const problem = yield* attempt(run(command));
       if (problem === undefined) return 0;
-      const hint = problem.startsWith('dial') ? ` (only the ${provider.toUpperCase()} cluster has this cloud)` : '';
+      const hint = problem.startsWith('dial')
+        ? ` (only the ${provider.toUpperCase()} cluster has this cloud)`
+        : '';
       host.output.error(`${name}: ${problem}${hint}\n`);
       return 1;
     },
@@ -113,7 +140,11 @@ export const cloudClis: readonly Program[] = [
     ['ec2 describe-instances', '', listInstances],
     ['ec2 describe-volumes', '', listDisks],
     ['ec2 terminate-instances', '--instance-ids ID', deleteInstance],
-    ['eks update-nodegroup-config', '--scaling-config minSize=N,maxSize=N,desiredSize=N', updateGroup('desiredSize', 'minSize', 'maxSize')],
+    [
+      'eks update-nodegroup-config',
+      '--scaling-config minSize=N,maxSize=N,desiredSize=N',
+      updateGroup('desiredSize', 'minSize', 'maxSize'),
+    ],
     ['eks create-addon', `--addon-name ${ebsAddon}`, createAddon],
   ]),
   cli('az', 'aks', 'g|resource-group= n|name= nodepool-name= subscription=', [
@@ -128,6 +159,10 @@ export const cloudClis: readonly Program[] = [
     ['compute disks list', '', listDisks],
     ['compute instances delete', 'NAME', deleteInstance],
     ['container clusters resize', 'demo --num-nodes N', updateGke],
-    ['container clusters update', 'demo --enable-autoscaling --min-nodes N --max-nodes N', updateGke],
+    [
+      'container clusters update',
+      'demo --enable-autoscaling --min-nodes N --max-nodes N',
+      updateGke,
+    ],
   ]),
 ];

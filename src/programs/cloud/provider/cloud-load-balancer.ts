@@ -1,4 +1,5 @@
-// cloud-load-balancer: holds the addresses of all load balancers and forwards to the node ports or pods that pass their health check.
+// cloud-load-balancer: holds the addresses of all load balancers and forwards to the node ports or
+// pods that pass their health check.
 import { sameJson } from '#api/meta/equality.ts';
 import { attempt } from '#client/cloud-controller.ts';
 import type { Host, NatService, PrivilegedHost, Program } from '#kernel/host.ts';
@@ -38,13 +39,17 @@ class Balancers {
 
   constructor(private readonly host: PrivilegedHost) {
     this.proxies = new HttpProxies(host, this.healthy);
-    host.trace.expose('backends', () => this.targets().map((each) => ({ ...each, healthy: this.healthy.has(each.address) })));
+    host.trace.expose('backends', () =>
+      this.targets().map((each) => ({ ...each, healthy: this.healthy.has(each.address) })),
+    );
   }
 
   *refresh(cloud: CloudClient): Task<void> {
     const next = yield* cloud.call('Describe', {});
-    for (const { address } of [...this.state.loadBalancers, ...this.state.httpBalancers]) this.host.network.withdraw(address);
-    for (const { address } of [...next.loadBalancers, ...next.httpBalancers]) this.host.network.announce(address);
+    for (const { address } of [...this.state.loadBalancers, ...this.state.httpBalancers])
+      this.host.network.withdraw(address);
+    for (const { address } of [...next.loadBalancers, ...next.httpBalancers])
+      this.host.network.announce(address);
     this.state = next;
     const targets = new Set(this.targets().map(({ address }) => address));
     this.proxies.configure(next.httpBalancers);
@@ -54,32 +59,45 @@ class Balancers {
       this.checks.delete(target);
       this.healthy.delete(target);
     }
-    for (const target of targets) if (!this.checks.has(target)) this.checks.set(target, this.host.tasks.spawn('check', this.check(target)));
+    for (const target of targets)
+      if (!this.checks.has(target))
+        this.checks.set(target, this.host.tasks.spawn('check', this.check(target)));
     this.writeRules();
     const healthy = [...this.healthy];
     if (!sameJson(healthy, next.healthy)) yield* cloud.call('ReportHealth', { healthy });
   }
 
-  /** The health checks of all load balancers. `front` is the name or address that a load balancer publishes. */
+  /**
+   * The health checks of all load balancers. `front` is the name or address that a load balancer
+   * publishes.
+   */
   private targets(): readonly { readonly front: string; readonly address: string }[] {
     const ofNodes = this.state.loadBalancers.flatMap((each) =>
-      this.nodesOf(each).map((ip) => ({ front: each.hostname ?? each.address, address: checkOf(each, ip) })),
+      this.nodesOf(each).map((ip) => ({
+        front: each.hostname ?? each.address,
+        address: checkOf(each, ip),
+      })),
     );
     const ofPods = this.state.httpBalancers.flatMap(({ address: front, config }) =>
-      config.backends.flatMap(({ endpoints, healthPath }) => endpoints.map((each) => ({ front, address: each + healthPath }))),
+      config.backends.flatMap(({ endpoints, healthPath }) =>
+        endpoints.map((each) => ({ front, address: each + healthPath })),
+      ),
     );
     return [...ofNodes, ...ofPods];
   }
 
   private nodesOf({ instances }: CloudLoadBalancer): readonly string[] {
-    return this.state.instances.filter(({ name }) => instances.includes(name)).map(({ address }) => address);
+    return this.state.instances
+      .filter(({ name }) => instances.includes(name))
+      .map(({ address }) => address);
   }
 
   private *check(target: string): Task<void> {
     for (let failures = 0; ; yield* this.host.clock.sleep(checkIntervalMs)) {
       const healthy = yield* isHealthy(this.host, target);
       failures = healthy ? 0 : failures + 1;
-      if (healthy === this.healthy.has(target) || (!healthy && failures < failuresUntilDown)) continue;
+      if (healthy === this.healthy.has(target) || (!healthy && failures < failuresUntilDown))
+        continue;
       if (healthy) this.healthy.add(target);
       else this.healthy.delete(target);
       this.host.trace.emit<CloudEvent>({ type: 'cloud.target-health', target, healthy });
@@ -103,11 +121,16 @@ class Balancers {
   }
 }
 
-const checkOf = ({ healthPort }: CloudLoadBalancer, ip: string): string => `${ip}:${healthPort}/healthz`;
+const checkOf = ({ healthPort }: CloudLoadBalancer, ip: string): string =>
+  `${ip}:${healthPort}/healthz`;
 
 function* isHealthy(host: Host, target: string): Task<boolean> {
   const slash = target.indexOf('/');
-  const client = new HttpClient(host, target.slice(0, slash), { family: 'probe', timeoutMs: 1000, dialTimeoutMs: 1000 });
+  const client = new HttpClient(host, target.slice(0, slash), {
+    family: 'probe',
+    timeoutMs: 1000,
+    dialTimeoutMs: 1000,
+  });
   try {
     return (yield* client.call({ method: 'GET', path: target.slice(slash) })).status === 200;
   } catch (error) {

@@ -1,5 +1,6 @@
-// cloud-network: gives a machine the routes to all pods. With --cni-plugin it also installs the node's CNI configuration.
-// Like the providers' default networks, it does not enforce NetworkPolicies.
+// cloud-network: gives a machine the routes to all pods. With --cni-plugin it also installs the
+// node's CNI configuration. Like the providers' default networks, it does not enforce
+// NetworkPolicies.
 import type { Node } from '#api/generated/core-v1.ts';
 import { connect } from '#client/cloud-controller.ts';
 import { parseFlags } from '#client/flags.ts';
@@ -25,7 +26,11 @@ export const cloudNetwork: Program = {
     const type = flags.get('cni-plugin');
     if (type !== undefined) {
       const path = `/etc/cni/net.d/10-${type}.conflist`;
-      const config: CniConfig = { name: type, cniVersion: '1.0.0', plugins: [{ type, podCidrFromNode: true }] };
+      const config: CniConfig = {
+        name: type,
+        cniVersion: '1.0.0',
+        plugins: [{ type, podCidrFromNode: true }],
+      };
       host.disk.write(path, JSON.stringify(config, undefined, 2));
       yield* host.disk.sync(path);
       host.output.write(`Installed ${path}\n`);

@@ -1,4 +1,5 @@
-// The cloud's HTTP load balancers: they end TLS, choose a backend by host and path, and send the request to one of its healthy pods.
+// The cloud's HTTP load balancers: they end TLS, choose a backend by host and path, and send the
+// request to one of its healthy pods.
 import type { Host, Listener, NatService } from '#kernel/host.ts';
 import { splitAddress } from '#kernel/network/cidr.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
@@ -19,15 +20,36 @@ const serverError: HttpResponse = {
     '</body></html>\n',
 };
 
-/** The host is chosen first, and only its paths count. An exact match wins over a wildcard, and a longer one over a shorter. */
-export function chooseBackend({ rules, defaultBackend }: HttpBalancer['config'], host: string, path: string): string {
-  const best = (patterns: readonly string[], asked: string, covers: (pattern: string) => boolean): string | undefined =>
-    patterns.includes(asked) ? asked : patterns.filter(covers).sort((a, b) => b.length - a.length)[0];
+/**
+ * The host is chosen first, and only its paths count. An exact match wins over a wildcard, and a
+ * longer one over a shorter.
+ */
+export function chooseBackend(
+  { rules, defaultBackend }: HttpBalancer['config'],
+  host: string,
+  path: string,
+): string {
+  const best = (
+    patterns: readonly string[],
+    asked: string,
+    covers: (pattern: string) => boolean,
+  ): string | undefined =>
+    patterns.includes(asked)
+      ? asked
+      : patterns.filter(covers).sort((a, b) => b.length - a.length)[0];
   const hosts = rules.map((rule) => rule.host);
-  const chosenHost = best(hosts, host, (each) => each.startsWith('*') && host.endsWith(each.slice(1)));
+  const chosenHost = best(
+    hosts,
+    host,
+    (each) => each.startsWith('*') && host.endsWith(each.slice(1)),
+  );
   const own = rules.filter((rule) => rule.host === chosenHost);
   const paths = own.map((rule) => rule.path);
-  const chosenPath = best(paths, path, (each) => each.endsWith('/*') && path.startsWith(each.slice(0, -1)));
+  const chosenPath = best(
+    paths,
+    path,
+    (each) => each.endsWith('/*') && path.startsWith(each.slice(0, -1)),
+  );
   return own.find((rule) => rule.path === chosenPath)?.backend ?? defaultBackend;
 }
 
@@ -55,7 +77,8 @@ export class HttpProxies {
       listener.close();
       this.listeners.delete(front);
     }
-    for (const front of wanted) if (!this.listeners.has(front)) this.listeners.set(front, this.listen(front));
+    for (const front of wanted)
+      if (!this.listeners.has(front)) this.listeners.set(front, this.listen(front));
   }
 
   natRules(): readonly NatService[] {
@@ -70,18 +93,25 @@ export class HttpProxies {
 
   private listen(front: string): Listener {
     const { ip, port } = splitAddress(front);
-    const listener = this.host.network.listen(`:${port * 100 + Number(ip.split('.')[3])}`, { family: 'data' });
+    const listener = this.host.network.listen(`:${port * 100 + Number(ip.split('.')[3])}`, {
+      family: 'data',
+    });
     const config = () => this.balancers.find(({ address }) => address === ip)?.config;
     const ownFor = (name: string): KeyPair | undefined => {
       const certificates = config()?.certificates ?? [];
-      return certificates.find(({ certificate }) => coversName(certificate, name)) ?? certificates[0];
+      return (
+        certificates.find(({ certificate }) => coversName(certificate, name)) ?? certificates[0]
+      );
     };
     const own = port === 443 ? ownFor('') : undefined;
     const serving = serveHttp(
       this.host,
       listener,
       (request, { remote }) => {
-        const added = { 'x-forwarded-for': `${splitAddress(remote).ip},${ip}`, 'x-forwarded-proto': own === undefined ? 'http' : 'https' };
+        const added = {
+          'x-forwarded-for': `${splitAddress(remote).ip},${ip}`,
+          'x-forwarded-proto': own === undefined ? 'http' : 'https',
+        };
         return this.forward(config(), { ...request, headers: { ...request.headers, ...added } });
       },
       own === undefined ? {} : { tls: { own, ownFor } },
@@ -90,16 +120,28 @@ export class HttpProxies {
     return listener;
   }
 
-  private *forward(config: HttpBalancer['config'] | undefined, request: HttpRequest): Task<HttpResponse> {
+  private *forward(
+    config: HttpBalancer['config'] | undefined,
+    request: HttpRequest,
+  ): Task<HttpResponse> {
     if (config === undefined) return serverError;
-    const name = chooseBackend(config, (request.headers['host'] ?? '').replace(/:\d+$/, ''), request.path);
+    const name = chooseBackend(
+      config,
+      (request.headers['host'] ?? '').replace(/:\d+$/, ''),
+      request.path,
+    );
     const backend = config.backends.find((each) => each.name === name);
-    const endpoints = backend?.endpoints.filter((each) => this.healthy.has(each + backend.healthPath)) ?? [];
+    const endpoints =
+      backend?.endpoints.filter((each) => this.healthy.has(each + backend.healthPath)) ?? [];
     const turn = this.turns.get(name) ?? 0;
     const endpoint = endpoints[turn % endpoints.length];
     if (endpoint === undefined) return serverError;
     this.turns.set(name, turn + 1);
-    const client = new HttpClient(this.host, endpoint, { family: 'data', timeoutMs: 30_000, dialTimeoutMs: 5000 });
+    const client = new HttpClient(this.host, endpoint, {
+      family: 'data',
+      timeoutMs: 30_000,
+      dialTimeoutMs: 5000,
+    });
     try {
       const response = yield* client.call(request);
       return { ...response, headers: { ...response.headers, via: '1.1 google' } };

@@ -1,4 +1,5 @@
-// Facts about EKS, AKS and GKE at Kubernetes v1.36, from the providers' documentation and public listings (December 2026).
+// Facts about EKS, AKS and GKE at Kubernetes v1.36, from the providers' documentation and public
+// listings (December 2026).
 import { sha256Hex } from '#api/meta/sha256.ts';
 import type { Instance } from '#wire/cloud.ts';
 
@@ -33,10 +34,15 @@ export interface Provider {
   /** From the request for an instance until it has power. */
   readonly launchMs: number;
   /** `serial` counts the instances of the group from 0. */
-  identify(serial: number, address: string, zone: string): Pick<Instance, 'id' | 'name' | 'providerId'>;
+  identify(
+    serial: number,
+    address: string,
+    zone: string,
+  ): Pick<Instance, 'id' | 'name' | 'providerId'>;
 }
 
-const hex = (serial: number, digits: number): string => sha256Hex(`instance ${serial}`).slice(0, digits);
+const hex = (serial: number, digits: number): string =>
+  sha256Hex(`instance ${serial}`).slice(0, digits);
 const scaleSet = 'aks-nodepool1-12071592-vmss';
 
 export const providers: Readonly<Record<ProviderId, Provider>> = {
@@ -61,12 +67,20 @@ export const providers: Readonly<Record<ProviderId, Provider>> = {
     cniPlugin: 'aws-cni',
     diskDriver: 'ebs.csi.aws.com',
     maxDiskGiB: 65_536,
-    describeTooLarge: (size) => `InvalidParameterValue: Volume of ${size}GiB is too large for volume type gp3; maximum is 65536GiB`,
-    nodeLabels: { 'eks.amazonaws.com/nodegroup': 'ng-1', 'eks.amazonaws.com/capacityType': 'ON_DEMAND' },
+    describeTooLarge: (size) =>
+      `InvalidParameterValue: Volume of ${size}GiB is too large for volume type gp3; maximum is 65536GiB`,
+    nodeLabels: {
+      'eks.amazonaws.com/nodegroup': 'ng-1',
+      'eks.amazonaws.com/capacityType': 'ON_DEMAND',
+    },
     launchMs: 160_000,
     identify(serial, address, zone) {
       const id = `i-0${hex(serial, 16)}`;
-      return { id, name: `ip-${address.replaceAll('.', '-')}.ec2.internal`, providerId: `aws:///${zone}/${id}` };
+      return {
+        id,
+        name: `ip-${address.replaceAll('.', '-')}.ec2.internal`,
+        providerId: `aws:///${zone}/${id}`,
+      };
     },
   },
   aks: {
@@ -141,12 +155,18 @@ export const providers: Readonly<Record<ProviderId, Provider>> = {
 export const isProviderId = (text: string): text is ProviderId => Object.hasOwn(providers, text);
 
 /**
- * The group's next instance. The group spans two zones and fills the emptier one: with three nodes a disk can move to one other node and
- * not to the third.
+ * The group's next instance. The group spans two zones and fills the emptier one: with three nodes
+ * a disk can move to one other node and not to the third.
  */
-export function planInstance(provider: Provider, serial: number, others: readonly Instance[], wantedZone?: string): Instance {
+export function planInstance(
+  provider: Provider,
+  serial: number,
+  others: readonly Instance[],
+  wantedZone?: string,
+): Instance {
   const [first, second] = provider.zones;
-  const emptier = 2 * others.filter((each) => each.zone === first).length <= others.length ? first : second;
+  const emptier =
+    2 * others.filter((each) => each.zone === first).length <= others.length ? first : second;
   const zone = provider.zones.find((each) => each === wantedZone) ?? emptier;
   const addressAt = (index: number): string => `${provider.subnet}.${4 + (index % 190)}`;
   let index = serial;
@@ -155,14 +175,23 @@ export function planInstance(provider: Provider, serial: number, others: readonl
     'node.kubernetes.io/instance-type': provider.instanceType,
     'topology.kubernetes.io/region': provider.region,
     'topology.kubernetes.io/zone': zone,
-    ...(provider.id === 'eks' ? { 'topology.k8s.aws/zone-id': `use1-az${provider.zones.indexOf(zone) + 1}` } : {}),
+    ...(provider.id === 'eks'
+      ? { 'topology.k8s.aws/zone-id': `use1-az${provider.zones.indexOf(zone) + 1}` }
+      : {}),
   };
-  return { ...provider.identify(serial, addressAt(index), zone), address: addressAt(index), zone, labels, state: 'running' };
+  return {
+    ...provider.identify(serial, addressAt(index), zone),
+    address: addressAt(index),
+    zone,
+    labels,
+    state: 'running',
+  };
 }
 
 /** The instances of a new cluster. */
 export function firstInstances(provider: Provider, count: number): readonly Instance[] {
   const instances: Instance[] = [];
-  for (let serial = 0; serial < count; serial++) instances.push(planInstance(provider, serial, instances));
+  for (let serial = 0; serial < count; serial++)
+    instances.push(planInstance(provider, serial, instances));
   return instances;
 }

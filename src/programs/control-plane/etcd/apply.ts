@@ -1,4 +1,5 @@
-// Applies a committed request to the store, identically on every member. The caller then commits the store's pending writes.
+// Applies a committed request to the store, identically on every member. The caller then commits
+// the store's pending writes.
 import { ascending } from '#api/meta/order.ts';
 import type {
   Compare,
@@ -42,10 +43,14 @@ export class Applier {
       if (request.ignoreValue === true) ({ value } = present);
       if (request.ignoreLease === true) ({ lease } = present);
     }
-    if (lease !== '' && this.lessor.get(lease) === undefined) throw new EtcdError(errors.leaseNotFound);
+    if (lease !== '' && this.lessor.get(lease) === undefined)
+      throw new EtcdError(errors.leaseNotFound);
     const { prev } = this.store.put(request.key, value, lease);
     this.lessor.attach(request.key, lease);
-    return { header: this.header(this.store.revision + 1), ...(request.prevKv === true && prev !== undefined ? { prevKv: prev } : {}) };
+    return {
+      header: this.header(this.store.revision + 1),
+      ...(request.prevKv === true && prev !== undefined ? { prevKv: prev } : {}),
+    };
   }
 
   deleteRange(request: DeleteRangeRequest): DeleteRangeResponse {
@@ -53,7 +58,11 @@ export class Applier {
     // Attaching a key to the lease '' detaches it.
     for (const kv of gone) if (kv.lease !== '') this.lessor.attach(kv.key, '');
     const revision = this.store.visibleRevision;
-    return { header: this.header(revision), deleted: gone.length, prevKvs: request.prevKv === true ? gone : [] };
+    return {
+      header: this.header(revision),
+      deleted: gone.length,
+      prevKvs: request.prevKv === true ? gone : [],
+    };
   }
 
   txn(request: TxnRequest): TxnResponse {
@@ -63,11 +72,17 @@ export class Applier {
     return this.run(branch);
   }
 
-  /** The branch that each (nested) transaction takes, decided on the state before any of its writes. */
+  /**
+   * The branch that each (nested) transaction takes, decided on the state before any of its writes.
+   */
   private choose(request: TxnRequest): ChosenBranch {
     const succeeded = request.compare.every((compare) => this.holds(compare));
     const ops = succeeded ? request.success : request.failure;
-    return { succeeded, ops, nested: ops.map((op) => ('txn' in op ? this.choose(op.txn) : undefined)) };
+    return {
+      succeeded,
+      ops,
+      nested: ops.map((op) => ('txn' in op ? this.choose(op.txn) : undefined)),
+    };
   }
 
   private check(branch: ChosenBranch): void {
@@ -76,8 +91,12 @@ export class Applier {
       if (nested !== undefined) this.check(nested);
       else if ('put' in op) {
         const lease = op.put.lease ?? '';
-        if (lease !== '' && this.lessor.get(lease) === undefined) throw new EtcdError(errors.leaseNotFound);
-        if ((op.put.ignoreValue === true || op.put.ignoreLease === true) && this.store.get(op.put.key) === undefined)
+        if (lease !== '' && this.lessor.get(lease) === undefined)
+          throw new EtcdError(errors.leaseNotFound);
+        if (
+          (op.put.ignoreValue === true || op.put.ignoreLease === true) &&
+          this.store.get(op.put.key) === undefined
+        )
           throw new EtcdError(errors.keyNotFound);
       } else if ('range' in op) {
         const revision = op.range.revision ?? 0;
@@ -93,15 +112,26 @@ export class Applier {
       if (nested !== undefined) return { txn: this.run(nested) };
       if ('range' in op) return { range: this.range(op.range) };
       if ('put' in op) return { put: this.put(op.put) };
-      return { deleteRange: this.deleteRange((op as RequestOp & { deleteRange: DeleteRangeRequest }).deleteRange) };
+      return {
+        deleteRange: this.deleteRange(
+          (op as RequestOp & { deleteRange: DeleteRangeRequest }).deleteRange,
+        ),
+      };
     });
-    return { header: this.header(this.store.visibleRevision), succeeded: branch.succeeded, responses };
+    return {
+      header: this.header(this.store.visibleRevision),
+      succeeded: branch.succeeded,
+      responses,
+    };
   }
 
   private holds(compare: Compare): boolean {
     const found = this.store.list(compare.key, compare.rangeEnd);
     // A missing key has version and revisions 0, no lease (''), and no value to compare.
-    if (found.length === 0) return compare.target !== 'VALUE' && compareHolds(compare, compare.target === 'LEASE' ? '' : 0);
+    if (found.length === 0)
+      return (
+        compare.target !== 'VALUE' && compareHolds(compare, compare.target === 'LEASE' ? '' : 0)
+      );
     return found.every((kv) => compareHolds(compare, field(kv, compare.target)));
   }
 }

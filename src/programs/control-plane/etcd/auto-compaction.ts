@@ -1,4 +1,5 @@
-// The leader's automatic compaction, by age or by number of revisions (--auto-compaction-mode, -retention).
+// The leader's automatic compaction, by age or by number of revisions (--auto-compaction-mode,
+// -retention).
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { EtcdConfig } from './config.ts';
@@ -15,7 +16,11 @@ const revisionCheckMs = 5 * 60_000;
 /** Samples in a period, as etcd takes them. */
 const samples = 10;
 
-export function* autoCompact(host: Host, options: NonNullable<EtcdConfig['autoCompaction']>, target: CompactionTarget): Task<void> {
+export function* autoCompact(
+  host: Host,
+  options: NonNullable<EtcdConfig['autoCompaction']>,
+  target: CompactionTarget,
+): Task<void> {
   if (options.mode === 'revision') yield* byRevision(host, options.retention, target);
   else yield* byTime(host, options.retentionMs, target);
 }

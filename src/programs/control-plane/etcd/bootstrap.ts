@@ -1,10 +1,17 @@
-// Starts a member from its data directory. Without one, it founds a new cluster or joins an existing one.
+// Starts a member from its data directory. Without one, it founds a new cluster or joins an
+// existing one.
 import { ascending } from '#api/meta/order.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { computeConf, isJoint, type ConfChangeEntry } from '#raft/confchange/conf-change.ts';
-import { emptyConfState, type ConfState, type Entry, type HardState, type Snapshot } from '#raft/message.ts';
+import {
+  emptyConfState,
+  type ConfState,
+  type Entry,
+  type HardState,
+  type Snapshot,
+} from '#raft/message.ts';
 import type { EtcdMember } from '#wire/etcd-rpc.ts';
 import type { PeerMembers, PeerMembersQuestion } from '#wire/raft-peer.ts';
 import type { TlsIdentity } from '#wire/tls.ts';
@@ -33,12 +40,18 @@ const askTimeoutMs = 1000;
 const discovery = 'discovery failed';
 
 /** Throws Fatal when the member must not start. */
-export function* bootstrap(host: Host, config: EtcdConfig, tls: TlsIdentity | undefined): Task<Start> {
+export function* bootstrap(
+  host: Host,
+  config: EtcdConfig,
+  tls: TlsIdentity | undefined,
+): Task<Start> {
   const wal = new Wal(host, config.dataDir);
   const recovered = wal.recover();
   if (recovered !== undefined) {
     const { memberId: id, clusterId } = recovered.metadata;
-    const state = config.forceNewCluster ? forceNewCluster(host, wal, recovered, config) : recovered;
+    const state = config.forceNewCluster
+      ? forceNewCluster(host, wal, recovered, config)
+      : recovered;
     return {
       wal,
       id,
@@ -54,7 +67,10 @@ export function* bootstrap(host: Host, config: EtcdConfig, tls: TlsIdentity | un
   const initial = parseInitialCluster(config.initialCluster, config.token);
   const own = initial.find((member) => member.name === config.name);
   if (own === undefined)
-    throw new Fatal(discovery, `couldn't find local name ${JSON.stringify(config.name)} in the initial cluster configuration`);
+    throw new Fatal(
+      discovery,
+      `couldn't find local name ${JSON.stringify(config.name)} in the initial cluster configuration`,
+    );
   if (!sameUrls(own.peerUrls, config.initialAdvertisePeerUrls)) {
     const ownEntries = own.peerUrls.map((url) => `${own.name}=${url}`).join(',');
     throw new Fatal(
@@ -64,36 +80,74 @@ export function* bootstrap(host: Host, config: EtcdConfig, tls: TlsIdentity | un
   }
   const others = initial.filter((member) => member !== own).flatMap((member) => member.peerUrls);
   const remote = yield* fetchMembersFromPeers(host, others, tls);
-  return config.initialClusterState === 'existing' ? join(wal, config, initial, remote) : found(wal, initial, own, remote);
+  return config.initialClusterState === 'existing'
+    ? join(wal, config, initial, remote)
+    : found(wal, initial, own, remote);
 }
 
 /** A new cluster's log begins with its members, on every member alike, as etcd's does. */
-function found(wal: Wal, initial: readonly EtcdMember[], own: EtcdMember, remote: PeerMembers | undefined): Start {
-  const known = (remote?.members as readonly EtcdMember[] | undefined)?.find((member) => member.id === own.id);
+function found(
+  wal: Wal,
+  initial: readonly EtcdMember[],
+  own: EtcdMember,
+  remote: PeerMembers | undefined,
+): Start {
+  const known = (remote?.members as readonly EtcdMember[] | undefined)?.find(
+    (member) => member.id === own.id,
+  );
   if (known !== undefined) rejectReusedId(known);
   const clusterId = clusterIdOf(initial.map((member) => member.id));
   wal.create({ memberId: own.id, clusterId });
   const ordered = [...initial].sort((a, b) => ascending(a.id, b.id));
-  const entries = ordered.map((member, i): Entry => changeEntry(i + 1, 1, 'add-voter', { change: 'add', member: { ...member, name: '' } }));
+  const entries = ordered.map((member, i): Entry =>
+    changeEntry(i + 1, 1, 'add-voter', { change: 'add', member: { ...member, name: '' } }),
+  );
   const hardState = { term: 1, vote: '', commit: entries.length };
   wal.saveEntries(entries);
   wal.saveState(hardState);
-  return { wal, id: own.id, clusterId, recovered: false, hardState, entries, snapshot: undefined, tracedIndex: 0, members: [] };
+  return {
+    wal,
+    id: own.id,
+    clusterId,
+    recovered: false,
+    hardState,
+    entries,
+    snapshot: undefined,
+    tracedIndex: 0,
+    members: [],
+  };
 }
 
-function join(wal: Wal, config: EtcdConfig, initial: readonly EtcdMember[], remote: PeerMembers | undefined): Start {
+function join(
+  wal: Wal,
+  config: EtcdConfig,
+  initial: readonly EtcdMember[],
+  remote: PeerMembers | undefined,
+): Start {
   if (remote === undefined)
-    throw new Fatal(discovery, 'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs');
+    throw new Fatal(
+      discovery,
+      'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs',
+    );
   const members = remote.members as readonly EtcdMember[];
-  const memberList = members.map((member) => `&{ID:${member.id} PeerURLs:[${member.peerUrls.join(' ')}]}`).join(' ');
+  const memberList = members
+    .map((member) => `&{ID:${member.id} PeerURLs:[${member.peerUrls.join(' ')}]}`)
+    .join(' ');
   const text = `{ClusterID:${remote.clusterId} Members:[${memberList}] RemovedMemberIDs:[]}`;
-  if (members.length !== initial.length) throw new Fatal(discovery, `error validating peerURLs ${text}: member count is unequal`);
+  if (members.length !== initial.length)
+    throw new Fatal(discovery, `error validating peerURLs ${text}: member count is unequal`);
   const named = members.map((member): EtcdMember => {
     const match = initial.find((each) => sameUrls(each.peerUrls, member.peerUrls));
-    if (match === undefined) throw new Fatal(discovery, `error validating peerURLs ${text}: unmatched member while checking PeerURLs`);
+    if (match === undefined)
+      throw new Fatal(
+        discovery,
+        `error validating peerURLs ${text}: unmatched member while checking PeerURLs`,
+      );
     return { ...member, name: member.name === '' ? match.name : member.name };
   });
-  const own = named.find((member) => sameUrls(member.peerUrls, config.initialAdvertisePeerUrls)) as EtcdMember;
+  const own = named.find((member) =>
+    sameUrls(member.peerUrls, config.initialAdvertisePeerUrls),
+  ) as EtcdMember;
   rejectReusedId(own);
   wal.create({ memberId: own.id, clusterId: remote.clusterId });
   return {
@@ -110,11 +164,13 @@ function join(wal: Wal, config: EtcdConfig, initial: readonly EtcdMember[], remo
 }
 
 /**
- * Refuses an empty disk under an id that has run before: the member could vote twice or lose acknowledged entries. Real etcd checks this
- * only for new clusters, so a joining member can get its old id from a lagging peer (etcd issue 9776, decision 52).
+ * Refuses an empty disk under an id that has run before: the member could vote twice or lose
+ * acknowledged entries. Real etcd checks this only for new clusters, so a joining member can get
+ * its old id from a lagging peer (etcd issue 9776, decision 52).
  */
 function rejectReusedId(own: EtcdMember): void {
-  if (own.clientUrls.length > 0) throw new Fatal(discovery, `member ${own.id} has already been bootstrapped`);
+  if (own.clientUrls.length > 0)
+    throw new Fatal(discovery, `member ${own.id} has already been bootstrapped`);
 }
 
 /** --force-new-cluster: drops uncommitted entries and removes all other members. */
@@ -131,7 +187,8 @@ function forceNewCluster(
   );
   let conf: ConfState = snapshot?.conf ?? emptyConfState;
   for (const entry of kept) {
-    const next = entry.type === 'conf-change' ? computeConf(conf, entry.data as ConfChangeEntry) : undefined;
+    const next =
+      entry.type === 'conf-change' ? computeConf(conf, entry.data as ConfChangeEntry) : undefined;
     if (next?.ok === true) ({ conf } = next);
   }
   let index = Math.max(hardState.commit, snapshot?.index ?? 0);
@@ -150,27 +207,47 @@ function forceNewCluster(
     clientUrls: config.advertiseClientUrls,
     isLearner: false,
   };
-  if (!conf.voters.includes(own.id)) more.push(changeEntry(++index, hardState.term, 'add-voter', { change: 'add', member: own }));
+  if (!conf.voters.includes(own.id))
+    more.push(changeEntry(++index, hardState.term, 'add-voter', { change: 'add', member: own }));
   for (const id of [...conf.voters, ...conf.learners])
-    if (id !== own.id) more.push(changeEntry(++index, hardState.term, 'remove', { change: 'remove', member: { ...own, id, name: '' } }));
+    if (id !== own.id)
+      more.push(
+        changeEntry(++index, hardState.term, 'remove', {
+          change: 'remove',
+          member: { ...own, id, name: '' },
+        }),
+      );
   const forced = { ...hardState, commit: index };
   wal.saveEntries(more);
   wal.saveState(forced);
   return { hardState: forced, entries: [...kept, ...more] };
 }
 
-function changeEntry(index: number, term: number, kind: 'add-voter' | 'remove', change: Pick<MemberChange, 'change' | 'member'>): Entry {
+function changeEntry(
+  index: number,
+  term: number,
+  kind: 'add-voter' | 'remove',
+  change: Pick<MemberChange, 'change' | 'member'>,
+): Entry {
   const context: MemberChange = { id: '', cause: 0, ...change };
   return {
     index,
     term,
     type: 'conf-change',
-    data: { changes: [{ kind, member: change.member.id }], transition: 'auto', context } satisfies ConfChangeEntry,
+    data: {
+      changes: [{ kind, member: change.member.id }],
+      transition: 'auto',
+      context,
+    } satisfies ConfChangeEntry,
   };
 }
 
 /** The member list from the first peer that answers; undefined on timeout. */
-function* fetchMembersFromPeers(host: Host, urls: readonly string[], tls: TlsIdentity | undefined): Task<PeerMembers | undefined> {
+function* fetchMembersFromPeers(
+  host: Host,
+  urls: readonly string[],
+  tls: TlsIdentity | undefined,
+): Task<PeerMembers | undefined> {
   if (urls.length === 0) return undefined;
   const box = host.tasks.mailbox<PeerMembers | 'silent'>();
   for (const url of urls)
@@ -186,7 +263,12 @@ function* fetchMembersFromPeers(host: Host, urls: readonly string[], tls: TlsIde
   return undefined;
 }
 
-function* askOne(host: Host, url: string, tls: TlsIdentity | undefined, tell: (answer: PeerMembers | 'silent') => void): Task<void> {
+function* askOne(
+  host: Host,
+  url: string,
+  tls: TlsIdentity | undefined,
+  tell: (answer: PeerMembers | 'silent') => void,
+): Task<void> {
   try {
     const connection = yield* dialPeer(host, url, tls, askTimeoutMs);
     connection.send({ kind: 'members' } satisfies PeerMembersQuestion, 'members?');

@@ -87,13 +87,19 @@ export function parseConfig(args: readonly string[]): EtcdConfig | string {
     flags.get('auto-compaction-retention') ?? '0',
   );
   if (typeof autoCompaction === 'string') return autoCompaction;
-  const gates = new Map(flags.list('feature-gates').map((gate) => gate.split('=') as [string, string]));
-  for (const gate of gates.keys()) if (gate !== 'LeaseCheckpoint' && gate !== 'InitialCorruptCheck') gaps.push(`the feature gate ${gate}`);
+  const gates = new Map(
+    flags.list('feature-gates').map((gate) => gate.split('=') as [string, string]),
+  );
+  for (const gate of gates.keys())
+    if (gate !== 'LeaseCheckpoint' && gate !== 'InitialCorruptCheck')
+      gaps.push(`the feature gate ${gate}`);
   return {
     gaps,
     name,
     dataDir: flags.get('data-dir') ?? `${name}.etcd`,
-    initialCluster: flags.get('initial-cluster') ?? initialAdvertisePeerUrls.map((url) => `${name}=${url}`).join(','),
+    initialCluster:
+      flags.get('initial-cluster') ??
+      initialAdvertisePeerUrls.map((url) => `${name}=${url}`).join(','),
     initialClusterState: state,
     token: flags.get('initial-cluster-token') ?? 'etcd-cluster',
     listenClientUrls: urls('listen-client-urls', 'http://localhost:2379'),
@@ -114,7 +120,10 @@ export function parseConfig(args: readonly string[]): EtcdConfig | string {
       clientAuth: flags.bool('peer-client-cert-auth'),
     },
     snapshotCount: flags.number('snapshot-count', 10_000),
-    catchUpEntries: flags.number('snapshot-catchup-entries', flags.number('experimental-snapshot-catchup-entries', 5000)),
+    catchUpEntries: flags.number(
+      'snapshot-catchup-entries',
+      flags.number('experimental-snapshot-catchup-entries', 5000),
+    ),
     heartbeatMs,
     electionMs,
     progressMs: flags.durationMs(
@@ -129,16 +138,31 @@ export function parseConfig(args: readonly string[]): EtcdConfig | string {
     maxTxnOps: flags.number('max-txn-ops', 128),
     maxLearners: flags.number('max-learners', flags.number('experimental-max-learners', 1)),
     autoCompaction,
-    leaseCheckpoint: flags.bool('experimental-enable-lease-checkpoint') || gates.get('LeaseCheckpoint') === 'true',
-    initialCorruptCheck: flags.bool('experimental-initial-corrupt-check') || gates.get('InitialCorruptCheck') === 'true',
-    corruptCheckMs: flags.durationMs('corrupt-check-time', flags.durationMs('experimental-corrupt-check-time', 0)),
-    slowReadMs: flags.durationMs('warning-apply-duration', flags.durationMs('experimental-warning-apply-duration', 100)),
+    leaseCheckpoint:
+      flags.bool('experimental-enable-lease-checkpoint') || gates.get('LeaseCheckpoint') === 'true',
+    initialCorruptCheck:
+      flags.bool('experimental-initial-corrupt-check') ||
+      gates.get('InitialCorruptCheck') === 'true',
+    corruptCheckMs: flags.durationMs(
+      'corrupt-check-time',
+      flags.durationMs('experimental-corrupt-check-time', 0),
+    ),
+    slowReadMs: flags.durationMs(
+      'warning-apply-duration',
+      flags.durationMs('experimental-warning-apply-duration', 100),
+    ),
   };
 }
 
-/** `1` and `1h` are an hour in periodic mode, `1000` is so many revisions in the other; `0` is off. */
-function parseAutoCompaction(mode: string, retention: string): EtcdConfig['autoCompaction'] | string {
-  if (mode !== 'periodic' && mode !== 'revision') return `unknown auto-compaction-mode ${JSON.stringify(mode)}`;
+/**
+ * `1` and `1h` are an hour in periodic mode, `1000` is so many revisions in the other; `0` is off.
+ */
+function parseAutoCompaction(
+  mode: string,
+  retention: string,
+): EtcdConfig['autoCompaction'] | string {
+  if (mode !== 'periodic' && mode !== 'revision')
+    return `unknown auto-compaction-mode ${JSON.stringify(mode)}`;
   const whole = /^\d+$/.test(retention) ? Number(retention) : undefined;
   if (whole === 0) return undefined;
   if (mode === 'revision')

@@ -6,29 +6,50 @@ import type { RunningMember } from './running-member.ts';
 /** How long the initial corruption check waits for peers. */
 const initialCheckMs = 7000;
 
-/** Compares this member's store with those that can be reached. Throws Fatal when one of them differs. */
+/**
+ * Compares this member's store with those that can be reached. Throws Fatal when one of them
+ * differs.
+ */
 export function* checkInitialCorruption(server: RunningMember): Task<void> {
   const { host, store } = server;
   const { revision, compacted } = store;
-  host.output.error(`{"level":"info","msg":"starting initial corruption check","local-member-id":"${server.id}","timeout":"7s"}\n`);
+  host.output.error(
+    `{"level":"info","msg":"starting initial corruption check","local-member-id":"${server.id}","timeout":"7s"}\n`,
+  );
   const deadlineMs = host.clock.nowMs() + initialCheckMs;
   for (const { id } of server.membership.list()) {
     if (id === server.id) continue;
-    while (!(server.peers.isReachable(id) && server.peers.isActive(id)) && host.clock.nowMs() < deadlineMs)
+    while (
+      !(server.peers.isReachable(id) && server.peers.isActive(id)) &&
+      host.clock.nowMs() < deadlineMs
+    )
       yield* host.clock.sleep(server.config.heartbeatMs);
     const answer = (yield* server.peers.ask(id, { hash: revision }, 1000)) as
       | { readonly hash: number; readonly compacted: number }
       | undefined;
-    if (answer === undefined || answer.compacted !== compacted || answer.hash === store.hash(revision)) continue;
+    if (
+      answer === undefined ||
+      answer.compacted !== compacted ||
+      answer.hash === store.hash(revision)
+    )
+      continue;
     host.output.error(
       `{"level":"warn","msg":"found different hash values from remote peer","local-member-id":"${server.id}","local-member-revision":${revision},"remote-peer-id":"${id}"}\n`,
     );
-    throw new Fatal('checkInitialHashKV failed', `${server.id} found data inconsistency with peers`);
+    throw new Fatal(
+      'checkInitialHashKV failed',
+      `${server.id} found data inconsistency with peers`,
+    );
   }
-  host.output.error(`{"level":"info","msg":"initial corruption checking passed; no corruption","local-member-id":"${server.id}"}\n`);
+  host.output.error(
+    `{"level":"info","msg":"initial corruption checking passed; no corruption","local-member-id":"${server.id}"}\n`,
+  );
 }
 
-/** The leader compares all members' hashes at the same revision. A mismatch raises the CORRUPT alarm. */
+/**
+ * The leader compares all members' hashes at the same revision. A mismatch raises the CORRUPT
+ * alarm.
+ */
 export function* checkCorruption(server: RunningMember, everyMs: number): Task<void> {
   const { host } = server;
   for (;;) {
@@ -40,8 +61,15 @@ export function* checkCorruption(server: RunningMember, everyMs: number): Task<v
       const answer = (yield* server.peers.ask(id, { hash: revision }, 2000)) as
         | { readonly hash: number; readonly compacted: number }
         | undefined;
-      if (answer === undefined || answer.compacted !== server.store.compacted || answer.hash === server.store.hash(revision)) continue;
-      host.output.error(`{"level":"warn","msg":"found hash mismatch","revision-1":${revision},"follower-id":"${id}"}\n`);
+      if (
+        answer === undefined ||
+        answer.compacted !== server.store.compacted ||
+        answer.hash === server.store.hash(revision)
+      )
+        continue;
+      host.output.error(
+        `{"level":"warn","msg":"found hash mismatch","revision-1":${revision},"follower-id":"${id}"}\n`,
+      );
       yield* server.raise({ memberId: id, alarm: 'CORRUPT' });
     }
   }

@@ -1,5 +1,5 @@
-// Three members under kills, power losses, cuts and slow wires: nothing that was acknowledged is lost, one leader per term, all end the
-// same.
+// Three members under kills, power losses, cuts and slow wires: nothing that was acknowledged is
+// lost, one leader per term, all end the same.
 import { expect, test } from 'vitest';
 import type { PutResponse, RangeResponse, WatchResponse } from '#wire/etcd-rpc.ts';
 import type { EtcdEvent } from './events.ts';
@@ -42,7 +42,10 @@ function playRun(seed: number): void {
       try {
         const stream = yield* etcd
           .client(member)
-          .open({ method: 'POST', path: '/etcdserverpb.Watch/Watch', headers: { hasleader: 'true' } }, { timeoutMs: 2000 });
+          .open(
+            { method: 'POST', path: '/etcdserverpb.Watch/Watch', headers: { hasleader: 'true' } },
+            { timeoutMs: 2000 },
+          );
         if (stream.response.status >= 400) throw new Error('refused');
         stream.send({ create: { watchId: 1, key: '/k/', rangeEnd: '/k0', startRevision: next } });
         for (;;) {
@@ -75,17 +78,28 @@ function playRun(seed: number): void {
         world.addFault('cut', { kind: 'cut', from: [victim], to: ['*'] });
         break;
       case 3:
-        world.addFault('one way', { kind: 'cut', from: [victim], to: names.filter((name) => name !== victim), oneWay: true });
+        world.addFault('one way', {
+          kind: 'cut',
+          from: [victim],
+          to: names.filter((name) => name !== victim),
+          oneWay: true,
+        });
         break;
       case 4:
-        world.addFault('slow', { kind: 'slow', from: [victim], to: ['*'], delayMs: 50 + below(300) });
+        world.addFault('slow', {
+          kind: 'slow',
+          from: [victim],
+          to: ['*'],
+          delayMs: 50 + below(300),
+        });
         break;
       case 5:
         world.addFault('lossy', { kind: 'lossy', from: names, to: names, probability: 0.2 });
         break;
     }
     run(world.nowMs + 300 + below(6000));
-    for (const name of names) if (!world.machine(name).on && below(2) === 0) world.machine(name).powerOn();
+    for (const name of names)
+      if (!world.machine(name).on && below(2) === 0) world.machine(name).powerOn();
     for (const name of [...world.faults.keys()]) if (below(2) === 0) world.removeFault(name);
   }
   for (const name of [...world.faults.keys()]) world.removeFault(name);
@@ -96,7 +110,9 @@ function playRun(seed: number): void {
   run(world.nowMs + 5000);
 
   const reads = names.map((_, member) =>
-    cluster.run((__, etcd) => etcd.call<RangeResponse>(member, 'KV/Range', { key: '/k/', rangeEnd: '/k0' }, 5000)),
+    cluster.run((__, etcd) =>
+      etcd.call<RangeResponse>(member, 'KV/Range', { key: '/k/', rangeEnd: '/k0' }, 5000),
+    ),
   );
   expect(reads[1]?.kvs).toEqual(reads[0]?.kvs);
   expect(reads[2]?.kvs).toEqual(reads[0]?.kvs);
@@ -111,11 +127,17 @@ function playRun(seed: number): void {
   for (const { data } of cluster.events) {
     const event = data as EtcdEvent;
     if (event.type === 'etcd.role' && event.role === 'leader') {
-      expect(leaders.get(event.term) ?? event.member, `seed ${seed}: two leaders in term ${event.term}`).toBe(event.member);
+      expect(
+        leaders.get(event.term) ?? event.member,
+        `seed ${seed}: two leaders in term ${event.term}`,
+      ).toBe(event.member);
       leaders.set(event.term, event.member);
     } else if (event.type === 'etcd.revision') {
       const text = JSON.stringify(event.changes);
-      expect(revisions.get(event.revision) ?? text, `seed ${seed}: revision ${event.revision}`).toBe(text);
+      expect(
+        revisions.get(event.revision) ?? text,
+        `seed ${seed}: revision ${event.revision}`,
+      ).toBe(text);
       revisions.set(event.revision, text);
     }
   }
@@ -126,11 +148,17 @@ function playRun(seed: number): void {
   expect(seen).toEqual([...seen].sort((a, b) => a - b));
   expect(new Set(seen).size).toBe(seen.length);
   expect(seen.length, `seed ${seed}: the watcher`).toBe(last - 1);
-  expect(world.machines.every((machine) => machine.processes().every((process) => process.state !== 'exited'))).toBe(true);
+  expect(
+    world.machines.every((machine) =>
+      machine.processes().every((process) => process.state !== 'exited'),
+    ),
+  ).toBe(true);
   for (const { data } of cluster.events)
-    if (data.type === 'process.exited') expect((data as { error?: string }).error, `seed ${seed}`).toBeUndefined();
+    if (data.type === 'process.exited')
+      expect((data as { error?: string }).error, `seed ${seed}`).toBeUndefined();
 }
 
 const runs = Number(process.env['RUNS'] ?? 3);
 const first = Number(process.env['SEED'] ?? 1);
-for (let seed = first; seed < first + runs; seed++) test(`faults, seed ${seed}`, () => playRun(seed), 60_000);
+for (let seed = first; seed < first + runs; seed++)
+  test(`faults, seed ${seed}`, () => playRun(seed), 60_000);

@@ -1,5 +1,5 @@
-// Space, time and size: quota and alarms, compaction that happens by itself, leases across leaders, requests that are too large or too
-// slow.
+// Space, time and size: quota and alarms, compaction that happens by itself, leases across leaders,
+// requests that are too large or too slow.
 import { describe, expect, test } from 'vitest';
 import type { PutResponse, RangeResponse, WatchResponse } from '#wire/etcd-rpc.ts';
 import type { EtcdEvent } from './events.ts';
@@ -17,23 +17,45 @@ describe('the quota', () => {
     const cluster = createTestCluster({ flags: ['--quota-backend-bytes=60000'] });
     const { call, settle, ask } = rpcHelpers(cluster);
     const leader = cluster.leader();
-    const put = (i: number): PutResponse => call<PutResponse>(i % 3, 'KV/Put', { key: '/big', value: 'x'.repeat(5000) });
+    const put = (i: number): PutResponse =>
+      call<PutResponse>(i % 3, 'KV/Put', { key: '/big', value: 'x'.repeat(5000) });
     let refused = '';
-    for (let i = 0; i < 30 && refused === ''; i++) refused = message(() => put(i)).replace('no error', '');
+    for (let i = 0; i < 30 && refused === ''; i++)
+      refused = message(() => put(i)).replace('no error', '');
     expect(refused).toBe('etcdserver: mvcc: database space exceeded');
     settle(1000);
     for (const member of [0, 1, 2])
-      expect(message(() => call(member, 'KV/Put', { key: 'a', value: 1 }))).toBe('etcdserver: mvcc: database space exceeded');
-    expect(message(() => call(0, 'Lease/LeaseGrant', { ttl: 60 }))).toBe('etcdserver: mvcc: database space exceeded');
-    expect(message(() => call(0, 'KV/Txn', { compare: [], success: [{ put: { key: 'a', value: 1 } }], failure: [] }))).toBe(
+      expect(message(() => call(member, 'KV/Put', { key: 'a', value: 1 }))).toBe(
+        'etcdserver: mvcc: database space exceeded',
+      );
+    expect(message(() => call(0, 'Lease/LeaseGrant', { ttl: 60 }))).toBe(
       'etcdserver: mvcc: database space exceeded',
     );
-    const { alarms } = call<{ alarms: readonly { memberId: string; alarm: string }[] }>(0, 'Maintenance/Alarm', { action: 'GET' });
+    expect(
+      message(() =>
+        call(0, 'KV/Txn', { compare: [], success: [{ put: { key: 'a', value: 1 } }], failure: [] }),
+      ),
+    ).toBe('etcdserver: mvcc: database space exceeded');
+    const { alarms } = call<{ alarms: readonly { memberId: string; alarm: string }[] }>(
+      0,
+      'Maintenance/Alarm',
+      { action: 'GET' },
+    );
     expect(alarms.map((each) => each.alarm)).toContain('NOSPACE');
-    expect(call<Status>(1, 'Maintenance/Status').errors[0]).toMatch(/^memberID:\d+ alarm:NOSPACE $/);
-    expect(ask(0, '/health')).toEqual({ status: 503, body: '{"health":"false","reason":"ALARM NOSPACE"}' });
+    expect(call<Status>(1, 'Maintenance/Status').errors[0]).toMatch(
+      /^memberID:\d+ alarm:NOSPACE $/,
+    );
+    expect(ask(0, '/health')).toEqual({
+      status: 503,
+      body: '{"health":"false","reason":"ALARM NOSPACE"}',
+    });
     expect(ask(0, '/metrics').body).toMatch(/etcd_server_alarms\{alarm_type="NOSPACE"/);
-    expect(cluster.events.some(({ data }) => data.type === 'etcd.alarm' && (data as EtcdEvent & { type: 'etcd.alarm' }).active)).toBe(true);
+    expect(
+      cluster.events.some(
+        ({ data }) =>
+          data.type === 'etcd.alarm' && (data as EtcdEvent & { type: 'etcd.alarm' }).active,
+      ),
+    ).toBe(true);
 
     const got = call<RangeResponse>(2, 'KV/Range', { key: '/big' });
     expect(got.count).toBe(1);
@@ -51,29 +73,42 @@ describe('the quota', () => {
   });
 
   test('survives a restart of all members as an alarm', () => {
-    const cluster = createTestCluster({ members: 1, flags: ['--quota-backend-bytes=30000', '--snapshot-count=5'] });
+    const cluster = createTestCluster({
+      members: 1,
+      flags: ['--quota-backend-bytes=30000', '--snapshot-count=5'],
+    });
     const { call, settle } = rpcHelpers(cluster);
     cluster.leader();
-    for (let i = 0; i < 12; i++) message(() => call(0, 'KV/Put', { key: `/k/${i}`, value: 'x'.repeat(4000) }));
+    for (let i = 0; i < 12; i++)
+      message(() => call(0, 'KV/Put', { key: `/k/${i}`, value: 'x'.repeat(4000) }));
     settle(1000);
     cluster.world.machine('m1').powerOff();
     cluster.world.machine('m1').powerOn();
     settle(3000);
-    expect(call<{ alarms: readonly unknown[] }>(0, 'Maintenance/Alarm', { action: 'GET' }).alarms).toHaveLength(1);
+    expect(
+      call<{ alarms: readonly unknown[] }>(0, 'Maintenance/Alarm', { action: 'GET' }).alarms,
+    ).toHaveLength(1);
   });
 });
 
 describe('requests', () => {
   test('too large ones are refused', () => {
-    const cluster = createTestCluster({ members: 1, flags: ['--max-request-bytes=1000', '--max-txn-ops=2'] });
+    const cluster = createTestCluster({
+      members: 1,
+      flags: ['--max-request-bytes=1000', '--max-txn-ops=2'],
+    });
     const { call } = rpcHelpers(cluster);
     cluster.leader();
-    expect(message(() => call(0, 'KV/Put', { key: 'a', value: 'x'.repeat(1100) }))).toBe('etcdserver: request is too large');
+    expect(message(() => call(0, 'KV/Put', { key: 'a', value: 'x'.repeat(1100) }))).toBe(
+      'etcdserver: request is too large',
+    );
     expect(message(() => call(0, 'KV/Put', { key: 'a', value: 'x'.repeat(500) }))).toBe('no error');
     const put = (key: string) => ({ put: { key, value: 1 } });
-    expect(message(() => call(0, 'KV/Txn', { compare: [], success: [put('a'), put('b'), put('c')], failure: [] }))).toBe(
-      'etcdserver: too many operations in txn request',
-    );
+    expect(
+      message(() =>
+        call(0, 'KV/Txn', { compare: [], success: [put('a'), put('b'), put('c')], failure: [] }),
+      ),
+    ).toBe('etcdserver: too many operations in txn request');
   });
 
   test('a slow disk is warned of: the sync, the late heartbeat, the reads that waited', () => {
@@ -91,12 +126,18 @@ describe('requests', () => {
       message(() => call(at, 'KV/Range', { key: 'slow' }));
       settle(3000);
     }
-    expect(cluster.log(leader)).toMatch(/"msg":"slow fdatasync","took":"1200\.000ms","expected-duration":"1s"/);
+    expect(cluster.log(leader)).toMatch(
+      /"msg":"slow fdatasync","took":"1200\.000ms","expected-duration":"1s"/,
+    );
     expect(cluster.log(leader)).toContain(
       'leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk',
     );
-    expect(cluster.log(leader)).toMatch(/"msg":"apply request took too long".*"prefix":"read-only range "/);
-    expect(cluster.events.filter(({ data }) => data.type === 'etcd.slow').length).toBeGreaterThanOrEqual(3);
+    expect(cluster.log(leader)).toMatch(
+      /"msg":"apply request took too long".*"prefix":"read-only range "/,
+    );
+    expect(
+      cluster.events.filter(({ data }) => data.type === 'etcd.slow').length,
+    ).toBeGreaterThanOrEqual(3);
   });
 
   test('an unknown flag ends etcd, as does a mode of compaction that it does not know', () => {
@@ -113,21 +154,33 @@ describe('requests', () => {
 
 describe('automatic compaction', () => {
   test('periodic: drops revisions older than the retention', () => {
-    const cluster = createTestCluster({ flags: ['--auto-compaction-mode=periodic', '--auto-compaction-retention=10m'] });
+    const cluster = createTestCluster({
+      flags: ['--auto-compaction-mode=periodic', '--auto-compaction-retention=10m'],
+    });
     const { call, settle } = rpcHelpers(cluster);
     cluster.leader();
     for (let minute = 0; minute < 25; minute++) {
       call(minute % 3, 'KV/Put', { key: 'a', value: minute });
       settle(60_000);
     }
-    const { compactRevision, revision } = cluster.raft(cluster.leader()) ?? { compactRevision: 0, revision: 0 };
+    const { compactRevision, revision } = cluster.raft(cluster.leader()) ?? {
+      compactRevision: 0,
+      revision: 0,
+    };
     expect(compactRevision).toBeGreaterThan(5);
     expect(revision - compactRevision).toBeGreaterThanOrEqual(9);
-    expect(cluster.names.map((name) => cluster.raft(name)?.compactRevision)).toEqual([compactRevision, compactRevision, compactRevision]);
+    expect(cluster.names.map((name) => cluster.raft(name)?.compactRevision)).toEqual([
+      compactRevision,
+      compactRevision,
+      compactRevision,
+    ]);
   });
 
   test('revision: keeps only the newest revisions', () => {
-    const cluster = createTestCluster({ members: 1, flags: ['--auto-compaction-mode=revision', '--auto-compaction-retention=10'] });
+    const cluster = createTestCluster({
+      members: 1,
+      flags: ['--auto-compaction-mode=revision', '--auto-compaction-retention=10'],
+    });
     const { call, settle } = rpcHelpers(cluster);
     cluster.leader();
     for (let i = 0; i < 30; i++) call(0, 'KV/Put', { key: 'a', value: i });
@@ -145,9 +198,16 @@ describe('leases', () => {
     call(0, 'KV/Put', { key: 'with', value: 1, lease: id });
     settle(20_000);
     for (const member of [0, 1, 2])
-      expect(call(member, 'Lease/LeaseTimeToLive', { id, keys: true })).toMatchObject({ ttl: 39, grantedTtl: 60, keys: ['with'] });
+      expect(call(member, 'Lease/LeaseTimeToLive', { id, keys: true })).toMatchObject({
+        ttl: 39,
+        grantedTtl: 60,
+        keys: ['with'],
+      });
     expect(call(0, 'Lease/LeaseTimeToLive', { id: '123' })).toMatchObject({ ttl: -1 });
-    expect(call<{ leases: readonly unknown[] }>(cluster.names.indexOf(leader), 'Lease/LeaseLeases').leases).toEqual([{ id }]);
+    expect(
+      call<{ leases: readonly unknown[] }>(cluster.names.indexOf(leader), 'Lease/LeaseLeases')
+        .leases,
+    ).toEqual([{ id }]);
   });
 
   test('a new leader resets their TTL, unless checkpoints recorded the remaining time', () => {
@@ -179,7 +239,9 @@ test('a watch is told only of the kinds of change it asked for', () => {
     [2, []],
   ]);
   cluster.spawn(function* (_, etcd) {
-    const stream = yield* etcd.client(0).open({ method: 'POST', path: '/etcdserverpb.Watch/Watch' });
+    const stream = yield* etcd
+      .client(0)
+      .open({ method: 'POST', path: '/etcdserverpb.Watch/Watch' });
     stream.send({ create: { watchId: 1, key: 'k', filters: ['NOPUT'] } });
     stream.send({ create: { watchId: 2, key: 'k', filters: ['NODELETE'] } });
     for (;;) {

@@ -11,36 +11,59 @@ describe('membership', () => {
     const cluster = createTestCluster();
     const { call, settle, url } = rpcHelpers(cluster);
     cluster.leader();
-    expect(message(() => call(0, 'Cluster/MemberAdd', { peerUrls: [url(4)], isLearner: true }))).toBe('etcdserver: unhealthy cluster');
+    expect(
+      message(() => call(0, 'Cluster/MemberAdd', { peerUrls: [url(4)], isLearner: true })),
+    ).toBe('etcdserver: unhealthy cluster');
     settle(7000);
     for (let i = 0; i < 20; i++) call(0, 'KV/Put', { key: `/k/${i}`, value: i });
-    const added = call<{ member: EtcdMember; members: readonly EtcdMember[] }>(0, 'Cluster/MemberAdd', {
-      peerUrls: [url(4)],
-      isLearner: true,
-    });
-    expect(added.members.map((each) => `${each.name} ${each.isLearner}`).sort()).toEqual([' true', 'm1 false', 'm2 false', 'm3 false']);
+    const added = call<{ member: EtcdMember; members: readonly EtcdMember[] }>(
+      0,
+      'Cluster/MemberAdd',
+      {
+        peerUrls: [url(4)],
+        isLearner: true,
+      },
+    );
+    expect(added.members.map((each) => `${each.name} ${each.isLearner}`).sort()).toEqual([
+      ' true',
+      'm1 false',
+      'm2 false',
+      'm3 false',
+    ]);
     expect(message(() => call(0, 'Cluster/MemberPromote', { id: added.member.id }))).toBe(
       'etcdserver: can only promote a learner member which is in sync with leader',
     );
-    expect(message(() => call(0, 'Cluster/MemberAdd', { peerUrls: [url(5)], isLearner: true }))).toBe(
-      'etcdserver: too many learner members in cluster',
+    expect(
+      message(() => call(0, 'Cluster/MemberAdd', { peerUrls: [url(5)], isLearner: true })),
+    ).toBe('etcdserver: too many learner members in cluster');
+    expect(message(() => call(0, 'Cluster/MemberAdd', { peerUrls: [url(1)] }))).toBe(
+      'etcdserver: Peer URLs already exists',
     );
-    expect(message(() => call(0, 'Cluster/MemberAdd', { peerUrls: [url(1)] }))).toBe('etcdserver: Peer URLs already exists');
     cluster.addMember({ state: 'existing', members: ['m1', 'm2', 'm3'] });
     settle(5000);
     expect(cluster.raft('m4')).toMatchObject({ role: 'learner', id: added.member.id });
-    expect(message(() => call(3, 'KV/Put', { key: 'a', value: 1 }))).toBe('etcdserver: rpc not supported for learner');
-    expect(call<RangeResponse>(3, 'KV/Range', { key: '/k/', rangeEnd: '/k0', serializable: true }).count).toBe(20);
+    expect(message(() => call(3, 'KV/Put', { key: 'a', value: 1 }))).toBe(
+      'etcdserver: rpc not supported for learner',
+    );
+    expect(
+      call<RangeResponse>(3, 'KV/Range', { key: '/k/', rangeEnd: '/k0', serializable: true }).count,
+    ).toBe(20);
     const follower = cluster.names.findIndex((name) => name !== cluster.leader() && name !== 'm4');
     call(follower, 'Cluster/MemberPromote', { id: added.member.id });
     settle(500);
     expect(cluster.raft('m4')?.role).toBe('follower');
-    expect(message(() => call(0, 'Cluster/MemberPromote', { id: added.member.id }))).toBe('etcdserver: can only promote a learner member');
+    expect(message(() => call(0, 'Cluster/MemberPromote', { id: added.member.id }))).toBe(
+      'etcdserver: can only promote a learner member',
+    );
     // Four voters: three are a majority, two are not.
-    cluster.world.machine(cluster.names.find((name) => name !== cluster.leader() && name !== 'm4') as string).powerOff();
+    cluster.world
+      .machine(cluster.names.find((name) => name !== cluster.leader() && name !== 'm4') as string)
+      .powerOff();
     settle(3000);
     const writer = cluster.names.indexOf(cluster.leader());
-    expect(call<PutResponse>(writer, 'KV/Put', { key: 'b', value: 1 }).header.revision).toBeGreaterThan(20);
+    expect(
+      call<PutResponse>(writer, 'KV/Put', { key: 'b', value: 1 }).header.revision,
+    ).toBeGreaterThan(20);
   });
 
   test('a member that was away hears a leader who joined meanwhile', () => {
@@ -61,7 +84,10 @@ describe('membership', () => {
     // It can learn of m4 only from m4 itself.
     expect(cluster.leader()).toBe('m4');
     expect(cluster.raft(away)).toMatchObject({ role: 'follower', leader: 'm4' });
-    expect(call<RangeResponse>(cluster.names.indexOf(away), 'KV/Range', { key: 'a', serializable: true }).count).toBe(1);
+    expect(
+      call<RangeResponse>(cluster.names.indexOf(away), 'KV/Range', { key: 'a', serializable: true })
+        .count,
+    ).toBe(1);
   });
 
   test('a member that was removed ends, and may not come back', () => {
@@ -74,9 +100,11 @@ describe('membership', () => {
     // With one member away, a removal that would leave no majority is refused.
     cluster.world.machine(away).powerOff();
     settle(6000);
-    expect(message(() => call(cluster.names.indexOf(leader), 'Cluster/MemberRemove', { id: idOf(gone) }))).toBe(
-      'etcdserver: unhealthy cluster',
-    );
+    expect(
+      message(() =>
+        call(cluster.names.indexOf(leader), 'Cluster/MemberRemove', { id: idOf(gone) }),
+      ),
+    ).toBe('etcdserver: unhealthy cluster');
     cluster.world.machine(away).powerOn();
     settle(7000);
     const id = idOf(gone);
@@ -92,14 +120,18 @@ describe('membership', () => {
     // It is started again and again by its machine, and ends each time.
     const before = cluster.log(gone).split('data-dir used by this member must be removed').length;
     settle(5000);
-    expect(cluster.log(gone).split('data-dir used by this member must be removed').length).toBeGreaterThan(before);
+    expect(
+      cluster.log(gone).split('data-dir used by this member must be removed').length,
+    ).toBeGreaterThan(before);
     expect(
       cluster
         .raft(leader)
         ?.members.map((each) => each.name)
         .sort(),
     ).toEqual([leader, away].sort());
-    expect(message(() => call(cluster.names.indexOf(leader), 'Cluster/MemberRemove', { id }))).toBe('etcdserver: member not found');
+    expect(message(() => call(cluster.names.indexOf(leader), 'Cluster/MemberRemove', { id }))).toBe(
+      'etcdserver: member not found',
+    );
   });
 
   test('a member whose disk is lost may not start as if new: it is removed, and another takes its place', () => {
@@ -120,7 +152,10 @@ describe('membership', () => {
     const at = cluster.names.indexOf(cluster.leader());
     call(at, 'Cluster/MemberRemove', { id });
     call(at, 'Cluster/MemberAdd', { peerUrls: [url(4)] });
-    cluster.addMember({ state: 'existing', members: cluster.names.filter((name) => name !== broken) });
+    cluster.addMember({
+      state: 'existing',
+      members: cluster.names.filter((name) => name !== broken),
+    });
     settle(6000);
     expect(cluster.raft('m4')).toMatchObject({ role: 'follower', leader: cluster.leader() });
     expect(
@@ -139,7 +174,9 @@ describe('membership', () => {
     const away = cluster.names.find((name) => name !== cluster.leader()) as string;
     const others = cluster.names.filter((name) => name !== away);
     const add = (): string =>
-      call<{ member: EtcdMember }>(cluster.names.indexOf(cluster.leader()), 'Cluster/MemberAdd', { peerUrls: [url(6)] }).member.id;
+      call<{ member: EtcdMember }>(cluster.names.indexOf(cluster.leader()), 'Cluster/MemberAdd', {
+        peerUrls: [url(6)],
+      }).member.id;
     settle(7000);
     const first = add();
     cluster.addMember({ state: 'existing', members: cluster.names.slice(0, 5) });
@@ -159,7 +196,11 @@ describe('membership', () => {
     expect(cluster.log('m6')).toContain(`member ${first} has already been bootstrapped`);
     power(others, 'powerOn');
     settle(8000);
-    expect(cluster.raft('m6')).toMatchObject({ id: second, role: 'follower', leader: cluster.leader() });
+    expect(cluster.raft('m6')).toMatchObject({
+      id: second,
+      role: 'follower',
+      leader: cluster.leader(),
+    });
   });
 
   test('joining needs the same members as the cluster has', () => {
@@ -184,7 +225,10 @@ describe('membership', () => {
     settle(5000);
     const rest = cluster.names.filter((name) => name !== leader);
     expect(rest.filter((name) => cluster.raft(name)?.role === 'leader')).toHaveLength(1);
-    expect(call<PutResponse>(cluster.names.indexOf(rest[0] as string), 'KV/Put', { key: 'a', value: 1 }).header.revision).toBe(2);
+    expect(
+      call<PutResponse>(cluster.names.indexOf(rest[0] as string), 'KV/Put', { key: 'a', value: 1 })
+        .header.revision,
+    ).toBe(2);
   });
 
   test('--force-new-cluster: one member alone goes on with what it has', () => {
@@ -217,7 +261,11 @@ describe('membership', () => {
     cluster.world.spawn('m1', { program: 'etcd', args: unit });
     settle(4000);
     expect(call<RangeResponse>(0, 'KV/Range', { key: 'a' }).kvs[0]?.value).toBe('kept');
-    expect(call<{ members: readonly EtcdMember[] }>(0, 'Cluster/MemberList').members.map((each) => each.name)).toEqual(['m1']);
+    expect(
+      call<{ members: readonly EtcdMember[] }>(0, 'Cluster/MemberList').members.map(
+        (each) => each.name,
+      ),
+    ).toEqual(['m1']);
   });
 });
 
@@ -232,7 +280,8 @@ describe('data on disk', () => {
       const leader = cluster.leader();
       settle(2000);
       const name = cluster.names.find((each) => each !== leader) as string;
-      for (let i = 0; i < 5; i++) call(cluster.names.indexOf(leader), 'KV/Put', { key: `/k/${i}`, value: { n: i } });
+      for (let i = 0; i < 5; i++)
+        call(cluster.names.indexOf(leader), 'KV/Put', { key: `/k/${i}`, value: { n: i } });
       settle(500);
       const machine = cluster.world.machine(name);
       machine.powerOff();
@@ -242,7 +291,10 @@ describe('data on disk', () => {
       expect(cluster.log(name)).toMatch(
         /"level":"fatal","msg":"failed to read WAL, cannot be repaired","error":"walpb: crc mismatch: expected: [0-9a-f]+ computed: [0-9a-f]+"/,
       );
-      expect(call<PutResponse>(cluster.names.indexOf(leader), 'KV/Put', { key: 'a', value: 1 }).header.revision).toBe(7);
+      expect(
+        call<PutResponse>(cluster.names.indexOf(leader), 'KV/Put', { key: 'a', value: 1 }).header
+          .revision,
+      ).toBe(7);
     }
   });
 
@@ -252,7 +304,8 @@ describe('data on disk', () => {
     const leader = cluster.leader();
     const name = cluster.names.find((each) => each !== leader) as string;
     const machine = cluster.world.machine(name);
-    // Slow syncs, so that the power goes in the middle of one; which of them tears is the disk's dice.
+    // Slow syncs, so that the power goes in the middle of one; which of them tears is the disk's
+    // dice.
     machine.setFsync(200);
     for (let i = 0; i < 12 && !cluster.log(name).includes('repaired WAL'); i++) {
       cluster.spawn(function* (_, etcd) {
@@ -267,7 +320,9 @@ describe('data on disk', () => {
     expect(cluster.log(name)).toContain('repaired WAL');
     machine.setFsync(1);
     settle(3000);
-    const hashes = cluster.names.map((_, i) => call<{ hash: number }>(i, 'Maintenance/HashKV').hash);
+    const hashes = cluster.names.map(
+      (_, i) => call<{ hash: number }>(i, 'Maintenance/HashKV').hash,
+    );
     expect(new Set(hashes).size).toBe(1);
   });
 
@@ -284,29 +339,42 @@ describe('data on disk', () => {
       machine.powerOn();
       settle(3000);
       expect(cluster.log('m1')).toContain('"msg":"failed to read a snap file"');
-      expect(machine.listFiles('/var/lib/etcd/member/snap').some((path) => path.endsWith('.broken'))).toBe(true);
-      if (puts === 30) expect(call<RangeResponse>(0, 'KV/Range', { key: '/k/', rangeEnd: '/k0' }).count).toBe(30);
-      else expect(cluster.log('m1')).toContain('"level":"fatal","msg":"failed to recover v3 backend from snapshot"');
+      expect(
+        machine.listFiles('/var/lib/etcd/member/snap').some((path) => path.endsWith('.broken')),
+      ).toBe(true);
+      if (puts === 30)
+        expect(call<RangeResponse>(0, 'KV/Range', { key: '/k/', rangeEnd: '/k0' }).count).toBe(30);
+      else
+        expect(cluster.log('m1')).toContain(
+          '"level":"fatal","msg":"failed to recover v3 backend from snapshot"',
+        );
     }
   });
 
   test('a store that differs is found by comparing hashes, and the cluster refuses to go on; or the member does not start at all', () => {
     for (const flag of ['--corrupt-check-time=5s', '--feature-gates=InitialCorruptCheck=true']) {
-      const cluster = createTestCluster({ flags: [flag, '--snapshot-count=10'], programs: [etcdctl] });
+      const cluster = createTestCluster({
+        flags: [flag, '--snapshot-count=10'],
+        programs: [etcdctl],
+      });
       const { call, settle } = rpcHelpers(cluster);
       const leader = cluster.leader();
-      for (let i = 0; i < 30; i++) call(cluster.names.indexOf(leader), 'KV/Put', { key: `/k/${i}`, value: i });
+      for (let i = 0; i < 30; i++)
+        call(cluster.names.indexOf(leader), 'KV/Put', { key: `/k/${i}`, value: i });
       settle(6000);
       const at = cluster.names.indexOf(leader);
       expect(call<PutResponse>(at, 'KV/Put', { key: 'fine', value: 1 }).header.revision).toBe(32);
-      // A member whose memory lied when it wrote: no checksum of the disk can tell, but the hash does.
+      // A member whose memory lied when it wrote: no checksum of the disk can tell, but the hash
+      // does.
       const victim = cluster.names.find((each) => each !== leader) as string;
       const machine = cluster.world.machine(victim);
       machine.powerOff();
       const path = machine.listFiles('/var/lib/etcd/member/snap').at(-1) as string;
       const file = machine.readFile(path) as {
         crc: number;
-        snapshot: { data: { store: { records: { key: string; versions: { value: unknown }[] }[] } } };
+        snapshot: {
+          data: { store: { records: { key: string; versions: { value: unknown }[] }[] } };
+        };
       };
       const lying = JSON.parse(JSON.stringify(file)) as typeof file;
       (lying.snapshot.data.store.records[0]?.versions[0] as { value: unknown }).value = 'a lie';
@@ -319,15 +387,19 @@ describe('data on disk', () => {
         expect(call<PutResponse>(at, 'KV/Put', { key: 'a', value: 1 }).header.revision).toBe(33);
         continue;
       }
-      expect(message(() => call(at, 'KV/Put', { key: 'a', value: 1 }))).toBe('etcdserver: corrupt cluster');
+      expect(message(() => call(at, 'KV/Put', { key: 'a', value: 1 }))).toBe(
+        'etcdserver: corrupt cluster',
+      );
       expect(message(() => call(at, 'KV/Range', { key: 'a' }))).toBe('etcdserver: corrupt cluster');
-      expect(call<{ alarms: unknown[] }>(at, 'Maintenance/Alarm', { action: 'GET' }).alarms).toEqual([
-        { memberId: cluster.raft(victim)?.id, alarm: 'CORRUPT' },
-      ]);
+      expect(
+        call<{ alarms: unknown[] }>(at, 'Maintenance/Alarm', { action: 'GET' }).alarms,
+      ).toEqual([{ memberId: cluster.raft(victim)?.id, alarm: 'CORRUPT' }]);
     }
   });
 });
 
 function recrc(file: { readonly snapshot: unknown }): number {
-  return (writeSnapshot(file.snapshot as Parameters<typeof writeSnapshot>[0]) as { readonly crc: number }).crc;
+  return (
+    writeSnapshot(file.snapshot as Parameters<typeof writeSnapshot>[0]) as { readonly crc: number }
+  ).crc;
 }

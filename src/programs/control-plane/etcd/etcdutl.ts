@@ -1,4 +1,5 @@
-// etcdutl: works on etcd's files without a running server: `snapshot status` and `snapshot restore`. It is part of etcd, as its files are.
+// etcdutl: works on etcd's files without a running server: `snapshot status` and
+// `snapshot restore`. It is part of etcd, as its files are.
 import { refuseOption } from '#client/options.ts';
 import { formatTime } from '#api/meta/time.ts';
 import { type Flags, parseFlags } from '#client/flags.ts';
@@ -24,12 +25,19 @@ class Failure extends Error {
   }
 }
 
-/** Number of keys in the buckets `meta` (consistent index, term, configuration, two for compaction) and `cluster` (version, downgrade). */
+/**
+ * Number of keys in the buckets `meta` (consistent index, term, configuration, two for compaction)
+ * and `cluster` (version, downgrade).
+ */
 const otherKeys = 7;
 
-const commands: Readonly<Record<string, (host: Host, flags: Flags, args: readonly string[]) => Task<void>>> = {
+const commands: Readonly<
+  Record<string, (host: Host, flags: Flags, args: readonly string[]) => Task<void>>
+> = {
   version: function* (host) {
-    host.output.write(`etcdutl version: ${serverVersion}\nAPI version: ${serverVersion.replace(/\.\d+$/, '')}\n`);
+    host.output.write(
+      `etcdutl version: ${serverVersion}\nAPI version: ${serverVersion.replace(/\.\d+$/, '')}\n`,
+    );
   },
   'snapshot status': status,
   'snapshot restore': restore,
@@ -38,7 +46,10 @@ const commands: Readonly<Record<string, (host: Host, flags: Flags, args: readonl
 };
 
 const booleans = ['mark-compacted', 'skip-hash-check'];
-const valued = 'write-out rev data-dir bump-revision name initial-cluster initial-cluster-token initial-advertise-peer-urls'.split(' ');
+const valued =
+  'write-out rev data-dir bump-revision name initial-cluster initial-cluster-token initial-advertise-peer-urls'.split(
+    ' ',
+  );
 
 export const etcdutl: Program = {
   name: 'etcdutl',
@@ -73,23 +84,45 @@ function absolute(host: Host, path: string): string {
   return path.startsWith('/') ? path : `${host.env['PWD'] ?? '/root'}/${path}`;
 }
 
-/** A snapshot as `etcdctl snapshot save` writes it, or one that was copied out of a data directory, which has no hash for the whole. */
+/**
+ * A snapshot as `etcdctl snapshot save` writes it, or one that was copied out of a data directory,
+ * which has no hash for the whole.
+ */
 function read(
   host: Host,
   args: readonly string[],
   verb: string,
-): { readonly state: ServerSnapshot; readonly sizeBytes: number; readonly hash: number; readonly hasHash: boolean } {
+): {
+  readonly state: ServerSnapshot;
+  readonly sizeBytes: number;
+  readonly hash: number;
+  readonly hasHash: boolean;
+} {
   const [path] = args;
-  if (path === undefined || args.length > 1) throw new Failure(`snapshot ${verb} requires exactly one argument`, 128);
+  if (path === undefined || args.length > 1)
+    throw new Failure(`snapshot ${verb} requires exactly one argument`, 128);
   const file = host.disk.read(absolute(host, path));
-  if (file === undefined) throw new Failure(`${verb === 'status' ? 'stat' : 'open'} ${path}: no such file or directory`);
-  const saved = (typeof file === 'string' ? parseSavedSnapshot(file) : file) as Partial<SavedSnapshot> | undefined;
+  if (file === undefined)
+    throw new Failure(`${verb === 'status' ? 'stat' : 'open'} ${path}: no such file or directory`);
+  const saved = (typeof file === 'string' ? parseSavedSnapshot(file) : file) as
+    | Partial<SavedSnapshot>
+    | undefined;
   if (saved?.etcdSnapshot === true)
-    return { state: saved.snapshot as ServerSnapshot, sizeBytes: saved.sizeBytes ?? 0, hash: saved.hash ?? 0, hasHash: true };
+    return {
+      state: saved.snapshot as ServerSnapshot,
+      sizeBytes: saved.sizeBytes ?? 0,
+      hash: saved.hash ?? 0,
+      hasHash: true,
+    };
   const own = readSnapshot(file);
   if (own === undefined) throw new Failure('invalid database');
   const state = own.data as ServerSnapshot;
-  return { state, sizeBytes: backendBytes(sizeOfStore(state.store)), hash: checksumOf(state), hasHash: false };
+  return {
+    state,
+    sizeBytes: backendBytes(sizeOfStore(state.store)),
+    hash: checksumOf(state),
+    hasHash: false,
+  };
 }
 
 function sizeOfStore(snapshot: StoreSnapshot): number {
@@ -102,10 +135,16 @@ function* status(host: Host, flags: Flags, args: readonly string[]): Task<void> 
   const { state, hash, sizeBytes } = read(host, args, 'status');
   // bbolt counts every stored version, and the members, leases and other buckets beside them.
   const keys =
-    state.store.records.reduce((sum, record) => sum + record.versions.length, 0) + state.leases.length + state.members.length + otherKeys;
-  const rows = [[hash.toString(16), String(state.store.revision), String(keys), humanBytes(sizeBytes)]];
+    state.store.records.reduce((sum, record) => sum + record.versions.length, 0) +
+    state.leases.length +
+    state.members.length +
+    otherKeys;
+  const rows = [
+    [hash.toString(16), String(state.store.revision), String(keys), humanBytes(sizeBytes)],
+  ];
   const output = flags.get('write-out') ?? 'simple';
-  if (output === 'table') host.output.write(drawTable(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], rows));
+  if (output === 'table')
+    host.output.write(drawTable(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], rows));
   else if (output === 'json')
     host.output.write(
       `{"hash":${hash},"revision":${state.store.revision},"totalKey":${keys},"totalSize":${sizeBytes},"version":${JSON.stringify(state.clusterVersion)}}\n`,
@@ -122,50 +161,77 @@ function* hashkv(host: Host, flags: Flags, args: readonly string[]): Task<void> 
   const store = new MvccStore();
   store.restore(read(host, args, 'hashkv').state.store);
   const revision = flags.number('rev', 0) || store.revision;
-  host.output.write(`${store.hash(revision)}, ${revision}, ${store.compacted === 0 ? -1 : store.compacted}\n`);
+  host.output.write(
+    `${store.hash(revision)}, ${revision}, ${store.compacted === 0 ? -1 : store.compacted}\n`,
+  );
 }
 
-/** Offline defragmentation. Simulated files have no holes, so this only verifies the data directory. */
+/**
+ * Offline defragmentation. Simulated files have no holes, so this only verifies the data directory.
+ */
 function* defrag(host: Host, flags: Flags): Task<void> {
   const dataDir = flags.get('data-dir') ?? '';
   if (dataDir === '') throw new Failure('required flag(s) "data-dir" not set');
   if (new Wal(host, absolute(host, dataDir)).recover() === undefined)
-    throw new Failure(`Failed to defragment etcd data[${dataDir}] (stat ${dataDir}/member/snap/db: no such file or directory)`);
+    throw new Failure(
+      `Failed to defragment etcd data[${dataDir}] (stat ${dataDir}/member/snap/db: no such file or directory)`,
+    );
   host.output.write(`Finished defragmenting directory[${dataDir}]\n`);
 }
 
-/** Creates the data directory of a new cluster from the snapshot's store. The old membership is discarded. */
+/**
+ * Creates the data directory of a new cluster from the snapshot's store. The old membership is
+ * discarded.
+ */
 function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void> {
   const bump = flags.number('bump-revision', 0);
   if (bump > 0 !== flags.bool('mark-compacted'))
-    throw new Failure('--mark-compacted required if --bump-revision > 0, disallowed otherwise', 128);
+    throw new Failure(
+      '--mark-compacted required if --bump-revision > 0, disallowed otherwise',
+      128,
+    );
   const [path] = args;
   const file = read(host, args, 'restore');
   const name = flags.get('name') ?? 'default';
   const dataDir = flags.get('data-dir') ?? `${name}.etcd`;
   const folder = absolute(host, dataDir);
-  if (host.disk.list(folder).length > 0) throw new Failure(`data-dir ${JSON.stringify(dataDir)} not empty or could not be read`);
+  if (host.disk.list(folder).length > 0)
+    throw new Failure(`data-dir ${JSON.stringify(dataDir)} not empty or could not be read`);
   const token = flags.get('initial-cluster-token') ?? 'etcd-cluster';
   const peerUrls = flags.get('initial-advertise-peer-urls') ?? 'http://localhost:2380';
   const members = parseInitialCluster(flags.get('initial-cluster') ?? `${name}=${peerUrls}`, token);
   const self = members.find((each) => each.name === name);
-  if (self === undefined) throw new Failure(`couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`);
+  if (self === undefined)
+    throw new Failure(
+      `couldn't find local name ${JSON.stringify(name)} in the initial cluster configuration`,
+    );
   if (!sameUrls(self.peerUrls, peerUrls.split(','))) {
     const ownEntries = self.peerUrls.map((url) => `${name}=${url}`).join(',');
-    throw new Failure(`--initial-cluster has ${ownEntries} but missing from --initial-advertise-peer-urls=${peerUrls}`);
+    throw new Failure(
+      `--initial-cluster has ${ownEntries} but missing from --initial-advertise-peer-urls=${peerUrls}`,
+    );
   }
   if (!flags.bool('skip-hash-check')) {
     if (!file.hasHash) throw new Failure('snapshot missing hash but --skip-hash-check=false');
     const computed = checksumOf(file.state);
-    if (computed !== file.hash) throw new Failure(`expected sha256 ${file.hash.toString(16)}, got ${computed.toString(16)}`);
+    if (computed !== file.hash)
+      throw new Failure(`expected sha256 ${file.hash.toString(16)}, got ${computed.toString(16)}`);
   }
   const clusterId = clusterIdOf(members.map((each) => each.id));
-  const say = (where: string, text: string, fields: Readonly<Record<string, unknown>> = {}): void => {
+  const say = (
+    where: string,
+    text: string,
+    fields: Readonly<Record<string, unknown>> = {},
+  ): void => {
     const pairs = Object.entries(fields).map(([key, value]) => {
-      const valueText = Array.isArray(value) ? `[${value.map((each) => JSON.stringify(each)).join(', ')}]` : JSON.stringify(value);
+      const valueText = Array.isArray(value)
+        ? `[${value.map((each) => JSON.stringify(each)).join(', ')}]`
+        : JSON.stringify(value);
       return `${JSON.stringify(key)}: ${valueText}`;
     });
-    host.output.error(`${formatTime(host.clock.wallMs())}\tinfo\t${where}\t${text}${pairs.length > 0 ? `\t{${pairs.join(', ')}}` : ''}\n`);
+    host.output.error(
+      `${formatTime(host.clock.wallMs())}\tinfo\t${where}\t${text}${pairs.length > 0 ? `\t{${pairs.join(', ')}}` : ''}\n`,
+    );
   };
   const places = {
     path,
@@ -201,7 +267,13 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
   wal.create({ memberId: self.id, clusterId });
   const index = members.length;
   wal.saveState({ term: 1, vote: '', commit: index });
-  const conf = { voters: members.map((each) => each.id).sort(), learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
+  const conf = {
+    voters: members.map((each) => each.id).sort(),
+    learners: [],
+    votersOutgoing: [],
+    learnersNext: [],
+    autoLeave: false,
+  };
   const data: ServerSnapshot = {
     store,
     leases: file.state.leases,
@@ -225,7 +297,10 @@ function* restore(host: Host, flags: Flags, args: readonly string[]): Task<void>
 function compacted(store: StoreSnapshot): StoreSnapshot {
   const history: readonly Revision[] = [];
   const records = store.records
-    .map((record) => ({ key: record.key, versions: record.versions.slice(-1).filter((version) => version.version > 0) }))
+    .map((record) => ({
+      key: record.key,
+      versions: record.versions.slice(-1).filter((version) => version.version > 0),
+    }))
     .filter((record) => record.versions.length > 0);
   return { revision: store.revision, compacted: store.revision, records, history };
 }

@@ -1,4 +1,5 @@
-// Trace events of etcd. Other rooms may import this file and nothing else of etcd. Heartbeats, ticks and lease keep-alives leave no event.
+// Trace events of etcd. Other rooms may import this file and nothing else of etcd. Heartbeats,
+// ticks and lease keep-alives leave no event.
 
 export interface EtcdChange {
   readonly key: string;
@@ -11,7 +12,9 @@ export interface EtcdChange {
 export type EtcdRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader' | 'learner';
 
 export type EtcdEvent =
-  /** `member` is the member's name, `id` its id; `recovered` when it resumed from a data directory. */
+  /**
+   * `member` is the member's name, `id` its id; `recovered` when it resumed from a data directory.
+   */
   | {
       readonly type: 'etcd.started';
       readonly member: string;
@@ -22,8 +25,17 @@ export type EtcdEvent =
       readonly revision: number;
     }
   /** The member's role, term or leader (a member's name, '' while there is none) changed. */
-  | { readonly type: 'etcd.role'; readonly member: string; readonly role: EtcdRole; readonly term: number; readonly leader: string }
-  /** The member that received a request proposed it. `index` is the expected log index; `request` is e.g. `txn`. */
+  | {
+      readonly type: 'etcd.role';
+      readonly member: string;
+      readonly role: EtcdRole;
+      readonly term: number;
+      readonly leader: string;
+    }
+  /**
+   * The member that received a request proposed it. `index` is the expected log index; `request` is
+   * e.g. `txn`.
+   */
   | {
       readonly type: 'etcd.proposed';
       readonly member: string;
@@ -32,10 +44,24 @@ export type EtcdEvent =
       readonly index: number;
       readonly term: number;
     }
-  /** Entries up to `index` are on this member's disk; they came from `from` (the leader's name; its own name on the leader). */
-  | { readonly type: 'etcd.appended'; readonly member: string; readonly index: number; readonly from: string; readonly entries: number }
+  /**
+   * Entries up to `index` are on this member's disk; they came from `from` (the leader's name; its
+   * own name on the leader).
+   */
+  | {
+      readonly type: 'etcd.appended';
+      readonly member: string;
+      readonly index: number;
+      readonly from: string;
+      readonly entries: number;
+    }
   /** The leader knows that a majority has everything up to `index`. */
-  | { readonly type: 'etcd.committed'; readonly member: string; readonly index: number; readonly term: number }
+  | {
+      readonly type: 'etcd.committed';
+      readonly member: string;
+      readonly index: number;
+      readonly term: number;
+    }
   /** This member applied a change, which is entry `index` of the log; every member says so once. */
   | {
       readonly type: 'etcd.revision';
@@ -44,11 +70,22 @@ export type EtcdEvent =
       readonly index: number;
       readonly changes: readonly EtcdChange[];
     }
-  /** etcdutl made a data directory from a snapshot of `snapshotRevision`. A member that starts on it continues after `revision`. */
-  | { readonly type: 'etcd.restored'; readonly member: string; readonly snapshotRevision: number; readonly revision: number }
+  /**
+   * etcdutl made a data directory from a snapshot of `snapshotRevision`. A member that starts on it
+   * continues after `revision`.
+   */
+  | {
+      readonly type: 'etcd.restored';
+      readonly member: string;
+      readonly snapshotRevision: number;
+      readonly revision: number;
+    }
   | { readonly type: 'etcd.compacted'; readonly member: string; readonly revision: number }
   | { readonly type: 'etcd.lease-expired'; readonly member: string; readonly lease: string }
-  /** A snapshot of the applied state was written (`to` undefined), or sent to a member that fell behind, or received and restored. */
+  /**
+   * A snapshot of the applied state was written (`to` undefined), or sent to a member that fell
+   * behind, or received and restored.
+   */
   | {
       readonly type: 'etcd.snapshot';
       readonly member: string;
@@ -72,9 +109,22 @@ export type EtcdEvent =
       readonly about: string;
       readonly active: boolean;
     }
-  /** A slow operation: a log sync over a second, a read over 100 ms, or a heartbeat that a slow disk delayed. */
-  | { readonly type: 'etcd.slow'; readonly member: string; readonly what: 'sync' | 'read' | 'heartbeat'; readonly tookMs: number }
-  | { readonly type: 'etcd.defragmented'; readonly member: string; readonly fromBytes: number; readonly toBytes: number }
+  /**
+   * A slow operation: a log sync over a second, a read over 100 ms, or a heartbeat that a slow disk
+   * delayed.
+   */
+  | {
+      readonly type: 'etcd.slow';
+      readonly member: string;
+      readonly what: 'sync' | 'read' | 'heartbeat';
+      readonly tookMs: number;
+    }
+  | {
+      readonly type: 'etcd.defragmented';
+      readonly member: string;
+      readonly fromBytes: number;
+      readonly toBytes: number;
+    }
   /** Membership changed: `peer` by name, or its id while it has none. */
   | {
       readonly type: 'etcd.member';
@@ -82,4 +132,9 @@ export type EtcdEvent =
       readonly change: 'add' | 'remove' | 'promote' | 'update';
       readonly peer: string;
     }
-  | { readonly type: 'etcd.transferring'; readonly member: string; readonly from: string; readonly to: string };
+  | {
+      readonly type: 'etcd.transferring';
+      readonly member: string;
+      readonly from: string;
+      readonly to: string;
+    };

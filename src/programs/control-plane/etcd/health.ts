@@ -8,29 +8,52 @@ import type { EtcdServer } from './server.ts';
 import { versionOf } from './version.ts';
 
 const text = { 'content-type': 'text/plain; charset=utf-8' };
-const corrupt: HttpResponse = { status: 503, headers: text, body: '[-]data_corruption failed: alarm activated: CORRUPT\n' };
+const corrupt: HttpResponse = {
+  status: 503,
+  headers: text,
+  body: '[-]data_corruption failed: alarm activated: CORRUPT\n',
+};
 
 export function* handleHealth(server: EtcdServer, request: HttpRequest): Task<HttpResponse> {
   switch (request.path) {
     case '/health': {
-      const serializable = request.query.some(([name, value]) => name === 'serializable' && value === 'true');
+      const serializable = request.query.some(
+        ([name, value]) => name === 'serializable' && value === 'true',
+      );
       const [alarm] = server.state.alarms;
-      const reason = alarm === undefined ? yield* consensusProblem(server, serializable) : `ALARM ${alarm.alarm}`;
+      const reason =
+        alarm === undefined
+          ? yield* consensusProblem(server, serializable)
+          : `ALARM ${alarm.alarm}`;
       const headers = { 'content-type': 'application/json' };
-      if (reason !== '') return { status: 503, headers, body: `{"health":"false","reason":${JSON.stringify(reason)}}` };
+      if (reason !== '')
+        return {
+          status: 503,
+          headers,
+          body: `{"health":"false","reason":${JSON.stringify(reason)}}`,
+        };
       return { status: 200, headers, body: '{"health":"true","reason":""}' };
     }
     case '/grpc.health.v1.Health/Check':
-      return { status: 200, headers: { 'content-type': 'application/grpc' }, body: { status: 'SERVING' } };
+      return {
+        status: 200,
+        headers: { 'content-type': 'application/grpc' },
+        body: { status: 'SERVING' },
+      };
     case '/livez':
-      // A member is live if it can read its own store. Losing the leader is no reason for a restart.
+      // A member is live if it can read its own store. Losing the leader is no reason for a
+      // restart.
       if (server.state.hasAlarm('CORRUPT')) return corrupt;
       return { status: 200, headers: text, body: 'ok\n' };
     case '/readyz': {
       if (server.state.hasAlarm('CORRUPT')) return corrupt;
       const problem = yield* readProblem(server);
       if (problem === '') return { status: 200, headers: text, body: 'ok\n' };
-      return { status: 503, headers: text, body: `[+]data_corruption ok\n[-]linearizable_read failed: ${problem}\n` };
+      return {
+        status: 503,
+        headers: text,
+        body: `[+]data_corruption ok\n[-]linearizable_read failed: ${problem}\n`,
+      };
     }
     case '/version':
       return {

@@ -4,7 +4,10 @@ import { errors, EtcdError } from './errors.ts';
 import type { EtcdEvent } from './events.ts';
 import type { EtcdServer } from './server.ts';
 
-/** Returns when the member with the id `target` leads. Throws EtcdError, at the latest after one election timeout. */
+/**
+ * Returns when the member with the id `target` leads. Throws EtcdError, at the latest after one
+ * election timeout.
+ */
 export function* moveLeader(server: EtcdServer, target: string): Task<void> {
   const { host, node } = server;
   const deadlineMs = host.clock.nowMs() + server.config.electionMs;
@@ -25,11 +28,18 @@ export function* moveLeader(server: EtcdServer, target: string): Task<void> {
   }
 }
 
-/** Spares the cluster an election timeout: a leader that is about to stop hands over to its most up-to-date follower. */
+/**
+ * Spares the cluster an election timeout: a leader that is about to stop hands over to its most
+ * up-to-date follower.
+ */
 export function* transferBeforeStop(server: EtcdServer): Task<void> {
   if (!server.isLeader) return;
-  const others = server.membership.voters().filter((each) => each.id !== server.id && server.peers.isActive(each.id));
-  const best = others.sort((a, b) => (server.node.matchOf(b.id) ?? 0) - (server.node.matchOf(a.id) ?? 0))[0];
+  const others = server.membership
+    .voters()
+    .filter((each) => each.id !== server.id && server.peers.isActive(each.id));
+  const best = others.sort(
+    (a, b) => (server.node.matchOf(b.id) ?? 0) - (server.node.matchOf(a.id) ?? 0),
+  )[0];
   if (best === undefined) return;
   try {
     yield* moveLeader(server, best.id);

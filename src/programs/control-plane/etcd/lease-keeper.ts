@@ -70,7 +70,8 @@ export class LeaseKeeper {
           | { readonly seconds?: number; readonly error?: RpcError }
           | undefined;
         if (answer?.seconds !== undefined) return answer.seconds;
-        if (answer?.error !== undefined && answer.error.code !== 'Unavailable') throw new EtcdError(answer.error);
+        if (answer?.error !== undefined && answer.error.code !== 'Unavailable')
+          throw new EtcdError(answer.error);
       }
       yield* host.clock.sleep(50);
     }
@@ -121,7 +122,10 @@ export class LeaseKeeper {
     }
   }
 
-  /** Periodically replicates the remaining TTLs, so that a long lease does not restart with every new leader. */
+  /**
+   * Periodically replicates the remaining TTLs, so that a long lease does not restart with every
+   * new leader.
+   */
   private *checkpoint(): Task<void> {
     const { host, lessor, options } = this;
     for (;;) {

@@ -1,4 +1,5 @@
-// Leases: attached keys exist only while a client keeps renewing. Every member stores leases; only the leader tracks their time.
+// Leases: attached keys exist only while a client keeps renewing. Every member stores leases; only
+// the leader tracks their time.
 import { errors, EtcdError } from './errors.ts';
 
 export interface Lease {
@@ -77,7 +78,10 @@ export class Lessor {
   promote(nowMs: number, extendMs: number): void {
     this.leading = true;
     for (const lease of this.leases.values())
-      lease.expiresMs = nowMs + (lease.remainingSeconds > 0 ? lease.remainingSeconds : lease.ttlSeconds) * 1000 + extendMs;
+      lease.expiresMs =
+        nowMs +
+        (lease.remainingSeconds > 0 ? lease.remainingSeconds : lease.ttlSeconds) * 1000 +
+        extendMs;
   }
   demote(): void {
     this.leading = false;
@@ -94,7 +98,9 @@ export class Lessor {
 
   /** Seconds left on the leader; the full TTL on other members. */
   secondsLeft(lease: Lease, nowMs: number): number {
-    return lease.expiresMs === Infinity ? lease.ttlSeconds : Math.max(0, Math.floor((lease.expiresMs - nowMs) / 1000));
+    return lease.expiresMs === Infinity
+      ? lease.ttlSeconds
+      : Math.max(0, Math.floor((lease.expiresMs - nowMs) / 1000));
   }
 
   checkpoint(remaining: readonly { readonly id: string; readonly seconds: number }[]): void {

@@ -1,4 +1,5 @@
-// Linearisable reads: the leader proves that it still leads, and this member waits until it has applied what was committed then.
+// Linearisable reads: the leader proves that it still leads, and this member waits until it has
+// applied what was committed then.
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ReadState } from '#raft/message.ts';
@@ -33,8 +34,8 @@ export class LinearReads {
   }
 
   /**
-   * Returns when this member has applied everything that was committed when the call came: then a local read is linearisable. Throws
-   * EtcdError.
+   * Returns when this member has applied everything that was committed when the call came: then a
+   * local read is linearisable. Throws EtcdError.
    */
   *await(): Task<void> {
     const box = this.host.tasks.mailbox<{ readonly error?: RpcError }>();

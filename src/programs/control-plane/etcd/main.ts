@@ -26,7 +26,8 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
       host.output.error(`error verifying flags, ${config}. See 'etcd --help'.\n`);
       return 1;
     }
-    if (config.gaps.length > 0) host.output.error(logLine('warn', describeGaps('etcd', config.gaps), {}));
+    if (config.gaps.length > 0)
+      host.output.error(logLine('warn', describeGaps('etcd', config.gaps), {}));
     const terminated = host.signals.catchTerminate();
     let server: EtcdServer;
     const peerListeners: Listener[] = [];
@@ -37,33 +38,53 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
       const peerTls = reloadingIdentity(host, config.peerTls);
       // Read them once now, so that a missing file is reported at startup.
       void [clientTls?.own, clientTls?.trust, peerTls?.own, peerTls?.trust];
-      // Bind the client port first, so that a second etcd on this machine fails before it touches the data. Serving starts after
-      // bootstrap.
-      for (const url of config.listenClientUrls) clientListeners.push(host.network.listen(addressOf(url), { family: 'etcd' }));
+      // Bind the client port first, so that a second etcd on this machine fails before it touches
+      // the data. Serving starts after bootstrap.
+      for (const url of config.listenClientUrls)
+        clientListeners.push(host.network.listen(addressOf(url), { family: 'etcd' }));
       const start = yield* bootstrap(host, config, peerTls);
-      for (const url of config.listenPeerUrls) peerListeners.push(host.network.listen(addressOf(url), { family: 'raft' }));
-      for (const url of config.listenMetricsUrls) metricsListeners.push(host.network.listen(addressOf(url), { family: 'probe' }));
+      for (const url of config.listenPeerUrls)
+        peerListeners.push(host.network.listen(addressOf(url), { family: 'raft' }));
+      for (const url of config.listenMetricsUrls)
+        metricsListeners.push(host.network.listen(addressOf(url), { family: 'probe' }));
       server = new EtcdServer(host, config, start, {
         clientTls: peerTls,
-        serverTls: peerTls === undefined ? undefined : withOptions(peerTls, { requireClientCertificate: config.peerTls.clientAuth }),
+        serverTls:
+          peerTls === undefined
+            ? undefined
+            : withOptions(peerTls, { requireClientCertificate: config.peerTls.clientAuth }),
       });
     } catch (error) {
-      if (!(error instanceof NetworkError) && !(error instanceof Fatal) && !isFileProblem(error)) throw error;
-      const { message, reason } = error instanceof Fatal ? error : { message: 'discovery failed', reason: (error as Error).message };
+      if (!(error instanceof NetworkError) && !(error instanceof Fatal) && !isFileProblem(error))
+        throw error;
+      const { message, reason } =
+        error instanceof Fatal
+          ? error
+          : { message: 'discovery failed', reason: (error as Error).message };
       host.output.error(logLine('fatal', message, { error: reason }));
-      for (const listener of [...peerListeners, ...clientListeners, ...metricsListeners]) listener.close();
+      for (const listener of [...peerListeners, ...clientListeners, ...metricsListeners])
+        listener.close();
       return 1;
     }
-    const fields = { 'local-member-id': server.id, 'cluster-id': server.clusterId, name: config.name, 'data-dir': config.dataDir };
+    const fields = {
+      'local-member-id': server.id,
+      'cluster-id': server.clusterId,
+      name: config.name,
+      'data-dir': config.dataDir,
+    };
     host.output.write(logLine('info', 'starting an etcd server', fields));
     host.usage.memoryBytes = 64 * 1024 * 1024;
     host.trace.expose('raft', () => raftView(server));
     host.trace.expose('log', () => logView(server));
     host.trace.expose('state', () => stateView(server));
-    host.trace.expose('keys', () => (query: Parameters<typeof keysView>[1]) => keysView(server, query));
+    host.trace.expose(
+      'keys',
+      () => (query: Parameters<typeof keysView>[1]) => keysView(server, query),
+    );
     prepare(server);
     yield* server.start();
-    for (const listener of peerListeners) host.tasks.spawn('peer port', server.peers.serve(listener));
+    for (const listener of peerListeners)
+      host.tasks.spawn('peer port', server.peers.serve(listener));
     try {
       if (config.initialCorruptCheck) yield* checkInitialCorruption(server);
     } catch (error) {
@@ -82,7 +103,8 @@ export const createEtcd = (prepare: (server: EtcdServer) => void = () => undefin
     if (wasRemoved) return 0;
     host.output.write(logLine('info', 'received signal; shutting down', { signal: 'terminated' }));
     yield* transferBeforeStop(server);
-    for (const listener of [...clientListeners, ...peerListeners, ...metricsListeners]) listener.close();
+    for (const listener of [...clientListeners, ...peerListeners, ...metricsListeners])
+      listener.close();
     return 0;
   },
 });
@@ -97,20 +119,36 @@ function serveClients(
   tls: TlsIdentity | undefined,
 ): void {
   const handler: Handler = (request) =>
-    request.path.startsWith('/etcdserverpb.') ? handleRpc(server, request) : handleHealth(server, request);
+    request.path.startsWith('/etcdserverpb.')
+      ? handleRpc(server, request)
+      : handleHealth(server, request);
   const methodOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
   for (const listener of listeners) {
     host.tasks.spawn(
       'client port',
       serveHttp(host, listener, handler, {
-        ...(tls === undefined ? {} : { tls: withOptions(tls, { clientAuth: config.clientTls.clientAuth ? 'require' : 'none' }) }),
+        ...(tls === undefined
+          ? {}
+          : {
+              tls: withOptions(tls, {
+                clientAuth: config.clientTls.clientAuth ? 'require' : 'none',
+              }),
+            }),
         note: (request, response) => {
-          const outcome = response.status < 400 ? 'ok' : ((response.body as { message?: string } | undefined)?.message ?? response.status);
+          const outcome =
+            response.status < 400
+              ? 'ok'
+              : ((response.body as { message?: string } | undefined)?.message ?? response.status);
           return `${methodOf(request.path)} ${outcome}`;
         },
         streamFamily: (request) => (request.path.endsWith('/Watch') ? 'watch' : 'etcd'),
         onHandshakeError: (remote, problem) =>
-          host.output.error(logLine('warn', 'rejected connection on client endpoint', { 'remote-addr': remote, error: problem })),
+          host.output.error(
+            logLine('warn', 'rejected connection on client endpoint', {
+              'remote-addr': remote,
+              error: problem,
+            }),
+          ),
       }),
     );
   }
@@ -130,7 +168,9 @@ function reloadingIdentity(host: Host, files: TlsFiles): TlsIdentity | undefined
   const { cert, key, ca } = files;
   if (cert === undefined || key === undefined) return undefined;
   let own: { readonly text: string; readonly pair: KeyPair } | undefined;
-  let trust: { readonly text: string; readonly certificates: NonNullable<TlsIdentity['trust']> } | undefined;
+  let trust:
+    | { readonly text: string; readonly certificates: NonNullable<TlsIdentity['trust']> }
+    | undefined;
   return {
     get own(): KeyPair {
       const text = `${host.disk.readText(cert) ?? ''}${host.disk.readText(key) ?? ''}`;
@@ -139,13 +179,17 @@ function reloadingIdentity(host: Host, files: TlsFiles): TlsIdentity | undefined
     },
     get trust(): NonNullable<TlsIdentity['trust']> {
       const text = ca === undefined ? '' : (host.disk.readText(ca) ?? '');
-      if (trust?.text !== text) trust = { text, certificates: ca === undefined ? [] : loadCertificates(host, ca) };
+      if (trust?.text !== text)
+        trust = { text, certificates: ca === undefined ? [] : loadCertificates(host, ca) };
       return trust.certificates;
     },
   };
 }
 
-/** Adds options to an identity and keeps its getters, which a spread would evaluate once and for all. */
+/**
+ * Adds options to an identity and keeps its getters, which a spread would evaluate once and for
+ * all.
+ */
 function withOptions<const T extends object>(tls: TlsIdentity, options: T): TlsIdentity & T {
   return Object.defineProperties(options, Object.getOwnPropertyDescriptors(tls));
 }

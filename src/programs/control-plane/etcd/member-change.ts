@@ -1,4 +1,5 @@
-// Membership change requests, with the checks that etcd makes before proposing them (--strict-reconfig-check).
+// Membership change requests, with the checks that etcd makes before proposing them
+// (--strict-reconfig-check).
 import type { Task } from '#kernel/task.ts';
 import type { EtcdMember } from '#wire/etcd-rpc.ts';
 import { memberIdOf } from './membership.ts';
@@ -19,12 +20,27 @@ export function* addMember(
     if (!isConnectedFully(server)) throw new EtcdError(errors.unhealthy);
   }
   const members = membership.list();
-  if (members.some((each) => each.peerUrls.some((url) => request.peerUrls.includes(url)))) throw new EtcdError(errors.peerUrlExists);
-  if (isLearner && members.filter((each) => each.isLearner).length >= config.maxLearners) throw new EtcdError(errors.tooManyLearners);
-  const id = memberIdOf(request.peerUrls, config.token, Math.floor(server.host.clock.wallMs() / 1000));
-  const member: EtcdMember = { id, name: '', peerUrls: request.peerUrls, clientUrls: [], isLearner };
+  if (members.some((each) => each.peerUrls.some((url) => request.peerUrls.includes(url))))
+    throw new EtcdError(errors.peerUrlExists);
+  if (isLearner && members.filter((each) => each.isLearner).length >= config.maxLearners)
+    throw new EtcdError(errors.tooManyLearners);
+  const id = memberIdOf(
+    request.peerUrls,
+    config.token,
+    Math.floor(server.host.clock.wallMs() / 1000),
+  );
+  const member: EtcdMember = {
+    id,
+    name: '',
+    peerUrls: request.peerUrls,
+    clientUrls: [],
+    isLearner,
+  };
   return yield* server.changeMembers(
-    { changes: [{ kind: isLearner ? 'add-learner' : 'add-voter', member: id }], transition: 'auto' },
+    {
+      changes: [{ kind: isLearner ? 'add-learner' : 'add-voter', member: id }],
+      transition: 'auto',
+    },
     { change: 'add', member },
   );
 }
@@ -45,13 +61,20 @@ export function* removeMember(server: EtcdServer, id: string): Task<unknown> {
   if (member === undefined) throw new EtcdError(errors.memberNotFound);
   if (server.config.strictReconfigCheck && !member.isLearner) {
     if (!membership.isReadyToRemoveVoter(id)) throw new EtcdError(errors.unstarted);
-    // A member that is down is not part of the active quorum. An active one may be removed only if the rest still form a quorum.
+    // A member that is down is not part of the active quorum. An active one may be removed only if
+    // the rest still form a quorum.
     const isDown = id !== server.id && !server.peers.isActive(id);
     const voters = membership.voters();
-    const active = voters.filter((each) => each.id === server.id || server.peers.isActive(each.id)).length;
-    if (!isDown && active - 1 < 1 + Math.floor((voters.length - 1) / 2)) throw new EtcdError(errors.unhealthy);
+    const active = voters.filter(
+      (each) => each.id === server.id || server.peers.isActive(each.id),
+    ).length;
+    if (!isDown && active - 1 < 1 + Math.floor((voters.length - 1) / 2))
+      throw new EtcdError(errors.unhealthy);
   }
-  return yield* server.changeMembers({ changes: [{ kind: 'remove', member: id }], transition: 'auto' }, { change: 'remove', member });
+  return yield* server.changeMembers(
+    { changes: [{ kind: 'remove', member: id }], transition: 'auto' },
+    { change: 'remove', member },
+  );
 }
 
 export function* promoteMember(server: EtcdServer, id: string): Task<unknown> {
@@ -59,21 +82,37 @@ export function* promoteMember(server: EtcdServer, id: string): Task<unknown> {
   const member = membership.get(id);
   if (member === undefined) throw new EtcdError(errors.memberNotFound);
   if (!member.isLearner) throw new EtcdError(errors.notLearner);
-  if (server.config.strictReconfigCheck && !membership.isReadyToPromote(id)) throw new EtcdError(errors.learnerNotReady);
+  if (server.config.strictReconfigCheck && !membership.isReadyToPromote(id))
+    throw new EtcdError(errors.learnerNotReady);
   // Only the leader knows how far the learner is.
   const ready = server.isLeader
     ? server.isCaughtUp(id)
-    : ((yield* server.peers.ask(server.leader, { isCaughtUp: id }, 2000)) as { readonly ready: boolean } | undefined)?.ready;
+    : (
+        (yield* server.peers.ask(server.leader, { isCaughtUp: id }, 2000)) as
+          | { readonly ready: boolean }
+          | undefined
+      )?.ready;
   if (ready === undefined) throw new EtcdError(errors.noLeader);
   if (!ready) throw new EtcdError(errors.learnerNotReady);
-  return yield* server.changeMembers({ changes: [{ kind: 'add-voter', member: id }], transition: 'auto' }, { change: 'promote', member });
+  return yield* server.changeMembers(
+    { changes: [{ kind: 'add-voter', member: id }], transition: 'auto' },
+    { change: 'promote', member },
+  );
 }
 
-export function* updateMember(server: EtcdServer, id: string, peerUrls: readonly string[]): Task<unknown> {
+export function* updateMember(
+  server: EtcdServer,
+  id: string,
+  peerUrls: readonly string[],
+): Task<unknown> {
   const { membership } = server;
   const member = membership.get(id);
   if (member === undefined) throw new EtcdError(errors.memberNotFound);
-  if (membership.list().some((each) => each.id !== id && each.peerUrls.some((url) => peerUrls.includes(url))))
+  if (
+    membership
+      .list()
+      .some((each) => each.id !== id && each.peerUrls.some((url) => peerUrls.includes(url)))
+  )
     throw new EtcdError(errors.peerUrlExists);
   const kind = member.isLearner ? 'add-learner' : 'add-voter';
   return yield* server.changeMembers(

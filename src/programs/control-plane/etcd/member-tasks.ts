@@ -5,7 +5,10 @@ import type { Request } from './request.ts';
 import type { RunningMember } from './running-member.ts';
 import { versionOf } from './version.ts';
 
-/** Disconnects clients that require a leader after three election timeouts without one. On the leader, proposes the cluster version. */
+/**
+ * Disconnects clients that require a leader after three election timeouts without one. On the
+ * leader, proposes the cluster version.
+ */
 export function* watchLeader(server: RunningMember): Task<void> {
   let missing = 0;
   for (;;) {
@@ -13,7 +16,10 @@ export function* watchLeader(server: RunningMember): Task<void> {
     missing = server.node.leader === '' ? missing + 1 : 0;
     if (missing >= 3) server.watches.dropLeaderless();
     if (server.isLeader && server.state.clusterVersion === '')
-      yield* attempt(server, { kind: 'cluster-version', version: versionOf(server.host).replace(/\d+$/, '0') });
+      yield* attempt(server, {
+        kind: 'cluster-version',
+        version: versionOf(server.host).replace(/\d+$/, '0'),
+      });
   }
 }
 
@@ -27,13 +33,24 @@ function* attempt(server: RunningMember, request: Request): Task<void> {
 
 export function* publish(server: RunningMember): Task<void> {
   const known = server.membership.get(server.id);
-  if (known !== undefined && known.name === server.config.name && known.clientUrls.join() === server.config.advertiseClientUrls.join())
+  if (
+    known !== undefined &&
+    known.name === server.config.name &&
+    known.clientUrls.join() === server.config.advertiseClientUrls.join()
+  )
     return;
   for (;;) {
-    // Wait for the stream to the leader. Otherwise the forwarded proposal is silently lost and has to time out.
-    while (!server.isLeader && !server.peers.isReachable(server.leader)) yield* server.host.clock.sleep(server.config.heartbeatMs);
+    // Wait for the stream to the leader. Otherwise the forwarded proposal is silently lost and has
+    // to time out.
+    while (!server.isLeader && !server.peers.isReachable(server.leader))
+      yield* server.host.clock.sleep(server.config.heartbeatMs);
     try {
-      yield* server.process({ kind: 'publish', id: server.id, name: server.config.name, clientUrls: server.config.advertiseClientUrls });
+      yield* server.process({
+        kind: 'publish',
+        id: server.id,
+        name: server.config.name,
+        clientUrls: server.config.advertiseClientUrls,
+      });
       return;
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error;

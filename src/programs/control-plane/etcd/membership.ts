@@ -4,9 +4,20 @@ import type { EtcdMember } from '#wire/etcd-rpc.ts';
 import { digest } from '#wire/tls-handshake.ts';
 import type { MemberChange, Request } from './request.ts';
 
-/** Like etcd, hashes the peer URLs and the cluster token, plus the time for a member that is added later. */
-export function memberIdOf(peerUrls: readonly string[], token: string, addedSeconds?: number): string {
-  return digest([...peerUrls].sort().join('') + token + (addedSeconds === undefined ? '' : String(addedSeconds)))
+/**
+ * Like etcd, hashes the peer URLs and the cluster token, plus the time for a member that is added
+ * later.
+ */
+export function memberIdOf(
+  peerUrls: readonly string[],
+  token: string,
+  addedSeconds?: number,
+): string {
+  return digest(
+    [...peerUrls].sort().join('') +
+      token +
+      (addedSeconds === undefined ? '' : String(addedSeconds)),
+  )
     .slice(0, 16)
     .replace(/^0+/, '');
 }
@@ -28,10 +39,17 @@ export function parseInitialCluster(text: string, token: string): readonly EtcdM
     if (known === undefined) urls.set(name, [part.slice(at + 1)]);
     else known.push(part.slice(at + 1));
   }
-  return [...urls].map(([name, peerUrls]) => ({ id: memberIdOf(peerUrls, token), name, peerUrls, clientUrls: [], isLearner: false }));
+  return [...urls].map(([name, peerUrls]) => ({
+    id: memberIdOf(peerUrls, token),
+    name,
+    peerUrls,
+    clientUrls: [],
+    isLearner: false,
+  }));
 }
 
-export const sameUrls = (a: readonly string[], b: readonly string[]): boolean => [...a].sort().join() === [...b].sort().join();
+export const sameUrls = (a: readonly string[], b: readonly string[]): boolean =>
+  [...a].sort().join() === [...b].sort().join();
 
 export class Membership {
   private members = new Map<string, EtcdMember>();
@@ -44,12 +62,15 @@ export class Membership {
   }
 
   list(): readonly EtcdMember[] {
-    const all = this.assumed.size === 0 ? this.members : new Map([...this.assumed, ...this.members]);
+    const all =
+      this.assumed.size === 0 ? this.members : new Map([...this.assumed, ...this.members]);
     return [...all.values()].sort((a, b) => ascending(a.id, b.id));
   }
   /** Whether a member already uses one of these URLs. */
   hasPeerUrl(urls: readonly string[]): boolean {
-    return [...this.members.values()].some((member) => member.peerUrls.some((url) => urls.includes(url)));
+    return [...this.members.values()].some((member) =>
+      member.peerUrls.some((url) => urls.includes(url)),
+    );
   }
   voters(): readonly EtcdMember[] {
     return this.list().filter((member) => !member.isLearner);
@@ -70,7 +91,12 @@ export class Membership {
 
   publish(request: Request & { kind: 'publish' }): void {
     const member = this.members.get(request.id);
-    if (member !== undefined) this.members.set(request.id, { ...member, name: request.name, clientUrls: request.clientUrls });
+    if (member !== undefined)
+      this.members.set(request.id, {
+        ...member,
+        name: request.name,
+        clientUrls: request.clientUrls,
+      });
   }
 
   apply(change: MemberChange): void {
@@ -94,12 +120,14 @@ export class Membership {
     this.assumed.clear();
   }
 
-  // The checks of --strict-reconfig-check (etcd's cluster.go): would the started members still form a quorum after the change?
+  // The checks of --strict-reconfig-check (etcd's cluster.go): would the started members still form
+  // a quorum after the change?
 
   isReadyToAddVoter(): boolean {
     const voters = this.voters();
     const started = voters.filter((member) => member.name !== '').length;
-    // A single member may always add a second one, even though the cluster has no quorum until that one starts.
+    // A single member may always add a second one, even though the cluster has no quorum until that
+    // one starts.
     if (started === 1 && voters.length === 1) return true;
     return started >= Math.floor((voters.length + 1) / 2) + 1;
   }

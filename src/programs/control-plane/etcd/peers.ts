@@ -1,5 +1,5 @@
-// Streams between members, on port 2380: each member dials every other and reads its messages. A stream that falls silent is dialled
-// again.
+// Streams between members, on port 2380: each member dials every other and reads its messages. A
+// stream that falls silent is dialled again.
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Connection, Host, Listener } from '#kernel/host.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
@@ -29,7 +29,9 @@ export interface PeerOptions {
   readonly clusterId: string;
   /** Where the others reach this member. */
   readonly peerUrls: readonly string[];
-  /** Undefined means no TLS. It is read for every handshake, because certificates may be renewed. */
+  /**
+   * Undefined means no TLS. It is read for every handshake, because certificates may be renewed.
+   */
   readonly clientTls: TlsIdentity | undefined;
   readonly serverTls: (TlsIdentity & { readonly requireClientCertificate: boolean }) | undefined;
 }
@@ -49,11 +51,17 @@ const minRetryMs = 100;
 const maxRetryMs = 1000;
 
 /** A connection to a member's peer port, with this member's certificate. Throws NetworkError. */
-export function* dialPeer(host: Host, url: string, tls: TlsIdentity | undefined, timeoutMs = 5000): Task<Connection> {
+export function* dialPeer(
+  host: Host,
+  url: string,
+  tls: TlsIdentity | undefined,
+  timeoutMs = 5000,
+): Task<Connection> {
   const address = url.replace(/^https?:\/\//, '');
   const connection = yield* host.network.dial(address, { family: 'raft', timeoutMs, keepAlive });
   try {
-    if (tls !== undefined) yield* clientHandshake(host, connection, tls, address.slice(0, address.lastIndexOf(':')));
+    if (tls !== undefined)
+      yield* clientHandshake(host, connection, tls, address.slice(0, address.lastIndexOf(':')));
     return connection;
   } catch (error) {
     connection.close();
@@ -91,7 +99,10 @@ export class Peers {
       }
       known?.reader.cancel();
       known?.outgoing?.close();
-      const reader = this.host.tasks.spawn(`peer ${info.name || info.id}`, this.read(info.id, info.peerUrls));
+      const reader = this.host.tasks.spawn(
+        `peer ${info.name || info.id}`,
+        this.read(info.id, info.peerUrls),
+      );
       this.peers.set(info.id, { info, outgoing: undefined, reader, activeSinceMs: undefined });
     }
     for (const [id, peer] of this.peers) {
@@ -119,14 +130,20 @@ export class Peers {
   isActive(id: string): boolean {
     return this.peers.get(id)?.activeSinceMs !== undefined;
   }
-  /** When the member's messages began to arrive, in world time; undefined while it is disconnected. */
+  /**
+   * When the member's messages began to arrive, in world time; undefined while it is disconnected.
+   */
   activeSinceMs(id: string): number | undefined {
     return this.peers.get(id)?.activeSinceMs;
   }
 
   /** False when there is no stream to that member. */
   send(to: string, messages: readonly RaftMessage[], note: string): boolean {
-    return this.sendFrame(to, { kind: 'raft', clusterId: this.options.clusterId, from: this.options.memberId, messages }, note);
+    return this.sendFrame(
+      to,
+      { kind: 'raft', clusterId: this.options.clusterId, from: this.options.memberId, messages },
+      note,
+    );
   }
 
   private sendFrame(to: string, frame: PeerFrame, note: string): boolean {
@@ -140,14 +157,25 @@ export class Peers {
   sendSnapshot(to: string, m: RaftMessage, done: (arrived: boolean) => void): void {
     const peer = this.peers.get(to);
     if (peer === undefined) return done(false);
-    this.host.tasks.spawn(`snapshot to ${peer.info.name || to}`, this.streamSnapshot(peer.info, m, done));
+    this.host.tasks.spawn(
+      `snapshot to ${peer.info.name || to}`,
+      this.streamSnapshot(peer.info, m, done),
+    );
   }
 
-  private *streamSnapshot(info: EtcdMember, m: RaftMessage, done: (arrived: boolean) => void): Task<void> {
+  private *streamSnapshot(
+    info: EtcdMember,
+    m: RaftMessage,
+    done: (arrived: boolean) => void,
+  ): Task<void> {
     let connection: Connection | undefined;
     try {
       connection = yield* dialPeer(this.host, info.peerUrls[0] as string, this.options.clientTls);
-      yield* sendSnapshot(connection, m, { clusterId: this.options.clusterId, from: this.options.memberId, to: info.id });
+      yield* sendSnapshot(connection, m, {
+        clusterId: this.options.clusterId,
+        from: this.options.memberId,
+        to: info.id,
+      });
       done(true);
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
@@ -179,7 +207,11 @@ export class Peers {
       host.trace.follow(this.origin);
       let connection: Connection | undefined;
       try {
-        connection = yield* dialPeer(host, urls[attempt % urls.length] as string, this.options.clientTls);
+        connection = yield* dialPeer(
+          host,
+          urls[attempt % urls.length] as string,
+          this.options.clientTls,
+        );
         connection.send(
           {
             kind: 'stream',
@@ -191,7 +223,8 @@ export class Peers {
           'open stream',
         );
         const welcome = yield* connection.receive(5000);
-        if (welcome === undefined) throw new NetworkError('ECONNRESET', connection.error?.message ?? 'EOF');
+        if (welcome === undefined)
+          throw new NetworkError('ECONNRESET', connection.error?.message ?? 'EOF');
         if ((welcome as PeerGone).kind === 'gone') return this.handlers.removed();
         retryMs = minRetryMs;
         this.setActive(id, true, '');
@@ -230,7 +263,11 @@ export class Peers {
         }
         return;
       case 'ask':
-        this.sendFrame(id, { kind: 'answer', seq: frame.seq, answer: this.handlers.ask(frame.question) }, 'lease renewed');
+        this.sendFrame(
+          id,
+          { kind: 'answer', seq: frame.seq, answer: this.handlers.ask(frame.question) },
+          'lease renewed',
+        );
         return;
       case 'answer':
         this.questions.get(frame.seq)?.(frame.answer);
@@ -253,7 +290,9 @@ export class Peers {
 
   // ---------------------------------------------------------------- streams that others open
 
-  /** Adds a member that this log does not know yet; it may be the leader. Like rafthttp's remotes. */
+  /**
+   * Adds a member that this log does not know yet; it may be the leader. Like rafthttp's remotes.
+   */
   private addRemote({ from: id, peerUrls }: PeerHello): Peer | undefined {
     if (peerUrls.length === 0) return undefined;
     const info: EtcdMember = { id, name: '', peerUrls, clientUrls: [], isLearner: false };
@@ -295,7 +334,11 @@ export class Peers {
       const hello = (yield* connection.receive(5000)) as PeerFirst | undefined;
       if (hello?.kind === 'members') {
         connection.send(
-          { kind: 'members', clusterId: options.clusterId, members: this.handlers.members() } satisfies PeerMembers,
+          {
+            kind: 'members',
+            clusterId: options.clusterId,
+            members: this.handlers.members(),
+          } satisfies PeerMembers,
           'members',
         );
         yield* connection.receive(1000);
@@ -311,7 +354,11 @@ export class Peers {
         if (m !== undefined) this.handlers.message(m);
         return;
       }
-      if (hello?.kind !== 'stream' || hello.clusterId !== options.clusterId || hello.to !== options.memberId) {
+      if (
+        hello?.kind !== 'stream' ||
+        hello.clusterId !== options.clusterId ||
+        hello.to !== options.memberId
+      ) {
         if (hello?.kind === 'stream')
           host.output.error(
             `{"level":"warn","msg":"request cluster ID mismatch","local-member-cluster-id":"${options.clusterId}","remote-peer-cluster-id":"${hello.clusterId}"}\n`,

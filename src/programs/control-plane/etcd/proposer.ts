@@ -30,14 +30,20 @@ export class Proposer {
     private readonly config: EtcdConfig,
     private readonly node: RaftNode,
     private readonly peers: Peers,
-    options: { readonly requestTimeoutMs: number; readonly prefix: string; readonly pump: () => void },
+    options: {
+      readonly requestTimeoutMs: number;
+      readonly prefix: string;
+      readonly pump: () => void;
+    },
   ) {
     this.requestTimeoutMs = options.requestTimeoutMs;
     this.idPrefix = `${options.prefix}-`;
     this.pump = options.pump;
   }
 
-  /** Proposes the request and returns the result of applying it on this member. Throws EtcdError. */
+  /**
+   * Proposes the request and returns the result of applying it on this member. Throws EtcdError.
+   */
   *process(request: Request, timeoutMs = this.requestTimeoutMs): Task<unknown> {
     const bytes = bytesOf(request);
     if (bytes > this.config.maxRequestBytes) throw new EtcdError(errors.requestTooLarge);
@@ -56,7 +62,10 @@ export class Proposer {
     });
   }
 
-  *changeMembers(entry: Omit<ConfChangeEntry, 'context'>, change: Omit<MemberChange, 'id' | 'cause'>): Task<unknown> {
+  *changeMembers(
+    entry: Omit<ConfChangeEntry, 'context'>,
+    change: Omit<MemberChange, 'id' | 'cause'>,
+  ): Task<unknown> {
     return yield* this.await(this.requestTimeoutMs, (id) => {
       const { node } = this;
       const cause = this.host.trace.emit<EtcdEvent>({
@@ -66,7 +75,10 @@ export class Proposer {
         index: node.lastIndex + 1,
         term: node.term,
       });
-      return node.proposeConfChange({ ...entry, context: { ...change, id, cause } satisfies MemberChange });
+      return node.proposeConfChange({
+        ...entry,
+        context: { ...change, id, cause } satisfies MemberChange,
+      });
     });
   }
 
@@ -76,12 +88,14 @@ export class Proposer {
 
   /** Delivers a proposal's outcome to the waiting request. */
   settle(id: string, outcome: Outcome): void {
-    if (id.startsWith(this.idPrefix)) this.waiting.get(Number(id.slice(this.idPrefix.length)))?.put(outcome);
+    if (id.startsWith(this.idPrefix))
+      this.waiting.get(Number(id.slice(this.idPrefix.length)))?.put(outcome);
   }
 
   private *await(timeoutMs: number, propose: (id: string) => boolean): Task<unknown> {
     const { host, node } = this;
-    if (node.committed > this.appliedIndex + maxGapOfApplied) throw new EtcdError(errors.tooManyRequests);
+    if (node.committed > this.appliedIndex + maxGapOfApplied)
+      throw new EtcdError(errors.tooManyRequests);
     const startMs = host.clock.nowMs();
     const deadlineMs = startMs + timeoutMs;
     const number = ++this.last;
@@ -112,7 +126,9 @@ export class Proposer {
     if (leader === '') return errors.timeout;
     if (leader === id) {
       const others = this.peers.count;
-      return this.peers.activeCount + 1 > (others + 1) / 2 ? errors.timeout : errors.timeoutConnectionLost;
+      return this.peers.activeCount + 1 > (others + 1) / 2
+        ? errors.timeout
+        : errors.timeoutConnectionLost;
     }
     return this.peers.isActive(leader) ? errors.timeout : errors.timeoutConnectionLost;
   }

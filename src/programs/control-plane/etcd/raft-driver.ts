@@ -1,5 +1,6 @@
-// Connects the Raft node to the clock, disk, network and state machine. A Ready that needs no sync is handled in the task that received
-// the message, which keeps heartbeats cheap and preserves trace causes.
+// Connects the Raft node to the clock, disk, network and state machine. A Ready that needs no sync
+// is handled in the task that received the message, which keeps heartbeats cheap and preserves
+// trace causes.
 import type { Host, Mailbox } from '#kernel/host.ts';
 import { IdMap } from '#kernel/id-map.ts';
 import type { Task } from '#kernel/task.ts';
@@ -37,7 +38,10 @@ export class RaftDriver {
   private snapshotIndex: number;
   /** The trace event of the last message that brought entries. */
   private appendCause = 0;
-  /** The event that proved `commitIndex` committed. Applying that entry is traced back to it; other entries to their own proposals. */
+  /**
+   * The event that proved `commitIndex` committed. Applying that entry is traced back to it; other
+   * entries to their own proposals.
+   */
   private commitCause = 0;
   private commitIndex = 0;
   /** Leader only: commit events by index, kept until the entry is applied. */
@@ -77,7 +81,12 @@ export class RaftDriver {
     yield* host.clock.sleep(host.random.next() * tickMs);
     for (;;) {
       host.trace.follow(this.origin);
-      if (this.busy && !this.warned && this.node.isLeader && host.clock.nowMs() - this.busySinceMs > 2 * tickMs) {
+      if (
+        this.busy &&
+        !this.warned &&
+        this.node.isLeader &&
+        host.clock.nowMs() - this.busySinceMs > 2 * tickMs
+      ) {
         this.warned = true;
         this.onLateHeartbeat(host.clock.nowMs() - this.busySinceMs);
       }
@@ -103,7 +112,9 @@ export class RaftDriver {
       const cause = host.trace.cause;
       node.step({
         ...m,
-        entries: m.entries.map((entry) => (entry.data === undefined ? entry : { ...entry, data: restamp(entry, cause) })),
+        entries: m.entries.map((entry) =>
+          entry.data === undefined ? entry : { ...entry, data: restamp(entry, cause) },
+        ),
       });
     } else node.step(m);
     this.pump();
@@ -138,17 +149,27 @@ export class RaftDriver {
     this.busy = false;
   }
 
-  /** The leader traces a commit before it notifies the followers, so that their applies are traced back to it. */
+  /**
+   * The leader traces a commit before it notifies the followers, so that their applies are traced
+   * back to it.
+   */
   private traceCommits(ready: Ready): boolean {
     if (ready.committedEntries.length === 0 || !this.node.isLeader) return false;
     const { host } = this;
     const single = ready.committedEntries.length === 1;
     for (const entry of ready.committedEntries) {
       if (entry.data === undefined || entry.index <= this.options.tracedIndex) continue;
-      host.trace.follow(single && this.commitIndex === entry.index ? this.commitCause : causeOf(entry));
+      host.trace.follow(
+        single && this.commitIndex === entry.index ? this.commitCause : causeOf(entry),
+      );
       this.committedEvents.set(
         entry.index,
-        host.trace.emit<EtcdEvent>({ type: 'etcd.committed', member: this.peers.self, index: entry.index, term: entry.term }),
+        host.trace.emit<EtcdEvent>({
+          type: 'etcd.committed',
+          member: this.peers.self,
+          index: entry.index,
+          term: entry.term,
+        }),
       );
     }
     return true;
@@ -160,16 +181,21 @@ export class RaftDriver {
       const ready = yield* this.work.take();
       if (ready === undefined) return;
       const isLeader = node.isLeader;
-      if (ready.snapshot !== undefined) yield* wal.saveSnapshot(ready.snapshot, true, () => (ready.snapshot as Snapshot).index + 1);
-      if (ready.hardState !== undefined && ready.entries.length === 0) wal.saveState(ready.hardState);
+      if (ready.snapshot !== undefined)
+        yield* wal.saveSnapshot(ready.snapshot, true, () => (ready.snapshot as Snapshot).index + 1);
+      if (ready.hardState !== undefined && ready.entries.length === 0)
+        wal.saveState(ready.hardState);
       wal.saveEntries(ready.entries);
-      // Write the hard state after the entries, so that a truncated log never has a commit index without its entry.
+      // Write the hard state after the entries, so that a truncated log never has a commit index
+      // without its entry.
       if (ready.hardState !== undefined && ready.entries.length > 0) wal.saveState(ready.hardState);
       yield* wal.sync();
       const last = ready.entries.at(-1);
       if (last !== undefined) {
         host.trace.follow(isLeader ? causeOf(last) : this.appendCause);
-        const from = isLeader ? this.machine.nameOf(node.status.id) : this.machine.nameOf(node.leader);
+        const from = isLeader
+          ? this.machine.nameOf(node.status.id)
+          : this.machine.nameOf(node.leader);
         host.trace.emit<EtcdEvent>({
           type: 'etcd.appended',
           member: this.peers.self,
@@ -180,7 +206,8 @@ export class RaftDriver {
       }
       const before = node.committed;
       this.finish(ready);
-      if (last !== undefined && node.committed > before && node.committed === last.index) this.noteCommit(last.index);
+      if (last !== undefined && node.committed > before && node.committed === last.index)
+        this.noteCommit(last.index);
       this.busy = false;
       this.pump();
     }
@@ -205,7 +232,10 @@ export class RaftDriver {
       if (entry.data !== undefined && !silent) {
         const committed = this.committedEvents.get(entry.index);
         host.trace.follow(
-          committed ?? (this.commitIndex === entry.index && ready.committedEntries.length === 1 ? this.commitCause : causeOf(entry)),
+          committed ??
+            (this.commitIndex === entry.index && ready.committedEntries.length === 1
+              ? this.commitCause
+              : causeOf(entry)),
         );
         if (committed !== undefined) this.committedEvents.delete(entry.index);
       }
@@ -214,14 +244,20 @@ export class RaftDriver {
     if (ready.committedEntries.length > 0) host.trace.follow(cause);
     node.advance(ready);
     const applied = ready.committedEntries.at(-1)?.index ?? 0;
-    if (applied - this.snapshotIndex >= this.options.snapshotCount && !this.saving) this.saveSnapshot(applied);
+    if (applied - this.snapshotIndex >= this.options.snapshotCount && !this.saving)
+      this.saveSnapshot(applied);
   }
 
   /** A snapshot of the state as it is at this moment. */
   private saveSnapshot(index: number): void {
     this.saving = true;
     const { node } = this;
-    const snapshot: Snapshot = { index, term: node.termOf(index) as number, conf: node.status.conf, data: this.machine.snapshot() };
+    const snapshot: Snapshot = {
+      index,
+      term: node.termOf(index) as number,
+      conf: node.status.conf,
+      data: this.machine.snapshot(),
+    };
     this.host.trace.follow(this.origin);
     this.host.tasks.spawn('raft snapshot', this.save(snapshot));
   }
@@ -233,7 +269,12 @@ export class RaftDriver {
     this.snapshotIndex = snapshot.index;
     const keepFrom = snapshot.index - this.options.catchUpEntries;
     if (keepFrom > 0) this.node.compact(keepFrom);
-    this.host.trace.emit<EtcdEvent>({ type: 'etcd.snapshot', member: this.peers.self, what: 'saved', index: snapshot.index });
+    this.host.trace.emit<EtcdEvent>({
+      type: 'etcd.snapshot',
+      member: this.peers.self,
+      what: 'saved',
+      index: snapshot.index,
+    });
   }
 
   // ---------------------------------------------------------------- sending
@@ -255,7 +296,9 @@ export class RaftDriver {
     const { host, node } = this;
     const main = batch.find((m) => m.entries.length > 0) ?? (batch[0] as RaftMessage);
     const carried = main.entries.at(-1);
-    host.trace.follow(main.type === 'MsgApp' && carried !== undefined ? causeOf(carried) || cause : cause);
+    host.trace.follow(
+      main.type === 'MsgApp' && carried !== undefined ? causeOf(carried) || cause : cause,
+    );
     const snapshot = batch.find((m) => m.type === 'MsgSnap');
     if (snapshot !== undefined) this.sendSnapshot(to, snapshot);
     const rest = snapshot === undefined ? batch : batch.filter((m) => m.type !== 'MsgSnap');
@@ -266,7 +309,13 @@ export class RaftDriver {
   private sendSnapshot(to: string, m: RaftMessage): void {
     const { host, node } = this;
     const index = m.snapshot?.index ?? 0;
-    host.trace.emit<EtcdEvent>({ type: 'etcd.snapshot', member: this.peers.self, what: 'sent', index, peer: this.machine.nameOf(to) });
+    host.trace.emit<EtcdEvent>({
+      type: 'etcd.snapshot',
+      member: this.peers.self,
+      what: 'sent',
+      index,
+      peer: this.machine.nameOf(to),
+    });
     this.peers.sendSnapshot(to, m, (arrived) => {
       node.reportSnapshot(to, !arrived);
       this.pump();
@@ -276,7 +325,8 @@ export class RaftDriver {
 
 function causeOf(entry: Entry): number {
   if (entry.data === undefined) return 0;
-  if (entry.type === 'conf-change') return (entry.data as { readonly context?: MemberChange }).context?.cause ?? 0;
+  if (entry.type === 'conf-change')
+    return (entry.data as { readonly context?: MemberChange }).context?.cause ?? 0;
   return (entry.data as Proposal).cause;
 }
 
@@ -296,7 +346,8 @@ function noteOf(m: RaftMessage): string {
   if (m.type === 'MsgAppResp') return m.reject ? `refuse ${m.index}` : `have ${m.index}`;
   if (m.type === 'MsgPreVote') return `pre-vote for term ${m.term}?`;
   if (m.type === 'MsgVote') return `vote for term ${m.term}?`;
-  if (m.type === 'MsgPreVoteResp' || m.type === 'MsgVoteResp') return m.reject ? 'vote: no' : 'vote: yes';
+  if (m.type === 'MsgPreVoteResp' || m.type === 'MsgVoteResp')
+    return m.reject ? 'vote: no' : 'vote: yes';
   if (m.type === 'MsgSnap') return `snapshot ${m.snapshot?.index ?? 0}`;
   if (m.type === 'MsgProp') return 'proposal';
   return m.type.slice(3);

@@ -21,11 +21,19 @@ export type Request =
   | { readonly kind: 'lease-grant'; readonly id: string; readonly ttlSeconds: number }
   | { readonly kind: 'lease-revoke'; readonly id: string; readonly expired: boolean }
   /** The leases' remaining TTLs, so that a new leader does not reset them. */
-  | { readonly kind: 'lease-checkpoint'; readonly remaining: readonly { readonly id: string; readonly seconds: number }[] }
+  | {
+      readonly kind: 'lease-checkpoint';
+      readonly remaining: readonly { readonly id: string; readonly seconds: number }[];
+    }
   | { readonly kind: 'alarm'; readonly action: 'ACTIVATE' | 'DEACTIVATE'; readonly alarm: Alarm }
   | { readonly kind: 'cluster-version'; readonly version: string }
   /** A started member publishes its name and client URLs. */
-  | { readonly kind: 'publish'; readonly id: string; readonly name: string; readonly clientUrls: readonly string[] };
+  | {
+      readonly kind: 'publish';
+      readonly id: string;
+      readonly name: string;
+      readonly clientUrls: readonly string[];
+    };
 
 /** Data of a normal entry. */
 export interface Proposal {
@@ -53,7 +61,9 @@ export function keyOf(request: Request): string | undefined {
     case 'delete':
       return request.body.key;
     case 'txn': {
-      const op = request.body.success.find((each) => 'put' in each || 'deleteRange' in each) ?? request.body.success[0];
+      const op =
+        request.body.success.find((each) => 'put' in each || 'deleteRange' in each) ??
+        request.body.success[0];
       if (op === undefined) return request.body.compare[0]?.key;
       if ('put' in op) return op.put.key;
       if ('deleteRange' in op) return op.deleteRange.key;
@@ -66,7 +76,8 @@ export function keyOf(request: Request): string | undefined {
 
 /** Whether the request makes the store larger. A full store rejects such requests. */
 export function grows(request: Request): boolean {
-  const puts = (op: RequestOp): boolean => 'put' in op || ('txn' in op && (op.txn.success.some(puts) || op.txn.failure.some(puts)));
+  const puts = (op: RequestOp): boolean =>
+    'put' in op || ('txn' in op && (op.txn.success.some(puts) || op.txn.failure.some(puts)));
   return (
     request.kind === 'put' ||
     request.kind === 'lease-grant' ||
@@ -81,11 +92,13 @@ export function isReadOnly(txn: TxnRequest): boolean {
 
 /** Whether every read of a read-only transaction may be answered without asking the leader. */
 export function isSerializable(txn: TxnRequest): boolean {
-  const serializable = (op: RequestOp): boolean => ('range' in op ? op.range.serializable === true : 'txn' in op && isSerializable(op.txn));
+  const serializable = (op: RequestOp): boolean =>
+    'range' in op ? op.range.serializable === true : 'txn' in op && isSerializable(op.txn);
   return txn.success.every(serializable) && txn.failure.every(serializable);
 }
 
-// ---------------------------------------------------------------- checks before a request is proposed
+// ---------------------------------------------------------------- checks before a request is
+// proposed
 
 export function checkRange(request: RangeRequest): void {
   if (request.key === '') throw new EtcdError(errors.emptyKey);
@@ -98,8 +111,10 @@ export function checkDelete(request: DeleteRangeRequest): void {
 }
 
 export function checkTxn(request: TxnRequest, maxTxnOps: number): void {
-  if (Math.max(request.compare.length, request.success.length, request.failure.length) > maxTxnOps) throw new EtcdError(errors.tooManyOps);
-  for (const compare of request.compare) if (compare.key === '') throw new EtcdError(errors.emptyKey);
+  if (Math.max(request.compare.length, request.success.length, request.failure.length) > maxTxnOps)
+    throw new EtcdError(errors.tooManyOps);
+  for (const compare of request.compare)
+    if (compare.key === '') throw new EtcdError(errors.emptyKey);
   for (const ops of [request.success, request.failure]) {
     for (const op of ops) {
       if ('range' in op) checkRange(op.range);
@@ -123,7 +138,8 @@ function checkTouchedOnce(ops: readonly RequestOp[]): void {
   for (const op of ops) {
     if (!('deleteRange' in op)) continue;
     const { key, rangeEnd } = op.deleteRange;
-    for (const put of puts) if (isInRange(put, key, rangeEnd)) throw new EtcdError(errors.duplicateKey);
+    for (const put of puts)
+      if (isInRange(put, key, rangeEnd)) throw new EtcdError(errors.duplicateKey);
   }
 }
 

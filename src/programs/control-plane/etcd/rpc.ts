@@ -1,6 +1,13 @@
 // The client port: etcd's RPCs as HTTP requests `POST /etcdserverpb.<Service>/<Method>`.
 import type { Task } from '#kernel/task.ts';
-import type { CompactionRequest, DeleteRangeRequest, PutRequest, RangeRequest, RpcError, TxnRequest } from '#wire/etcd-rpc.ts';
+import type {
+  CompactionRequest,
+  DeleteRangeRequest,
+  PutRequest,
+  RangeRequest,
+  RpcError,
+  TxnRequest,
+} from '#wire/etcd-rpc.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import type { HttpStream } from '#wire/http-client.ts';
 import type { StreamReply } from '#wire/http-server.ts';
@@ -8,7 +15,15 @@ import { moveLeader } from './leader-transfer.ts';
 import { addMember, promoteMember, removeMember, updateMember } from './member-change.ts';
 import { backendBytes } from './mvcc/store.ts';
 import { errors, EtcdError } from './errors.ts';
-import { checkDelete, checkPut, checkRange, checkTxn, grows, isReadOnly, isSerializable } from './request.ts';
+import {
+  checkDelete,
+  checkPut,
+  checkRange,
+  checkTxn,
+  grows,
+  isReadOnly,
+  isSerializable,
+} from './request.ts';
 import type { AlarmType } from './server-snapshot.ts';
 import type { EtcdServer } from './server.ts';
 import { versionOf } from './version.ts';
@@ -37,13 +52,17 @@ export function refuse(error: RpcError): HttpResponse {
 }
 
 /** Answers one request of a client. */
-export function* handleRpc(server: EtcdServer, request: HttpRequest): Task<HttpResponse | StreamReply> {
+export function* handleRpc(
+  server: EtcdServer,
+  request: HttpRequest,
+): Task<HttpResponse | StreamReply> {
   if (request.path === '/health' || request.path === '/version' || request.path === '/metrics')
     return refuse({ code: 'Unknown', message: 'not served on this port' });
   const needsLeader = request.headers['hasleader'] === 'true';
   if (needsLeader && server.leader === '') return refuse(errors.noLeader);
   const method = request.path.replace(/^\/etcdserverpb\./, '');
-  if (server.node.isLearner && !servesLearner(method, request.body)) return refuse(errors.learnerRpc);
+  if (server.node.isLearner && !servesLearner(method, request.body))
+    return refuse(errors.learnerRpc);
   if (method === 'Watch/Watch') {
     const run = (stream: HttpStream): Task<void> =>
       new WatchStream(server.host, server.watches, stream, () => server.header(), {
@@ -52,7 +71,8 @@ export function* handleRpc(server: EtcdServer, request: HttpRequest): Task<HttpR
       }).run();
     return { response: { status: 200, headers: json }, run };
   }
-  if (method === 'Lease/LeaseKeepAlive') return { response: { status: 200, headers: json }, run: (stream) => keepAlive(server, stream) };
+  if (method === 'Lease/LeaseKeepAlive')
+    return { response: { status: 200, headers: json }, run: (stream) => keepAlive(server, stream) };
   const { cause } = server.host.trace;
   try {
     const body = yield* call(server, method, request.body ?? {});
@@ -61,7 +81,8 @@ export function* handleRpc(server: EtcdServer, request: HttpRequest): Task<HttpR
     if (!(error instanceof EtcdError)) throw error;
     return refuse(error.error);
   } finally {
-    // Raft batches reads and writes, so another client's request may have ended the wait. The answer belongs to its own request.
+    // Raft batches reads and writes, so another client's request may have ended the wait. The
+    // answer belongs to its own request.
     server.host.trace.follow(cause);
   }
 }
@@ -121,30 +142,51 @@ function* call(server: EtcdServer, method: string, body: unknown): Task<unknown>
       });
     }
     case 'Lease/LeaseRevoke':
-      return yield* server.process({ kind: 'lease-revoke', id: (body as { readonly id: string }).id, expired: false });
+      return yield* server.process({
+        kind: 'lease-revoke',
+        id: (body as { readonly id: string }).id,
+        expired: false,
+      });
     case 'Lease/LeaseTimeToLive': {
       const { id, keys } = body as { readonly id: string; readonly keys?: boolean };
       yield* server.awaitReadIndex();
       const lease = server.lessor.get(id);
-      if (lease === undefined) return { header: server.header(), id, ttl: -1, grantedTtl: 0, keys: [] };
+      if (lease === undefined)
+        return { header: server.header(), id, ttl: -1, grantedTtl: 0, keys: [] };
       const left = yield* server.leases.secondsLeft(id);
-      return { header: server.header(), id, ttl: left, grantedTtl: lease.ttlSeconds, keys: keys === true ? [...lease.keys].sort() : [] };
+      return {
+        header: server.header(),
+        id,
+        ttl: left,
+        grantedTtl: lease.ttlSeconds,
+        keys: keys === true ? [...lease.keys].sort() : [],
+      };
     }
     case 'Lease/LeaseLeases':
       yield* server.awaitReadIndex();
-      return { header: server.header(), leases: server.lessor.list().map((lease) => ({ id: lease.id })) };
+      return {
+        header: server.header(),
+        leases: server.lessor.list().map((lease) => ({ id: lease.id })),
+      };
     case 'Cluster/MemberList': {
-      if ((body as { readonly linearizable?: boolean }).linearizable !== false) yield* server.awaitReadIndex();
+      if ((body as { readonly linearizable?: boolean }).linearizable !== false)
+        yield* server.awaitReadIndex();
       return { header: server.header(), members: server.membership.list() };
     }
     case 'Cluster/MemberAdd':
-      return yield* addMember(server, body as { readonly peerUrls: readonly string[]; readonly isLearner?: boolean });
+      return yield* addMember(
+        server,
+        body as { readonly peerUrls: readonly string[]; readonly isLearner?: boolean },
+      );
     case 'Cluster/MemberRemove':
       return yield* removeMember(server, (body as { readonly id: string }).id);
     case 'Cluster/MemberPromote':
       return yield* promoteMember(server, (body as { readonly id: string }).id);
     case 'Cluster/MemberUpdate': {
-      const { id, peerUrls } = body as { readonly id: string; readonly peerUrls: readonly string[] };
+      const { id, peerUrls } = body as {
+        readonly id: string;
+        readonly peerUrls: readonly string[];
+      };
       return yield* updateMember(server, id, peerUrls);
     }
     default:
@@ -165,7 +207,10 @@ function* maintenance(server: EtcdServer, method: string, body: unknown): Task<u
         raftIndex: node.committed < lastIndex ? node.committed : lastIndex,
         raftTerm: node.term,
         raftAppliedIndex: applied,
-        errors: [...(leader === '' ? [errors.noLeader.message] : []), ...server.state.alarms.map(alarmText)],
+        errors: [
+          ...(leader === '' ? [errors.noLeader.message] : []),
+          ...server.state.alarms.map(alarmText),
+        ],
         dbSizeInUse: dbSizeInUse(server),
         isLearner: node.isLearner,
         storageVersion: server.state.clusterVersion,
@@ -202,7 +247,13 @@ function* maintenance(server: EtcdServer, method: string, body: unknown): Task<u
 
 function snapshot(server: EtcdServer): unknown {
   const state = server.snapshot();
-  return { header: server.header(), version: versionOf(server.host), snapshot: state, sizeBytes: dbSize(server), hash: checksumOf(state) };
+  return {
+    header: server.header(),
+    version: versionOf(server.host),
+    snapshot: state,
+    sizeBytes: dbSize(server),
+    hash: checksumOf(state),
+  };
 }
 
 interface AlarmRequest {
@@ -215,7 +266,10 @@ interface AlarmRequest {
 function* alarm(server: EtcdServer, request: AlarmRequest): Task<unknown> {
   const { alarm: type } = request;
   if (request.action === 'GET')
-    return { header: server.header(), alarms: server.state.alarms.filter((each) => type === undefined || each.alarm === type) };
+    return {
+      header: server.header(),
+      alarms: server.state.alarms.filter((each) => type === undefined || each.alarm === type),
+    };
   if (request.action === 'ACTIVATE')
     return yield* server.process({
       kind: 'alarm',
@@ -223,9 +277,12 @@ function* alarm(server: EtcdServer, request: AlarmRequest): Task<unknown> {
       alarm: { memberId: request.memberId ?? server.id, alarm: type ?? 'NOSPACE' },
     });
   const chosen = server.state.alarms.filter(
-    (each) => (type === undefined || each.alarm === type) && (request.memberId === undefined || each.memberId === request.memberId),
+    (each) =>
+      (type === undefined || each.alarm === type) &&
+      (request.memberId === undefined || each.memberId === request.memberId),
   );
-  for (const each of chosen) yield* server.process({ kind: 'alarm', action: 'DEACTIVATE', alarm: each });
+  for (const each of chosen)
+    yield* server.process({ kind: 'alarm', action: 'DEACTIVATE', alarm: each });
   return { header: server.header(), alarms: chosen };
 }
 
@@ -234,7 +291,8 @@ const alarmText = (each: { readonly memberId: string; readonly alarm: AlarmType 
   `memberID:${BigInt(`0x${each.memberId}`)} alarm:${each.alarm} `;
 
 function throwIfCorrupt(server: EtcdServer): void {
-  if (server.state.alarms.length > 0 && server.state.hasAlarm('CORRUPT')) throw new EtcdError(errors.corrupt);
+  if (server.state.alarms.length > 0 && server.state.hasAlarm('CORRUPT'))
+    throw new EtcdError(errors.corrupt);
 }
 
 export function dbSize(server: EtcdServer): number {

@@ -1,10 +1,18 @@
-// One etcd member: connects Raft, the WAL and the peers with the applied state, and runs the background tasks.
+// One etcd member: connects Raft, the WAL and the peers with the applied state, and runs the
+// background tasks.
 import { AssertionFailure } from '#kernel/assert.ts';
 import type { Host, Latch } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ConfChangeEntry } from '#raft/confchange/conf-change.ts';
 import { BrokenInvariant } from '#raft/invariant.ts';
-import { emptyConfState, type ConfState, type Entry, type ReadState, type Snapshot, type SoftState } from '#raft/message.ts';
+import {
+  emptyConfState,
+  type ConfState,
+  type Entry,
+  type ReadState,
+  type Snapshot,
+  type SoftState,
+} from '#raft/message.ts';
 import { RaftNode } from '#raft/node.ts';
 import type { ResponseHeader } from '#wire/etcd-rpc.ts';
 import type { Applier } from './apply.ts';
@@ -36,7 +44,10 @@ const maxBytesPerMessage = 1024 * 1024;
 /** A removed member keeps running this long, so that its last messages reach the others. */
 const removedStayMs = 1000;
 
-/** The quota of 2 GiB does not fit into a tab. Large writes end sooner, without an alarm, so that the cluster goes on (decision 401). */
+/**
+ * The quota of 2 GiB does not fit into a tab. Large writes end sooner, without an alarm, so that
+ * the cluster goes on (decision 401).
+ */
 const memoryBytes = 128 * 1024 * 1024;
 const largeWriteBytes = 64 * 1024;
 
@@ -53,7 +64,13 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
   private readonly reads: LinearReads;
   private readonly proposer: Proposer;
   private readonly driver: RaftDriver;
-  readonly counts = { leaderChanges: 0, slowSyncs: 0, slowReads: 0, lateHeartbeats: 0, failedProposals: 0 };
+  readonly counts = {
+    leaderChanges: 0,
+    slowSyncs: 0,
+    slowReads: 0,
+    lateHeartbeats: 0,
+    failedProposals: 0,
+  };
   private lastLeader = '';
   private lastRole: SoftState['role'] = 'follower';
   private defragmenting: Latch | undefined;
@@ -72,7 +89,11 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
     const requestTimeoutMs = requestBaseMs + 2 * config.electionMs;
     this.state = new EtcdState(
       host,
-      { name: config.name, id: this.id, minLeaseSeconds: Math.ceil((1.5 * config.electionMs) / 1000) },
+      {
+        name: config.name,
+        id: this.id,
+        minLeaseSeconds: Math.ceil((1.5 * config.electionMs) / 1000),
+      },
       this,
     );
     if (start.snapshot !== undefined) this.state.restore(start.snapshot.data as ServerSnapshot);
@@ -85,7 +106,8 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
         checkQuorum: true,
         random: (below) => host.random.below(below),
         snapshot: () => this.raftSnapshot(),
-        sizeOf: (entry) => (entry.type === 'normal' ? ((entry.data as Proposal | undefined)?.bytes ?? 0) : 0),
+        sizeOf: (entry) =>
+          entry.type === 'normal' ? ((entry.data as Proposal | undefined)?.bytes ?? 0) : 0,
         maxBytesPerMessage,
       },
       {
@@ -97,7 +119,12 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
     );
     this.peers = new Peers(
       host,
-      { memberId: this.id, clusterId: this.clusterId, peerUrls: config.initialAdvertisePeerUrls, ...tls },
+      {
+        memberId: this.id,
+        clusterId: this.clusterId,
+        peerUrls: config.initialAdvertisePeerUrls,
+        ...tls,
+      },
       {
         message: (m) => this.guard(() => this.driver.step(m)),
         lost: (id) => this.node.reportUnreachable(id),
@@ -123,7 +150,11 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
         pump();
       },
     });
-    this.proposer = new Proposer(host, config, this.node, this.peers, { requestTimeoutMs, prefix, pump });
+    this.proposer = new Proposer(host, config, this.node, this.peers, {
+      requestTimeoutMs,
+      prefix,
+      pump,
+    });
     this.leases = new LeaseKeeper(host, this.lessor, this.peers, {
       requestTimeoutMs,
       checkpoint: config.leaseCheckpoint,
@@ -132,7 +163,8 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
       process: (request) => this.process(request),
     });
     this.appliedTo(start.snapshot?.index ?? 0);
-    // A joining member learns of the others from the leader's log, but must know them to be reached by it.
+    // A joining member learns of the others from the leader's log, but must know them to be reached
+    // by it.
     this.membership.assume(start.members);
     this.peers.self = config.name;
     start.wal.onSlowSync = (tookMs) => this.warnSlow('sync', tookMs, 'slow fdatasync', '1s');
@@ -173,7 +205,8 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
           compact: (revision) => this.compact(revision),
         }),
       );
-    if (config.corruptCheckMs > 0) host.tasks.spawn('corruption check', checkCorruption(this, config.corruptCheckMs));
+    if (config.corruptCheckMs > 0)
+      host.tasks.spawn('corruption check', checkCorruption(this, config.corruptCheckMs));
   }
 
   /** Processes the output that Raft has ready. Call it after giving `node` an input. */
@@ -186,12 +219,19 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
     try {
       act();
     } catch (error) {
-      if (error instanceof BrokenInvariant) throw new AssertionFailure(`etcd ${this.config.name}: ${error.message}`);
+      if (error instanceof BrokenInvariant)
+        throw new AssertionFailure(`etcd ${this.config.name}: ${error.message}`);
       throw error;
     }
   }
 
-  private warnSlow(what: 'sync' | 'read' | 'heartbeat', tookMs: number, message: string, expected: string, fields = ''): void {
+  private warnSlow(
+    what: 'sync' | 'read' | 'heartbeat',
+    tookMs: number,
+    message: string,
+    expected: string,
+    fields = '',
+  ): void {
     if (what === 'sync') this.counts.slowSyncs++;
     else if (what === 'read') this.counts.slowReads++;
     else this.counts.lateHeartbeats++;
@@ -243,16 +283,22 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
 
   // ---------------------------------------------------------------- requests
 
-  /** Proposes the request and returns the result of applying it on this member. Throws EtcdError. */
+  /**
+   * Proposes the request and returns the result of applying it on this member. Throws EtcdError.
+   */
   *process(request: Request): Task<unknown> {
     try {
       return yield* this.proposer.process(request);
     } catch (error) {
-      if (error instanceof EtcdError && error.error.code === 'Unavailable') this.counts.failedProposals++;
+      if (error instanceof EtcdError && error.error.code === 'Unavailable')
+        this.counts.failedProposals++;
       throw error;
     }
   }
-  *changeMembers(entry: Omit<ConfChangeEntry, 'context'>, change: Omit<MemberChange, 'id' | 'cause'>): Task<unknown> {
+  *changeMembers(
+    entry: Omit<ConfChangeEntry, 'context'>,
+    change: Omit<MemberChange, 'id' | 'cause'>,
+  ): Task<unknown> {
     return yield* this.proposer.changeMembers(entry, change);
   }
   *compact(revision: number): Task<void> {
@@ -278,9 +324,13 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
 
   /** Rejects a write that would exceed the backend quota, and raises the NOSPACE alarm. */
   checkQuota(bytes: number): void {
-    if (bytes > largeWriteBytes && this.store.inUseBytes > memoryBytes) throw new EtcdError(errors.noSpace);
+    if (bytes > largeWriteBytes && this.store.inUseBytes > memoryBytes)
+      throw new EtcdError(errors.noSpace);
     if (this.store.fileBytes + bytes <= this.config.quotaBytes) return;
-    if (!this.alarming && !this.state.alarms.some((each) => each.memberId === this.id && each.alarm === 'NOSPACE'))
+    if (
+      !this.alarming &&
+      !this.state.alarms.some((each) => each.memberId === this.id && each.alarm === 'NOSPACE')
+    )
       this.host.tasks.spawn('alarm', this.raise({ memberId: this.id, alarm: 'NOSPACE' }));
     throw new EtcdError(errors.noSpace);
   }
@@ -306,7 +356,12 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
     store.defragment();
     this.defragmenting.set();
     this.defragmenting = undefined;
-    host.trace.emit<EtcdEvent>({ type: 'etcd.defragmented', member: this.config.name, fromBytes, toBytes: store.fileBytes });
+    host.trace.emit<EtcdEvent>({
+      type: 'etcd.defragmented',
+      member: this.config.name,
+      fromBytes,
+      toBytes: store.fileBytes,
+    });
   }
   *awaitBackend(): Task<void> {
     while (this.defragmenting !== undefined) yield* this.defragmenting.wait();
@@ -366,14 +421,22 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
     const { applied, conf } = this.node.status;
     const term = this.node.termOf(applied);
     if (term === undefined || applied === 0) return undefined;
-    // During an apply, Raft's applied index lags the state's. Return a snapshot only when they match.
-    return applied === this.applied ? { index: applied, term, conf, data: this.snapshot() } : undefined;
+    // During an apply, Raft's applied index lags the state's. Return a snapshot only when they
+    // match.
+    return applied === this.applied
+      ? { index: applied, term, conf, data: this.snapshot() }
+      : undefined;
   }
 
   restore(snapshot: Snapshot): void {
     this.state.restore(snapshot.data as ServerSnapshot);
     this.membersChanged();
-    this.host.trace.emit<EtcdEvent>({ type: 'etcd.snapshot', member: this.config.name, what: 'restored', index: snapshot.index });
+    this.host.trace.emit<EtcdEvent>({
+      type: 'etcd.snapshot',
+      member: this.config.name,
+      what: 'restored',
+      index: snapshot.index,
+    });
     this.watches.resync();
     this.appliedTo(snapshot.index);
   }

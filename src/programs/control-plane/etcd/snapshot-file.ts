@@ -1,4 +1,5 @@
-// Snapshots on the disk, with their checksum: those of a member's own (member/snap) and those that `etcdctl snapshot save` writes.
+// Snapshots on the disk, with their checksum: those of a member's own (member/snap) and those that
+// `etcdctl snapshot save` writes.
 import type { Snapshot } from '#raft/message.ts';
 import type { ServerSnapshot } from './server-snapshot.ts';
 import { checksumOf } from './weight.ts';
@@ -18,7 +19,8 @@ export interface SavedSnapshot {
 }
 
 export function writeSnapshot(snapshot: Snapshot): SnapFile {
-  // Few snapshots are ever read, so the checksum is computed on demand. It is that of the original, even if the file rots.
+  // Few snapshots are ever read, so the checksum is computed on demand. It is that of the original,
+  // even if the file rots.
   return {
     get crc() {
       return checksumOf(snapshot);
@@ -33,11 +35,16 @@ export function readSnapshot(file: unknown): Snapshot | undefined {
   return typeof snapshot === 'object' && crc === checksumOf(snapshot) ? snapshot : undefined;
 }
 
-/** A snapshot that went through a pipe, as in `ssh master cat s.db > s.db`, is the text that `cat` printed. Undefined for any other text. */
+/**
+ * A snapshot that went through a pipe, as in `ssh master cat s.db > s.db`, is the text that `cat`
+ * printed. Undefined for any other text.
+ */
 export function parseSavedSnapshot(text: string): SavedSnapshot | undefined {
   try {
     const saved = JSON.parse(text) as Partial<SavedSnapshot> | null;
-    return saved?.etcdSnapshot === true && saved.hash === checksumOf(saved.snapshot) ? (saved as SavedSnapshot) : undefined;
+    return saved?.etcdSnapshot === true && saved.hash === checksumOf(saved.snapshot)
+      ? (saved as SavedSnapshot)
+      : undefined;
   } catch {
     return undefined;
   }

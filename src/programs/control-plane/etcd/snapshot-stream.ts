@@ -1,5 +1,5 @@
-// A snapshot on its way to a member that fell behind: piece by piece over a connection of its own, so that heartbeats do not wait behind
-// it.
+// A snapshot on its way to a member that fell behind: piece by piece over a connection of its own,
+// so that heartbeats do not wait behind it.
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Connection } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -23,7 +23,10 @@ export function* sendSnapshot(
   const { records } = state.store;
   const bare: RaftMessage = {
     ...m,
-    snapshot: { ...snapshot, data: { ...state, store: { ...state.store, records: [] } } satisfies ServerSnapshot },
+    snapshot: {
+      ...snapshot,
+      data: { ...state, store: { ...state.store, records: [] } } satisfies ServerSnapshot,
+    },
   };
   const pieces = Math.ceil(records.length / pieceKeys);
   yield* deliver(
@@ -33,19 +36,31 @@ export function* sendSnapshot(
     `snapshot ${snapshot.index}`,
   );
   for (let number = 1; number <= pieces; number++) {
-    const piece: PeerSnapshotPiece = { kind: 'piece', number, records: records.slice((number - 1) * pieceKeys, number * pieceKeys) };
+    const piece: PeerSnapshotPiece = {
+      kind: 'piece',
+      number,
+      records: records.slice((number - 1) * pieceKeys, number * pieceKeys),
+    };
     yield* deliver(connection, piece, number, `snapshot ${snapshot.index}, ${number} of ${pieces}`);
   }
 }
 
-function* deliver(connection: Connection, frame: unknown, number: number, note: string): Task<void> {
+function* deliver(
+  connection: Connection,
+  frame: unknown,
+  number: number,
+  note: string,
+): Task<void> {
   connection.send(frame, note);
   if ((yield* connection.receive(answerTimeoutMs)) !== number)
     throw new NetworkError('ECONNRESET', connection.error?.message ?? 'snapshot: unexpected EOF');
 }
 
 /** Reassembles the message. Returns undefined if the sender disconnects first. */
-export function* receiveSnapshot(connection: Connection, hello: PeerSnapshotHello): Task<RaftMessage | undefined> {
+export function* receiveSnapshot(
+  connection: Connection,
+  hello: PeerSnapshotHello,
+): Task<RaftMessage | undefined> {
   connection.send(0, 'go on');
   const records: StoreSnapshot['records'][number][] = [];
   for (let number = 1; number <= hello.pieces; number++) {
@@ -57,5 +72,11 @@ export function* receiveSnapshot(connection: Connection, hello: PeerSnapshotHell
   const m = hello.message as RaftMessage;
   const snapshot = m.snapshot as Snapshot;
   const state = snapshot.data as ServerSnapshot;
-  return { ...m, snapshot: { ...snapshot, data: { ...state, store: { ...state.store, records } } satisfies ServerSnapshot } };
+  return {
+    ...m,
+    snapshot: {
+      ...snapshot,
+      data: { ...state, store: { ...state.store, records } } satisfies ServerSnapshot,
+    },
+  };
 }

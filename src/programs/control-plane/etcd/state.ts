@@ -1,4 +1,5 @@
-// The replicated state: keys, leases, members and alarms. Applies and traces entries, and creates snapshots.
+// The replicated state: keys, leases, members and alarms. Applies and traces entries, and creates
+// snapshots.
 import type { Host } from '#kernel/host.ts';
 import type { ConfChangeEntry } from '#raft/confchange/conf-change.ts';
 import type { ConfState, Entry } from '#raft/message.ts';
@@ -68,7 +69,11 @@ export class EtcdState {
   apply(entry: Entry, silent: boolean): void {
     assert(entry.index > this.applying, 'etcd applies an entry twice, or out of order');
     this.applying = entry.index;
-    if (entry.type === 'conf-change') this.applyMemberChange(entry.data as ConfChangeEntry & { readonly context?: MemberChange }, silent);
+    if (entry.type === 'conf-change')
+      this.applyMemberChange(
+        entry.data as ConfChangeEntry & { readonly context?: MemberChange },
+        silent,
+      );
     else if (entry.data !== undefined) this.applyProposal(entry.data as Proposal, silent);
   }
 
@@ -93,14 +98,21 @@ export class EtcdState {
       case 'txn': {
         try {
           if (request.kind === 'put') return applier.put(request.body);
-          return request.kind === 'delete' ? applier.deleteRange(request.body) : applier.txn(request.body);
+          return request.kind === 'delete'
+            ? applier.deleteRange(request.body)
+            : applier.txn(request.body);
         } finally {
           this.endTransaction(silent);
         }
       }
       case 'compact':
         store.compact(request.body.revision);
-        if (!silent) host.trace.emit<EtcdEvent>({ type: 'etcd.compacted', member: this.memberName, revision: request.body.revision });
+        if (!silent)
+          host.trace.emit<EtcdEvent>({
+            type: 'etcd.compacted',
+            member: this.memberName,
+            revision: request.body.revision,
+          });
         return { header: this.listener.header() };
       case 'lease-grant': {
         const lease = lessor.grant(request.id, request.ttlSeconds, host.clock.nowMs());
@@ -109,7 +121,11 @@ export class EtcdState {
       }
       case 'lease-revoke': {
         if (request.expired && !silent && lessor.get(request.id) !== undefined)
-          host.trace.emit<EtcdEvent>({ type: 'etcd.lease-expired', member: this.memberName, lease: request.id });
+          host.trace.emit<EtcdEvent>({
+            type: 'etcd.lease-expired',
+            member: this.memberName,
+            lease: request.id,
+          });
         for (const key of lessor.revoke(request.id)) store.deleteRange(key, undefined);
         this.endTransaction(silent);
         return { header: this.listener.header() };
@@ -118,7 +134,10 @@ export class EtcdState {
         lessor.checkpoint(request.remaining);
         return { header: this.listener.header() };
       case 'alarm':
-        return { header: this.listener.header(), alarms: this.setAlarm(request.alarm, request.action === 'ACTIVATE', silent) };
+        return {
+          header: this.listener.header(),
+          alarms: this.setAlarm(request.alarm, request.action === 'ACTIVATE', silent),
+        };
       case 'cluster-version':
         this.clusterVersion = request.version;
         host.output.error(
@@ -140,10 +159,13 @@ export class EtcdState {
 
   /** Returns the alarms that changed. */
   private setAlarm(alarm: Alarm, active: boolean, silent: boolean): readonly Alarm[] {
-    const same = (each: Alarm): boolean => each.memberId === alarm.memberId && each.alarm === alarm.alarm;
+    const same = (each: Alarm): boolean =>
+      each.memberId === alarm.memberId && each.alarm === alarm.alarm;
     const was = this.alarmList.some(same);
     if (was === active) return active ? [alarm] : [];
-    this.alarmList = active ? [...this.alarmList, alarm] : this.alarmList.filter((each) => !same(each));
+    this.alarmList = active
+      ? [...this.alarmList, alarm]
+      : this.alarmList.filter((each) => !same(each));
     if (!silent)
       this.host.trace.emit<EtcdEvent>({
         type: 'etcd.alarm',
@@ -178,7 +200,10 @@ export class EtcdState {
     });
   }
 
-  private applyMemberChange(entry: ConfChangeEntry & { readonly context?: MemberChange }, silent: boolean): void {
+  private applyMemberChange(
+    entry: ConfChangeEntry & { readonly context?: MemberChange },
+    silent: boolean,
+  ): void {
     const change = entry.context;
     const refusal = change === undefined ? undefined : this.problemOf(change);
     // A rejected change still occupies an entry, but has no effect on any member.
@@ -191,7 +216,12 @@ export class EtcdState {
     const name = this.membership.nameOf(change.member.id);
     this.membership.apply(change);
     if (!silent && change.id !== '')
-      this.host.trace.emit<EtcdEvent>({ type: 'etcd.member', member: this.memberName, change: change.change, peer: name });
+      this.host.trace.emit<EtcdEvent>({
+        type: 'etcd.member',
+        member: this.memberName,
+        change: change.change,
+        peer: name,
+      });
     this.listener.settled(change.id, {
       response: {
         header: this.listener.header(),
@@ -200,10 +230,14 @@ export class EtcdState {
       },
     });
     this.listener.membersChanged();
-    if (change.change === 'remove' && change.member.id === this.memberId) this.listener.selfRemoved();
+    if (change.change === 'remove' && change.member.id === this.memberId)
+      this.listener.selfRemoved();
   }
 
-  /** Like etcd, validates the change again when applying it, because another change may have come first. */
+  /**
+   * Like etcd, validates the change again when applying it, because another change may have come
+   * first.
+   */
   private problemOf({ change, member }: MemberChange): RpcError | undefined {
     const { membership } = this;
     if (membership.isRemoved(member.id)) return errors.memberNotFound;

@@ -20,7 +20,10 @@ export interface RaftView {
   readonly revision: number;
   readonly compactRevision: number;
   /** `match`, on the leader: the last index that the member is known to have. */
-  readonly members: readonly (EtcdMember & { readonly match?: number; readonly connected: boolean })[];
+  readonly members: readonly (EtcdMember & {
+    readonly match?: number;
+    readonly connected: boolean;
+  })[];
   /** The last entries, oldest first. */
   readonly log: readonly LogCell[];
 }
@@ -42,13 +45,18 @@ export interface LogView {
   readonly commit: number;
   readonly applied: number;
   /**
-   * The entries `from` .. `to` that are not compacted. `content` is equal exactly for equal entries. `previousTerm` is undefined when that
-   * entry is gone.
+   * The entries `from` .. `to` that are not compacted. `content` is equal exactly for equal
+   * entries. `previousTerm` is undefined when that entry is gone.
    */
   entries(
     from: number,
     to: number,
-  ): readonly { readonly index: number; readonly term: number; readonly content: unknown; readonly previousTerm: number | undefined }[];
+  ): readonly {
+    readonly index: number;
+    readonly term: number;
+    readonly content: unknown;
+    readonly previousTerm: number | undefined;
+  }[];
 }
 
 export function logView(server: EtcdServer): LogView {
@@ -68,13 +76,19 @@ export function logView(server: EtcdServer): LogView {
     commit,
     applied,
     entries: (from, to) =>
-      node
-        .entries(from, to)
-        .map((entry) => ({ index: entry.index, term: entry.term, content: contentOf(entry), previousTerm: node.termOf(entry.index - 1) })),
+      node.entries(from, to).map((entry) => ({
+        index: entry.index,
+        term: entry.term,
+        content: contentOf(entry),
+        previousTerm: node.termOf(entry.index - 1),
+      })),
   };
 }
 
-/** The state that must be equal on all members at the same applied index: key revisions, and leases with their keys. */
+/**
+ * The state that must be equal on all members at the same applied index: key revisions, and leases
+ * with their keys.
+ */
 export interface StateView {
   readonly revision: number;
   readonly applied: number;
@@ -122,12 +136,17 @@ export function raftView(server: EtcdServer): RaftView {
     compactRevision: server.store.compacted,
     members: server.membership.list().map((each) => {
       const match = node.matchOf(each.id);
-      return { ...each, ...(match === undefined ? {} : { match }), connected: each.id === server.id || server.peers.isActive(each.id) };
+      return {
+        ...each,
+        ...(match === undefined ? {} : { match }),
+        connected: each.id === server.id || server.peers.isActive(each.id),
+      };
     }),
     log: node.entries(status.lastIndex - logCells + 1, status.lastIndex).map((entry): LogCell => {
       const committed = entry.index <= status.commit;
       if (entry.type === 'conf-change') {
-        const member = (entry.data as ConfChangeEntry & { readonly context?: MemberChange }).context?.member;
+        const member = (entry.data as ConfChangeEntry & { readonly context?: MemberChange }).context
+          ?.member;
         return {
           index: entry.index,
           term: entry.term,
@@ -136,22 +155,46 @@ export function raftView(server: EtcdServer): RaftView {
           committed,
         };
       }
-      if (entry.data === undefined) return { index: entry.index, term: entry.term, type: 'empty', committed };
+      if (entry.data === undefined)
+        return { index: entry.index, term: entry.term, type: 'empty', committed };
       const { request } = entry.data as Proposal;
       const key = keyOf(request);
-      return { index: entry.index, term: entry.term, type: request.kind, ...(key === undefined ? {} : { key }), committed };
+      return {
+        index: entry.index,
+        term: entry.term,
+        type: request.kind,
+        ...(key === undefined ? {} : { key }),
+        committed,
+      };
     }),
   };
 }
 
-/** Keys with `prefix` at `revision` (0: now). Throws EtcdError when that is compacted or not there yet. */
+/**
+ * Keys with `prefix` at `revision` (0: now). Throws EtcdError when that is compacted or not there
+ * yet.
+ */
 export function keysView(
   server: EtcdServer,
   args: { readonly prefix: string; readonly revision?: number; readonly limit?: number },
 ): KeysView {
   const { store } = server;
   const rangeEnd =
-    args.prefix === '' ? '\0' : args.prefix.slice(0, -1) + String.fromCharCode(args.prefix.charCodeAt(args.prefix.length - 1) + 1);
-  const found = store.range({ key: args.prefix, rangeEnd, revision: args.revision ?? 0, limit: args.limit ?? 0 });
-  return { revision: store.revision, compactRevision: store.compacted, count: found.count, more: found.more, kvs: found.kvs };
+    args.prefix === ''
+      ? '\0'
+      : args.prefix.slice(0, -1) +
+        String.fromCharCode(args.prefix.charCodeAt(args.prefix.length - 1) + 1);
+  const found = store.range({
+    key: args.prefix,
+    rangeEnd,
+    revision: args.revision ?? 0,
+    limit: args.limit ?? 0,
+  });
+  return {
+    revision: store.revision,
+    compactRevision: store.compacted,
+    count: found.count,
+    more: found.more,
+    kvs: found.kvs,
+  };
 }

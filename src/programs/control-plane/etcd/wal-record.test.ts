@@ -2,7 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { Entry } from '#raft/message.ts';
 import { crcOf, readSegment, type WalContent, type WalRecord } from './wal-record.ts';
 
-const entry: Entry = { index: 7, term: 3, type: 'conf-change', data: { kind: 'add', member: 'm2' } };
+const entry: Entry = {
+  index: 7,
+  term: 3,
+  type: 'conf-change',
+  data: { kind: 'add', member: 'm2' },
+};
 const contents: readonly WalContent[] = [
   { t: 'metadata', metadata: { memberId: 'a1', clusterId: 'c1' } },
   { t: 'entries', entries: [entry, { index: 8, term: 3, type: 'normal', data: { put: 'x' } }] },
@@ -12,7 +17,11 @@ const contents: readonly WalContent[] = [
 
 function written(): WalRecord[] {
   let crc = 0;
-  return contents.map((content) => ({ content, written: content, crc: (crc = crcOf(crc, content)) }));
+  return contents.map((content) => ({
+    content,
+    written: content,
+    crc: (crc = crcOf(crc, content)),
+  }));
 }
 
 /** Every copy of `value` in which one leaf is another one. */
@@ -20,7 +29,9 @@ function* rotten(value: unknown): Generator<unknown> {
   if (typeof value === 'string') yield `${value}~`;
   else if (typeof value === 'number') yield value + 1;
   else if (typeof value === 'boolean') yield !value;
-  else if (Array.isArray(value)) for (const [at, each] of value.entries()) for (const other of rotten(each)) yield value.with(at, other);
+  else if (Array.isArray(value))
+    for (const [at, each] of value.entries())
+      for (const other of rotten(each)) yield value.with(at, other);
   else
     for (const [key, each] of Object.entries(value as object))
       for (const other of rotten(each)) yield { ...(value as object), [key]: other };
@@ -36,7 +47,8 @@ describe('a record of the log', () => {
     const sound: string[] = [];
     for (const [at, record] of log.entries())
       for (const other of rotten(record))
-        if (readSegment(log.with(at, other as WalRecord), 0, true).end !== 'corrupt') sound.push(JSON.stringify(other));
+        if (readSegment(log.with(at, other as WalRecord), 0, true).end !== 'corrupt')
+          sound.push(JSON.stringify(other));
     expect(sound).toEqual([]);
   });
 });

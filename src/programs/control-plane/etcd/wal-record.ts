@@ -1,4 +1,5 @@
-// A record of the write-ahead log. As in etcd, each checksum continues the previous one, so a missing record is detected.
+// A record of the write-ahead log. As in etcd, each checksum continues the previous one, so a
+// missing record is detected.
 import type { Entry, HardState } from '#raft/message.ts';
 import { mixNumber, mixText, checksumOf } from './weight.ts';
 
@@ -11,8 +12,16 @@ export type WalContent =
   | { readonly t: 'metadata'; readonly metadata: Metadata }
   | { readonly t: 'entries'; readonly entries: readonly Entry[] }
   | { readonly t: 'state'; readonly state: HardState }
-  /** Marks a snapshot as completely written. If `received` from the leader, it invalidates the earlier log. */
-  | { readonly t: 'snapshot'; readonly index: number; readonly term: number; readonly received: boolean }
+  /**
+   * Marks a snapshot as completely written. If `received` from the leader, it invalidates the
+   * earlier log.
+   */
+  | {
+      readonly t: 'snapshot';
+      readonly index: number;
+      readonly term: number;
+      readonly received: boolean;
+    }
   /** A segment's first record, which continues the checksum chain. */
   | { readonly t: 'crc'; readonly previous: number };
 
@@ -20,13 +29,17 @@ export interface WalRecord {
   readonly crc: number;
   readonly content: WalContent;
   /**
-   * The content as it was written. It stands in for the checksum of the entries' data, which is slow to compute and rarely needed:
-   * unless the file has rotted, both fields hold the same object.
+   * The content as it was written. It stands in for the checksum of the entries' data, which is
+   * slow to compute and rarely needed: unless the file has rotted, both fields hold the same
+   * object.
    */
   readonly written: WalContent;
 }
 
-/** The checksum of a record that follows one with `previous`. For the entries' data, see `WalRecord.written`. */
+/**
+ * The checksum of a record that follows one with `previous`. For the entries' data, see
+ * `WalRecord.written`.
+ */
 export function crcOf(previous: number, content: WalContent): number {
   let crc = mixText(previous, content.t);
   switch (content.t) {
@@ -40,10 +53,16 @@ export function crcOf(previous: number, content: WalContent): number {
       }
       break;
     case 'state':
-      crc = mixNumber(mixText(mixNumber(crc, content.state.term), content.state.vote), content.state.commit);
+      crc = mixNumber(
+        mixText(mixNumber(crc, content.state.term), content.state.vote),
+        content.state.commit,
+      );
       break;
     case 'snapshot':
-      crc = mixNumber(mixNumber(mixNumber(crc, content.index), content.term), content.received ? 1 : 0);
+      crc = mixNumber(
+        mixNumber(mixNumber(crc, content.index), content.term),
+        content.received ? 1 : 0,
+      );
       break;
     case 'crc':
       return content.previous;
@@ -58,13 +77,25 @@ export type LogReading =
   | { readonly records: readonly WalContent[]; readonly crc: number; readonly end: 'torn' }
   | { readonly end: 'corrupt'; readonly reason: string };
 
-/** Reads one segment, whose checksums continue `previous`. Only the last segment may have a torn end. */
-export function readSegment(log: readonly unknown[], previous: number, isLast: boolean): LogReading {
+/**
+ * Reads one segment, whose checksums continue `previous`. Only the last segment may have a torn
+ * end.
+ */
+export function readSegment(
+  log: readonly unknown[],
+  previous: number,
+  isLast: boolean,
+): LogReading {
   const records: WalContent[] = [];
   let crc = previous;
   for (const [at, raw] of log.entries()) {
     const record = raw as Partial<WalRecord> & { readonly torn?: true };
-    if (typeof record !== 'object' || record === null || record.torn === true || record.content === undefined) {
+    if (
+      typeof record !== 'object' ||
+      record === null ||
+      record.torn === true ||
+      record.content === undefined
+    ) {
       if (isLast && at === log.length - 1) return { records, crc, end: 'torn' };
       return { end: 'corrupt', reason: 'unexpected EOF' };
     }

@@ -1,4 +1,5 @@
-// A member's persistent state: a write-ahead log in segments under member/wal, and snapshots under member/snap.
+// A member's persistent state: a write-ahead log in segments under member/wal, and snapshots under
+// member/snap.
 import type { Host } from '#kernel/host.ts';
 import { DiskFull } from '#kernel/machine/disk-full.ts';
 import type { Task } from '#kernel/task.ts';
@@ -6,7 +7,13 @@ import type { Entry, HardState, Snapshot } from '#raft/message.ts';
 import { Fatal } from './fatal.ts';
 import { logLine } from './log.ts';
 import { readSnapshot, writeSnapshot } from './snapshot-file.ts';
-import { crcOf, readSegment, type Metadata, type WalContent, type WalRecord } from './wal-record.ts';
+import {
+  crcOf,
+  readSegment,
+  type Metadata,
+  type WalContent,
+  type WalRecord,
+} from './wal-record.ts';
 
 export interface Recovered {
   readonly metadata: Metadata;
@@ -58,7 +65,8 @@ export class Wal {
     this.metadata = first.metadata;
     // A snapshot file is valid only if the log has its marker.
     const valid = new Set<string>();
-    for (const record of records) if (record.t === 'snapshot') valid.add(`${hex(record.term)}-${hex(record.index)}`);
+    for (const record of records)
+      if (record.t === 'snapshot') valid.add(`${hex(record.term)}-${hex(record.index)}`);
     const snapshot = this.newestSnapshot(valid);
     const base = snapshot?.index ?? 0;
     const { hardState, entries, tracedIndex } = replay(records, base);
@@ -70,7 +78,13 @@ export class Wal {
         "failed to find database snapshot file (snap: snapshot file doesn't exist)",
       );
     this.lastState = hardState;
-    return { metadata: first.metadata, hardState, entries, snapshot, tracedIndex: Math.max(tracedIndex, base) };
+    return {
+      metadata: first.metadata,
+      hardState,
+      entries,
+      snapshot,
+      tracedIndex: Math.max(tracedIndex, base),
+    };
   }
 
   private readAll(): WalContent[] {
@@ -80,12 +94,14 @@ export class Wal {
     this.crc = 0;
     for (const [at, path] of paths.entries()) {
       const reading = readSegment(disk.readLog(path), this.crc, at === paths.length - 1);
-      if (reading.end === 'corrupt') throw new Fatal('failed to read WAL, cannot be repaired', reading.reason);
+      if (reading.end === 'corrupt')
+        throw new Fatal('failed to read WAL, cannot be repaired', reading.reason);
       if (reading.end === 'torn') {
         // A torn record is the last write and was never acknowledged, so it can be dropped.
         disk.rewriteLog(path, reading.records.length, []);
         this.host.output.error(
-          logLine('info', 'repairing WAL', { path }) + logLine('warn', 'repaired WAL', { path, error: 'unexpected EOF' }),
+          logLine('info', 'repairing WAL', { path }) +
+            logLine('warn', 'repaired WAL', { path, error: 'unexpected EOF' }),
         );
       }
       for (const record of reading.records) all.push(record);
@@ -104,7 +120,9 @@ export class Wal {
       const file = disk.read(path);
       const snapshot = readSnapshot(file);
       if (snapshot === undefined) {
-        this.host.output.error(logLine('warn', 'failed to read a snap file', { path, error: 'snap: crc mismatch' }));
+        this.host.output.error(
+          logLine('warn', 'failed to read a snap file', { path, error: 'snap: crc mismatch' }),
+        );
         disk.write(`${path}.broken`, file);
         disk.remove(path);
       } else if (best === undefined || snapshot.index > best.index) best = snapshot;
@@ -129,7 +147,11 @@ export class Wal {
   private append(content: WalContent): void {
     this.crc = crcOf(this.crc, content);
     this.orDie('failed to save Raft hard state and entries', () =>
-      this.host.disk.append((this.segments.at(-1) as Segment).path, { crc: this.crc, content, written: content } satisfies WalRecord),
+      this.host.disk.append((this.segments.at(-1) as Segment).path, {
+        crc: this.crc,
+        content,
+        written: content,
+      } satisfies WalRecord),
     );
   }
 
@@ -138,7 +160,8 @@ export class Wal {
     try {
       write();
     } catch (error) {
-      if (error instanceof DiskFull) this.host.output.error(logLine('fatal', message, { error: error.message }));
+      if (error instanceof DiskFull)
+        this.host.output.error(logLine('fatal', message, { error: error.message }));
       throw error;
     }
   }
@@ -159,11 +182,17 @@ export class Wal {
     if (tookMs > slowSyncMs) this.onSlowSync(tookMs);
   }
 
-  /** Writes the snapshot and its marker, then deletes obsolete files. One that was `received` from the leader replaces the whole log. */
+  /**
+   * Writes the snapshot and its marker, then deletes obsolete files. One that was `received` from
+   * the leader replaces the whole log.
+   */
   *saveSnapshot(snapshot: Snapshot, received: boolean, nextIndex: () => number): Task<void> {
     const { disk } = this.host;
     this.orDie('failed to save Raft snapshot', () =>
-      disk.write(`${this.snapFolder}/${hex(snapshot.term)}-${hex(snapshot.index)}.snap`, writeSnapshot(snapshot)),
+      disk.write(
+        `${this.snapFolder}/${hex(snapshot.term)}-${hex(snapshot.index)}.snap`,
+        writeSnapshot(snapshot),
+      ),
     );
     yield* disk.sync(this.snapFolder);
     this.append({ t: 'snapshot', index: snapshot.index, term: snapshot.term, received });
@@ -171,7 +200,10 @@ export class Wal {
     this.openSegment(nextIndex());
     this.append({ t: 'snapshot', index: snapshot.index, term: snapshot.term, received: false });
     yield* this.sync();
-    while (this.segments.length > 1 && (received || (this.segments[1] as Segment).firstIndex <= snapshot.index + 1)) {
+    while (
+      this.segments.length > 1 &&
+      (received || (this.segments[1] as Segment).firstIndex <= snapshot.index + 1)
+    ) {
       disk.remove((this.segments.shift() as Segment).path);
     }
     const files = disk.list(this.snapFolder).filter((path) => path.endsWith('.snap'));
@@ -180,7 +212,10 @@ export class Wal {
 }
 
 /** Rebuilds Raft's state from the records. `base` is the index of the snapshot. */
-function replay(records: readonly WalContent[], base: number): Pick<Recovered, 'hardState' | 'entries' | 'tracedIndex'> {
+function replay(
+  records: readonly WalContent[],
+  base: number,
+): Pick<Recovered, 'hardState' | 'entries' | 'tracedIndex'> {
   let hardState: HardState = { term: 0, vote: '', commit: 0 };
   let tracedIndex = 0;
   let entries: Entry[] = [];
@@ -194,7 +229,8 @@ function replay(records: readonly WalContent[], base: number): Pick<Recovered, '
       const start = record.entries[0];
       if (start === undefined) continue;
       // A later write replaces the entries that it overlaps and all after them.
-      while (entries.length > 0 && (entries[entries.length - 1] as Entry).index >= start.index) entries.pop();
+      while (entries.length > 0 && (entries[entries.length - 1] as Entry).index >= start.index)
+        entries.pop();
       for (const entry of record.entries) if (entry.index > base) entries.push(entry);
     }
   }
@@ -204,5 +240,9 @@ function replay(records: readonly WalContent[], base: number): Pick<Recovered, '
 function segmentOf(path: string): Segment {
   const name = path.slice(path.lastIndexOf('/') + 1, -4);
   const [seq, firstIndex] = name.split('-');
-  return { path, seq: Number.parseInt(seq as string, 16), firstIndex: Number.parseInt(firstIndex as string, 16) };
+  return {
+    path,
+    seq: Number.parseInt(seq as string, 16),
+    firstIndex: Number.parseInt(firstIndex as string, 16),
+  };
 }

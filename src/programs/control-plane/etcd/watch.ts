@@ -1,4 +1,5 @@
-// Watchers of one member: each gets every change of its range once, in order, from the revision it asked for.
+// Watchers of one member: each gets every change of its range once, in order, from the revision it
+// asked for.
 import type { Host } from '#kernel/host.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
 import type { ResponseHeader, WatchedEvent, WatchRequest, WatchResponse } from '#wire/etcd-rpc.ts';
@@ -42,13 +43,21 @@ function folderOf(key: string): string {
 function folderOfRange({ key, rangeEnd }: Watcher): string {
   const folder = folderOf(key);
   // The first key behind a folder ends with the letter after the slash.
-  return folder === '' || rangeEnd === undefined || rangeEnd > `${folder.slice(0, -1)}0` || rangeEnd <= key ? '' : folder;
+  return folder === '' ||
+    rangeEnd === undefined ||
+    rangeEnd > `${folder.slice(0, -1)}0` ||
+    rangeEnd <= key
+    ? ''
+    : folder;
 }
 
 export class WatchHub {
   private readonly exact = new Map<string, Set<Watcher>>();
   private readonly ranges = new Set<Watcher>();
-  /** Watchers indexed by the folder (`/registry/pods/`) that contains their range, so that a change visits only that folder's watchers. */
+  /**
+   * Watchers indexed by the folder (`/registry/pods/`) that contains their range, so that a change
+   * visits only that folder's watchers.
+   */
   private readonly folders = new Map<string, Set<Watcher>>();
   private wide = 0;
   readonly streams = new Set<WatchStream>();
@@ -86,13 +95,16 @@ export class WatchHub {
   /** Sends a new revision to the matching watchers, with `revision.cause` as trace cause. */
   notify(revision: Revision): void {
     const { changes } = revision;
-    const only = changes.length === 1 && this.wide === 0 ? (changes[0] as Change).kv.key : undefined;
+    const only =
+      changes.length === 1 && this.wide === 0 ? (changes[0] as Change).kv.key : undefined;
     const candidates = only === undefined ? this.ranges : this.folders.get(folderOf(only));
-    if (candidates !== undefined) for (const watcher of candidates) this.notifyWatcher(watcher, revision, changes);
+    if (candidates !== undefined)
+      for (const watcher of candidates) this.notifyWatcher(watcher, revision, changes);
     if (this.exact.size > 0) {
       for (const change of changes) {
         const set = this.exact.get(change.kv.key);
-        if (set !== undefined) for (const watcher of set) this.notifyWatcher(watcher, revision, [change]);
+        if (set !== undefined)
+          for (const watcher of set) this.notifyWatcher(watcher, revision, [change]);
       }
     }
   }
@@ -101,7 +113,8 @@ export class WatchHub {
     if (revision.revision < watcher.nextRevision) return;
     let events: WatchedEvent[] | undefined;
     for (const change of changes) {
-      if (!isInRange(change.kv.key, watcher.key, watcher.rangeEnd) || isFiltered(watcher, change)) continue;
+      if (!isInRange(change.kv.key, watcher.key, watcher.rangeEnd) || isFiltered(watcher, change))
+        continue;
       (events ??= []).push(eventOf(change, watcher.prevKv, revision.cause));
     }
     if (events === undefined) return;
@@ -111,9 +124,13 @@ export class WatchHub {
     watcher.stream.send(watcher.id, events);
   }
 
-  /** Brings a watcher up to the present from the history. Throws when a part of that is compacted away. */
+  /**
+   * Brings a watcher up to the present from the history. Throws when a part of that is compacted
+   * away.
+   */
   catchUp(watcher: Watcher): void {
-    for (const revision of this.store.changesSince(watcher.nextRevision)) this.notifyWatcher(watcher, revision, revision.changes);
+    for (const revision of this.store.changesSince(watcher.nextRevision))
+      this.notifyWatcher(watcher, revision, revision.changes);
     watcher.nextRevision = Math.max(watcher.nextRevision, this.store.revision + 1);
   }
 
@@ -124,16 +141,25 @@ export class WatchHub {
 
   /** Closes the streams that require a leader. */
   dropLeaderless(): void {
-    for (const stream of [...this.streams]) if (stream.needsLeader) stream.cancelAll(errors.noLeader.message);
+    for (const stream of [...this.streams])
+      if (stream.needsLeader) stream.cancelAll(errors.noLeader.message);
   }
 }
 
 function isFiltered(watcher: Watcher, change: Change): boolean {
-  return watcher.filters.length > 0 && watcher.filters.includes(change.type === 'PUT' ? 'NOPUT' : 'NODELETE');
+  return (
+    watcher.filters.length > 0 &&
+    watcher.filters.includes(change.type === 'PUT' ? 'NOPUT' : 'NODELETE')
+  );
 }
 
 function eventOf(change: Change, prevKv: boolean, cause: number): WatchedEvent {
-  return { type: change.type, kv: change.kv, ...(prevKv && change.prevKv !== undefined ? { prevKv: change.prevKv } : {}), cause };
+  return {
+    type: change.type,
+    kv: change.kv,
+    ...(prevKv && change.prevKv !== undefined ? { prevKv: change.prevKv } : {}),
+    cause,
+  };
 }
 
 const noEvents: readonly WatchedEvent[] = [];
@@ -177,13 +203,22 @@ export class WatchStream {
     }
   }
 
-  private respond(parts: Partial<WatchResponse> & { readonly watchId: number }, note: string): void {
-    this.stream.send({ header: this.header(), events: noEvents, ...parts } satisfies WatchResponse, note);
+  private respond(
+    parts: Partial<WatchResponse> & { readonly watchId: number },
+    note: string,
+  ): void {
+    this.stream.send(
+      { header: this.header(), events: noEvents, ...parts } satisfies WatchResponse,
+      note,
+    );
   }
 
   send(watchId: number, events: readonly WatchedEvent[]): void {
     const first = events[0] as WatchedEvent;
-    this.respond({ watchId, events }, events.length === 1 ? `${first.type} ${first.kv.key}` : `${events.length} changes`);
+    this.respond(
+      { watchId, events },
+      events.length === 1 ? `${first.type} ${first.kv.key}` : `${events.length} changes`,
+    );
   }
 
   private create(request: Extract<WatchRequest, { readonly create: unknown }>['create']): void {
@@ -194,7 +229,12 @@ export class WatchStream {
       id = this.nextId++;
     } else if (this.watchers.has(id)) {
       this.respond(
-        { watchId: -1, created: true, canceled: true, cancelReason: 'mvcc: duplicate watch ID provided on the WatchStream' },
+        {
+          watchId: -1,
+          created: true,
+          canceled: true,
+          cancelReason: 'mvcc: duplicate watch ID provided on the WatchStream',
+        },
         'refused',
       );
       return;
@@ -229,7 +269,12 @@ export class WatchStream {
       if (!(error instanceof EtcdError)) throw error;
       this.drop(watcher);
       this.respond(
-        { watchId: watcher.id, canceled: true, compactRevision: this.hub.store.compacted, cancelReason: errors.compacted.message },
+        {
+          watchId: watcher.id,
+          canceled: true,
+          compactRevision: this.hub.store.compacted,
+          cancelReason: errors.compacted.message,
+        },
         'compacted',
       );
       return false;
@@ -260,7 +305,10 @@ export class WatchStream {
     this.stream.close();
   }
 
-  /** All watchers have seen everything up to the header's revision: changes are sent at once, so this is always true here. */
+  /**
+   * All watchers have seen everything up to the header's revision: changes are sent at once, so
+   * this is always true here.
+   */
   private reportProgress(): void {
     this.respond({ watchId: -1 }, 'progress');
   }
@@ -269,7 +317,8 @@ export class WatchStream {
     for (;;) {
       yield* this.host.clock.sleep(this.progressMs);
       for (const watcher of this.watchers.values()) {
-        if (watcher.progressNotify && !watcher.fresh) this.respond({ watchId: watcher.id }, 'progress');
+        if (watcher.progressNotify && !watcher.fresh)
+          this.respond({ watchId: watcher.id }, 'progress');
         watcher.fresh = false;
       }
     }

@@ -12,7 +12,8 @@ test('checksums are equal for equal values and differ otherwise; the size is abo
     fc.property(fc.jsonValue({ maxDepth: 4 }), fc.jsonValue({ maxDepth: 4 }), (a, b) => {
       const copy = JSON.parse(JSON.stringify(a)) as unknown;
       expect([bytesOf(copy), checksumOf(copy)]).toEqual([bytesOf(a), checksumOf(a)]);
-      if (JSON.stringify(a) !== JSON.stringify(b)) expect(checksumOf({ a, value: b })).not.toBe(checksumOf({ a: b, value: a }));
+      if (JSON.stringify(a) !== JSON.stringify(b))
+        expect(checksumOf({ a, value: b })).not.toBe(checksumOf({ a: b, value: a }));
     }),
   );
   const pod = {

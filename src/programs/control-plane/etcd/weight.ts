@@ -1,4 +1,5 @@
-// The size and the checksum of a value. Values are never changed, so all members share the recent results.
+// The size and the checksum of a value. Values are never changed, so all members share the recent
+// results.
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 
 const table = new Uint32Array(256);
@@ -38,8 +39,8 @@ export function mixText(crc: number, text: string): number {
 }
 
 /**
- * Fields whose size and checksum are cached separately, because they are measured repeatedly: stored values, request bodies, and the parts
- * that an object's revisions share.
+ * Fields whose size and checksum are cached separately, because they are measured repeatedly:
+ * stored values, request bodies, and the parts that an object's revisions share.
  */
 const cachedFields: ReadonlySet<string> = new Set(['value', 'spec', 'fieldsV1', 'body']);
 /** Lists whose items are cached separately, because consecutive snapshots share them. */
@@ -62,14 +63,19 @@ function countBytes(value: unknown): number {
     for (const key in value) {
       const item = (value as Readonly<Record<string, unknown>>)[key];
       if (item === undefined) continue;
-      bytes += key.length + 4 + (typeof item === 'object' && cachedFields.has(key) ? bytesOf(item) : countBytes(item));
+      bytes +=
+        key.length +
+        4 +
+        (typeof item === 'object' && cachedFields.has(key) ? bytesOf(item) : countBytes(item));
     }
   return bytes;
 }
 
 /** CRC-32C over a value's structure. */
 export function checksumOf(value: unknown): number {
-  return (typeof value === 'object' && value !== null ? cachedChecksum(value) : mixValue(0, value)) >>> 0;
+  return (
+    (typeof value === 'object' && value !== null ? cachedChecksum(value) : mixValue(0, value)) >>> 0
+  );
 }
 
 const cachedChecksum = memoizeByIdentity((value: object) => mixObject(0, value));
@@ -79,7 +85,9 @@ function mixValue(crc: number, value: unknown): number {
     case 'string':
       return mixText(mixByte(crc, 1), value);
     case 'number':
-      return Number.isInteger(value) ? mixNumber(mixByte(crc, 2), value) : mixText(mixByte(crc, 3), String(value));
+      return Number.isInteger(value)
+        ? mixNumber(mixByte(crc, 2), value)
+        : mixText(mixByte(crc, 3), String(value));
     case 'boolean':
       return mixByte(crc, value ? 4 : 5);
     case 'object':
@@ -98,7 +106,8 @@ function mixObject(crc: number, value: object): number {
     sum = mixText(sum, key);
     if (typeof item !== 'object' || item === null) sum = mixValue(sum, item);
     else if (cachedFields.has(key)) sum = mixNumber(sum, checksumOf(item));
-    else if (cachedLists.has(key) && Array.isArray(item)) for (const each of item) sum = mixNumber(sum, checksumOf(each));
+    else if (cachedLists.has(key) && Array.isArray(item))
+      for (const each of item) sum = mixNumber(sum, checksumOf(each));
     else sum = mixObject(sum, item);
   }
   return mixByte(sum, 11);

@@ -1,4 +1,5 @@
-// Authorization: escalation checks, impersonation, signing requests, access reviews and node restrictions.
+// Authorization: escalation checks, impersonation, signing requests, access reviews and node
+// restrictions.
 import { describe, expect, it } from 'vitest';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import type { ApiClient, ResourceRef } from '#client/contract.ts';
@@ -8,10 +9,19 @@ import { clientIdentity, startTestApiserver } from './testing/test-apiserver.ts'
 import { core, review, account } from './testing/access-objects.ts';
 import type { Any } from './testing/any.ts';
 
-const rbac = (resource: string): ResourceRef => ({ group: 'rbac.authorization.k8s.io', version: 'v1', resource });
-const signing: ResourceRef = { group: 'certificates.k8s.io', version: 'v1', resource: 'certificatesigningrequests' };
+const rbac = (resource: string): ResourceRef => ({
+  group: 'rbac.authorization.k8s.io',
+  version: 'v1',
+  resource,
+});
+const signing: ResourceRef = {
+  group: 'certificates.k8s.io',
+  version: 'v1',
+  resource: 'certificatesigningrequests',
+};
 const apiVersion = 'rbac.authorization.k8s.io/v1';
-const role = (name: string, ...rules: object[]): Any => ({ apiVersion, kind: 'ClusterRole', metadata: { name }, rules }) as Any;
+const role = (name: string, ...rules: object[]): Any =>
+  ({ apiVersion, kind: 'ClusterRole', metadata: { name }, rules }) as Any;
 const binding = (name: string, to: string, user: string): Any =>
   ({
     apiVersion,
@@ -52,7 +62,9 @@ describe('a user who writes roles', () => {
           ),
         ),
         yield* catching(() =>
-          client.patch(rbac('clusterroles'), '', 'readers', 'application/merge-patch+json', { rules: [{ ...readPods, verbs: ['*'] }] }),
+          client.patch(rbac('clusterroles'), '', 'readers', 'application/merge-patch+json', {
+            rules: [{ ...readPods, verbs: ['*'] }],
+          }),
         ),
         yield* catching(() =>
           client.create(rbac('clusterroles'), '', {
@@ -62,12 +74,21 @@ describe('a user who writes roles', () => {
             aggregationRule: { clusterRoleSelectors: [{ matchLabels: { x: 'y' } }] },
           } as Any),
         ),
-        (yield* client.create(rbac('clusterrolebindings'), '', binding('readers', 'readers', 'bob'))).metadata.name,
-        yield* catching(() => client.create(rbac('clusterrolebindings'), '', binding('admins', 'cluster-admin', 'bob'))),
-        yield* catching(() => client.create(rbac('clusterrolebindings'), '', binding('nobody', 'missing', 'bob'))),
+        (yield* client.create(
+          rbac('clusterrolebindings'),
+          '',
+          binding('readers', 'readers', 'bob'),
+        )).metadata.name,
+        yield* catching(() =>
+          client.create(rbac('clusterrolebindings'), '', binding('admins', 'cluster-admin', 'bob')),
+        ),
+        yield* catching(() =>
+          client.create(rbac('clusterrolebindings'), '', binding('nobody', 'missing', 'bob')),
+        ),
       ];
     }, jane);
-    const attempt = 'user "jane" (groups=["dev" "system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n';
+    const attempt =
+      'user "jane" (groups=["dev" "system:authenticated"]) is attempting to grant RBAC permissions not currently held:\n';
     expect(result).toEqual([
       'readers',
       `clusterroles.rbac.authorization.k8s.io "more" is forbidden: ${attempt}{APIGroups:[""], Resources:["pods"], Verbs:["delete"]}\n` +
@@ -97,8 +118,16 @@ describe('a user who writes roles', () => {
       yield* client.create(rbac('clusterrolebindings'), '', binding('trusted', 'trusted', 'jane'));
     });
     const result = run(function* (client) {
-      const bound = yield* client.create(rbac('clusterrolebindings'), '', binding('viewers', 'view', 'bob'));
-      const grown = yield* client.create(rbac('clusterroles'), '', role('grown', { apiGroups: ['*'], resources: ['*'], verbs: ['*'] }));
+      const bound = yield* client.create(
+        rbac('clusterrolebindings'),
+        '',
+        binding('viewers', 'view', 'bob'),
+      );
+      const grown = yield* client.create(
+        rbac('clusterroles'),
+        '',
+        role('grown', { apiGroups: ['*'], resources: ['*'], verbs: ['*'] }),
+      );
       return [bound.metadata.name, grown.metadata.name];
     }, jane);
     expect(result).toEqual(['viewers', 'grown']);
@@ -115,20 +144,32 @@ describe('impersonation', () => {
         role(
           'as-bob',
           { apiGroups: [''], resources: ['users'], resourceNames: ['bob'], verbs: ['impersonate'] },
-          { apiGroups: ['authentication.k8s.io'], resources: ['userextras/scopes'], resourceNames: ['view'], verbs: ['impersonate'] },
+          {
+            apiGroups: ['authentication.k8s.io'],
+            resources: ['userextras/scopes'],
+            resourceNames: ['view'],
+            verbs: ['impersonate'],
+          },
         ),
       );
       yield* client.create(rbac('clusterrolebindings'), '', binding('as-bob', 'as-bob', 'jane'));
     });
     const who = (headers: Record<string, string>) =>
       run(function* (client) {
-        const answer = yield* client.raw('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {
-          body: { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' },
-          headers,
-        });
+        const answer = yield* client.raw(
+          'POST',
+          '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+          {
+            body: { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' },
+            headers,
+          },
+        );
         return (answer.body as Any).status?.userInfo ?? (answer.body as Any).message;
       }, jane);
-    expect(who({ 'impersonate-user': 'bob' })).toEqual({ username: 'bob', groups: ['system:authenticated'] });
+    expect(who({ 'impersonate-user': 'bob' })).toEqual({
+      username: 'bob',
+      groups: ['system:authenticated'],
+    });
     expect(who({ 'impersonate-user': 'bob', 'impersonate-extra-scopes': 'view' })).toEqual({
       username: 'bob',
       groups: ['system:authenticated'],
@@ -161,10 +202,17 @@ const request = (name: string, spec: object = {}): Any =>
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
     metadata: { name },
-    spec: { request: encodeBase64(realRequest), signerName: 'kubernetes.io/kube-apiserver-client', usages: ['client auth'], ...spec },
+    spec: {
+      request: encodeBase64(realRequest),
+      signerName: 'kubernetes.io/kube-apiserver-client',
+      usages: ['client auth'],
+      ...spec,
+    },
   }) as Any;
 const inPem = (facts: object): string =>
-  encodeBase64(`-----BEGIN CERTIFICATE REQUEST-----\n${encodeBase64(JSON.stringify(facts))}\n-----END CERTIFICATE REQUEST-----\n`);
+  encodeBase64(
+    `-----BEGIN CERTIFICATE REQUEST-----\n${encodeBase64(JSON.stringify(facts))}\n-----END CERTIFICATE REQUEST-----\n`,
+  );
 
 describe('certificate signing requests', () => {
   it('record the real requester, whatever the client sends', () => {
@@ -182,8 +230,15 @@ describe('certificate signing requests', () => {
       yield* client.create(rbac('clusterrolebindings'), '', binding('ask', 'ask', 'jane'));
     });
     const result = run(function* (client) {
-      const made = yield* client.create<Any>(signing, '', request('a', { username: 'root', groups: ['system:masters'] }));
-      const approved = { ...made, status: { conditions: [{ type: 'Approved', status: 'True', reason: 'X', message: '' }] } } as Any;
+      const made = yield* client.create<Any>(
+        signing,
+        '',
+        request('a', { username: 'root', groups: ['system:masters'] }),
+      );
+      const approved = {
+        ...made,
+        status: { conditions: [{ type: 'Approved', status: 'True', reason: 'X', message: '' }] },
+      } as Any;
       return [
         made['spec'].username,
         made['spec'].groups,
@@ -201,18 +256,23 @@ describe('certificate signing requests', () => {
 
   it('are checked', () => {
     const { run } = startTestApiserver();
-    const create = (name: string, spec: object) => run((client) => client.create(signing, '', request(name, spec)));
+    const create = (name: string, spec: object) =>
+      run((client) => client.create(signing, '', request(name, spec)));
     expect(create('a', { request: encodeBase64('hello') })).toBe(
       'CertificateSigningRequest.certificates.k8s.io "a" is invalid: spec.request: Invalid value: "aGVsbG8=": PEM block type must be CERTIFICATE REQUEST',
     );
-    expect(create('b', { usages: ['x'] })).toContain('spec.usages[0]: Unsupported value: "x": supported values: "any", "cert sign"');
+    expect(create('b', { usages: ['x'] })).toContain(
+      'spec.usages[0]: Unsupported value: "x": supported values: "any", "cert sign"',
+    );
     expect(create('c', { signerName: 'me' })).toBe(
       'CertificateSigningRequest.certificates.k8s.io "c" is invalid: spec.signerName: Invalid value: "me": must be a fully qualified domain and path of the form \'example.com/signer-name\'',
     );
     expect(create('d', { expirationSeconds: 5 })).toBe(
       'CertificateSigningRequest.certificates.k8s.io "d" is invalid: spec.expirationSeconds: Invalid value: 5: may not specify a duration less than 600 seconds (10 minutes)',
     );
-    expect(create('e', { request: inPem({ commonName: 'jane', organizations: ['system:masters'] }) })).toBe(
+    expect(
+      create('e', { request: inPem({ commonName: 'jane', organizations: ['system:masters'] }) }),
+    ).toBe(
       'certificatesigningrequests.certificates.k8s.io "e" is forbidden: use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed',
     );
   });
@@ -229,7 +289,8 @@ describe('certificate signing requests', () => {
         } as Any);
       const approved = yield* decide('Approved');
       return [
-        approved['status'].conditions[0].lastUpdateTime === approved['status'].conditions[0].lastTransitionTime,
+        approved['status'].conditions[0].lastUpdateTime ===
+          approved['status'].conditions[0].lastTransitionTime,
         yield* catching(() => decide('Denied')),
       ];
     });
@@ -247,17 +308,27 @@ describe('reviews', () => {
     const pods = { verb: 'list', resource: 'pods', namespace: 'default' };
     const result = run(function* (client) {
       return [
-        yield* review(client, 'authorization.k8s.io', 'SelfSubjectAccessReview', { resourceAttributes: pods }),
+        yield* review(client, 'authorization.k8s.io', 'SelfSubjectAccessReview', {
+          resourceAttributes: pods,
+        }),
         yield* review(client, 'authorization.k8s.io', 'SelfSubjectAccessReview', {}),
-        yield* review(client, 'authorization.k8s.io', 'SubjectAccessReview', { user: 'bob', resourceAttributes: pods }),
-        ((yield* review(client, 'authorization.k8s.io', 'SelfSubjectRulesReview', { namespace: 'default' })) as Any)['resourceRules'].some(
-          (rule: Any) => rule['resources'].includes('pods'),
-        ),
+        yield* review(client, 'authorization.k8s.io', 'SubjectAccessReview', {
+          user: 'bob',
+          resourceAttributes: pods,
+        }),
+        (
+          (yield* review(client, 'authorization.k8s.io', 'SelfSubjectRulesReview', {
+            namespace: 'default',
+          })) as Any
+        )['resourceRules'].some((rule: Any) => rule['resources'].includes('pods')),
         yield* review(client, 'authorization.k8s.io', 'SelfSubjectRulesReview', {}),
       ];
     }, jane);
     expect(result).toEqual([
-      { allowed: true, reason: 'RBAC: allowed by ClusterRoleBinding "jane" of ClusterRole "roles" to User "jane"' },
+      {
+        allowed: true,
+        reason: 'RBAC: allowed by ClusterRoleBinding "jane" of ClusterRole "roles" to User "jane"',
+      },
       'SelfSubjectAccessReview.authorization.k8s.io "" is invalid: spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified',
       'subjectaccessreviews.authorization.k8s.io is forbidden: User "jane" cannot create resource "subjectaccessreviews" in API group "authorization.k8s.io" at the cluster scope',
       true,
@@ -277,7 +348,10 @@ describe('reviews', () => {
           { user: 'bob', resourceAttributes: { ...pods, namespace: 'other' } },
           'default',
         ),
-        yield* review(client, 'authorization.k8s.io', 'SubjectAccessReview', { user: 'bob', groups: 'x' }),
+        yield* review(client, 'authorization.k8s.io', 'SubjectAccessReview', {
+          user: 'bob',
+          groups: 'x',
+        }),
       ];
     });
     expect(asAdmin).toEqual([
@@ -296,13 +370,22 @@ describe('a node', () => {
         apiVersion: 'v1',
         kind: 'Pod',
         metadata: { name },
-        spec: { nodeName: node, containers: [{ name: 'c', image: 'x' }], volumes: [{ name: 's', secret: { secretName } }] },
+        spec: {
+          nodeName: node,
+          containers: [{ name: 'c', image: 'x' }],
+          volumes: [{ name: 's', secret: { secretName } }],
+        },
       }) as Any;
-    const nodeObject = (name: string, labels: object = {}): Any => ({ apiVersion: 'v1', kind: 'Node', metadata: { name, labels } }) as Any;
+    const nodeObject = (name: string, labels: object = {}): Any =>
+      ({ apiVersion: 'v1', kind: 'Node', metadata: { name, labels } }) as Any;
     run(function* (client) {
       yield* client.create(core('serviceaccounts'), 'default', account('default'));
       for (const name of ['mine', 'theirs'])
-        yield* client.create(core('secrets'), 'default', { apiVersion: 'v1', kind: 'Secret', metadata: { name } } as Any);
+        yield* client.create(core('secrets'), 'default', {
+          apiVersion: 'v1',
+          kind: 'Secret',
+          metadata: { name },
+        } as Any);
       yield* client.create(core('nodes'), '', nodeObject('n2'));
       yield* client.create(core('pods'), 'default', pod('a', 'n1', 'mine'));
       yield* client.create(core('pods'), 'default', pod('b', 'n2', 'theirs'));
@@ -314,11 +397,29 @@ describe('a node', () => {
             return (yield* work()).metadata.name;
           });
         return [
-          yield* name(() => client.create(core('nodes'), '', nodeObject('n1', { 'node-restriction.kubernetes.io/x': 'y' }))),
-          yield* name(() => client.create(core('nodes'), '', nodeObject('n1', { 'kubernetes.io/hostname': 'n1', plain: 'y' }))),
-          yield* name(() => client.patch(core('nodes'), '', 'n1', 'application/merge-patch+json', { spec: { taints: [] } })),
           yield* name(() =>
-            client.patch(core('nodes'), '', 'n2', 'application/merge-patch+json', { metadata: { labels: { plain: 'z' } } }),
+            client.create(
+              core('nodes'),
+              '',
+              nodeObject('n1', { 'node-restriction.kubernetes.io/x': 'y' }),
+            ),
+          ),
+          yield* name(() =>
+            client.create(
+              core('nodes'),
+              '',
+              nodeObject('n1', { 'kubernetes.io/hostname': 'n1', plain: 'y' }),
+            ),
+          ),
+          yield* name(() =>
+            client.patch(core('nodes'), '', 'n1', 'application/merge-patch+json', {
+              spec: { taints: [] },
+            }),
+          ),
+          yield* name(() =>
+            client.patch(core('nodes'), '', 'n2', 'application/merge-patch+json', {
+              metadata: { labels: { plain: 'z' } },
+            }),
           ),
           yield* name(() => client.get(core('nodes'), '', 'n2')),
           yield* name(() => client.get(core('secrets'), 'default', 'mine')),

@@ -13,18 +13,32 @@ describe('tokens', () => {
     const { run, world } = startTestApiserver();
     const token = (client: ApiClient, spec: object) =>
       catching(function* () {
-        return (yield* client.subresource<Any>('POST', core('serviceaccounts'), 'default', 'robot', 'token', {
-          apiVersion: 'authentication.k8s.io/v1',
-          kind: 'TokenRequest',
-          spec,
-        } as unknown as Any))['status'].token as string;
+        return (yield* client.subresource<Any>(
+          'POST',
+          core('serviceaccounts'),
+          'default',
+          'robot',
+          'token',
+          {
+            apiVersion: 'authentication.k8s.io/v1',
+            kind: 'TokenRequest',
+            spec,
+          } as unknown as Any,
+        ))['status'].token as string;
       });
     const who = (client: ApiClient, text: string, audiences?: readonly string[]) =>
-      review(client, 'authentication.k8s.io', 'TokenReview', { token: text, ...(audiences === undefined ? {} : { audiences }) });
+      review(client, 'authentication.k8s.io', 'TokenReview', {
+        token: text,
+        ...(audiences === undefined ? {} : { audiences }),
+      });
     const made = run(function* (client) {
       yield* client.create(core('serviceaccounts'), 'default', account('robot'));
       yield* client.create(core('serviceaccounts'), 'default', account('default'));
-      yield* client.create(core('secrets'), 'default', { apiVersion: 'v1', kind: 'Secret', metadata: { name: 's' } } as Any);
+      yield* client.create(core('secrets'), 'default', {
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { name: 's' },
+      } as Any);
       const pod = yield* client.create<Any>(core('pods'), 'default', {
         apiVersion: 'v1',
         kind: 'Pod',
@@ -34,12 +48,20 @@ describe('tokens', () => {
       return {
         plain: yield* token(client, { expirationSeconds: 600 }),
         vault: yield* token(client, { audiences: ['vault'] }),
-        secret: yield* token(client, { boundObjectRef: { apiVersion: 'v1', kind: 'Secret', name: 's' } }),
-        pod: yield* token(client, { boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: pod.metadata.uid } }),
+        secret: yield* token(client, {
+          boundObjectRef: { apiVersion: 'v1', kind: 'Secret', name: 's' },
+        }),
+        pod: yield* token(client, {
+          boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: pod.metadata.uid },
+        }),
         short: yield* token(client, { expirationSeconds: 5 }),
         long: yield* token(client, { expirationSeconds: 2 ** 33 }),
-        wrong: yield* token(client, { boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'other' } }),
-        odd: yield* token(client, { boundObjectRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'p' } }),
+        wrong: yield* token(client, {
+          boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'p', uid: 'other' },
+        }),
+        odd: yield* token(client, {
+          boundObjectRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'p' },
+        }),
       };
     }) as Record<string, string>;
     expect([made['short'], made['odd']]).toEqual([
@@ -58,20 +80,30 @@ describe('tokens', () => {
         yield* who(client, made['secret'] as string),
       ] as Any[];
       yield* client.delete(core('secrets'), 'default', 's');
-      return [...all, yield* who(client, made['secret'] as string), yield* who(client, 'a.b.c')] as Any[];
+      return [
+        ...all,
+        yield* who(client, made['secret'] as string),
+        yield* who(client, 'a.b.c'),
+      ] as Any[];
     }) as Any[];
     expect(seen[0]).toMatchObject({
       authenticated: true,
       user: {
         username: 'system:serviceaccount:default:robot',
-        groups: ['system:serviceaccounts', 'system:serviceaccounts:default', 'system:authenticated'],
+        groups: [
+          'system:serviceaccounts',
+          'system:serviceaccounts:default',
+          'system:authenticated',
+        ],
       },
     });
     expect(seen[1]?.['error']).toContain('is invalid for the target audiences');
     expect(seen[2]).toMatchObject({ authenticated: true, audiences: ['vault'] });
     expect(seen[3]?.['user'].extra['authentication.kubernetes.io/pod-name']).toEqual(['p']);
     expect(seen[4]).toMatchObject({ authenticated: true });
-    expect(seen[5]?.['error']).toBe('[invalid bearer token, service account token has been invalidated]');
+    expect(seen[5]?.['error']).toBe(
+      '[invalid bearer token, service account token has been invalidated]',
+    );
     expect(seen[6]?.['error']).toBe('invalid bearer token');
     world.run(world.nowMs + 700_000);
     expect(run((client) => who(client, made['plain'] as string))).toEqual({
@@ -86,7 +118,11 @@ describe('legacy tokens', () => {
     const { run } = startTestApiserver();
     const secrets = core('secrets');
     const result = run(function* (client) {
-      const { metadata } = yield* client.create(core('serviceaccounts'), 'default', account('robot'));
+      const { metadata } = yield* client.create(
+        core('serviceaccounts'),
+        'default',
+        account('robot'),
+      );
       const claims = {
         iss: 'kubernetes/serviceaccount' as const,
         'kubernetes.io/serviceaccount/namespace': 'default',
@@ -104,7 +140,10 @@ describe('legacy tokens', () => {
       } as Any);
       const good = yield* review(client, 'authentication.k8s.io', 'TokenReview', { token });
       yield* client.delete(secrets, 'default', 's');
-      return [(good as Any)['user'].username, yield* review(client, 'authentication.k8s.io', 'TokenReview', { token })];
+      return [
+        (good as Any)['user'].username,
+        yield* review(client, 'authentication.k8s.io', 'TokenReview', { token }),
+      ];
     });
     expect(result).toEqual([
       'system:serviceaccount:default:robot',

@@ -18,7 +18,10 @@ const deployment = (name: string, replicas = 2): Any => ({
   spec: {
     replicas,
     selector: { matchLabels: { app: name } },
-    template: { metadata: { labels: { app: name } }, spec: { containers: [{ name: 'c', image: 'nginx:1.27' }] } },
+    template: {
+      metadata: { labels: { app: name } },
+      spec: { containers: [{ name: 'c', image: 'nginx:1.27' }] },
+    },
   },
 });
 
@@ -28,16 +31,34 @@ describe('updates', () => {
     const result = run(function* (client) {
       const ref = apps('deployments');
       const made = yield* client.create<Any>(ref, 'default', deployment('web'));
-      const merged = yield* client.patch<Any>(ref, 'default', 'web', 'application/merge-patch+json', { spec: { replicas: 3 } });
-      const strategic = yield* client.patch<Any>(ref, 'default', 'web', 'application/strategic-merge-patch+json', {
-        spec: { template: { spec: { containers: [{ name: 'c', image: 'nginx:1.28' }] } } },
-      });
+      const merged = yield* client.patch<Any>(
+        ref,
+        'default',
+        'web',
+        'application/merge-patch+json',
+        { spec: { replicas: 3 } },
+      );
+      const strategic = yield* client.patch<Any>(
+        ref,
+        'default',
+        'web',
+        'application/strategic-merge-patch+json',
+        {
+          spec: { template: { spec: { containers: [{ name: 'c', image: 'nginx:1.28' }] } } },
+        },
+      );
       const json = yield* client.patch<Any>(ref, 'default', 'web', 'application/json-patch+json', [
         { op: 'replace', path: '/spec/replicas', value: 4 },
       ]);
-      const labelled = yield* client.patch<Any>(ref, 'default', 'web', 'application/merge-patch+json', {
-        metadata: { labels: { x: 'y' } },
-      });
+      const labelled = yield* client.patch<Any>(
+        ref,
+        'default',
+        'web',
+        'application/merge-patch+json',
+        {
+          metadata: { labels: { x: 'y' } },
+        },
+      );
       const status = yield* client.patch<Any>(
         ref,
         'default',
@@ -47,11 +68,20 @@ describe('updates', () => {
         { subresource: 'status' },
       );
       const scale = yield* client.subresource<Any>('GET', ref, 'default', 'web', 'scale');
-      yield* client.subresource('PUT', ref, 'default', 'web', 'scale', { ...scale, spec: { replicas: 7 } });
+      yield* client.subresource('PUT', ref, 'default', 'web', 'scale', {
+        ...scale,
+        spec: { replicas: 7 },
+      });
       const scaled = yield* client.get<Any>(ref, 'default', 'web');
-      const bad = yield* verdict(() => client.patch(ref, 'default', 'web', 'application/merge-patch+json', { spec: { replicas: -1 } }));
+      const bad = yield* verdict(() =>
+        client.patch(ref, 'default', 'web', 'application/merge-patch+json', {
+          spec: { replicas: -1 },
+        }),
+      );
       return {
-        generations: [made, merged, strategic, json, labelled, status, scaled].map((each) => each.metadata.generation),
+        generations: [made, merged, strategic, json, labelled, status, scaled].map(
+          (each) => each.metadata.generation,
+        ),
         image: strategic.spec['template'].spec.containers[0].image,
         selector: scale.status['selector'],
         replicas: scaled.spec['replicas'],
@@ -73,15 +103,30 @@ describe('updates', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       const apply = (manager: string, replicas: number, force = false) =>
-        client.patch<Any>(apps('deployments'), 'default', 'web', 'application/apply-patch+yaml', deployment('web', replicas), {
-          query: { fieldManager: manager, force: String(force) },
-        });
+        client.patch<Any>(
+          apps('deployments'),
+          'default',
+          'web',
+          'application/apply-patch+yaml',
+          deployment('web', replicas),
+          {
+            query: { fieldManager: manager, force: String(force) },
+          },
+        );
       const first = yield* apply('a', 2);
       const conflict = yield* verdict(() => apply('b', 3));
       const forced = yield* apply('b', 3, true);
-      return [first.metadata.managedFields?.map((each) => `${each.manager} ${each.operation}`), conflict, forced.spec['replicas']];
+      return [
+        first.metadata.managedFields?.map((each) => `${each.manager} ${each.operation}`),
+        conflict,
+        forced.spec['replicas'],
+      ];
     });
-    expect(result).toEqual([['a Apply'], 'Apply failed with 1 conflict: conflict with "a": .spec.replicas', 3]);
+    expect(result).toEqual([
+      ['a Apply'],
+      'Apply failed with 1 conflict: conflict with "a": .spec.replicas',
+      3,
+    ]);
   });
 
   it('own the defaulted fields, and may give up only those', () => {
@@ -94,20 +139,45 @@ describe('updates', () => {
         spec: { ports: [{ port: 80 }] },
       } as Any);
       const [entry] = made.metadata.managedFields ?? [];
-      const given = yield* client.patch<Any>(core('services'), 'default', 'a', 'application/json-patch+json', [
-        { op: 'replace', path: '/metadata/managedFields', value: [{ ...entry, manager: 'heir' }] },
-      ]);
-      return [Object.keys((entry?.fieldsV1 as Any)['f:spec']).sort(), given.metadata.managedFields?.map((each) => each.manager)];
+      const given = yield* client.patch<Any>(
+        core('services'),
+        'default',
+        'a',
+        'application/json-patch+json',
+        [
+          {
+            op: 'replace',
+            path: '/metadata/managedFields',
+            value: [{ ...entry, manager: 'heir' }],
+          },
+        ],
+      );
+      return [
+        Object.keys((entry?.fieldsV1 as Any)['f:spec']).sort(),
+        given.metadata.managedFields?.map((each) => each.manager),
+      ];
     });
-    expect(result).toEqual([['f:internalTrafficPolicy', 'f:ports', 'f:sessionAffinity', 'f:type'], ['heir']]);
+    expect(result).toEqual([
+      ['f:internalTrafficPolicy', 'f:ports', 'f:sessionAffinity', 'f:type'],
+      ['heir'],
+    ]);
   });
 
   it('refuse unknown fields when asked to, and warn otherwise', () => {
     const { run } = startTestApiserver();
-    const odd = { ...deployment('web'), spec: { ...(deployment('web')['spec'] as object), replica: 3 } } as Any;
+    const odd = {
+      ...deployment('web'),
+      spec: { ...(deployment('web')['spec'] as object), replica: 3 },
+    } as Any;
     const result = run(function* (client) {
-      const strict = yield* verdict(() => client.create(apps('deployments'), 'default', odd, { query: { fieldValidation: 'Strict' } }));
-      const warned = yield* client.raw('POST', '/apis/apps/v1/namespaces/default/deployments', { body: odd });
+      const strict = yield* verdict(() =>
+        client.create(apps('deployments'), 'default', odd, {
+          query: { fieldValidation: 'Strict' },
+        }),
+      );
+      const warned = yield* client.raw('POST', '/apis/apps/v1/namespaces/default/deployments', {
+        body: odd,
+      });
       return [strict, warned.headers['warning']];
     });
     expect(result).toEqual([
@@ -120,8 +190,13 @@ describe('updates', () => {
     const { run } = startTestApiserver();
     expect(
       run(function* (client) {
-        const made = yield* client.create(apps('deployments'), 'default', deployment('web'), { query: { dryRun: 'All' } });
-        return [made.metadata.uid !== undefined, yield* verdict(() => client.get(apps('deployments'), 'default', 'web'))];
+        const made = yield* client.create(apps('deployments'), 'default', deployment('web'), {
+          query: { dryRun: 'All' },
+        });
+        return [
+          made.metadata.uid !== undefined,
+          yield* verdict(() => client.get(apps('deployments'), 'default', 'web')),
+        ];
       }),
     ).toEqual([true, 'deployments.apps "web" not found']);
   });
@@ -140,24 +215,48 @@ describe('deletion', () => {
       yield* client.delete(maps, 'default', 'a');
       const marked = yield* client.get(maps, 'default', 'a');
       const again = yield* verdict(() =>
-        client.create(maps, 'default', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } } as ApiObject),
+        client.create(maps, 'default', {
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: { name: 'a' },
+        } as ApiObject),
       );
-      yield* client.patch(maps, 'default', 'a', 'application/merge-patch+json', { metadata: { finalizers: null } });
-      return [marked.metadata.deletionTimestamp !== undefined, again, yield* verdict(() => client.get(maps, 'default', 'a'))];
+      yield* client.patch(maps, 'default', 'a', 'application/merge-patch+json', {
+        metadata: { finalizers: null },
+      });
+      return [
+        marked.metadata.deletionTimestamp !== undefined,
+        again,
+        yield* verdict(() => client.get(maps, 'default', 'a')),
+      ];
     });
-    expect(result).toEqual([true, 'object is being deleted: configmaps "a" already exists', 'configmaps "a" not found']);
+    expect(result).toEqual([
+      true,
+      'object is being deleted: configmaps "a" already exists',
+      'configmaps "a" not found',
+    ]);
   });
 
   it('of a namespace: terminating, nothing new, finalized, gone', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       const namespaces = core('namespaces');
-      const made = yield* client.create<Any>(namespaces, '', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'x' } } as Any);
+      const made = yield* client.create<Any>(namespaces, '', {
+        apiVersion: 'v1',
+        kind: 'Namespace',
+        metadata: { name: 'x' },
+      } as Any);
       const deleted = (yield* client.delete(namespaces, '', 'x')) as Any;
       const refused = yield* verdict(() =>
-        client.create(core('configmaps'), 'x', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } } as ApiObject),
+        client.create(core('configmaps'), 'x', {
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: { name: 'a' },
+        } as ApiObject),
       );
-      yield* client.raw('PUT', '/api/v1/namespaces/x/finalize', { body: { ...deleted, spec: { finalizers: [] } } });
+      yield* client.raw('PUT', '/api/v1/namespaces/x/finalize', {
+        body: { ...deleted, spec: { finalizers: [] } },
+      });
       return [
         made.spec['finalizers'],
         made.metadata.labels,
@@ -181,14 +280,25 @@ describe('identities', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client, host) {
       yield* prepare(client);
-      const answer = yield* client.subresource<Any>('POST', core('serviceaccounts'), 'default', 'default', 'token', {
-        apiVersion: 'authentication.k8s.io/v1',
-        kind: 'TokenRequest',
-        metadata: {},
-        spec: {},
-      });
+      const answer = yield* client.subresource<Any>(
+        'POST',
+        core('serviceaccounts'),
+        'default',
+        'default',
+        'token',
+        {
+          apiVersion: 'authentication.k8s.io/v1',
+          kind: 'TokenRequest',
+          metadata: {},
+          spec: {},
+        },
+      );
       const token = answer.status['token'] as string;
-      const mine = createApiClient(host, { server: 'https://10.0.0.1:6443', tls: { trust: [ca.certificate] }, token });
+      const mine = createApiClient(host, {
+        server: 'https://10.0.0.1:6443',
+        tls: { trust: [ca.certificate] },
+        token,
+      });
       const who = (yield* mine.raw('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {
         body: { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' },
       })).body as Any;
@@ -212,8 +322,16 @@ describe('identities', () => {
     run(function* (client) {
       yield* prepare(client);
       for (const name of ['mine', 'other'])
-        yield* client.create(core('secrets'), 'default', { apiVersion: 'v1', kind: 'Secret', metadata: { name } } as ApiObject);
-      yield* client.create(pods, 'default', pod('web', { volumes: [{ name: 's', secret: { secretName: 'mine' } }] }));
+        yield* client.create(core('secrets'), 'default', {
+          apiVersion: 'v1',
+          kind: 'Secret',
+          metadata: { name },
+        } as ApiObject);
+      yield* client.create(
+        pods,
+        'default',
+        pod('web', { volumes: [{ name: 's', secret: { secretName: 'mine' } }] }),
+      );
       yield* bind(client, 'web');
     });
     const result = run(
@@ -222,8 +340,15 @@ describe('identities', () => {
         return [
           yield* verdict(() => client.get(core('secrets'), 'default', 'other')),
           yield* verdict(() => client.list(pods, '')),
-          (yield* client.list(pods, '', { query: { fieldSelector: 'spec.nodeName=n1' } })).items.length,
-          yield* verdict(() => client.create(core('nodes'), '', { apiVersion: 'v1', kind: 'Node', metadata: { name: 'n2' } } as ApiObject)),
+          (yield* client.list(pods, '', { query: { fieldSelector: 'spec.nodeName=n1' } })).items
+            .length,
+          yield* verdict(() =>
+            client.create(core('nodes'), '', {
+              apiVersion: 'v1',
+              kind: 'Node',
+              metadata: { name: 'n2' },
+            } as ApiObject),
+          ),
           yield* verdict(() => client.create(pods, 'default', pod('x'))),
         ];
       },
@@ -266,9 +391,18 @@ describe('clients', () => {
         const one = leading.length;
         a.cancel();
         yield* host.clock.sleep(30_000);
-        const lease = yield* client.get<Any>({ group: 'coordination.k8s.io', version: 'v1', resource: 'leases' }, 'default', 'x');
+        const lease = yield* client.get<Any>(
+          { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' },
+          'default',
+          'x',
+        );
         void startMs;
-        return [one, leading.map((each) => each.split('@')[0]), lease.spec['holderIdentity'], lease.spec['leaseTransitions']];
+        return [
+          one,
+          leading.map((each) => each.split('@')[0]),
+          lease.spec['holderIdentity'],
+          lease.spec['leaseTransitions'],
+        ];
       },
       { maxMs: 100_000 },
     );
@@ -288,8 +422,15 @@ describe('clients', () => {
         recorder.event(about, 'Warning', 'BackOff', 'Back-off');
         yield* host.clock.sleep(1000);
       }
-      const list = yield* client.list<Any>(core('events'), 'default', { query: { fieldSelector: 'involvedObject.name=a,reason=BackOff' } });
-      return list.items.map((each) => [each['count'], each['message'], each['source'].component, each['involvedObject'].kind]);
+      const list = yield* client.list<Any>(core('events'), 'default', {
+        query: { fieldSelector: 'involvedObject.name=a,reason=BackOff' },
+      });
+      return list.items.map((each) => [
+        each['count'],
+        each['message'],
+        each['source'].component,
+        each['involvedObject'].kind,
+      ]);
     });
     expect(result).toEqual([[3, 'Back-off', 'kubelet', 'ConfigMap']]);
   });

@@ -46,9 +46,15 @@ export interface Config {
   readonly shutdownDelayMs: number;
   readonly defaultNotReadyTolerationSeconds: number;
   readonly defaultUnreachableTolerationSeconds: number;
-  /** `lease` (default), `master-count` or `none`: how the endpoints of the `kubernetes` Service are kept. */
+  /**
+   * `lease` (default), `master-count` or `none`: how the endpoints of the `kubernetes` Service are
+   * kept.
+   */
   readonly endpointReconcilerType: string;
-  /** Seats of all priority levels together: --max-requests-inflight and --max-mutating-requests-inflight. */
+  /**
+   * Seats of all priority levels together: --max-requests-inflight and
+   * --max-mutating-requests-inflight.
+   */
   readonly maxRequestsInFlight: number;
   readonly auditPolicyFile: string | undefined;
   /** `-` is the standard output. */
@@ -64,20 +70,27 @@ function checkFlags(flags: Flags): void {
   if (lacks('etcd-servers')) problems.push('--etcd-servers must be specified');
   if (lacks('service-account-issuer')) problems.push('service-account-issuer is a required flag');
   if (lacks('service-account-key-file'))
-    problems.push('either `--service-account-key-file` or `--service-account-signing-endpoint` must be set');
+    problems.push(
+      'either `--service-account-key-file` or `--service-account-signing-endpoint` must be set',
+    );
   if (lacks('service-account-signing-key-file'))
-    problems.push('--service-account-signing-key-file and --service-account-issuer are required flags');
+    problems.push(
+      '--service-account-signing-key-file and --service-account-issuer are required flags',
+    );
   flags.list('service-cluster-ip-range').forEach((range, index) => {
-    if (parseCidr(range) === undefined) problems.push(`service-cluster-ip-range[${index}] is not a valid cidr`);
+    if (parseCidr(range) === undefined)
+      problems.push(`service-cluster-ip-range[${index}] is not a valid cidr`);
   });
   for (const mode of flags.list('authorization-mode')) {
-    if (!authorizationModes.includes(mode)) problems.push(`authorization-mode "${mode}" is not a valid mode`);
+    if (!authorizationModes.includes(mode))
+      problems.push(`authorization-mode "${mode}" is not a valid mode`);
     if (mode === 'ABAC' && lacks('authorization-policy-file'))
       problems.push("authorization-mode ABAC's authorization policy file not passed");
     if (mode === 'Webhook' && lacks('authorization-webhook-config-file'))
       problems.push("authorization-mode Webhook's authorization config file not passed");
   }
-  if (problems.length > 0) throw new PlainError(problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`);
+  if (problems.length > 0)
+    throw new PlainError(problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`);
 }
 
 /** `30000-32767` or `30000+2767`. */
@@ -86,14 +99,18 @@ function parsePortRange(text: string): readonly [number, number] {
   const low = Number(first);
   const high = Number(second ?? first) + (sign === '+' ? low : 0);
   if (low <= high) return [low, high];
-  const problem = first === undefined ? 'unable to parse port range' : 'end port cannot be less than start port';
-  throw new FlagError(`invalid argument "${text}" for "--service-node-port-range" flag: ${problem}: ${text}`);
+  const problem =
+    first === undefined ? 'unable to parse port range' : 'end port cannot be less than start port';
+  throw new FlagError(
+    `invalid argument "${text}" for "--service-node-port-range" flag: ${problem}: ${text}`,
+  );
 }
 
 /** Adds to `gaps` what it ignores. */
 export function parseConfig(flags: Flags, hostAddress: string, gaps: string[]): Config {
   checkFlags(flags);
-  if (flags.list('service-cluster-ip-range').length > 1) gaps.push('the second range of --service-cluster-ip-range');
+  if (flags.list('service-cluster-ip-range').length > 1)
+    gaps.push('the second range of --service-cluster-ip-range');
   const issuer = flags.all('service-account-issuer')[0] ?? '';
   const audiences = flags.list('api-audiences');
   const modes = flags.list('authorization-mode');
@@ -136,12 +153,19 @@ export function parseConfig(flags: Flags, hostAddress: string, gaps: string[]): 
     requestTimeoutMs: flags.durationMs('request-timeout', 60_000),
     compactionIntervalMs: flags.durationMs('etcd-compaction-interval', 300_000),
     kubeletPreferredAddressTypes:
-      addressTypes.length > 0 ? addressTypes : ['Hostname', 'InternalDNS', 'InternalIP', 'ExternalDNS', 'ExternalIP'],
+      addressTypes.length > 0
+        ? addressTypes
+        : ['Hostname', 'InternalDNS', 'InternalIP', 'ExternalDNS', 'ExternalIP'],
     shutdownDelayMs: flags.durationMs('shutdown-delay-duration', 0),
     defaultNotReadyTolerationSeconds: flags.number('default-not-ready-toleration-seconds', 300),
-    defaultUnreachableTolerationSeconds: flags.number('default-unreachable-toleration-seconds', 300),
+    defaultUnreachableTolerationSeconds: flags.number(
+      'default-unreachable-toleration-seconds',
+      300,
+    ),
     endpointReconcilerType: flags.get('endpoint-reconciler-type') ?? 'lease',
-    maxRequestsInFlight: flags.number('max-requests-inflight', 400) + flags.number('max-mutating-requests-inflight', 200),
+    maxRequestsInFlight:
+      flags.number('max-requests-inflight', 400) +
+      flags.number('max-mutating-requests-inflight', 200),
     auditPolicyFile: flags.get('audit-policy-file'),
     auditLogPath: flags.get('audit-log-path'),
   };

@@ -1,5 +1,5 @@
-// Custom resources in two versions with a webhook between them: asked over the network, believed only as far as it may be, and missed when
-// it is gone.
+// Custom resources in two versions with a webhook between them: asked over the network, believed
+// only as far as it may be, and missed when it is gone.
 import { describe, expect, it } from 'vitest';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -10,17 +10,33 @@ import { serveHttp } from '#wire/http-server.ts';
 import { encodeCertificate, loadKeyPair } from '#wire/tls-handshake.ts';
 import { fakeEtcd } from './testing/fake-etcd.ts';
 import { verdict, withStatus } from './testing/refusals.ts';
-import { ca, startTestApiserver, servingFiles, type Neighbour, type TestApiserver } from './testing/test-apiserver.ts';
+import {
+  ca,
+  startTestApiserver,
+  servingFiles,
+  type Neighbour,
+  type TestApiserver,
+} from './testing/test-apiserver.ts';
 import type { Any } from './testing/any.ts';
 
 const address = '10.96.0.60';
-const definitions: ResourceRef = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' };
-const servers = (version: string): ResourceRef => ({ group: 'example.com', version, resource: 'servers' });
+const definitions: ResourceRef = {
+  group: 'apiextensions.k8s.io',
+  version: 'v1',
+  resource: 'customresourcedefinitions',
+};
+const servers = (version: string): ResourceRef => ({
+  group: 'example.com',
+  version,
+  resource: 'servers',
+});
 
 /** v1 has `hostPort`, v2 `host` and `port`; an object whose name says so is converted wrongly. */
 function convert(object: Any, apiVersion: string): Any {
   const { hostPort, host, port } = object['spec'];
-  const spec = apiVersion.endsWith('v2') ? { host: hostPort.split(':')[0], port: hostPort.split(':')[1] } : { hostPort: `${host}:${port}` };
+  const spec = apiVersion.endsWith('v2')
+    ? { host: hostPort.split(':')[0], port: hostPort.split(':')[1] }
+    : { hostPort: `${host}:${port}` };
   const labels = { ...object.metadata.labels, converted: 'yes' };
   return {
     ...object,
@@ -46,7 +62,11 @@ const converter: Program = {
       function* (request) {
         const { uid, objects, desiredAPIVersion } = (
           request.body as {
-            readonly request: { readonly uid: string; readonly objects: readonly Any[]; readonly desiredAPIVersion: string };
+            readonly request: {
+              readonly uid: string;
+              readonly objects: readonly Any[];
+              readonly desiredAPIVersion: string;
+            };
           }
         ).request;
         asked.push(objects.length);
@@ -61,7 +81,10 @@ const converter: Program = {
               uid,
               ...(refused
                 ? { result: { status: 'Failure', message: 'not today' } }
-                : { result: { status: 'Success' }, convertedObjects: objects.map((each) => convert(each, desiredAPIVersion)) }),
+                : {
+                    result: { status: 'Success' },
+                    convertedObjects: objects.map((each) => convert(each, desiredAPIVersion)),
+                  }),
             },
           },
         };
@@ -85,7 +108,9 @@ const version = (name: string, storage: boolean, properties: object): object => 
   name,
   served: true,
   storage,
-  schema: { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties } } } },
+  schema: {
+    openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties } } },
+  },
 });
 const definition = (): Any => ({
   apiVersion: 'apiextensions.k8s.io/v1',
@@ -95,7 +120,10 @@ const definition = (): Any => ({
     group: 'example.com',
     scope: 'Namespaced',
     names: { plural: 'servers', kind: 'Server' },
-    versions: [version('v1', true, { hostPort: text }), version('v2', false, { host: text, port: text })],
+    versions: [
+      version('v1', true, { hostPort: text }),
+      version('v2', false, { host: text, port: text }),
+    ],
     conversion: {
       strategy: 'Webhook',
       webhook: {
@@ -135,7 +163,10 @@ describe('a conversion webhook', () => {
   it('gives every version its shape: read, listed, written, watched', () => {
     const result = small().run(function* (client, host) {
       yield* begin(client, host);
-      const stream = yield* client.stream('GET', '/apis/example.com/v2/namespaces/default/servers?watch=true');
+      const stream = yield* client.stream(
+        'GET',
+        '/apis/example.com/v2/namespaces/default/servers?watch=true',
+      );
       yield* client.create(servers('v1'), 'default', server('a', 'a.example:80'));
       yield* client.create(servers('v1'), 'default', server('b', 'b.example:81'));
       const got = yield* client.get<Any>(servers('v2'), 'default', 'a');
@@ -143,7 +174,10 @@ describe('a conversion webhook', () => {
       const listed = yield* client.list<Any>(servers('v2'), 'default');
       yield* client.list<Any>(servers('v2'), 'default');
       const calls = [...asked];
-      yield* client.update(servers('v2'), 'default', { ...got, spec: { host: 'c.example', port: '90' } } as Any);
+      yield* client.update(servers('v2'), 'default', {
+        ...got,
+        spec: { host: 'c.example', port: '90' },
+      } as Any);
       yield* client.create(servers('v2'), 'default', {
         apiVersion: 'example.com/v2',
         kind: 'Server',
@@ -157,8 +191,14 @@ describe('a conversion webhook', () => {
         got: [got.apiVersion, got['spec'], got.metadata.labels, got.metadata.finalizers ?? 'none'],
         listed: listed.items.map((each) => each['spec']),
         calls,
-        v1: (yield* client.list<Any>(servers('v1'), 'default')).items.map((each) => [each.apiVersion, each['spec'].hostPort]),
-        events: events.map(({ type, object }) => `${type} ${object.apiVersion} ${object.metadata.name} ${object['spec'].host}`),
+        v1: (yield* client.list<Any>(servers('v1'), 'default')).items.map((each) => [
+          each.apiVersion,
+          each['spec'].hostPort,
+        ]),
+        events: events.map(
+          ({ type, object }) =>
+            `${type} ${object.apiVersion} ${object.metadata.name} ${object['spec'].host}`,
+        ),
       };
     });
     expect(result).toEqual({
@@ -188,13 +228,30 @@ describe('a conversion webhook', () => {
     const result = world.run(
       function* (client, host) {
         yield* begin(client, host);
-        for (const name of ['refused', 'renamed', 'plain']) yield* client.create(servers('v1'), 'default', server(name, 'x:1'));
-        const refused = yield* verdict(() => client.get(servers('v2'), 'default', 'refused'), withStatus);
-        const renamed = yield* verdict(() => client.get(servers('v2'), 'default', 'renamed'), withStatus);
-        yield* client.delete({ group: '', version: 'v1', resource: 'services' }, 'default', 'converter');
+        for (const name of ['refused', 'renamed', 'plain'])
+          yield* client.create(servers('v1'), 'default', server(name, 'x:1'));
+        const refused = yield* verdict(
+          () => client.get(servers('v2'), 'default', 'refused'),
+          withStatus,
+        );
+        const renamed = yield* verdict(
+          () => client.get(servers('v2'), 'default', 'renamed'),
+          withStatus,
+        );
+        yield* client.delete(
+          { group: '', version: 'v1', resource: 'services' },
+          'default',
+          'converter',
+        );
         yield* host.clock.sleep(1000);
-        const gone = yield* verdict(() => client.get(servers('v2'), 'default', 'plain'), withStatus);
-        const stored = yield* verdict(() => client.get(servers('v1'), 'default', 'plain'), withStatus);
+        const gone = yield* verdict(
+          () => client.get(servers('v2'), 'default', 'plain'),
+          withStatus,
+        );
+        const stored = yield* verdict(
+          () => client.get(servers('v1'), 'default', 'plain'),
+          withStatus,
+        );
         return { refused, renamed, gone, stored };
       },
       { maxMs: 120_000 },
@@ -213,13 +270,19 @@ describe('a watch of custom resources', () => {
   it('ends when their definition changes, so that its client begins anew with the new shape', () => {
     const ended = small().run(function* (client, host) {
       yield* begin(client, host);
-      const stream = yield* client.stream('GET', '/apis/example.com/v1/namespaces/default/servers?watch=true');
+      const stream = yield* client.stream(
+        'GET',
+        '/apis/example.com/v1/namespaces/default/servers?watch=true',
+      );
       const found = yield* client.get<Any>(definitions, '', 'servers.example.com');
       yield* client.update(definitions, '', {
         ...found,
         spec: {
           ...found['spec'],
-          versions: [version('v1', true, { hostPort: text, more: text }), version('v2', false, { host: text, port: text })],
+          versions: [
+            version('v1', true, { hostPort: text, more: text }),
+            version('v2', false, { host: text, port: text }),
+          ],
         },
       } as Any);
       yield* stream.receive(3000);
@@ -233,8 +296,17 @@ describe('admission of converted objects', () => {
   it('sees them in the version that its rules name, whatever version is written', () => {
     const result = small().run(function* (client, host) {
       yield* begin(client, host);
-      const admission = (resource: string): ResourceRef => ({ group: 'admissionregistration.k8s.io', version: 'v1', resource });
-      const rule = { apiGroups: ['example.com'], apiVersions: ['v2'], operations: ['CREATE', 'UPDATE'], resources: ['servers'] };
+      const admission = (resource: string): ResourceRef => ({
+        group: 'admissionregistration.k8s.io',
+        version: 'v1',
+        resource,
+      });
+      const rule = {
+        apiGroups: ['example.com'],
+        apiVersions: ['v2'],
+        operations: ['CREATE', 'UPDATE'],
+        resources: ['servers'],
+      };
       yield* client.create(admission('mutatingadmissionpolicies'), '', {
         apiVersion: 'admissionregistration.k8s.io/v1',
         kind: 'MutatingAdmissionPolicy',
@@ -245,7 +317,12 @@ describe('admission of converted objects', () => {
           matchConstraints: { resourceRules: [rule] },
           matchConditions: [{ name: 'old', expression: "object.spec.port == '80'" }],
           mutations: [
-            { patchType: 'JSONPatch', jsonPatch: { expression: "[JSONPatch{op: 'replace', path: '/spec/port', value: '8080'}]" } },
+            {
+              patchType: 'JSONPatch',
+              jsonPatch: {
+                expression: "[JSONPatch{op: 'replace', path: '/spec/port', value: '8080'}]",
+              },
+            },
           ],
         },
       } as unknown as ApiObject);
@@ -259,7 +336,10 @@ describe('admission of converted objects', () => {
         apiVersion: 'admissionregistration.k8s.io/v1',
         kind: 'ValidatingAdmissionPolicy',
         metadata: { name: 'hosts' },
-        spec: { matchConstraints: { resourceRules: [rule] }, validations: [{ expression: "object.spec.host != 'bad.example'" }] },
+        spec: {
+          matchConstraints: { resourceRules: [rule] },
+          validations: [{ expression: "object.spec.host != 'bad.example'" }],
+        },
       } as unknown as ApiObject);
       yield* client.create(admission('validatingadmissionpolicybindings'), '', {
         apiVersion: 'admissionregistration.k8s.io/v1',
@@ -288,7 +368,10 @@ describe('admission of converted objects', () => {
       const made = yield* client.create(servers('v1'), 'default', server('a', 'a.example:80'));
       return [
         made['spec'],
-        yield* verdict(() => client.create(servers('v1'), 'default', server('b', 'bad.example:81')), withStatus),
+        yield* verdict(
+          () => client.create(servers('v1'), 'default', server('b', 'bad.example:81')),
+          withStatus,
+        ),
         yield* verdict(() => client.create(servers('v1'), 'default', server('c', 'c.example:3'))),
       ];
     });

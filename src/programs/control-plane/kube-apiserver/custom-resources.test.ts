@@ -1,5 +1,5 @@
-// Custom resources through a whole server (and through two on one etcd): definitions accepted and established, objects judged, served,
-// deleted.
+// Custom resources through a whole server (and through two on one etcd): definitions accepted and
+// established, objects judged, served, deleted.
 import { describe, expect, it } from 'vitest';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { WatchEvent } from '#client/contract.ts';
@@ -7,7 +7,15 @@ import { createApiClient } from '#client/rest-client.ts';
 import type { Task } from '#kernel/task.ts';
 import { verdict } from './testing/refusals.ts';
 import { clientIdentity, startTestApiserver } from './testing/test-apiserver.ts';
-import { definitions, crontabs, version, definition, ofSpec, crontab, establish } from './testing/crontabs.ts';
+import {
+  definitions,
+  crontabs,
+  version,
+  definition,
+  ofSpec,
+  crontab,
+  establish,
+} from './testing/crontabs.ts';
 import type { Any } from './testing/any.ts';
 
 describe('definitions', () => {
@@ -24,12 +32,24 @@ describe('definitions', () => {
     }) as [Any, Any];
     expect(made['spec'].names).toMatchObject({ singular: 'crontab', listKind: 'CronTabList' });
     expect(made['spec'].conversion).toEqual({ strategy: 'None' });
-    expect(made['status']).toMatchObject({ acceptedNames: { plural: 'crontabs', kind: 'CronTab' }, storedVersions: ['v1'] });
-    expect(made['status'].conditions.map((each: Any) => [each['type'], each['status'], each['reason']])).toEqual([
+    expect(made['status']).toMatchObject({
+      acceptedNames: { plural: 'crontabs', kind: 'CronTab' },
+      storedVersions: ['v1'],
+    });
+    expect(
+      made['status'].conditions.map((each: Any) => [each['type'], each['status'], each['reason']]),
+    ).toEqual([
       ['NamesAccepted', 'True', 'NoConflicts'],
       ['Established', 'True', 'InitialNamesAccepted'],
     ]);
-    expect(other['status'].conditions.map((each: Any) => [each['type'], each['status'], each['reason'], each['message']])).toEqual([
+    expect(
+      other['status'].conditions.map((each: Any) => [
+        each['type'],
+        each['status'],
+        each['reason'],
+        each['message'],
+      ]),
+    ).toEqual([
       ['NamesAccepted', 'False', 'ListKindConflict', '"CronTabList" is already in use'],
       ['Established', 'False', 'NotAccepted', 'not all names are accepted'],
     ]);
@@ -52,7 +72,12 @@ describe('definitions', () => {
         versions: [
           version('v1', {
             storage: true,
-            schema: { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties: { a: {} } } } } },
+            schema: {
+              openAPIV3Schema: {
+                type: 'object',
+                properties: { spec: { type: 'object', properties: { a: {} } } },
+              },
+            },
           }),
         ],
       }),
@@ -67,7 +92,9 @@ describe('definitions', () => {
             schema: {
               openAPIV3Schema: {
                 type: 'object',
-                properties: { spec: { type: 'object', properties: { a: { type: 'string', default: 1 } } } },
+                properties: {
+                  spec: { type: 'object', properties: { a: { type: 'string', default: 1 } } },
+                },
               },
             },
           }),
@@ -85,7 +112,11 @@ describe('definitions', () => {
               openAPIV3Schema: {
                 type: 'object',
                 properties: {
-                  spec: { type: 'object', properties: { a: { type: 'string' } }, 'x-kubernetes-validations': [{ rule: 'self.b == 1' }] },
+                  spec: {
+                    type: 'object',
+                    properties: { a: { type: 'string' } },
+                    'x-kubernetes-validations': [{ rule: 'self.b == 1' }],
+                  },
                 },
               },
             },
@@ -106,12 +137,18 @@ describe('definitions', () => {
     ],
     [
       'a rule that speaks of no field',
-      ofSpec({ type: 'object', properties: { a: { type: 'string' } }, 'x-kubernetes-validations': [{ rule: 'true', fieldPath: '.b' }] }),
+      ofSpec({
+        type: 'object',
+        properties: { a: { type: 'string' } },
+        'x-kubernetes-validations': [{ rule: 'true', fieldPath: '.b' }],
+      }),
       'x-kubernetes-validations[0].fieldPath: Invalid value: ".b": must be a valid path',
     ],
     [
       'two stored versions',
-      definition({ versions: [version('v1', { storage: true }), version('v2', { storage: true })] }),
+      definition({
+        versions: [version('v1', { storage: true }), version('v2', { storage: true })],
+      }),
       'must have exactly one version marked as storage version',
     ],
     [
@@ -121,7 +158,9 @@ describe('definitions', () => {
     ],
   ])('are refused with %s', (_, object, problem) => {
     const { run } = startTestApiserver();
-    expect(run((client) => verdict(() => client.create(definitions, '', object)))).toContain(problem);
+    expect(run((client) => verdict(() => client.create(definitions, '', object)))).toContain(
+      problem,
+    );
   });
 });
 
@@ -133,19 +172,39 @@ describe('objects', () => {
       const made = yield* client.create<Any>(
         crontabs(),
         'default',
-        crontab('a', { unknown: 1, anything: { x: 1 }, ports: [{ port: 80, odd: true }] }, { status: { phase: 'new' } }),
+        crontab(
+          'a',
+          { unknown: 1, anything: { x: 1 }, ports: [{ port: 80, odd: true }] },
+          { status: { phase: 'new' } },
+        ),
       );
       const events: WatchEvent<ApiObject>[] = [];
-      const stream = yield* client.stream('GET', '/apis/stable.example.com/v2/namespaces/default/crontabs', {
-        query: { watch: 'true', resourceVersion: made.metadata.resourceVersion ?? '' },
-      });
-      const labelled = yield* client.patch<Any>(crontabs(), 'default', 'a', 'application/merge-patch+json', {
-        metadata: { labels: { x: 'y' } },
-      });
-      const changed = yield* client.patch<Any>(crontabs('v2'), 'default', 'a', 'application/merge-patch+json', {
-        spec: { replicas: 3 },
-        status: { phase: 'no' },
-      });
+      const stream = yield* client.stream(
+        'GET',
+        '/apis/stable.example.com/v2/namespaces/default/crontabs',
+        {
+          query: { watch: 'true', resourceVersion: made.metadata.resourceVersion ?? '' },
+        },
+      );
+      const labelled = yield* client.patch<Any>(
+        crontabs(),
+        'default',
+        'a',
+        'application/merge-patch+json',
+        {
+          metadata: { labels: { x: 'y' } },
+        },
+      );
+      const changed = yield* client.patch<Any>(
+        crontabs('v2'),
+        'default',
+        'a',
+        'application/merge-patch+json',
+        {
+          spec: { replicas: 3 },
+          status: { phase: 'no' },
+        },
+      );
       for (let i = 0; i < 2; i++) {
         const event = (yield* stream.receive()) as WatchEvent<ApiObject> | undefined;
         if (event !== undefined) events.push(event);
@@ -157,9 +216,13 @@ describe('objects', () => {
         status: { replicas: 3, phase: 'ok' },
         spec: { cronSpec: 'ignored' },
       });
-      const badStatus = yield* verdict(() => client.updateStatus(crontabs(), 'default', { ...status, status: { phase: 'too long' } }));
+      const badStatus = yield* verdict(() =>
+        client.updateStatus(crontabs(), 'default', { ...status, status: { phase: 'too long' } }),
+      );
       const scale = (yield* client.subresource('GET', crontabs(), 'default', 'a', 'scale')) as Any;
-      const strategic = yield* verdict(() => client.patch(crontabs(), 'default', 'a', 'application/strategic-merge-patch+json', {}));
+      const strategic = yield* verdict(() =>
+        client.patch(crontabs(), 'default', 'a', 'application/strategic-merge-patch+json', {}),
+      );
       const list = yield* client.list<Any>(crontabs('v2'), '');
       return {
         made,
@@ -186,18 +249,33 @@ describe('objects', () => {
       result['changed']?.metadata.generation,
       result['status']?.metadata.generation,
     ]).toEqual([1, 1, 2, 2]);
-    expect(result['changed']).toMatchObject({ apiVersion: 'stable.example.com/v2', spec: { replicas: 3 } });
+    expect(result['changed']).toMatchObject({
+      apiVersion: 'stable.example.com/v2',
+      spec: { replicas: 3 },
+    });
     expect(result['events']).toEqual([
       ['MODIFIED', 'stable.example.com/v2'],
       ['MODIFIED', 'stable.example.com/v2'],
     ]);
-    expect(result['status']).toMatchObject({ spec: { replicas: 3, cronSpec: '* * * * *' }, status: { phase: 'ok' } });
+    expect(result['status']).toMatchObject({
+      spec: { replicas: 3, cronSpec: '* * * * *' },
+      status: { phase: 'ok' },
+    });
     expect(result['badStatus']).toBe(
       'CronTab.stable.example.com "a" is invalid: [status.phase: Too long: may not be more than 5 bytes, <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation]',
     );
-    expect(result['scale']).toMatchObject({ kind: 'Scale', spec: { replicas: 3 }, status: { replicas: 3 } });
-    expect(result['strategic']).toContain('application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml');
-    expect(result['list']).toMatchObject({ kind: 'CronTabList', apiVersion: 'stable.example.com/v2' });
+    expect(result['scale']).toMatchObject({
+      kind: 'Scale',
+      spec: { replicas: 3 },
+      status: { replicas: 3 },
+    });
+    expect(result['strategic']).toContain(
+      'application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml',
+    );
+    expect(result['list']).toMatchObject({
+      kind: 'CronTabList',
+      apiVersion: 'stable.example.com/v2',
+    });
   });
 
   it('need their kind, and a resourceVersion on update', () => {
@@ -207,7 +285,8 @@ describe('objects', () => {
       const path = '/apis/stable.example.com/v1/namespaces/default/crontabs';
       const made = yield* client.create<Any>(crontabs(), 'default', crontab('a', {}));
       const { resourceVersion: _, ...blind } = made.metadata;
-      const merge = (metadata: object) => () => client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', { metadata });
+      const merge = (metadata: object) => () =>
+        client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', { metadata });
       const tries = [
         () => client.raw('POST', path, { body: { metadata: { name: 'b' } } }),
         () => client.raw('POST', path, { body: crontab('b', {}, { kind: 'Gadget' }) }),
@@ -231,7 +310,11 @@ describe('objects', () => {
   });
 
   it.each<[string, object, string]>([
-    ['range', { replicas: 20 }, 'spec.replicas: Invalid value: 20: spec.replicas in body should be less than or equal to 10'],
+    [
+      'range',
+      { replicas: 20 },
+      'spec.replicas: Invalid value: 20: spec.replicas in body should be less than or equal to 10',
+    ],
     [
       'type',
       { replicas: 'x' },
@@ -242,13 +325,33 @@ describe('objects', () => {
       { cronSpec: 'x' },
       'spec.cronSpec: Invalid value: "x": spec.cronSpec in body should match \'^(\\d+|\\*)( (\\d+|\\*)){4}$\'',
     ],
-    ['enum', { mode: 'odd' }, '[spec.mode: Unsupported value: "odd": supported values: "fast", "slow"'],
-    ['int or string', { port: true }, '[spec.port: Invalid value: "boolean": spec.port in body must be of type integer,string: "boolean"'],
-    ['key', { ports: [{ port: 1 }, { port: 1, name: 'x' }] }, 'spec.ports[1]: Duplicate value: {"port":1}'],
+    [
+      'enum',
+      { mode: 'odd' },
+      '[spec.mode: Unsupported value: "odd": supported values: "fast", "slow"',
+    ],
+    [
+      'int or string',
+      { port: true },
+      '[spec.port: Invalid value: "boolean": spec.port in body must be of type integer,string: "boolean"',
+    ],
+    [
+      'key',
+      { ports: [{ port: 1 }, { port: 1, name: 'x' }] },
+      'spec.ports[1]: Duplicate value: {"port":1}',
+    ],
     ['set', { tags: ['a', 'b', 'a'] }, 'spec.tags[2]: Duplicate value: "a"'],
-    ['map', { labels: { a: 1 } }, '[spec.labels.a: Invalid value: "integer": spec.labels.a in body must be of type string: "integer"'],
+    [
+      'map',
+      { labels: { a: 1 } },
+      '[spec.labels.a: Invalid value: "integer": spec.labels.a in body must be of type string: "integer"',
+    ],
     ['rule', { replicas: 7 }, 'spec: Invalid value: seven is unlucky'],
-    ['rule with an expression for its message', { mode: 'fast' }, 'spec.replicas: Required value: fast needs two, not 0'],
+    [
+      'rule with an expression for its message',
+      { mode: 'fast' },
+      'spec.replicas: Required value: fast needs two, not 0',
+    ],
   ])('are validated: %s', (_, spec, problem) => {
     const { run } = startTestApiserver();
     expect(
@@ -263,19 +366,29 @@ describe('objects', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client, host) {
       const made = yield* establish(client, host);
-      yield* client.create(crontabs(), 'default', crontab('a', { fixed: 'x', mode: 'slow', image: 'a-rather-long-image' }));
+      yield* client.create(
+        crontabs(),
+        'default',
+        crontab('a', { fixed: 'x', mode: 'slow', image: 'a-rather-long-image' }),
+      );
       const fixed = yield* verdict(() =>
-        client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', { spec: { fixed: 'y' } }),
+        client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', {
+          spec: { fixed: 'y' },
+        }),
       );
       // With a stricter schema, unchanged values may stay but changed ones must be valid.
       const text = JSON.stringify(made['spec']).replaceAll('"maxLength":20', '"maxLength":8');
       yield* client.update(definitions, '', { ...made, spec: JSON.parse(text) } as Any);
       yield* host.clock.sleep(1000);
       const same = yield* verdict(() =>
-        client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', { spec: { replicas: 2 } }),
+        client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', {
+          spec: { replicas: 2 },
+        }),
       );
       const changed = yield* verdict(() =>
-        client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', { spec: { image: 'another-long-image' } }),
+        client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', {
+          spec: { image: 'another-long-image' },
+        }),
       );
       return [fixed, same, changed];
     });
@@ -303,7 +416,12 @@ describe('objects', () => {
       const both = yield* apply('two', { ports: [{ port: 443 }] });
       const conflict = yield* verdict(() => apply('two', { ports: [{ port: 80, name: 'mine' }] }));
       const less = yield* apply('one', { cronSpec: '* * * * *' });
-      return [both['spec'].ports, conflict, less['spec'].ports, less.metadata.managedFields?.map((each) => each.manager)];
+      return [
+        both['spec'].ports,
+        conflict,
+        less['spec'].ports,
+        less.metadata.managedFields?.map((each) => each.manager),
+      ];
     });
     expect(result).toEqual([
       [
@@ -328,21 +446,36 @@ describe('deletion and discovery', () => {
           tls: clientIdentity('kubernetes-admin', 'system:masters'),
           userAgent: 'other/1',
         });
-        yield* client.create(crontabs(), 'default', crontab('a', {}, { metadata: { name: 'a', finalizers: ['example.com/hold'] } }));
-        const seen = (yield* other.get<Any>(crontabs(), 'default', 'a')).metadata.name;
-        const groups = ((yield* other.raw('GET', '/apis/stable.example.com')).body as { versions: { version: string }[] }).versions.map(
-          (each) => each.version,
+        yield* client.create(
+          crontabs(),
+          'default',
+          crontab('a', {}, { metadata: { name: 'a', finalizers: ['example.com/hold'] } }),
         );
-        const service = (yield* client.raw('GET', '/apis/apiregistration.k8s.io/v1/apiservices/v1.stable.example.com')).body as Any;
+        const seen = (yield* other.get<Any>(crontabs(), 'default', 'a')).metadata.name;
+        const groups = (
+          (yield* other.raw('GET', '/apis/stable.example.com')).body as {
+            versions: { version: string }[];
+          }
+        ).versions.map((each) => each.version);
+        const service = (yield* client.raw(
+          'GET',
+          '/apis/apiregistration.k8s.io/v1/apiservices/v1.stable.example.com',
+        )).body as Any;
         yield* client.delete(definitions, '', 'crontabs.stable.example.com');
         yield* host.clock.sleep(3000);
         const waiting = yield* client.get<Any>(definitions, '', 'crontabs.stable.example.com');
         const late = yield* verdict(() => other.create(crontabs(), 'default', crontab('late', {})));
-        yield* client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', { metadata: { finalizers: null } });
+        yield* client.patch(crontabs(), 'default', 'a', 'application/merge-patch+json', {
+          metadata: { finalizers: null },
+        });
         yield* host.clock.sleep(5000);
-        const gone = yield* verdict(() => client.get(definitions, '', 'crontabs.stable.example.com'));
+        const gone = yield* verdict(() =>
+          client.get(definitions, '', 'crontabs.stable.example.com'),
+        );
         const unknown = yield* verdict(() => other.list(crontabs(), 'default'));
-        const noService = yield* verdict(() => client.raw('GET', '/apis/apiregistration.k8s.io/v1/apiservices/v1.stable.example.com'));
+        const noService = yield* verdict(() =>
+          client.raw('GET', '/apis/apiregistration.k8s.io/v1/apiservices/v1.stable.example.com'),
+        );
         other.close();
         return {
           seen,

@@ -1,13 +1,17 @@
-// Trace events of kube-apiserver. Other rooms may import this file and nothing else of the API server. The stages of one request follow
-// each other by cause.
+// Trace events of kube-apiserver. Other rooms may import this file and nothing else of the API
+// server. The stages of one request follow each other by cause.
 
 export type ApiserverEvent =
   | { readonly type: 'apiserver.started'; readonly address: string }
-  | { readonly type: 'apiserver.ready'; readonly ready: boolean; readonly failed: readonly string[] }
+  | {
+      readonly type: 'apiserver.ready';
+      readonly ready: boolean;
+      readonly failed: readonly string[];
+    }
   | { readonly type: 'apiserver.stopping' }
   /**
-   * `resource` as `deployments.apps` or `pods/binding`; '' for non-resource paths. Reads of watchers and lease renewals are traced like
-   * any other.
+   * `resource` as `deployments.apps` or `pods/binding`; '' for non-resource paths. Reads of
+   * watchers and lease renewals are traced like any other.
    */
   | {
       readonly type: 'apiserver.received';
@@ -23,7 +27,14 @@ export type ApiserverEvent =
       readonly type: 'apiserver.authenticated';
       readonly user: string;
       readonly groups: readonly string[];
-      readonly method: 'certificate' | 'service-account' | 'token' | 'bootstrap-token' | 'front-proxy' | 'anonymous' | 'impersonation';
+      readonly method:
+        | 'certificate'
+        | 'service-account'
+        | 'token'
+        | 'bootstrap-token'
+        | 'front-proxy'
+        | 'anonymous'
+        | 'impersonation';
     }
   | {
       readonly type: 'apiserver.authorized';
@@ -41,10 +52,19 @@ export type ApiserverEvent =
       readonly seats: number;
       readonly outcome: 'waited' | 'queue-full' | 'concurrency-limit' | 'time-out';
     }
-  | { readonly type: 'apiserver.mutated'; readonly plugin: string; readonly changes: readonly string[] }
+  | {
+      readonly type: 'apiserver.mutated';
+      readonly plugin: string;
+      readonly changes: readonly string[];
+    }
   | { readonly type: 'apiserver.validated'; readonly kind: string }
   /** An admission policy was evaluated. `failures` does not depend on the binding's actions. */
-  | { readonly type: 'apiserver.policy'; readonly policy: string; readonly binding: string; readonly failures: readonly string[] }
+  | {
+      readonly type: 'apiserver.policy';
+      readonly policy: string;
+      readonly binding: string;
+      readonly failures: readonly string[];
+    }
   /** A webhook was asked. `answer`: `allowed`, `denied: why`, `failed: why`. */
   | {
       readonly type: 'apiserver.webhook';
@@ -55,7 +75,16 @@ export type ApiserverEvent =
     }
   | {
       readonly type: 'apiserver.refused';
-      readonly stage: 'authenticate' | 'flow-control' | 'authorize' | 'mutate' | 'admit' | 'validate' | 'decode' | 'store' | 'find';
+      readonly stage:
+        | 'authenticate'
+        | 'flow-control'
+        | 'authorize'
+        | 'mutate'
+        | 'admit'
+        | 'validate'
+        | 'decode'
+        | 'store'
+        | 'find';
       readonly code: number;
       readonly reason: string;
       readonly message: string;
@@ -63,7 +92,12 @@ export type ApiserverEvent =
       readonly userAgent?: string;
     }
   /** etcd accepted the write. `key` is the etcd key. */
-  | { readonly type: 'apiserver.stored'; readonly key: string; readonly revision: number; readonly change: 'create' | 'update' | 'delete' }
+  | {
+      readonly type: 'apiserver.stored';
+      readonly key: string;
+      readonly revision: number;
+      readonly change: 'create' | 'update' | 'delete';
+    }
   /** A network policy was made, so that the agents on the nodes have something to enforce. */
   | { readonly type: 'apiserver.network-policy'; readonly key: string }
   /** `request` is the event of its arrival. */
@@ -76,8 +110,21 @@ export type ApiserverEvent =
       readonly revision: number;
       readonly watchers: number;
     }
-  | { readonly type: 'apiserver.watch-opened' | 'apiserver.watch-closed'; readonly resource: string; readonly user: string }
-  | { readonly type: 'apiserver.etcd'; readonly endpoint: string; readonly state: 'connected' | 'lost'; readonly message: string }
+  | {
+      readonly type: 'apiserver.watch-opened' | 'apiserver.watch-closed';
+      readonly resource: string;
+      readonly user: string;
+    }
+  | {
+      readonly type: 'apiserver.etcd';
+      readonly endpoint: string;
+      readonly state: 'connected' | 'lost';
+      readonly message: string;
+    }
   /** The versions now served for a CRD (`stable.example.com/v1`); empty after its deletion. */
-  | { readonly type: 'apiserver.serving'; readonly definition: string; readonly versions: readonly string[] }
+  | {
+      readonly type: 'apiserver.serving';
+      readonly definition: string;
+      readonly versions: readonly string[];
+    }
   | { readonly type: 'apiserver.compacted'; readonly revision: number };

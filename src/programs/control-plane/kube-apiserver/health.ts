@@ -16,7 +16,10 @@ export interface Check {
 /** The results of past health checks, for /metrics/slis. */
 export class HealthRecord {
   /** By probe, then by check. */
-  private readonly results = new Map<string, Map<string, { success: number; error: number; isHealthy: boolean }>>();
+  private readonly results = new Map<
+    string,
+    Map<string, { success: number; error: number; isHealthy: boolean }>
+  >();
 
   note(name: string, probe: string, isHealthy: boolean): void {
     let checks = this.results.get(probe);
@@ -63,8 +66,13 @@ export function* answerHealth(
 ): Task<HttpResponse> {
   const excluded = query.all('exclude');
   const isSingle = (path.split('/')[2] ?? '') !== '';
-  const chosen = !isSingle ? checks : checks.filter((check) => check.name === path.slice(which.length + 2));
-  const headers = { 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' };
+  const chosen = !isSingle
+    ? checks
+    : checks.filter((check) => check.name === path.slice(which.length + 2));
+  const headers = {
+    'content-type': 'text/plain; charset=utf-8',
+    'x-content-type-options': 'nosniff',
+  };
   if (chosen.length === 0) return { status: 404, headers, body: '404 page not found\n' };
   const failed: string[] = [];
   for (const check of chosen) {
@@ -74,12 +82,14 @@ export function* answerHealth(
     record.note(check.name, which, problem === undefined);
     if (problem !== undefined) failed.push(check.name);
   }
-  if (failed.length === 0 && (isSingle || query.get('verbose') === undefined)) return { status: 200, headers, body: 'ok' };
+  if (failed.length === 0 && (isSingle || query.get('verbose') === undefined))
+    return { status: 200, headers, body: 'ok' };
   const lines = chosen.map(({ name }) => {
     if (failed.includes(name)) return `[-]${name} failed: reason withheld`;
     return excluded.includes(name) ? `[+]${name} excluded: ok` : `[+]${name} ok`;
   });
-  if (failed.length > 0) return { status: 500, headers, body: `${lines.join('\n')}\n${which} check failed\n` };
+  if (failed.length > 0)
+    return { status: 500, headers, body: `${lines.join('\n')}\n${which} check failed\n` };
   return { status: 200, headers, body: `${lines.join('\n')}\n${which} check passed\n` };
 }
 
@@ -157,7 +167,11 @@ export function makeChecks(parts: {
     name: 'shutdown',
     run: () => (parts.stopping() ? 'process is shutting down' : undefined),
   };
-  const tail = [alwaysHealthy('autoregister-completion'), hook('apiservice-openapi-controller'), hook('apiservice-openapiv3-controller')];
+  const tail = [
+    alwaysHealthy('autoregister-completion'),
+    hook('apiservice-openapi-controller'),
+    hook('apiservice-openapiv3-controller'),
+  ];
   const live = [alwaysHealthy('ping'), alwaysHealthy('log'), etcd, ...hooks.map(hook), ...tail];
   const ready = [
     alwaysHealthy('ping'),

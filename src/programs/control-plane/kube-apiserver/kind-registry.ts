@@ -1,4 +1,5 @@
-// The API server's link to the kind registry of `api/`: the built-in kinds, their decoding and their patching.
+// The API server's link to the kind registry of `api/`: the built-in kinds, their decoding and
+// their patching.
 import type { KindDeclaration } from '#api/contract.ts';
 import { decodeObject, type Decoded } from '#api/meta/decode.ts';
 import type { PatchSchema } from '#api/meta/patch/schema.ts';
@@ -12,19 +13,34 @@ export { formatFieldError } from '#api/validation/field-error.ts';
 
 /** Everything the server serves from the start. */
 export function builtInResources(): readonly ServedResource[] {
-  return kinds.map((declaration) => ({ declaration, groupVersion: groupVersionOf(declaration), ...conversionOf(declaration) }));
+  return kinds.map((declaration) => ({
+    declaration,
+    groupVersion: groupVersionOf(declaration),
+    ...conversionOf(declaration),
+  }));
 }
 
-function conversionOf(declaration: KindDeclaration): Pick<ServedResource, 'fromStorage' | 'toStorage'> {
+function conversionOf(
+  declaration: KindDeclaration,
+): Pick<ServedResource, 'fromStorage' | 'toStorage'> {
   if (declaration.group === 'events.k8s.io' && declaration.kind === 'Event')
     return { fromStorage: eventFromStorage, toStorage: eventToStorage };
-  if (declaration.group === 'autoscaling' && declaration.version === 'v1' && declaration.resource === 'horizontalpodautoscalers')
+  if (
+    declaration.group === 'autoscaling' &&
+    declaration.version === 'v1' &&
+    declaration.resource === 'horizontalpodautoscalers'
+  )
     return { fromStorage: autoscalerFromStorage, toStorage: autoscalerToStorage };
   return {};
 }
 
-export function decodeKind(value: unknown, declaration: KindDeclaration, definition = declaration.definition): Decoded<unknown> {
-  if (declaration.custom !== undefined && definition === declaration.definition) return declaration.custom.decode(value as object);
+export function decodeKind(
+  value: unknown,
+  declaration: KindDeclaration,
+  definition = declaration.definition,
+): Decoded<unknown> {
+  if (declaration.custom !== undefined && definition === declaration.definition)
+    return declaration.custom.decode(value as object);
   return decodeObject(value, definition);
 }
 

@@ -16,7 +16,10 @@ const deployment = (name: string, replicas = 2): Any => ({
   spec: {
     replicas,
     selector: { matchLabels: { app: name } },
-    template: { metadata: { labels: { app: name } }, spec: { containers: [{ name: 'c', image: 'nginx:1.27' }] } },
+    template: {
+      metadata: { labels: { app: name } },
+      spec: { containers: [{ name: 'c', image: 'nginx:1.27' }] },
+    },
   },
 });
 
@@ -28,7 +31,11 @@ describe('watches', () => {
       const maps = core('configmaps');
       const list = yield* client.list(maps, 'default');
       const stream = yield* client.stream('GET', '/api/v1/namespaces/default/configmaps', {
-        query: { watch: 'true', labelSelector: 'on=yes', resourceVersion: list.metadata.resourceVersion ?? '' },
+        query: {
+          watch: 'true',
+          labelSelector: 'on=yes',
+          resourceVersion: list.metadata.resourceVersion ?? '',
+        },
       });
       host.tasks.spawn(
         'read',
@@ -40,22 +47,38 @@ describe('watches', () => {
           }
         })(),
       );
-      yield* client.create(maps, 'default', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } } as ApiObject);
+      yield* client.create(maps, 'default', {
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { name: 'a' },
+      } as ApiObject);
       for (const on of ['yes', 'no', 'yes'])
-        yield* client.patch(maps, 'default', 'a', 'application/merge-patch+json', { metadata: { labels: { on } } });
-      yield* client.patch(maps, 'default', 'a', 'application/merge-patch+json', { data: { x: '1' } });
+        yield* client.patch(maps, 'default', 'a', 'application/merge-patch+json', {
+          metadata: { labels: { on } },
+        });
+      yield* client.patch(maps, 'default', 'a', 'application/merge-patch+json', {
+        data: { x: '1' },
+      });
       yield* client.delete(maps, 'default', 'a');
       yield* host.clock.sleep(50);
       stream.close();
       return seen;
     });
-    expect(result).toEqual(['ADDED yes', 'DELETED yes', 'ADDED yes', 'MODIFIED yes', 'DELETED yes']);
+    expect(result).toEqual([
+      'ADDED yes',
+      'DELETED yes',
+      'ADDED yes',
+      'MODIFIED yes',
+      'DELETED yes',
+    ]);
   });
 
   it('answer 410 for a resource version that is too old', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
-      const stream = yield* client.stream('GET', '/api/v1/configmaps', { query: { watch: 'true', resourceVersion: '1' } });
+      const stream = yield* client.stream('GET', '/api/v1/configmaps', {
+        query: { watch: 'true', resourceVersion: '1' },
+      });
       return yield* stream.receive();
     }) as unknown as { type: string; object: { code: number; reason: string; message: string } };
     expect(result).toMatchObject({ type: 'ERROR', object: { code: 410, reason: 'Expired' } });
@@ -69,7 +92,11 @@ describe('watches', () => {
         const informer = startInformer(host, client, core('configmaps'), { namespace: 'default' });
         yield* informer.waitForSync();
         const make = (name: string) =>
-          client.create(core('configmaps'), 'default', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } } as ApiObject);
+          client.create(core('configmaps'), 'default', {
+            apiVersion: 'v1',
+            kind: 'ConfigMap',
+            metadata: { name },
+          } as ApiObject);
         yield* make('a');
         yield* host.clock.sleep(100);
         const before = informer.list().map((each) => each.metadata.name);
@@ -93,10 +120,16 @@ describe('lists', () => {
     const result = run(function* (client) {
       const maps = core('configmaps');
       for (const name of ['a', 'b', 'c'])
-        yield* client.create(maps, 'default', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } } as ApiObject);
+        yield* client.create(maps, 'default', {
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: { name },
+        } as ApiObject);
       const first = yield* client.list(maps, 'default', { query: { limit: '2' } });
       yield* client.delete(maps, 'default', 'c');
-      const second = yield* client.list(maps, 'default', { query: { limit: '2', continue: first.metadata.continue ?? '' } });
+      const second = yield* client.list(maps, 'default', {
+        query: { limit: '2', continue: first.metadata.continue ?? '' },
+      });
       return [
         first.items.map((each) => each.metadata.name),
         first.metadata.remainingItemCount,
@@ -116,13 +149,9 @@ describe('lists', () => {
       })).body;
     }) as Any;
     expect(table.kind).toBe('Table');
-    expect(table['columnDefinitions'].slice(0, 5).map((each: { name: string }) => each.name)).toEqual([
-      'Name',
-      'Ready',
-      'Up-to-date',
-      'Available',
-      'Age',
-    ]);
+    expect(
+      table['columnDefinitions'].slice(0, 5).map((each: { name: string }) => each.name),
+    ).toEqual(['Name', 'Ready', 'Up-to-date', 'Available', 'Age']);
     expect(table['rows'][0].cells.slice(0, 2)).toEqual(['web', '0/2']);
     expect(table['rows'][0].object.kind).toBe('PartialObjectMetadata');
   });

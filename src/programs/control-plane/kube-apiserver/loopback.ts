@@ -1,4 +1,5 @@
-// The server's requests to itself: the same stages from admission on, without the network, as system:apiserver.
+// The server's requests to itself: the same stages from admission on, without the network, as
+// system:apiserver.
 import { ApiError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpRequest } from '#wire/http.ts';
@@ -18,7 +19,9 @@ export class Loopback {
       headers: { 'user-agent': 'kube-apiserver', 'content-type': 'application/json' },
       ...(body === undefined ? {} : { body }),
     };
-    const answer = yield* this.handler.handle(createApiRequest(request, parseRequestInfo(request), apiserverUser));
+    const answer = yield* this.handler.handle(
+      createApiRequest(request, parseRequestInfo(request), apiserverUser),
+    );
     return 'run' in answer ? undefined : answer.body;
   }
 

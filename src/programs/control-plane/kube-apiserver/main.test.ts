@@ -21,7 +21,10 @@ describe('kube-apiserver', () => {
       const made = yield* client.create(configMaps, 'default', configMap('a', { x: '1' }));
       const read = yield* client.get<ReturnType<typeof configMap>>(configMaps, 'default', 'a');
       const list = yield* client.list(configMaps, 'default');
-      const updated = yield* client.update<ReturnType<typeof configMap>>(configMaps, 'default', { ...read, data: { x: '2' } });
+      const updated = yield* client.update<ReturnType<typeof configMap>>(configMaps, 'default', {
+        ...read,
+        data: { x: '2' },
+      });
       const deleted = yield* client.delete(configMaps, 'default', 'a');
       return {
         sameUid: made.metadata.uid === read.metadata.uid,
@@ -54,7 +57,11 @@ describe('kube-apiserver', () => {
     ],
     ['no namespace', 'namespace', 'namespaces "nowhere" not found'],
     ['no resource', 'resource', 'the server could not find the requested resource'],
-    ['system namespace', 'immortal', 'namespaces "default" is forbidden: this namespace may not be deleted'],
+    [
+      'system namespace',
+      'immortal',
+      'namespaces "default" is forbidden: this namespace may not be deleted',
+    ],
   ])('refuses: %s', (_, what, message) => {
     const { run } = startTestApiserver();
     expect(
@@ -88,7 +95,9 @@ describe('kube-apiserver', () => {
       function* (client, host) {
         const changes: string[] = [];
         const informer = startInformer(host, client, configMaps, { namespace: 'default' });
-        informer.onChange((change) => changes.push(`${change.type} ${change.object.metadata.name}`));
+        informer.onChange((change) =>
+          changes.push(`${change.type} ${change.object.metadata.name}`),
+        );
         yield* informer.waitForSync();
         const other = createApiClient(host, { server: 'https://10.0.0.1:6443', tls: admin });
         yield* other.create(configMaps, 'default', configMap('a'));

@@ -1,5 +1,5 @@
-// kube-apiserver: the only component that reads and writes the cluster's state. Assembles the request stages, starts the background tasks
-// and serves.
+// kube-apiserver: the only component that reads and writes the cluster's state. Assembles the
+// request stages, starts the background tasks and serves.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { ExitCode, Host, Listener, Program } from '#kernel/host.ts';
@@ -8,7 +8,11 @@ import { serveHttp } from '#wire/http-server.ts';
 import { loadCertificates, loadKeyPair } from '#wire/tls-handshake.ts';
 import type { TlsIdentity } from '#wire/tls.ts';
 import { AdmissionChain } from './admission/chain.ts';
-import { mutatingPolicyProblems, validatingPolicyProblems, webhookProblems } from './admission/policy/compile-check.ts';
+import {
+  mutatingPolicyProblems,
+  validatingPolicyProblems,
+  webhookProblems,
+} from './admission/policy/compile-check.ts';
 import { WebhookCaller } from './admission/webhook/webhook-caller.ts';
 import { builtInResources } from './kind-registry.ts';
 import { CustomResources } from './apiextensions/custom-resources.ts';
@@ -77,16 +81,25 @@ export interface ServerParts {
 const binary: Binary = {
   name: 'kube-apiserver',
   flags: apiserverFlags,
-  help: { 'enable-admission-plugins': `plugins to enable besides the default ones (${pluginNames.on.join(', ')})` },
+  help: {
+    'enable-admission-plugins': `plugins to enable besides the default ones (${pluginNames.on.join(', ')})`,
+  },
 };
 
-export const createKubeApiserver = (prepare: (parts: ServerParts) => void = () => undefined): Program => ({
+export const createKubeApiserver = (
+  prepare: (parts: ServerParts) => void = () => undefined,
+): Program => ({
   name: 'kube-apiserver',
   *main(host, args): Task<ExitCode> {
-    const started = readSettings(host, binary, { args, version: imageVersion(host) }, (flags, gaps) => ({
-      ...parseConfig(flags, host.network.address, gaps),
-      encryption: readEncryption(host, flags.get('encryption-provider-config'), gaps),
-    }));
+    const started = readSettings(
+      host,
+      binary,
+      { args, version: imageVersion(host) },
+      (flags, gaps) => ({
+        ...parseConfig(flags, host.network.address, gaps),
+        encryption: readEncryption(host, flags.get('encryption-provider-config'), gaps),
+      }),
+    );
     if (typeof started === 'number') return started;
     const { config } = started;
     const terminate = host.signals.catchTerminate();
@@ -100,7 +113,12 @@ export const createKubeApiserver = (prepare: (parts: ServerParts) => void = () =
       audit = AuditLog.open(host, config);
       etcdTls = identity(host, config.etcdCertFile, config.etcdKeyFile, config.etcdCaFile);
       serving = identity(host, config.tlsCertFile, config.tlsKeyFile, config.clientCaFile);
-      kubeletTls = identity(host, config.kubeletClientCertFile, config.kubeletClientKeyFile, config.kubeletCaFile);
+      kubeletTls = identity(
+        host,
+        config.kubeletClientCertFile,
+        config.kubeletClientKeyFile,
+        config.kubeletCaFile,
+      );
       proxyTls = identity(host, config.proxyClientCertFile, config.proxyClientKeyFile, undefined);
     } catch (error) {
       host.output.error(`Error: ${(error as Error).message}\n`);
@@ -114,7 +132,9 @@ export const createKubeApiserver = (prepare: (parts: ServerParts) => void = () =
       listener = host.network.listen(`:${config.securePort}`, { family: 'client' });
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
-      host.output.error(`Error: failed to create listener: failed to listen on 0.0.0.0:${config.securePort}: ${error.message}\n`);
+      host.output.error(
+        `Error: failed to create listener: failed to listen on 0.0.0.0:${config.securePort}: ${error.message}\n`,
+      );
       return 1;
     }
     const stopping = host.tasks.latch();
@@ -124,11 +144,19 @@ export const createKubeApiserver = (prepare: (parts: ServerParts) => void = () =
         tls: { ...serving, clientAuth: 'request' },
         stopping,
         streamFamily: (request) =>
-          request.query.some(([name, value]) => name === 'watch' && value !== 'false' && value !== '0') ? 'watch' : undefined,
-        onHandshakeError: (remote, problem) => host.output.error(`http: TLS handshake error from ${remote}: ${problem}\n`),
+          request.query.some(
+            ([name, value]) => name === 'watch' && value !== 'false' && value !== '0',
+          )
+            ? 'watch'
+            : undefined,
+        onHandshakeError: (remote, problem) =>
+          host.output.error(`http: TLS handshake error from ${remote}: ${problem}\n`),
       }),
     );
-    host.trace.emit<ApiserverEvent>({ type: 'apiserver.started', address: `${config.advertiseAddress}:${config.securePort}` });
+    host.trace.emit<ApiserverEvent>({
+      type: 'apiserver.started',
+      address: `${config.advertiseAddress}:${config.securePort}`,
+    });
     host.output.error(`"Serving securely" address="[::]:${config.securePort}"\n`);
     yield* server.start();
     recordGaps(host, started, { component: binary.name, host: host.hostname }, (event) =>
@@ -141,9 +169,17 @@ export const createKubeApiserver = (prepare: (parts: ServerParts) => void = () =
 
 export const kubeApiserver = createKubeApiserver();
 
-function identity(host: Host, certFile: string | undefined, keyFile: string | undefined, caFile: string | undefined): TlsIdentity {
+function identity(
+  host: Host,
+  certFile: string | undefined,
+  keyFile: string | undefined,
+  caFile: string | undefined,
+): TlsIdentity {
   return definedFields({
-    own: certFile === undefined || keyFile === undefined ? undefined : loadKeyPair(host, certFile, keyFile),
+    own:
+      certFile === undefined || keyFile === undefined
+        ? undefined
+        : loadKeyPair(host, certFile, keyFile),
     trust: caFile === undefined ? undefined : loadCertificates(host, caFile),
   });
 }
@@ -170,7 +206,11 @@ const ownCollections = [
   'prioritylevelconfigurations',
 ];
 
-function addValidationHooks(hooks: Map<string, KindHooks>, guard: RoleGuard, watchCaches: WatchCaches): void {
+function addValidationHooks(
+  hooks: Map<string, KindHooks>,
+  guard: RoleGuard,
+  watchCaches: WatchCaches,
+): void {
   for (const prefix of ['roles', 'clusterroles']) hooks.set(prefix, guard.roles);
   for (const prefix of ['rolebindings', 'clusterrolebindings']) hooks.set(prefix, guard.bindings);
   hooks.set('validatingadmissionpolicies', { validate: validatingPolicyProblems });
@@ -206,7 +246,9 @@ function exposeCaches(host: Host, hub: WatchHub): void {
     })),
   );
   host.trace.expose('contents', () =>
-    hub.all.filter((cache) => cache.ready).map((cache): CacheContents => ({ prefix: cache.prefix, revisions: cache.revisions() })),
+    hub.all
+      .filter((cache) => cache.ready)
+      .map((cache): CacheContents => ({ prefix: cache.prefix, revisions: cache.revisions() })),
   );
 }
 
@@ -230,12 +272,26 @@ function createServer(
   const authorizer = new Authorizer(config, watchCaches);
   const flowControl = new FlowControl(host, config, watchCaches);
   const webhooks = new WebhookCaller(host, watchCaches);
-  const admission = new AdmissionChain(config, { host, config, watchCaches, storage, authorizer, resources: table, webhooks }, (name) =>
-    loopback.create('/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name } }),
+  const admission = new AdmissionChain(
+    config,
+    { host, config, watchCaches, storage, authorizer, resources: table, webhooks },
+    (name) =>
+      loopback.create('/api/v1/namespaces', {
+        apiVersion: 'v1',
+        kind: 'Namespace',
+        metadata: { name },
+      }),
   );
   const hooks = new Map<string, KindHooks>();
   const leases = new EventLeases(host, etcd, config.eventTtlSeconds);
-  const store = new RestStore({ host, storage, watchCaches, admission, hooks, eventLease: () => leases.current() });
+  const store = new RestStore({
+    host,
+    storage,
+    watchCaches,
+    admission,
+    hooks,
+    eventLease: () => leases.current(),
+  });
   hooks.set('services/specs', new ServiceAddresses(host, storage, watchCaches, config));
   addValidationHooks(hooks, new RoleGuard(authorizer, storage), watchCaches);
   const listWatch = new ListWatch({ host, storage, watchCaches, hub });
@@ -247,7 +303,15 @@ function createServer(
       store,
       listWatch,
       handler,
-      pods: new PodSubresources({ host, config, store, storage, watchCaches, admission, kubeletTls }),
+      pods: new PodSubresources({
+        host,
+        config,
+        store,
+        storage,
+        watchCaches,
+        admission,
+        kubeletTls,
+      }),
       reviews: new Reviews(authenticator, authorizer, () => host.clock.wallMs()),
       tokens: new TokenRequests({ host, config, store, storage, watchCaches, admission }),
       components: new ComponentStatuses(host, etcd),
@@ -259,7 +323,10 @@ function createServer(
   const remotes = new RemoteServices(host, table, watchCaches, proxyTls);
   const availability = new AvailabilityController(host, remotes, loopback);
   const startHooks = new StartHooks(host, config, loopback, table);
-  const reconciler = config.endpointReconcilerType === 'none' ? undefined : new EndpointReconciler(host, config, etcd, loopback);
+  const reconciler =
+    config.endpointReconcilerType === 'none'
+      ? undefined
+      : new EndpointReconciler(host, config, etcd, loopback);
   let stopping = false;
   const needed = [...admission.requiredCollections, ...ownCollections];
   const synced = (): boolean => needed.every((prefix) => watchCaches.cache(prefix).ready);
@@ -272,12 +339,23 @@ function createServer(
   const version = imageVersion(host);
   const nonResource = new NonResource({
     discovery: new Discovery(table, `${config.advertiseAddress}:${config.securePort}`, remotes),
-    openApi: new OpenApi(table, { title: 'Kubernetes', version }, () => host.clock.wallMs(), remotes),
+    openApi: new OpenApi(
+      table,
+      { title: 'Kubernetes', version },
+      () => host.clock.wallMs(),
+      remotes,
+    ),
     checks,
-    metrics: () => apiserverMetrics(host, { startedMs, pipeline, hub, etcd, table, flowControl, version }),
+    metrics: () =>
+      apiserverMetrics(host, { startedMs, pipeline, hub, etcd, table, flowControl, version }),
     onReadiness: readinessTracer(host),
     version: () => versionInfo(version),
-    own: (path) => answerOwnPath(path, { config, accountKeys: authenticator.publicKeys, priorityLevels: () => flowControl.dump() }),
+    own: (path) =>
+      answerOwnPath(path, {
+        config,
+        accountKeys: authenticator.publicKeys,
+        priorityLevels: () => flowControl.dump(),
+      }),
   });
   const pipeline: Pipeline = new Pipeline({
     host,

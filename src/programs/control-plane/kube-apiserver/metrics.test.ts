@@ -6,7 +6,11 @@ describe('/metrics', () => {
     const { run } = startTestApiserver();
     const text = run(function* (client) {
       const configMaps = { group: '', version: 'v1', resource: 'configmaps' };
-      const made = yield* client.create(configMaps, 'default', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } });
+      const made = yield* client.create(configMaps, 'default', {
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        metadata: { name: 'a' },
+      });
       yield* client.create(
         configMaps,
         'default',
@@ -30,8 +34,17 @@ describe('/metrics', () => {
       yield* client.raw('GET', '/version');
       return (yield* client.raw('GET', '/metrics')).body as string;
     });
-    const requests = (text as string).split('\n').filter((line) => line.startsWith('apiserver_request_total{'));
-    const row = (code: number, dryRun: string, group: string, resource: string, scope: string, verb: string): string =>
+    const requests = (text as string)
+      .split('\n')
+      .filter((line) => line.startsWith('apiserver_request_total{'));
+    const row = (
+      code: number,
+      dryRun: string,
+      group: string,
+      resource: string,
+      scope: string,
+      verb: string,
+    ): string =>
       `apiserver_request_total{code="${code}",component="apiserver",dry_run="${dryRun}",group="${group}",resource="${resource}",scope="${scope}",subresource="",verb="${verb}",version="v1"} 1`;
     expect(requests).toEqual(
       expect.arrayContaining([
@@ -53,9 +66,13 @@ describe('/metrics', () => {
     expect(text).toMatch(
       /^apiserver_request_duration_seconds_bucket\{component="apiserver",dry_run="",group="",resource="configmaps",scope="resource",subresource="",verb="POST",version="v1",le="60"\} 1$/m,
     );
-    expect(text).toMatch(/^etcd_request_duration_seconds_count\{group="",operation="create",resource="configmaps"\} [1-9]/m);
+    expect(text).toMatch(
+      /^etcd_request_duration_seconds_count\{group="",operation="create",resource="configmaps"\} [1-9]/m,
+    );
     expect(text).toContain('\napiserver_current_inflight_requests{request_kind="readOnly"} 1\n');
-    expect(text).toMatch(/^apiserver_flowcontrol_dispatched_requests_total\{flow_schema="exempt",priority_level="exempt"\} [1-9]/m);
+    expect(text).toMatch(
+      /^apiserver_flowcontrol_dispatched_requests_total\{flow_schema="exempt",priority_level="exempt"\} [1-9]/m,
+    );
     expect(text).toMatch(/^apiserver_resource_objects\{group="",resource="configmaps"\} [1-9]/m);
   });
 });

@@ -1,7 +1,17 @@
-// kube-apiserver's /metrics. Names, labels and stability follow upstream's reference; only simulated values are included.
+// kube-apiserver's /metrics. Names, labels and stability follow upstream's reference; only
+// simulated values are included.
 import { ascending } from '#api/meta/order.ts';
 import type { Host } from '#kernel/host.ts';
-import { countUpTo, Histogram, family, latencyBounds, processFamilies, Counter, type Family, type Sample } from '#wire/metrics.ts';
+import {
+  countUpTo,
+  Histogram,
+  family,
+  latencyBounds,
+  processFamilies,
+  Counter,
+  type Family,
+  type Sample,
+} from '#wire/metrics.ts';
 import { buildFamily } from '#images/build-info.ts';
 import type { FlowControl } from './flow-control/flow-control.ts';
 import type { RequestContext, Pipeline } from './pipeline.ts';
@@ -34,7 +44,8 @@ export function apiserverMetrics(
     etcdFamily(etcd, table),
   ];
   if (version !== undefined) families.push(buildFamily(version));
-  if (flowControl !== undefined) families.push(...flowFamilies(flowControl, pipeline.inFlightRequests.values()));
+  if (flowControl !== undefined)
+    families.push(...flowFamilies(flowControl, pipeline.inFlightRequests.values()));
   return families;
 }
 
@@ -49,17 +60,44 @@ function requestFamilies({ answered }: Pipeline): readonly Family[] {
   const total = new Counter();
   const seconds = new Histogram((bucket) => latencyBounds[bucket] ?? Infinity);
   for (const [key, measured] of answered.measured) {
-    const [verb = '', group = '', version = '', resource = '', subresource = '', code = '', collection = '', how = '', dryRun = ''] =
-      key.split('\n');
+    const [
+      verb = '',
+      group = '',
+      version = '',
+      resource = '',
+      subresource = '',
+      code = '',
+      collection = '',
+      how = '',
+      dryRun = '',
+    ] = key.split('\n');
     if (resource === '' && !counted.test(subresource)) continue;
     const scope = scopeLabelOf(resource, verb, collection);
     const verbLabel = verbLabelOf(verb, subresource, how);
-    const about = [resource === '' ? '' : 'apiserver', dryRun, group, resource, scope, subresource, verbLabel, version].join('\n');
+    const about = [
+      resource === '' ? '' : 'apiserver',
+      dryRun,
+      group,
+      resource,
+      scope,
+      subresource,
+      verbLabel,
+      version,
+    ].join('\n');
     total.add(`${code}\n${about}`, countUpTo(Infinity, measured.counts));
     // Streams are excluded from the latency histogram.
     if (verb !== 'watch' && !connecting.has(subresource)) seconds.merge(measured, about);
   }
-  const labels = ['component', 'dry_run', 'group', 'resource', 'scope', 'subresource', 'verb', 'version'];
+  const labels = [
+    'component',
+    'dry_run',
+    'group',
+    'resource',
+    'scope',
+    'subresource',
+    'verb',
+    'version',
+  ];
   return [
     family(
       'histogram',
@@ -76,12 +114,14 @@ function requestFamilies({ answered }: Pipeline): readonly Family[] {
   ];
 }
 
-const isLong = ({ info }: RequestContext): boolean => info.verb === 'watch' || connecting.has(info.subresource);
+const isLong = ({ info }: RequestContext): boolean =>
+  info.verb === 'watch' || connecting.has(info.subresource);
 
 function inflightFamily(inFlightRequests: readonly RequestContext[]): Family {
   const now = { mutating: 0, readOnly: 0 };
   for (const passage of inFlightRequests)
-    if (!isLong(passage)) now[['get', 'list'].includes(passage.info.verb) ? 'readOnly' : 'mutating']++;
+    if (!isLong(passage))
+      now[['get', 'list'].includes(passage.info.verb) ? 'readOnly' : 'mutating']++;
   return family(
     'gauge',
     'apiserver_current_inflight_requests',
@@ -92,12 +132,16 @@ function inflightFamily(inFlightRequests: readonly RequestContext[]): Family {
 
 // ---------------------------------------------------------------- priority and fairness
 
-function flowFamilies(flowControl: FlowControl, inFlightRequests: readonly RequestContext[]): readonly Family[] {
+function flowFamilies(
+  flowControl: FlowControl,
+  inFlightRequests: readonly RequestContext[],
+): readonly Family[] {
   const dispatched = new Counter();
   const rejected = new Counter();
   for (const [key, times] of flowControl.admissions.counts) {
     const [schema = '', level = '', admission = ''] = key.split('\n');
-    if (admission === 'at once' || admission === 'waited') dispatched.add(`${schema}\n${level}`, times);
+    if (admission === 'at once' || admission === 'waited')
+      dispatched.add(`${schema}\n${level}`, times);
     else rejected.add(`${schema}\n${level}\n${admission}`, times);
   }
   const requests = new Counter();
@@ -109,10 +153,22 @@ function flowFamilies(flowControl: FlowControl, inFlightRequests: readonly Reque
     seats.add(key, seated.width);
   }
   const labels = ['flow_schema', 'priority_level'];
-  const limits = flowControl.shapes().map(({ name, seats: most }): Sample => ({ labels: { priority_level: name }, value: most }));
+  const limits = flowControl
+    .shapes()
+    .map(({ name, seats: most }): Sample => ({ labels: { priority_level: name }, value: most }));
   return [
-    family('gauge', 'apiserver_flowcontrol_current_executing_requests', '[BETA] Requests that hold seats.', requests.samples(labels)),
-    family('gauge', 'apiserver_flowcontrol_current_executing_seats', '[BETA] Seats that requests hold.', seats.samples(labels)),
+    family(
+      'gauge',
+      'apiserver_flowcontrol_current_executing_requests',
+      '[BETA] Requests that hold seats.',
+      requests.samples(labels),
+    ),
+    family(
+      'gauge',
+      'apiserver_flowcontrol_current_executing_seats',
+      '[BETA] Seats that requests hold.',
+      seats.samples(labels),
+    ),
     family(
       'counter',
       'apiserver_flowcontrol_dispatched_requests_total',
@@ -123,7 +179,9 @@ function flowFamilies(flowControl: FlowControl, inFlightRequests: readonly Reque
       'gauge',
       'apiserver_flowcontrol_nominal_limit_seats',
       '[BETA] Seats of each priority level.',
-      limits.sort((a, b) => ascending(a.labels?.['priority_level'] ?? '', b.labels?.['priority_level'] ?? '')),
+      limits.sort((a, b) =>
+        ascending(a.labels?.['priority_level'] ?? '', b.labels?.['priority_level'] ?? ''),
+      ),
     ),
     family(
       'counter',
@@ -138,14 +196,22 @@ function flowFamilies(flowControl: FlowControl, inFlightRequests: readonly Reque
 
 /** Object counts, only for resources whose watch cache is filled. */
 function objectFamilies(hub: WatchHub, table: ResourceTable): readonly Family[] {
-  const sizes = new Map(hub.all.filter((cache) => cache.ready).map((cache) => [cache.prefix, cache.size]));
-  const found = new Map<string, { readonly group: string; readonly resource: string; readonly value: number }>();
+  const sizes = new Map(
+    hub.all.filter((cache) => cache.ready).map((cache) => [cache.prefix, cache.size]),
+  );
+  const found = new Map<
+    string,
+    { readonly group: string; readonly resource: string; readonly value: number }
+  >();
   for (const { declaration } of table.all()) {
     const { group, resource, storagePrefix } = declaration;
     const value = sizes.get(`/registry/${storagePrefix}/`);
-    if (value !== undefined && !found.has(storagePrefix)) found.set(storagePrefix, { group, resource, value });
+    if (value !== undefined && !found.has(storagePrefix))
+      found.set(storagePrefix, { group, resource, value });
   }
-  const rows = [...found.values()].sort((a, b) => ascending(`${a.group}/${a.resource}`, `${b.group}/${b.resource}`));
+  const rows = [...found.values()].sort((a, b) =>
+    ascending(`${a.group}/${a.resource}`, `${b.group}/${b.resource}`),
+  );
   return [
     family(
       'gauge',
@@ -157,7 +223,10 @@ function objectFamilies(hub: WatchHub, table: ResourceTable): readonly Family[] 
       'gauge',
       'apiserver_storage_objects',
       '[STABLE] (Deprecated since 1.34.0) Objects that are stored, by resource: see apiserver_resource_objects.',
-      rows.map(({ group, resource, value }) => ({ labels: { resource: group === '' ? resource : `${resource}.${group}` }, value })),
+      rows.map(({ group, resource, value }) => ({
+        labels: { resource: group === '' ? resource : `${resource}.${group}` },
+        value,
+      })),
     ),
   ];
 }
@@ -174,7 +243,8 @@ function etcdFamily({ answered }: EtcdClient, table: ResourceTable): Family {
   for (const [key, measured] of answered.measured) {
     const [operation = '', prefix = ''] = key.split('\n');
     const declaration = byPrefix.get(prefix);
-    if (declaration !== undefined) seconds.merge(measured, `${declaration.group}\n${operation}\n${declaration.resource}`);
+    if (declaration !== undefined)
+      seconds.merge(measured, `${declaration.group}\n${operation}\n${declaration.resource}`);
   }
   return family(
     'histogram',

@@ -1,4 +1,5 @@
-// The stages of a request: authentication, impersonation, flow control, authorization, then the handler. Each stage traces its decision.
+// The stages of a request: authentication, impersonation, flow control, authorization, then the
+// handler. Each stage traces its decision.
 import { merged } from '#api/meta/merged.ts';
 import { readDuration } from '#api/cel/time.ts';
 import { ApiError } from '#client/api-error.ts';
@@ -109,18 +110,30 @@ export class Pipeline {
     context.stage = 'authenticate';
     const authentication = yield* accessControl.authenticate(http, peer);
     if (!('user' in authentication)) {
-      this.host.output.error(`"Unable to authenticate the request" err="${authentication.problem}"\n`);
+      this.host.output.error(
+        `"Unable to authenticate the request" err="${authentication.problem}"\n`,
+      );
       throw unauthorized();
     }
     let { user } = authentication;
-    trace.emit<ApiserverEvent>({ type: 'apiserver.authenticated', user: user.name, groups: user.groups, method: user.method });
+    trace.emit<ApiserverEvent>({
+      type: 'apiserver.authenticated',
+      user: user.name,
+      groups: user.groups,
+      method: user.method,
+    });
     context.audited = this.parts.audit?.begin(http, info, user, peer.remote);
     context.stage = 'authorize';
     const other = accessControl.impersonate?.(user, http);
     if (other !== undefined) {
       user = other;
       if (context.audited !== undefined) context.audited.impersonated = other;
-      trace.emit<ApiserverEvent>({ type: 'apiserver.authenticated', user: user.name, groups: user.groups, method: 'impersonation' });
+      trace.emit<ApiserverEvent>({
+        type: 'apiserver.authenticated',
+        user: user.name,
+        groups: user.groups,
+        method: 'impersonation',
+      });
     }
     context.stage = 'flow-control';
     yield* this.takeSeats(context, user);
@@ -128,11 +141,19 @@ export class Pipeline {
     let attributes = attributesOf(user, info);
     let decision = yield* accessControl.authorize(attributes);
     // A WebSocket opens with GET, but it gives as much power as the POST of SPDY.
-    if (decision.allowed && info.verb === 'get' && info.resource === 'pods' && streamsIntoPod.has(info.subresource)) {
+    if (
+      decision.allowed &&
+      info.verb === 'get' &&
+      info.resource === 'pods' &&
+      streamsIntoPod.has(info.subresource)
+    ) {
       attributes = { ...attributes, verb: 'create' };
       decision = yield* accessControl.authorize(attributes);
     }
-    context.audited?.annotations.set('authorization.k8s.io/decision', decision.allowed ? 'allow' : 'forbid');
+    context.audited?.annotations.set(
+      'authorization.k8s.io/decision',
+      decision.allowed ? 'allow' : 'forbid',
+    );
     context.audited?.annotations.set('authorization.k8s.io/reason', decision.reason);
     trace.emit<ApiserverEvent>({
       type: 'apiserver.authorized',
@@ -144,7 +165,10 @@ export class Pipeline {
     });
     if (!decision.allowed) throw forbiddenFor(attributes, decision.reason);
     context.stage = 'decode';
-    const elsewhere = this.parts.aggregation === undefined ? undefined : yield* this.parts.aggregation.answer(http, user);
+    const elsewhere =
+      this.parts.aggregation === undefined
+        ? undefined
+        : yield* this.parts.aggregation.answer(http, user);
     if (elsewhere !== undefined) return elsewhere;
     if (!info.isResource) return yield* this.parts.nonResource.handle(http, info);
     const request = createApiRequest(http, info, user);
@@ -152,7 +176,8 @@ export class Pipeline {
     try {
       return yield* this.parts.handler.handle(request);
     } finally {
-      if (context.audited !== undefined) for (const [key, value] of request.annotations) context.audited.annotations.set(key, value);
+      if (context.audited !== undefined)
+        for (const [key, value] of request.annotations) context.audited.annotations.set(key, value);
     }
   }
 
@@ -161,28 +186,44 @@ export class Pipeline {
     const { info } = context;
     const { flowControl } = this.parts;
     if (flowControl === undefined) return;
-    const resource = info.isResource ? this.parts.table.find(info.group, info.version, info.resource) : undefined;
+    const resource = info.isResource
+      ? this.parts.table.find(info.group, info.version, info.resource)
+      : undefined;
     const seated = yield* flowControl.enter(user, info, resource?.declaration.storagePrefix);
     if (seated === undefined) return;
     const { admission, schema, level } = seated;
     if (admission === 'at once' || admission === 'waited') context.seated = seated;
     if (admission === 'at once') return;
-    const what = { flowSchema: schema.metadata.name, priorityLevel: level.shape.name, seats: level.shape.seats };
+    const what = {
+      flowSchema: schema.metadata.name,
+      priorityLevel: level.shape.name,
+      seats: level.shape.seats,
+    };
     this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.queued', ...what, outcome: admission });
     if (admission !== 'waited') throw new Rejected(seated.headers);
   }
 
-  private answer(context: RequestContext, answer: HttpResponse | StreamReply): HttpResponse | StreamReply {
+  private answer(
+    context: RequestContext,
+    answer: HttpResponse | StreamReply,
+  ): HttpResponse | StreamReply {
     const streams = 'run' in answer;
     const response = streams ? answer.response : answer;
-    this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.responded', code: response.status, request: context.received });
+    this.host.trace.emit<ApiserverEvent>({
+      type: 'apiserver.responded',
+      code: response.status,
+      request: context.received,
+    });
     if (context.stage === 'decode' || response.status === 429) this.count(context, response.status);
     if (context.audited !== undefined) this.parts.audit?.end(context.audited, response, streams);
     const extra = context.seated?.headers;
     if (extra === undefined && context.audited === undefined) return answer;
     const whole = {
       ...response,
-      headers: merged(response.headers, { ...extra, ...(context.audited === undefined ? {} : { 'audit-id': context.audited.id }) }),
+      headers: merged(response.headers, {
+        ...extra,
+        ...(context.audited === undefined ? {} : { 'audit-id': context.audited.id }),
+      }),
     };
     return streams ? { ...answer, response: whole } : whole;
   }
@@ -190,9 +231,17 @@ export class Pipeline {
   private count({ http, info, beganMs }: RequestContext, code: number): void {
     const { verb, group, version, resource, subresource, namespace, name, isResource } = info;
     // Label only served resources and paths, to keep the number of series bounded.
-    const served = isResource ? this.parts.table.find(group, version, resource)?.declaration : undefined;
-    if (isResource && (served === undefined || (subresource !== '' && !served.subresources.includes(subresource)))) return;
-    const isApply = verb === 'patch' && http.headers['content-type']?.startsWith('application/apply-patch') === true;
+    const served = isResource
+      ? this.parts.table.find(group, version, resource)?.declaration
+      : undefined;
+    if (
+      isResource &&
+      (served === undefined || (subresource !== '' && !served.subresources.includes(subresource)))
+    )
+      return;
+    const isApply =
+      verb === 'patch' &&
+      http.headers['content-type']?.startsWith('application/apply-patch') === true;
     const collectionScope = namespace === '' ? 'cluster' : 'namespace';
     this.answered.observe(
       (this.host.clock.nowMs() - beganMs) / 1000,
@@ -222,12 +271,17 @@ export class Pipeline {
       });
       return {
         status: 429,
-        headers: { 'content-type': 'text/plain; charset=utf-8', 'retry-after': '1', ...error.headers },
+        headers: {
+          'content-type': 'text/plain; charset=utf-8',
+          'retry-after': '1',
+          ...error.headers,
+        },
         body: tooManyText,
       };
     }
     if (!(error instanceof ApiError) && !(error instanceof EtcdError)) {
-      // A bug in Terrarium: trace it for the checkers, respond with 500 and keep serving, as Go does after a panic.
+      // A bug in Terrarium: trace it for the checkers, respond with 500 and keep serving, as Go
+      // does after a panic.
       trace.emit<ApiserverEvent>({
         type: 'apiserver.refused',
         stage: 'store',
@@ -256,7 +310,8 @@ function checkTimeout(info: RequestInfo): void {
   const wanted = info.query.get('timeout') ?? '';
   if (wanted === '' || isLongRunning(info)) return;
   const parsed = readDuration(wanted);
-  if (typeof parsed === 'string') throw badRequest(`invalid timeout specified in the request URL - ${parsed}`);
+  if (typeof parsed === 'string')
+    throw badRequest(`invalid timeout specified in the request URL - ${parsed}`);
 }
 
 const streamsIntoPod = new Set(['exec', 'attach', 'portforward']);
@@ -274,7 +329,8 @@ class Rejected extends PlainError {
 
 function toRefusal(error: ApiError | EtcdError): ApiError {
   if (error instanceof ApiError) return error;
-  if (error.code === 'DeadlineExceeded') return timeout('request did not complete within requested timeout - context deadline exceeded');
+  if (error.code === 'DeadlineExceeded')
+    return timeout('request did not complete within requested timeout - context deadline exceeded');
   return unknownError(error.message);
 }
 
@@ -286,8 +342,14 @@ function stageOf(code: number): Stage {
   return 'store';
 }
 
-function refusalResponse(status: Status, form: ResponseFormat, warnings: readonly string[]): HttpResponse {
+function refusalResponse(
+  status: Status,
+  form: ResponseFormat,
+  warnings: readonly string[],
+): HttpResponse {
   const response = respond(status.code ?? 500, status, form, warnings);
   const wait = status.details?.retryAfterSeconds;
-  return wait === undefined || wait === 0 ? response : { ...response, headers: { ...response.headers, 'retry-after': String(wait) } };
+  return wait === undefined || wait === 0
+    ? response
+    : { ...response, headers: { ...response.headers, 'retry-after': String(wait) } };
 }

@@ -29,13 +29,17 @@ describe('pods', () => {
       'node.kubernetes.io/unreachable',
     ]);
     expect(made.spec.volumes[0].name).toMatch(/^kube-api-access-[a-z0-9]{5}$/);
-    expect(made.spec.containers[0].volumeMounts[0].mountPath).toBe('/var/run/secrets/kubernetes.io/serviceaccount');
+    expect(made.spec.containers[0].volumeMounts[0].mountPath).toBe(
+      '/var/run/secrets/kubernetes.io/serviceaccount',
+    );
     expect(made.status).toMatchObject({ phase: 'Pending', qosClass: 'BestEffort' });
     const stages = events
       .filter((event) => event.machine === 'm1' && event.data.type.startsWith('apiserver.'))
       .map((event) => event.data as unknown as { type: string; plugin?: string; name?: string });
     const from = stages.findLastIndex((stage) => stage.type === 'apiserver.received');
-    expect(stages.slice(from).map((stage) => stage.plugin ?? stage.type.slice('apiserver.'.length))).toEqual([
+    expect(
+      stages.slice(from).map((stage) => stage.plugin ?? stage.type.slice('apiserver.'.length)),
+    ).toEqual([
       'received',
       'authenticated',
       'authorized',
@@ -63,7 +67,10 @@ describe('pods', () => {
       const again = yield* verdict(() => bind(client, 'web', 'n2'));
       const leaving = (yield* client.delete(pods, 'default', 'web')) as Any;
       const still = yield* client.get<Any>(pods, 'default', 'web');
-      yield* client.delete(pods, 'default', 'web', { gracePeriodSeconds: 0, preconditions: { uid: bound.metadata.uid } });
+      yield* client.delete(pods, 'default', 'web', {
+        gracePeriodSeconds: 0,
+        preconditions: { uid: bound.metadata.uid },
+      });
       const gone = yield* verdict(() => client.get(pods, 'default', 'web'));
       return [
         bound.spec['nodeName'],
@@ -88,7 +95,11 @@ describe('pods', () => {
 
   it('get priorities, and the system priority classes are protected', () => {
     const { run } = startTestApiserver();
-    const classes: ResourceRef = { group: 'scheduling.k8s.io', version: 'v1', resource: 'priorityclasses' };
+    const classes: ResourceRef = {
+      group: 'scheduling.k8s.io',
+      version: 'v1',
+      resource: 'priorityclasses',
+    };
     expect(run((client) => verdict(() => client.delete(classes, '', 'system-node-critical')))).toBe(
       'priorityclasses.scheduling.k8s.io "system-node-critical" is forbidden: this is a system priority class and cannot be deleted',
     );
@@ -98,9 +109,15 @@ describe('pods', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
-      const made = (yield* client.create(pods, 'default', pod('web', { schedulingGates: [{ name: 'a.io/x' }] }))) as Any;
+      const made = (yield* client.create(
+        pods,
+        'default',
+        pod('web', { schedulingGates: [{ name: 'a.io/x' }] }),
+      )) as Any;
       const accessControl = (list: readonly string[]) =>
-        client.patch(pods, 'default', 'web', 'application/merge-patch+json', { spec: { schedulingGates: list.map((name) => ({ name })) } });
+        client.patch(pods, 'default', 'web', 'application/merge-patch+json', {
+          spec: { schedulingGates: list.map((name) => ({ name })) },
+        });
       const refused = yield* verdict(() => accessControl(['a.io/x', 'a.io/y']));
       yield* accessControl([]);
       yield* client.subresource('PUT', pods, 'default', 'web', 'status', {
@@ -108,7 +125,11 @@ describe('pods', () => {
         status: { ...made['status'], nominatedNodeName: 'n1' },
       });
       yield* bind(client, 'web');
-      return [made['status'].conditions, refused, (yield* client.get<Any>(pods, 'default', 'web'))['status']];
+      return [
+        made['status'].conditions,
+        refused,
+        (yield* client.get<Any>(pods, 'default', 'web'))['status'],
+      ];
     });
     expect(result).toEqual([
       [
@@ -126,7 +147,13 @@ describe('pods', () => {
         phase: 'Pending',
         qosClass: 'BestEffort',
         conditions: [
-          { type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: expect.any(String), observedGeneration: 2 },
+          {
+            type: 'PodScheduled',
+            status: 'True',
+            lastProbeTime: null,
+            lastTransitionTime: expect.any(String),
+            observedGeneration: 2,
+          },
         ],
       },
     ]);
@@ -153,7 +180,8 @@ describe('pods', () => {
     });
     expect(result).toEqual({
       policy: 'Always',
-      changed: 'Pod "a" is invalid: spec.ephemeralContainers: Forbidden: existing ephemeral containers "tools" may not be changed\n',
+      changed:
+        'Pod "a" is invalid: spec.ephemeralContainers: Forbidden: existing ephemeral containers "tools" may not be changed\n',
       nameless: 'Pod "a" is invalid: spec.ephemeralContainers[0].image: Required value',
     });
   });
@@ -179,33 +207,61 @@ describe('pods', () => {
   });
   it('are resized only within their QoS class, without removing resources or reordering containers', () => {
     const { run } = startTestApiserver();
-    const container = (name: string, resources: object): object => ({ name, image: 'nginx:1.27', resources });
+    const container = (name: string, resources: object): object => ({
+      name,
+      image: 'nginx:1.27',
+      resources,
+    });
     const result = run(function* (client) {
       yield* prepare(client);
       const resized = function* (from: readonly object[], to: readonly object[]): Task<string> {
         yield* client.create(pods, 'default', pod('a', { containers: from }));
         const { metadata } = yield* client.get<Any>(pods, 'default', 'a');
         const output = yield* verdict(() =>
-          client.subresource('PUT', pods, 'default', 'a', 'resize', pod('a', { containers: to }, metadata)),
+          client.subresource(
+            'PUT',
+            pods,
+            'default',
+            'a',
+            'resize',
+            pod('a', { containers: to }, metadata),
+          ),
         );
         yield* client.delete(pods, 'default', 'a', { gracePeriodSeconds: 0 });
         return output.replace('Pod "a" is invalid: ', '').split('\n')[0] ?? '';
       };
       const some = { requests: { cpu: '20m' } };
-      const equal = { requests: { cpu: '20m', memory: '35Mi' }, limits: { cpu: '20m', memory: '35Mi' } };
+      const equal = {
+        requests: { cpu: '20m', memory: '35Mi' },
+        limits: { cpu: '20m', memory: '35Mi' },
+      };
       return [
-        yield* resized([container('a', some)], [container('a', { requests: { cpu: '30m', memory: '1Mi' }, limits: { memory: '2Mi' } })]),
+        yield* resized(
+          [container('a', some)],
+          [container('a', { requests: { cpu: '30m', memory: '1Mi' }, limits: { memory: '2Mi' } })],
+        ),
         yield* resized([container('a', {})], [container('a', some)]),
         yield* resized(
           [container('a', { ...some, limits: { memory: '1Mi' } })],
           [container('a', { requests: { cpu: '20m', memory: '1Mi' } })],
         ),
-        yield* resized([container('a', some), container('b', some)], [container('b', some), container('a', some)]),
+        yield* resized(
+          [container('a', some), container('b', some)],
+          [container('b', some), container('a', some)],
+        ),
         yield* resized([container('a', some), container('b', some)], [container('a', some)]),
-        yield* resized([container('a', some)], [container('a', { requests: { cpu: '20m', 'ephemeral-storage': '1Gi' } })]),
+        yield* resized(
+          [container('a', some)],
+          [container('a', { requests: { cpu: '20m', 'ephemeral-storage': '1Gi' } })],
+        ),
         yield* resized(
           [container('a', equal)],
-          [container('a', { requests: { cpu: '30m', memory: '35Mi' }, limits: { cpu: '20m', memory: '35Mi' } })],
+          [
+            container('a', {
+              requests: { cpu: '30m', memory: '35Mi' },
+              limits: { cpu: '20m', memory: '35Mi' },
+            }),
+          ],
         ),
       ];
     });
@@ -223,7 +279,11 @@ describe('pods', () => {
     const { run } = startTestApiserver();
     const grace = run(function* (client) {
       yield* prepare(client);
-      const made = (yield* client.create(pods, 'default', pod('a', { terminationGracePeriodSeconds: -5 }))) as Any;
+      const made = (yield* client.create(
+        pods,
+        'default',
+        pod('a', { terminationGracePeriodSeconds: -5 }),
+      )) as Any;
       const put = (yield* client.update(pods, 'default', {
         ...made,
         spec: { ...made.spec, terminationGracePeriodSeconds: -1 },
@@ -235,7 +295,11 @@ describe('pods', () => {
   it('are evicted as far as a budget allows', () => {
     const { run } = startTestApiserver();
     const evict = (client: ApiClient, name: string) =>
-      client.subresource('POST', pods, 'default', name, 'eviction', { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } });
+      client.subresource('POST', pods, 'default', name, 'eviction', {
+        apiVersion: 'policy/v1',
+        kind: 'Eviction',
+        metadata: { name },
+      });
     const result = run(function* (client) {
       yield* prepare(client);
       for (const name of ['a', 'b']) {
@@ -250,7 +314,11 @@ describe('pods', () => {
           { subresource: 'status' },
         );
       }
-      const budgets: ResourceRef = { group: 'policy', version: 'v1', resource: 'poddisruptionbudgets' };
+      const budgets: ResourceRef = {
+        group: 'policy',
+        version: 'v1',
+        resource: 'poddisruptionbudgets',
+      };
       const made = yield* client.create<Any>(budgets, 'default', {
         apiVersion: 'policy/v1',
         kind: 'PodDisruptionBudget',
@@ -259,7 +327,13 @@ describe('pods', () => {
       } as Any);
       yield* client.updateStatus(budgets, 'default', {
         ...made,
-        status: { disruptionsAllowed: 1, currentHealthy: 2, desiredHealthy: 1, expectedPods: 2, observedGeneration: 1 },
+        status: {
+          disruptionsAllowed: 1,
+          currentHealthy: 2,
+          desiredHealthy: 1,
+          expectedPods: 2,
+          observedGeneration: 1,
+        },
       } as Any);
       yield* evict(client, 'a');
       return yield* verdict(() => evict(client, 'b'));
@@ -278,7 +352,11 @@ describe('jobs', () => {
         apiVersion: 'batch/v1',
         kind: 'Job',
         metadata: { name: 'pi', labels: {} },
-        spec: { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'pi', image: 'perl' }] } } },
+        spec: {
+          template: {
+            spec: { restartPolicy: 'Never', containers: [{ name: 'pi', image: 'perl' }] },
+          },
+        },
       } as never);
       const put = yield* client.update<Any>(jobs, 'default', made);
       const { uid } = made.metadata;
@@ -289,7 +367,10 @@ describe('jobs', () => {
         'batch.kubernetes.io/job-name': 'pi',
       });
       expect(made.spec['template'].metadata.labels).toEqual(made.metadata.labels);
-      return { isSame: JSON.stringify(put.metadata.labels) === JSON.stringify(made.metadata.labels), generation: put.metadata.generation };
+      return {
+        isSame: JSON.stringify(put.metadata.labels) === JSON.stringify(made.metadata.labels),
+        generation: put.metadata.generation,
+      };
     });
     expect(result).toEqual({ isSame: true, generation: 1 });
   });

@@ -1,11 +1,15 @@
-// Parses a request's path, method and query into the attributes that authorization, admission and storage share.
+// Parses a request's path, method and query into the attributes that authorization, admission and
+// storage share.
 import { memoize } from '#api/meta/memoize.ts';
 import type { HttpRequest } from '#wire/http.ts';
 
 export interface RequestInfo {
   readonly isResource: boolean;
   readonly path: string;
-  /** Lower case, as RBAC knows it: get list watch create update patch delete deletecollection; for other paths the method. */
+  /**
+   * Lower case, as RBAC knows it: get list watch create update patch delete deletecollection; for
+   * other paths the method.
+   */
   readonly verb: string;
   readonly group: string;
   readonly version: string;
@@ -109,7 +113,19 @@ export function parseRequestInfo(request: HttpRequest): RequestInfo {
     if (match !== null) name = match[1] as string;
   } else if (name !== '' && verb === 'get' && watchPrefix) verb = 'watch';
   if (name === '' && verb === 'delete') verb = 'deletecollection';
-  return { isResource: true, path: request.path, verb, group, version, namespace, resource, subresource, name, rest: tail, query };
+  return {
+    isResource: true,
+    path: request.path,
+    verb,
+    group,
+    version,
+    namespace,
+    resource,
+    subresource,
+    name,
+    rest: tail,
+    query,
+  };
 }
 
 const segmentsOf = memoize((path: string): readonly string[] => {
@@ -128,7 +144,9 @@ function decodeSegment(text: string): string {
   }
 }
 
-export const resourceText = (info: Pick<RequestInfo, 'group' | 'resource' | 'subresource'>): string => {
+export const resourceText = (
+  info: Pick<RequestInfo, 'group' | 'resource' | 'subresource'>,
+): string => {
   const base = info.group === '' ? info.resource : `${info.resource}.${info.group}`;
   return info.subresource === '' ? base : `${base}/${info.subresource}`;
 };
@@ -136,4 +154,5 @@ export const resourceText = (info: Pick<RequestInfo, 'group' | 'resource' | 'sub
 const longRunning = new Set(['attach', 'exec', 'proxy', 'log', 'portforward']);
 
 /** Requests that may take as long as they like. */
-export const isLongRunning = ({ verb, subresource }: RequestInfo): boolean => verb === 'watch' || longRunning.has(subresource);
+export const isLongRunning = ({ verb, subresource }: RequestInfo): boolean =>
+  verb === 'watch' || longRunning.has(subresource);

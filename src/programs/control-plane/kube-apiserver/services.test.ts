@@ -21,7 +21,12 @@ describe('services', () => {
   it('keep their node ports when a replacement omits them, and must be named in the replacement', () => {
     const { run } = startTestApiserver();
     const named = (port: number, metadata: object): Any =>
-      ({ apiVersion: 'v1', kind: 'Service', metadata, spec: { type: 'NodePort', ports: [{ port }] } }) as unknown as Any;
+      ({
+        apiVersion: 'v1',
+        kind: 'Service',
+        metadata,
+        spec: { type: 'NodePort', ports: [{ port }] },
+      }) as unknown as Any;
     const result = run(function* (client) {
       const made = yield* client.create<Any>(core('services'), 'default', named(80, { name: 'a' }));
       const path = '/api/v1/namespaces/default/services/a';
@@ -39,7 +44,12 @@ describe('services', () => {
         node.metadata.namespace,
       ];
     });
-    expect(result).toEqual([81, true, 'the name of the object (a based on URL) was undeterminable: name must be provided', undefined]);
+    expect(result).toEqual([
+      81,
+      true,
+      'the name of the object (a based on URL) was undeterminable: name must be provided',
+      undefined,
+    ]);
   });
 
   it('get addresses and node ports, and give them back', () => {
@@ -47,17 +57,30 @@ describe('services', () => {
     const result = run(function* (client) {
       const services = core('services');
       const a = yield* client.create<Any>(services, 'default', service('a', { type: 'NodePort' }));
-      const taken = yield* verdict(() => client.create(services, 'default', service('b', { clusterIP: a.spec['clusterIP'] })));
-      const headless = yield* client.create<Any>(services, 'default', service('h', { clusterIP: 'None' }));
+      const taken = yield* verdict(() =>
+        client.create(services, 'default', service('b', { clusterIP: a.spec['clusterIP'] })),
+      );
+      const headless = yield* client.create<Any>(
+        services,
+        'default',
+        service('h', { clusterIP: 'None' }),
+      );
       const port = a.spec['ports'][0].nodePort;
       yield* client.delete(services, 'default', 'a');
       const again = yield* client.create<Any>(
         services,
         'default',
-        service('c', { type: 'NodePort', clusterIP: a.spec['clusterIP'], ports: [{ port: 80, nodePort: port }] }),
+        service('c', {
+          type: 'NodePort',
+          clusterIP: a.spec['clusterIP'],
+          ports: [{ port: 80, nodePort: port }],
+        }),
       );
       const kubernetes = yield* client.get<Any>(services, 'default', 'kubernetes');
-      const slices = yield* client.list<Any>({ group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }, 'default');
+      const slices = yield* client.list<Any>(
+        { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' },
+        'default',
+      );
       return [
         /^10\.\d+\.\d+\.\d+$/.test(a.spec['clusterIP']),
         port >= 30000 && port <= 32767,
@@ -65,7 +88,9 @@ describe('services', () => {
         headless.spec['clusterIPs'],
         again.spec['ports'][0].nodePort === port,
         kubernetes.spec['clusterIP'],
-        slices.items.flatMap((each) => each['endpoints'].flatMap((endpoint: { addresses: string[] }) => endpoint.addresses)),
+        slices.items.flatMap((each) =>
+          each['endpoints'].flatMap((endpoint: { addresses: string[] }) => endpoint.addresses),
+        ),
       ];
     });
     expect(result).toEqual([true, true, true, ['None'], true, '10.96.0.1', ['10.0.0.1']]);
@@ -76,7 +101,9 @@ describe('services', () => {
     const ranges = { group: 'networking.k8s.io', version: 'v1', resource: 'servicecidrs' };
     const result = run(function* (client) {
       const ask = (name: string): Task<unknown> =>
-        verdict(() => client.create(core('services'), 'default', service(name, { clusterIP: '192.168.0.5' })));
+        verdict(() =>
+          client.create(core('services'), 'default', service(name, { clusterIP: '192.168.0.5' })),
+        );
       const range = yield* client.create<Any>(ranges, '', {
         apiVersion: 'networking.k8s.io/v1',
         kind: 'ServiceCIDR',
@@ -86,7 +113,17 @@ describe('services', () => {
       const early = yield* ask('a');
       yield* client.updateStatus<Any>(ranges, '', {
         ...range,
-        status: { conditions: [{ type: 'Ready', status: 'True', reason: '', message: '', lastTransitionTime: '2026-01-01T00:00:00Z' }] },
+        status: {
+          conditions: [
+            {
+              type: 'Ready',
+              status: 'True',
+              reason: '',
+              message: '',
+              lastTransitionTime: '2026-01-01T00:00:00Z',
+            },
+          ],
+        },
       });
       return [early, yield* ask('a'), yield* ask('b')];
     });
@@ -103,9 +140,17 @@ describe('services', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       const services = core('services');
-      const refusal = (spec: object) => verdict(() => client.create(services, 'default', service('a', spec)));
-      const refused = [yield* refusal({ ipFamilyPolicy: 'RequireDualStack' }), yield* refusal({ ipFamilies: ['IPv6'] })];
-      const { spec: free } = yield* client.create<Any>(services, 'default', service('free', { clusterIP: 'None', selector: undefined }));
+      const refusal = (spec: object) =>
+        verdict(() => client.create(services, 'default', service('a', spec)));
+      const refused = [
+        yield* refusal({ ipFamilyPolicy: 'RequireDualStack' }),
+        yield* refusal({ ipFamilies: ['IPv6'] }),
+      ];
+      const { spec: free } = yield* client.create<Any>(
+        services,
+        'default',
+        service('free', { clusterIP: 'None', selector: undefined }),
+      );
       const { spec: local } = yield* client.create<Any>(
         services,
         'default',
@@ -115,7 +160,8 @@ describe('services', () => {
         ...refused,
         free['ipFamilyPolicy'],
         free['ipFamilies'],
-        local['healthCheckNodePort'] >= 30000 && local['healthCheckNodePort'] !== local['ports'][0].nodePort,
+        local['healthCheckNodePort'] >= 30000 &&
+          local['healthCheckNodePort'] !== local['ports'][0].nodePort,
       ];
     });
     expect(result).toEqual([

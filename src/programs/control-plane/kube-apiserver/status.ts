@@ -10,9 +10,15 @@ export interface ResourceName {
 }
 
 /** `deployments.apps`, `pods` */
-export const qualified = ({ group, resource }: ResourceName): string => (group === '' ? resource : `${resource}.${group}`);
+export const qualified = ({ group, resource }: ResourceName): string =>
+  group === '' ? resource : `${resource}.${group}`;
 
-function failure(code: number, reason: string, message: string, details?: Status['details']): ApiError {
+function failure(
+  code: number,
+  reason: string,
+  message: string,
+  details?: Status['details'],
+): ApiError {
   return new ApiError({
     kind: 'Status',
     apiVersion: 'v1',
@@ -24,7 +30,10 @@ function failure(code: number, reason: string, message: string, details?: Status
   });
 }
 
-const statusDetails = ({ group, resource }: ResourceName, name?: string): NonNullable<Status['details']> => ({
+const statusDetails = (
+  { group, resource }: ResourceName,
+  name?: string,
+): NonNullable<Status['details']> => ({
   ...omitEmpty({ name, group }),
   kind: resource,
 });
@@ -50,12 +59,24 @@ export const conflict = (
   of: ResourceName,
   name: string,
   why = 'the object has been modified; please apply your changes to the latest version and try again',
-): ApiError => failure(409, 'Conflict', `Operation cannot be fulfilled on ${qualified(of)} "${name}": ${why}`, statusDetails(of, name));
+): ApiError =>
+  failure(
+    409,
+    'Conflict',
+    `Operation cannot be fulfilled on ${qualified(of)} "${name}": ${why}`,
+    statusDetails(of, name),
+  );
 export const forbidden = (of: ResourceName, name: string, why: string): ApiError => {
   const subject = name === '' ? qualified(of) : `${qualified(of)} "${name}"`;
-  return failure(403, 'Forbidden', qualified(of) === '' ? `forbidden: ${why}` : `${subject} is forbidden: ${why}`, statusDetails(of, name));
+  return failure(
+    403,
+    'Forbidden',
+    qualified(of) === '' ? `forbidden: ${why}` : `${subject} is forbidden: ${why}`,
+    statusDetails(of, name),
+  );
 };
-export const forbiddenPath = (why: string): ApiError => failure(403, 'Forbidden', `forbidden: ${why}`, {});
+export const forbiddenPath = (why: string): ApiError =>
+  failure(403, 'Forbidden', `forbidden: ${why}`, {});
 export const unauthorized = (): ApiError => failure(401, 'Unauthorized', 'Unauthorized');
 /** The kubelet refused the API server, not the user. */
 export const refusedByKubelet = (code: 401 | 403, text: string): ApiError =>
@@ -65,17 +86,38 @@ export const refusedByKubelet = (code: 401 | 403, text: string): ApiError =>
 export const badRequest = (message: string): ApiError => failure(400, 'BadRequest', message);
 /** The error for built-in kinds. Custom resources have another message. */
 export const methodNotSupported = (of: ResourceName, verb: string): ApiError =>
-  failure(405, 'MethodNotAllowed', `${verb} is not supported on resources of kind "${qualified(of)}"`, statusDetails(of));
+  failure(
+    405,
+    'MethodNotAllowed',
+    `${verb} is not supported on resources of kind "${qualified(of)}"`,
+    statusDetails(of),
+  );
 export const methodNotAllowed = (): ApiError =>
-  failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource', {});
+  failure(
+    405,
+    'MethodNotAllowed',
+    'the server does not allow this method on the requested resource',
+    {},
+  );
 export const definitionTerminating = (of: ResourceName, verb: string): ApiError =>
-  failure(405, 'MethodNotAllowed', `${verb} not allowed while custom resource definition is terminating`, statusDetails(of));
-export const resourceNotFound = (): ApiError => failure(404, 'NotFound', 'the server could not find the requested resource', {});
-export const tooLargeRequest = (message: string): ApiError => failure(413, 'RequestEntityTooLarge', `Request entity too large: ${message}`);
+  failure(
+    405,
+    'MethodNotAllowed',
+    `${verb} not allowed while custom resource definition is terminating`,
+    statusDetails(of),
+  );
+export const resourceNotFound = (): ApiError =>
+  failure(404, 'NotFound', 'the server could not find the requested resource', {});
+export const tooLargeRequest = (message: string): ApiError =>
+  failure(413, 'RequestEntityTooLarge', `Request entity too large: ${message}`);
 export const notAcceptable = (accepted: string): ApiError =>
   failure(406, 'NotAcceptable', `only the following media types are accepted: ${accepted}`);
 export const unsupportedMediaType = (accepted: string): ApiError =>
-  failure(415, 'UnsupportedMediaType', `the body of the request was in an unknown format - accepted media types include: ${accepted}`);
+  failure(
+    415,
+    'UnsupportedMediaType',
+    `the body of the request was in an unknown format - accepted media types include: ${accepted}`,
+  );
 /** An error that upstream does not wrap in a Status: 500 without a reason. */
 export const plainError = (message: string): ApiError => failure(500, '', message);
 export const internalError = (message: string): ApiError =>
@@ -83,30 +125,63 @@ export const internalError = (message: string): ApiError =>
 /** An error that has no Kubernetes reason, e.g. what etcd said. */
 export const unknownError = (message: string, code = 500): ApiError => failure(code, '', message);
 export const timeout = (message: string, retryAfterSeconds = 0): ApiError =>
-  failure(504, 'Timeout', `Timeout: ${message}`, retryAfterSeconds === 0 ? {} : { retryAfterSeconds });
-export const serverTimeout = (of: ResourceName, operation: string, retryAfterSeconds = 2): ApiError =>
+  failure(
+    504,
+    'Timeout',
+    `Timeout: ${message}`,
+    retryAfterSeconds === 0 ? {} : { retryAfterSeconds },
+  );
+export const serverTimeout = (
+  of: ResourceName,
+  operation: string,
+  retryAfterSeconds = 2,
+): ApiError =>
   failure(
     500,
     'ServerTimeout',
     `The ${operation} operation against ${qualified(of)} could not be completed at this time, please try again.`,
     { ...statusDetails(of), name: operation, retryAfterSeconds },
   );
-export const serviceUnavailable = (message: string): ApiError => failure(503, 'ServiceUnavailable', message);
-export const tooManyRequests = (message: string, retryAfterSeconds: number, causes?: NonNullable<Status['details']>['causes']): ApiError =>
-  failure(429, 'TooManyRequests', message, definedFields({ causes, retryAfterSeconds: retryAfterSeconds || undefined }));
+export const serviceUnavailable = (message: string): ApiError =>
+  failure(503, 'ServiceUnavailable', message);
+export const tooManyRequests = (
+  message: string,
+  retryAfterSeconds: number,
+  causes?: NonNullable<Status['details']>['causes'],
+): ApiError =>
+  failure(
+    429,
+    'TooManyRequests',
+    message,
+    definedFields({ causes, retryAfterSeconds: retryAfterSeconds || undefined }),
+  );
 export const expired = (message: string): ApiError => failure(410, 'Expired', message);
 export const resourceVersionTooLarge = (wanted: number, current: number): ApiError =>
   failure(504, 'Timeout', `Timeout: Too large resource version: ${wanted}, current: ${current}`, {
     causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }],
     retryAfterSeconds: 1,
   });
-export const namespaceTerminating = (of: ResourceName, name: string, namespace: string): ApiError => {
-  const base = forbidden(of, name, `unable to create new content in namespace ${namespace} because it is being terminated`).status;
+export const namespaceTerminating = (
+  of: ResourceName,
+  name: string,
+  namespace: string,
+): ApiError => {
+  const base = forbidden(
+    of,
+    name,
+    `unable to create new content in namespace ${namespace} because it is being terminated`,
+  ).status;
   return new ApiError({
     ...base,
     details: {
       ...base.details,
-      causes: [{ reason: 'NamespaceTerminating', message: `namespace ${namespace} is being terminated`, field: 'metadata.namespace' }],
+      causes: [
+        {
+          reason: 'NamespaceTerminating',
+          message: `namespace ${namespace} is being terminated`,
+          field: 'metadata.namespace',
+        },
+      ],
     },
   });
 };
@@ -124,7 +199,10 @@ const reasons: Readonly<Record<FieldError['type'], string>> = {
   TypeInvalid: 'FieldValueTypeInvalid',
 };
 
-/** `Deployment.apps "web" is invalid: [...]`. `format` prints one problem with its field, `formatBody` without. */
+/**
+ * `Deployment.apps "web" is invalid: [...]`. `format` prints one problem with its field,
+ * `formatBody` without.
+ */
 export function invalid(
   group: string,
   kind: string,
@@ -142,12 +220,25 @@ export function invalid(
   const causes = errors.map((error) => {
     const text = format(error);
     const prefix = `${error.field}: `;
-    return { reason: reasons[error.type], message: text.startsWith(prefix) ? text.slice(prefix.length) : text, field: error.field };
+    return {
+      reason: reasons[error.type],
+      message: text.startsWith(prefix) ? text.slice(prefix.length) : text,
+      field: error.field,
+    };
   });
-  return failure(422, 'Invalid', `${group === '' ? kind : `${kind}.${group}`} "${name}" is invalid: ${list}`, {
-    ...definedFields({ name: name || undefined, group: group || undefined, kind: kind || undefined }),
-    causes,
-  });
+  return failure(
+    422,
+    'Invalid',
+    `${group === '' ? kind : `${kind}.${group}`} "${name}" is invalid: ${list}`,
+    {
+      ...definedFields({
+        name: name || undefined,
+        group: group || undefined,
+        kind: kind || undefined,
+      }),
+      causes,
+    },
+  );
 }
 
 export const success = (details?: Status['details']): Status => ({

@@ -20,7 +20,11 @@ import { startStatefulSetController } from './statefulset/controller.ts';
 import { startResourceQuotaController } from './resourcequota/controller.ts';
 import { startPodAutoscaler } from './podautoscaler/controller.ts';
 import { startPersistentVolumeBinder } from './persistentvolume-binder/controller.ts';
-import { startAttributesClassProtection, startClaimProtection, startVolumeProtection } from './volume-protection/controller.ts';
+import {
+  startAttributesClassProtection,
+  startClaimProtection,
+  startVolumeProtection,
+} from './volume-protection/controller.ts';
 import { startPodGcController } from './pod-gc/controller.ts';
 import { startJobController } from './job/controller.ts';
 import { startGarbageCollector } from './garbage-collector/controller.ts';
@@ -87,7 +91,9 @@ const onDemand: typeof controllers = {
   'persistentvolume-expander-controller': startExpandController,
 };
 
-/** Upstream's other controllers. Most of them need a cloud provider or a feature gate that is off. */
+/**
+ * Upstream's other controllers. Most of them need a cloud provider or a feature gate that is off.
+ */
 export const missingControllers = wordsOf(`
   cloud-node-lifecycle-controller device-taint-eviction-controller kube-apiserver-serving-clustertrustbundle-publisher-controller
   legacy-serviceaccount-token-cleaner-controller node-route-controller podcertificaterequest-cleaner-controller selinux-warning-controller
@@ -125,12 +131,16 @@ function fullName(item: string): string {
   return `${aliases.get(name) ?? name.replace(/-controller$/, '')}-controller`;
 }
 
-/** Throws upstream's error for an unknown name in --controllers. Adds the controllers that we lack to `gaps`. */
+/**
+ * Throws upstream's error for an unknown name in --controllers. Adds the controllers that we lack
+ * to `gaps`.
+ */
 export function checkControllerNames(chosen: readonly string[], gaps: string[]): void {
   for (const item of chosen) {
     const name = fullName(item);
     if (item === '*' || name in controllers || name in onDemand) continue;
-    if (!missingControllers.includes(name)) throw new PlainError(`"${item.replace(/^-/, '')}" is not in the list of known controllers`);
+    if (!missingControllers.includes(name))
+      throw new PlainError(`"${item.replace(/^-/, '')}" is not in the list of known controllers`);
     if (!item.startsWith('-')) gaps.push(`the ${name}`);
   }
 }

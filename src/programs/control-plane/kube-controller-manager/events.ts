@@ -1,4 +1,5 @@
-// Trace events of kube-controller-manager: which controller reconciled which object, and its decision.
+// Trace events of kube-controller-manager: which controller reconciled which object, and its
+// decision.
 
 export type ControllerManagerEvent =
   | { readonly type: 'controller.started'; readonly controller: string }
@@ -13,16 +14,28 @@ export type ControllerManagerEvent =
       readonly decision: Decision;
     }
   /** The attempt failed and will be tried again. */
-  | { readonly type: 'controller.retry'; readonly controller: string; readonly key: string; readonly message: string }
+  | {
+      readonly type: 'controller.retry';
+      readonly controller: string;
+      readonly key: string;
+      readonly message: string;
+    }
   /** Node lifecycle saw a node go silent, or come back. */
   | { readonly type: 'controller.node-silent' | 'controller.node-back'; readonly node: string }
   /** A zone changed state: `Normal`, `PartialDisruption`, `FullDisruption`. */
   | { readonly type: 'controller.zone-state'; readonly zone: string; readonly state: string };
 
-/** The difference between desired and actual state, as data that the page can word in any language. */
+/**
+ * The difference between desired and actual state, as data that the page can word in any language.
+ */
 export type Decision =
   | { readonly says: 'new-set'; readonly name: string; readonly replicas: number }
-  | { readonly says: 'scale-set'; readonly name: string; readonly from: number; readonly to: number }
+  | {
+      readonly says: 'scale-set';
+      readonly name: string;
+      readonly from: number;
+      readonly to: number;
+    }
   | { readonly says: 'too-few' | 'too-many'; readonly count: number; readonly wanted: number }
   | { readonly says: 'nodes'; readonly creating: number; readonly removing: number }
   | { readonly says: 'create'; readonly kind: string; readonly name: string }

@@ -1,5 +1,6 @@
-// Compares the controllers' requests with a real control plane's (test/recordings/flows): their kinds (actor, verb, resource), their
-// order and roughly their number. Conflicts are random and not compared.
+// Compares the controllers' requests with a real control plane's (test/recordings/flows): their
+// kinds (actor, verb, resource), their order and roughly their number. Conflicts are random and not
+// compared.
 import { describe, expect, test } from 'vitest';
 import { readRecording } from '#api/testing/reference.ts';
 import { kubeControllerManager } from './main.ts';
@@ -12,26 +13,44 @@ interface Recorded {
   readonly code: number;
 }
 
-/** `deployment update apps/deployments/status`, without kubelets, the person, discovery and what conflicts. */
+/**
+ * `deployment update apps/deployments/status`, without kubelets, the person, discovery and what
+ * conflicts.
+ */
 function recorded(name: string): string[] {
   const { requests } = readRecording<{ requests: Recorded[] }>(`flows/${name}.json`);
   return requests
-    .filter(({ user, code, resource }) => user.startsWith('system:serviceaccount:kube-system:') && code < 300 && resource !== '')
+    .filter(
+      ({ user, code, resource }) =>
+        user.startsWith('system:serviceaccount:kube-system:') && code < 300 && resource !== '',
+    )
     .map(
       ({ user, verb, resource }) =>
         `${user.replace('system:serviceaccount:kube-system:', '').replace(/-controller$/, '')} ${verb} ${resource}`,
     );
 }
 
-const groupOf: Readonly<Record<string, string>> = { deployments: 'apps/', replicasets: 'apps/', endpointslices: 'discovery.k8s.io/' };
+const groupOf: Readonly<Record<string, string>> = {
+  deployments: 'apps/',
+  replicasets: 'apps/',
+  endpointslices: 'discovery.k8s.io/',
+};
 
 function made(requests: readonly FakeRequest[], fromMs: number): string[] {
   return requests
     .filter(
       ({ atMs, user, verb, resource, code }) =>
-        atMs >= fromMs && user.startsWith('sa:') && verb !== 'watch' && verb !== 'list' && code < 300 && resource !== '',
+        atMs >= fromMs &&
+        user.startsWith('sa:') &&
+        verb !== 'watch' &&
+        verb !== 'list' &&
+        code < 300 &&
+        resource !== '',
     )
-    .map(({ user, verb, resource }) => `${user.slice(3)} ${verb} ${groupOf[resource.split('/')[0] ?? ''] ?? ''}${resource}`);
+    .map(
+      ({ user, verb, resource }) =>
+        `${user.slice(3)} ${verb} ${groupOf[resource.split('/')[0] ?? ''] ?? ''}${resource}`,
+    );
 }
 
 function counts(list: readonly string[]): Map<string, number> {
@@ -46,7 +65,11 @@ function cluster(graceFlag = '--node-monitor-grace-period=1h'): FakeCluster {
     [
       {
         program: 'kube-controller-manager',
-        args: ['--use-service-account-credentials=true', '--root-ca-file=/etc/kubernetes/pki/ca.crt', graceFlag],
+        args: [
+          '--use-service-account-credentials=true',
+          '--root-ca-file=/etc/kubernetes/pki/ca.crt',
+          graceFlag,
+        ],
       },
     ],
   );
@@ -58,14 +81,22 @@ function cluster(graceFlag = '--node-monitor-grace-period=1h'): FakeCluster {
 
 const service: AnyObject = {
   metadata: { name: 'web' },
-  spec: { selector: { app: 'web' }, clusterIP: '10.96.0.20', ipFamilies: ['IPv4'], ports: [{ port: 80, protocol: 'TCP', targetPort: 80 }] },
+  spec: {
+    selector: { app: 'web' },
+    clusterIP: '10.96.0.20',
+    ipFamilies: ['IPv4'],
+    ports: [{ port: 80, protocol: 'TCP', targetPort: 80 }],
+  },
 };
 const deployment = (replicas: number, image = 'nginx:1'): AnyObject => ({
   metadata: { name: 'web', labels: { app: 'web' } },
   spec: {
     replicas,
     selector: { matchLabels: { app: 'web' } },
-    template: { metadata: { labels: { app: 'web' } }, spec: { nodeName: 'n1', containers: [{ name: 'c', image }] } },
+    template: {
+      metadata: { labels: { app: 'web' } },
+      spec: { nodeName: 'n1', containers: [{ name: 'c', image }] },
+    },
     strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: '25%', maxUnavailable: '25%' } },
     progressDeadlineSeconds: 600,
     revisionHistoryLimit: 10,
@@ -78,7 +109,10 @@ const causes: readonly (readonly [string, string])[] = [
   ['replicaset create pods', 'replicaset create events'],
   ['replicaset create pods', 'replicaset update apps/replicasets/status'],
   ['deployment update apps/replicasets', 'replicaset delete pods'],
-  ['generic-garbage-collector get apps/replicasets', 'generic-garbage-collector delete apps/replicasets'],
+  [
+    'generic-garbage-collector get apps/replicasets',
+    'generic-garbage-collector delete apps/replicasets',
+  ],
   ['generic-garbage-collector delete apps/replicasets', 'generic-garbage-collector get pods'],
   ['generic-garbage-collector get pods', 'generic-garbage-collector delete pods'],
 ];
@@ -91,7 +125,10 @@ function compare(name: string, fake: FakeCluster, fromMs: number): void {
   // Repeated events are patched, new ones created.
   for (const map of [real, ours])
     for (const actor of ['deployment', 'replicaset']) {
-      map.set(`${actor} write events`, (map.get(`${actor} create events`) ?? 0) + (map.get(`${actor} patch events`) ?? 0));
+      map.set(
+        `${actor} write events`,
+        (map.get(`${actor} create events`) ?? 0) + (map.get(`${actor} patch events`) ?? 0),
+      );
       map.delete(`${actor} create events`);
       map.delete(`${actor} patch events`);
     }
@@ -99,7 +136,8 @@ function compare(name: string, fake: FakeCluster, fromMs: number): void {
     [...real.keys()].filter((key) => (real.get(key) ?? 0) > 0).sort(),
   );
   for (const [key, count] of real) {
-    // Statuses and endpoints follow the pods' progress, several changes in one when they come together; everything else is exact.
+    // Statuses and endpoints follow the pods' progress, several changes in one when they come
+    // together; everything else is exact.
     if (/status$|endpoint/.test(key)) continue;
     expect(`${ours.get(key)} x ${key}`).toBe(`${count} x ${key}`);
   }
@@ -153,7 +191,10 @@ describe('requests that follow', () => {
     };
     fake.put('deployments', {
       ...wanted,
-      spec: { ...wanted.spec, template: { ...wanted.spec.template, spec: { ...wanted.spec.template.spec, tolerations } } },
+      spec: {
+        ...wanted.spec,
+        template: { ...wanted.spec.template, spec: { ...wanted.spec.template.spec, tolerations } },
+      },
     });
     beat();
     fake.run(3000);
@@ -163,7 +204,9 @@ describe('requests that follow', () => {
     for (let second = 0; second < 400 && !evicted; second++) {
       beat();
       fake.run(1000);
-      evicted = fake.list('pods', 'default').some(({ metadata }: AnyObject) => metadata.deletionTimestamp !== undefined);
+      evicted = fake
+        .list('pods', 'default')
+        .some(({ metadata }: AnyObject) => metadata.deletionTimestamp !== undefined);
     }
     const mine = (list: readonly string[]): Record<string, number> =>
       Object.fromEntries([...counts(list.filter((entry) => entry.startsWith('node ')))].sort());
@@ -173,9 +216,16 @@ describe('requests that follow', () => {
   test('a drain taints the node as unschedulable', () => {
     const fake = cluster();
     const from = fake.world.nowMs;
-    fake.put('nodes', { ...fake.get('nodes', 'n1'), spec: { ...fake.get('nodes', 'n1').spec, unschedulable: true } });
+    fake.put('nodes', {
+      ...fake.get('nodes', 'n1'),
+      spec: { ...fake.get('nodes', 'n1').spec, unschedulable: true },
+    });
     fake.run(2000);
-    expect(made(fake.requests, from)).toEqual(recorded('drain').filter((entry) => entry.startsWith('node ')));
-    expect(fake.get('nodes', 'n1').spec.taints).toMatchObject([{ key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }]);
+    expect(made(fake.requests, from)).toEqual(
+      recorded('drain').filter((entry) => entry.startsWith('node ')),
+    );
+    expect(fake.get('nodes', 'n1').spec.taints).toMatchObject([
+      { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' },
+    ]);
   });
 });

@@ -1,4 +1,5 @@
-// The names of the real kube-controller-manager's flags. `client/settings/known.ts` explains the notation.
+// The names of the real kube-controller-manager's flags. `client/settings/known.ts` explains the
+// notation.
 import type { KnownNames } from '#client/settings/known.ts';
 
 export const controllerManagerFlags: KnownNames = {

@@ -1,4 +1,5 @@
-// The controllers of Deployments, Services, nodes and garbage, against a fake API server: their reactions and requests.
+// The controllers of Deployments, Services, nodes and garbage, against a fake API server: their
+// reactions and requests.
 import { describe, expect, test } from 'vitest';
 import type { AnyObject } from './testing/fake-cluster.ts';
 import { cluster, template, deployment } from './testing/start-controllers.ts';
@@ -26,7 +27,11 @@ describe('deployment', () => {
       availableReplicas: 2,
       terminatingReplicas: 0,
     });
-    expect(status.conditions.map(({ type, status: is, reason, message }: AnyObject) => `${type}=${is} ${reason}: ${message}`)).toEqual([
+    expect(
+      status.conditions.map(
+        ({ type, status: is, reason, message }: AnyObject) => `${type}=${is} ${reason}: ${message}`,
+      ),
+    ).toEqual([
       'Available=True MinimumReplicasAvailable: Deployment has minimum availability.',
       `Progressing=True NewReplicaSetAvailable: ReplicaSet "${set?.metadata.name}" has successfully progressed.`,
     ]);
@@ -50,19 +55,27 @@ describe('deployment', () => {
       least = Math.min(
         least,
         pods.filter(
-          ({ status, metadata }: AnyObject) => metadata.deletionTimestamp === undefined && status?.conditions?.[0]?.status === 'True',
+          ({ status, metadata }: AnyObject) =>
+            metadata.deletionTimestamp === undefined && status?.conditions?.[0]?.status === 'True',
         ).length,
       );
-      most = Math.max(most, pods.filter(({ metadata }: AnyObject) => metadata.deletionTimestamp === undefined).length);
+      most = Math.max(
+        most,
+        pods.filter(({ metadata }: AnyObject) => metadata.deletionTimestamp === undefined).length,
+      );
     }
     expect([least, most]).toEqual([3, 5]);
-    const images = fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image);
+    const images = fake
+      .list('pods', 'default')
+      .map(({ spec }: AnyObject) => spec.containers[0].image);
     expect(images).toEqual(['nginx:2', 'nginx:2', 'nginx:2', 'nginx:2']);
     fake.put('deployments', deployment(4, 'nginx:1'));
     fake.run(10_000);
     const sets = fake.list('replicasets', 'default');
     expect(sets).toHaveLength(2);
-    expect(sets.find(({ spec }: AnyObject) => spec.replicas === 4)?.metadata.annotations).toMatchObject({
+    expect(
+      sets.find(({ spec }: AnyObject) => spec.replicas === 4)?.metadata.annotations,
+    ).toMatchObject({
       'deployment.kubernetes.io/revision': '3',
       'deployment.kubernetes.io/revision-history': '1',
     });
@@ -80,7 +93,12 @@ describe('deployment', () => {
       status: 'False',
       reason: 'ProgressDeadlineExceeded',
     });
-    expect(status).toMatchObject({ replicas: 4, updatedReplicas: 1, readyReplicas: 3, availableReplicas: 3 });
+    expect(status).toMatchObject({
+      replicas: 4,
+      updatedReplicas: 1,
+      readyReplicas: 3,
+      availableReplicas: 3,
+    });
   });
 
   test('scales up and down, and goes away with everything it owns', () => {
@@ -102,7 +120,12 @@ describe('deployment', () => {
     fake.hasWidgets = true;
     const { metadata } = fake.put('widgets', { metadata: { name: 'w' } });
     fake.put('configmaps', {
-      metadata: { name: 'owned', ownerReferences: [{ apiVersion: 'example.com/v1', kind: 'Widget', name: 'w', uid: metadata.uid }] },
+      metadata: {
+        name: 'owned',
+        ownerReferences: [
+          { apiVersion: 'example.com/v1', kind: 'Widget', name: 'w', uid: metadata.uid },
+        ],
+      },
     });
     fake.run(5000);
     expect(fake.get('configmaps', 'default/owned')).toBeDefined();
@@ -120,10 +143,14 @@ describe('deployment', () => {
     let both = false;
     for (let step = 0; step < 100; step++) {
       fake.run(50);
-      both ||= new Set(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image)).size > 1;
+      both ||=
+        new Set(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image))
+          .size > 1;
     }
     expect(both).toBe(false);
-    expect(fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image)).toEqual(['nginx:2', 'nginx:2']);
+    expect(
+      fake.list('pods', 'default').map(({ spec }: AnyObject) => spec.containers[0].image),
+    ).toEqual(['nginx:2', 'nginx:2']);
   });
 });
 
@@ -162,13 +189,18 @@ describe('services', () => {
     fake.run(5000);
     const slices = fake.list('endpointslices', 'default');
     expect(slices).toHaveLength(1);
-    expect(slices[0]).toMatchObject({ addressType: 'IPv4', ports: [{ name: '', port: 8080, protocol: 'TCP' }] });
-    expect(slices[0].endpoints.map(({ conditions, nodeName }: AnyObject) => [conditions, nodeName])).toEqual(
-      Array(2).fill([{ ready: true, serving: true, terminating: false }, 'n1']),
-    );
+    expect(slices[0]).toMatchObject({
+      addressType: 'IPv4',
+      ports: [{ name: '', port: 8080, protocol: 'TCP' }],
+    });
+    expect(
+      slices[0].endpoints.map(({ conditions, nodeName }: AnyObject) => [conditions, nodeName]),
+    ).toEqual(Array(2).fill([{ ready: true, serving: true, terminating: false }, 'n1']));
     expect(fake.get('endpoints', 'default/web').subsets[0].addresses).toHaveLength(2);
     const triggered = (resource: string): string | undefined =>
-      fake.list(resource, 'default')[0].metadata.annotations['endpoints.kubernetes.io/last-change-trigger-time'];
+      fake.list(resource, 'default')[0].metadata.annotations[
+        'endpoints.kubernetes.io/last-change-trigger-time'
+      ];
     expect([triggered('endpointslices'), triggered('endpoints')]).toEqual(
       Array(2).fill(fake.list('pods', 'default').at(-1).status.conditions[0].lastTransitionTime),
     );
@@ -180,7 +212,12 @@ describe('services', () => {
   test('a ServiceCIDR is removed after a grace period, once no address uses it', () => {
     const fake = cluster();
     fake.put('servicecidrs', { metadata: { name: 'more' }, spec: { cidrs: ['192.168.0.0/28'] } });
-    fake.put('ipaddresses', { metadata: { name: '192.168.0.5', labels: { 'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io' } } });
+    fake.put('ipaddresses', {
+      metadata: {
+        name: '192.168.0.5',
+        labels: { 'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io' },
+      },
+    });
     fake.run(1000);
     const more = fake.get('servicecidrs', 'more');
     expect([more.metadata.finalizers, more.status.conditions]).toMatchObject([
@@ -189,7 +226,9 @@ describe('services', () => {
     ]);
     fake.remove('servicecidrs', 'more');
     fake.run(1000);
-    expect(fake.get('servicecidrs', 'more').status.conditions).toMatchObject([{ type: 'Ready', status: 'False', reason: 'Terminating' }]);
+    expect(fake.get('servicecidrs', 'more').status.conditions).toMatchObject([
+      { type: 'Ready', status: 'False', reason: 'Terminating' },
+    ]);
     fake.remove('ipaddresses', '192.168.0.5');
     fake.run(5000);
     expect(fake.list('servicecidrs')).toHaveLength(1);
@@ -201,7 +240,10 @@ describe('services', () => {
 describe('nodes', () => {
   test('each gets a pod network; a silent one is declared so, tainted, and its pods are evicted after five minutes', () => {
     const fake = cluster(['n1', 'n2']);
-    expect(fake.list('nodes').map(({ spec }: AnyObject) => spec.podCIDR)).toEqual(['10.244.0.0/24', '10.244.1.0/24']);
+    expect(fake.list('nodes').map(({ spec }: AnyObject) => spec.podCIDR)).toEqual([
+      '10.244.0.0/24',
+      '10.244.1.0/24',
+    ]);
     const beat = (): void => {
       // n2 lives on.
       fake.put('leases', {
@@ -218,8 +260,18 @@ describe('nodes', () => {
           spec: {
             ...template('x').spec,
             tolerations: [
-              { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 },
-              { key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 300 },
+              {
+                key: 'node.kubernetes.io/unreachable',
+                operator: 'Exists',
+                effect: 'NoExecute',
+                tolerationSeconds: 300,
+              },
+              {
+                key: 'node.kubernetes.io/not-ready',
+                operator: 'Exists',
+                effect: 'NoExecute',
+                tolerationSeconds: 300,
+              },
             ],
           },
         },
@@ -235,9 +287,17 @@ describe('nodes', () => {
       beat();
       fake.run(1000);
       const node = fake.get('nodes', 'n1');
-      if (unknownAt === 0 && node.status.conditions.find(({ type }: AnyObject) => type === 'Ready').status === 'Unknown')
+      if (
+        unknownAt === 0 &&
+        node.status.conditions.find(({ type }: AnyObject) => type === 'Ready').status === 'Unknown'
+      )
         unknownAt = fake.world.nowMs - from;
-      if (evictedAt === 0 && fake.list('pods', 'default').some(({ metadata }: AnyObject) => metadata.deletionTimestamp !== undefined))
+      if (
+        evictedAt === 0 &&
+        fake
+          .list('pods', 'default')
+          .some(({ metadata }: AnyObject) => metadata.deletionTimestamp !== undefined)
+      )
         evictedAt = fake.world.nowMs - from;
     }
     expect(unknownAt).toBeGreaterThanOrEqual(45_000);

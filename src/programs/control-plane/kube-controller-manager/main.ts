@@ -1,4 +1,5 @@
-// kube-controller-manager: many small loops in one process. Several processes may run; the one that holds the lease runs the loops.
+// kube-controller-manager: many small loops in one process. Several processes may run; the one that
+// holds the lease runs the loops.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { startComponentPort } from '#client/component-port.ts';
 import { createEventRecorder } from '#client/event-recorder.ts';
@@ -17,7 +18,9 @@ import { imageVersion } from '#images/releases.ts';
 import { controllerManagerFlags } from './known-settings.ts';
 
 /** `elect` is the leader election. Planted bugs replace it. */
-export const createKubeControllerManager = (elect: typeof runLeaderElection = runLeaderElection): Program => ({
+export const createKubeControllerManager = (
+  elect: typeof runLeaderElection = runLeaderElection,
+): Program => ({
   name: 'kube-controller-manager',
   main: (host, args) => main(host, args, elect),
 });
@@ -26,12 +29,24 @@ export const kubeControllerManager = createKubeControllerManager();
 
 const binary = { name: 'kube-controller-manager', flags: controllerManagerFlags };
 
-function* main(host: Host, args: readonly string[], elect: typeof runLeaderElection): Task<ExitCode> {
-  const started = readSettings(host, binary, { args, version: imageVersion(host) }, (flags, gaps) => {
-    checkControllerNames(flags.list('controllers'), gaps);
-    const kubeconfig = flags.get('kubeconfig');
-    return { flags, config: kubeconfig ? loadKubeconfig(host, kubeconfig) : loadInClusterConfig(host) };
-  });
+function* main(
+  host: Host,
+  args: readonly string[],
+  elect: typeof runLeaderElection,
+): Task<ExitCode> {
+  const started = readSettings(
+    host,
+    binary,
+    { args, version: imageVersion(host) },
+    (flags, gaps) => {
+      checkControllerNames(flags.list('controllers'), gaps);
+      const kubeconfig = flags.get('kubeconfig');
+      return {
+        flags,
+        config: kubeconfig ? loadKubeconfig(host, kubeconfig) : loadInClusterConfig(host),
+      };
+    },
+  );
   if (typeof started === 'number') return started;
   const { flags, config } = started.config;
   host.usage.memoryBytes = 120 * 1024 * 1024;
@@ -52,11 +67,22 @@ function* main(host: Host, args: readonly string[], elect: typeof runLeaderElect
     userAgent,
     tally,
   });
-  recordGaps(host, started, { component: binary.name, host: host.hostname }, (event) => root.create(refs.events, 'default', event));
+  recordGaps(host, started, { component: binary.name, host: host.hostname }, (event) =>
+    root.create(refs.events, 'default', event),
+  );
   const context = new ControllerContext(host, flags, root, anonymous);
 
-  const state = { startedMs: host.clock.wallMs(), leads: false, requests: tally, queues: context.queues };
-  startComponentPort(host, flags, { port: 10257, client: root, metrics: () => controllerManagerMetrics(host, state) });
+  const state = {
+    startedMs: host.clock.wallMs(),
+    leads: false,
+    requests: tally,
+    queues: context.queues,
+  };
+  startComponentPort(host, flags, {
+    port: 10257,
+    client: root,
+    metrics: () => controllerManagerMetrics(host, state),
+  });
 
   function* lead(): Task<void> {
     state.leads = true;

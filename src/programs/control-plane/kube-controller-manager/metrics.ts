@@ -1,4 +1,5 @@
-// kube-controller-manager's /metrics. Names, labels and stability follow upstream's reference; only simulated values are included.
+// kube-controller-manager's /metrics. Names, labels and stability follow upstream's reference; only
+// simulated values are included.
 import { ascending } from '#api/meta/order.ts';
 import type { WorkQueue } from '#client/contract.ts';
 import { leaderFamily, requestsFamily } from '#client/client-metrics.ts';
@@ -14,9 +15,15 @@ export interface ManagerState {
   readonly queues: readonly WorkQueue[];
 }
 
-export function controllerManagerMetrics(host: Host, { startedMs, leads, requests, queues }: ManagerState): readonly Family[] {
+export function controllerManagerMetrics(
+  host: Host,
+  { startedMs, leads, requests, queues }: ManagerState,
+): readonly Family[] {
   const ofQueues = (value: (queue: WorkQueue) => number): readonly Sample[] =>
-    [...byName(queues)].map(([name, all]) => ({ labels: { name }, value: all.reduce((sum, queue) => sum + value(queue), 0) }));
+    [...byName(queues)].map(([name, all]) => ({
+      labels: { name },
+      value: all.reduce((sum, queue) => sum + value(queue), 0),
+    }));
   return [
     ...processFamilies(host, startedMs),
     buildFamily(imageVersion(host)),

@@ -1,4 +1,5 @@
-// The scheduler's view of the cluster: nodes, their pods, and assumed pods whose binding is not confirmed yet.
+// The scheduler's view of the cluster: nodes, their pods, and assumed pods whose binding is not
+// confirmed yet.
 import type { Node, Pod } from '#api/generated/core-v1.ts';
 import { NodeInfo } from './node-info.ts';
 import { podInfo, type PodInfo } from './pod-info.ts';
@@ -54,7 +55,10 @@ export class SchedulerCache {
   }
 
   get podCounts(): { readonly pods: number; readonly assumed_pods: number } {
-    return { pods: this.placed.size, assumed_pods: [...this.placed.values()].filter(({ assumed }) => assumed).length };
+    return {
+      pods: this.placed.size,
+      assumed_pods: [...this.placed.values()].filter(({ assumed }) => assumed).length,
+    };
   }
 
   setNode(node: Node): void {
@@ -181,7 +185,9 @@ export class SchedulerCache {
 
 function sameForPlugins(before: Pod, after: Pod): boolean {
   const sameSpec =
-    before.spec === after.spec || (before.metadata.generation !== undefined && before.metadata.generation === after.metadata.generation);
+    before.spec === after.spec ||
+    (before.metadata.generation !== undefined &&
+      before.metadata.generation === after.metadata.generation);
   return (
     sameSpec &&
     before.metadata.deletionTimestamp === after.metadata.deletionTimestamp &&
@@ -189,10 +195,16 @@ function sameForPlugins(before: Pod, after: Pod): boolean {
   );
 }
 
-export function sameLabels(before: Readonly<Record<string, string>>, after: Readonly<Record<string, string>>): boolean {
+export function sameLabels(
+  before: Readonly<Record<string, string>>,
+  after: Readonly<Record<string, string>>,
+): boolean {
   if (before === after) return true;
   const names = Object.keys(before);
-  return names.length === Object.keys(after).length && names.every((name) => before[name] === after[name]);
+  return (
+    names.length === Object.keys(after).length &&
+    names.every((name) => before[name] === after[name])
+  );
 }
 
 function zoneOf(node: Node): string {

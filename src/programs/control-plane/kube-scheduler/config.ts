@@ -16,7 +16,11 @@ export interface SchedulerConfig {
   readonly election: Flags;
   /** The scheduler names of the profiles. */
   readonly names: readonly string[];
-  readonly connection: { readonly server: string; readonly tls: TlsIdentity; readonly tokenFile?: string | undefined };
+  readonly connection: {
+    readonly server: string;
+    readonly tls: TlsIdentity;
+    readonly tokenFile?: string | undefined;
+  };
 }
 
 const electionFlags = {
@@ -60,7 +64,8 @@ function profileNames({ profiles = [] }: FileConfig): readonly string[] {
   const names = profiles.map(({ schedulerName = '' }) => schedulerName);
   names.forEach((name, index) => {
     if (name === '') throw new PlainError(`profiles[${index}].schedulerName: Required value`);
-    if (names.indexOf(name) < index) throw new PlainError(`profiles[${index}].schedulerName: Duplicate value: {}`);
+    if (names.indexOf(name) < index)
+      throw new PlainError(`profiles[${index}].schedulerName: Duplicate value: {}`);
   });
   return names;
 }

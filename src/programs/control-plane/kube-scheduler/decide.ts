@@ -1,4 +1,5 @@
-// One scheduling cycle as a pure function: the chosen node, the reasons against the rejected nodes, and the scores of the feasible ones.
+// One scheduling cycle as a pure function: the chosen node, the reasons against the rejected nodes,
+// and the scores of the feasible ones.
 import type { ClusterView, Plugin, Prepared, Refusal } from './framework.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
@@ -65,14 +66,22 @@ export interface Scored {
   readonly best: readonly NodeInfo[];
 }
 
-/** Nodes to find before stopping the search: all below 100 nodes, else a share that shrinks with the cluster. */
+/**
+ * Nodes to find before stopping the search: all below 100 nodes, else a share that shrinks with the
+ * cluster.
+ */
 function computeNodesToFind(total: number): number {
   if (total < 100) return total;
   const percentage = Math.max(50 - Math.trunc(total / 125), 5);
   return Math.max(Math.trunc((total * percentage) / 100), 100);
 }
 
-export function decideFeasible(pod: PodInfo, view: ClusterView, nominations: Nominations, start: number): Outcome {
+export function decideFeasible(
+  pod: PodInfo,
+  view: ClusterView,
+  nominations: Nominations,
+  start: number,
+): Outcome {
   const filters: PreparedFilter[] = [];
   const refused = new Map<string, NodeRefused>();
   let only: Set<string> | undefined;
@@ -81,7 +90,13 @@ export function decideFeasible(pod: PodInfo, view: ClusterView, nominations: Nom
     if (plugin.filter === undefined) continue;
     const prepared: Prepared<unknown> = plugin.filter.prepare(pod, view);
     if (prepared.kind === 'refuse')
-      return { feasible: [], refused, preFilterRefusal: { plugin: plugin.name, ...prepared.refusal }, filters, looked: 0 };
+      return {
+        feasible: [],
+        refused,
+        preFilterRefusal: { plugin: plugin.name, ...prepared.refusal },
+        filters,
+        looked: 0,
+      };
     if (prepared.kind === 'skip') continue;
     filters.push({ plugin, state: prepared.state });
     if (prepared.only !== undefined) {
@@ -94,15 +109,23 @@ export function decideFeasible(pod: PodInfo, view: ClusterView, nominations: Nom
   const preFilterRefusal =
     only === undefined
       ? undefined
-      : { plugin: narrowing[0] ?? '', reasons: [`node(s) didn't satisfy plugin(s) [${narrowing.join(' ')}]`], unresolvable: true };
+      : {
+          plugin: narrowing[0] ?? '',
+          reasons: [`node(s) didn't satisfy plugin(s) [${narrowing.join(' ')}]`],
+          unresolvable: true,
+        };
   const nominated = pod.pod.status?.nominatedNodeName ?? '';
   const nominatedNode = nominated === '' ? undefined : view.cache.node(nominated);
-  if (nominatedNode !== undefined && runFilters(filters, pod, nominatedNode, nominations) === undefined)
+  if (
+    nominatedNode !== undefined &&
+    runFilters(filters, pod, nominatedNode, nominations) === undefined
+  )
     return { feasible: [nominatedNode], refused, preFilterRefusal, filters, looked: 0 };
 
   const feasible: NodeInfo[] = [];
   const wanted = computeNodesToFind(nodes.length);
-  const candidates = only === undefined ? undefined : [...only].map((name) => view.cache.node(name));
+  const candidates =
+    only === undefined ? undefined : [...only].map((name) => view.cache.node(name));
   let looked = 0;
   for (let step = 0; step < nodes.length && feasible.length < wanted; step++) {
     const node = nodes[(start + step) % nodes.length];
@@ -115,7 +138,10 @@ export function decideFeasible(pod: PodInfo, view: ClusterView, nominations: Nom
   return { feasible, refused, preFilterRefusal, filters, looked };
 }
 
-/** The first refusal, also taking into account pods of at least this priority that were promised a place on the node. */
+/**
+ * The first refusal, also taking into account pods of at least this priority that were promised a
+ * place on the node.
+ */
 export function runFilters(
   filters: readonly PreparedFilter[],
   pod: PodInfo,
@@ -125,7 +151,9 @@ export function runFilters(
   const nominatedNode =
     nominations.size === 0
       ? undefined
-      : nominations.get(node.name)?.filter((other) => other.uid !== pod.uid && other.priority >= pod.priority);
+      : nominations
+          .get(node.name)
+          ?.filter((other) => other.uid !== pod.uid && other.priority >= pod.priority);
   if (nominatedNode !== undefined && nominatedNode.length > 0) {
     const withNominated = node.clone();
     let adjusted = filters;
@@ -139,10 +167,15 @@ export function runFilters(
   return check(filters, pod, node);
 }
 
-function check(filters: readonly PreparedFilter[], pod: PodInfo, node: NodeInfo): NodeRefused | undefined {
+function check(
+  filters: readonly PreparedFilter[],
+  pod: PodInfo,
+  node: NodeInfo,
+): NodeRefused | undefined {
   for (const { plugin, state } of filters) {
     const refusal = plugin.filter?.check(state, pod, node);
-    if (refusal !== undefined) return { plugin: plugin.name, reasons: refusal.reasons, unresolvable: refusal.unresolvable };
+    if (refusal !== undefined)
+      return { plugin: plugin.name, reasons: refusal.reasons, unresolvable: refusal.unresolvable };
   }
   return undefined;
 }
@@ -157,7 +190,10 @@ export function adjustFilters(
   return filters.map((entry) =>
     entry.plugin.filter?.adjust === undefined
       ? entry
-      : { plugin: entry.plugin, state: entry.plugin.filter.adjust(entry.state, pod, other, node, sign) },
+      : {
+          plugin: entry.plugin,
+          state: entry.plugin.filter.adjust(entry.state, pod, other, node, sign),
+        },
   );
 }
 
@@ -178,5 +214,10 @@ export function rankNodes(pod: PodInfo, view: ClusterView, feasible: readonly No
     scores.set(name, raw);
   }
   const highest = Math.max(...sums);
-  return { nodes: feasible, scores, sums, best: feasible.filter((_node, index) => sums[index] === highest) };
+  return {
+    nodes: feasible,
+    scores,
+    sums,
+    best: feasible.filter((_node, index) => sums[index] === highest),
+  };
 }

@@ -1,8 +1,20 @@
-// The ResourceClaims of pods that are to be placed: finds them, and writes their allocation and reservation before the pod is bound.
+// The ResourceClaims of pods that are to be placed: finds them, and writes their allocation and
+// reservation before the pod is bound.
 import type { Place } from '#api/core/volume-match.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import type { AllocationResult, DeviceClass, ResourceClaim, ResourceSlice } from '#api/generated/resource-v1.ts';
-import { alternativesOf, claimFinalizer, claimNameOf, isReservedFor, maxConsumers } from '#api/resource/claims.ts';
+import type {
+  AllocationResult,
+  DeviceClass,
+  ResourceClaim,
+  ResourceSlice,
+} from '#api/generated/resource-v1.ts';
+import {
+  alternativesOf,
+  claimFinalizer,
+  claimNameOf,
+  isReservedFor,
+  maxConsumers,
+} from '#api/resource/claims.ts';
 import { notCreatedYet, ownershipProblem, withReservation } from '#api/resource/claims.ts';
 import { ignoring, isConflict, isRequestError } from '#client/api-error.ts';
 import type { ApiClient, Informer } from '#client/contract.ts';
@@ -31,11 +43,18 @@ export interface DevicePlan {
 
 const maxWriteAttempts = 5;
 const revisionOf = ({ metadata }: ResourceClaim): number => Number(metadata.resourceVersion);
-const needsIn = ({ filters }: Outcome) => filters.find(({ plugin }) => plugin === dynamicResources)?.state as DeviceNeeds | undefined;
+const needsIn = ({ filters }: Outcome) =>
+  filters.find(({ plugin }) => plugin === dynamicResources)?.state as DeviceNeeds | undefined;
 
 export class DeviceBinder {
-  /** Allocations that the informer does not show yet, by claim. `revision` is that of the write, or Infinity before it. */
-  private readonly assumed = new Map<string, { readonly allocation: AllocationResult; readonly revision: number }>();
+  /**
+   * Allocations that the informer does not show yet, by claim. `revision` is that of the write, or
+   * Infinity before it.
+   */
+  private readonly assumed = new Map<
+    string,
+    { readonly allocation: AllocationResult; readonly revision: number }
+  >();
   private inventory: Inventory | undefined;
 
   constructor(
@@ -51,15 +70,20 @@ export class DeviceBinder {
     });
     informers.resourceClaims.onChange(({ type, object, old }) => {
       this.confirm(keyOf(object));
-      const isFreed = type === 'delete' || (old?.status?.allocation !== undefined && object.status?.allocation === undefined);
-      requeueFor(isFreed ? { kind: 'devices-changed' } : { kind: 'claim-changed', claim: keyOf(object) });
+      const isFreed =
+        type === 'delete' ||
+        (old?.status?.allocation !== undefined && object.status?.allocation === undefined);
+      requeueFor(
+        isFreed ? { kind: 'devices-changed' } : { kind: 'claim-changed', claim: keyOf(object) },
+      );
     });
   }
 
   /** Drops an assumed allocation once the informer has caught up with its write. */
   private confirm(key: string): void {
     const seen = this.informers.resourceClaims.get(key);
-    if (seen === undefined || revisionOf(seen) >= (this.assumed.get(key)?.revision ?? 0)) this.assumed.delete(key);
+    if (seen === undefined || revisionOf(seen) >= (this.assumed.get(key)?.revision ?? 0))
+      this.assumed.delete(key);
   }
 
   /** The pod's claims, or why one of them cannot be used. */
@@ -70,8 +94,10 @@ export class DeviceBinder {
       if (name === null) continue;
       if (name === undefined) return notCreatedYet(pod);
       const claim = this.informers.resourceClaims.get(`${pod.metadata.namespace}/${name}`);
-      if (claim === undefined) return `could not find ResourceClaim "${pod.metadata.namespace}/${name}"`;
-      if (claim.metadata.deletionTimestamp !== undefined) return `resourceclaim "${name}" is being deleted`;
+      if (claim === undefined)
+        return `could not find ResourceClaim "${pod.metadata.namespace}/${name}"`;
+      if (claim.metadata.deletionTimestamp !== undefined)
+        return `resourceclaim "${name}" is being deleted`;
       const problem = ownershipProblem(pod, entry, claim);
       if (problem !== undefined) return problem;
       claims.add(claim);
@@ -84,22 +110,37 @@ export class DeviceBinder {
     const { resourceClaims, resourceSlices, deviceClasses } = this.informers;
     const claims = this.claimsOf(pod);
     if (typeof claims === 'string') return claims;
-    if (claims.some((claim) => claim.status?.reservedFor?.length === maxConsumers && !isReservedFor(claim, pod)))
+    if (
+      claims.some(
+        (claim) => claim.status?.reservedFor?.length === maxConsumers && !isReservedFor(claim, pod),
+      )
+    )
       return 'resourceclaim in use';
     const pending = claims.filter(({ status }) => status?.allocation === undefined);
     for (const claim of pending) {
-      if (this.assumed.has(keyOf(claim))) return `resource claim ${keyOf(claim)} is in the process of being allocated`;
-      for (const { name, deviceClassName } of claim.spec.devices?.requests?.flatMap(alternativesOf) ?? [])
-        if (deviceClasses.get(deviceClassName) === undefined) return `request ${name}: device class ${deviceClassName} does not exist`;
+      if (this.assumed.has(keyOf(claim)))
+        return `resource claim ${keyOf(claim)} is in the process of being allocated`;
+      for (const { name, deviceClassName } of claim.spec.devices?.requests?.flatMap(
+        alternativesOf,
+      ) ?? [])
+        if (deviceClasses.get(deviceClassName) === undefined)
+          return `request ${name}: device class ${deviceClassName} does not exist`;
     }
-    const existing = [...resourceClaims.list().map(({ status }) => status), ...this.assumed.values()].flatMap(
-      (each) => each?.allocation ?? [],
+    const existing = [
+      ...resourceClaims.list().map(({ status }) => status),
+      ...this.assumed.values(),
+    ].flatMap((each) => each?.allocation ?? []);
+    const allocator = new Allocator(
+      (this.inventory ??= new Inventory(resourceSlices.list())),
+      (name) => deviceClasses.get(name),
+      existing,
     );
-    const allocator = new Allocator((this.inventory ??= new Inventory(resourceSlices.list())), (name) => deviceClasses.get(name), existing);
     const unavailable = new Set<ResourceClaim>();
     const allocate = (node: Place): Allocations | string => {
       const allocations = allocator.allocate(pending, node);
-      const elsewhere = claims.filter(({ status }) => !selects(status?.allocation?.nodeSelector, node));
+      const elsewhere = claims.filter(
+        ({ status }) => !selects(status?.allocation?.nodeSelector, node),
+      );
       if (typeof allocations === 'string' || elsewhere.length === 0) return allocations;
       for (const claim of elsewhere) unavailable.add(claim);
       return 'resourceclaim not available on the node';
@@ -107,13 +148,21 @@ export class DeviceBinder {
     return { claims, unavailable, allocate };
   }
 
-  /** PostFilter: frees one claim that ties the pod to the wrong node and that no other pod uses. Returns the plugin's message. */
+  /**
+   * PostFilter: frees one claim that ties the pod to the wrong node and that no other pod uses.
+   * Returns the plugin's message.
+   */
   deallocate(pod: Pod, outcome: Outcome): string | undefined {
     const needs = needsIn(outcome);
     if (!needs?.claims.length) return undefined;
-    const claim = [...needs.unavailable].find(({ status }) => (status?.reservedFor ?? []).every(({ uid }) => uid === pod.metadata.uid));
+    const claim = [...needs.unavailable].find(({ status }) =>
+      (status?.reservedFor ?? []).every(({ uid }) => uid === pod.metadata.uid),
+    );
     if (claim === undefined) return 'still not schedulable';
-    const write = this.client.updateStatus(refs.resourceClaims, claim.metadata.namespace ?? '', { ...claim, status: {} });
+    const write = this.client.updateStatus(refs.resourceClaims, claim.metadata.namespace ?? '', {
+      ...claim,
+      status: {},
+    });
     this.host.tasks.spawn('deallocate', ignoring(isRequestError, write));
     return 'deallocation of ResourceClaim completed';
   }
@@ -123,7 +172,8 @@ export class DeviceBinder {
     const needs = needsIn(outcome);
     const allocations = needs?.allocate(node);
     if (needs === undefined || typeof allocations !== 'object') return undefined;
-    for (const [claim, allocation] of allocations) this.assumed.set(keyOf(claim), { allocation, revision: Infinity });
+    for (const [claim, allocation] of allocations)
+      this.assumed.set(keyOf(claim), { allocation, revision: Infinity });
     return { claims: needs.claims, allocations };
   }
 
@@ -131,7 +181,8 @@ export class DeviceBinder {
   forget({ allocations }: DevicePlan): void {
     for (const [claim, allocation] of allocations) {
       const assumed = this.assumed.get(keyOf(claim));
-      if (assumed?.allocation === allocation && assumed.revision === Infinity) this.assumed.delete(keyOf(claim));
+      if (assumed?.allocation === allocation && assumed.revision === Infinity)
+        this.assumed.delete(keyOf(claim));
     }
     this.requeueFor({ kind: 'devices-changed' });
   }
@@ -141,7 +192,8 @@ export class DeviceBinder {
     for (const planned of claims) {
       const { namespace = '', name, uid } = planned.metadata;
       for (let claim = planned, attempt = 1; !isReservedFor(claim, pod); attempt++) {
-        const mayRetry = (error: unknown): boolean => isConflict(error) && attempt < maxWriteAttempts;
+        const mayRetry = (error: unknown): boolean =>
+          isConflict(error) && attempt < maxWriteAttempts;
         if (yield* ignoring(mayRetry, this.reserve(pod, claim, allocations.get(planned)))) break;
         claim = yield* this.client.get<ResourceClaim>(refs.resourceClaims, namespace, name);
         if (claim.metadata.uid !== uid || claim.metadata.deletionTimestamp !== undefined)
@@ -152,15 +204,28 @@ export class DeviceBinder {
     }
   }
 
-  private *reserve(pod: Pod, given: ResourceClaim, allocation: AllocationResult | undefined): Task<ResourceClaim> {
+  private *reserve(
+    pod: Pod,
+    given: ResourceClaim,
+    allocation: AllocationResult | undefined,
+  ): Task<ResourceClaim> {
     const { namespace = '', finalizers = [] } = given.metadata;
-    if (allocation === undefined) return yield* this.client.updateStatus(refs.resourceClaims, namespace, withReservation(given, pod));
+    if (allocation === undefined)
+      return yield* this.client.updateStatus(
+        refs.resourceClaims,
+        namespace,
+        withReservation(given, pod),
+      );
     let claim = given;
     if (!finalizers.includes(claimFinalizer)) {
       const metadata = { ...claim.metadata, finalizers: [...finalizers, claimFinalizer] };
       claim = yield* this.client.update(refs.resourceClaims, namespace, { ...claim, metadata });
     }
-    claim = yield* this.client.updateStatus(refs.resourceClaims, namespace, withReservation({ ...claim, status: { allocation } }, pod));
+    claim = yield* this.client.updateStatus(
+      refs.resourceClaims,
+      namespace,
+      withReservation({ ...claim, status: { allocation } }, pod),
+    );
     this.assumed.set(keyOf(claim), { allocation, revision: revisionOf(claim) });
     this.confirm(keyOf(claim));
     return claim;

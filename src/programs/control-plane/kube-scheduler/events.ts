@@ -1,6 +1,10 @@
-// Trace events of kube-scheduler. `scheduler.decided` has the data for the inspector's "why there?".
+// Trace events of kube-scheduler. `scheduler.decided` has the data for the inspector's "why
+// there?".
 
-/** One node's verdict: the first filter that refused it, with its reasons; absent for a node that passed. */
+/**
+ * One node's verdict: the first filter that refused it, with its reasons; absent for a node that
+ * passed.
+ */
 export interface NodeRefusal {
   readonly plugin: string;
   readonly reasons: readonly string[];
@@ -16,10 +20,16 @@ export interface Decision {
   readonly uid: string;
   /** '' when no node was found. */
   readonly node: string;
-  /** The numbers of nodes that passed and failed the filters. In a large cluster the tables below list only some (explain.ts). */
+  /**
+   * The numbers of nodes that passed and failed the filters. In a large cluster the tables below
+   * list only some (explain.ts).
+   */
   readonly feasibleCount: number;
   readonly refusedCount: number;
-  /** node -> why not. Nodes that passed every filter are in `scores` (or are `node` itself when it was the only one). */
+  /**
+   * node -> why not. Nodes that passed every filter are in `scores` (or are `node` itself when it
+   * was the only one).
+   */
   readonly filters: Readonly<Record<string, NodeRefusal>>;
   /** plugin -> node -> weighted score. Empty when fewer than two nodes passed. */
   readonly scores: Readonly<Record<string, Readonly<Record<string, number>>>>;
@@ -42,5 +52,15 @@ export type SchedulerEvent =
   | { readonly type: 'scheduler.attempt'; readonly pod: string; readonly attempts: number }
   | ({ readonly type: 'scheduler.decided' } & Decision)
   | { readonly type: 'scheduler.bound'; readonly pod: string; readonly node: string }
-  | { readonly type: 'scheduler.bind-failed'; readonly pod: string; readonly node: string; readonly message: string }
-  | { readonly type: 'scheduler.preempting'; readonly pod: string; readonly node: string; readonly victims: readonly string[] };
+  | {
+      readonly type: 'scheduler.bind-failed';
+      readonly pod: string;
+      readonly node: string;
+      readonly message: string;
+    }
+  | {
+      readonly type: 'scheduler.preempting';
+      readonly pod: string;
+      readonly node: string;
+      readonly victims: readonly string[];
+    };

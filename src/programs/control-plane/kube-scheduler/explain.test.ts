@@ -4,13 +4,16 @@ import { NodeInfo } from './node-info.ts';
 
 const nodes = Array.from(
   { length: 500 },
-  (_, at) => new NodeInfo({ apiVersion: 'v1', kind: 'Node', metadata: { name: `w${at}` }, spec: {} }),
+  (_, at) =>
+    new NodeInfo({ apiVersion: 'v1', kind: 'Node', metadata: { name: `w${at}` }, spec: {} }),
 );
 
 test('of many scored nodes it keeps the chosen one, a tie and the runner-up', () => {
   const sums = nodes.map((_, at) => at % 100);
   const totals = { w299: 99, w99: 99, w98: 98 };
-  expect(explainScores({ nodes, sums, scores: new Map([['Fit', sums]]), best: [] }, 'w299')).toEqual({ totals, scores: { Fit: totals } });
+  expect(
+    explainScores({ nodes, sums, scores: new Map([['Fit', sums]]), best: [] }, 'w299'),
+  ).toEqual({ totals, scores: { Fit: totals } });
 });
 
 test('a pod that is pinned to one node counts all other nodes, and lists a few', () => {

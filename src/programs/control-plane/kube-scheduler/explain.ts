@@ -1,4 +1,5 @@
-// The part of a scheduling cycle that is kept for "why there?". Its size is bounded, because the trace keeps one for every pod.
+// The part of a scheduling cycle that is kept for "why there?". Its size is bounded, because the
+// trace keeps one for every pod.
 import type { Outcome, Scored } from './decide.ts';
 import type { Decision, NodeRefusal } from './events.ts';
 import type { NodeInfo } from './node-info.ts';
@@ -6,8 +7,15 @@ import type { NodeInfo } from './node-info.ts';
 /** Up to this many feasible nodes are all listed, and as many refused ones. */
 const maxListed = 24;
 
-/** The scores by node name. Of many nodes it keeps the chosen one, one that tied with it, and the best one that lost. */
-export function explainScores({ nodes, scores, sums }: Scored, chosen: string, limit = maxListed): Pick<Decision, 'scores' | 'totals'> {
+/**
+ * The scores by node name. Of many nodes it keeps the chosen one, one that tied with it, and the
+ * best one that lost.
+ */
+export function explainScores(
+  { nodes, scores, sums }: Scored,
+  chosen: string,
+  limit = maxListed,
+): Pick<Decision, 'scores' | 'totals'> {
   const listed =
     nodes.length <= limit
       ? [...nodes.keys()]
@@ -20,24 +28,36 @@ export function explainScores({ nodes, scores, sums }: Scored, chosen: string, l
     for (const index of listed) named[nodes[index]?.name ?? ''] = values[index] ?? 0;
     return named;
   };
-  return { scores: Object.fromEntries([...scores].map(([plugin, values]) => [plugin, byName(values)])), totals: byName(sums) };
+  return {
+    scores: Object.fromEntries([...scores].map(([plugin, values]) => [plugin, byName(values)])),
+    totals: byName(sums),
+  };
 }
 
 function contenders(sums: readonly number[], chosen: number): readonly number[] {
   const best = sums[chosen] ?? 0;
   const second = sums.reduce((highest, sum) => (sum < best && sum > highest ? sum : highest), -1);
-  return [chosen, sums.findIndex((sum, index) => sum === best && index !== chosen), sums.indexOf(second)].filter((index) => index >= 0);
+  return [
+    chosen,
+    sums.findIndex((sum, index) => sum === best && index !== chosen),
+    sums.indexOf(second),
+  ].filter((index) => index >= 0);
 }
 
 /** The first refusals by node name, and the numbers of all feasible and refused nodes. */
-export function explainFilters(outcome: Outcome, nodes: readonly NodeInfo[]): Pick<Decision, 'filters' | 'feasibleCount' | 'refusedCount'> {
+export function explainFilters(
+  outcome: Outcome,
+  nodes: readonly NodeInfo[],
+): Pick<Decision, 'filters' | 'feasibleCount' | 'refusedCount'> {
   const { feasible, refused, preFilterRefusal } = outcome;
   const filters = new Map<string, NodeRefusal>([...refused].slice(0, maxListed));
   if (preFilterRefusal !== undefined)
     for (const node of nodes) {
       if (filters.size === maxListed) break;
-      if (!refused.has(node.name) && !feasible.includes(node)) filters.set(node.name, preFilterRefusal);
+      if (!refused.has(node.name) && !feasible.includes(node))
+        filters.set(node.name, preFilterRefusal);
     }
-  const refusedCount = preFilterRefusal === undefined ? refused.size : nodes.length - feasible.length;
+  const refusedCount =
+    preFilterRefusal === undefined ? refused.size : nodes.length - feasible.length;
   return { filters: Object.fromEntries(filters), feasibleCount: feasible.length, refusedCount };
 }

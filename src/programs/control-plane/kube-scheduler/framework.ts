@@ -1,4 +1,5 @@
-// The interface of a scheduler plugin. A rejection is a value with a readable reason. State is prepared once per cycle.
+// The interface of a scheduler plugin. A rejection is a value with a readable reason. State is
+// prepared once per cycle.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { SelectorOwner } from './objects.ts';
 import type { SchedulerCache } from './cache.ts';
@@ -17,7 +18,9 @@ export interface DeviceNeeds {
   readonly claims: readonly ResourceClaim[];
   /** Allocated claims that ruled out a node. */
   readonly unavailable: ReadonlySet<ResourceClaim>;
-  /** Devices for the claims that have none yet, or the reason against the node. Throws FilterError. */
+  /**
+   * Devices for the claims that have none yet, or the reason against the node. Throws FilterError.
+   */
   allocate(node: Place): Allocations | string;
 }
 
@@ -55,8 +58,8 @@ export interface FilterPart<S> {
   prepare(pod: PodInfo, view: ClusterView): Prepared<S>;
   check(state: S, pod: PodInfo, node: NodeInfo): Refusal | undefined;
   /**
-   * The state with `other` added to or taken from `node`: for preemption and nominated pods. Absent when the state holds nothing about
-   * pods.
+   * The state with `other` added to or taken from `node`: for preemption and nominated pods. Absent
+   * when the state holds nothing about pods.
    */
   adjust?(state: S, pod: PodInfo, other: PodInfo, node: NodeInfo, sign: 1 | -1): S;
 }
@@ -73,7 +76,11 @@ export interface ScorePart<S> {
 /** Something that happened in the cluster and may make room for a waiting pod. */
 export type ClusterEvent =
   | { readonly kind: 'node-added'; readonly node: NodeInfo }
-  | { readonly kind: 'node-changed'; readonly node: NodeInfo; readonly what: ReadonlySet<'allocatable' | 'labels' | 'taints'> }
+  | {
+      readonly kind: 'node-changed';
+      readonly node: NodeInfo;
+      readonly what: ReadonlySet<'allocatable' | 'labels' | 'taints'>;
+    }
   | { readonly kind: 'pod-removed' | 'pod-assigned'; readonly pod: PodInfo }
   | { readonly kind: 'pod-changed'; readonly pod: PodInfo; readonly old: PodInfo }
   | { readonly kind: 'claim-changed'; readonly claim: string }

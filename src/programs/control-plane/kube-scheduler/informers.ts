@@ -1,4 +1,5 @@
-// The scheduler's informers, and two questions about their objects: a pod's controller, and how a node changed.
+// The scheduler's informers, and two questions about their objects: a pod's controller, and how a
+// node changed.
 import type { Node, Pod } from '#api/generated/core-v1.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import type { Informer } from '#client/contract.ts';
@@ -18,19 +19,24 @@ export interface SchedulerInformers extends VolumeInformers, DeviceInformers {
   readonly budgets: Informer<PodDisruptionBudget>;
 }
 
-export function nodeChanges(old: Node, node: Node): ReadonlySet<'allocatable' | 'labels' | 'taints'> {
+export function nodeChanges(
+  old: Node,
+  node: Node,
+): ReadonlySet<'allocatable' | 'labels' | 'taints'> {
   const what = new Set<'allocatable' | 'labels' | 'taints'>();
   const before = old.status?.allocatable ?? {};
   const after = node.status?.allocatable ?? {};
   if (
     before !== after &&
-    (Object.keys(before).length !== Object.keys(after).length || Object.entries(after).some(([name, amount]) => before[name] !== amount))
+    (Object.keys(before).length !== Object.keys(after).length ||
+      Object.entries(after).some(([name, amount]) => before[name] !== amount))
   )
     what.add('allocatable');
   if (!sameLabels(old.metadata.labels ?? {}, node.metadata.labels ?? {})) what.add('labels');
   const taints = (from: Node): string =>
-    (from.spec?.taints ?? []).map(({ key, value, effect }) => `${key}=${value ?? ''}:${effect}`).join(',') +
-    String(from.spec?.unschedulable === true);
+    (from.spec?.taints ?? [])
+      .map(({ key, value, effect }) => `${key}=${value ?? ''}:${effect}`)
+      .join(',') + String(from.spec?.unschedulable === true);
   if (old.spec !== node.spec && taints(old) !== taints(node)) what.add('taints');
   return what;
 }

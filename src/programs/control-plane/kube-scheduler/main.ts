@@ -19,7 +19,9 @@ import { defaultSchedulerName, readConfig } from './config.ts';
 import { schedulerFlags } from './known-settings.ts';
 
 /** `elect` is the leader election. Planted bugs replace it. */
-export const createKubeScheduler = (elect: typeof runLeaderElection = runLeaderElection): Program => ({
+export const createKubeScheduler = (
+  elect: typeof runLeaderElection = runLeaderElection,
+): Program => ({
   name: 'kube-scheduler',
   main: (host, args) => main(host, args, elect),
 });
@@ -28,23 +30,45 @@ export const kubeScheduler = createKubeScheduler();
 
 const binary = { name: 'kube-scheduler', flags: schedulerFlags };
 
-function* main(host: Host, args: readonly string[], elect: typeof runLeaderElection): Task<ExitCode> {
-  const started = readSettings(host, binary, { args, version: imageVersion(host) }, (flags, gaps) => readConfig(host, flags, gaps));
+function* main(
+  host: Host,
+  args: readonly string[],
+  elect: typeof runLeaderElection,
+): Task<ExitCode> {
+  const started = readSettings(host, binary, { args, version: imageVersion(host) }, (flags, gaps) =>
+    readConfig(host, flags, gaps),
+  );
   if (typeof started === 'number') return started;
   const { flags, election, names, connection } = started.config;
   host.usage.memoryBytes = 60 * 1024 * 1024;
 
   const tally = new Counter();
   const { server, tls, tokenFile } = connection;
-  const client = createApiClient(host, { server, tls, ...definedFields({ tokenFile }), userAgent: 'kube-scheduler', tally });
-  recordGaps(host, started, { component: binary.name, host: host.hostname }, (event) => client.create(refs.events, 'default', event));
+  const client = createApiClient(host, {
+    server,
+    tls,
+    ...definedFields({ tokenFile }),
+    userAgent: 'kube-scheduler',
+    tally,
+  });
+  recordGaps(host, started, { component: binary.name, host: host.hostname }, (event) =>
+    client.create(refs.events, 'default', event),
+  );
   const state = { startedMs: host.clock.wallMs(), leads: false, requests: tally };
-  startComponentPort(host, flags, { port: 10259, client, metrics: () => schedulerMetrics(host, state, scheduler.measures()) });
-  const recorders = names.map((component) => createEventRecorder(host, client, { component, form: 'events.k8s.io' }));
+  startComponentPort(host, flags, {
+    port: 10259,
+    client,
+    metrics: () => schedulerMetrics(host, state, scheduler.measures()),
+  });
+  const recorders = names.map((component) =>
+    createEventRecorder(host, client, { component, form: 'events.k8s.io' }),
+  );
   const informers = {
     // Nodes first: a pod that is on a node we do not know is set aside until we do.
     nodes: startInformer(host, client, refs.nodes),
-    pods: startInformer(host, client, refs.pods, { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' }),
+    pods: startInformer(host, client, refs.pods, {
+      fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed',
+    }),
     namespaces: startInformer(host, client, refs.namespaces),
     services: startInformer(host, client, refs.services),
     replicationControllers: startInformer(host, client, refs.replicationControllers),
@@ -58,9 +82,17 @@ function* main(host: Host, args: readonly string[], elect: typeof runLeaderElect
     resourceSlices: startInformer(host, client, refs.resourceSlices),
     deviceClasses: startInformer(host, client, refs.deviceClasses),
   };
-  const record = (about: Pod, type: 'Normal' | 'Warning', reason: string, action: string, note: string, related?: Pod): void => {
+  const record = (
+    about: Pod,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    action: string,
+    note: string,
+    related?: Pod,
+  ): void => {
     // The profile of the pod that is being placed reports, also about that pod's victims.
-    const recorder = recorders[names.indexOf((related ?? about).spec.schedulerName ?? defaultSchedulerName)];
+    const recorder =
+      recorders[names.indexOf((related ?? about).spec.schedulerName ?? defaultSchedulerName)];
     recorder?.event({ ...about, apiVersion: 'v1', kind: 'Pod' }, type, reason, note, {
       action,
       ...(related === undefined ? {} : { related: { ...related, apiVersion: 'v1', kind: 'Pod' } }),
@@ -82,7 +114,10 @@ function* main(host: Host, args: readonly string[], elect: typeof runLeaderElect
   yield* elect(host, client, {
     ...electionFromFlags(host, election, 'kube-scheduler'),
     run: lead,
-    recorder: createEventRecorder(host, client, { component: names[0] ?? defaultSchedulerName, form: 'events.k8s.io' }),
+    recorder: createEventRecorder(host, client, {
+      component: names[0] ?? defaultSchedulerName,
+      form: 'events.k8s.io',
+    }),
   });
   host.output.error('"Leaderelection lost"\n');
   return 1;

@@ -26,7 +26,10 @@ export class Measured {
 
   placed(attempts: number, waitedMs: number): void {
     this.attemptsNeeded.observe(attempts);
-    this.waitSeconds.observe(waitedMs / 1000, attempts < maxLabelled ? String(attempts) : `${maxLabelled}+`);
+    this.waitSeconds.observe(
+      waitedMs / 1000,
+      attempts < maxLabelled ? String(attempts) : `${maxLabelled}+`,
+    );
   }
 
   preemption(victims: number): void {

@@ -7,13 +7,18 @@ export function fitMessage(outcome: Outcome, view: ClusterView, afterwards: stri
   if (total === 0) return 'no nodes available to schedule pods';
   const { refused, preFilterRefusal } = outcome;
   const counts = new Map<string, number>();
-  for (const { reasons } of refused.values()) for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
-  const allRefused = preFilterRefusal !== undefined && outcome.filters.every(({ plugin }) => plugin.name !== preFilterRefusal.plugin);
+  for (const { reasons } of refused.values())
+    for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  const allRefused =
+    preFilterRefusal !== undefined &&
+    outcome.filters.every(({ plugin }) => plugin.name !== preFilterRefusal.plugin);
   let text = `0/${total} nodes are available:`;
-  // After another plugin's refusal in PreFilter, the PostFilter of DynamicResources does not find its state. That error ends the message.
+  // After another plugin's refusal in PreFilter, the PostFilter of DynamicResources does not find
+  // its state. That error ends the message.
   if (allRefused)
     return `${text} ${preFilterRefusal.reasons.join(', ')}. ${preFilterRefusal.plugin === 'DynamicResources' ? afterwards : 'not found'}`;
-  if (preFilterRefusal !== undefined && total > refused.size) counts.set(preFilterRefusal.reasons[0] ?? '', total - refused.size);
+  if (preFilterRefusal !== undefined && total > refused.size)
+    counts.set(preFilterRefusal.reasons[0] ?? '', total - refused.size);
   const histogram = histogramOf(counts);
   if (histogram !== '') text += ` ${histogram}.`;
   return afterwards === '' ? text : `${text} ${afterwards}`;
@@ -28,13 +33,20 @@ function histogramOf(counts: ReadonlyMap<string, number>): string {
 }
 
 /** The PostFilter plugins' messages, joined: DynamicResources first, then preemption. */
-export function postFilterMessage(preemption: string, devices = 'no new claims to deallocate'): string {
+export function postFilterMessage(
+  preemption: string,
+  devices = 'no new claims to deallocate',
+): string {
   return `${devices}, preemption: ${preemption}`;
 }
 
-export function preemptionMessage(total: number, perNode: ReadonlyMap<string, NodeRefused | string>): string {
+export function preemptionMessage(
+  total: number,
+  perNode: ReadonlyMap<string, NodeRefused | string>,
+): string {
   const counts = new Map<string, number>();
-  const count = (reason: string, by = 1): void => void counts.set(reason, (counts.get(reason) ?? 0) + by);
+  const count = (reason: string, by = 1): void =>
+    void counts.set(reason, (counts.get(reason) ?? 0) + by);
   for (const verdict of perNode.values()) {
     if (typeof verdict === 'string') count(verdict);
     else for (const reason of verdict.reasons) count(reason);

@@ -1,4 +1,5 @@
-// kube-scheduler's /metrics. Names, labels and stability follow upstream's reference; only simulated values are included.
+// kube-scheduler's /metrics. Names, labels and stability follow upstream's reference; only
+// simulated values are included.
 import { leaderFamily, requestsFamily } from '#client/client-metrics.ts';
 import type { Host } from '#kernel/host.ts';
 import { family, processFamilies, type Family, type Sample, type Counter } from '#wire/metrics.ts';
@@ -28,7 +29,12 @@ export function schedulerMetrics(
     buildFamily(imageVersion(host)),
     leaderFamily('kube-scheduler', leads),
     requestsFamily(requests),
-    family('gauge', 'scheduler_cache_size', '[ALPHA] Nodes, pods and assumed pods that the scheduler has in mind.', named('type', cached)),
+    family(
+      'gauge',
+      'scheduler_cache_size',
+      '[ALPHA] Nodes, pods and assumed pods that the scheduler has in mind.',
+      named('type', cached),
+    ),
     family(
       'gauge',
       'scheduler_pending_pods',
@@ -53,7 +59,12 @@ export function schedulerMetrics(
       '[STABLE] How often pods were looked for that could make room.',
       counted.preemptions,
     ),
-    family('histogram', 'scheduler_preemption_victims', '[STABLE] Pods that had to make room for another.', counted.victims.samples(7)),
+    family(
+      'histogram',
+      'scheduler_preemption_victims',
+      '[STABLE] Pods that had to make room for another.',
+      counted.victims.samples(7),
+    ),
     family(
       'counter',
       'scheduler_schedule_attempts_total',

@@ -1,7 +1,10 @@
 // The view that the scheduler takes of Services and of the controllers of pods.
 import type { ApiObject } from '#api/meta/object.ts';
 
-/** An object that groups pods by a selector: a Service (plain labels), or a ReplicaSet and the like (a LabelSelector). */
+/**
+ * An object that groups pods by a selector: a Service (plain labels), or a ReplicaSet and the like
+ * (a LabelSelector).
+ */
 export interface SelectorOwner extends ApiObject {
   readonly spec?: { readonly selector?: unknown };
 }

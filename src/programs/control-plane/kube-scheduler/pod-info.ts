@@ -38,7 +38,11 @@ export interface PodInfo {
   readonly requests: Resources;
   /** The requests for scoring, with defaults for containers that have none. */
   readonly scoredRequests: Resources;
-  readonly hostPorts: readonly { readonly protocol: string; readonly ip: string; readonly port: number }[];
+  readonly hostPorts: readonly {
+    readonly protocol: string;
+    readonly ip: string;
+    readonly port: number;
+  }[];
   readonly requiredAffinity: readonly AffinityTerm[];
   readonly requiredAntiAffinity: readonly AffinityTerm[];
   readonly preferredAffinity: readonly WeightedTerm[];
@@ -55,7 +59,10 @@ export interface PodInfo {
   readonly group: LabelGroup;
 }
 
-/** All pods of one namespace with the same labels. Counting pods by selector looks at groups, not at pods. */
+/**
+ * All pods of one namespace with the same labels. Counting pods by selector looks at groups, not at
+ * pods.
+ */
 export interface LabelGroup {
   readonly id: string;
   readonly namespace: string;
@@ -69,12 +76,23 @@ export function podInfo(pod: Pod): PodInfo {
   const labels = pod.metadata.labels ?? none;
   const affinity = pod.spec.affinity;
   const term = (from: PodAffinityTerm) => affinityTerm(from, namespace, labels);
-  const weighted = (list: readonly { readonly weight: number; readonly podAffinityTerm: PodAffinityTerm }[] | undefined) =>
-    (list ?? []).map(({ weight, podAffinityTerm }) => ({ weight, term: term(podAffinityTerm) }));
-  const requiredAffinity = (affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(term);
-  const requiredAntiAffinity = (affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).map(term);
-  const preferredAffinity = weighted(affinity?.podAffinity?.preferredDuringSchedulingIgnoredDuringExecution);
-  const preferredAntiAffinity = weighted(affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution);
+  const weighted = (
+    list:
+      | readonly { readonly weight: number; readonly podAffinityTerm: PodAffinityTerm }[]
+      | undefined,
+  ) => (list ?? []).map(({ weight, podAffinityTerm }) => ({ weight, term: term(podAffinityTerm) }));
+  const requiredAffinity = (
+    affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []
+  ).map(term);
+  const requiredAntiAffinity = (
+    affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []
+  ).map(term);
+  const preferredAffinity = weighted(
+    affinity?.podAffinity?.preferredDuringSchedulingIgnoredDuringExecution,
+  );
+  const preferredAntiAffinity = weighted(
+    affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution,
+  );
   const spread = pod.spec.topologySpreadConstraints ?? [];
   return {
     pod,
@@ -91,7 +109,12 @@ export function podInfo(pod: Pod): PodInfo {
     requiredAntiAffinity,
     preferredAffinity,
     preferredAntiAffinity,
-    hasAffinity: requiredAffinity.length + requiredAntiAffinity.length + preferredAffinity.length + preferredAntiAffinity.length > 0,
+    hasAffinity:
+      requiredAffinity.length +
+        requiredAntiAffinity.length +
+        preferredAffinity.length +
+        preferredAntiAffinity.length >
+      0,
     nodeMatches: requiredNodes(pod.spec),
     preferredNodes: (affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [])
       .filter(({ weight }) => weight !== 0)
@@ -102,8 +125,11 @@ export function podInfo(pod: Pod): PodInfo {
     softSpread: spread
       .filter(({ whenUnsatisfiable }) => whenUnsatisfiable === 'ScheduleAnyway')
       .map((constraint) => spreadConstraint(constraint, labels)),
-    ownerUid: pod.metadata.ownerReferences?.find(({ controller }) => controller === true)?.uid ?? '',
-    images: [...(pod.spec.initContainers ?? []), ...pod.spec.containers].map(({ image }) => normalImage(image ?? '')),
+    ownerUid:
+      pod.metadata.ownerReferences?.find(({ controller }) => controller === true)?.uid ?? '',
+    images: [...(pod.spec.initContainers ?? []), ...pod.spec.containers].map(({ image }) =>
+      normalImage(image ?? ''),
+    ),
     group: groupOf(namespace, labels),
   };
 }
@@ -122,11 +148,14 @@ function affinityTerm(from: PodAffinityTerm, namespace: string, labels: Labels):
       .filter((key) => labels[key] !== undefined)
       .map((key) => ({ key, operator: 'NotIn', values: [labels[key] ?? ''] })),
   ];
-  const own = (from.namespaces === undefined || from.namespaces.length === 0) && from.namespaceSelector === undefined;
+  const own =
+    (from.namespaces === undefined || from.namespaces.length === 0) &&
+    from.namespaceSelector === undefined;
   return {
     matches: compileSelector(from.labelSelector, extra),
     namespaces: new Set(own ? [namespace] : (from.namespaces ?? [])),
-    namespaceMatches: from.namespaceSelector === undefined ? undefined : compileSelector(from.namespaceSelector),
+    namespaceMatches:
+      from.namespaceSelector === undefined ? undefined : compileSelector(from.namespaceSelector),
     topologyKey: from.topologyKey,
   };
 }
@@ -147,13 +176,16 @@ function spreadConstraint(from: TopologySpreadConstraint, labels: Labels): Sprea
 
 /** An empty preference matches every node, where an empty required term matches none. */
 function preferenceMatcher(preference: Parameters<typeof compileNodeTerm>[0]): NodeMatcher {
-  const empty = (preference.matchExpressions ?? []).length === 0 && (preference.matchFields ?? []).length === 0;
+  const empty =
+    (preference.matchExpressions ?? []).length === 0 && (preference.matchFields ?? []).length === 0;
   return empty ? () => true : compileNodeTerm(preference);
 }
 
 function hostPorts(pod: Pod): PodInfo['hostPorts'] {
   const ports = [];
-  const sidecars = (pod.spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
+  const sidecars = (pod.spec.initContainers ?? []).filter(
+    ({ restartPolicy }) => restartPolicy === 'Always',
+  );
   for (const container of [...pod.spec.containers, ...sidecars]) {
     for (const port of container.ports ?? []) {
       if (port.hostPort !== undefined && port.hostPort > 0)

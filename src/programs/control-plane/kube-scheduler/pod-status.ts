@@ -15,28 +15,47 @@ interface Failure {
   readonly nominated?: string | undefined;
 }
 
-export function* reportUnscheduled(host: Host, client: ApiClient, info: PodInfo, failure: Failure): Task<void> {
+export function* reportUnscheduled(
+  host: Host,
+  client: ApiClient,
+  info: PodInfo,
+  failure: Failure,
+): Task<void> {
   const { reason, message } = failure;
   const status = info.pod.status;
   const before = status?.conditions?.find(({ type }) => type === 'PodScheduled');
-  const sameCondition = before?.status === 'False' && before.reason === reason && before.message === message;
+  const sameCondition =
+    before?.status === 'False' && before.reason === reason && before.message === message;
   const nominated = failure.nominated ?? status?.nominatedNodeName ?? '';
   if (sameCondition && nominated === (status?.nominatedNodeName ?? '')) return;
   const condition: PodCondition = {
     type: 'PodScheduled',
-    ...(info.pod.metadata.generation === undefined ? {} : { observedGeneration: info.pod.metadata.generation }),
+    ...(info.pod.metadata.generation === undefined
+      ? {}
+      : { observedGeneration: info.pod.metadata.generation }),
     status: 'False',
     reason,
     message,
     lastTransitionTime:
-      before?.status === 'False' && before.lastTransitionTime !== undefined ? before.lastTransitionTime : formatTime(host.clock.wallMs()),
+      before?.status === 'False' && before.lastTransitionTime !== undefined
+        ? before.lastTransitionTime
+        : formatTime(host.clock.wallMs()),
   };
   const change = {
     ...definedFields({ conditions: sameCondition ? undefined : [condition] }),
-    ...(nominated === (status?.nominatedNodeName ?? '') ? {} : { nominatedNodeName: nominated === '' ? null : nominated }),
+    ...(nominated === (status?.nominatedNodeName ?? '')
+      ? {}
+      : { nominatedNodeName: nominated === '' ? null : nominated }),
   };
   try {
-    yield* client.patch(refs.pods, info.namespace, info.pod.metadata.name, strategicPatch, { status: change }, { subresource: 'status' });
+    yield* client.patch(
+      refs.pods,
+      info.namespace,
+      info.pod.metadata.name,
+      strategicPatch,
+      { status: change },
+      { subresource: 'status' },
+    );
   } catch {
     // The pod is deleted or the server is down. The next attempt writes the status again.
   }

@@ -39,7 +39,11 @@ function cluster(...nodes: readonly string[]) {
     return {
       node: preemption.node,
       victims: preemption.victims.map(({ uid }) => uid),
-      message: fitMessage(outcome, view, preemption.node === '' ? postFilterMessage(preemption.message) : ''),
+      message: fitMessage(
+        outcome,
+        view,
+        preemption.node === '' ? postFilterMessage(preemption.message) : '',
+      ),
     };
   };
   return { cache, pod, decide };
@@ -51,7 +55,11 @@ describe('preemption', () => {
     cache.assume(pod('a-low', 1, '1'), 'a');
     cache.assume(pod('a-mid', 5, '1'), 'a');
     cache.assume(pod('b-mid', 5, '2'), 'b');
-    expect(decide(pod('big', 10, '1'))).toEqual({ node: 'a', victims: ['a-low'], message: '0/2 nodes are available: 2 Insufficient cpu.' });
+    expect(decide(pod('big', 10, '1'))).toEqual({
+      node: 'a',
+      victims: ['a-low'],
+      message: '0/2 nodes are available: 2 Insufficient cpu.',
+    });
   });
 
   test('spares a disruption budget when another node will do', () => {
@@ -72,7 +80,10 @@ describe('preemption', () => {
     const { cache, pod, decide } = cluster('a');
     const ports = { containers: [{ name: 'c', ports: [{ containerPort: 80, hostPort: 8080 }] }] };
     cache.assume(pod('low', 0, '0', ports), 'a');
-    expect(decide(pod('important', 1000, '0', ports))).toMatchObject({ node: 'a', victims: ['low'] });
+    expect(decide(pod('important', 1000, '0', ports))).toMatchObject({
+      node: 'a',
+      victims: ['low'],
+    });
   });
 
   test('explains why it cannot help', () => {
@@ -95,7 +106,9 @@ describe('preemption', () => {
     const affinity = {
       nodeAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: {
-          nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In' as const, values: ['a'] }] }],
+          nodeSelectorTerms: [
+            { matchFields: [{ key: 'metadata.name', operator: 'In' as const, values: ['a'] }] },
+          ],
         },
       },
     };

@@ -1,7 +1,15 @@
-// DefaultPreemption: when a pod fits nowhere, may pods of lower priority give way, and which ones hurt least?
+// DefaultPreemption: when a pod fits nowhere, may pods of lower priority give way, and which ones
+// hurt least?
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
 import { ascending } from '#api/meta/order.ts';
-import { adjustFilters, runFilters, type Nominations, type NodeRefused, type Outcome, type PreparedFilter } from './decide.ts';
+import {
+  adjustFilters,
+  runFilters,
+  type Nominations,
+  type NodeRefused,
+  type Outcome,
+  type PreparedFilter,
+} from './decide.ts';
 import type { ClusterView } from './framework.ts';
 import { preemptionMessage } from './message.ts';
 import type { NodeInfo } from './node-info.ts';
@@ -37,7 +45,8 @@ export function decidePreemption(
   startedAt: (pod: PodInfo) => string,
 ): Preemption {
   const ineligible = whyNotEligible(pod, view, outcome);
-  if (ineligible !== '') return { node: '', victims: [], message: ineligible, clearNomination: false };
+  if (ineligible !== '')
+    return { node: '', victims: [], message: ineligible, clearNomination: false };
   const verdicts = new Map<string, NodeRefused | string>();
   const candidates: Candidate[] = [];
   for (const node of view.cache.nodes()) {
@@ -51,21 +60,32 @@ export function decidePreemption(
     else verdicts.set(node.name, found.refusal ?? noVictims);
   }
   const best = chooseCandidate(candidates, startedAt);
-  if (best === undefined) return { node: '', victims: [], message: preemptionMessage(view.cache.size, verdicts), clearNomination: true };
+  if (best === undefined)
+    return {
+      node: '',
+      victims: [],
+      message: preemptionMessage(view.cache.size, verdicts),
+      clearNomination: true,
+    };
   return { node: best.node.name, victims: best.victims, message: '', clearNomination: false };
 }
 
 function whyNotEligible(pod: PodInfo, view: ClusterView, outcome: Outcome): string {
-  if (pod.pod.spec.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.';
+  if (pod.pod.spec.preemptionPolicy === 'Never')
+    return 'not eligible due to preemptionPolicy=Never.';
   const nominated = pod.pod.status?.nominatedNodeName ?? '';
   if (nominated === '' || outcome.refused.get(nominated)?.unresolvable === true) return '';
   for (const other of view.cache.node(nominated)?.pods.values() ?? []) {
-    if (other.terminating && other.priority < pod.priority) return 'not eligible due to a terminating pod on the nominated node.';
+    if (other.terminating && other.priority < pod.priority)
+      return 'not eligible due to a terminating pod on the nominated node.';
   }
   return '';
 }
 
-/** Takes all lower pods off a copy of the node; if that helps, puts back as many as possible, the most important first. */
+/**
+ * Takes all lower pods off a copy of the node; if that helps, puts back as many as possible, the
+ * most important first.
+ */
 function selectVictims(
   pod: PodInfo,
   node: NodeInfo,
@@ -92,7 +112,10 @@ function selectVictims(
   const reprieve = (other: PodInfo): boolean => {
     trial.addPod(other);
     const withOther = adjustFilters(adjusted, pod, other, trial, 1);
-    if (runFilters(withOther, pod, trial, nominations.size === 0 ? noNominations : nominations) === undefined) {
+    if (
+      runFilters(withOther, pod, trial, nominations.size === 0 ? noNominations : nominations) ===
+      undefined
+    ) {
       adjusted = withOther;
       return true;
     }
@@ -114,7 +137,10 @@ function byImportance(left: PodInfo, right: PodInfo, startedAt: (pod: PodInfo) =
   return ascending(a, b);
 }
 
-function splitByBudget(pods: readonly PodInfo[], budgets: readonly PodDisruptionBudget[]): { violating: PodInfo[]; others: PodInfo[] } {
+function splitByBudget(
+  pods: readonly PodInfo[],
+  budgets: readonly PodDisruptionBudget[],
+): { violating: PodInfo[]; others: PodInfo[] } {
   const allowed = budgets.map(({ status }) => status?.disruptionsAllowed ?? 0);
   const selectors = budgets.map(({ spec }) => compileSelector(spec?.selector));
   const violating: PodInfo[] = [];
@@ -123,7 +149,12 @@ function splitByBudget(pods: readonly PodInfo[], budgets: readonly PodDisruption
     let violates = false;
     budgets.forEach((budget, index) => {
       const empty = Object.keys(budget.spec?.selector ?? {}).length === 0;
-      if (budget.metadata.namespace !== pod.namespace || empty || selectors[index]?.(pod.labels) !== true) return;
+      if (
+        budget.metadata.namespace !== pod.namespace ||
+        empty ||
+        selectors[index]?.(pod.labels) !== true
+      )
+        return;
       if (budget.status?.disruptedPods?.[pod.pod.metadata.name] !== undefined) return;
       allowed[index] = (allowed[index] ?? 0) - 1;
       if ((allowed[index] ?? 0) < 0) violates = true;
@@ -134,12 +165,16 @@ function splitByBudget(pods: readonly PodInfo[], budgets: readonly PodDisruption
 }
 
 /**
- * Fewest broken budgets, lowest top priority, smallest sum of priorities, fewest pods, and then the one whose most important victim
- * started last.
+ * Fewest broken budgets, lowest top priority, smallest sum of priorities, fewest pods, and then the
+ * one whose most important victim started last.
  */
-function chooseCandidate(candidates: readonly Candidate[], startedAt: (pod: PodInfo) => string): Candidate | undefined {
+function chooseCandidate(
+  candidates: readonly Candidate[],
+  startedAt: (pod: PodInfo) => string,
+): Candidate | undefined {
   let best: Candidate | undefined;
-  for (const candidate of candidates) if (best === undefined || isBetter(candidate, best, startedAt)) best = candidate;
+  for (const candidate of candidates)
+    if (best === undefined || isBetter(candidate, best, startedAt)) best = candidate;
   return best;
 }
 

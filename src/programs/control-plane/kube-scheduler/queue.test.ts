@@ -32,12 +32,9 @@ describe('the scheduling queue', () => {
     queue.add(pod('a'), 1, 0);
     queue.add(pod('b'), 2, 0);
     queue.add(pod('c', { priority: 10 }), 3, 0);
-    expect([queue.pop(), queue.pop(), queue.pop(), queue.pop()].map((entry) => entry?.info.key)).toEqual([
-      'default/c',
-      'default/a',
-      'default/b',
-      undefined,
-    ]);
+    expect(
+      [queue.pop(), queue.pop(), queue.pop(), queue.pop()].map((entry) => entry?.info.key),
+    ).toEqual(['default/c', 'default/a', 'default/b', undefined]);
   });
 
   test('a rejected pod waits for an event that matters to the plugins that rejected it', () => {

@@ -1,4 +1,5 @@
-// The scheduling queue: pods to try now, pods that wait a little after a failure, and pods that wait for the cluster to change.
+// The scheduling queue: pods to try now, pods that wait a little after a failure, and pods that
+// wait for the cluster to change.
 import type { ClusterEvent } from './framework.ts';
 import { plugins } from './decide.ts';
 import type { PodInfo } from './pod-info.ts';
@@ -11,7 +12,10 @@ export interface QueuedPod {
   sinceMs: number;
   /** Plugins that refused it the last time: only events that concern one of them wake it. */
   refusedBy: ReadonlySet<string>;
-  /** The last attempt failed with an error, e.g. a rejected binding. Such pods always wait out their backoff. */
+  /**
+   * The last attempt failed with an error, e.g. a rejected binding. Such pods always wait out their
+   * backoff.
+   */
   failed: boolean;
   /** Trace event that brought it here. */
   cause: number;
@@ -22,7 +26,9 @@ export const maxBackoffMs = 10_000;
 export const flushAfterMs = 5 * 60_000;
 
 const queueingHints = new Map(
-  plugins.filter(({ queueingHint }) => queueingHint !== undefined).map(({ name, queueingHint }) => [name, queueingHint]),
+  plugins
+    .filter(({ queueingHint }) => queueingHint !== undefined)
+    .map(({ name, queueingHint }) => [name, queueingHint]),
 );
 
 export class SchedulingQueue {
@@ -32,8 +38,16 @@ export class SchedulingQueue {
   private readonly unschedulable = new Map<string, QueuedPod>();
   private readonly known = new Map<string, QueuedPod>();
 
-  get lengths(): { readonly active: number; readonly backoff: number; readonly unschedulable: number } {
-    return { active: this.active.length, backoff: this.backoff.size, unschedulable: this.unschedulable.size };
+  get lengths(): {
+    readonly active: number;
+    readonly backoff: number;
+    readonly unschedulable: number;
+  } {
+    return {
+      active: this.active.length,
+      backoff: this.backoff.size,
+      unschedulable: this.unschedulable.size,
+    };
   }
 
   has(uid: string): boolean {
@@ -46,7 +60,15 @@ export class SchedulingQueue {
 
   add(info: PodInfo, nowMs: number, cause: number): void {
     if (this.known.has(info.uid)) return;
-    const entry: QueuedPod = { info, addedMs: nowMs, sinceMs: nowMs, attempts: 0, refusedBy: new Set(), failed: false, cause };
+    const entry: QueuedPod = {
+      info,
+      addedMs: nowMs,
+      sinceMs: nowMs,
+      attempts: 0,
+      refusedBy: new Set(),
+      failed: false,
+      cause,
+    };
     this.known.set(info.uid, entry);
     this.activate(entry);
   }
@@ -70,14 +92,15 @@ export class SchedulingQueue {
   }
 
   /**
-   * The next pod to try; when nothing else is to be done, one whose back-off is not over yet. It leaves the queue; `addUnschedulable`
-   * returns it.
+   * The next pod to try; when nothing else is to be done, one whose back-off is not over yet. It
+   * leaves the queue; `addUnschedulable` returns it.
    */
   pop(): QueuedPod | undefined {
     let entry = this.active.shift();
     if (entry === undefined) {
       for (const waiting of this.backoff.values()) {
-        if (!waiting.failed && (entry === undefined || backoffEndMs(waiting) < backoffEndMs(entry))) entry = waiting;
+        if (!waiting.failed && (entry === undefined || backoffEndMs(waiting) < backoffEndMs(entry)))
+          entry = waiting;
       }
       if (entry !== undefined) this.backoff.delete(entry.info.uid);
     }
@@ -87,8 +110,16 @@ export class SchedulingQueue {
     return entry;
   }
 
-  /** After a failed attempt. Without a plugin to blame (`failed`) it is tried again after its back-off. */
-  addUnschedulable(entry: QueuedPod, refusedBy: ReadonlySet<string>, failed: boolean, nowMs: number): void {
+  /**
+   * After a failed attempt. Without a plugin to blame (`failed`) it is tried again after its
+   * back-off.
+   */
+  addUnschedulable(
+    entry: QueuedPod,
+    refusedBy: ReadonlySet<string>,
+    failed: boolean,
+    nowMs: number,
+  ): void {
     if (this.known.has(entry.info.uid)) return;
     entry.sinceMs = nowMs;
     entry.refusedBy = refusedBy;
@@ -102,7 +133,8 @@ export class SchedulingQueue {
     let woken = 0;
     for (const entry of this.unschedulable.values()) {
       let shouldRequeue = entry.refusedBy.size === 0;
-      for (const name of entry.refusedBy) if (queueingHints.get(name)?.(event, entry.info) === true) shouldRequeue = true;
+      for (const name of entry.refusedBy)
+        if (queueingHints.get(name)?.(event, entry.info) === true) shouldRequeue = true;
       if (!shouldRequeue) continue;
       this.unschedulable.delete(entry.info.uid);
       this.release(entry, nowMs, cause);
@@ -159,12 +191,15 @@ export class SchedulingQueue {
 
 function comesBefore(entry: QueuedPod, other: QueuedPod | undefined): boolean {
   if (other === undefined) return false;
-  return entry.info.priority !== other.info.priority ? entry.info.priority > other.info.priority : entry.sinceMs < other.sinceMs;
+  return entry.info.priority !== other.info.priority
+    ? entry.info.priority > other.info.priority
+    : entry.sinceMs < other.sinceMs;
 }
 
 /** 1 s after the first failed attempt, doubling up to 10 s. */
 function backoffEndMs(entry: QueuedPod): number {
   let backoffMs = initialBackoffMs;
-  for (let attempt = 1; attempt < entry.attempts && backoffMs < maxBackoffMs; attempt++) backoffMs *= 2;
+  for (let attempt = 1; attempt < entry.attempts && backoffMs < maxBackoffMs; attempt++)
+    backoffMs *= 2;
   return entry.sinceMs + Math.min(backoffMs, maxBackoffMs);
 }

@@ -1,7 +1,9 @@
-// Replays what a real kube-scheduler v1.36 decided: every score of every plugin, the chosen node, and the words when there was none.
+// Replays what a real kube-scheduler v1.36 decided: every score of every plugin, the chosen node,
+// and the words when there was none.
 //
-// The nodes of the recording had no kubelet, so node-lifecycle tainted some of them while it ran; the files do not say which. For every pod
-// there must be ONE set of tainted nodes that explains the whole answer, and the test looks for the one nearest to that of the pod before.
+// The nodes of the recording had no kubelet, so node-lifecycle tainted some of them while it ran;
+// the files do not say which. For every pod there must be ONE set of tainted nodes that explains
+// the whole answer, and the test looks for the one nearest to that of the pod before.
 import { explainScores } from './explain.ts';
 import { describe, expect, test } from 'vitest';
 import { readRecording } from '#api/testing/reference.ts';
@@ -49,12 +51,26 @@ function answer(info: PodInfo, view: ClusterView): Answer {
   const outcome = decideFeasible(info, view, new Map(), 0);
   if (outcome.feasible.length === 0) {
     const preemption = decidePreemption(info, view, outcome, new Map(), [], () => '');
-    return { best: [], message: fitMessage(outcome, view, postFilterMessage(preemption.message)), scores: undefined, totals: undefined };
+    return {
+      best: [],
+      message: fitMessage(outcome, view, postFilterMessage(preemption.message)),
+      scores: undefined,
+      totals: undefined,
+    };
   }
   if (outcome.feasible.length === 1)
-    return { best: outcome.feasible.map(({ name }) => name), message: null, scores: undefined, totals: undefined };
+    return {
+      best: outcome.feasible.map(({ name }) => name),
+      message: null,
+      scores: undefined,
+      totals: undefined,
+    };
   const ranked = rankNodes(info, view, outcome.feasible);
-  return { best: ranked.best.map(({ name }) => name), message: null, ...explainScores(ranked, '', Infinity) };
+  return {
+    best: ranked.best.map(({ name }) => name),
+    message: null,
+    ...explainScores(ranked, '', Infinity),
+  };
 }
 
 function agrees(got: Answer, expected: Result): boolean {
@@ -72,7 +88,9 @@ function expectSame(got: Answer, expected: Result): void {
   expect(got.scores, expected.pod).toEqual(
     expected.scores === undefined
       ? undefined
-      : Object.fromEntries(Object.entries(expected.scores).filter(([name]) => built.includes(name))),
+      : Object.fromEntries(
+          Object.entries(expected.scores).filter(([name]) => built.includes(name)),
+        ),
   );
   expect(got.totals, expected.pod).toEqual(expected.final);
 }
@@ -107,7 +125,10 @@ describe('the decisions of a real kube-scheduler', () => {
       for (const expected of given.results) {
         const pod = given.pods.find(({ metadata }) => metadata.name === expected.pod);
         if (pod === undefined) throw new Error(`no pod ${expected.pod}`);
-        const info = podInfo({ ...pod, metadata: { ...pod.metadata, namespace: 'default', uid: pod.metadata.name } });
+        const info = podInfo({
+          ...pod,
+          metadata: { ...pod.metadata, namespace: 'default', uid: pod.metadata.name },
+        });
         const before = tainted;
         if (!agrees(answer(info, view), expected)) {
           const masks = Array.from({ length: 1 << given.nodes.length }, (_, mask) => mask).sort(

@@ -38,7 +38,8 @@ export function add(total: Resources, more: Resources, sign: 1 | -1): void {
   total.ephemeralStorage += sign * more.ephemeralStorage;
   if (more.scalar !== undefined) {
     total.scalar ??= new Map();
-    for (const [name, amount] of more.scalar) total.scalar.set(name, (total.scalar.get(name) ?? 0) + sign * amount);
+    for (const [name, amount] of more.scalar)
+      total.scalar.set(name, (total.scalar.get(name) ?? 0) + sign * amount);
   }
 }
 
@@ -46,7 +47,8 @@ function raiseTo(total: Resources, other: Resources): void {
   total.milliCpu = Math.max(total.milliCpu, other.milliCpu);
   total.memory = Math.max(total.memory, other.memory);
   total.ephemeralStorage = Math.max(total.ephemeralStorage, other.ephemeralStorage);
-  for (const [name, amount] of other.scalar ?? []) (total.scalar ??= new Map()).set(name, Math.max(total.scalar.get(name) ?? 0, amount));
+  for (const [name, amount] of other.scalar ?? [])
+    (total.scalar ??= new Map()).set(name, Math.max(total.scalar.get(name) ?? 0, amount));
 }
 
 export function copyResources(from: Resources): Resources {
@@ -54,8 +56,8 @@ export function copyResources(from: Resources): Resources {
 }
 
 /**
- * The pod's request: its containers together, or its largest init container, plus overhead. With `assumed`, missing requests get the
- * defaults for scoring.
+ * The pod's request: its containers together, or its largest init container, plus overhead. With
+ * `assumed`, missing requests get the defaults for scoring.
  */
 export function podRequests(pod: Pod, assumed: boolean): Resources {
   const total = noResources();

@@ -1,4 +1,5 @@
-// The scheduling loop around decide.ts: watches the cluster, takes one pod at a time from the queue, and binds it, or says why not.
+// The scheduling loop around decide.ts: watches the cluster, takes one pod at a time from the
+// queue, and binds it, or says why not.
 import { ascending } from '#api/meta/order.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import { explainFilters, explainScores } from './explain.ts';
@@ -25,7 +26,14 @@ import { reportUnscheduled } from './pod-status.ts';
 import { defaultSchedulerName } from './config.ts';
 
 /** Writes an event about `about`; `related` is the other object of the story. */
-export type Recorder = (about: Pod, type: 'Normal' | 'Warning', reason: string, action: string, note: string, related?: Pod) => void;
+export type Recorder = (
+  about: Pod,
+  type: 'Normal' | 'Warning',
+  reason: string,
+  action: string,
+  note: string,
+  related?: Pod,
+) => void;
 
 const decisionsKept = 200;
 
@@ -71,7 +79,12 @@ export class Scheduler {
   measures(): Measures {
     const gated = this.informers.pods
       .list()
-      .filter(({ spec }) => this.isOurs(spec) && (spec.nodeName ?? '') === '' && (spec.schedulingGates ?? []).length > 0).length;
+      .filter(
+        ({ spec }) =>
+          this.isOurs(spec) &&
+          (spec.nodeName ?? '') === '' &&
+          (spec.schedulingGates ?? []).length > 0,
+      ).length;
     return {
       counted: this.measured,
       pending: { ...this.queue.lengths, gated: gated + this.awaitingClaims.size },
@@ -89,7 +102,8 @@ export class Scheduler {
       const entry = this.queue.pop();
       if (entry !== undefined) {
         this.attempt(entry);
-        // Everything else that is due now goes first: a pod deleted in this instant must not be placed.
+        // Everything else that is due now goes first: a pod deleted in this instant must not be
+        // placed.
         yield* this.host.clock.sleep(0);
         continue;
       }
@@ -97,7 +111,8 @@ export class Scheduler {
       const next = this.queue.flush(this.host.clock.nowMs());
       if (this.queue.lengths.active > 0) continue;
       const wait = next - this.host.clock.nowMs();
-      if (Number.isFinite(wait)) yield* this.host.tasks.timeout(Math.max(wait, 1), this.wakeup.wait());
+      if (Number.isFinite(wait))
+        yield* this.host.tasks.timeout(Math.max(wait, 1), this.wakeup.wait());
       else yield* this.wakeup.wait();
     }
   }
@@ -106,7 +121,13 @@ export class Scheduler {
     const { info } = entry;
     this.host.trace.follow(entry.cause);
     const current = this.informers.pods.get(info.key);
-    if (current === undefined || current.metadata.uid !== info.uid || info.terminating || this.cache.has(info.uid)) return;
+    if (
+      current === undefined ||
+      current.metadata.uid !== info.uid ||
+      info.terminating ||
+      this.cache.has(info.uid)
+    )
+      return;
     this.host.usage.cpuMs += 1;
     this.emit({ type: 'scheduler.attempt', pod: info.key, attempts: entry.attempts });
     try {
@@ -124,7 +145,10 @@ export class Scheduler {
     this.measured.attempt('error', 0);
     this.queue.addUnschedulable(entry, new Set(), true, this.host.clock.nowMs());
     this.record(entry.info.pod, 'Warning', 'FailedScheduling', 'Scheduling', message);
-    this.host.tasks.spawn('report', reportUnscheduled(this.host, this.client, entry.info, { reason: 'SchedulerError', message }));
+    this.host.tasks.spawn(
+      'report',
+      reportUnscheduled(this.host, this.client, entry.info, { reason: 'SchedulerError', message }),
+    );
   }
 
   private place(entry: QueuedPod, outcome: Outcome): void {
@@ -139,16 +163,38 @@ export class Scheduler {
     this.cache.assume(info, node.name);
     const plan = this.planVolumes(info, node);
     this.withdrawNomination(info.uid);
-    const cause = this.decided({ info, node: node.name, outcome, message: '', nominated: '', ...(ranked === undefined ? {} : { ranked }) });
+    const cause = this.decided({
+      info,
+      node: node.name,
+      outcome,
+      message: '',
+      nominated: '',
+      ...(ranked === undefined ? {} : { ranked }),
+    });
     this.host.trace.follow(cause);
-    this.host.tasks.spawn('bind', this.bind(entry, node.name, plan, this.devices.assume(outcome, node), this.host.clock.nowMs()));
+    this.host.tasks.spawn(
+      'bind',
+      this.bind(
+        entry,
+        node.name,
+        plan,
+        this.devices.assume(outcome, node),
+        this.host.clock.nowMs(),
+      ),
+    );
   }
 
   /** Plans the pod's volumes on the chosen node and reserves them. */
   private planVolumes({ pod }: PodInfo, node: Place): VolumePlan | undefined {
     const needs = this.volumes.needs(pod);
-    const plan = needs === undefined || typeof needs === 'string' ? undefined : this.volumes.plan(needs, node);
-    if (plan === undefined || typeof plan === 'string' || plan.matches.length + plan.toProvision.length === 0) return undefined;
+    const plan =
+      needs === undefined || typeof needs === 'string' ? undefined : this.volumes.plan(needs, node);
+    if (
+      plan === undefined ||
+      typeof plan === 'string' ||
+      plan.matches.length + plan.toProvision.length === 0
+    )
+      return undefined;
     this.volumes.assume(plan);
     return plan;
   }
@@ -168,7 +214,12 @@ export class Scheduler {
       where = 'running PreBind plugin "DynamicResources"';
       if (devices !== undefined) yield* this.devices.bind(pod, devices);
       where = 'binding rejected: running Bind plugin "DefaultBinder"';
-      const binding = { apiVersion: 'v1', kind: 'Binding', metadata: { name, namespace, uid }, target: { kind: 'Node', name: node } };
+      const binding = {
+        apiVersion: 'v1',
+        kind: 'Binding',
+        metadata: { name, namespace, uid },
+        target: { kind: 'Node', name: node },
+      };
       yield* this.client.subresource('POST', refs.pods, namespace, name, 'binding', binding);
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
@@ -178,7 +229,8 @@ export class Scheduler {
       this.emit({ type: 'scheduler.bind-failed', pod: key, node, message });
       this.record(pod, 'Warning', 'FailedScheduling', 'Scheduling', `${where}: ${message}`);
       this.requeueFor({ kind: 'pod-removed', pod: entry.info });
-      if (this.informers.pods.get(key)?.metadata.uid === uid) this.queue.addUnschedulable(entry, new Set(), true, this.host.clock.nowMs());
+      if (this.informers.pods.get(key)?.metadata.uid === uid)
+        this.queue.addUnschedulable(entry, new Set(), true, this.host.clock.nowMs());
       this.wakeup.set();
       return;
     }
@@ -190,15 +242,27 @@ export class Scheduler {
 
   private giveUp(entry: QueuedPod, outcome: Outcome): void {
     const { info } = entry;
-    const startedAt = (other: PodInfo): string => this.informers.pods.get(other.key)?.status?.startTime ?? '';
+    const startedAt = (other: PodInfo): string =>
+      this.informers.pods.get(other.key)?.status?.startTime ?? '';
     const preemption: Preemption =
       this.cache.size === 0
         ? { node: '', victims: [], message: '', clearNomination: false }
-        : decidePreemption(info, this.view, outcome, this.nominations, this.informers.budgets.list(), startedAt);
+        : decidePreemption(
+            info,
+            this.view,
+            outcome,
+            this.nominations,
+            this.informers.budgets.list(),
+            startedAt,
+          );
     this.measured.attempt('unschedulable', 0);
     if (this.cache.size > 0) this.measured.preemption(preemption.victims.length);
     const deallocation = this.devices.deallocate(info.pod, outcome);
-    const message = fitMessage(outcome, this.view, preemption.node === '' ? postFilterMessage(preemption.message, deallocation) : '');
+    const message = fitMessage(
+      outcome,
+      this.view,
+      preemption.node === '' ? postFilterMessage(preemption.message, deallocation) : '',
+    );
     const refusedBy = new Set<string>();
     for (const { plugin } of outcome.refused.values()) refusedBy.add(plugin);
     if (outcome.preFilterRefusal !== undefined) refusedBy.add(outcome.preFilterRefusal.plugin);
@@ -207,7 +271,12 @@ export class Scheduler {
     if (preemption.node !== '') this.nominate(info, preemption.node);
     else if (preemption.clearNomination) this.withdrawNomination(info.uid);
     this.queue.addUnschedulable(entry, refusedBy, false, this.host.clock.nowMs());
-    this.emit({ type: 'scheduler.queued', pod: info.key, queue: 'unschedulable', why: [...refusedBy].join(', ') });
+    this.emit({
+      type: 'scheduler.queued',
+      pod: info.key,
+      queue: 'unschedulable',
+      why: [...refusedBy].join(', '),
+    });
     this.record(info.pod, 'Warning', 'FailedScheduling', 'Scheduling', message);
     this.host.tasks.spawn('report', this.report(info, message, preemption));
   }
@@ -216,18 +285,29 @@ export class Scheduler {
   private *report(info: PodInfo, message: string, preemption: Preemption): Task<void> {
     if (preemption.node !== '') yield* this.evict(info, preemption);
     const nominated = preemption.node || (preemption.clearNomination ? '' : undefined);
-    yield* reportUnscheduled(this.host, this.client, info, { reason: 'Unschedulable', message, nominated });
+    yield* reportUnscheduled(this.host, this.client, info, {
+      reason: 'Unschedulable',
+      message,
+      nominated,
+    });
   }
 
   private *evict(info: PodInfo, preemption: Preemption): Task<void> {
-    this.emit({ type: 'scheduler.preempting', pod: info.key, node: preemption.node, victims: preemption.victims.map(({ key }) => key) });
+    this.emit({
+      type: 'scheduler.preempting',
+      pod: info.key,
+      node: preemption.node,
+      victims: preemption.victims.map(({ key }) => key),
+    });
     for (const victim of preemption.victims) {
       const { pod, namespace, key } = victim;
       const { name } = pod.metadata;
       try {
         const condition = {
           type: 'DisruptionTarget',
-          ...(pod.metadata.generation === undefined ? {} : { observedGeneration: pod.metadata.generation }),
+          ...(pod.metadata.generation === undefined
+            ? {}
+            : { observedGeneration: pod.metadata.generation }),
           status: 'True',
           reason: 'PreemptionByScheduler',
           message: `${info.pod.spec.schedulerName ?? defaultSchedulerName}: preempting to accommodate a higher priority pod`,
@@ -272,7 +352,9 @@ export class Scheduler {
       uid: found.info.uid,
       node: found.node,
       ...explainFilters(found.outcome, this.cache.nodes()),
-      ...(found.ranked === undefined ? { scores: {}, totals: {} } : explainScores(found.ranked, found.node)),
+      ...(found.ranked === undefined
+        ? { scores: {}, totals: {} }
+        : explainScores(found.ranked, found.node)),
       message: found.message,
       nominated: found.nominated,
     };
@@ -292,13 +374,15 @@ export class Scheduler {
     informers.volumes.onChange(volumes);
     informers.storageClasses.onChange(volumes);
     informers.resourceClaims.onChange(({ type }) => {
-      if (type !== 'delete') for (const pod of [...this.awaitingClaims.values()]) this.podChanged('add', pod, undefined);
+      if (type !== 'delete')
+        for (const pod of [...this.awaitingClaims.values()]) this.podChanged('add', pod, undefined);
     });
   }
 
   private podChanged(type: 'add' | 'update' | 'delete', pod: Pod, old: Pod | undefined): void {
     const uid = pod.metadata.uid ?? '';
-    const over = type === 'delete' || pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+    const over =
+      type === 'delete' || pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
     if (old !== undefined && old.metadata.uid !== uid) this.podChanged('delete', old, undefined);
     this.awaitingClaims.delete(uid);
     if (over) {
@@ -341,7 +425,11 @@ export class Scheduler {
     const info = podInfo(pod);
     const nominatedNode = pod.status?.nominatedNodeName ?? '';
     if (nominatedNode !== '') this.nominate(info, nominatedNode);
-    this.queue.add(info, now, this.emit({ type: 'scheduler.queued', pod: info.key, queue: 'active', why: 'pod added' }));
+    this.queue.add(
+      info,
+      now,
+      this.emit({ type: 'scheduler.queued', pod: info.key, queue: 'active', why: 'pod added' }),
+    );
     this.wakeup.set();
   }
 
@@ -353,7 +441,8 @@ export class Scheduler {
       if (what.size === 0 && old.status?.images === node.status?.images) return;
       this.cache.setNode(node);
       const info = this.cache.node(name);
-      if (what.size > 0 && info !== undefined) this.requeueFor({ kind: 'node-changed', node: info, what });
+      if (what.size > 0 && info !== undefined)
+        this.requeueFor({ kind: 'node-changed', node: info, what });
       return;
     }
     this.cache.setNode(node);
@@ -363,7 +452,8 @@ export class Scheduler {
 
   private requeueFor(event: ClusterEvent): void {
     if (this.queue.lengths.unschedulable === 0) return;
-    if (this.queue.wake(event, this.host.clock.nowMs(), this.host.trace.cause) > 0) this.wakeup.set();
+    if (this.queue.wake(event, this.host.clock.nowMs(), this.host.trace.cause) > 0)
+      this.wakeup.set();
   }
 
   private nominate(info: PodInfo, node: string): void {

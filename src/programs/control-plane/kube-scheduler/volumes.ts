@@ -1,5 +1,5 @@
-// Volumes of pods that are to be placed: which nodes reach them, and which claims are bound together with the pod. As the volume binder of
-// the VolumeBinding plugin.
+// Volumes of pods that are to be placed: which nodes reach them, and which claims are bound
+// together with the pod. As the volume binder of the VolumeBinding plugin.
 import {
   bindCompleted,
   boundByController,
@@ -38,7 +38,10 @@ export interface VolumeNeeds {
 /** The volumes to bind or provision before the pod is bound to `node`. */
 export interface VolumePlan {
   readonly node: string;
-  readonly matches: readonly { readonly claim: PersistentVolumeClaim; readonly volume: PersistentVolume }[];
+  readonly matches: readonly {
+    readonly claim: PersistentVolumeClaim;
+    readonly volume: PersistentVolume;
+  }[];
   readonly toProvision: readonly PersistentVolumeClaim[];
 }
 
@@ -67,7 +70,10 @@ export class VolumeBinder implements VolumeView {
   needs({ metadata, spec }: Pod): VolumeNeeds | string | undefined {
     const claims: PersistentVolumeClaim[] = [];
     for (const { name: volumeName, persistentVolumeClaim, ephemeral } of spec.volumes ?? []) {
-      const name = ephemeral === undefined ? persistentVolumeClaim?.claimName : `${metadata.name}-${volumeName}`;
+      const name =
+        ephemeral === undefined
+          ? persistentVolumeClaim?.claimName
+          : `${metadata.name}-${volumeName}`;
       if (name === undefined) continue;
       const key = `${metadata.namespace ?? ''}/${name}`;
       const claim = this.informers.claims.get(key);
@@ -77,24 +83,42 @@ export class VolumeBinder implements VolumeView {
           : `waiting for ephemeral volume controller to create the persistentvolumeclaim "${name}"`;
       if (claim.status?.phase === 'Lost')
         return `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec.volumeName ?? ''}"`;
-      if (claim.metadata.deletionTimestamp !== undefined) return `persistentvolumeclaim "${name}" is being deleted`;
-      if (ephemeral !== undefined && claim.metadata.ownerReferences?.some(({ uid }) => uid === metadata.uid) !== true)
+      if (claim.metadata.deletionTimestamp !== undefined)
+        return `persistentvolumeclaim "${name}" is being deleted`;
+      if (
+        ephemeral !== undefined &&
+        claim.metadata.ownerReferences?.some(({ uid }) => uid === metadata.uid) !== true
+      )
         return `PVC ${key} was not created for pod ${metadata.namespace ?? ''}/${metadata.name} (pod is not owner)`;
       claims.push(claim);
     }
     if (claims.length === 0) return undefined;
     const toBind = claims.filter((claim) => !isBound(claim));
-    if (toBind.some((claim) => claim.spec.volumeName || this.classOf(claim)?.volumeBindingMode !== 'WaitForFirstConsumer'))
+    if (
+      toBind.some(
+        (claim) =>
+          claim.spec.volumeName ||
+          this.classOf(claim)?.volumeBindingMode !== 'WaitForFirstConsumer',
+      )
+    )
       return 'pod has unbound immediate PersistentVolumeClaims';
-    const exclusive = claims.filter((claim) => claim.spec.accessModes?.includes('ReadWriteOncePod')).map((claim) => claim.metadata.name);
-    return { bound: claims.filter(isBound).map((claim) => claim.spec.volumeName ?? ''), toBind, exclusive };
+    const exclusive = claims
+      .filter((claim) => claim.spec.accessModes?.includes('ReadWriteOncePod'))
+      .map((claim) => claim.metadata.name);
+    return {
+      bound: claims.filter(isBound).map((claim) => claim.spec.volumeName ?? ''),
+      toBind,
+      exclusive,
+    };
   }
 
   plan({ bound, toBind }: VolumeNeeds, place: Place): VolumePlan | string {
     for (const name of bound) {
       const volume = this.informers.volumes.get(name);
-      if (volume === undefined) return 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
-      if (!isReachable(volume, place)) return "node(s) didn't match PersistentVolume's node affinity";
+      if (volume === undefined)
+        return 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
+      if (!isReachable(volume, place))
+        return "node(s) didn't match PersistentVolume's node affinity";
     }
     const taken = new Set(this.taken);
     const matches: VolumePlan['matches'][number][] = [];
@@ -102,11 +126,15 @@ export class VolumeBinder implements VolumeView {
     for (const claim of toBind) {
       // A claim that is being provisioned for a node stays there.
       const chosen = claim.metadata.annotations?.[selectedNode];
-      const volume = chosen === undefined ? findVolume(claim, this.informers.volumes.list(), { waits: true, place, taken }) : undefined;
+      const volume =
+        chosen === undefined
+          ? findVolume(claim, this.informers.volumes.list(), { waits: true, place, taken })
+          : undefined;
       if (volume !== undefined) {
         taken.add(volume.metadata.name);
         matches.push({ claim, volume });
-      } else if ((chosen ?? place.name) === place.name && this.isProvidable(claim, place)) toProvision.push(claim);
+      } else if ((chosen ?? place.name) === place.name && this.isProvidable(claim, place))
+        toProvision.push(claim);
       else return "node(s) didn't find available persistent volumes to bind";
     }
     return { node: place.name, matches, toProvision };
@@ -116,7 +144,10 @@ export class VolumeBinder implements VolumeView {
     for (const { volume } of matches) this.taken.add(volume.metadata.name);
   }
 
-  /** Binds the matched volumes, has the rest provisioned, and waits until all claims have their volumes. Throws a VolumeBindingError. */
+  /**
+   * Binds the matched volumes, has the rest provisioned, and waits until all claims have their
+   * volumes. Throws a VolumeBindingError.
+   */
   *bind({ node, matches, toProvision }: VolumePlan): Task<void> {
     try {
       for (const { claim, volume } of matches) {
@@ -134,40 +165,62 @@ export class VolumeBinder implements VolumeView {
           ...volume,
           apiVersion: 'v1',
           kind: 'PersistentVolume',
-          metadata: { ...volume.metadata, annotations: { ...volume.metadata.annotations, [boundByController]: 'yes' } },
+          metadata: {
+            ...volume.metadata,
+            annotations: { ...volume.metadata.annotations, [boundByController]: 'yes' },
+          },
           spec: { ...volume.spec, claimRef },
         });
       }
       for (const claim of toProvision) {
         if (claim.metadata.annotations?.[selectedNode] === node) continue;
-        yield* this.client.update<PersistentVolumeClaim>(refs.claims, claim.metadata.namespace ?? '', {
-          ...claim,
-          apiVersion: 'v1',
-          kind: 'PersistentVolumeClaim',
-          metadata: { ...claim.metadata, annotations: { ...claim.metadata.annotations, [selectedNode]: node } },
-        });
+        yield* this.client.update<PersistentVolumeClaim>(
+          refs.claims,
+          claim.metadata.namespace ?? '',
+          {
+            ...claim,
+            apiVersion: 'v1',
+            kind: 'PersistentVolumeClaim',
+            metadata: {
+              ...claim.metadata,
+              annotations: { ...claim.metadata.annotations, [selectedNode]: node },
+            },
+          },
+        );
       }
-      yield* this.waitUntilBound([...matches.map(({ claim }) => claim), ...toProvision], new Set(toProvision));
+      yield* this.waitUntilBound(
+        [...matches.map(({ claim }) => claim), ...toProvision],
+        new Set(toProvision),
+      );
     } finally {
       for (const { volume } of matches) this.taken.delete(volume.metadata.name);
     }
   }
 
-  private *waitUntilBound(claims: readonly PersistentVolumeClaim[], provisioned: ReadonlySet<PersistentVolumeClaim>): Task<void> {
+  private *waitUntilBound(
+    claims: readonly PersistentVolumeClaim[],
+    provisioned: ReadonlySet<PersistentVolumeClaim>,
+  ): Task<void> {
     const untilMs = this.host.clock.nowMs() + bindTimeoutMs;
     for (;;) {
       yield* this.host.clock.sleep(1000);
       const waiting = claims.filter((claim) => {
         const { namespace = '', name, uid } = claim.metadata;
         const latest = this.informers.claims.get(`${namespace}/${name}`);
-        if (latest === undefined || latest.metadata.uid !== uid) throw new VolumeBindingError(`pvc "${namespace}/${name}" not found`);
+        if (latest === undefined || latest.metadata.uid !== uid)
+          throw new VolumeBindingError(`pvc "${namespace}/${name}" not found`);
         // A provisioner that gives up takes the choice of the node away.
-        if (provisioned.has(claim) && !isBound(latest) && latest.metadata.annotations?.[selectedNode] === undefined)
+        if (
+          provisioned.has(claim) &&
+          !isBound(latest) &&
+          latest.metadata.annotations?.[selectedNode] === undefined
+        )
           throw new VolumeBindingError(`provisioning failed for PVC "${name}"`);
         return !isBound(latest);
       });
       if (waiting.length === 0) return;
-      if (this.host.clock.nowMs() >= untilMs) throw new VolumeBindingError('context deadline exceeded');
+      if (this.host.clock.nowMs() >= untilMs)
+        throw new VolumeBindingError('context deadline exceeded');
     }
   }
 
@@ -178,7 +231,12 @@ export class VolumeBinder implements VolumeView {
   /** Whether the claim's class can make it a volume for this node. */
   private isProvidable(claim: PersistentVolumeClaim, { labels }: Place): boolean {
     const storageClass = this.classOf(claim);
-    if (storageClass === undefined || storageClass.provisioner === '' || storageClass.provisioner === noProvisioner) return false;
+    if (
+      storageClass === undefined ||
+      storageClass.provisioner === '' ||
+      storageClass.provisioner === noProvisioner
+    )
+      return false;
     const { allowedTopologies = [] } = storageClass;
     return (
       allowedTopologies.length === 0 ||

@@ -1,4 +1,5 @@
-// Decides which program a container runs: the image's entry point or the pod's command, by the OCI rules.
+// Decides which program a container runs: the image's entry point or the pod's command, by the OCI
+// rules.
 import type { ContainerConfig } from '#wire/cri.ts';
 import { standIn } from '#images/image-content.ts';
 import { findImageProgram, unknownBinary } from '#images/image-facts.ts';
@@ -9,10 +10,17 @@ export type CommandDecision =
   | { readonly program: string; readonly args: readonly string[]; readonly argv0?: string }
   | { readonly problem: string };
 
-/** A path or a common tool. Other names of the simulation's programs, such as `nginx`, may well be hosts. */
-const baseCommand = /^(\/.*|a?sh|cat|curl|echo|env|nc|nslookup|ping|sleep|tail|timeout|watch|wget)$/;
+/**
+ * A path or a common tool. Other names of the simulation's programs, such as `nginx`, may well be
+ * hosts.
+ */
+const baseCommand =
+  /^(\/.*|a?sh|cat|curl|echo|env|nc|nslookup|ping|sleep|tail|timeout|watch|wget)$/;
 
-/** `exists` says whether a program is registered. Arguments, such as a shell's `-c`, are passed on unchanged. */
+/**
+ * `exists` says whether a program is registered. Arguments, such as a shell's `-c`, are passed on
+ * unchanged.
+ */
 export function decideCommand(
   image: StoredImage,
   config: Pick<ContainerConfig, 'command' | 'args'>,
@@ -20,25 +28,37 @@ export function decideCommand(
   files?: ContainerFiles,
 ): CommandDecision {
   const { command, args } = config;
-  const isOperand = (word: string): boolean => word.startsWith('-') || (image.takesOperands === true && !baseCommand.test(word));
+  const isOperand = (word: string): boolean =>
+    word.startsWith('-') || (image.takesOperands === true && !baseCommand.test(word));
   // `kubectl run -it --image=unknown -- sh` means a shell.
   const asksForShell = image.isStandIn === true && /^(\/bin\/)?(ba|a)?sh$/.test(args.join(' '));
-  const isCommand = asksForShell || image.commandOnly === true || (image.wrapped === true && !isOperand(args[0] ?? '-'));
+  const isCommand =
+    asksForShell ||
+    image.commandOnly === true ||
+    (image.wrapped === true && !isOperand(args[0] ?? '-'));
   if (command.length === 0 && !(isCommand && args.length > 0)) {
     const given = args.length > 0 ? args : image.args;
-    return exists(image.program) ? { program: image.program, args: given } : { problem: notFound(image.program) };
+    return exists(image.program)
+      ? { program: image.program, args: given }
+      : { problem: notFound(image.program) };
   }
-  const words = files === undefined ? [...command, ...args] : addInterpreter(files, [...command, ...args]);
+  const words =
+    files === undefined ? [...command, ...args] : addInterpreter(files, [...command, ...args]);
   if ('problem' in words) return words;
   const [first = '', ...rest] = skipWrappers(image, words);
-  const isCopied = files !== undefined && first.includes('/') && readFile(files, first).text === unknownBinary;
+  const isCopied =
+    files !== undefined && first.includes('/') && readFile(files, first).text === unknownBinary;
   const program = findProgram(image, first, exists) ?? (isCopied ? standIn : undefined);
-  return program === undefined ? { problem: notFound(first) } : { program, args: rest, argv0: first };
+  return program === undefined
+    ? { problem: notFound(first) }
+    : { program, args: rest, argv0: first };
 }
 
 const nameOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
 
-/** The simulated program for a command in this image; undefined if the image has no such command. */
+/**
+ * The simulated program for a command in this image; undefined if the image has no such command.
+ */
 export function findProgram(
   image: Pick<StoredImage, 'programs' | 'isStandIn' | 'onlyProgram'>,
   word: string,
@@ -51,7 +71,9 @@ export function findProgram(
   return exists(name) && !(image.isStandIn === true && machinePrograms.has(name)) ? name : held;
 }
 
-/** Terrarium's own programs with common names. In an unknown image these names mean other programs. */
+/**
+ * Terrarium's own programs with common names. In an unknown image these names mean other programs.
+ */
 const machinePrograms = new Set(
   'client-loop containerd first-boot gateway generic-server image-server install load-balancer registry service stand-in traffic'.split(
     ' ',
@@ -61,7 +83,9 @@ const machinePrograms = new Set(
 /** Skips entry point wrappers that only start the main program. */
 function skipWrappers(image: StoredImage, words: readonly string[]): readonly string[] {
   const isWrapper =
-    image.wrapped === true && words.length > 1 && ['docker-entrypoint.sh', 'tini', 'dumb-init'].includes(nameOf(words[0] ?? ''));
+    image.wrapped === true &&
+    words.length > 1 &&
+    ['docker-entrypoint.sh', 'tini', 'dumb-init'].includes(nameOf(words[0] ?? ''));
   if (!isWrapper) return words;
   return words.slice(words[1] === '--' ? 2 : 1);
 }
@@ -74,7 +98,10 @@ export function notFound(program: string): string {
 }
 
 /** Splits a stream of text into whole lines; `rest` is the unfinished last line. */
-export function splitLines(rest: string, text: string): { readonly lines: readonly string[]; readonly rest: string } {
+export function splitLines(
+  rest: string,
+  text: string,
+): { readonly lines: readonly string[]; readonly rest: string } {
   const parts = (rest + text).split('\n');
   return { lines: parts.slice(0, -1), rest: parts[parts.length - 1] ?? '' };
 }

@@ -1,4 +1,5 @@
-// Settings of the runtime from its configuration file, of which only `key = value` lines and the names of runtimes are read.
+// Settings of the runtime from its configuration file, of which only `key = value` lines and the
+// names of runtimes are read.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { RuntimeFacts } from '#wire/runtimes.ts';
@@ -7,7 +8,9 @@ export interface RuntimeConfig {
   /** Reported by RuntimeService/Version: containerd, docker (cri-dockerd), cri-o. */
   readonly runtimeName: string;
   readonly runtimeVersion: string;
-  /** Any image exists and everything starts at once: for clusters that are used only for their API. */
+  /**
+   * Any image exists and everything starts at once: for clusters that are used only for their API.
+   */
   readonly instant: boolean;
   /** The program that runs for an image that exists only because of `instant`. */
   readonly instantProgram: string;
@@ -22,7 +25,14 @@ export interface RuntimeConfig {
   readonly gaps: readonly string[];
 }
 
-const simulatedKeys = ['bandwidth', 'disabled_plugins', 'instant', 'instant_program', 'runtime_version', 'sandbox_image'];
+const simulatedKeys = [
+  'bandwidth',
+  'disabled_plugins',
+  'instant',
+  'instant_program',
+  'runtime_version',
+  'sandbox_image',
+];
 /** Lines that ask for what happens here anyway. */
 const harmlessLine = /^(version=\d|SystemdCgroup=true|runtime_type=io\.containerd\.runc\.v2)$/;
 
@@ -37,10 +47,13 @@ disabled_plugins = []
 export function parseRuntimeConfig(runtime: RuntimeFacts, text = ''): RuntimeConfig {
   const lines = text.replace(/#.*/g, '').replace(/["']/g, '');
   const values = new Map<string, string>();
-  for (const [, key = '', value = ''] of lines.matchAll(/^ *([\w.-]+) *= *(\[[^\]]*\]|.*)/gm)) values.set(key, value.trim());
+  for (const [, key = '', value = ''] of lines.matchAll(/^ *([\w.-]+) *= *(\[[^\]]*\]|.*)/gm))
+    values.set(key, value.trim());
   const disabled = values.get('disabled_plugins')?.match(/[\w.-]+/g) ?? [];
   const isCri = (plugin: string): boolean => plugin.split('.').includes('cri');
-  const ignored = [...values].filter(([key, value]) => !simulatedKeys.includes(key) && !harmlessLine.test(`${key}=${value}`));
+  const ignored = [...values].filter(
+    ([key, value]) => !simulatedKeys.includes(key) && !harmlessLine.test(`${key}=${value}`),
+  );
   return {
     runtimeName: runtime.name,
     runtimeVersion: values.get('runtime_version') ?? runtime.version,
@@ -48,14 +61,30 @@ export function parseRuntimeConfig(runtime: RuntimeFacts, text = ''): RuntimeCon
     instantProgram: values.get('instant_program') ?? 'pause',
     sandboxImage: values.get('sandbox_image') ?? 'registry.k8s.io/pause:3.10.1',
     // As on kind's nodes, test-handler is another name of runc.
-    handlers: ['runc', 'test-handler', ...[...lines.matchAll(/\.runtimes\.([\w-]+)\]/g)].map(([, name = '']) => name)],
+    handlers: [
+      'runc',
+      'test-handler',
+      ...[...lines.matchAll(/\.runtimes\.([\w-]+)\]/g)].map(([, name = '']) => name),
+    ],
     bandwidth: Number(values.get('bandwidth') ?? 60_000_000),
     servesCri: !disabled.some(isCri),
-    gaps: [...ignored.map(([key]) => key), ...disabled.filter((plugin) => !isCri(plugin)).map((plugin) => `disabling ${plugin}`)],
+    gaps: [
+      ...ignored.map(([key]) => key),
+      ...disabled.filter((plugin) => !isCri(plugin)).map((plugin) => `disabling ${plugin}`),
+    ],
   };
 }
 
 /** Sleeps for as long as the real operation would take, unless the runtime is `instant`. */
-export function* simulateLatency(host: Host, config: RuntimeConfig, podUid: string, milliseconds: number, jitter: number): Task<void> {
-  if (!config.instant) yield* host.clock.sleep(milliseconds + host.randomFor(`runtime latency ${podUid}`).below(jitter));
+export function* simulateLatency(
+  host: Host,
+  config: RuntimeConfig,
+  podUid: string,
+  milliseconds: number,
+  jitter: number,
+): Task<void> {
+  if (!config.instant)
+    yield* host.clock.sleep(
+      milliseconds + host.randomFor(`runtime latency ${podUid}`).below(jitter),
+    );
 }

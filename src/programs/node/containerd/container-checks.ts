@@ -1,11 +1,18 @@
-// Settings of a container that the node cannot follow: security profiles that it lacks, and mounts of the wrong type.
+// Settings of a container that the node cannot follow: security profiles that it lacks, and mounts
+// of the wrong type.
 import type { Disk } from '#kernel/host.ts';
 import type { ContainerConfig } from '#wire/cri.ts';
 import { RpcFailure } from './rpc-failure.ts';
 import type { ContainerFiles } from './script-command.ts';
 
-/** Throws RpcFailure. A seccomp profile must exist, but is not enforced. No AppArmor profile can be loaded here. */
-export function requireProfiles(disk: Disk, { seccompPath: path, appArmorProfile }: ContainerConfig): void {
+/**
+ * Throws RpcFailure. A seccomp profile must exist, but is not enforced. No AppArmor profile can be
+ * loaded here.
+ */
+export function requireProfiles(
+  disk: Disk,
+  { seccompPath: path, appArmorProfile }: ContainerConfig,
+): void {
   if (appArmorProfile !== undefined)
     throw new RpcFailure(
       'Unknown',
@@ -19,13 +26,20 @@ export function requireProfiles(disk: Disk, { seccompPath: path, appArmorProfile
 }
 
 /** runc's error for a folder that is mounted on a file of the image, or a file on a folder. */
-export function findWrongMount({ disk, mounts, imageFiles }: ContainerFiles): { readonly problem: string } | undefined {
+export function findWrongMount({
+  disk,
+  mounts,
+  imageFiles,
+}: ContainerFiles): { readonly problem: string } | undefined {
   if (imageFiles === undefined) return undefined;
   const paths = Object.keys(imageFiles);
   const wrong = mounts.find(({ containerPath, hostPath }) => {
     const at = containerPath.replace(/\/$/, '');
     if (imageFiles[at] !== undefined) return disk.read(hostPath) === undefined;
-    return paths.some((path) => path.startsWith(at) && path[at.length] === '/') && disk.read(hostPath) !== undefined;
+    return (
+      paths.some((path) => path.startsWith(at) && path[at.length] === '/') &&
+      disk.read(hostPath) !== undefined
+    );
   });
   if (wrong === undefined) return undefined;
   const { hostPath: from, containerPath: to } = wrong;

@@ -8,7 +8,10 @@ export type OutputSink = (stream: 'stdout' | 'stderr', text: string) => void;
 
 /** containerd's `max_container_log_line_size`. It writes a longer line in parts. */
 const maxLineLength = 16 * 1024;
-/** The kubelet's `containerLogMaxSize`. `kubectl logs` reads only the newest file, so the older ones are not kept. */
+/**
+ * The kubelet's `containerLogMaxSize`. `kubectl logs` reads only the newest file, so the older ones
+ * are not kept.
+ */
 const maxLogLength = 10 * 1024 * 1024;
 /** In a real log each line starts with its time, its stream and a tag. */
 const prefixLength = 40;
@@ -39,7 +42,8 @@ export class ContainerOutput {
   finish(logPath: string): void {
     for (const stream of ['stdout', 'stderr'] as const) {
       const text = this.#partialLines[stream];
-      if (text !== '') this.#log(logPath, { timeMs: this.#host.clock.wallMs(), stream, text, partial: true });
+      if (text !== '')
+        this.#log(logPath, { timeMs: this.#host.clock.wallMs(), stream, text, partial: true });
       this.#partialLines[stream] = '';
     }
   }

@@ -1,4 +1,5 @@
-// Containers: processes of the machine in their sandbox's namespace. Created, started, watched, stopped, found again.
+// Containers: processes of the machine in their sandbox's namespace. Created, started, watched,
+// stopped, found again.
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import type { Latch, Mailbox, PrivilegedHost, ProcessHandle } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -9,10 +10,23 @@ import { findWrongMount, requireProfiles } from './container-checks.ts';
 import { ContainerOutput, type OutputSink } from './container-output.ts';
 import type { ContainerdEvent } from './events.ts';
 import { mountImage } from './image-mount.ts';
-import { computeImageFacts, imageGroupsOf, imageUserOf, unpackNamedFiles } from './image-contents.ts';
+import {
+  computeImageFacts,
+  imageGroupsOf,
+  imageUserOf,
+  unpackNamedFiles,
+} from './image-contents.ts';
 import { findImage, imageReference } from './image-store.ts';
 import { type LimitedContainer, logKill, MemoryLimits } from './memory-limits.ts';
-import { cgroupOf, type ContainerRecord, containerPath, findProcess, rootOf, type SandboxRecord, unlimited } from './records.ts';
+import {
+  cgroupOf,
+  type ContainerRecord,
+  containerPath,
+  findProcess,
+  rootOf,
+  type SandboxRecord,
+  unlimited,
+} from './records.ts';
 import type { RecordStore } from './record-store.ts';
 import { RpcFailure } from './rpc-failure.ts';
 import { computeProcessSpec, type ProcessSpec } from './process-spec.ts';
@@ -48,7 +62,10 @@ export class Containers {
     this.#memoryLimits = new MemoryLimits(host, () => this.#limited());
   }
 
-  /** Recovers a container after a containerd restart: adopts its process if it is alive, else records exit 255 (Unknown). */
+  /**
+   * Recovers a container after a containerd restart: adopts its process if it is alive, else
+   * records exit 255 (Unknown).
+   */
   recover(record: ContainerRecord): void {
     if (record.state !== 'CONTAINER_RUNNING') {
       this.#store.containers.set(record.id, record);
@@ -75,21 +92,32 @@ export class Containers {
   *create(sandboxId: string, asked: ContainerConfig): Task<string> {
     const config = injectDevices(this.#host.disk, asked);
     const sandbox = this.#store.sandboxes.get(sandboxId);
-    if (sandbox === undefined) throw new RpcFailure('NotFound', `failed to find sandbox id "${sandboxId}": not found`);
+    if (sandbox === undefined)
+      throw new RpcFailure('NotFound', `failed to find sandbox id "${sandboxId}": not found`);
     const found = findImage(this.#host.disk, config.image);
     if (found === undefined)
-      throw new RpcFailure('NotFound', `failed to get image from containerd "${config.image}": image "${config.image}": not found`);
+      throw new RpcFailure(
+        'NotFound',
+        `failed to get image from containerd "${config.image}": image "${config.image}": not found`,
+      );
     const isStandIn = this.#config.instant && found.image.program === this.#config.instantProgram;
     const workingDir = config.workingDir ?? found.image.workingDir;
-    const files = { disk: this.#host.disk, mounts: config.mounts, imageFiles: found.image.files, workingDir };
+    const files = {
+      disk: this.#host.disk,
+      mounts: config.mounts,
+      imageFiles: found.image.files,
+      workingDir,
+    };
     const command = isStandIn
       ? { program: found.image.program, args: [] }
-      : (findWrongMount(files) ?? decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program), files));
+      : (findWrongMount(files) ??
+        decideCommand(found.image, config, (program) => this.#host.os.hasProgram(program), files));
     if (!isStandIn) requireProfiles(this.#host.disk, config);
     this.#rejectDuplicate(sandbox, config);
     yield* simulateLatency(this.#host, this.#config, sandbox.config.metadata.uid, 20, 20);
     const id = this.#host.random.hex(64);
-    const target = config.targetId === undefined ? undefined : this.#store.container(config.targetId);
+    const target =
+      config.targetId === undefined ? undefined : this.#store.container(config.targetId);
     if (target !== undefined && target.state !== 'CONTAINER_RUNNING') {
       const why = `invalid target container: container "${target.id}" is not running - in state ${target.state}`;
       throw new RpcFailure('Unknown', `failed to generate container "${id}" spec: ${why}`);
@@ -103,7 +131,9 @@ export class Containers {
         : config,
       program: 'problem' in command ? '' : command.program,
       args: 'problem' in command ? [] : command.args,
-      ...definedFields({ argv0: 'problem' in command || command.argv0 === undefined ? undefined : command.argv0 }),
+      ...definedFields({
+        argv0: 'problem' in command || command.argv0 === undefined ? undefined : command.argv0,
+      }),
       imageEnv: found.image.env ?? {},
       workingDir,
       imageFiles: found.image.files,
@@ -123,10 +153,16 @@ export class Containers {
       ...omitEmpty({ isStandIn }),
     };
     this.#store.saveContainer(record);
-    if (found.image.isStandIn === true) unpackNamedFiles(this.#host.disk, rootOf(id), record.config);
+    if (found.image.isStandIn === true)
+      unpackNamedFiles(this.#host.disk, rootOf(id), record.config);
     if (config.resources !== undefined) this.#writeCgroup(id, config.resources);
     else if (!this.#host.disk.exists(cgroupOf(unlimited)))
-      this.#writeCgroup(unlimited, { cpuShares: 2, cpuQuotaUs: -1, memoryLimitBytes: 0, oomScoreAdj: 1000 });
+      this.#writeCgroup(unlimited, {
+        cpuShares: 2,
+        cpuQuotaUs: -1,
+        memoryLimitBytes: 0,
+        oomScoreAdj: 1000,
+      });
     this.#host.trace.emit<ContainerdEvent>({
       type: 'containerd.container-created',
       id,
@@ -139,15 +175,24 @@ export class Containers {
     return id;
   }
 
-  /** Refuses to create a container twice. A kubelet may try after its clock went back and an older container looks newer. */
+  /**
+   * Refuses to create a container twice. A kubelet may try after its clock went back and an older
+   * container looks newer.
+   */
   #rejectDuplicate(sandbox: SandboxRecord, { metadata }: ContainerConfig): void {
     const { name, namespace, uid } = sandbox.config.metadata;
     const duplicate = [...this.#store.containers.values()].find(
-      (each) => each.podUid === uid && each.config.metadata.name === metadata.name && each.config.metadata.attempt === metadata.attempt,
+      (each) =>
+        each.podUid === uid &&
+        each.config.metadata.name === metadata.name &&
+        each.config.metadata.attempt === metadata.attempt,
     );
     if (duplicate === undefined) return;
     const full = `${metadata.name}_${name}_${namespace}_${uid}_${metadata.attempt}`;
-    throw new RpcFailure('Unknown', `failed to reserve container name "${full}": name "${full}" is reserved for "${duplicate.id}"`);
+    throw new RpcFailure(
+      'Unknown',
+      `failed to reserve container name "${full}": name "${full}" is reserved for "${duplicate.id}"`,
+    );
   }
 
   /** Throws RpcFailure. */
@@ -155,7 +200,8 @@ export class Containers {
     const host = this.#host;
     const record = this.#store.container(id);
     const sandbox = this.#store.sandboxes.get(record.sandboxId);
-    if (record.state !== 'CONTAINER_CREATED') throw new RpcFailure('Unknown', `container is in ${record.state} state`);
+    if (record.state !== 'CONTAINER_CREATED')
+      throw new RpcFailure('Unknown', `container is in ${record.state} state`);
     if (sandbox === undefined || sandbox.state !== 'SANDBOX_READY')
       throw new RpcFailure('Unknown', `sandbox container "${record.sandboxId}" is not running`);
     // Even the instant runtime takes a moment, so that the order of steps stays visible.
@@ -168,11 +214,14 @@ export class Containers {
       program: record.program,
       args: record.args,
       ...definedFields({ argv0: record.argv0 }),
-      name: sandbox.config.hostNetwork ? record.config.metadata.name : `${record.config.metadata.name}/${sandbox.config.metadata.name}`,
+      name: sandbox.config.hostNetwork
+        ? record.config.metadata.name
+        : `${record.config.metadata.name}/${sandbox.config.metadata.name}`,
       ...computeProcessSpec(record, sandbox),
       isInit: record.config.sharesPids === undefined && record.config.targetId === undefined,
       ...definedFields({
-        privileged: record.config.isNetworkAdmin === true && sandbox.config.hostNetwork ? true : undefined,
+        privileged:
+          record.config.isNetworkAdmin === true && sandbox.config.hostNetwork ? true : undefined,
         input: live.input,
       }),
       onOutput: (stream, text) => live.output.write(record.config.logPath, stream, text),
@@ -224,12 +273,18 @@ export class Containers {
   /** Throws RpcFailure. */
   updateResources(id: string, resources: ContainerResources): void {
     const record = this.#store.container(id);
-    this.#store.saveContainer({ ...record, config: { ...record.config, resources, memoryLimitBytes: resources.memoryLimitBytes } });
+    this.#store.saveContainer({
+      ...record,
+      config: { ...record.config, resources, memoryLimitBytes: resources.memoryLimitBytes },
+    });
     this.#writeCgroup(id, resources);
     if (resources.memoryLimitBytes > 0) this.#memoryLimits.watch();
   }
 
-  #writeCgroup(id: string, { cpuShares, cpuQuotaUs, memoryLimitBytes, oomScoreAdj }: ContainerResources): void {
+  #writeCgroup(
+    id: string,
+    { cpuShares, cpuQuotaUs, memoryLimitBytes, oomScoreAdj }: ContainerResources,
+  ): void {
     const { disk } = this.#host;
     const folder = cgroupOf(id);
     // How runc turns shares into a weight.
@@ -330,23 +385,40 @@ export class Containers {
       const kill = (usedBytes: number): void => {
         live.isOutOfMemory = true;
         live.killedAtBytes = usedBytes;
-        if (live.handle !== undefined) logKill(this.#host, live.handle, record.argv0 ?? record.program);
+        if (live.handle !== undefined)
+          logKill(this.#host, live.handle, record.argv0 ?? record.program);
         live.handle?.signal('SIGKILL');
       };
       const { podMemoryLimitBytes } = record.config;
-      const pod = podMemoryLimitBytes === undefined ? undefined : { id: record.sandboxId, limitBytes: podMemoryLimitBytes };
-      limited.push({ limitBytes, usedBytes: live.handle?.groupUsage().memoryBytes ?? 0, pod, kill });
+      const pod =
+        podMemoryLimitBytes === undefined
+          ? undefined
+          : { id: record.sandboxId, limitBytes: podMemoryLimitBytes };
+      limited.push({
+        limitBytes,
+        usedBytes: live.handle?.groupUsage().memoryBytes ?? 0,
+        pod,
+        kill,
+      });
     }
     return limited;
   }
 
   /** The container's process spec, for exec. Throws RpcFailure unless the container is running. */
-  processSpecOf(id: string): { readonly record: ContainerRecord; readonly pod: string; readonly options: ProcessSpec } {
+  processSpecOf(id: string): {
+    readonly record: ContainerRecord;
+    readonly pod: string;
+    readonly options: ProcessSpec;
+  } {
     const record = this.#store.container(id);
     const sandbox = this.#store.sandboxes.get(record.sandboxId);
     if (record.state !== 'CONTAINER_RUNNING' || sandbox === undefined)
       throw new RpcFailure('Unknown', `container is in ${record.state} state`);
-    return { record, pod: sandbox.config.metadata.name, options: computeProcessSpec(record, sandbox) };
+    return {
+      record,
+      pod: sandbox.config.metadata.name,
+      options: computeProcessSpec(record, sandbox),
+    };
   }
 
   /** Sends the container's further output to `sink`. Returns a function that detaches it. */
@@ -371,7 +443,12 @@ export class Containers {
     const { config, process } = this.#store.container(id);
     const quotaUs = config.resources?.cpuQuotaUs ?? 0;
     const cores = quotaUs > 0 ? quotaUs / 100_000 : this.#host.os.cores;
-    live.cpu = throttle(live.cpu ?? { atMs: process?.startedMs ?? 0, wantedMs: 0, grantedMs: 0 }, this.#host.clock.nowMs(), cpuMs, cores);
+    live.cpu = throttle(
+      live.cpu ?? { atMs: process?.startedMs ?? 0, wantedMs: 0, grantedMs: 0 },
+      this.#host.clock.nowMs(),
+      cpuMs,
+      cores,
+    );
     return { cpuMs: startCpuMs + live.cpu.grantedMs, memoryBytes };
   }
 

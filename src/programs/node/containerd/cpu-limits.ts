@@ -1,4 +1,5 @@
-// A container is charged no more processor time than its limit allows. Its programs do not run slower for that.
+// A container is charged no more processor time than its limit allows. Its programs do not run
+// slower for that.
 
 export interface CpuAccount {
   readonly atMs: number;
@@ -7,9 +8,21 @@ export interface CpuAccount {
   readonly grantedMs: number;
 }
 
-/** Programs report their work up to a second at once, so the demand of one second may wait for the next sample. */
-export function throttle(before: CpuAccount, atMs: number, wantedMs: number, cores: number): CpuAccount {
+/**
+ * Programs report their work up to a second at once, so the demand of one second may wait for the
+ * next sample.
+ */
+export function throttle(
+  before: CpuAccount,
+  atMs: number,
+  wantedMs: number,
+  cores: number,
+): CpuAccount {
   const openMs = wantedMs - before.wantedMs;
   const grantedMs = Math.min(openMs, (atMs - before.atMs) * cores);
-  return { atMs, wantedMs: wantedMs - Math.min(openMs - grantedMs, 1000 * cores), grantedMs: before.grantedMs + grantedMs };
+  return {
+    atMs,
+    wantedMs: wantedMs - Math.min(openMs - grantedMs, 1000 * cores),
+    grantedMs: before.grantedMs + grantedMs,
+  };
 }

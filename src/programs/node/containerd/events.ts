@@ -1,7 +1,11 @@
 // Trace events of containerd. Other rooms may import this file and nothing else of containerd.
 
 export type ContainerdEvent =
-  | { readonly type: 'containerd.started'; readonly runtimeName: string; readonly recovered: number }
+  | {
+      readonly type: 'containerd.started';
+      readonly runtimeName: string;
+      readonly recovered: number;
+    }
   | {
       readonly type: 'containerd.sandbox';
       readonly change: 'created' | 'stopped' | 'removed';
@@ -12,7 +16,12 @@ export type ContainerdEvent =
       readonly ip: string;
       readonly pid: number;
     }
-  | { readonly type: 'containerd.sandbox-failed'; readonly pod: string; readonly podUid: string; readonly message: string }
+  | {
+      readonly type: 'containerd.sandbox-failed';
+      readonly pod: string;
+      readonly podUid: string;
+      readonly message: string;
+    }
   | { readonly type: 'containerd.pull-started'; readonly image: string; readonly registry: string }
   | {
       readonly type: 'containerd.pulled';
@@ -23,7 +32,12 @@ export type ContainerdEvent =
       /** The node had this very image already, so nothing was downloaded. */
       readonly isCached: boolean;
     }
-  | { readonly type: 'containerd.pull-failed'; readonly image: string; readonly registry: string; readonly message: string }
+  | {
+      readonly type: 'containerd.pull-failed';
+      readonly image: string;
+      readonly registry: string;
+      readonly message: string;
+    }
   | {
       readonly type: 'containerd.container-created';
       readonly id: string;

@@ -3,7 +3,11 @@ import type { PodSandboxConfig } from '#wire/cri.ts';
 import { computeHostPorts } from './host-ports.ts';
 import type { SandboxRecord } from './records.ts';
 
-const sandbox = (name: string, portMappings: PodSandboxConfig['portMappings'], more: Partial<SandboxRecord> = {}): SandboxRecord => ({
+const sandbox = (
+  name: string,
+  portMappings: PodSandboxConfig['portMappings'],
+  more: Partial<SandboxRecord> = {},
+): SandboxRecord => ({
   id: name,
   state: 'SANDBOX_READY',
   createdAtMs: 0,
@@ -30,10 +34,26 @@ const rule = (address: string, more: object = {}) => ({
 });
 
 it.each([
-  ['on every address of the machine', sandbox('web', [web]), [rule('192.168.1.10:8080'), rule('10.0.0.10:8080')]],
-  ['also when that is said', sandbox('web', [{ ...web, hostIp: '0.0.0.0' }]), [rule('192.168.1.10:8080'), rule('10.0.0.10:8080')]],
-  ['on one address where the pod names it', sandbox('web', [{ ...web, hostIp: '127.0.0.1' }]), [rule('127.0.0.1:8080')]],
-  ['by UDP', sandbox('web', [{ ...web, hostIp: '127.0.0.1', protocol: 'UDP' }]), [rule('127.0.0.1:8080', { transport: 'udp' })]],
+  [
+    'on every address of the machine',
+    sandbox('web', [web]),
+    [rule('192.168.1.10:8080'), rule('10.0.0.10:8080')],
+  ],
+  [
+    'also when that is said',
+    sandbox('web', [{ ...web, hostIp: '0.0.0.0' }]),
+    [rule('192.168.1.10:8080'), rule('10.0.0.10:8080')],
+  ],
+  [
+    'on one address where the pod names it',
+    sandbox('web', [{ ...web, hostIp: '127.0.0.1' }]),
+    [rule('127.0.0.1:8080')],
+  ],
+  [
+    'by UDP',
+    sandbox('web', [{ ...web, hostIp: '127.0.0.1', protocol: 'UDP' }]),
+    [rule('127.0.0.1:8080', { transport: 'udp' })],
+  ],
   ['not without a host port', sandbox('web', [{ ...web, hostPort: 0 }]), []],
   ['not of a sandbox that has stopped', sandbox('web', [web], { state: 'SANDBOX_NOTREADY' }), []],
   ['not on the host network, where the port is open anyway', sandbox('web', [web], { ip: '' }), []],

@@ -3,14 +3,18 @@ import type { NatService, PrivilegedHost } from '#kernel/host.ts';
 import { podOf, type SandboxRecord } from './records.ts';
 
 /** A port without a host IP is opened on all of `addresses`. */
-export function computeHostPorts(sandboxes: Iterable<SandboxRecord>, addresses: readonly string[]): readonly NatService[] {
+export function computeHostPorts(
+  sandboxes: Iterable<SandboxRecord>,
+  addresses: readonly string[],
+): readonly NatService[] {
   const rules: NatService[] = [];
   for (const sandbox of sandboxes) {
     if (sandbox.state !== 'SANDBOX_READY' || sandbox.ip === '') continue;
     for (const mapping of sandbox.config.portMappings) {
       if (mapping.hostPort === 0) continue;
       const transport = mapping.protocol.toLowerCase() === 'udp' ? 'udp' : 'tcp';
-      const isEverywhere = mapping.hostIp === undefined || mapping.hostIp === '' || mapping.hostIp === '0.0.0.0';
+      const isEverywhere =
+        mapping.hostIp === undefined || mapping.hostIp === '' || mapping.hostIp === '0.0.0.0';
       for (const address of isEverywhere ? addresses : [mapping.hostIp as string]) {
         rules.push({
           address: `${address}:${mapping.hostPort}`,

@@ -1,4 +1,5 @@
-// The programs, user and files that a container gets from its image. For an unknown image they are inferred from the pod.
+// The programs, user and files that a container gets from its image. For an unknown image they are
+// inferred from the pod.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Disk } from '#kernel/host.ts';
 import type { ContainerConfig } from '#wire/cri.ts';
@@ -9,16 +10,31 @@ import type { StoredImage } from './image-store.ts';
 import { type ContainerFiles, readFile } from './script-command.ts';
 import { parseAccounts } from '#images/accounts.ts';
 
-export function imageUserOf(image: StoredImage, config: ContainerConfig): { readonly imageUser?: number } {
+export function imageUserOf(
+  image: StoredImage,
+  config: ContainerConfig,
+): { readonly imageUser?: number } {
   if (image.user !== undefined) return { imageUser: Number(image.user) };
-  return image.isStandIn === true && config.expected?.isNonRoot === true ? { imageUser: standInUser } : {};
+  return image.isStandIn === true && config.expected?.isNonRoot === true
+    ? { imageUser: standInUser }
+    : {};
 }
 
-/** The groups that the image gives the container's user: the primary one first. Absent for root and for users that it does not know. */
-export function imageGroupsOf({ files, user }: StoredImage, { runAsUser }: ContainerConfig): { readonly imageGroups?: readonly number[] } {
-  const account = parseAccounts(files?.['/etc/passwd']).find(({ id }) => id !== 0 && id === (runAsUser ?? Number(user)));
+/**
+ * The groups that the image gives the container's user: the primary one first. Absent for root and
+ * for users that it does not know.
+ */
+export function imageGroupsOf(
+  { files, user }: StoredImage,
+  { runAsUser }: ContainerConfig,
+): { readonly imageGroups?: readonly number[] } {
+  const account = parseAccounts(files?.['/etc/passwd']).find(
+    ({ id }) => id !== 0 && id === (runAsUser ?? Number(user)),
+  );
   if (account === undefined) return {};
-  const groups = parseAccounts(files?.['/etc/group']).filter(({ extra }) => extra.split(',').includes(account.name));
+  const groups = parseAccounts(files?.['/etc/group']).filter(({ extra }) =>
+    extra.split(',').includes(account.name),
+  );
   return { imageGroups: [Number(account.extra), ...groups.map(({ id }) => id)] };
 }
 
@@ -30,13 +46,24 @@ export function computeImageFacts(
 ): { readonly imageFacts?: ImageFacts } {
   const { programs, server, isStandIn, exposedPorts, onlyProgram } = image;
   if (onlyProgram !== undefined) return { imageFacts: { image: config.image, onlyProgram } };
-  if (programs === undefined && server === undefined && isStandIn !== true && !('program' in command && command.program === standIn))
+  if (
+    programs === undefined &&
+    server === undefined &&
+    isStandIn !== true &&
+    !('program' in command && command.program === standIn)
+  )
     return {};
   const words = 'problem' in command ? [] : [command.argv0 ?? command.program, ...command.args];
   return {
     imageFacts: {
       image: config.image,
-      ...definedFields({ programs, server, exposedPorts, isStandIn: isStandIn || undefined, expected: config.expected }),
+      ...definedFields({
+        programs,
+        server,
+        exposedPorts,
+        isStandIn: isStandIn || undefined,
+        expected: config.expected,
+      }),
       servers: findServers(words, (path) => readFile(files, path).text),
     },
   };
@@ -45,17 +72,23 @@ export function computeImageFacts(
 const nameOf = (word: string): string => word.slice(word.lastIndexOf('/') + 1);
 
 /**
- * The long-running programs in a container's command: the program itself, or a script's last, background and `exec` commands.
- * `readScript` reads a script file.
+ * The long-running programs in a container's command: the program itself, or a script's last,
+ * background and `exec` commands. `readScript` reads a script file.
  */
 export function findServers(words: readonly string[], readScript: ReadScript): readonly string[] {
   const commands = findCommands(words, readScript);
-  return commands.filter(({ goesOn }, at) => goesOn || at === commands.length - 1).map(({ name }) => name);
+  return commands
+    .filter(({ goesOn }, at) => goesOn || at === commands.length - 1)
+    .map(({ name }) => name);
 }
 
 /** Every program that a command runs, also in a script's conditions and substitutions. */
-export function findNamedPrograms(words: readonly string[], readScript: ReadScript): readonly string[] {
-  const separate = (script: string): string => script.replace(/[(`)]|(?<=^|[\s;])(if|elif|while|until|!|\{|timeout +\d+s?)(?=\s)/g, ';');
+export function findNamedPrograms(
+  words: readonly string[],
+  readScript: ReadScript,
+): readonly string[] {
+  const separate = (script: string): string =>
+    script.replace(/[(`)]|(?<=^|[\s;])(if|elif|while|until|!|\{|timeout +\d+s?)(?=\s)/g, ';');
   return findCommands(words, readScript, separate)
     .map(({ name }) => name)
     .filter((name) => /^\w[\w.+-]*$/.test(name));
@@ -68,11 +101,23 @@ interface Command {
   readonly goesOn: boolean;
 }
 
-function findCommands(words: readonly string[], readScript: ReadScript, prepare = (script: string) => script): readonly Command[] {
+function findCommands(
+  words: readonly string[],
+  readScript: ReadScript,
+  prepare = (script: string) => script,
+): readonly Command[] {
   const [first = standIn, ...rest] = words;
-  if (nameOf(first) === 'env') return findCommands(rest.slice(rest.findIndex((word) => !/^-|^\w+=/.test(word))), readScript, prepare);
-  if (!['sh', 'bash', 'ash'].includes(nameOf(first))) return [{ name: nameOf(first), goesOn: true }];
-  const at = rest.findIndex((word, index) => !/^[-+]/.test(word) && !/^[-+][a-z]*o$/.test(rest[index - 1] ?? ''));
+  if (nameOf(first) === 'env')
+    return findCommands(
+      rest.slice(rest.findIndex((word) => !/^-|^\w+=/.test(word))),
+      readScript,
+      prepare,
+    );
+  if (!['sh', 'bash', 'ash'].includes(nameOf(first)))
+    return [{ name: nameOf(first), goesOn: true }];
+  const at = rest.findIndex(
+    (word, index) => !/^[-+]/.test(word) && !/^[-+][a-z]*o$/.test(rest[index - 1] ?? ''),
+  );
   if (at < 0) return [];
   const isInline = rest.slice(0, at).some((word) => /^-[a-z]*c[a-z]*$/.test(word));
   const text = rest[at] as string;
@@ -89,14 +134,26 @@ function commandsOfScript(script: string): readonly Command[] {
   const commands: Command[] = [];
   for (let at = 0; at < parts.length; at += 2) {
     const words = (parts[at] as string).trim().split(/\s+/);
-    const name = words.find((word) => !/^(exec|env|nohup|then|do|else|time|\w+=.*)$/.test(word)) ?? '';
-    if (name !== '' && name !== 'fi') commands.push({ name: nameOf(name), goesOn: parts[at + 1] === '&' || words.includes('exec') });
+    const name =
+      words.find((word) => !/^(exec|env|nohup|then|do|else|time|\w+=.*)$/.test(word)) ?? '';
+    if (name !== '' && name !== 'fi')
+      commands.push({
+        name: nameOf(name),
+        goesOn: parts[at + 1] === '&' || words.includes('exec'),
+      });
   }
   return commands;
 }
 
-/** The programs that a person's command finds in a container. Of an unknown image, these are the programs that its command, probes and hooks name. */
-export function findTypedPrograms(files: ContainerFiles, facts: ImageFacts, config: ContainerConfig): Readonly<Record<string, string>> {
+/**
+ * The programs that a person's command finds in a container. Of an unknown image, these are the
+ * programs that its command, probes and hooks name.
+ */
+export function findTypedPrograms(
+  files: ContainerFiles,
+  facts: ImageFacts,
+  config: ContainerConfig,
+): Readonly<Record<string, string>> {
   const programs = new Map(Object.entries(facts.programs ?? {}));
   if (facts.isStandIn === true)
     for (const words of [[...config.command, ...config.args], ...(config.expected?.commands ?? [])])
@@ -106,17 +163,29 @@ export function findTypedPrograms(files: ContainerFiles, facts: ImageFacts, conf
 }
 
 /** Creates the files that the command copies out of the image. */
-export function unpackNamedFiles(disk: Disk, root: string, { command, args, mounts }: ContainerConfig): void {
-  const isMounted = (path: string): boolean => mounts.some(({ containerPath }) => path.startsWith(containerPath));
-  for (const path of findCopiedFiles([...command, ...args])) if (!isMounted(path)) disk.write(root + path, unknownBinary);
+export function unpackNamedFiles(
+  disk: Disk,
+  root: string,
+  { command, args, mounts }: ContainerConfig,
+): void {
+  const isMounted = (path: string): boolean =>
+    mounts.some(({ containerPath }) => path.startsWith(containerPath));
+  for (const path of findCopiedFiles([...command, ...args]))
+    if (!isMounted(path)) disk.write(root + path, unknownBinary);
 }
 
 /** `cp -f /plugin /opt/cni/bin/` -> `/plugin`, also within a shell's script. */
 export function findCopiedFiles(words: readonly string[]): readonly string[] {
   const found: string[] = [];
-  const commands = words.length > 0 && ['cp', 'mv', 'install'].includes(nameOf(words[0] as string)) ? [words] : [];
-  const scripts = words.flatMap((word) => word.split(/&&|\|\||[;&|\n]/)).map((part) => part.trim().split(/\s+/));
-  for (const [, ...rest] of [...commands, ...scripts.filter(([name = '']) => ['cp', 'mv', 'install'].includes(nameOf(name)))])
+  const commands =
+    words.length > 0 && ['cp', 'mv', 'install'].includes(nameOf(words[0] as string)) ? [words] : [];
+  const scripts = words
+    .flatMap((word) => word.split(/&&|\|\||[;&|\n]/))
+    .map((part) => part.trim().split(/\s+/));
+  for (const [, ...rest] of [
+    ...commands,
+    ...scripts.filter(([name = '']) => ['cp', 'mv', 'install'].includes(nameOf(name))),
+  ])
     for (const path of rest.filter((word) => !word.startsWith('-')).slice(0, -1))
       if (path.startsWith('/')) found.push(path.replace(/\/(\*|\.)?$/, '/stand-in'));
   return found;

@@ -6,17 +6,28 @@ import { RpcFailure } from './rpc-failure.ts';
 
 const snapshots = '/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots';
 
-/** Turns an image mount into a mount of its unpacked files; returns other mounts unchanged. Throws RpcFailure. */
+/**
+ * Turns an image mount into a mount of its unpacked files; returns other mounts unchanged. Throws
+ * RpcFailure.
+ */
 export function mountImage(disk: Disk, mount: Mount): Mount {
   const { containerPath, image, imageSubPath } = mount;
   if (image === undefined) return mount;
   const found = findImage(disk, image);
-  if (found === undefined) throw new RpcFailure('NotFound', `failed to mount image "${image}": image "${image}": not found`);
+  if (found === undefined)
+    throw new RpcFailure(
+      'NotFound',
+      `failed to mount image "${image}": image "${image}": not found`,
+    );
   const folder = `${snapshots}/${found.image.digest.replace(':', '-')}`;
-  for (const [path, text] of Object.entries(found.image.files ?? {})) if (!disk.exists(folder + path)) disk.write(folder + path, text);
+  for (const [path, text] of Object.entries(found.image.files ?? {}))
+    if (!disk.exists(folder + path)) disk.write(folder + path, text);
   disk.setAttributes(folder, { mode: 0o755 });
   const hostPath = imageSubPath === undefined ? folder : `${folder}/${imageSubPath}`;
   if (!disk.exists(hostPath))
-    throw new RpcFailure('Unknown', `failed to mount image "${image}": stat ${hostPath}: no such file or directory`);
+    throw new RpcFailure(
+      'Unknown',
+      `failed to mount image "${image}": stat ${hostPath}: no such file or directory`,
+    );
   return { containerPath, hostPath, readonly: true };
 }

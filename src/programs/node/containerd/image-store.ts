@@ -1,5 +1,6 @@
-// The images on the node's disk: one record per name below /var/lib/containerd/images/, e.g. .../docker.io/library/nginx:latest.
-// The cluster room preloads images by writing such records; a pull writes the same.
+// The images on the node's disk: one record per name below /var/lib/containerd/images/, e.g.
+// .../docker.io/library/nginx:latest. The cluster room preloads images by writing such records; a
+// pull writes the same.
 import { omitEmpty } from '#api/meta/defined-fields.ts';
 import type { Disk } from '#kernel/host.ts';
 import type { ImageRecord } from '#wire/cri.ts';
@@ -35,12 +36,20 @@ export function removeImage(disk: Disk, text: string): string | undefined {
 }
 
 export function listImages(disk: Disk): readonly ImageRecord[] {
-  const byDigest = new Map<string, { tags: string[]; digests: string[]; sizeBytes: number; uid: number }>();
+  const byDigest = new Map<
+    string,
+    { tags: string[]; digests: string[]; sizeBytes: number; uid: number }
+  >();
   for (const path of disk.list(imageFolder)) {
     const image = disk.read(path);
     if (!isStoredImage(image)) continue;
     const name = path.slice(imageFolder.length + 1);
-    const entry = byDigest.get(image.digest) ?? { tags: [], digests: [], sizeBytes: image.sizeBytes, uid: userOf(image) };
+    const entry = byDigest.get(image.digest) ?? {
+      tags: [],
+      digests: [],
+      sizeBytes: image.sizeBytes,
+      uid: userOf(image),
+    };
     if (!name.includes('@')) entry.tags.push(name);
     entry.digests.push(imageReference(name, image));
     byDigest.set(image.digest, entry);
@@ -55,7 +64,8 @@ export function listImages(disk: Disk): readonly ImageRecord[] {
 }
 
 /** The image's uid. An unknown image gets the non-root stand-in user. */
-const userOf = (image: StoredImage): number => Number(image.user ?? (image.isStandIn === true ? standInUser : 0));
+const userOf = (image: StoredImage): number =>
+  Number(image.user ?? (image.isStandIn === true ? standInUser : 0));
 
 export function imageRecord(found: FoundImage): ImageRecord {
   return {
@@ -76,5 +86,9 @@ export function imageReference(name: string, image: StoredImage): string {
 }
 
 function isStoredImage(value: unknown): value is StoredImage {
-  return typeof value === 'object' && value !== null && typeof (value as StoredImage).program === 'string';
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    typeof (value as StoredImage).program === 'string'
+  );
 }

@@ -1,4 +1,5 @@
-// containerd: the container runtime of a node. Listens on the CRI socket; keeps sandboxes, containers and images.
+// containerd: the container runtime of a node. Listens on the CRI socket; keeps sandboxes,
+// containers and images.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { describeGaps } from '#client/settings/start.ts';
 import { fakeDigest } from '#kernel/hash.ts';
@@ -10,7 +11,15 @@ import { serveHttp, type StreamReply } from '#wire/http-server.ts';
 import { parseImageName } from '#wire/image-name.ts';
 import { defaultConfig, parseRuntimeConfig, type RuntimeConfig } from './config.ts';
 import type { ContainerdEvent } from './events.ts';
-import { findImage, imageFolder, imageRecord, imageReference, listImages, removeImage, storeImage } from './image-store.ts';
+import {
+  findImage,
+  imageFolder,
+  imageRecord,
+  imageReference,
+  listImages,
+  removeImage,
+  storeImage,
+} from './image-store.ts';
 import { pullImage } from './pull.ts';
 import { containerStatus, sandboxStatus, rootOf } from './records.ts';
 import { RpcFailure } from './rpc-failure.ts';
@@ -37,7 +46,9 @@ export const containerd: Program = {
       runtimeName: config.runtimeName,
       recovered: runtime.store.containers.size,
     });
-    host.trace.expose('containers', () => [...runtime.store.containers.values()].map(containerStatus));
+    host.trace.expose('containers', () =>
+      [...runtime.store.containers.values()].map(containerStatus),
+    );
     host.trace.expose('sandboxes', () => [...runtime.store.sandboxes.values()].map(sandboxStatus));
     host.trace.expose('images', () => listImages(host.disk));
     const pulls = new PullQueue(privileged, runtime);
@@ -48,23 +59,40 @@ export const containerd: Program = {
 };
 
 /** What a person asks of the binary. Only its unit starts the daemon. */
-function runCommand({ output }: Host, { runtimeName, runtimeVersion }: RuntimeConfig, line: string): number {
+function runCommand(
+  { output }: Host,
+  { runtimeName, runtimeVersion }: RuntimeConfig,
+  line: string,
+): number {
   const answers = new Map([
     ['--version', `containerd github.com/containerd/containerd/v2 ${runtimeVersion}\n`],
     ['config default', defaultConfig],
   ]);
   const text = runtimeName === 'containerd' ? answers.get(line) : undefined;
-  if (text === undefined) output.error(`${notSimulated(`containerd ${line}`, 'It knows --version and config default.')}\n`);
+  if (text === undefined)
+    output.error(
+      `${notSimulated(`containerd ${line}`, 'It knows --version and config default.')}\n`,
+    );
   else output.write(text);
   return text === undefined ? 1 : 0;
 }
 
-function* answer(runtime: Runtime, pulls: PullQueue, request: HttpRequest): Task<HttpResponse | StreamReply> {
+function* answer(
+  runtime: Runtime,
+  pulls: PullQueue,
+  request: HttpRequest,
+): Task<HttpResponse | StreamReply> {
   try {
-    const reply = yield* dispatch(runtime, pulls, request.path.replace(/^\/runtime\.v1\./, ''), request.body);
+    const reply = yield* dispatch(
+      runtime,
+      pulls,
+      request.path.replace(/^\/runtime\.v1\./, ''),
+      request.body,
+    );
     return isStream(reply) ? reply : { status: 200, headers: {}, body: reply };
   } catch (error) {
-    if (error instanceof RpcFailure) return { status: 500, headers: {}, body: { code: error.code, message: error.message } };
+    if (error instanceof RpcFailure)
+      return { status: 500, headers: {}, body: { code: error.code, message: error.message } };
     throw error;
   }
 }
@@ -73,9 +101,15 @@ function isStream(reply: object): reply is StreamReply {
   return 'run' in reply && 'response' in reply;
 }
 
-function* dispatch(runtime: Runtime, pulls: PullQueue, method: string, body: unknown): Task<object> {
+function* dispatch(
+  runtime: Runtime,
+  pulls: PullQueue,
+  method: string,
+  body: unknown,
+): Task<object> {
   const { host, config } = runtime;
-  if (!config.servesCri) throw new RpcFailure('Unimplemented', `unknown service runtime.v1.${method.split('/')[0]}`);
+  if (!config.servesCri)
+    throw new RpcFailure('Unimplemented', `unknown service runtime.v1.${method.split('/')[0]}`);
   switch (method as keyof CriMethods) {
     case 'RuntimeService/Version':
       return { runtimeName: config.runtimeName, runtimeVersion: config.runtimeVersion };
@@ -88,24 +122,38 @@ function* dispatch(runtime: Runtime, pulls: PullQueue, method: string, body: unk
       };
     }
     case 'RuntimeService/UpdateRuntimeConfig':
-      runtime.sandboxes.networkConfig.setPodCidr((body as Request<'RuntimeService/UpdateRuntimeConfig'>).podCidr);
+      runtime.sandboxes.networkConfig.setPodCidr(
+        (body as Request<'RuntimeService/UpdateRuntimeConfig'>).podCidr,
+      );
       return {};
     case 'RuntimeService/RunPodSandbox':
-      return { podSandboxId: yield* runtime.sandboxes.run((body as Request<'RuntimeService/RunPodSandbox'>).config) };
+      return {
+        podSandboxId: yield* runtime.sandboxes.run(
+          (body as Request<'RuntimeService/RunPodSandbox'>).config,
+        ),
+      };
     case 'RuntimeService/StopPodSandbox':
-      yield* runtime.sandboxes.stop((body as Request<'RuntimeService/StopPodSandbox'>).podSandboxId);
+      yield* runtime.sandboxes.stop(
+        (body as Request<'RuntimeService/StopPodSandbox'>).podSandboxId,
+      );
       return {};
     case 'RuntimeService/RemovePodSandbox':
-      yield* runtime.sandboxes.remove((body as Request<'RuntimeService/RemovePodSandbox'>).podSandboxId);
+      yield* runtime.sandboxes.remove(
+        (body as Request<'RuntimeService/RemovePodSandbox'>).podSandboxId,
+      );
       return {};
     case 'RuntimeService/ListPodSandbox':
       return { items: [...runtime.store.sandboxes.values()].map(sandboxStatus) };
     case 'RuntimeService/CreateContainer': {
       const request = body as Request<'RuntimeService/CreateContainer'>;
-      return { containerId: yield* runtime.containers.create(request.podSandboxId, request.config) };
+      return {
+        containerId: yield* runtime.containers.create(request.podSandboxId, request.config),
+      };
     }
     case 'RuntimeService/StartContainer':
-      yield* runtime.containers.start((body as Request<'RuntimeService/StartContainer'>).containerId);
+      yield* runtime.containers.start(
+        (body as Request<'RuntimeService/StartContainer'>).containerId,
+      );
       return {};
     case 'RuntimeService/UpdateContainerResources': {
       const request = body as Request<'RuntimeService/UpdateContainerResources'>;
@@ -118,14 +166,18 @@ function* dispatch(runtime: Runtime, pulls: PullQueue, method: string, body: unk
       return {};
     }
     case 'RuntimeService/RemoveContainer':
-      yield* runtime.containers.remove((body as Request<'RuntimeService/RemoveContainer'>).containerId);
+      yield* runtime.containers.remove(
+        (body as Request<'RuntimeService/RemoveContainer'>).containerId,
+      );
       return {};
     case 'RuntimeService/ListContainers':
       return { containers: [...runtime.store.containers.values()].map(containerStatus) };
     case 'Docker/ListContainers':
       return { containers: dockerContainers(runtime) };
     case 'RuntimeService/ListContainerStats': {
-      const running = [...runtime.store.containers.values()].filter((record) => record.state === 'CONTAINER_RUNNING');
+      const running = [...runtime.store.containers.values()].filter(
+        (record) => record.state === 'CONTAINER_RUNNING',
+      );
       return {
         stats: running.map((record) => ({
           id: record.id,
@@ -158,7 +210,8 @@ function* dispatch(runtime: Runtime, pulls: PullQueue, method: string, body: unk
       return { imageRef: yield* pulls.pull(body as PullImageRequest) };
     case 'ImageService/RemoveImage': {
       const removed = removeImage(host.disk, (body as Request<'ImageService/RemoveImage'>).image);
-      if (removed !== undefined) host.trace.emit<ContainerdEvent>({ type: 'containerd.image-removed', image: removed });
+      if (removed !== undefined)
+        host.trace.emit<ContainerdEvent>({ type: 'containerd.image-removed', image: removed });
       return {};
     }
     default:
@@ -170,7 +223,10 @@ function* dispatch(runtime: Runtime, pulls: PullQueue, method: string, body: unk
 class PullQueue {
   readonly #host: PrivilegedHost;
   readonly #runtime: Runtime;
-  readonly #running = new Map<string, { readonly done: ReturnType<PrivilegedHost['tasks']['latch']> }>();
+  readonly #running = new Map<
+    string,
+    { readonly done: ReturnType<PrivilegedHost['tasks']['latch']> }
+  >();
 
   constructor(host: PrivilegedHost, runtime: Runtime) {
     this.#host = host;
@@ -199,11 +255,20 @@ class PullQueue {
   /** With `instant`, creates any requested image on demand. */
   #createImageOnDemand(text: string): string {
     const name = parseImageName(text);
-    if ('problem' in name) throw new RpcFailure('InvalidArgument', `failed to parse image reference "${text}": ${name.problem}`);
+    if ('problem' in name)
+      throw new RpcFailure(
+        'InvalidArgument',
+        `failed to parse image reference "${text}": ${name.problem}`,
+      );
     // If another tag of this image is present, use its program.
     const repository = name.canonical.replace(/[:@][^/]*$/, '');
-    const sibling = this.#host.disk.list(imageFolder).find((path) => path.startsWith(`${imageFolder}/${repository}:`));
-    const known = sibling === undefined ? undefined : findImage(this.#host.disk, sibling.slice(imageFolder.length + 1));
+    const sibling = this.#host.disk
+      .list(imageFolder)
+      .find((path) => path.startsWith(`${imageFolder}/${repository}:`));
+    const known =
+      sibling === undefined
+        ? undefined
+        : findImage(this.#host.disk, sibling.slice(imageFolder.length + 1));
     const image =
       known !== undefined && known.image.program !== this.#runtime.config.instantProgram
         ? { ...known.image, digest: `sha256:${fakeDigest(name.canonical)}` }

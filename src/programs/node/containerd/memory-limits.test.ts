@@ -29,7 +29,9 @@ it('kills a container over its limit within a second, and polls only while limit
       },
     ],
   });
-  world.addMachine({ name: 'm', address: '192.168.1.10', units: [{ program: 'watcher' }] }).powerOn();
+  world
+    .addMachine({ name: 'm', address: '192.168.1.10', units: [{ program: 'watcher' }] })
+    .powerOn();
   world.run(4500);
   expect(killed).toEqual([]);
   used = 101;

@@ -22,7 +22,10 @@ export class NetworkConfigReader {
     this.#podCidr = host.disk.readText(podCidrPath);
   }
 
-  /** Stores the pod CIDR from the kubelet. A configuration with `podCidrFromNode` is unusable until then. */
+  /**
+   * Stores the pod CIDR from the kubelet. A configuration with `podCidrFromNode` is unusable until
+   * then.
+   */
   setPodCidr(podCidr: string): void {
     if (podCidr === this.#podCidr) return;
     this.#podCidr = podCidr;
@@ -39,13 +42,19 @@ export class NetworkConfigReader {
   }
 }
 
-function fillPodCidr(config: CniConfig | undefined, podCidr: string | undefined): CniConfig | undefined {
-  if (config === undefined || !config.plugins.some((plugin) => plugin['podCidrFromNode'] === true)) return config;
+function fillPodCidr(
+  config: CniConfig | undefined,
+  podCidr: string | undefined,
+): CniConfig | undefined {
+  if (config === undefined || !config.plugins.some((plugin) => plugin['podCidrFromNode'] === true))
+    return config;
   if (podCidr === undefined) return undefined;
   return {
     ...config,
     plugins: config.plugins.map((plugin) =>
-      plugin['podCidrFromNode'] === true ? { ...plugin, ipam: { type: 'host-local', subnet: podCidr } } : plugin,
+      plugin['podCidrFromNode'] === true
+        ? { ...plugin, ipam: { type: 'host-local', subnet: podCidr } }
+        : plugin,
     ),
   };
 }
@@ -72,12 +81,19 @@ export interface PluginRequest {
 }
 
 /** Runs the main plugin of the chain. Returns the addresses of ADD. Throws RpcFailure. */
-export function* runNetworkPlugin(host: PrivilegedHost, config: CniConfig | undefined, request: PluginRequest): Task<readonly string[]> {
+export function* runNetworkPlugin(
+  host: PrivilegedHost,
+  config: CniConfig | undefined,
+  request: PluginRequest,
+): Task<readonly string[]> {
   const { command, sandboxId } = request;
   const failing =
-    command === 'ADD' ? `failed to setup network for sandbox "${sandboxId}"` : `failed to destroy network for sandbox "${sandboxId}"`;
+    command === 'ADD'
+      ? `failed to setup network for sandbox "${sandboxId}"`
+      : `failed to destroy network for sandbox "${sandboxId}"`;
   const plugin = config?.plugins[0];
-  if (config === undefined || plugin === undefined) throw new RpcFailure('Unknown', `${failing}: cni plugin not initialized`);
+  if (config === undefined || plugin === undefined)
+    throw new RpcFailure('Unknown', `${failing}: cni plugin not initialized`);
   const program = `cni-${plugin.type}`;
   const verb = command === 'ADD' ? 'add' : 'delete';
   if (!host.os.hasProgram(program))
@@ -106,8 +122,13 @@ export function* runNetworkPlugin(host: PrivilegedHost, config: CniConfig | unde
   const status = yield* handle.wait();
   if (status.code !== 0) {
     const failure =
-      readMessage(output) ?? status.error ?? `netplugin failed with no error message: signal: ${status.signal ?? status.code}`;
-    throw new RpcFailure('Unknown', `${failing}: plugin type="${plugin.type}" failed (${verb}): ${failure}`);
+      readMessage(output) ??
+      status.error ??
+      `netplugin failed with no error message: signal: ${status.signal ?? status.code}`;
+    throw new RpcFailure(
+      'Unknown',
+      `${failing}: plugin type="${plugin.type}" failed (${verb}): ${failure}`,
+    );
   }
   if (command === 'DEL') return [];
   return (JSON.parse(output) as CniResult).ips.map((ip) => ip.address.replace(/\/.*$/, ''));

@@ -1,10 +1,17 @@
-// The process spec of a container and of commands exec'd in it: environment, root folder, mounts and user.
+// The process spec of a container and of commands exec'd in it: environment, root folder, mounts
+// and user.
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import type { SpawnOptions, User } from '#kernel/host.ts';
 import { readImageAttributes } from '#images/image-attributes.ts';
 import { imageVariable } from '#images/image-facts.ts';
 import { servicesFile } from '#wire/cri.ts';
-import { cgroupSeenBy, type ContainerRecord, rootOf, type SandboxRecord, sandboxFolder } from './records.ts';
+import {
+  cgroupSeenBy,
+  type ContainerRecord,
+  rootOf,
+  type SandboxRecord,
+  sandboxFolder,
+} from './records.ts';
 
 /** Environment of a process that has a terminal. */
 export const terminalEnv = { TERM: 'xterm', TERRARIUM_TTY: '1' };
@@ -25,14 +32,26 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
   if (record.config.tty === true && record.config.stdin === true) Object.assign(env, terminalEnv);
   if (ports !== undefined) env['TERRARIUM_PORTS'] = ports;
   if (record.imageFacts !== undefined) env[imageVariable] = JSON.stringify(record.imageFacts);
-  const resolvConf = sandbox.config.dns === undefined ? '/etc/resolv.conf' : `${sandboxFolder(sandbox.id)}/resolv.conf`;
+  const resolvConf =
+    sandbox.config.dns === undefined
+      ? '/etc/resolv.conf'
+      : `${sandboxFolder(sandbox.id)}/resolv.conf`;
   const mounts: NonNullable<SpawnOptions['mounts']>[number][] = [
     { path: '/sys/fs/cgroup', source: cgroupSeenBy(record), readOnly: true },
-    { path: '/proc/1/oom_score_adj', source: `${cgroupSeenBy(record)}/oom_score_adj`, readOnly: true },
+    {
+      path: '/proc/1/oom_score_adj',
+      source: `${cgroupSeenBy(record)}/oom_score_adj`,
+      readOnly: true,
+    },
   ];
-  if (record.imageFacts !== undefined) mounts.push({ path: servicesFile, source: servicesFile, readOnly: true });
+  if (record.imageFacts !== undefined)
+    mounts.push({ path: servicesFile, source: servicesFile, readOnly: true });
   if (sandbox.config.sysctls !== undefined)
-    mounts.push({ path: '/proc/sys', source: `${sandboxFolder(sandbox.id)}/proc-sys`, readOnly: true });
+    mounts.push({
+      path: '/proc/sys',
+      source: `${sandboxFolder(sandbox.id)}/proc-sys`,
+      readOnly: true,
+    });
   if (!record.config.mounts.some((mount) => mount.containerPath === '/etc/resolv.conf'))
     mounts.push({ path: '/etc/resolv.conf', source: resolvConf });
   for (const mount of record.config.mounts)
@@ -45,27 +64,41 @@ export function computeProcessSpec(record: ContainerRecord, sandbox: SandboxReco
   return {
     env,
     hostname: sandbox.config.hostname,
-    pidNamespace: { container: record.config.targetId ?? record.id, pod: sandbox.id, node: undefined }[
-      record.config.sharesPids ?? 'container'
-    ],
+    pidNamespace: {
+      container: record.config.targetId ?? record.id,
+      pod: sandbox.id,
+      node: undefined,
+    }[record.config.sharesPids ?? 'container'],
     root: rootOf(record.id),
     imageFiles: record.imageFiles,
     mounts,
-    ...omitEmpty({ namespace: sandbox.namespace, privileged: record.config.privileged, readOnlyRoot: record.config.readonlyRootfs }),
+    ...omitEmpty({
+      namespace: sandbox.namespace,
+      privileged: record.config.privileged,
+      readOnlyRoot: record.config.readonlyRootfs,
+    }),
     ...definedFields({ user }),
   };
 }
 
 /** Omits the user for root, the default. */
-function userOf({ config, imageUser, imageGroups = [], imageEnv, imageFacts }: ContainerRecord): { readonly user?: User } {
+function userOf({ config, imageUser, imageGroups = [], imageEnv, imageFacts }: ContainerRecord): {
+  readonly user?: User;
+} {
   const uid = config.runAsUser ?? imageUser ?? 0;
   const gid = config.runAsGroup ?? imageGroups[0] ?? 0;
-  const groups = [...(config.supplementalGroups ?? []), ...(config.hasStrictGroups === true ? [] : imageGroups.slice(1))];
+  const groups = [
+    ...(config.supplementalGroups ?? []),
+    ...(config.hasStrictGroups === true ? [] : imageGroups.slice(1)),
+  ];
   // setgroups(2) sorts them.
   groups.sort((one, other) => one - other);
-  // An unknown image, one with a user of its own, or one whose Dockerfile changed owners may have handed any folder over.
+  // An unknown image, one with a user of its own, or one whose Dockerfile changed owners may have
+  // handed any folder over.
   const isMadeForRoot =
-    imageUser === undefined && imageFacts?.isStandIn !== true && Object.keys(readImageAttributes(imageEnv)).length === 0;
+    imageUser === undefined &&
+    imageFacts?.isStandIn !== true &&
+    Object.keys(readImageAttributes(imageEnv)).length === 0;
   const limits = omitEmpty({
     noNewPrivileges: config.noNewPrivs,
     hasSeccomp: config.hasSeccomp,

@@ -9,7 +9,12 @@ import { runtimes } from '#wire/runtimes.ts';
 
 function pull(
   image: string,
-  options: { auth?: { username: string; password: string }; down?: boolean; after?: string; files?: Record<string, string> } = {},
+  options: {
+    auth?: { username: string; password: string };
+    down?: boolean;
+    after?: string;
+    files?: Record<string, string>;
+  } = {},
 ) {
   const results: { status: number; body: unknown; tookMs: number }[] = [];
   const puller: Program = {
@@ -23,13 +28,22 @@ function pull(
           path: '/runtime.v1.ImageService/PullImage',
           body: { image: name, ...(options.auth === undefined ? {} : { auth: options.auth }) },
         });
-        results.push({ status: response.status, body: response.body, tookMs: host.clock.nowMs() - startedMs });
+        results.push({
+          status: response.status,
+          body: response.body,
+          tookMs: host.clock.nowMs() - startedMs,
+        });
       }
       return 0;
     },
   };
   const world = createWorld({ seed: 1, programs: [containerd, registry, puller] });
-  const record = { program: 'nginx', args: [], sizeBytes: 60_000_000, digest: `sha256:${'a'.repeat(64)}` };
+  const record = {
+    program: 'nginx',
+    args: [],
+    sizeBytes: 60_000_000,
+    digest: `sha256:${'a'.repeat(64)}`,
+  };
   const hub = world.addMachine({
     name: 'hub',
     address: '192.168.2.10',
@@ -52,15 +66,21 @@ function pull(
   world.run(120_000);
   return { results, node };
 }
-const message = (results: { body: unknown }[]): string => (results[0]?.body as { message?: string }).message ?? '';
+const message = (results: { body: unknown }[]): string =>
+  (results[0]?.body as { message?: string }).message ?? '';
 
 describe('pulling', () => {
   it('takes as long as the image is large, and keeps it', () => {
     const { results, node } = pull('ann/site', { after: 'ann/site:latest' });
-    expect(results[0]).toMatchObject({ status: 200, body: { imageRef: `docker.io/ann/site@sha256:${'a'.repeat(64)}` } });
+    expect(results[0]).toMatchObject({
+      status: 200,
+      body: { imageRef: `docker.io/ann/site@sha256:${'a'.repeat(64)}` },
+    });
     expect(results[0]?.tookMs).toBeGreaterThan(1000);
     expect(results[1]?.tookMs).toBeLessThan(10);
-    expect(node.listFiles('/var/lib/containerd/images')).toEqual(['/var/lib/containerd/images/docker.io/ann/site:latest']);
+    expect(node.listFiles('/var/lib/containerd/images')).toEqual([
+      '/var/lib/containerd/images/docker.io/ann/site:latest',
+    ]);
   });
   it('of a tag that is not there', () =>
     expect(message(pull('nginx:1.99').results)).toBe(
@@ -82,27 +102,38 @@ describe('pulling', () => {
     '123456789012.dkr.ecr.us-east-1.amazonaws.com/app:1',
     'k8s.gcr.io/pause:3.2',
     'registry.k8s.io/kube-proxy:v1.99.0',
-  ])('of any well-formed name succeeds: %s', (image) => expect(pull(image).results[0]?.status).toBe(200));
-  it('of a tag that was never pushed to its repository', () => expect(message(pull('ann/site:2').results)).toContain('not found'));
+  ])('of any well-formed name succeeds: %s', (image) =>
+    expect(pull(image).results[0]?.status).toBe(200),
+  );
+  it('of a tag that was never pushed to its repository', () =>
+    expect(message(pull('ann/site:2').results)).toContain('not found'));
   it('from a registry that is off', () =>
     expect(message(pull('nginx', { down: true }).results)).toMatch(
       /failed to do request: Head "https:\/\/registry-1.docker.io\/v2\/library\/nginx\/manifests\/latest": dial tcp 192.168.2.10:443: .*i\/o timeout/,
     ));
   it('from a private repository needs its password', () => {
     expect(message(pull('reg.local/team/app:1').results)).toContain('no basic auth credentials');
-    expect(pull('reg.local/team/app:1', { auth: { username: 'me', password: 'secret' } }).results[0]?.status).toBe(200);
+    expect(
+      pull('reg.local/team/app:1', { auth: { username: 'me', password: 'secret' } }).results[0]
+        ?.status,
+    ).toBe(200);
   });
   it('of an unknown image returns the same layers every time', () => {
     const [first] = pull('acme/api:1').results;
     expect(first).toMatchObject({
       status: 200,
-      body: { imageRef: expect.stringMatching(/^docker.io\/acme\/api@sha256:[0-9a-f]{64}$/) as unknown },
+      body: {
+        imageRef: expect.stringMatching(/^docker.io\/acme\/api@sha256:[0-9a-f]{64}$/) as unknown,
+      },
     });
     expect(pull('acme/api:1').results[0]).toEqual(first);
     expect(pull('acme/api:2').results[0]?.body).not.toEqual(first?.body);
   });
   it('from a registry that limits the rate', () => {
-    const { results } = pull('httpd:2.4', { after: 'redis:7', files: { '/etc/registry/pull-limit': '1\n' } });
+    const { results } = pull('httpd:2.4', {
+      after: 'redis:7',
+      files: { '/etc/registry/pull-limit': '1\n' },
+    });
     expect(results[0]?.status).toBe(200);
     expect(message(results.slice(1))).toMatch(
       /^failed to pull and unpack image "docker.io\/library\/redis:7": failed to copy: httpReadSeeker: failed open: unexpected status code https:\/\/registry-1.docker.io\/v2\/library\/redis\/manifests\/sha256:[0-9a-f]{64}: 429 Too Many Requests - Server message: toomanyrequests: You have reached your unauthenticated pull rate limit. https:\/\/www.docker.com\/increase-rate-limit$/,
@@ -117,11 +148,17 @@ describe('pulling', () => {
   ])('of %s needs a secret once it is private', (image, why) => {
     const files = { '/etc/registry/private': `${image.replace(/:.*/, '')} me:token\n` };
     expect(message(pull(image, { files }).results)).toContain(why);
-    expect(pull(image, { files, auth: { username: 'me', password: 'token' } }).results[0]?.status).toBe(200);
+    expect(
+      pull(image, { files, auth: { username: 'me', password: 'token' } }).results[0]?.status,
+    ).toBe(200);
   });
   it('with a password that has changed', () => {
     const files = { '/etc/registry/private': 'docker.io/acme/ me:new\n' };
-    expect(message(pull('acme/api:1', { auth: { username: 'me', password: 'old' }, files }).results)).toContain('insufficient_scope');
-    expect(pull('acme/api:1', { auth: { username: 'me', password: 'new' }, files }).results[0]?.status).toBe(200);
+    expect(
+      message(pull('acme/api:1', { auth: { username: 'me', password: 'old' }, files }).results),
+    ).toContain('insufficient_scope');
+    expect(
+      pull('acme/api:1', { auth: { username: 'me', password: 'new' }, files }).results[0]?.status,
+    ).toBe(200);
   });
 });

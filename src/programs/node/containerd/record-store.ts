@@ -1,4 +1,5 @@
-// Stores the records of sandboxes and containers in memory and on disk, and notifies subscribers of changes.
+// Stores the records of sandboxes and containers in memory and on disk, and notifies subscribers of
+// changes.
 import type { Mailbox, PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ContainerEvent } from '#wire/cri.ts';
@@ -27,7 +28,11 @@ export class RecordStore {
   /** Throws RpcFailure when there is none. */
   container(id: string): ContainerRecord {
     const record = this.containers.get(id);
-    if (record === undefined) throw new RpcFailure('NotFound', `an error occurred when try to find container "${id}": not found`);
+    if (record === undefined)
+      throw new RpcFailure(
+        'NotFound',
+        `an error occurred when try to find container "${id}": not found`,
+      );
     return record;
   }
 

@@ -1,9 +1,15 @@
-// The runtime's records of sandboxes and containers. Every change makes a new record, which is written to the disk, so that a restarted
-// containerd finds its containers again: they are processes of the machine, not its own.
+// The runtime's records of sandboxes and containers. Every change makes a new record, which is
+// written to the disk, so that a restarted containerd finds its containers again: they are
+// processes of the machine, not its own.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Disk, PrivilegedHost, ProcessHandle } from '#kernel/host.ts';
 import type { ImageFacts } from '#images/image-facts.ts';
-import type { ContainerConfig, ContainerStatus, PodSandboxConfig, PodSandboxStatus } from '#wire/cri.ts';
+import type {
+  ContainerConfig,
+  ContainerStatus,
+  PodSandboxConfig,
+  PodSandboxStatus,
+} from '#wire/cri.ts';
 
 export const stateFolder = '/var/lib/containerd/io.containerd.grpc.v1.cri';
 
@@ -56,13 +62,17 @@ export interface ContainerRecord {
   readonly isStandIn?: true;
 }
 
-export const rootOf = (containerId: string): string => `/run/containerd/io.containerd.runtime.v2.task/k8s.io/${containerId}/rootfs`;
-export const cgroupOf = (containerId: string): string => `/sys/fs/cgroup/system.slice/cri-containerd-${containerId}.scope`;
+export const rootOf = (containerId: string): string =>
+  `/run/containerd/io.containerd.runtime.v2.task/k8s.io/${containerId}/rootfs`;
+export const cgroupOf = (containerId: string): string =>
+  `/sys/fs/cgroup/system.slice/cri-containerd-${containerId}.scope`;
 /** The cgroup shared by all containers without resource settings. */
 export const unlimited = 'besteffort';
 /** The folder that a container sees as /sys/fs/cgroup. */
-export const cgroupSeenBy = ({ id, config }: ContainerRecord): string => cgroupOf(config.resources === undefined ? unlimited : id);
-export const sandboxFolder = (sandboxId: string): string => `${stateFolder}/sandbox-files/${sandboxId}`;
+export const cgroupSeenBy = ({ id, config }: ContainerRecord): string =>
+  cgroupOf(config.resources === undefined ? unlimited : id);
+export const sandboxFolder = (sandboxId: string): string =>
+  `${stateFolder}/sandbox-files/${sandboxId}`;
 export const sandboxPath = (id: string): string => `${stateFolder}/sandboxes/${id}`;
 export const containerPath = (id: string): string => `${stateFolder}/containers/${id}`;
 
@@ -75,10 +85,14 @@ export function readContainers(disk: Disk): readonly ContainerRecord[] {
 }
 
 /** The marked process, if it is still alive. */
-export function findProcess(host: PrivilegedHost, mark: ProcessMark | undefined): ProcessHandle | undefined {
+export function findProcess(
+  host: PrivilegedHost,
+  mark: ProcessMark | undefined,
+): ProcessHandle | undefined {
   if (mark === undefined) return undefined;
   const status = host.os.processes().find((each) => each.pid === mark.pid);
-  if (status === undefined || status.startedMs !== mark.startedMs || status.state === 'exited') return undefined;
+  if (status === undefined || status.startedMs !== mark.startedMs || status.state === 'exited')
+    return undefined;
   return host.os.process(mark.pid);
 }
 
@@ -116,4 +130,5 @@ export function containerStatus(record: ContainerRecord): ContainerStatus {
   };
 }
 
-export const podOf = (config: PodSandboxConfig): string => `${config.metadata.namespace}/${config.metadata.name}`;
+export const podOf = (config: PodSandboxConfig): string =>
+  `${config.metadata.namespace}/${config.metadata.name}`;

@@ -1,4 +1,5 @@
-// Sandboxes: a network namespace with the address that the CNI plugin gave it, held by a `pause` process.
+// Sandboxes: a network namespace with the address that the CNI plugin gave it, held by a `pause`
+// process.
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { PrivilegedHost, ProcessHandle } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -22,7 +23,12 @@ export class Sandboxes {
   readonly #hostPorts: HostPorts;
   readonly #pauses = new Map<string, ProcessHandle>();
 
-  constructor(host: PrivilegedHost, config: RuntimeConfig, store: RecordStore, containers: Containers) {
+  constructor(
+    host: PrivilegedHost,
+    config: RuntimeConfig,
+    store: RecordStore,
+    containers: Containers,
+  ) {
     this.#host = host;
     this.#config = config;
     this.#store = store;
@@ -31,11 +37,16 @@ export class Sandboxes {
     this.networkConfig = new NetworkConfigReader(host);
   }
 
-  /** Recovers a sandbox after a containerd restart. It stays Ready only if its pause process is alive. */
+  /**
+   * Recovers a sandbox after a containerd restart. It stays Ready only if its pause process is
+   * alive.
+   */
   recover(record: SandboxRecord): void {
     const process = findProcess(this.#host, record.process);
     const isAlive = process !== undefined && record.state === 'SANDBOX_READY';
-    this.#store.saveSandbox(isAlive ? record : { ...record, state: 'SANDBOX_NOTREADY', process: undefined });
+    this.#store.saveSandbox(
+      isAlive ? record : { ...record, state: 'SANDBOX_NOTREADY', process: undefined },
+    );
     if (isAlive) this.#watchPause(record.id, process);
   }
 
@@ -49,11 +60,15 @@ export class Sandboxes {
     const id = host.random.hex(64);
     const { runtimeHandler: handler } = config;
     if (handler !== undefined && !this.#config.instant && !this.#config.handlers.includes(handler))
-      throw new RpcFailure('Unknown', `unable to get OCI runtime for sandbox "${id}": no runtime for "${handler}" is configured`);
+      throw new RpcFailure(
+        'Unknown',
+        `unable to get OCI runtime for sandbox "${id}": no runtime for "${handler}" is configured`,
+      );
     const namespace = config.hostNetwork ? '' : `cni-${id.slice(0, 8)}-${config.metadata.name}`;
     yield* simulateLatency(host, this.#config, config.metadata.uid, 60, 40);
     const ip = yield* this.#setUpNetwork(id, namespace, config);
-    if (config.dns !== undefined) host.disk.write(`${sandboxFolder(id)}/resolv.conf`, resolvConfText(config.dns));
+    if (config.dns !== undefined)
+      host.disk.write(`${sandboxFolder(id)}/resolv.conf`, resolvConfText(config.dns));
     for (const [name, value] of Object.entries(config.sysctls ?? {}))
       host.disk.write(`${sandboxFolder(id)}/proc-sys/${name.replaceAll('.', '/')}`, `${value}\n`);
     const pause = host.os.spawn({
@@ -85,7 +100,10 @@ export class Sandboxes {
   *#setUpNetwork(id: string, namespace: string, config: PodSandboxConfig): Task<string> {
     const host = this.#host;
     try {
-      if (findImage(host.disk, this.#config.sandboxImage) === undefined && !host.os.hasProgram('pause')) {
+      if (
+        findImage(host.disk, this.#config.sandboxImage) === undefined &&
+        !host.os.hasProgram('pause')
+      ) {
         throw new RpcFailure(
           'Unknown',
           `failed to start sandbox "${id}": failed to get sandbox image "${this.#config.sandboxImage}": not found`,
@@ -119,7 +137,8 @@ export class Sandboxes {
   *stop(id: string): Task<void> {
     const record = this.#store.sandboxes.get(id);
     if (record === undefined || record.state === 'SANDBOX_NOTREADY') return;
-    for (const container of this.#store.containersOf(id)) yield* this.#containers.stop(container.id, 0);
+    for (const container of this.#store.containersOf(id))
+      yield* this.#containers.stop(container.id, 0);
     yield* simulateLatency(this.#host, this.#config, record.config.metadata.uid, 15, 15);
     if (record.namespace !== '') {
       const plugin = this.networkConfig.read();
@@ -145,7 +164,8 @@ export class Sandboxes {
     const record = this.#store.sandboxes.get(id);
     if (record === undefined) return;
     yield* this.stop(id);
-    for (const container of this.#store.containersOf(id)) yield* this.#containers.remove(container.id);
+    for (const container of this.#store.containersOf(id))
+      yield* this.#containers.remove(container.id);
     this.#store.sandboxes.delete(id);
     this.#pauses.delete(id);
     disk.remove(sandboxPath(id));
@@ -175,7 +195,11 @@ export class Sandboxes {
     this.#store.announce('STOPPED', stopped);
   }
 
-  #emit(change: 'created' | 'stopped' | 'removed', { id, config, namespace, ip }: SandboxRecord, pid: number): void {
+  #emit(
+    change: 'created' | 'stopped' | 'removed',
+    { id, config, namespace, ip }: SandboxRecord,
+    pid: number,
+  ): void {
     this.#host.trace.emit<ContainerdEvent>({
       type: 'containerd.sandbox',
       change,

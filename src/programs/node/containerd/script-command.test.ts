@@ -7,5 +7,9 @@ it.each([
   ['#!/usr/bin/env -S sh -e\n', ['sh', '-e', '/s']],
   ['#! \n', ['/s']],
 ])('%j runs %j', (text, words) =>
-  expect(addInterpreter({ disk: {} as Disk, mounts: [], imageFiles: { '/s': text }, workingDir: '/' }, ['/s'])).toEqual(words),
+  expect(
+    addInterpreter({ disk: {} as Disk, mounts: [], imageFiles: { '/s': text }, workingDir: '/' }, [
+      '/s',
+    ]),
+  ).toEqual(words),
 );

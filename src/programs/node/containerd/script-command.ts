@@ -1,4 +1,5 @@
-// A command that names a script on a volume or in the image runs the interpreter of its `#!` line, as execve(2) does.
+// A command that names a script on a volume or in the image runs the interpreter of its `#!` line,
+// as execve(2) does.
 import type { Disk } from '#kernel/host.ts';
 import type { ContainerConfig } from '#wire/cri.ts';
 
@@ -13,8 +14,13 @@ export interface ContainerFiles {
 }
 
 /** A file's text and, if it was given one, its mode. */
-export function readFile({ disk, mounts, imageFiles, workingDir = '', root }: ContainerFiles, word: string) {
-  const path = word.startsWith('/') ? word : `${workingDir.replace(/\/$/, '')}/${word.replace(/^\.\//, '')}`;
+export function readFile(
+  { disk, mounts, imageFiles, workingDir = '', root }: ContainerFiles,
+  word: string,
+) {
+  const path = word.startsWith('/')
+    ? word
+    : `${workingDir.replace(/\/$/, '')}/${word.replace(/^\.\//, '')}`;
   const [mount] = mounts
     .map(({ containerPath, hostPath }) => ({ at: containerPath.replace(/\/$/, ''), hostPath }))
     .filter(({ at }) => path === at || path.startsWith(`${at}/`))
@@ -22,16 +28,22 @@ export function readFile({ disk, mounts, imageFiles, workingDir = '', root }: Co
   const own = root === undefined ? undefined : root + path;
   const source = mount === undefined ? own : mount.hostPath + path.slice(mount.at.length);
   const text = source === undefined ? undefined : disk.readText(source);
-  if (source !== undefined && text !== undefined) return { text, mode: disk.attributes(source).mode };
+  if (source !== undefined && text !== undefined)
+    return { text, mode: disk.attributes(source).mode };
   return { text: mount === undefined ? imageFiles?.[path] : undefined, mode: undefined };
 }
 
 /** Puts the interpreter before a script, and returns other commands as they are. */
-export function addInterpreter(files: ContainerFiles, words: readonly string[]): readonly string[] | { readonly problem: string } {
+export function addInterpreter(
+  files: ContainerFiles,
+  words: readonly string[],
+): readonly string[] | { readonly problem: string } {
   const [first = ''] = words;
   if (!first.includes('/')) return words;
   const { text = '', mode = 0o755 } = readFile(files, first);
   const interpreter = /^#! *(?:\S*\/env +(?:-S +)?)?(\S.*)/.exec(text)?.[1];
   if (interpreter === undefined) return words;
-  return (mode & 0o111) === 0 ? { problem: `exec: "${first}": permission denied` } : [...interpreter.trim().split(/ +/), ...words];
+  return (mode & 0o111) === 0
+    ? { problem: `exec: "${first}": permission denied` }
+    : [...interpreter.trim().split(/ +/), ...words];
 }

@@ -19,7 +19,10 @@ const accepted: HttpResponse = { status: 200, headers: {} };
 const interruptKey = '\u0003';
 const shells = new Set(['sh', 'bash', 'ash', 'busybox']);
 
-/** Runs a program inside a container. `isDeclared` marks a probe or hook from the pod spec; an unknown image is assumed to contain it. */
+/**
+ * Runs a program inside a container. `isDeclared` marks a probe or hook from the pod spec; an
+ * unknown image is assumed to contain it.
+ */
 function spawnInside(
   runtime: Runtime,
   containerId: string,
@@ -29,13 +32,27 @@ function spawnInside(
 ) {
   const { record, pod, options } = runtime.containers.processSpecOf(containerId);
   const { imageFiles, workingDir, config } = record;
-  const files = { disk: runtime.host.disk, mounts: config.mounts, imageFiles, workingDir, root: options.root };
+  const files = {
+    disk: runtime.host.disk,
+    mounts: config.mounts,
+    imageFiles,
+    workingDir,
+    root: options.root,
+  };
   const words = addInterpreter(files, cmd);
   const [first = '', ...args] = 'problem' in words ? [] : words;
   const name = first.slice(first.lastIndexOf('/') + 1);
-  const facts = record.imageFacts === undefined ? undefined : factsForExec(files, record.imageFacts, config, isDeclared);
-  const found = findProgram(record.imageFacts ?? {}, first, (each) => runtime.host.os.hasProgram(each));
-  const isNamed = isDeclared || facts?.programs?.[name] === standIn || [...config.command, ...config.args].includes(first);
+  const facts =
+    record.imageFacts === undefined
+      ? undefined
+      : factsForExec(files, record.imageFacts, config, isDeclared);
+  const found = findProgram(record.imageFacts ?? {}, first, (each) =>
+    runtime.host.os.hasProgram(each),
+  );
+  const isNamed =
+    isDeclared ||
+    facts?.programs?.[name] === standIn ||
+    [...config.command, ...config.args].includes(first);
   const program = found === standIn && !isNamed ? undefined : found;
   if (program === undefined || 'problem' in words) {
     throw new RpcFailure(
@@ -43,7 +60,11 @@ function spawnInside(
       `failed to exec in container: failed to start exec "${runtime.host.random.hex(64)}": OCI runtime exec failed: exec failed: unable to start container process: ${'problem' in words ? words.problem : notFound(first)}: unknown`,
     );
   }
-  runtime.host.trace.emit<ContainerdEvent>({ type: 'containerd.exec', id: containerId, command: cmd });
+  runtime.host.trace.emit<ContainerdEvent>({
+    type: 'containerd.exec',
+    id: containerId,
+    command: cmd,
+  });
   const input = withInput ? runtime.host.tasks.mailbox<string>() : undefined;
   const env = { ...options.env };
   if (facts !== undefined) env[imageVariable] = JSON.stringify(facts);
@@ -62,10 +83,24 @@ function spawnInside(
   return { handle, input };
 }
 
-/** Exec'd programs run to completion. In an unknown image, a user's shell finds only programs that certainly exist. */
-function factsForExec(files: ContainerFiles, facts: ImageFacts, config: ContainerConfig, isDeclared: boolean): ImageFacts {
+/**
+ * Exec'd programs run to completion. In an unknown image, a user's shell finds only programs that
+ * certainly exist.
+ */
+function factsForExec(
+  files: ContainerFiles,
+  facts: ImageFacts,
+  config: ContainerConfig,
+  isDeclared: boolean,
+): ImageFacts {
   if (isDeclared) return { ...facts, servers: [] };
-  return { ...facts, servers: [], isStandIn: false, isTyped: true, programs: findTypedPrograms(files, facts, config) };
+  return {
+    ...facts,
+    servers: [],
+    isStandIn: false,
+    isTyped: true,
+    programs: findTypedPrograms(files, facts, config),
+  };
 }
 
 export function* execSync(
@@ -75,20 +110,38 @@ export function* execSync(
   timeoutSeconds: number,
 ): Task<{ stdout: string; stderr: string; exitCode: number }> {
   const output = { stdout: '', stderr: '' };
-  const { handle } = spawnInside(runtime, containerId, cmd, (stream, text) => (output[stream] += text), { isDeclared: true });
-  const status = timeoutSeconds > 0 ? yield* runtime.host.tasks.timeout(timeoutSeconds * 1000, handle.wait()) : yield* handle.wait();
+  const { handle } = spawnInside(
+    runtime,
+    containerId,
+    cmd,
+    (stream, text) => (output[stream] += text),
+    { isDeclared: true },
+  );
+  const status =
+    timeoutSeconds > 0
+      ? yield* runtime.host.tasks.timeout(timeoutSeconds * 1000, handle.wait())
+      : yield* handle.wait();
   if (status === undefined) {
     handle.signal('SIGKILL');
-    throw new RpcFailure('DeadlineExceeded', `failed to exec in container: timeout ${timeoutSeconds}s exceeded: context deadline exceeded`);
+    throw new RpcFailure(
+      'DeadlineExceeded',
+      `failed to exec in container: timeout ${timeoutSeconds}s exceeded: context deadline exceeded`,
+    );
   }
   return { ...output, exitCode: status.code };
 }
 
 export function exec(
   runtime: Runtime,
-  request: { readonly containerId: string; readonly cmd: readonly string[]; readonly stdin: boolean; readonly tty: boolean },
+  request: {
+    readonly containerId: string;
+    readonly cmd: readonly string[];
+    readonly stdin: boolean;
+    readonly tty: boolean;
+  },
 ): StreamReply {
-  // Buffer early output: the process starts before the stream opens, so that a failure can be a plain response.
+  // Buffer early output: the process starts before the stream opens, so that a failure can be a
+  // plain response.
   const pending: [stream: 'stdout' | 'stderr', text: string][] = [];
   let out: HttpStream | undefined;
   const write = (stream: 'stdout' | 'stderr', text: string): void => {
@@ -109,7 +162,9 @@ export function exec(
         'exec input',
         (function* (): Task<void> {
           for (;;) {
-            const frame = (yield* stream.receive()) as { stdin?: string; eof?: boolean } | undefined;
+            const frame = (yield* stream.receive()) as
+              | { stdin?: string; eof?: boolean }
+              | undefined;
             // ^C at a terminal; a shell passes it on itself.
             if (frame?.stdin === interruptKey && request.tty && !isShell) handle.signal('SIGTERM');
             else if (frame?.stdin !== undefined) input?.put(frame.stdin);
@@ -154,11 +209,14 @@ export function attach(runtime: Runtime, containerId: string): StreamReply {
           })(),
           (function* (): Task<void> {
             for (;;) {
-              const frame = (yield* stream.receive()) as { stdin?: string; eof?: boolean } | undefined;
+              const frame = (yield* stream.receive()) as
+                | { stdin?: string; eof?: boolean }
+                | undefined;
               if (frame === undefined) return;
               if (frame.stdin !== undefined) input?.put(frame.stdin);
               if (frame.eof !== true) continue;
-              // Normally the container continues without this client. With stdinOnce and no TTY, its input is closed.
+              // Normally the container continues without this client. With stdinOnce and no TTY,
+              // its input is closed.
               if (stdinOnce !== true || tty === true) {
                 stream.send({ exitCode: 0 });
                 return stream.close();
@@ -177,7 +235,8 @@ export function attach(runtime: Runtime, containerId: string): StreamReply {
 /** Joins the stream with a port of the sandbox, message by message. */
 export function portForward(runtime: Runtime, sandboxId: string, port: number): StreamReply {
   const sandbox = runtime.store.sandboxes.get(sandboxId);
-  if (sandbox === undefined || sandbox.state !== 'SANDBOX_READY') throw new RpcFailure('NotFound', `sandbox ${sandboxId} is not running`);
+  if (sandbox === undefined || sandbox.state !== 'SANDBOX_READY')
+    throw new RpcFailure('NotFound', `sandbox ${sandboxId} is not running`);
   return {
     response: accepted,
     *run(stream): Task<void> {

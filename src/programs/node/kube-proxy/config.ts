@@ -31,9 +31,14 @@ interface FileConfig {
 }
 
 function readFile(host: Host, path: string, gaps: string[]): FileConfig {
-  const file = readSettingsFile<FileConfig>(proxyFile, readRequiredFile(host, path, 'failed complete: '));
+  const file = readSettingsFile<FileConfig>(
+    proxyFile,
+    readRequiredFile(host, path, 'failed complete: '),
+  );
   if (file.strictError !== undefined)
-    klog(host, 'I', 'options.go', 'Using lenient decoding as strict decoding failed', { err: file.strictError });
+    klog(host, 'I', 'options.go', 'Using lenient decoding as strict decoding failed', {
+      err: file.strictError,
+    });
   gaps.push(...file.gaps, ...findGateGaps(file.values.featureGates));
   return file.values;
 }
@@ -49,10 +54,18 @@ export function readProxyConfig(host: Host, flags: Flags, gaps: string[]): Proxy
     );
   return {
     mode: mode === '' ? 'iptables' : (mode as ProxyMode),
-    kubeconfig: flags.get('kubeconfig') ?? file.clientConnection?.kubeconfig ?? '/var/lib/kube-proxy/kubeconfig.conf',
+    kubeconfig:
+      flags.get('kubeconfig') ??
+      file.clientConnection?.kubeconfig ??
+      '/var/lib/kube-proxy/kubeconfig.conf',
     nodeName: flags.get('hostname-override') ?? file.hostnameOverride ?? host.hostname,
-    minSyncMs: parseDuration(flags.get('iptables-min-sync-period') ?? file.iptables?.minSyncPeriod ?? '') ?? 1000,
-    metricsAddress: ((flags.get('metrics-bind-address') ?? file.metricsBindAddress ?? '') || '127.0.0.1:10249').replace(/^0\.0\.0\.0/, ''),
+    minSyncMs:
+      parseDuration(flags.get('iptables-min-sync-period') ?? file.iptables?.minSyncPeriod ?? '') ??
+      1000,
+    metricsAddress: (
+      (flags.get('metrics-bind-address') ?? file.metricsBindAddress ?? '') ||
+      '127.0.0.1:10249'
+    ).replace(/^0\.0\.0\.0/, ''),
     clusterCidr: flags.get('cluster-cidr') ?? file.clusterCIDR ?? '10.244.0.0/16',
   };
 }

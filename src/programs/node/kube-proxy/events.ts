@@ -2,7 +2,10 @@
 
 export type KubeProxyEvent =
   | { readonly type: 'kube-proxy.started'; readonly node: string; readonly mode: string }
-  /** The node's rules were replaced. `changes` names the service ports that differ from before, e.g. `default/web:http`. */
+  /**
+   * The node's rules were replaced. `changes` names the service ports that differ from before, e.g.
+   * `default/web:http`.
+   */
   | {
       readonly type: 'kube-proxy.rules';
       readonly node: string;

@@ -1,4 +1,5 @@
-// Serves health check node ports, which tell a load balancer whether this node has endpoints of a Service with a Local traffic policy.
+// Serves health check node ports, which tell a load balancer whether this node has endpoints of a
+// Service with a Local traffic policy.
 import type { Service } from '#api/generated/core-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { klog } from '#client/klog.ts';
@@ -64,7 +65,10 @@ export class HealthPorts {
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       // Another process of the node has the port; it is tried again with the next change.
-      klog(this.#host, 'E', 'service_health.go:141', 'Failed to start healthcheck', { err: error.message, port: String(first.port) });
+      klog(this.#host, 'E', 'service_health.go:141', 'Failed to start healthcheck', {
+        err: error.message,
+        port: String(first.port),
+      });
       return;
     }
     const open = { listener, state: first };
@@ -75,7 +79,10 @@ export class HealthPorts {
         const { namespace, name, localEndpoints } = open.state;
         return {
           status: localEndpoints > 0 ? 200 : 503,
-          headers: { 'content-type': 'application/json', 'x-load-balancing-endpoint-weight': String(localEndpoints) },
+          headers: {
+            'content-type': 'application/json',
+            'x-load-balancing-endpoint-weight': String(localEndpoints),
+          },
           body: { service: { namespace, name }, localEndpoints, serviceProxyHealthy: true },
         };
       }),

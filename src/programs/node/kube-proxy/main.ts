@@ -26,16 +26,35 @@ import { proxyFlags } from './known-settings.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { ApiClient } from '#client/contract.ts';
 
-const zoneOf = (node: ApiObject | undefined): string | undefined => node?.metadata.labels?.['topology.kubernetes.io/zone'];
+const zoneOf = (node: ApiObject | undefined): string | undefined =>
+  node?.metadata.labels?.['topology.kubernetes.io/zone'];
 
-function announceStart(host: Host, client: ApiClient, config: ReturnType<typeof readProxyConfig>): void {
-  host.trace.emit<KubeProxyEvent>({ type: 'kube-proxy.started', node: config.nodeName, mode: config.mode });
+function announceStart(
+  host: Host,
+  client: ApiClient,
+  config: ReturnType<typeof readProxyConfig>,
+): void {
+  host.trace.emit<KubeProxyEvent>({
+    type: 'kube-proxy.started',
+    node: config.nodeName,
+    mode: config.mode,
+  });
   klog(host, 'I', 'server.go:682', 'Version info', { version: imageVersion(host) });
   if (config.mode === 'ipvs') {
-    const warning = "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.";
-    const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: config.nodeName, uid: config.nodeName } };
+    const warning =
+      "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.";
+    const node = {
+      apiVersion: 'v1',
+      kind: 'Node',
+      metadata: { name: config.nodeName, uid: config.nodeName },
+    };
     klog(host, 'W', 'server_linux.go:152', warning);
-    createEventRecorder(host, client, { component: 'kube-proxy' }).event(node, 'Warning', 'IPVSDeprecation', warning);
+    createEventRecorder(host, client, { component: 'kube-proxy' }).event(
+      node,
+      'Warning',
+      'IPVSDeprecation',
+      warning,
+    );
   }
   klog(host, 'I', 'server_linux.go:132', `Using ${config.mode} Proxier`);
   klog(host, 'I', 'config.go:200', 'Starting service config controller');
@@ -46,10 +65,15 @@ export const kubeProxy: Program = {
   name: 'kube-proxy',
   *main(host: Host, args) {
     const { os } = host as PrivilegedHost;
-    const started = readSettings(host, { name: 'kube-proxy', flags: proxyFlags }, { args, version: imageVersion(host) }, (flags, gaps) => {
-      const config = readProxyConfig(host, flags, gaps);
-      return { config, kubeconfig: loadKubeconfig(host, config.kubeconfig) };
-    });
+    const started = readSettings(
+      host,
+      { name: 'kube-proxy', flags: proxyFlags },
+      { args, version: imageVersion(host) },
+      (flags, gaps) => {
+        const config = readProxyConfig(host, flags, gaps);
+        return { config, kubeconfig: loadKubeconfig(host, config.kubeconfig) };
+      },
+    );
     if (typeof started === 'number') return started;
     const { config, kubeconfig } = started.config;
     const requests = new Counter();
@@ -60,7 +84,9 @@ export const kubeProxy: Program = {
       ...definedFields({ token: kubeconfig.token, tokenFile: kubeconfig.tokenFile }),
       userAgent: `kube-proxy/${imageVersion(host)} (linux/amd64) kubernetes`,
     });
-    recordGaps(host, started, { component: 'kube-proxy', host: config.nodeName }, (event) => client.create(refs.events, 'default', event));
+    recordGaps(host, started, { component: 'kube-proxy', host: config.nodeName }, (event) =>
+      client.create(refs.events, 'default', event),
+    );
     host.usage.memoryBytes = 30 << 20;
     announceStart(host, client, config);
     const services = startInformer(host, client, refs.services, {
@@ -68,9 +94,15 @@ export const kubeProxy: Program = {
     });
     const slices = startInformer(host, client, refs.endpointSlices, {
       labelSelector: '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name',
-      indexers: { service: (slice) => [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.[serviceNameLabel] ?? ''}`] },
+      indexers: {
+        service: (slice) => [
+          `${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.[serviceNameLabel] ?? ''}`,
+        ],
+      },
     });
-    const nodes = startInformer(host, client, refs.nodes, { fieldSelector: `metadata.name=${config.nodeName}` });
+    const nodes = startInformer(host, client, refs.nodes, {
+      fieldSelector: `metadata.name=${config.nodeName}`,
+    });
     const changes = host.tasks.mailbox<'soon' | 'now'>();
     const note = (): void => {
       if (changes.size === 0) changes.put('soon');
@@ -98,16 +130,30 @@ export const kubeProxy: Program = {
     const startedMs = syncedWallMs;
     host.tasks.spawn(
       'metrics',
-      serveHttp(host, host.network.listen(config.metricsAddress, { family: 'probe' }), function* (request) {
-        return answerMetrics(request, host, { mode: config.mode, startedMs, syncedMs: syncedWallMs, requests });
-      }),
+      serveHttp(
+        host,
+        host.network.listen(config.metricsAddress, { family: 'probe' }),
+        function* (request) {
+          return answerMetrics(request, host, {
+            mode: config.mode,
+            startedMs,
+            syncedMs: syncedWallMs,
+            requests,
+          });
+        },
+      ),
     );
     yield* waitForSync(services, slices);
-    klog(host, 'I', 'shared_informer.go:356', 'Caches are synced', { controller: 'service config' });
-    klog(host, 'I', 'shared_informer.go:356', 'Caches are synced', { controller: 'endpoint slice config' });
+    klog(host, 'I', 'shared_informer.go:356', 'Caches are synced', {
+      controller: 'service config',
+    });
+    klog(host, 'I', 'shared_informer.go:356', 'Caches are synced', {
+      controller: 'endpoint slice config',
+    });
     const userspace = config.mode === 'userspace' ? new UserspaceProxy(host) : undefined;
     const healthPorts = new HealthPorts(host);
-    const slicesOf = (namespace: string, name: string) => slices.byIndex('service', `${namespace}/${name}`);
+    const slicesOf = (namespace: string, name: string) =>
+      slices.byIndex('service', `${namespace}/${name}`);
     let lastMs = -Infinity;
     for (;;) {
       while (changes.poll() !== undefined);
@@ -135,7 +181,8 @@ export const kubeProxy: Program = {
       }
       syncedWallMs = host.clock.wallMs();
       lastMs = host.clock.nowMs();
-      // Sync at most once per minimum period. The first change after a quiet time and a Service's first endpoints sync at once.
+      // Sync at most once per minimum period. The first change after a quiet time and a Service's
+      // first endpoints sync at once.
       let change = yield* changes.take();
       while (change !== 'now') {
         const waitMs = lastMs + config.minSyncMs - host.clock.nowMs();
@@ -147,10 +194,14 @@ export const kubeProxy: Program = {
 };
 
 /**
- * Whether these are a Service's first endpoints. Upstream delays those by up to a second too, but here they sync at once, because the
- * v1.36 conformance suite calls a webhook as soon as it sees its slice.
+ * Whether these are a Service's first endpoints. Upstream delays those by up to a second too, but
+ * here they sync at once, because the v1.36 conformance suite calls a webhook as soon as it sees
+ * its slice.
  */
-function hasFirstEndpoints({ metadata, endpoints }: EndpointSlice, rules: readonly NatService[]): boolean {
+function hasFirstEndpoints(
+  { metadata, endpoints }: EndpointSlice,
+  rules: readonly NatService[],
+): boolean {
   const service = `${metadata.namespace ?? ''}/${metadata.labels?.[serviceNameLabel] ?? ''}`;
   return (
     (endpoints ?? []).some(({ conditions }) => conditions?.ready !== false) &&
@@ -161,11 +212,16 @@ function hasFirstEndpoints({ metadata, endpoints }: EndpointSlice, rules: readon
 function* serveHealth(host: Host, lastUpdated: () => number): Task<void> {
   const listener = host.network.listen(':10256', { family: 'probe' });
   yield* serveHttp(host, listener, function* (request) {
-    if (request.path !== '/healthz' && request.path !== '/livez') return { status: 404, headers: {}, body: '404 page not found' };
+    if (request.path !== '/healthz' && request.path !== '/livez')
+      return { status: 404, headers: {}, body: '404 page not found' };
     return {
       status: 200,
       headers: { 'content-type': 'application/json' },
-      body: { lastUpdated: formatTime(lastUpdated()), currentTime: formatTime(host.clock.wallMs()), nodeEligible: true },
+      body: {
+        lastUpdated: formatTime(lastUpdated()),
+        currentTime: formatTime(host.clock.wallMs()),
+        nodeEligible: true,
+      },
     };
   });
 }

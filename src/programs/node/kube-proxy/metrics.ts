@@ -14,8 +14,16 @@ export interface ProxyState {
   readonly requests: Counter;
 }
 
-export function answerMetrics({ path }: HttpRequest, host: Host, { mode, startedMs, syncedMs, requests }: ProxyState): HttpResponse {
-  const text = (status: number, body: string): HttpResponse => ({ status, headers: { 'content-type': 'text/plain; charset=utf-8' }, body });
+export function answerMetrics(
+  { path }: HttpRequest,
+  host: Host,
+  { mode, startedMs, syncedMs, requests }: ProxyState,
+): HttpResponse {
+  const text = (status: number, body: string): HttpResponse => ({
+    status,
+    headers: { 'content-type': 'text/plain; charset=utf-8' },
+    body,
+  });
   switch (path) {
     case '/healthz':
       return text(200, 'ok');

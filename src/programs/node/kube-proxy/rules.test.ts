@@ -19,7 +19,12 @@ const slice = (endpoints: EndpointSlice['endpoints']): EndpointSlice => ({
   ports: [{ name: 'http', port: 8080, protocol: 'TCP' }],
 });
 const rulesFor = (spec: Partial<Service['spec']>, endpoints: EndpointSlice['endpoints']) =>
-  computeRules({ services: [service(spec)], slicesOf: () => [slice(endpoints)], nodeName: 'w1', nodeAddresses: ['192.168.1.101'] });
+  computeRules({
+    services: [service(spec)],
+    slicesOf: () => [slice(endpoints)],
+    nodeName: 'w1',
+    nodeAddresses: ['192.168.1.101'],
+  });
 const two: EndpointSlice['endpoints'] = [
   { addresses: ['10.244.1.2'], nodeName: 'w1', conditions: { ready: true } },
   { addresses: ['10.244.2.2'], nodeName: 'w2', conditions: { ready: true } },
@@ -28,29 +33,47 @@ const two: EndpointSlice['endpoints'] = [
 describe('the rules of a Service', () => {
   it('cluster IP', () =>
     expect(rulesFor({}, two)).toEqual([
-      { address: '10.96.1.1:80', transport: 'tcp', name: 'default/web:http', backends: ['10.244.1.2:8080', '10.244.2.2:8080'] },
+      {
+        address: '10.96.1.1:80',
+        transport: 'tcp',
+        name: 'default/web:http',
+        backends: ['10.244.1.2:8080', '10.244.2.2:8080'],
+      },
     ]));
   it('no endpoints', () => expect(rulesFor({}, [])[0]?.backends).toEqual([]));
   it('node port, masqueraded', () =>
-    expect(rulesFor({ type: 'NodePort', ports: [{ name: 'http', port: 80, nodePort: 30080 }] }, two)[1]).toMatchObject({
+    expect(
+      rulesFor({ type: 'NodePort', ports: [{ name: 'http', port: 80, nodePort: 30080 }] }, two)[1],
+    ).toMatchObject({
       address: '192.168.1.101:30080',
       masquerade: true,
     }));
   it('node port, Local', () => {
     const rule = rulesFor(
-      { type: 'NodePort', externalTrafficPolicy: 'Local', ports: [{ name: 'http', port: 80, nodePort: 30080 }] },
+      {
+        type: 'NodePort',
+        externalTrafficPolicy: 'Local',
+        ports: [{ name: 'http', port: 80, nodePort: 30080 }],
+      },
       two,
     )[1];
     expect(rule?.backends).toEqual(['10.244.1.2:8080']);
     expect(rule?.masquerade).toBeUndefined();
   });
-  it('internal Local', () => expect(rulesFor({ internalTrafficPolicy: 'Local' }, two)[0]?.backends).toEqual(['10.244.1.2:8080']));
-  it('affinity', () => expect(rulesFor({ sessionAffinity: 'ClientIP' }, two)[0]?.affinitySeconds).toBe(10_800));
+  it('internal Local', () =>
+    expect(rulesFor({ internalTrafficPolicy: 'Local' }, two)[0]?.backends).toEqual([
+      '10.244.1.2:8080',
+    ]));
+  it('affinity', () =>
+    expect(rulesFor({ sessionAffinity: 'ClientIP' }, two)[0]?.affinitySeconds).toBe(10_800));
   it('headless has none', () => expect(rulesFor({ clusterIP: 'None' }, two)).toEqual([]));
   it('falls back to ending endpoints that serve', () =>
     expect(
       rulesFor({}, [
-        { addresses: ['10.244.1.2'], conditions: { ready: false, serving: true, terminating: true } },
+        {
+          addresses: ['10.244.1.2'],
+          conditions: { ready: false, serving: true, terminating: true },
+        },
         { addresses: ['10.244.1.3'], conditions: { ready: false, serving: false } },
       ])[0]?.backends,
     ).toEqual(['10.244.1.2:8080']));
@@ -66,7 +89,9 @@ it('names what changed', () => {
 it('renders as the tools do', () => {
   const rules = rulesFor({}, two);
   expect(renderRules('iptables', rules)).toContain('--probability 0.50000000000');
-  expect(renderRules('iptables', rulesFor({}, []))).toContain('has no endpoints" -m tcp --dport 80 -j REJECT');
+  expect(renderRules('iptables', rulesFor({}, []))).toContain(
+    'has no endpoints" -m tcp --dport 80 -j REJECT',
+  );
   expect(renderRules('ipvs', rules)).toContain('TCP  10.96.1.1:80 rr\n  -> 10.244.1.2:8080');
   expect(renderRules('nftables', rules)).toContain('numgen random mod 2');
 });

@@ -29,18 +29,31 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
   const rules: NatService[] = [];
   for (const service of inputs.services) {
     const { spec } = service;
-    if (spec.clusterIP === undefined || spec.clusterIP === '' || spec.clusterIP === 'None' || spec.type === 'ExternalName') continue;
-    if (service.metadata.labels?.['service.kubernetes.io/service-proxy-name'] !== undefined) continue;
+    if (
+      spec.clusterIP === undefined ||
+      spec.clusterIP === '' ||
+      spec.clusterIP === 'None' ||
+      spec.type === 'ExternalName'
+    )
+      continue;
+    if (service.metadata.labels?.['service.kubernetes.io/service-proxy-name'] !== undefined)
+      continue;
     const namespace = service.metadata.namespace ?? 'default';
     const slices = inputs.slicesOf(namespace, service.metadata.name);
     const affinity =
-      spec.sessionAffinity === 'ClientIP' ? { affinitySeconds: spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800 } : {};
+      spec.sessionAffinity === 'ClientIP'
+        ? { affinitySeconds: spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 10_800 }
+        : {};
     for (const port of spec.ports ?? []) {
       const transport = (port.protocol ?? 'TCP') === 'UDP' ? ('udp' as const) : ('tcp' as const);
       if (port.protocol === 'SCTP') continue;
       const { all, chosen: anywhere } = sharedBackends(port, slices);
-      const chosen = hintedBackends(all, 'forNodes', inputs.nodeName) ?? hintedBackends(all, 'forZones', inputs.zone) ?? anywhere;
-      const choose = (isLocalOnly: boolean) => (isLocalOnly ? chooseBackends(all.filter(({ node }) => node === inputs.nodeName)) : chosen);
+      const chosen =
+        hintedBackends(all, 'forNodes', inputs.nodeName) ??
+        hintedBackends(all, 'forZones', inputs.zone) ??
+        anywhere;
+      const choose = (isLocalOnly: boolean) =>
+        isLocalOnly ? chooseBackends(all.filter(({ node }) => node === inputs.nodeName)) : chosen;
       const name = `${namespace}/${service.metadata.name}${port.name === undefined || port.name === '' ? '' : `:${port.name}`}`;
       const everywhere = { allBackends: chosen };
       const inside = spec.internalTrafficPolicy === 'Local' ? everywhere : {};
@@ -57,16 +70,28 @@ export function computeRules(inputs: RuleInputs): readonly NatService[] {
         });
       const isLocalOnly = spec.externalTrafficPolicy === 'Local';
       const external = choose(isLocalOnly);
-      // With policy Cluster the client's address is lost: the packet may have to come back through this node.
+      // With policy Cluster the client's address is lost: the packet may have to come back through
+      // this node.
       const policy = isLocalOnly ? everywhere : { masquerade: true };
       const outside = [
         ...(spec.externalIPs ?? []),
-        ...(service.status?.loadBalancer?.ingress ?? []).map((each) => each.ip ?? '').filter((ip) => ip !== ''),
+        ...(service.status?.loadBalancer?.ingress ?? [])
+          .map((each) => each.ip ?? '')
+          .filter((ip) => ip !== ''),
       ];
       for (const ip of outside) {
         const kind = spec.externalIPs?.includes(ip) ? 'external IP' : 'loadbalancer IP';
         const sourceRanges = kind === 'loadbalancer IP' ? spec.loadBalancerSourceRanges : undefined;
-        rules.push({ address: `${ip}:${port.port}`, kind, transport, name, backends: external, sourceRanges, ...affinity, ...policy });
+        rules.push({
+          address: `${ip}:${port.port}`,
+          kind,
+          transport,
+          name,
+          backends: external,
+          sourceRanges,
+          ...affinity,
+          ...policy,
+        });
       }
       if (port.nodePort === undefined || port.nodePort === 0) continue;
       for (const ip of inputs.nodeAddresses)
@@ -94,17 +119,27 @@ const lastBackends = new WeakMap<ServicePort, PortBackends>();
 /** All nodes get the same objects from the API server, so they can share the result. */
 function sharedBackends(port: ServicePort, slices: readonly EndpointSlice[]): PortBackends {
   const last = lastBackends.get(port);
-  if (last?.slices.length === slices.length && last.slices.every((slice, at) => slice === slices[at])) return last;
+  if (
+    last?.slices.length === slices.length &&
+    last.slices.every((slice, at) => slice === slices[at])
+  )
+    return last;
   const all = backendsOf(slices, port.name ?? '', port.protocol ?? 'TCP');
   const backends = { slices, all, chosen: chooseBackends(all) };
   lastBackends.set(port, backends);
   return backends;
 }
 
-function backendsOf(slices: readonly EndpointSlice[], portName: string, protocol: string): readonly Backend[] {
+function backendsOf(
+  slices: readonly EndpointSlice[],
+  portName: string,
+  protocol: string,
+): readonly Backend[] {
   const found = new Map<string, Backend>();
   for (const slice of slices) {
-    const port = slice.ports?.find((each) => (each.name ?? '') === portName && (each.protocol ?? 'TCP') === protocol)?.port;
+    const port = slice.ports?.find(
+      (each) => (each.name ?? '') === portName && (each.protocol ?? 'TCP') === protocol,
+    )?.port;
     if (port === undefined) continue;
     for (const endpoint of slice.endpoints ?? []) {
       const address = `${endpoint.addresses[0] ?? ''}:${port}`;
@@ -125,19 +160,32 @@ function backendsOf(slices: readonly EndpointSlice[], portName: string, protocol
 /** The ready backends, or else the terminating ones that still serve. */
 function chooseBackends(usable: readonly Backend[]): readonly string[] {
   const ready = usable.filter((each) => each.isReady);
-  const chosen = ready.length > 0 ? ready : usable.filter((each) => each.isServing && each.isTerminating);
+  const chosen =
+    ready.length > 0 ? ready : usable.filter((each) => each.isServing && each.isTerminating);
   return chosen.map((each) => each.address);
 }
 
-/** The ready backends that are meant for this node or zone. Hints count only if all ready backends have them and one of them fits. */
-function hintedBackends(all: readonly Backend[], scope: 'forNodes' | 'forZones', own: string | undefined): readonly string[] | undefined {
+/**
+ * The ready backends that are meant for this node or zone. Hints count only if all ready backends
+ * have them and one of them fits.
+ */
+function hintedBackends(
+  all: readonly Backend[],
+  scope: 'forNodes' | 'forZones',
+  own: string | undefined,
+): readonly string[] | undefined {
   if (!all.every(({ isReady, hints }) => !isReady || hints?.[scope]?.length)) return undefined;
-  const fitting = all.filter(({ isReady, hints }) => isReady && hints?.[scope]?.some(({ name }) => name === own));
+  const fitting = all.filter(
+    ({ isReady, hints }) => isReady && hints?.[scope]?.some(({ name }) => name === own),
+  );
   return fitting.length === 0 ? undefined : fitting.map(({ address }) => address);
 }
 
 /** Names of the service ports whose rules differ. */
-export function changedNames(before: readonly NatService[], after: readonly NatService[]): readonly string[] {
+export function changedNames(
+  before: readonly NatService[],
+  after: readonly NatService[],
+): readonly string[] {
   const keyOf = ({ transport, address }: NatService): string => `${transport}/${address}`;
   const old = new Map(before.map((rule) => [keyOf(rule), rule]));
   const present = new Set(after.map(keyOf));
@@ -150,7 +198,9 @@ const setOf = memoizeByIdentity((backends: readonly string[]) => new Set(backend
 
 /** The number of different backends. All nodes share the work for the largest Service. */
 export function countEndpoints(rules: readonly NatService[]): number {
-  const [largest = [], ...others] = [...new Set(rules.map(({ backends }) => backends))].sort((a, b) => b.length - a.length);
+  const [largest = [], ...others] = [...new Set(rules.map(({ backends }) => backends))].sort(
+    (a, b) => b.length - a.length,
+  );
   const known = setOf(largest);
   return known.size + new Set(others.flat().filter((backend) => !known.has(backend))).size;
 }

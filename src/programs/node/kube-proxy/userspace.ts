@@ -1,4 +1,5 @@
-// Userspace mode, removed in 1.26: kube-proxy opens a port for each Service address and copies every connection to a pod itself.
+// Userspace mode, removed in 1.26: kube-proxy opens a port for each Service address and copies
+// every connection to a pod itself.
 import type { Host, Listener, NatService } from '#kernel/host.ts';
 import { relay } from '#wire/relay.ts';
 
@@ -39,11 +40,21 @@ export class UserspaceProxy {
   #open(rule: NatService): Portal {
     const host = this.#host;
     const options = { transport: rule.transport, family: 'data', timeoutMs: 1000 } as const;
-    const portal: Portal = { listener: host.network.listen(':0', options), rule, turn: 0, sticky: new Map() };
+    const portal: Portal = {
+      listener: host.network.listen(':0', options),
+      rule,
+      turn: 0,
+      sticky: new Map(),
+    };
     this.#portals.set(keyOf(rule), portal);
     host.tasks.spawn(
       'portal',
-      relay(host, portal.listener, ({ remote }) => orderBackends(portal, remote.replace(/:\d+$/, '')), options),
+      relay(
+        host,
+        portal.listener,
+        ({ remote }) => orderBackends(portal, remote.replace(/:\d+$/, '')),
+        options,
+      ),
     );
     return portal;
   }
@@ -52,7 +63,8 @@ export class UserspaceProxy {
 /** Round robin. Unlike the kernel's modes, this one tries the next pod when one does not answer. */
 function orderBackends(portal: Portal, client: string): readonly string[] {
   const { backends, affinitySeconds } = portal.rule;
-  const kept = affinitySeconds === undefined ? -1 : backends.indexOf(portal.sticky.get(client) ?? '');
+  const kept =
+    affinitySeconds === undefined ? -1 : backends.indexOf(portal.sticky.get(client) ?? '');
   const first = kept >= 0 ? kept : portal.turn++ % backends.length;
   if (affinitySeconds !== undefined) portal.sticky.set(client, backends[first] ?? '');
   return [...backends.slice(first), ...backends.slice(0, first)];

@@ -1,8 +1,14 @@
-// Computes the actions that bring a pod's sandbox and containers in line with its spec, like kuberuntime's computePodActions.
+// Computes the actions that bring a pod's sandbox and containers in line with its spec, like
+// kuberuntime's computePodActions.
 import { merged } from '#api/meta/merged.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { ContainerStatus } from '#wire/cri.ts';
-import { containerHashLabel, latestContainer, type PodRuntime, readySandbox } from './pod-runtime.ts';
+import {
+  containerHashLabel,
+  latestContainer,
+  type PodRuntime,
+  readySandbox,
+} from './pod-runtime.ts';
 import { isSidecar } from './types.ts';
 import { effectivePolicy, restartsAfter, ruledAction } from '#api/core/restart-rules.ts';
 
@@ -34,7 +40,11 @@ export interface ProbeVerdicts {
   readonly isStarted: (containerId: string) => boolean;
 }
 
-export function computePodActions(pod: Pod, runtime: PodRuntime, probes: ProbeVerdicts): PodActions {
+export function computePodActions(
+  pod: Pod,
+  runtime: PodRuntime,
+  probes: ProbeVerdicts,
+): PodActions {
   const sandbox = computeSandboxChange(pod, runtime);
   const containers = pod.spec.containers;
   const initContainers = pod.spec.initContainers ?? [];
@@ -49,11 +59,15 @@ export function computePodActions(pod: Pod, runtime: PodRuntime, probes: ProbeVe
       ephemeralToStart: [],
       containersToKill: [],
     };
-    if (pod.spec.restartPolicy === 'Never' && sandbox.attempt > 0 && runtime.containers.length > 0) return nothing;
+    if (pod.spec.restartPolicy === 'Never' && sandbox.attempt > 0 && runtime.containers.length > 0)
+      return nothing;
     const toStart: number[] = [];
     containers.forEach((container, index) => {
       const status = latestContainer(runtime, container.name);
-      const isDone = effectivePolicy(pod.spec, container) === 'OnFailure' && status?.state === 'CONTAINER_EXITED' && status.exitCode === 0;
+      const isDone =
+        effectivePolicy(pod.spec, container) === 'OnFailure' &&
+        status?.state === 'CONTAINER_EXITED' &&
+        status.exitCode === 0;
       if (!isDone) toStart.push(index);
     });
     if (toStart.length === 0) return nothing;
@@ -62,7 +76,12 @@ export function computePodActions(pod: Pod, runtime: PodRuntime, probes: ProbeVe
       : { ...nothing, createSandbox: true, containersToStart: toStart };
   }
 
-  const base = { killPod: false, createSandbox: false, sandboxId: sandbox.id, attempt: sandbox.attempt };
+  const base = {
+    killPod: false,
+    createSandbox: false,
+    sandboxId: sandbox.id,
+    attempt: sandbox.attempt,
+  };
   const ephemeral = (pod.spec.ephemeralContainers ?? []).flatMap((container, index) =>
     latestContainer(runtime, container.name) === undefined ? [index] : [],
   );
@@ -92,7 +111,12 @@ export function computePodActions(pod: Pod, runtime: PodRuntime, probes: ProbeVe
       return;
     }
     if (kill.restart) toStart.push(index);
-    toKill.push({ id: status.id, name: container.name, message: kill.message, reason: kill.reason });
+    toKill.push({
+      id: status.id,
+      name: container.name,
+      message: kill.message,
+      reason: kill.reason,
+    });
   });
   const isOver = kept === 0 && toStart.length === 0;
   return merged(base, {
@@ -114,7 +138,8 @@ function computeSandboxChange(
   const attempt = newest.metadata.attempt + 1;
   if (readySandbox(runtime) === undefined) return { create: true, attempt, id: newest.id };
   const wantsHost = pod.spec.hostNetwork === true;
-  if ((newest.hostNetwork ?? newest.ip === '') !== wantsHost) return { create: true, attempt, id: undefined };
+  if ((newest.hostNetwork ?? newest.ip === '') !== wantsHost)
+    return { create: true, attempt, id: undefined };
   return { create: false, attempt: newest.metadata.attempt, id: newest.id };
 }
 
@@ -125,13 +150,17 @@ interface InitActions {
   readonly toKill: readonly ContainerToKill[];
 }
 
-/** Init containers run one after the other; sidecars among them keep running and are started again. */
+/**
+ * Init containers run one after the other; sidecars among them keep running and are started again.
+ */
 function computeInitActions(pod: Pod, runtime: PodRuntime, probes: ProbeVerdicts): InitActions {
   const initContainers = pod.spec.initContainers ?? [];
   const toStart: number[] = [];
   const toKill: ContainerToKill[] = [];
-  const inThisSandbox = (status: ContainerStatus): boolean => status.podSandboxId === runtime.sandboxes[0]?.id;
-  // Once this sandbox has had a regular container, initialisation is over, and only sidecars are still restarted.
+  const inThisSandbox = (status: ContainerStatus): boolean =>
+    status.podSandboxId === runtime.sandboxes[0]?.id;
+  // Once this sandbox has had a regular container, initialisation is over, and only sidecars are
+  // still restarted.
   const wasInitialized = pod.spec.containers.some((container) => {
     const status = latestContainer(runtime, container.name);
     return status !== undefined && inThisSandbox(status);
@@ -152,15 +181,23 @@ function computeInitActions(pod: Pod, runtime: PodRuntime, probes: ProbeVerdicts
       }
       const kill = decideKill(pod, container, current, probes);
       if (kill !== undefined) {
-        toKill.push({ id: current.id, name: container.name, message: kill.message, reason: kill.reason });
+        toKill.push({
+          id: current.id,
+          name: container.name,
+          message: kill.message,
+          reason: kill.reason,
+        });
         toStart.push(index);
       }
-      if (!wasInitialized && !probes.isStarted(current.id)) return { isDone: false, isFailed: false, toStart, toKill };
+      if (!wasInitialized && !probes.isStarted(current.id))
+        return { isDone: false, isFailed: false, toStart, toKill };
       continue;
     }
     if (wasInitialized) continue;
-    if (current === undefined) return { isDone: false, isFailed: false, toStart: [...toStart, index], toKill };
-    if (current.state === 'CONTAINER_RUNNING') return { isDone: false, isFailed: false, toStart, toKill };
+    if (current === undefined)
+      return { isDone: false, isFailed: false, toStart: [...toStart, index], toKill };
+    if (current.state === 'CONTAINER_RUNNING')
+      return { isDone: false, isFailed: false, toStart, toKill };
     if (current.state === 'CONTAINER_EXITED' && current.exitCode === 0) continue;
     if (current.state === 'CONTAINER_EXITED' && !decideRestart(pod, container, current))
       return { isDone: false, isFailed: true, toStart: [], toKill };
@@ -171,19 +208,39 @@ function computeInitActions(pod: Pod, runtime: PodRuntime, probes: ProbeVerdicts
 
 /** An init container of a pod that restarts Always is tried again only when it failed. */
 /** ShouldContainerBeRestarted: `status` is the newest, not running. */
-export function decideRestart(pod: Pod, container: Container, status: ContainerStatus | undefined): boolean {
+export function decideRestart(
+  pod: Pod,
+  container: Container,
+  status: ContainerStatus | undefined,
+): boolean {
   if (pod.metadata.deletionTimestamp !== undefined) return false;
-  if (status === undefined || status.state === 'CONTAINER_UNKNOWN' || status.state === 'CONTAINER_CREATED') return true;
+  if (
+    status === undefined ||
+    status.state === 'CONTAINER_UNKNOWN' ||
+    status.state === 'CONTAINER_CREATED'
+  )
+    return true;
   return restartsAfter(pod.spec, container, status.exitCode);
 }
 
-const allContainers = ({ spec }: Pod): readonly Container[] => [...(spec.initContainers ?? []), ...spec.containers];
+const allContainers = ({ spec }: Pod): readonly Container[] => [
+  ...(spec.initContainers ?? []),
+  ...spec.containers,
+];
 
-/** Whether a container has ended with a code whose rule starts the pod over, in the same sandbox. */
+/**
+ * Whether a container has ended with a code whose rule starts the pod over, in the same sandbox.
+ */
 export function decideRestartAll(pod: Pod, runtime: PodRuntime): boolean {
   return allContainers(pod).some((container) => {
-    const status = container.restartPolicyRules === undefined ? undefined : latestContainer(runtime, container.name);
-    return status?.state === 'CONTAINER_EXITED' && ruledAction(container, status.exitCode) === 'RestartAllContainers';
+    const status =
+      container.restartPolicyRules === undefined
+        ? undefined
+        : latestContainer(runtime, container.name);
+    return (
+      status?.state === 'CONTAINER_EXITED' &&
+      ruledAction(container, status.exitCode) === 'RestartAllContainers'
+    );
   });
 }
 
@@ -192,10 +249,20 @@ function decideKill(
   container: Container,
   status: ContainerStatus,
   probes: ProbeVerdicts,
-): { readonly message: string; readonly reason: ContainerToKill['reason']; readonly restart: boolean } | undefined {
+):
+  | {
+      readonly message: string;
+      readonly reason: ContainerToKill['reason'];
+      readonly restart: boolean;
+    }
+  | undefined {
   const restart = effectivePolicy(pod.spec, container) !== 'Never';
   if (status.labels[containerHashLabel] !== hashContainer(container))
-    return { message: `Container ${container.name} definition changed, will be restarted`, reason: 'changed', restart: true };
+    return {
+      message: `Container ${container.name} definition changed, will be restarted`,
+      reason: 'changed',
+      restart: true,
+    };
   if (probes.livenessFailed.has(status.id))
     return {
       message: `Container ${container.name} failed liveness probe${restart ? ', will be restarted' : ''}`,

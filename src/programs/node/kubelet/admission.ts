@@ -4,7 +4,10 @@ import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
 import { isSidecar, isStaticPod } from './types.ts';
 
-export const shutdownRefusal: Refusal = { reason: 'NodeShutdown', message: 'Pod was rejected as the node is shutting down.' };
+export const shutdownRefusal: Refusal = {
+  reason: 'NodeShutdown',
+  message: 'Pod was rejected as the node is shutting down.',
+};
 
 export interface Refusal {
   readonly reason: string;
@@ -36,9 +39,11 @@ function computeRequests(pod: Pod): Readonly<Record<string, number>> {
     add(alone, container);
     raise(peak, alone);
   }
-  for (const [resource, value] of Object.entries(sidecars)) regular[resource] = (regular[resource] ?? 0) + value;
+  for (const [resource, value] of Object.entries(sidecars))
+    regular[resource] = (regular[resource] ?? 0) + value;
   raise(regular, peak);
-  for (const [resource, quantity] of Object.entries(pod.spec.resources?.requests ?? {})) regular[resource] = amount(resource, quantity);
+  for (const [resource, quantity] of Object.entries(pod.spec.resources?.requests ?? {}))
+    regular[resource] = amount(resource, quantity);
   for (const [resource, quantity] of Object.entries(pod.spec.overhead ?? {}))
     regular[resource] = (regular[resource] ?? 0) + amount(resource, quantity);
   return regular;
@@ -50,10 +55,12 @@ function add(total: Record<string, number>, container: Container): void {
 }
 
 function raise(total: Record<string, number>, other: Readonly<Record<string, number>>): void {
-  for (const [resource, value] of Object.entries(other)) total[resource] = Math.max(total[resource] ?? 0, value);
+  for (const [resource, value] of Object.entries(other))
+    total[resource] = Math.max(total[resource] ?? 0, value);
 }
 
-export const amount = (resource: string, quantity: string): number => (resource === 'cpu' ? milliValue(quantity) : wholeValue(quantity));
+export const amount = (resource: string, quantity: string): number =>
+  resource === 'cpu' ? milliValue(quantity) : wholeValue(quantity);
 
 export interface AdmissionInputs {
   readonly pod: Pod;
@@ -82,19 +89,36 @@ const safeSysctls = new Set([
 /** Rejects a pod that this type of node cannot run, e.g. one for another OS. */
 function rejectUnsupported({ metadata, spec }: Pod, node: Node | undefined): Refusal | undefined {
   const label = metadata.labels?.['kubernetes.io/os'];
-  if (label !== undefined && node !== undefined && label !== node.metadata.labels?.['kubernetes.io/os'])
+  if (
+    label !== undefined &&
+    node !== undefined &&
+    label !== node.metadata.labels?.['kubernetes.io/os']
+  )
     return {
       reason: 'PodOSSelectorNodeLabelDoesNotMatch',
       message: "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label",
     };
   if (spec.os !== undefined && spec.os.name !== 'linux')
-    return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
-  const forbidden = spec.securityContext?.sysctls?.find(({ name }) => !safeSysctls.has(name.replaceAll('/', '.')));
+    return {
+      reason: 'PodOSNotSupported',
+      message: "Failed to admit pod as the OS field doesn't match node OS",
+    };
+  const forbidden = spec.securityContext?.sysctls?.find(
+    ({ name }) => !safeSysctls.has(name.replaceAll('/', '.')),
+  );
   if (forbidden === undefined) return undefined;
-  return { reason: 'SysctlForbidden', message: `forbidden sysctl: ${JSON.stringify(forbidden.name)} not allowlisted` };
+  return {
+    reason: 'SysctlForbidden',
+    message: `forbidden sysctl: ${JSON.stringify(forbidden.name)} not allowlisted`,
+  };
 }
 
-export function decideAdmission({ pod, node, allocatable, others }: AdmissionInputs): Refusal | undefined {
+export function decideAdmission({
+  pod,
+  node,
+  allocatable,
+  others,
+}: AdmissionInputs): Refusal | undefined {
   const foreign = rejectUnsupported(pod, node);
   if (foreign !== undefined) return foreign;
   const maxPods = wholeValue(allocatable['pods'] ?? '110');
@@ -103,7 +127,8 @@ export function decideAdmission({ pod, node, allocatable, others }: AdmissionInp
   for (const resource of ['cpu', 'memory', 'ephemeral-storage', ...Object.keys(wanted)]) {
     const request = wanted[resource] ?? 0;
     if (request === 0) continue;
-    const capacity = allocatable[resource] === undefined ? 0 : amount(resource, allocatable[resource]);
+    const capacity =
+      allocatable[resource] === undefined ? 0 : amount(resource, allocatable[resource]);
     if (resource === 'ephemeral-storage' && capacity === 0) continue;
     // Ignore extended resources that this node does not advertise.
     if (resource.includes('/') && allocatable[resource] === undefined) continue;
@@ -112,14 +137,27 @@ export function decideAdmission({ pod, node, allocatable, others }: AdmissionInp
     if (used + request > capacity) return outOf(resource, request, used, capacity);
   }
   if (node !== undefined) {
-    if (!isStaticPod(pod) && requiredNodes(pod.spec)?.(node.metadata.name, node.metadata.labels ?? {}) === false)
+    if (
+      !isStaticPod(pod) &&
+      requiredNodes(pod.spec)?.(node.metadata.name, node.metadata.labels ?? {}) === false
+    )
       return predicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
-    const taint = (node.spec.taints ?? []).find((each) => each.effect === 'NoExecute' && !isTolerated(pod.spec.tolerations ?? [], each));
+    const taint = (node.spec.taints ?? []).find(
+      (each) => each.effect === 'NoExecute' && !isTolerated(pod.spec.tolerations ?? [], each),
+    );
     if (taint !== undefined && !isStaticPod(pod))
-      return predicate('TaintToleration', `node(s) had untolerated taint {${taint.key}: ${taint.value ?? ''}}`);
+      return predicate(
+        'TaintToleration',
+        `node(s) had untolerated taint {${taint.key}: ${taint.value ?? ''}}`,
+      );
   }
   const ports = hostPorts(pod);
-  if (ports.length > 0 && others.some((other) => hostPorts(other).some((taken) => ports.some((port) => clash(port, taken)))))
+  if (
+    ports.length > 0 &&
+    others.some((other) =>
+      hostPorts(other).some((taken) => ports.some((port) => clash(port, taken))),
+    )
+  )
     return predicate('NodePorts', "node(s) didn't have free ports for the requested pod ports");
   return undefined;
 }
@@ -143,11 +181,16 @@ interface HostPort {
 }
 
 const clash = (a: HostPort, b: HostPort): boolean =>
-  a.port === b.port && a.protocol === b.protocol && (a.ip === b.ip || a.ip === '0.0.0.0' || b.ip === '0.0.0.0');
+  a.port === b.port &&
+  a.protocol === b.protocol &&
+  (a.ip === b.ip || a.ip === '0.0.0.0' || b.ip === '0.0.0.0');
 
 export function hostPorts(pod: Pod): readonly HostPort[] {
   const ports: HostPort[] = [];
-  for (const container of [...(pod.spec.initContainers ?? []).filter(isSidecar), ...pod.spec.containers]) {
+  for (const container of [
+    ...(pod.spec.initContainers ?? []).filter(isSidecar),
+    ...pod.spec.containers,
+  ]) {
     for (const port of container.ports ?? []) {
       const number = port.hostPort ?? (pod.spec.hostNetwork === true ? port.containerPort : 0);
       if (number > 0)
@@ -163,8 +206,14 @@ export function hostPorts(pod: Pod): readonly HostPort[] {
 
 function isTolerated(tolerations: readonly Toleration[], taint: Taint): boolean {
   return tolerations.some((toleration) => {
-    if (toleration.effect !== undefined && toleration.effect !== '' && toleration.effect !== taint.effect) return false;
-    if (toleration.key !== undefined && toleration.key !== '' && toleration.key !== taint.key) return false;
+    if (
+      toleration.effect !== undefined &&
+      toleration.effect !== '' &&
+      toleration.effect !== taint.effect
+    )
+      return false;
+    if (toleration.key !== undefined && toleration.key !== '' && toleration.key !== taint.key)
+      return false;
     if (toleration.operator === 'Exists') return true;
     return toleration.key === taint.key && (toleration.value ?? '') === (taint.value ?? '');
   });

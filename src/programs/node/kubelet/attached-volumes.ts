@@ -1,5 +1,5 @@
-// The kubelet's side of attachable CSI volumes: it declares a volume in use, waits until the volume is attached, and only then mounts it.
-// It also grows the file system of a disk that has grown.
+// The kubelet's side of attachable CSI volumes: it declares a volume in use, waits until the volume
+// is attached, and only then mounts it. It also grows the file system of a disk that has grown.
 import type { PersistentVolumeClaim, Pod } from '#api/generated/core-v1.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import { attachmentName, uniqueVolumeName, type CsiVolume } from '#api/storage/csi-names.ts';
@@ -14,10 +14,14 @@ const timeoutSeconds = 123;
 const syncMs = 60_000;
 
 /**
- * Returns the folder of the attached volume, or undefined after about two minutes. Throws ApiError or NetworkError.
- * The Node must list the volume as in use first: otherwise the controller could detach it under a running pod.
+ * Returns the folder of the attached volume, or undefined after about two minutes. Throws ApiError
+ * or NetworkError. The Node must list the volume as in use first: otherwise the controller could
+ * detach it under a running pod.
  */
-export function* waitForAttach(kubelet: KubeletContext, volume: CsiVolume): Task<string | undefined> {
+export function* waitForAttach(
+  kubelet: KubeletContext,
+  volume: CsiVolume,
+): Task<string | undefined> {
   const name = uniqueVolumeName(volume);
   for (let second = 0; second < timeoutSeconds && kubelet.client !== undefined; second++) {
     const { volumesInUse = [], volumesAttached = [] } = kubelet.node()?.status ?? {};
@@ -35,8 +39,14 @@ export function* waitForAttach(kubelet: KubeletContext, volume: CsiVolume): Task
 }
 
 /** Runs while the claim's volume is mounted at `folder`. */
-export function* keepExpanded(kubelet: KubeletContext, pod: Pod, claimName: string, folder: string): Task<void> {
-  for (; ; yield* kubelet.host.clock.sleep(syncMs)) yield* ignoring(isRequestError, expand(kubelet, pod, claimName, folder));
+export function* keepExpanded(
+  kubelet: KubeletContext,
+  pod: Pod,
+  claimName: string,
+  folder: string,
+): Task<void> {
+  for (; ; yield* kubelet.host.clock.sleep(syncMs))
+    yield* ignoring(isRequestError, expand(kubelet, pod, claimName, folder));
 }
 
 function* expand(kubelet: KubeletContext, pod: Pod, claimName: string, folder: string): Task<void> {
@@ -51,7 +61,9 @@ function* expand(kubelet: KubeletContext, pod: Pod, claimName: string, folder: s
     metadata: { resourceVersion: claim.metadata.resourceVersion },
     status: { capacity: { storage }, conditions: null, allocatedResourceStatuses: null },
   };
-  yield* client.patch(refs.claims, namespace, claimName, mergePatch, patch, { subresource: 'status' });
+  yield* client.patch(refs.claims, namespace, claimName, mergePatch, patch, {
+    subresource: 'status',
+  });
   const message = `MountVolume.NodeExpandVolume succeeded for volume "${claim.spec.volumeName}" ${config.nodeName}`;
   for (const subject of [pod, { ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' }])
     kubelet.record(subject, 'Normal', 'FileSystemResizeSuccessful', message);

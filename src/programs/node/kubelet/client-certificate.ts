@@ -1,6 +1,7 @@
-// The kubelet's own certificate: how it gets the first one with a bootstrap token, and the next before the present one expires. As the
-// client certificate manager of the real kubelet with rotateCertificates: requests to kubernetes.io/kube-apiserver-client-kubelet, the
-// newest pair in kubelet-client-current.pem.
+// The kubelet's own certificate: how it gets the first one with a bootstrap token, and the next
+// before the present one expires. As the client certificate manager of the real kubelet with
+// rotateCertificates: requests to kubernetes.io/kube-apiserver-client-kubelet, the newest pair in
+// kubelet-client-current.pem.
 import type { CertificateSigningRequest } from '#api/generated/certificates-v1.ts';
 import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -14,7 +15,13 @@ import { createApiClient } from '#client/rest-client.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
-import { decodeCertificates, encodeCertificate, encodePem, encodePrivateKey, publicKeyOf } from '#wire/tls-handshake.ts';
+import {
+  decodeCertificates,
+  encodeCertificate,
+  encodePem,
+  encodePrivateKey,
+  publicKeyOf,
+} from '#wire/tls-handshake.ts';
 import type { KeyPair, TlsIdentity } from '#wire/tls.ts';
 import type { KubeletEvent } from './events.ts';
 
@@ -23,12 +30,16 @@ const checkEveryMs = 60_000;
 const exitAfterMs = 300_000;
 
 /**
- * Makes a request for this node's client certificate and waits for it. Throws ApiError and NetworkError; a denied request is a plain
- * Error.
+ * Makes a request for this node's client certificate and waits for it. Throws ApiError and
+ * NetworkError; a denied request is a plain Error.
  */
 function* requestCertificate(host: Host, api: ApiClient, nodeName: string): Task<KeyPair> {
   const privateKey = host.random.hex(32);
-  const wanted = { commonName: `system:node:${nodeName}`, organizations: ['system:nodes'], publicKey: publicKeyOf(privateKey) };
+  const wanted = {
+    commonName: `system:node:${nodeName}`,
+    organizations: ['system:nodes'],
+    publicKey: publicKeyOf(privateKey),
+  };
   const created = yield* api.create(refs.signingRequests, '', {
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
@@ -40,29 +51,49 @@ function* requestCertificate(host: Host, api: ApiClient, nodeName: string): Task
     },
   } as unknown as ApiObject);
   for (;;) {
-    const request = yield* api.get<CertificateSigningRequest>(refs.signingRequests, '', created.metadata.name);
-    const certificate = decodeCertificates(decodeBase64(request.status?.certificate ?? '') ?? '')[0];
+    const request = yield* api.get<CertificateSigningRequest>(
+      refs.signingRequests,
+      '',
+      created.metadata.name,
+    );
+    const certificate = decodeCertificates(
+      decodeBase64(request.status?.certificate ?? '') ?? '',
+    )[0];
     if (certificate !== undefined) return { certificate, privateKey };
-    const refused = request.status?.conditions?.find((each) => each.type === 'Denied' || each.type === 'Failed');
+    const refused = request.status?.conditions?.find(
+      (each) => each.type === 'Denied' || each.type === 'Failed',
+    );
     if (refused !== undefined)
-      throw new Error(`certificate signing request ${created.metadata.name} is ${refused.type.toLowerCase()}: ${refused.message ?? ''}`);
+      throw new Error(
+        `certificate signing request ${created.metadata.name} is ${refused.type.toLowerCase()}: ${refused.message ?? ''}`,
+      );
     yield* host.clock.sleep(1000);
   }
 }
 
 function* store(host: Host, pair: KeyPair): Task<void> {
-  host.disk.write(currentPairPath, encodeCertificate(pair.certificate) + encodePrivateKey(pair.privateKey));
+  host.disk.write(
+    currentPairPath,
+    encodeCertificate(pair.certificate) + encodePrivateKey(pair.privateKey),
+  );
   yield* host.disk.sync(currentPairPath);
 }
 
 /**
- * Makes sure that `kubeconfig` names a certificate that is valid today, by TLS bootstrapping if it has to. Throws a plain Error, in the
- * kubelet's words, when it cannot: no kubeconfig and no bootstrap kubeconfig, or an expired certificate and no bootstrap kubeconfig.
+ * Makes sure that `kubeconfig` names a certificate that is valid today, by TLS bootstrapping if it
+ * has to. Throws a plain Error, in the kubelet's words, when it cannot: no kubeconfig and no
+ * bootstrap kubeconfig, or an expired certificate and no bootstrap kubeconfig.
  */
-export function* bootstrapIdentity(host: Host, kubeconfig: string, bootstrapKubeconfig: string | undefined, nodeName: string): Task<void> {
+export function* bootstrapIdentity(
+  host: Host,
+  kubeconfig: string,
+  bootstrapKubeconfig: string | undefined,
+  nodeName: string,
+): Task<void> {
   const own = host.disk.exists(kubeconfig) ? loadKubeconfig(host, kubeconfig) : undefined;
   const present = own?.tls.own?.certificate;
-  const isGood = own !== undefined && (present === undefined || present.notAfterMs > host.clock.wallMs());
+  const isGood =
+    own !== undefined && (present === undefined || present.notAfterMs > host.clock.wallMs());
   if (isGood) return;
   if (bootstrapKubeconfig === undefined || !host.disk.exists(bootstrapKubeconfig)) {
     const expired =
@@ -70,7 +101,9 @@ export function* bootstrapIdentity(host: Host, kubeconfig: string, bootstrapKube
         ? ''
         : `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${formatTime(present.notAfterMs)}; `;
     const missingPath = bootstrapKubeconfig ?? '/etc/kubernetes/bootstrap-kubelet.conf';
-    throw new Error(`failed to run Kubelet: ${expired}unable to load bootstrap kubeconfig: stat ${missingPath}: no such file or directory`);
+    throw new Error(
+      `failed to run Kubelet: ${expired}unable to load bootstrap kubeconfig: stat ${missingPath}: no such file or directory`,
+    );
   }
   const config = loadKubeconfig(host, bootstrapKubeconfig);
   const api = createApiClient(host, {
@@ -83,9 +116,17 @@ export function* bootstrapIdentity(host: Host, kubeconfig: string, bootstrapKube
   const pair = yield* requestCertificate(host, api, nodeName);
   api.close();
   yield* store(host, pair);
-  host.disk.write(kubeconfig, identityKubeconfig(config.server, (config.tls.trust ?? []).map(encodeCertificate).join('')));
+  host.disk.write(
+    kubeconfig,
+    identityKubeconfig(config.server, (config.tls.trust ?? []).map(encodeCertificate).join('')),
+  );
   yield* host.disk.sync(kubeconfig);
-  host.trace.emit<KubeletEvent>({ type: 'kubelet.certificate', node: nodeName, how: 'bootstrap', notAfterMs: pair.certificate.notAfterMs });
+  host.trace.emit<KubeletEvent>({
+    type: 'kubelet.certificate',
+    node: nodeName,
+    how: 'bootstrap',
+    notAfterMs: pair.certificate.notAfterMs,
+  });
 }
 
 /** A kubeconfig whose user is whatever pair lies in kubelet-client-current.pem. */
@@ -93,14 +134,31 @@ function identityKubeconfig(server: string, authority: string): string {
   return printYaml({
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: [{ name: 'default-cluster', cluster: { 'certificate-authority-data': encodeBase64(authority), server } }],
-    contexts: [{ name: 'default-context', context: { cluster: 'default-cluster', namespace: 'default', user: 'default-auth' } }],
+    clusters: [
+      {
+        name: 'default-cluster',
+        cluster: { 'certificate-authority-data': encodeBase64(authority), server },
+      },
+    ],
+    contexts: [
+      {
+        name: 'default-context',
+        context: { cluster: 'default-cluster', namespace: 'default', user: 'default-auth' },
+      },
+    ],
     'current-context': 'default-context',
-    users: [{ name: 'default-auth', user: { 'client-certificate': currentPairPath, 'client-key': currentPairPath } }],
+    users: [
+      {
+        name: 'default-auth',
+        user: { 'client-certificate': currentPairPath, 'client-key': currentPairPath },
+      },
+    ],
   });
 }
 
-/** Holds the pair that the kubelet shows now, and renews it between 70 and 90 percent of its life. */
+/**
+ * Holds the pair that the kubelet shows now, and renews it between 70 and 90 percent of its life.
+ */
 export class ClientCertificate {
   readonly identity: TlsIdentity;
   #pair: KeyPair;
@@ -124,7 +182,10 @@ export class ClientCertificate {
     return this.#pair.certificate.notAfterMs;
   }
 
-  /** Keeps renewing, and calls `renewed` after each change. Returns a fatal message after five minutes without a valid certificate. */
+  /**
+   * Keeps renewing, and calls `renewed` after each change. Returns a fatal message after five
+   * minutes without a valid certificate.
+   */
   *keep(api: ApiClient, renewed: () => void): Task<string> {
     const { clock, random, trace } = this.#host;
     let share = 0.7 + 0.2 * random.next();
@@ -150,7 +211,12 @@ export class ClientCertificate {
       }
       yield* store(this.#host, this.#pair);
       share = 0.7 + 0.2 * random.next();
-      trace.emit<KubeletEvent>({ type: 'kubelet.certificate', node: this.#nodeName, how: 'rotation', notAfterMs: this.notAfterMs });
+      trace.emit<KubeletEvent>({
+        type: 'kubelet.certificate',
+        node: this.#nodeName,
+        how: 'rotation',
+        notAfterMs: this.notAfterMs,
+      });
       renewed();
     }
   }

@@ -1,5 +1,6 @@
-// The links that the kubelet keeps on a node: `..data` in the volumes that it writes, and /var/log/containers. They are computed when
-// a shell looks, so they cost nothing per pod. Source: kubernetes pkg/volume/util/atomic_writer.go, pkg/kubelet/kuberuntime/legacy.go.
+// The links that the kubelet keeps on a node: `..data` in the volumes that it writes, and
+// /var/log/containers. They are computed when a shell looks, so they cost nothing per pod. Source:
+// kubernetes pkg/volume/util/atomic_writer.go, pkg/kubelet/kuberuntime/legacy.go.
 import { formatTime } from '#api/meta/time.ts';
 import { hashText } from '#kernel/hash.ts';
 import type { ComputedFiles } from '#kernel/host.ts';
@@ -16,7 +17,10 @@ const logs = '/var/log/pods/';
 const logLinkOf = ({ labels, metadata, id }: ContainerStatus): string =>
   `${logLinks}${labels[podNameLabel]}_${labels[podNamespaceLabel]}_${metadata.name}-${id}.log`;
 
-/** The disk stores `VOLUME/key`. A shell sees it as `VOLUME/VERSION/key`, with the links `key -> ..data/key` and `..data -> VERSION`. */
+/**
+ * The disk stores `VOLUME/key`. A shell sees it as `VOLUME/VERSION/key`, with the links
+ * `key -> ..data/key` and `..data -> VERSION`.
+ */
 export class KubeletFiles implements ComputedFiles {
   readonly #kubelet: Pick<KubeletContext, 'host' | 'runtime'>;
 
@@ -25,7 +29,8 @@ export class KubeletFiles implements ComputedFiles {
   }
 
   linkAt(path: string): string | undefined {
-    if (path.startsWith(logLinks)) return this.#containers().find((each) => logLinkOf(each) === path)?.logPath;
+    if (path.startsWith(logLinks))
+      return this.#containers().find((each) => logLinkOf(each) === path)?.logPath;
     const [, volume, name, rest] = inVolume.exec(path) ?? [];
     if (volume === undefined || rest !== '') return undefined;
     const { disk } = this.#kubelet.host;
@@ -35,7 +40,9 @@ export class KubeletFiles implements ComputedFiles {
 
   storedAt(path: string): string {
     const [, volume, name, rest] = inVolume.exec(path) ?? [];
-    return volume !== undefined && (name === '..data' || name === this.#versionOf(volume)) ? volume + rest : path;
+    return volume !== undefined && (name === '..data' || name === this.#versionOf(volume))
+      ? volume + rest
+      : path;
   }
 
   /** The log of a container that has printed nothing. */
@@ -50,19 +57,30 @@ export class KubeletFiles implements ComputedFiles {
       const [, volume, name, rest] = inVolume.exec(path) ?? [];
       if (volume === undefined) return path;
       if (!versions.has(volume)) versions.set(volume, this.#versionOf(volume));
-      return [`${volume}/..data`, `${volume}/${name}`, `${volume}/${versions.get(volume)}/${name}${rest}`];
+      return [
+        `${volume}/..data`,
+        `${volume}/${name}`,
+        `${volume}/${versions.get(volume)}/${name}${rest}`,
+      ];
     });
     if ([logLinks, logs].some((each) => each.startsWith(prefix) || prefix.startsWith(each)))
-      for (const container of this.#containers()) paths.push(logLinkOf(container), container.logPath);
+      for (const container of this.#containers())
+        paths.push(logLinkOf(container), container.logPath);
     return paths.filter((path) => path.startsWith(prefix));
   }
 
-  /** Like `..2026_01_01_00_00_42.1234567890`: the time of the last change, and a number that differs for each content. */
+  /**
+   * Like `..2026_01_01_00_00_42.1234567890`: the time of the last change, and a number that differs
+   * for each content.
+   */
   #versionOf(volume: string): string {
     const { clock, disk } = this.#kubelet.host;
-    // The wall clock drops parts of a millisecond. The margin keeps the result from falling into the second before.
+    // The wall clock drops parts of a millisecond. The margin keeps the result from falling into
+    // the second before.
     const time = formatTime(clock.wallMs() - disk.ageMs(volume) + 2);
-    const number = disk.list(volume).reduce((hash, path) => hashText(`${hash} ${path} ${disk.readText(path)}`), 0);
+    const number = disk
+      .list(volume)
+      .reduce((hash, path) => hashText(`${hash} ${path} ${disk.readText(path)}`), 0);
     return `..${time.slice(0, -1).replace(/\D/g, '_')}.${number}`;
   }
 

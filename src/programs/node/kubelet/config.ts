@@ -1,4 +1,5 @@
-// The kubelet's settings: flags, and the KubeletConfiguration file (--config). A flag wins over the file.
+// The kubelet's settings: flags, and the KubeletConfiguration file (--config). A flag wins over the
+// file.
 import { parseDuration } from '#api/meta/time.ts';
 import type { Taint } from '#api/generated/core-v1.ts';
 import { milliValue, quantityProblem, wholeValue } from '#api/meta/quantity.ts';
@@ -37,7 +38,10 @@ export interface KubeletConfig {
   readonly nodeStatusUpdateMs: number;
   readonly nodeStatusReportMs: number;
   readonly leaseDurationSeconds: number;
-  /** The hard eviction thresholds; 0: off. Pods and images share one disk, so both disk thresholds apply to it. */
+  /**
+   * The hard eviction thresholds; 0: off. Pods and images share one disk, so both disk thresholds
+   * apply to it.
+   */
   readonly evictionMemoryBytes: number;
   readonly evictionNodeFsBytes: number;
   readonly evictionImageFsBytes: number;
@@ -45,7 +49,10 @@ export interface KubeletConfig {
   readonly shutdownGroups: readonly ShutdownGroup[];
   readonly reservedCpuMilli: number;
   readonly reservedMemoryBytes: number;
-  /** How long a round of the volume manager takes; 0 on nodes with a fake runtime. No setting of the real kubelet. */
+  /**
+   * How long a round of the volume manager takes; 0 on nodes with a fake runtime. No setting of the
+   * real kubelet.
+   */
   readonly volumeRoundMs: number;
   readonly hasCloudProvider: boolean;
   readonly providerId: string | undefined;
@@ -87,18 +94,30 @@ interface FileConfig {
   readonly providerID?: string;
 }
 
-const defaultThresholds = { 'memory.available': '100Mi', 'nodefs.available': '10%', 'imagefs.available': '15%' };
+const defaultThresholds = {
+  'memory.available': '100Mi',
+  'nodefs.available': '10%',
+  'imagefs.available': '15%',
+};
 
 /** A file that sets one threshold turns the others off, unless it asks for the defaults. */
-function thresholdsOf({ evictionHard, mergeDefaultEvictionSettings }: FileConfig): Readonly<Record<string, string>> {
-  return mergeDefaultEvictionSettings === true ? { ...defaultThresholds, ...evictionHard } : (evictionHard ?? defaultThresholds);
+function thresholdsOf({
+  evictionHard,
+  mergeDefaultEvictionSettings,
+}: FileConfig): Readonly<Record<string, string>> {
+  return mergeDefaultEvictionSettings === true
+    ? { ...defaultThresholds, ...evictionHard }
+    : (evictionHard ?? defaultThresholds);
 }
 
 function shutdownGroupsOf(file: FileConfig): readonly ShutdownGroup[] {
   if (file.shutdownGracePeriodByPodPriority?.length)
     return [...file.shutdownGracePeriodByPodPriority].sort((a, b) => a.priority - b.priority);
   const secondsOf = (duration = ''): number => Math.floor((parseDuration(duration) ?? 0) / 1000);
-  const [total, critical] = [secondsOf(file.shutdownGracePeriod), secondsOf(file.shutdownGracePeriodCriticalPods)];
+  const [total, critical] = [
+    secondsOf(file.shutdownGracePeriod),
+    secondsOf(file.shutdownGracePeriodCriticalPods),
+  ];
   if (total === 0 || critical > total) return [];
   return [
     { priority: 0, shutdownGracePeriodSeconds: total - critical },
@@ -108,40 +127,66 @@ function shutdownGroupsOf(file: FileConfig): readonly ShutdownGroup[] {
 
 function readFile(host: PrivilegedHost, path: string, gaps: string[]): FileConfig {
   const failed = `failed to load kubelet config file, path: ${path}, error: `;
-  const text = readRequiredFile(host, path, `${failed}failed to read kubelet config file "${path}", error: `);
+  const text = readRequiredFile(
+    host,
+    path,
+    `${failed}failed to read kubelet config file "${path}", error: `,
+  );
   let file: SettingsFile<FileConfig>;
   try {
     file = readSettingsFile(kubeletFile, text);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    throw new PlainError(`${failed}failed to load Kubelet config file ${path}, error failed to decode: ${error.message}`);
+    throw new PlainError(
+      `${failed}failed to load Kubelet config file ${path}, error failed to decode: ${error.message}`,
+    );
   }
   if (file.strictError !== undefined)
-    klog(host, 'I', 'codec.go:102', 'Using lenient decoding as strict decoding failed', { err: file.strictError }, host.pid);
+    klog(
+      host,
+      'I',
+      'codec.go:102',
+      'Using lenient decoding as strict decoding failed',
+      { err: file.strictError },
+      host.pid,
+    );
   gaps.push(...file.gaps, ...findGateGaps(file.values.featureGates));
   checkAmounts(file.values, gaps);
   return file.values;
 }
 
-const otherSignals = /^((nodefs|imagefs|containerfs)\.inodesFree|(pid|containerfs|allocatableMemory)\.available)$/;
+const otherSignals =
+  /^((nodefs|imagefs|containerfs)\.inodesFree|(pid|containerfs|allocatableMemory)\.available)$/;
 
-function checkAmounts({ evictionHard = {}, systemReserved = {}, kubeReserved = {} }: FileConfig, gaps: string[]): void {
+function checkAmounts(
+  { evictionHard = {}, systemReserved = {}, kubeReserved = {} }: FileConfig,
+  gaps: string[],
+): void {
   for (const signal of Object.keys(evictionHard)) {
     if (otherSignals.test(signal)) gaps.push(`evictionHard[${signal}]`);
-    else if (!(signal in defaultThresholds)) throw new PlainError(`failed to run Kubelet: unsupported eviction signal ${signal}`);
+    else if (!(signal in defaultThresholds))
+      throw new PlainError(`failed to run Kubelet: unsupported eviction signal ${signal}`);
   }
-  for (const [name, amount] of [evictionHard, systemReserved, kubeReserved].flatMap(Object.entries)) {
+  for (const [name, amount] of [evictionHard, systemReserved, kubeReserved].flatMap(
+    Object.entries,
+  )) {
     const problem = String(amount).endsWith('%') ? undefined : quantityProblem(String(amount));
     if (problem !== undefined)
-      throw new PlainError(`failed to run Kubelet: failed to parse quantity "${amount}" for "${name}": ${problem}`);
+      throw new PlainError(
+        `failed to run Kubelet: failed to parse quantity "${amount}" for "${name}": ${problem}`,
+      );
   }
 }
 
-/** A kubelet may not give its node a role, or any other label of Kubernetes that it does not own. */
+/**
+ * A kubelet may not give its node a role, or any other label of Kubernetes that it does not own.
+ */
 function checkLabels(labels: Readonly<Record<string, string>>): void {
   const own =
     /^((.*\.)?(kubelet|node)\.kubernetes\.io\/.*|(beta\.)?kubernetes\.io\/(arch|os|hostname|instance-type)|(topology|failure-domain\.beta)\.kubernetes\.io\/(region|zone))$/;
-  const foreign = Object.keys(labels).filter((key) => /(^|\.)(kubernetes|k8s)\.io\//.test(key) && !own.test(key));
+  const foreign = Object.keys(labels).filter(
+    (key) => /(^|\.)(kubernetes|k8s)\.io\//.test(key) && !own.test(key),
+  );
   if (foreign.length > 0)
     throw new PlainError(
       `failed to validate kubelet flags: unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [${foreign.join(' ')}]`,
@@ -158,13 +203,23 @@ function readNodeIPs(host: PrivilegedHost, flags: Flags): readonly string[] {
   const foreign = ips.find((ip) => !host.os.addresses.includes(ip));
   if (foreign === undefined) return ips;
   const err = `failed to validate nodeIP: node IP: "${foreign}" not found in the host's network interfaces`;
-  klog(host, 'E', 'kubelet_node_status.go', 'Failed to set some node status fields', { err }, host.pid);
+  klog(
+    host,
+    'E',
+    'kubelet_node_status.go',
+    'Failed to set some node status fields',
+    { err },
+    host.pid,
+  );
   return [];
 }
 
 function checkCapacity({ os }: PrivilegedHost, config: KubeletConfig): KubeletConfig {
   const { maxPods, reservedCpuMilli, reservedMemoryBytes, evictionMemoryBytes } = config;
-  if (maxPods < 0) throw new PlainError(`invalid configuration: maxPods (--max-pods) ${maxPods} must not be a negative number`);
+  if (maxPods < 0)
+    throw new PlainError(
+      `invalid configuration: maxPods (--max-pods) ${maxPods} must not be a negative number`,
+    );
   for (const [resource, reserved, capacity] of [
     ['cpu', reservedCpuMilli / 1000, os.cores],
     ['memory', reservedMemoryBytes + evictionMemoryBytes, os.memoryBytes],
@@ -182,7 +237,8 @@ export function readConfig(host: PrivilegedHost, flags: Flags, gaps: string[]): 
   const file = path ? readFile(host, path, gaps) : {};
   const sum = (resource: string, of: (quantity: string) => number): number =>
     [file.systemReserved, file.kubeReserved].reduce(
-      (total, reserved) => total + (reserved?.[resource] === undefined ? 0 : of(reserved[resource])),
+      (total, reserved) =>
+        total + (reserved?.[resource] === undefined ? 0 : of(reserved[resource])),
       0,
     );
   const threshold = (signal: string, capacityBytes: number): number => {
@@ -195,31 +251,50 @@ export function readConfig(host: PrivilegedHost, flags: Flags, gaps: string[]): 
   const taints = flags.list('register-with-taints').map((taint): Taint => {
     const [pair = '', effect = ''] = taint.split(':');
     const [key = '', value] = pair.split('=');
-    return { key, effect: effect as Taint['effect'], ...(value === undefined || value === '' ? {} : { value }) };
+    return {
+      key,
+      effect: effect as Taint['effect'],
+      ...(value === undefined || value === '' ? {} : { value }),
+    };
   });
   const hasCloudProvider = flags.get('cloud-provider') === 'external';
-  if (hasCloudProvider) taints.push({ key: 'node.cloudprovider.kubernetes.io/uninitialized', value: 'true', effect: 'NoSchedule' });
+  if (hasCloudProvider)
+    taints.push({
+      key: 'node.cloudprovider.kubernetes.io/uninitialized',
+      value: 'true',
+      effect: 'NoSchedule',
+    });
   const labels: Record<string, string> = {};
   for (const label of flags.list('node-labels')) {
     const [key = '', value = ''] = label.split('=');
     labels[key] = value;
   }
   checkLabels(labels);
-  const clientCA = (flags.get('client-ca-file') ?? file.authentication?.x509?.clientCAFile) || undefined;
+  const clientCA =
+    (flags.get('client-ca-file') ?? file.authentication?.x509?.clientCAFile) || undefined;
   if (clientCA !== undefined)
-    readRequiredFile(host, clientCA, `failed to construct kubelet dependencies: unable to load client CA file ${clientCA}: `);
+    readRequiredFile(
+      host,
+      clientCA,
+      `failed to construct kubelet dependencies: unable to load client CA file ${clientCA}: `,
+    );
   return checkCapacity(host, {
     nodeName: flags.get('hostname-override') ?? host.hostname,
     kubeconfig: flags.get('kubeconfig'),
     bootstrapKubeconfig: flags.get('bootstrap-kubeconfig'),
     rotateCertificates: flags.bool('rotate-certificates', file.rotateCertificates),
     staticPodPath: flags.get('pod-manifest-path') ?? file.staticPodPath ?? '',
-    criSocket: (flags.get('container-runtime-endpoint') ?? file.containerRuntimeEndpoint ?? runtimes.containerd.socket).replace('://', ':'),
+    criSocket: (
+      flags.get('container-runtime-endpoint') ??
+      file.containerRuntimeEndpoint ??
+      runtimes.containerd.socket
+    ).replace('://', ':'),
     nodeIPs: ips.length > 0 ? ips : host.os.addresses.slice(0, 1),
     nodeLabels: labels,
     registerWithTaints: taints.length > 0 ? taints : (file.registerWithTaints ?? []),
     registerNode: flags.bool('register-node', file.registerNode ?? true),
-    clusterDNS: flags.get('cluster-dns') === undefined ? (file.clusterDNS ?? []) : flags.list('cluster-dns'),
+    clusterDNS:
+      flags.get('cluster-dns') === undefined ? (file.clusterDNS ?? []) : flags.list('cluster-dns'),
     clusterDomain: flags.get('cluster-domain') ?? file.clusterDomain ?? 'cluster.local',
     maxPods: flags.number('max-pods', file.maxPods || 110),
     port: flags.number('port', file.port || 10250),
@@ -238,22 +313,45 @@ export function readConfig(host: PrivilegedHost, flags: Flags, gaps: string[]): 
     hasCloudProvider,
     providerId: flags.get('provider-id') ?? file.providerID,
     version: imageVersion(host, packageVersion(host.disk, 'kubelet')),
-    osImage: /^PRETTY_NAME="(.*)"/m.exec(host.disk.readText('/etc/os-release') ?? '')?.[1] ?? 'Debian GNU/Linux 13 (trixie)',
+    osImage:
+      /^PRETTY_NAME="(.*)"/m.exec(host.disk.readText('/etc/os-release') ?? '')?.[1] ??
+      'Debian GNU/Linux 13 (trixie)',
     kernelVersion: host.proc.kernelRelease,
     file,
   });
 }
 
-/** The answer to /configz: the file, completed with the defaults and flags that this kubelet obeys. */
+/**
+ * The answer to /configz: the file, completed with the defaults and flags that this kubelet obeys.
+ */
 export function describeConfig(config: KubeletConfig): object {
-  const { file, staticPodPath, port, clusterDNS, clusterDomain, maxPods, serializeImagePulls, rotateCertificates, registerNode } = config;
+  const {
+    file,
+    staticPodPath,
+    port,
+    clusterDNS,
+    clusterDomain,
+    maxPods,
+    serializeImagePulls,
+    rotateCertificates,
+    registerNode,
+  } = config;
   const defaults = {
     nodeStatusUpdateFrequency: '10s',
     nodeStatusReportFrequency: '5m0s',
     imageGCHighThresholdPercent: 85,
     evictionPressureTransitionPeriod: '5m0s',
   };
-  const chosen = { staticPodPath, port, clusterDNS, clusterDomain, maxPods, serializeImagePulls, rotateCertificates, registerNode };
+  const chosen = {
+    staticPodPath,
+    port,
+    clusterDNS,
+    clusterDomain,
+    maxPods,
+    serializeImagePulls,
+    rotateCertificates,
+    registerNode,
+  };
   const containerRuntimeEndpoint = config.criSocket.replace(':', '://');
   return {
     ...defaults,
@@ -266,4 +364,5 @@ export function describeConfig(config: KubeletConfig): object {
 }
 
 /** kubeadm writes `0s` where it wants the default. */
-const withoutZeroTimes = (file: FileConfig): object => Object.fromEntries(Object.entries(file).filter(([, value]) => value !== '0s'));
+const withoutZeroTimes = (file: FileConfig): object =>
+  Object.fromEntries(Object.entries(file).filter(([, value]) => value !== '0s'));

@@ -24,7 +24,11 @@ interface Dependencies extends KubeletContext {
 const maxHostname = 64;
 
 /** Throws ConfigError. */
-export function makeSandboxConfig(kubelet: KubeletContext, pod: Pod, attempt: number): PodSandboxConfig {
+export function makeSandboxConfig(
+  kubelet: KubeletContext,
+  pod: Pod,
+  attempt: number,
+): PodSandboxConfig {
   const namespace = pod.metadata.namespace ?? 'default';
   const { name, fqdn } = hostnameOf(pod, kubelet.config.clusterDomain);
   const { dns } = decideDns(kubelet.config, pod);
@@ -61,7 +65,9 @@ export function makeSandboxConfig(kubelet: KubeletContext, pod: Pod, attempt: nu
       sysctls:
         pod.spec.securityContext?.sysctls === undefined
           ? undefined
-          : Object.fromEntries(pod.spec.securityContext.sysctls.map(({ name: key, value }) => [key, value])),
+          : Object.fromEntries(
+              pod.spec.securityContext.sysctls.map(({ name: key, value }) => [key, value]),
+            ),
     }),
     portMappings,
   };
@@ -113,7 +119,8 @@ export function makeContainerConfig(
       'io.kubernetes.container.name': container.name,
       [containerHashLabel]: hashContainer(container),
     },
-    annotations: ports.length === 0 ? {} : { 'io.kubernetes.container.ports': JSON.stringify(ports) },
+    annotations:
+      ports.length === 0 ? {} : { 'io.kubernetes.container.ports': JSON.stringify(ports) },
     ...omitEmpty({
       tty: container.tty,
       stdin: container.stdin,
@@ -135,14 +142,23 @@ export function makeContainerConfig(
 
 /** Whether it must not run as root. */
 export function wantsNonRoot(pod: Pod, container: Container): boolean {
-  return (container.securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot) === true;
+  return (
+    (container.securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot) === true
+  );
 }
 
-/** Throws ConfigError if runAsUser or the image's user is root, or if the image only names its user. */
-export function requireNonRoot(pod: Pod, container: Container, image: { readonly uid: number; readonly username?: string }): void {
+/**
+ * Throws ConfigError if runAsUser or the image's user is root, or if the image only names its user.
+ */
+export function requireNonRoot(
+  pod: Pod,
+  container: Container,
+  image: { readonly uid: number; readonly username?: string },
+): void {
   const { runAsUser } = securityOf(pod, container);
   const containerText = `(pod: "${pod.metadata.name}_${pod.metadata.namespace ?? 'default'}(${uidOf(pod)})", container: ${container.name})`;
-  if (runAsUser === 0) throw new ConfigError(`container's runAsUser breaks non-root policy ${containerText}`);
+  if (runAsUser === 0)
+    throw new ConfigError(`container's runAsUser breaks non-root policy ${containerText}`);
   if (runAsUser === undefined && image.username !== undefined)
     throw new ConfigError(
       `container has runAsNonRoot and image has non-numeric user (${image.username}), cannot verify user is non-root ${containerText}`,
@@ -156,17 +172,24 @@ function securityOf(pod: Pod, container: Container): Partial<ContainerConfig> {
   const own = container.securityContext ?? {};
   const ofPod = pod.spec.securityContext ?? {};
   const runAsUser = own.runAsUser ?? ofPod.runAsUser;
-  const seccomp = own.privileged === true ? undefined : (own.seccompProfile ?? ofPod.seccompProfile);
+  const seccomp =
+    own.privileged === true ? undefined : (own.seccompProfile ?? ofPod.seccompProfile);
   const hasSeccomp = (seccomp?.type ?? 'Unconfined') !== 'Unconfined';
   const runAsGroup = own.runAsGroup ?? ofPod.runAsGroup;
-  const groups = [...(ofPod.fsGroup === undefined ? [] : [ofPod.fsGroup]), ...(ofPod.supplementalGroups ?? [])];
+  const groups = [
+    ...(ofPod.fsGroup === undefined ? [] : [ofPod.fsGroup]),
+    ...(ofPod.supplementalGroups ?? []),
+  ];
   return definedFields({
     runAsUser,
     runAsGroup,
     supplementalGroups: nonEmpty(groups),
     hasStrictGroups: ofPod.supplementalGroupsPolicy === 'Strict' || undefined,
     hasSeccomp: hasSeccomp || undefined,
-    seccompPath: seccomp?.type === 'Localhost' ? `/var/lib/kubelet/seccomp/${seccomp.localhostProfile ?? ''}` : undefined,
+    seccompPath:
+      seccomp?.type === 'Localhost'
+        ? `/var/lib/kubelet/seccomp/${seccomp.localhostProfile ?? ''}`
+        : undefined,
     appArmorProfile: (own.appArmorProfile ?? ofPod.appArmorProfile)?.localhostProfile,
     readonlyRootfs: own.readOnlyRootFilesystem || undefined,
     lacksChown: lacksChown(own) || undefined,
@@ -174,10 +197,17 @@ function securityOf(pod: Pod, container: Container): Partial<ContainerConfig> {
   });
 }
 
-/** As containerd: ALL is dropped first, then capabilities are added, then single ones are dropped. */
+/**
+ * As containerd: ALL is dropped first, then capabilities are added, then single ones are dropped.
+ */
 function lacksChown({ privileged, capabilities }: SecurityContext): boolean {
-  const [add = [], drop = []] = [capabilities?.add, capabilities?.drop].map((names) => names?.map((name) => name.toUpperCase()));
-  return privileged !== true && (drop.includes('CHOWN') || (drop.includes('ALL') && !add.includes('CHOWN')));
+  const [add = [], drop = []] = [capabilities?.add, capabilities?.drop].map((names) =>
+    names?.map((name) => name.toUpperCase()),
+  );
+  return (
+    privileged !== true &&
+    (drop.includes('CHOWN') || (drop.includes('ALL') && !add.includes('CHOWN')))
+  );
 }
 
 function sharedPids({ spec }: Pod): 'pod' | 'node' | undefined {

@@ -1,5 +1,5 @@
-// Starts containers of one pod, each unless it has to wait: for its back-off after a crash, its image, the Services' variables. The cause
-// becomes the container's waiting reason.
+// Starts containers of one pod, each unless it has to wait: for its back-off after a crash, its
+// image, the Services' variables. The cause becomes the container's waiting reason.
 import { merged } from '#api/meta/merged.ts';
 import type { Container, EphemeralContainer, Pod } from '#api/generated/core-v1.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
@@ -7,7 +7,12 @@ import type { Task } from '#kernel/task.ts';
 import type { ContainerStatus, ImageRecord } from '#wire/cri.ts';
 import { Backoff, backoffText } from './backoff.ts';
 import { computeExpectedProgram } from './expected-program.ts';
-import { makeContainerConfig, makeSandboxConfig, requireNonRoot, wantsNonRoot } from './container-config.ts';
+import {
+  makeContainerConfig,
+  makeSandboxConfig,
+  requireNonRoot,
+  wantsNonRoot,
+} from './container-config.ts';
 import { ConfigError } from './env.ts';
 import type { KubeletEvent } from './events.ts';
 import { runHook } from './handlers.ts';
@@ -38,21 +43,28 @@ export class ContainerStarter {
   }
 
   /**
-   * The id of the container that runs now; undefined when it has to wait. Throws RuntimeFailure when the runtime refuses to create or
-   * start it.
+   * The id of the container that runs now; undefined when it has to wait. Throws RuntimeFailure
+   * when the runtime refuses to create or start it.
    */
-  *start(pod: Pod, container: Container, sandboxId: string, podIP: string): Task<string | undefined> {
+  *start(
+    pod: Pod,
+    container: Container,
+    sandboxId: string,
+    podIP: string,
+  ): Task<string | undefined> {
     const { uid, report } = this.#owner;
     const kubelet = this.#kubelet;
-    // Wait for the Services, or the container would never get their variables. Static pods do not wait.
-    // This comes first because the backoff counts every attempt that it lets through.
+    // Wait for the Services, or the container would never get their variables. Static pods do not
+    // wait. This comes first because the backoff counts every attempt that it lets through.
     if (!kubelet.areServicesKnown && !isStaticPod(pod)) {
       this.#owner.requeueAfter(100);
       return undefined;
     }
     const previous = latestContainer(kubelet.runtime.pod(uid), container.name);
     if (this.#isInBackoff(container, previous)) return undefined;
-    const problem = (yield* pullVolumes(kubelet, pod, container)) ?? (yield* kubelet.images.ensure(pod, container));
+    const problem =
+      (yield* pullVolumes(kubelet, pod, container)) ??
+      (yield* kubelet.images.ensure(pod, container));
     if (problem !== undefined) {
       this.#keep(container, problem.reason, problem.message, problem.retryMs);
       return undefined;
@@ -61,7 +73,11 @@ export class ContainerStarter {
     const containerId = yield* this.#create(pod, container, sandboxId, podIP, attempt);
     if (containerId === undefined) return undefined;
     try {
-      yield* kubelet.runtime.call('RuntimeService/StartContainer', { containerId }, `StartContainer ${container.name}`);
+      yield* kubelet.runtime.call(
+        'RuntimeService/StartContainer',
+        { containerId },
+        `StartContainer ${container.name}`,
+      );
     } catch (error) {
       if (error instanceof RuntimeFailure) this.#noteFailure(container, 'RunContainerError', error);
       throw error;
@@ -82,7 +98,8 @@ export class ContainerStarter {
   /** Whether the container has to wait because it ended not long ago. */
   #isInBackoff(container: Container, previous: ContainerStatus | undefined): boolean {
     const { pod, uid } = this.#owner;
-    if (previous?.state !== 'CONTAINER_EXITED' || this.#isCleanInit(container, previous)) return false;
+    if (previous?.state !== 'CONTAINER_EXITED' || this.#isCleanInit(container, previous))
+      return false;
     const key = `${container.name}_${container.image ?? ''}`;
     const nowMs = this.#host.clock.wallMs();
     const leftMs = this.#crashes.remaining(key, previous.finishedAtMs, nowMs);
@@ -118,24 +135,38 @@ export class ContainerStarter {
 
   /** A completed init container of an earlier sandbox is run again without any waiting. */
   #isCleanInit(container: Container, previous: ContainerStatus): boolean {
-    return previous.exitCode === 0 && !isSidecar(container) && this.#owner.pod.spec.initContainers?.includes(container) === true;
+    return (
+      previous.exitCode === 0 &&
+      !isSidecar(container) &&
+      this.#owner.pod.spec.initContainers?.includes(container) === true
+    );
   }
 
   #nextAttempt(container: Container, previous: ContainerStatus | undefined): number {
     if (previous !== undefined) return previous.metadata.attempt + 1;
     const { status } = this.#owner.report;
-    const known = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])].find(
-      (each) => each.name === container.name,
-    );
+    const known = [
+      ...(status?.containerStatuses ?? []),
+      ...(status?.initContainerStatuses ?? []),
+    ].find((each) => each.name === container.name);
     return known?.containerID === undefined ? (known?.restartCount ?? 0) : known.restartCount + 1;
   }
 
   *#imageUser(container: Container): Task<Pick<ImageRecord, 'uid' | 'username'>> {
-    return (yield* this.#kubelet.runtime.call('ImageService/ImageStatus', { image: container.image ?? '' })).image ?? { uid: 0 };
+    return (
+      (yield* this.#kubelet.runtime.call('ImageService/ImageStatus', {
+        image: container.image ?? '',
+      })).image ?? { uid: 0 }
+    );
   }
 
-  /** The id of the container that an ephemeral one targets. Throws ConfigError if that was never created. */
-  #targetOf({ targetContainerName: name }: Pick<EphemeralContainer, 'name' | 'targetContainerName'>): string | undefined {
+  /**
+   * The id of the container that an ephemeral one targets. Throws ConfigError if that was never
+   * created.
+   */
+  #targetOf({
+    targetContainerName: name,
+  }: Pick<EphemeralContainer, 'name' | 'targetContainerName'>): string | undefined {
     if (!name) return undefined;
     const target = latestContainer(this.#kubelet.runtime.pod(this.#owner.uid), name);
     if (target === undefined) throw new ConfigError(`unable to find target container ${name}`);
@@ -143,16 +174,24 @@ export class ContainerStarter {
   }
 
   /** The new container's id; undefined when its configuration is not complete yet. */
-  *#create(pod: Pod, container: Container, sandboxId: string, podIP: string, attempt: number): Task<string | undefined> {
+  *#create(
+    pod: Pod,
+    container: Container,
+    sandboxId: string,
+    podIP: string,
+    attempt: number,
+  ): Task<string | undefined> {
     const kubelet = this.#kubelet;
     let config;
     try {
-      if (wantsNonRoot(pod, container)) requireNonRoot(pod, container, yield* this.#imageUser(container));
+      if (wantsNonRoot(pod, container))
+        requireNonRoot(pod, container, yield* this.#imageUser(container));
       config = merged(makeContainerConfig(kubelet, this.#owner, container, podIP, attempt), {
         expected: computeExpectedProgram(pod, container, kubelet.services()),
       });
       const targetId = this.#targetOf(container);
-      if (targetId !== undefined && config.sharesPids === undefined) config = merged(config, { targetId });
+      if (targetId !== undefined && config.sharesPids === undefined)
+        config = merged(config, { targetId });
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
       kubelet.record(pod, 'Warning', 'Failed', `Error: ${error.message}`, container.name);
@@ -169,7 +208,8 @@ export class ContainerStarter {
       kubelet.record(pod, 'Normal', 'Created', 'Container created', container.name);
       return containerId;
     } catch (error) {
-      if (error instanceof RuntimeFailure) this.#noteFailure(container, 'CreateContainerError', error);
+      if (error instanceof RuntimeFailure)
+        this.#noteFailure(container, 'CreateContainerError', error);
       throw error;
     }
   }
@@ -181,9 +221,20 @@ export class ContainerStarter {
     const problem = yield* runHook(this.#kubelet, pod, container, hook, containerId);
     if (problem === undefined) return;
     // The event leaves out the hook's output, which may hold secrets.
-    this.#kubelet.record(pod, 'Warning', 'FailedPostStartHook', 'PostStartHook failed', container.name);
+    this.#kubelet.record(
+      pod,
+      'Warning',
+      'FailedPostStartHook',
+      'PostStartHook failed',
+      container.name,
+    );
     this.#owner.report.setWaitingReason(container, 'PostStartHookError', problem);
-    yield* this.#owner.termination.kill({ id: containerId, name: container.name, message: `FailedPostStartHook`, reason: 'changed' });
+    yield* this.#owner.termination.kill({
+      id: containerId,
+      name: container.name,
+      message: `FailedPostStartHook`,
+      reason: 'changed',
+    });
   }
 
   #noteFailure(container: Container, reason: string, error: RuntimeFailure): void {
@@ -207,7 +258,11 @@ export class ContainerStarter {
 }
 
 /** Images that the container mounts. */
-function* pullVolumes(kubelet: Dependencies, pod: Pod, container: Container): Task<ImageProblem | undefined> {
+function* pullVolumes(
+  kubelet: Dependencies,
+  pod: Pod,
+  container: Container,
+): Task<ImageProblem | undefined> {
   for (const mount of container.volumeMounts ?? []) {
     const image = imageOf(pod, mount.name);
     if (image?.reference === undefined) continue;

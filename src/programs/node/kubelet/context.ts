@@ -1,4 +1,5 @@
-// The services that every part of the kubelet may use. A part that needs another part names it in its own `Dependencies`.
+// The services that every part of the kubelet may use. A part that needs another part names it in
+// its own `Dependencies`.
 import type { Node, PersistentVolumeClaim, Pod, Service } from '#api/generated/core-v1.ts';
 import type { ClosableApiClient } from '#client/rest-client.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
@@ -23,7 +24,13 @@ export interface KubeletContext {
   pullSecrets(pod: Pod): readonly Readonly<Record<string, string>>[];
   /** The active pods on this node, other than `except`. */
   activePods(except: string): readonly Pod[];
-  record(subject: Pod | PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string, container?: string): void;
+  record(
+    subject: Pod | PersistentVolumeClaim,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+    container?: string,
+  ): void;
   recordNode(type: 'Normal' | 'Warning', reason: string, message: string): void;
 }
 

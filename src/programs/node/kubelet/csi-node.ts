@@ -1,4 +1,5 @@
-// The node's CSINode object, which lists the CSI drivers that are registered. Source: kubernetes pkg/volume/csi/nodeinfomanager.
+// The node's CSINode object, which lists the CSI drivers that are registered. Source: kubernetes
+// pkg/volume/csi/nodeinfomanager.
 import type { CSINode } from '#api/generated/storage-v1.ts';
 import { ignoring, isNotFound, isRequestError } from '#client/api-error.ts';
 import { mergePatch, refs } from '#client/resources.ts';
@@ -29,7 +30,8 @@ export class CsiNode {
 
   *#run(): Task<void> {
     for (; ; yield* this.#changes.take())
-      while (!(yield* ignoring(isRequestError, this.#publish()))) yield* this.#kubelet.host.clock.sleep(2000);
+      while (!(yield* ignoring(isRequestError, this.#publish())))
+        yield* this.#kubelet.host.clock.sleep(2000);
   }
 
   /** Returns false while the Node is unknown. */
@@ -39,17 +41,36 @@ export class CsiNode {
     if (client === undefined || node === undefined) return false;
     const { name, uid = '' } = node.metadata;
     const known = [...this.#drivers];
-    const drivers = known.map(([driver, { nodeId, topology }]) => ({ name: driver, nodeID: nodeId, topologyKeys: Object.keys(topology) }));
+    const drivers = known.map(([driver, { nodeId, topology }]) => ({
+      name: driver,
+      nodeID: nodeId,
+      topologyKeys: Object.keys(topology),
+    }));
     if (known.length > 0) {
-      const ids = JSON.stringify(Object.fromEntries(drivers.map((each) => [each.name, each.nodeID])));
-      const labels = Object.fromEntries(known.flatMap(([, { topology }]) => Object.entries(topology)));
+      const ids = JSON.stringify(
+        Object.fromEntries(drivers.map((each) => [each.name, each.nodeID])),
+      );
+      const labels = Object.fromEntries(
+        known.flatMap(([, { topology }]) => Object.entries(topology)),
+      );
       yield* client.patch(refs.nodes, '', name, mergePatch, {
         metadata: { labels, annotations: { 'csi.volume.kubernetes.io/nodeid': ids } },
       });
     }
-    if (yield* ignoring(isNotFound, client.patch(refs.csiNodes, '', name, mergePatch, { spec: { drivers } }))) return true;
+    if (
+      yield* ignoring(
+        isNotFound,
+        client.patch(refs.csiNodes, '', name, mergePatch, { spec: { drivers } }),
+      )
+    )
+      return true;
     const metadata = { name, ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid }] };
-    yield* client.create<CSINode>(refs.csiNodes, '', { apiVersion: 'storage.k8s.io/v1', kind: 'CSINode', metadata, spec: { drivers } });
+    yield* client.create<CSINode>(refs.csiNodes, '', {
+      apiVersion: 'storage.k8s.io/v1',
+      kind: 'CSINode',
+      metadata,
+      spec: { drivers },
+    });
     return true;
   }
 }

@@ -18,7 +18,10 @@ const pod = (spec: Partial<Pod['spec']> = {}): Pod => ({
   metadata: { name: 'web', namespace: 'default', uid: 'u' },
   spec: { containers: [{ name: 'web', image: 'nginx' }], restartPolicy: 'Always', ...spec },
 });
-const sandbox = (state: PodSandboxStatus['state'] = 'SANDBOX_READY', attempt = 0): PodSandboxStatus => ({
+const sandbox = (
+  state: PodSandboxStatus['state'] = 'SANDBOX_READY',
+  attempt = 0,
+): PodSandboxStatus => ({
   id: `s${attempt}`,
   metadata: { name: 'web', namespace: 'default', uid: 'u', attempt },
   state,
@@ -27,7 +30,11 @@ const sandbox = (state: PodSandboxStatus['state'] = 'SANDBOX_READY', attempt = 0
   labels: {},
   hostNetwork: false,
 });
-const container = (name: string, state: 'RUNNING' | 'EXITED', more: Partial<ContainerStatus> = {}): ContainerStatus => ({
+const container = (
+  name: string,
+  state: 'RUNNING' | 'EXITED',
+  more: Partial<ContainerStatus> = {},
+): ContainerStatus => ({
   id: `id-${name}`,
   podSandboxId: 's0',
   metadata: { name, attempt: 0 },
@@ -45,12 +52,21 @@ const container = (name: string, state: 'RUNNING' | 'EXITED', more: Partial<Cont
   pid: 1,
   ...more,
 });
-const probes = { livenessFailed: new Set<string>(), startupFailed: new Set<string>(), isStarted: () => true };
-const actions = (p: Pod, runtime: PodRuntime, more = {}) => computePodActions(p, runtime, { ...probes, ...more });
+const probes = {
+  livenessFailed: new Set<string>(),
+  startupFailed: new Set<string>(),
+  isStarted: () => true,
+};
+const actions = (p: Pod, runtime: PodRuntime, more = {}) =>
+  computePodActions(p, runtime, { ...probes, ...more });
 
 describe('what a pod needs next', () => {
   it('a new pod: a sandbox, then its containers', () =>
-    expect(actions(pod(), noRuntime)).toMatchObject({ createSandbox: true, attempt: 0, containersToStart: [0] }));
+    expect(actions(pod(), noRuntime)).toMatchObject({
+      createSandbox: true,
+      attempt: 0,
+      containersToStart: [0],
+    }));
   it('a pod with init containers: only the first', () =>
     expect(
       actions(
@@ -97,32 +113,51 @@ describe('what a pod needs next', () => {
       }).killPod,
     ).toBe(true));
   it('nothing for a healthy pod', () =>
-    expect(actions(pod(), { sandboxes: [sandbox()], containers: [container('web', 'RUNNING')] })).toMatchObject({
+    expect(
+      actions(pod(), { sandboxes: [sandbox()], containers: [container('web', 'RUNNING')] }),
+    ).toMatchObject({
       killPod: false,
       containersToStart: [],
       containersToKill: [],
     }));
   it('a container that ended, Always: again', () =>
-    expect(actions(pod(), { sandboxes: [sandbox()], containers: [container('web', 'EXITED')] }).containersToStart).toEqual([0]));
+    expect(
+      actions(pod(), { sandboxes: [sandbox()], containers: [container('web', 'EXITED')] })
+        .containersToStart,
+    ).toEqual([0]));
   it('a container that completed, OnFailure: the end', () =>
-    expect(actions(pod({ restartPolicy: 'OnFailure' }), { sandboxes: [sandbox()], containers: [container('web', 'EXITED')] }).killPod).toBe(
-      true,
-    ));
+    expect(
+      actions(pod({ restartPolicy: 'OnFailure' }), {
+        sandboxes: [sandbox()],
+        containers: [container('web', 'EXITED')],
+      }).killPod,
+    ).toBe(true));
   it('a container that failed, OnFailure: again', () =>
     expect(
-      actions(pod({ restartPolicy: 'OnFailure' }), { sandboxes: [sandbox()], containers: [container('web', 'EXITED', { exitCode: 1 })] })
-        .containersToStart,
+      actions(pod({ restartPolicy: 'OnFailure' }), {
+        sandboxes: [sandbox()],
+        containers: [container('web', 'EXITED', { exitCode: 1 })],
+      }).containersToStart,
     ).toEqual([0]));
   it('a lost sandbox: everything anew', () =>
     expect(
-      actions(pod(), { sandboxes: [sandbox('SANDBOX_NOTREADY')], containers: [container('web', 'EXITED', { exitCode: 255 })] }),
+      actions(pod(), {
+        sandboxes: [sandbox('SANDBOX_NOTREADY')],
+        containers: [container('web', 'EXITED', { exitCode: 255 })],
+      }),
     ).toMatchObject({ killPod: true, createSandbox: true, attempt: 1, containersToStart: [0] }));
   it('a failed liveness probe: killed and started', () =>
     expect(
-      actions(pod(), { sandboxes: [sandbox()], containers: [container('web', 'RUNNING')] }, { livenessFailed: new Set(['id-web']) }),
+      actions(
+        pod(),
+        { sandboxes: [sandbox()], containers: [container('web', 'RUNNING')] },
+        { livenessFailed: new Set(['id-web']) },
+      ),
     ).toMatchObject({
       containersToStart: [0],
-      containersToKill: [{ name: 'web', message: 'Container web failed liveness probe, will be restarted' }],
+      containersToKill: [
+        { name: 'web', message: 'Container web failed liveness probe, will be restarted' },
+      ],
     }));
   it('another image: killed and started', () =>
     expect(
@@ -156,12 +191,15 @@ describe('the status of a pod', () => {
       isStarted: () => true,
       isTerminal: more.isTerminal ?? false,
     });
-  const conditions = (s: PodStatus): string => (s.conditions ?? []).map((each) => `${each.type}=${each.status}`).join(' ');
+  const conditions = (s: PodStatus): string =>
+    (s.conditions ?? []).map((each) => `${each.type}=${each.status}`).join(' ');
   it('new', () => {
     const s = status(pod(), noRuntime);
     expect(s.phase).toBe('Pending');
     expect(s.containerStatuses?.[0]?.state).toEqual({ waiting: { reason: 'ContainerCreating' } });
-    expect(conditions(s)).toBe('PodReadyToStartContainers=False Initialized=True Ready=False ContainersReady=False PodScheduled=True');
+    expect(conditions(s)).toBe(
+      'PodReadyToStartContainers=False Initialized=True Ready=False ContainersReady=False PodScheduled=True',
+    );
   });
   it('running', () => {
     const s = status(pod(), { sandboxes: [sandbox()], containers: [container('web', 'RUNNING')] });
@@ -172,44 +210,81 @@ describe('the status of a pod', () => {
       hostIP: '192.168.1.101',
       qosClass: 'BestEffort',
     });
-    expect(conditions(s)).toBe('PodReadyToStartContainers=True Initialized=True Ready=True ContainersReady=True PodScheduled=True');
+    expect(conditions(s)).toBe(
+      'PodReadyToStartContainers=True Initialized=True Ready=True ContainersReady=True PodScheduled=True',
+    );
     expect(s.containerStatuses?.[0]?.containerID).toBe('containerd://id-web');
   });
   it('running, not ready', () =>
     expect(
-      status(pod(), { sandboxes: [sandbox()], containers: [container('web', 'RUNNING')] }, { isReady: () => false }).conditions?.[2],
-    ).toMatchObject({ status: 'False', reason: 'ContainersNotReady', message: 'containers with unready status: [web]' }));
+      status(
+        pod(),
+        { sandboxes: [sandbox()], containers: [container('web', 'RUNNING')] },
+        { isReady: () => false },
+      ).conditions?.[2],
+    ).toMatchObject({
+      status: 'False',
+      reason: 'ContainersNotReady',
+      message: 'containers with unready status: [web]',
+    }));
   it('cannot be pulled', () => {
     const s = status(
       pod(),
       { sandboxes: [sandbox()], containers: [] },
       { waiting: new Map([['web', { reason: 'ErrImagePull', message: 'x' }]]) },
     );
-    expect(s).toMatchObject({ phase: 'Pending', containerStatuses: [{ state: { waiting: { reason: 'ErrImagePull' } } }] });
+    expect(s).toMatchObject({
+      phase: 'Pending',
+      containerStatuses: [{ state: { waiting: { reason: 'ErrImagePull' } } }],
+    });
   });
   it('crashing', () => {
     const s = status(
       pod(),
-      { sandboxes: [sandbox()], containers: [container('web', 'EXITED', { exitCode: 1, reason: 'Error' })] },
+      {
+        sandboxes: [sandbox()],
+        containers: [container('web', 'EXITED', { exitCode: 1, reason: 'Error' })],
+      },
       { waiting: new Map([['web', { reason: 'CrashLoopBackOff', message: 'x' }]]) },
     );
     expect(s).toMatchObject({
       phase: 'Running',
-      containerStatuses: [{ state: { waiting: { reason: 'CrashLoopBackOff' } }, lastState: { terminated: { exitCode: 1 } } }],
+      containerStatuses: [
+        {
+          state: { waiting: { reason: 'CrashLoopBackOff' } },
+          lastState: { terminated: { exitCode: 1 } },
+        },
+      ],
     });
   });
   it('completed', () => {
-    const s = status(pod({ restartPolicy: 'Never' }), { sandboxes: [sandbox()], containers: [container('web', 'EXITED')] });
+    const s = status(pod({ restartPolicy: 'Never' }), {
+      sandboxes: [sandbox()],
+      containers: [container('web', 'EXITED')],
+    });
     expect(s.phase).toBe('Succeeded');
-    expect(s.conditions?.[2]).toMatchObject({ type: 'Ready', status: 'False', reason: 'PodCompleted' });
+    expect(s.conditions?.[2]).toMatchObject({
+      type: 'Ready',
+      status: 'False',
+      reason: 'PodCompleted',
+    });
   });
   it('failed', () =>
     expect(
-      status(pod({ restartPolicy: 'Never' }), { sandboxes: [sandbox()], containers: [container('web', 'EXITED', { exitCode: 1 })] }).phase,
+      status(pod({ restartPolicy: 'Never' }), {
+        sandboxes: [sandbox()],
+        containers: [container('web', 'EXITED', { exitCode: 1 })],
+      }).phase,
     ).toBe('Failed'));
   it('initialising', () => {
-    const s = status(pod({ initContainers: [{ name: 'a' }] }), { sandboxes: [sandbox()], containers: [container('a', 'RUNNING')] });
-    expect(s).toMatchObject({ phase: 'Pending', containerStatuses: [{ state: { waiting: { reason: 'PodInitializing' } } }] });
+    const s = status(pod({ initContainers: [{ name: 'a' }] }), {
+      sandboxes: [sandbox()],
+      containers: [container('a', 'RUNNING')],
+    });
+    expect(s).toMatchObject({
+      phase: 'Pending',
+      containerStatuses: [{ state: { waiting: { reason: 'PodInitializing' } } }],
+    });
     expect(s.conditions?.[1]).toMatchObject({
       status: 'False',
       reason: 'ContainersNotInitialized',
@@ -229,9 +304,19 @@ it.each([
 describe('admission on the node', () => {
   const allocatable = { cpu: '1', memory: '1Gi', pods: '2' };
   const asking = (cpu: string): Pod =>
-    pod({ containers: [{ name: 'web', resources: { requests: { cpu } }, ports: [{ containerPort: 80, hostPort: 80 }] }] });
+    pod({
+      containers: [
+        {
+          name: 'web',
+          resources: { requests: { cpu } },
+          ports: [{ containerPort: 80, hostPort: 80 }],
+        },
+      ],
+    });
   it('admits a pod that fits', () =>
-    expect(decideAdmission({ pod: asking('500m'), node: undefined, allocatable, others: [] })).toBeUndefined());
+    expect(
+      decideAdmission({ pod: asking('500m'), node: undefined, allocatable, others: [] }),
+    ).toBeUndefined());
   it('rejects a pod that does not fit', () =>
     expect(
       decideAdmission({
@@ -240,11 +325,23 @@ describe('admission on the node', () => {
         allocatable,
         others: [pod({ containers: [{ name: 'a', resources: { requests: { cpu: '500m' } } }] })],
       }),
-    ).toEqual({ reason: 'OutOfcpu', message: "Node didn't have enough resource: cpu, requested: 600, used: 500, capacity: 1000" }));
+    ).toEqual({
+      reason: 'OutOfcpu',
+      message: "Node didn't have enough resource: cpu, requested: 600, used: 500, capacity: 1000",
+    }));
   it('refuses one pod too many', () =>
-    expect(decideAdmission({ pod: pod(), node: undefined, allocatable, others: [pod(), pod()] })?.reason).toBe('OutOfpods'));
+    expect(
+      decideAdmission({ pod: pod(), node: undefined, allocatable, others: [pod(), pod()] })?.reason,
+    ).toBe('OutOfpods'));
   it('refuses a taken port', () =>
-    expect(decideAdmission({ pod: asking('100m'), node: undefined, allocatable, others: [asking('100m')] })?.reason).toBe('NodePorts'));
+    expect(
+      decideAdmission({
+        pod: asking('100m'),
+        node: undefined,
+        allocatable,
+        others: [asking('100m')],
+      })?.reason,
+    ).toBe('NodePorts'));
 });
 
 describe('environment', () => {
@@ -273,7 +370,9 @@ describe('environment', () => {
         { name: 'KEY', valueFrom: { configMapKeyRef: { name: 'm', key: 'key' } } },
       ],
     };
-    const env = Object.fromEntries(computeEnv(pod(), c, sources).map((each) => [each.name, each.value]));
+    const env = Object.fromEntries(
+      computeEnv(pod(), c, sources).map((each) => [each.name, each.value]),
+    );
     expect(env).toMatchObject({
       A: 'a',
       B: 'ab$(A)',
@@ -285,18 +384,30 @@ describe('environment', () => {
     });
   });
   it('names a missing source', () => {
-    const c: Container = { name: 'web', env: [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'm', key: 'k' } } }] };
-    expect(() => computeEnv(pod(), c, { ...sources, data: () => undefined })).toThrow('configmap "m" not found');
-    expect(() => computeEnv(pod(), c, sources)).toThrow("couldn't find key k in ConfigMap default/m");
+    const c: Container = {
+      name: 'web',
+      env: [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'm', key: 'k' } } }],
+    };
+    expect(() => computeEnv(pod(), c, { ...sources, data: () => undefined })).toThrow(
+      'configmap "m" not found',
+    );
+    expect(() => computeEnv(pod(), c, sources)).toThrow(
+      "couldn't find key k in ConfigMap default/m",
+    );
   });
-  it('keeps unknown references as they are', () => expect(expand('$(X) $Y $$', () => undefined)).toBe('$(X) $Y $'));
+  it('keeps unknown references as they are', () =>
+    expect(expand('$(X) $Y $$', () => undefined)).toBe('$(X) $Y $'));
 });
 
 describe('patches of a status', () => {
   it('contain only the differences', () =>
     expect(
       diffStatus(
-        { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False', reason: 'x' }], gone: 1 },
+        {
+          phase: 'Pending',
+          conditions: [{ type: 'Ready', status: 'False', reason: 'x' }],
+          gone: 1,
+        },
         {
           phase: 'Running',
           conditions: [
@@ -314,7 +425,8 @@ describe('patches of a status', () => {
       ],
       gone: null,
     }));
-  it('are skipped when nothing differs', () => expect(diffStatus({ a: [1], b: null }, { a: [1] })).toBeUndefined());
+  it('are skipped when nothing differs', () =>
+    expect(diffStatus({ a: [1], b: null }, { a: [1] })).toBeUndefined());
 });
 
 it('backs off, doubling, and forgets', () => {
@@ -330,16 +442,34 @@ it('backs off, doubling, and forgets', () => {
 });
 
 it('finds the credentials of a registry', () => {
-  const secret = { '.dockerconfigjson': JSON.stringify({ auths: { 'https://reg.example.com': { username: 'a', password: 'b' } } }) };
-  expect(findCredentials([secret], 'reg.example.com/team/app:1')).toEqual({ username: 'a', password: 'b' });
+  const secret = {
+    '.dockerconfigjson': JSON.stringify({
+      auths: { 'https://reg.example.com': { username: 'a', password: 'b' } },
+    }),
+  };
+  expect(findCredentials([secret], 'reg.example.com/team/app:1')).toEqual({
+    username: 'a',
+    password: 'b',
+  });
   expect(findCredentials([secret], 'docker.io/library/nginx:latest')).toBeUndefined();
 });
 
 it('chooses log lines', () => {
-  const records = [1, 2, 3].map((n) => ({ timeMs: n * 1000, stream: 'stdout' as const, text: `line ${n}` }));
-  const none = { tailLines: undefined, sinceMs: undefined, timestamps: false, limitBytes: undefined };
+  const records = [1, 2, 3].map((n) => ({
+    timeMs: n * 1000,
+    stream: 'stdout' as const,
+    text: `line ${n}`,
+  }));
+  const none = {
+    tailLines: undefined,
+    sinceMs: undefined,
+    timestamps: false,
+    limitBytes: undefined,
+  };
   expect(selectLines(records, none)).toEqual(['line 1\n', 'line 2\n', 'line 3\n']);
   expect(selectLines(records, { ...none, tailLines: 1 })).toEqual(['line 3\n']);
   expect(selectLines(records, { ...none, sinceMs: 2000 })).toEqual(['line 2\n', 'line 3\n']);
-  expect(selectLines(records, { ...none, timestamps: true, tailLines: 1 })).toEqual(['1970-01-01T00:00:03Z line 3\n']);
+  expect(selectLines(records, { ...none, timestamps: true, tailLines: 1 })).toEqual([
+    '1970-01-01T00:00:03Z line 3\n',
+  ]);
 });

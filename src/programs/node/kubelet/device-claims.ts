@@ -1,11 +1,24 @@
-// Has the drivers prepare a ResourceClaim before its first pod on this node starts, and unprepare it after its last pod has ended.
+// Has the drivers prepare a ResourceClaim before its first pod on this node starts, and unprepare
+// it after its last pod has ended.
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { ResourceClaim } from '#api/generated/resource-v1.ts';
-import { appliesTo, claimNameOf, isReservedFor, notCreatedYet, ownershipProblem } from '#api/resource/claims.ts';
+import {
+  appliesTo,
+  claimNameOf,
+  isReservedFor,
+  notCreatedYet,
+  ownershipProblem,
+} from '#api/resource/claims.ts';
 import { ignoring } from '#client/api-error.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
-import { callPlugin, type ClaimReference, DeviceError, pluginRegistry, type PreparedDevice } from '#wire/dra.ts';
+import {
+  callPlugin,
+  type ClaimReference,
+  DeviceError,
+  pluginRegistry,
+  type PreparedDevice,
+} from '#wire/dra.ts';
 import { DeviceDrivers, isDeviceFailure } from './device-drivers.ts';
 import type { KubeletContext, ManagedPod } from './context.ts';
 import type { CsiNode } from './csi-node.ts';
@@ -31,7 +44,8 @@ const keyOf = ({ claim }: ClaimState): string => `${claim.namespace}/${claim.nam
 
 /** Whether the pod claims devices or could register a driver. */
 export const concernsDevices = ({ spec }: Pod): boolean =>
-  spec.resourceClaims !== undefined || spec.volumes?.some(({ hostPath }) => hostPath?.path.startsWith(pluginRegistry)) === true;
+  spec.resourceClaims !== undefined ||
+  spec.volumes?.some(({ hostPath }) => hostPath?.path.startsWith(pluginRegistry)) === true;
 
 function* explained<T>(prefix: string, task: Task<T>): Task<T> {
   try {
@@ -66,7 +80,9 @@ export class DeviceClaims {
     try {
       disk.write(deviceCheckpoint, states);
     } catch (error) {
-      throw error instanceof Error ? new DeviceError(`checkpoint ResourceClaim state: ${error.message}`) : error;
+      throw error instanceof Error
+        ? new DeviceError(`checkpoint ResourceClaim state: ${error.message}`)
+        : error;
     }
     yield* disk.sync(deviceCheckpoint);
   }
@@ -74,7 +90,8 @@ export class DeviceClaims {
   /** Returns whether the pod may start. If not, an event says why. */
   *prepare(pod: Pod): Task<boolean> {
     try {
-      // Check all claims first: a pod whose driver was never installed must leave nothing to unprepare.
+      // Check all claims first: a pod whose driver was never installed must leave nothing to
+      // unprepare.
       for (const state of yield* this.#fetch(pod)) yield* this.#prepare(uidOf(pod), state);
       return true;
     } catch (error) {
@@ -93,13 +110,20 @@ export class DeviceClaims {
       const name = claimNameOf(pod, entry);
       if (name === null) continue;
       if (name === undefined || client === undefined) throw new DeviceError(notCreatedYet(pod));
-      const claim = yield* explained(`fetch ResourceClaim ${name}`, client.get<ResourceClaim>(refs.resourceClaims, namespace, name));
+      const claim = yield* explained(
+        `fetch ResourceClaim ${name}`,
+        client.get<ResourceClaim>(refs.resourceClaims, namespace, name),
+      );
       const { uid = '' } = claim.metadata;
       const problem = ownershipProblem(pod, entry, claim);
       if (problem !== undefined) throw new DeviceError(problem);
       if (!isReservedFor(claim, pod))
-        throw new DeviceError(`pod ${pod.metadata.name} (${pod.metadata.uid}) is not allowed to use ResourceClaim ${name} (${uid})`);
-      const drivers = [...new Set(claim.status?.allocation?.devices?.results?.map(({ driver }) => driver))];
+        throw new DeviceError(
+          `pod ${pod.metadata.name} (${pod.metadata.uid}) is not allowed to use ResourceClaim ${name} (${uid})`,
+        );
+      const drivers = [
+        ...new Set(claim.status?.allocation?.devices?.results?.map(({ driver }) => driver)),
+      ];
       for (const driver of drivers) this.#drivers.endpointOf(driver);
       states.push({ claim: { namespace, name, uid }, drivers, pods: [], devices: [] });
     }
@@ -120,8 +144,15 @@ export class DeviceClaims {
     if (this.#prepared.has(state)) return;
     const devices: PreparedDevice[] = [];
     for (const driver of state.drivers) {
-      const call = callPlugin(this.#kubelet.host, this.#drivers.endpointOf(driver), 'NodePrepareResources', state.claim);
-      devices.push(...(yield* explained(`NodePrepareResources failed for ResourceClaim ${name}`, call)));
+      const call = callPlugin(
+        this.#kubelet.host,
+        this.#drivers.endpointOf(driver),
+        'NodePrepareResources',
+        state.claim,
+      );
+      devices.push(
+        ...(yield* explained(`NodePrepareResources failed for ResourceClaim ${name}`, call)),
+      );
     }
     state.devices = devices;
     this.#prepared.add(state);
@@ -132,14 +163,24 @@ export class DeviceClaims {
   cdiDevicesOf(pod: Pod, { resources }: Container): readonly string[] | undefined {
     return resources?.claims?.flatMap(({ name, request }) => {
       const entry = pod.spec.resourceClaims?.find((each) => each.name === name);
-      const devices = (entry && this.#claims.get(`${pod.metadata.namespace}/${claimNameOf(pod, entry) ?? ''}`)?.devices) ?? [];
-      return devices.filter((device) => !request || appliesTo([request], device.request)).flatMap(({ cdiDevices }) => cdiDevices);
+      const devices =
+        (entry &&
+          this.#claims.get(`${pod.metadata.namespace}/${claimNameOf(pod, entry) ?? ''}`)
+            ?.devices) ??
+        [];
+      return devices
+        .filter((device) => !request || appliesTo([request], device.request))
+        .flatMap(({ cdiDevices }) => cdiDevices);
     });
   }
 
-  /** Retries until the drivers agree. As upstream, the pod stays Terminating while its driver is away. */
+  /**
+   * Retries until the drivers agree. As upstream, the pod stays Terminating while its driver is
+   * away.
+   */
   *unprepare(podUid: string): Task<void> {
-    while (!(yield* ignoring(isDeviceFailure, this.#unprepare(podUid)))) yield* this.#kubelet.host.clock.sleep(retryMs);
+    while (!(yield* ignoring(isDeviceFailure, this.#unprepare(podUid))))
+      yield* this.#kubelet.host.clock.sleep(retryMs);
   }
 
   *#unprepare(podUid: string): Task<true> {
@@ -148,7 +189,12 @@ export class DeviceClaims {
       if (state.pods.length === 1) {
         this.#prepared.delete(state);
         for (const driver of state.drivers)
-          yield* callPlugin(this.#kubelet.host, this.#drivers.endpointOf(driver), 'NodeUnprepareResources', state.claim);
+          yield* callPlugin(
+            this.#kubelet.host,
+            this.#drivers.endpointOf(driver),
+            'NodeUnprepareResources',
+            state.claim,
+          );
       }
       state.pods = state.pods.filter((uid) => uid !== podUid);
       if (state.pods.length === 0) this.#claims.delete(key);

@@ -1,4 +1,5 @@
-// The DRA drivers of this node. A driver is registered while its socket answers. When it stays away, its ResourceSlices are deleted.
+// The DRA drivers of this node. A driver is registered while its socket answers. When it stays
+// away, its ResourceSlices are deleted.
 import { ignoring, isRequestError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { callPlugin, DeviceError, pluginRegistry } from '#wire/dra.ts';
@@ -13,7 +14,8 @@ interface Dependencies extends KubeletContext {
 /** Long enough for a driver's pod to be replaced. */
 const wipingDelayMs = 30_000;
 
-export const isDeviceFailure = (error: unknown): error is Error => error instanceof DeviceError || isRequestError(error);
+export const isDeviceFailure = (error: unknown): error is Error =>
+  error instanceof DeviceError || isRequestError(error);
 
 export class DeviceDrivers {
   readonly #kubelet: Dependencies;
@@ -31,7 +33,10 @@ export class DeviceDrivers {
     return driver.endpoint;
   }
 
-  /** After a restart it deletes all slices of the node, because a driver may have left meanwhile. The others publish theirs again. */
+  /**
+   * After a restart it deletes all slices of the node, because a driver may have left meanwhile.
+   * The others publish theirs again.
+   */
   *run(isRestart: boolean): Task<void> {
     const { disk, tasks } = this.#kubelet.host;
     if (isRestart)
@@ -42,17 +47,24 @@ export class DeviceDrivers {
     const sockets = disk.watch(pluginRegistry);
     for (const socket of disk.list(pluginRegistry)) sockets.put(socket);
     for (let socket = yield* sockets.take(); socket !== undefined; socket = yield* sockets.take())
-      if (disk.read(socket) !== undefined) tasks.spawn('plugin', ignoring(isDeviceFailure, this.#register(socket)));
+      if (disk.read(socket) !== undefined)
+        tasks.spawn('plugin', ignoring(isDeviceFailure, this.#register(socket)));
   }
 
   *#register(socket: string): Task<void> {
     const { host } = this.#kubelet;
     const { name, endpoint, csi } = yield* callPlugin(host, socket, 'GetInfo', undefined);
     const connection = yield* host.network.dial(`unix:${endpoint}`, { family: 'runtime' });
-    if (csi !== undefined) return yield* (this.#kubelet.csiNode ??= new CsiNode(this.#kubelet)).register(name, csi, connection);
+    if (csi !== undefined)
+      return yield* (this.#kubelet.csiNode ??= new CsiNode(this.#kubelet)).register(
+        name,
+        csi,
+        connection,
+      );
     const driver = { endpoint, isConnected: true };
     this.#drivers.set(name, driver);
-    for (const worker of this.#kubelet.workers.values()) if (worker.pod.spec.resourceClaims !== undefined) worker.wake();
+    for (const worker of this.#kubelet.workers.values())
+      if (worker.pod.spec.resourceClaims !== undefined) worker.wake();
     // The driver sends nothing here. The connection closes when its process ends.
     yield* connection.receive();
     driver.isConnected = false;
@@ -64,7 +76,13 @@ export class DeviceDrivers {
     const { host, client, config } = this.#kubelet;
     if (client === undefined) return;
     const query = { fieldSelector: `spec.nodeName=${config.nodeName}${moreTerms}` };
-    while (isStillDue() && !(yield* ignoring(isRequestError, client.raw('DELETE', '/apis/resource.k8s.io/v1/resourceslices', { query }))))
+    while (
+      isStillDue() &&
+      !(yield* ignoring(
+        isRequestError,
+        client.raw('DELETE', '/apis/resource.k8s.io/v1/resourceslices', { query }),
+      ))
+    )
       yield* host.clock.sleep(10_000);
   }
 }

@@ -1,4 +1,5 @@
-// The name servers, search domains and options of a pod's resolv.conf. Source: kubernetes pkg/kubelet/network/dns.
+// The name servers, search domains and options of a pod's resolv.conf. Source: kubernetes
+// pkg/kubelet/network/dns.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { shared } from '#api/meta/memoize.ts';
 import type { PodSandboxConfig } from '#wire/cri.ts';
@@ -23,27 +24,47 @@ export function warnOfDns(kubelet: KubeletContext, pod: Pod): void {
     const message =
       'kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy. Falling back to "Default" policy.';
     kubelet.recordNode('Warning', 'MissingClusterDNS', message);
-    kubelet.record(pod, 'Warning', 'MissingClusterDNS', `pod: "${name}_${namespace}(${uid})". ${message}`);
+    kubelet.record(
+      pod,
+      'Warning',
+      'MissingClusterDNS',
+      `pod: "${name}_${namespace}(${uid})". ${message}`,
+    );
   }
   if (pod.spec.dnsConfig === undefined) return;
-  for (const { reason, message } of decideDns(kubelet.config, pod).warnings) kubelet.record(pod, 'Warning', reason, message);
+  for (const { reason, message } of decideDns(kubelet.config, pod).warnings)
+    kubelet.record(pod, 'Warning', reason, message);
 }
 
-export function decideDns({ clusterDomain: domain, clusterDNS }: KubeletConfig, { metadata, spec }: Pod): DnsDecision {
+export function decideDns(
+  { clusterDomain: domain, clusterDNS }: KubeletConfig,
+  { metadata, spec }: Pod,
+): DnsDecision {
   const isCluster = wantsClusterDns(spec) && clusterDNS.length > 0;
   const own = spec.dnsConfig;
-  if (!isCluster && spec.dnsPolicy !== 'None' && own === undefined) return { dns: undefined, warnings: [] };
+  if (!isCluster && spec.dnsPolicy !== 'None' && own === undefined)
+    return { dns: undefined, warnings: [] };
   const base = isCluster
-    ? { servers: clusterDNS, searches: [`${metadata.namespace ?? 'default'}.svc.${domain}`, `svc.${domain}`, domain], options: ['ndots:5'] }
+    ? {
+        servers: clusterDNS,
+        searches: [`${metadata.namespace ?? 'default'}.svc.${domain}`, `svc.${domain}`, domain],
+        options: ['ndots:5'],
+      }
     : { servers: [], searches: [], options: [] };
   if (own === undefined) return { dns: shared(base), warnings: [] };
   const warnings: DnsDecision['warnings'][number][] = [];
   const limit = (all: readonly string[], max: number, problem: string): readonly string[] => {
     const unique = [...new Set(all)];
-    if (unique.length > max) warnings.push({ reason: 'DNSConfigForming', message: `${problem}: ${unique.slice(0, max).join(' ')}` });
+    if (unique.length > max)
+      warnings.push({
+        reason: 'DNSConfigForming',
+        message: `${problem}: ${unique.slice(0, max).join(' ')}`,
+      });
     return unique.slice(0, max);
   };
-  const options = (own.options ?? []).map(({ name = '', value }) => (value === undefined ? name : `${name}:${value}`));
+  const options = (own.options ?? []).map(({ name = '', value }) =>
+    value === undefined ? name : `${name}:${value}`,
+  );
   const overridden = new Set((own.options ?? []).map((option) => option.name));
   const dns = shared({
     servers: limit(
@@ -56,7 +77,10 @@ export function decideDns({ clusterDomain: domain, clusterDNS }: KubeletConfig, 
       maxSearches,
       'Search Line limits were exceeded, some search paths have been omitted, the applied search line is',
     ),
-    options: [...base.options.filter((option) => !overridden.has(option.split(':')[0] ?? '')), ...options],
+    options: [
+      ...base.options.filter((option) => !overridden.has(option.split(':')[0] ?? '')),
+      ...options,
+    ],
   });
   return { dns, warnings };
 }

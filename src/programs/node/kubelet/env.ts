@@ -1,6 +1,14 @@
-// Environment variables of a container: its own, those of ConfigMaps, Secrets and fields, and those of Services.
+// Environment variables of a container: its own, those of ConfigMaps, Secrets and fields, and those
+// of Services.
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
-import type { ConfigMap, ConfigMapEnvSource, Container, EnvVarSource, Pod, Service } from '#api/generated/core-v1.ts';
+import type {
+  ConfigMap,
+  ConfigMapEnvSource,
+  Container,
+  EnvVarSource,
+  Pod,
+  Service,
+} from '#api/generated/core-v1.ts';
 import { decodeBase64Bytes, decodeUtf8 } from '#api/meta/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { milliValue, wholeValue } from '#api/meta/quantity.ts';
@@ -10,9 +18,15 @@ export class ConfigError extends Error {}
 
 export interface EnvSources {
   /** Data of a ConfigMap or Secret, decoded; undefined when it does not exist. */
-  readonly data: (kind: 'configmap' | 'secret', name: string) => Readonly<Record<string, string>> | undefined;
+  readonly data: (
+    kind: 'configmap' | 'secret',
+    name: string,
+  ) => Readonly<Record<string, string>> | undefined;
   /** A file in one of the pod's volumes, with its path on the node. */
-  readonly readFile?: (volume: string, path: string) => { readonly path: string; readonly text: string | undefined };
+  readonly readFile?: (
+    volume: string,
+    path: string,
+  ) => { readonly path: string; readonly text: string | undefined };
   readonly services: readonly Service[];
   readonly podIP: string;
   readonly hostIP: string;
@@ -23,19 +37,30 @@ export interface EnvSources {
 /** Linux starts no program whose arguments and environment are longer (ARG_MAX). */
 const maxLength = 2 * 1024 * 1024;
 
-/** The container's environment: `envFrom`, then `env`, then the variables of Services. Throws ConfigError. */
-export function computeEnv(pod: Pod, container: Container, sources: EnvSources): { readonly name: string; readonly value: string }[] {
+/**
+ * The container's environment: `envFrom`, then `env`, then the variables of Services. Throws
+ * ConfigError.
+ */
+export function computeEnv(
+  pod: Pod,
+  container: Container,
+  sources: EnvSources,
+): { readonly name: string; readonly value: string }[] {
   const values = new Map<string, string>();
   for (const from of container.envFrom ?? []) {
     const kind = from.configMapRef === undefined ? 'secret' : 'configmap';
     const data = referencedData(sources, kind, from.configMapRef ?? from.secretRef ?? {});
-    for (const key of Object.keys(data).sort()) values.set(`${from.prefix ?? ''}${key}`, data[key] ?? '');
+    for (const key of Object.keys(data).sort())
+      values.set(`${from.prefix ?? ''}${key}`, data[key] ?? '');
   }
   const services = computeServiceEnv(pod, sources.services);
   const lookUp = (name: string) => values.get(name) ?? services.get(name);
   let length = 0;
   for (const { name, value = '', valueFrom } of container.env ?? []) {
-    const resolved = valueFrom === undefined ? expand(value, lookUp) : resolveValueFrom(pod, container, valueFrom, sources);
+    const resolved =
+      valueFrom === undefined
+        ? expand(value, lookUp)
+        : resolveValueFrom(pod, container, valueFrom, sources);
     if (resolved !== undefined) values.set(name, resolved);
     length += resolved?.length ?? 0;
     if (length > maxLength) throw new ConfigError(`env ${name}: argument list too long`);
@@ -46,16 +71,26 @@ export function computeEnv(pod: Pod, container: Container, sources: EnvSources):
 }
 
 /** The data of a ConfigMap or Secret. A missing optional one counts as empty. */
-function referencedData(sources: EnvSources, kind: 'configmap' | 'secret', { name = '', optional }: ConfigMapEnvSource) {
+function referencedData(
+  sources: EnvSources,
+  kind: 'configmap' | 'secret',
+  { name = '', optional }: ConfigMapEnvSource,
+) {
   const data = sources.data(kind, name);
   if (data === undefined && optional !== true) throw new ConfigError(`${kind} "${name}" not found`);
   return data ?? {};
 }
 
 /** Returns undefined if an optional reference is missing. */
-function resolveValueFrom(pod: Pod, container: Container, from: EnvVarSource, sources: EnvSources): string | undefined {
+function resolveValueFrom(
+  pod: Pod,
+  container: Container,
+  from: EnvVarSource,
+  sources: EnvSources,
+): string | undefined {
   if (from.fieldRef !== undefined) return podField(pod, from.fieldRef.fieldPath, sources);
-  if (from.resourceFieldRef !== undefined) return resourceField(pod, container, from.resourceFieldRef, sources.allocatable);
+  if (from.resourceFieldRef !== undefined)
+    return resourceField(pod, container, from.resourceFieldRef, sources.allocatable);
   if (from.fileKeyRef !== undefined) return valueInFile(from.fileKeyRef, sources);
   const ref = from.configMapKeyRef ?? from.secretKeyRef;
   if (ref === undefined) return undefined;
@@ -63,7 +98,9 @@ function resolveValueFrom(pod: Pod, container: Container, from: EnvVarSource, so
   const value = referencedData(sources, isSecret ? 'secret' : 'configmap', ref)[ref.key];
   if (value !== undefined || ref.optional === true) return value;
   const namespace = pod.metadata.namespace ?? 'default';
-  throw new ConfigError(`couldn't find key ${ref.key} in ${isSecret ? 'Secret' : 'ConfigMap'} ${namespace}/${ref.name}`);
+  throw new ConfigError(
+    `couldn't find key ${ref.key} in ${isSecret ? 'Secret' : 'ConfigMap'} ${namespace}/${ref.name}`,
+  );
 }
 
 /** The file has lines `KEY='value'`. An init container usually writes it. */
@@ -74,12 +111,18 @@ function valueInFile(
   const file = sources.readFile?.(volumeName, path);
   const entries = [...(file?.text ?? '').matchAll(/^[ \t]*([^#=\s][^=\n]*)=(?:'([^']*)'|(.*))/gm)];
   const [, , value = '', unquoted = ''] = entries.find(([, name]) => name === key) ?? [];
-  if (unquoted !== '' || (file?.text === undefined && optional !== true)) throw new ConfigError("couldn't parse env file");
+  if (unquoted !== '' || (file?.text === undefined && optional !== true))
+    throw new ConfigError("couldn't parse env file");
   if (value !== '' || optional === true) return value || undefined;
-  throw new ConfigError(`environment variable key "${key}" not found in file "${file?.path ?? path}"`);
+  throw new ConfigError(
+    `environment variable key "${key}" not found in file "${file?.path ?? path}"`,
+  );
 }
 
-/** `$(NAME)` is replaced when NAME is known; `$$(NAME)` stays `$(NAME)`. It stops when the text is longer than any program takes. */
+/**
+ * `$(NAME)` is replaced when NAME is known; `$$(NAME)` stays `$(NAME)`. It stops when the text is
+ * longer than any program takes.
+ */
 export function expand(text: string, lookUp: (name: string) => string | undefined): string {
   if (!text.includes('$')) return text;
   let added = 0;
@@ -97,7 +140,8 @@ function computeServiceEnv(pod: Pod, services: readonly Service[]): ReadonlyMap<
   const links = pod.spec.enableServiceLinks !== false;
   const env = new Map<string, string>();
   for (const service of services) {
-    const onControlPlane = service.metadata.namespace === 'default' && service.metadata.name === 'kubernetes';
+    const onControlPlane =
+      service.metadata.namespace === 'default' && service.metadata.name === 'kubernetes';
     if (!onControlPlane && !(links && service.metadata.namespace === namespace)) continue;
     for (const [name, value] of variablesOf(service)) env.set(name, value);
   }
@@ -115,8 +159,12 @@ const variablesOf = memoizeByIdentity((service: Service): ReadonlyMap<string, st
   env.set(`${prefix}_SERVICE_PORT`, String(first.port));
   for (const port of ports)
     if (port.name !== undefined && port.name !== '')
-      env.set(`${prefix}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`, String(port.port));
-  const lower = (port: { readonly protocol?: string }): string => (port.protocol ?? 'TCP').toLowerCase();
+      env.set(
+        `${prefix}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`,
+        String(port.port),
+      );
+  const lower = (port: { readonly protocol?: string }): string =>
+    (port.protocol ?? 'TCP').toLowerCase();
   env.set(`${prefix}_PORT`, `${lower(first)}://${ip}:${first.port}`);
   for (const port of ports) {
     const base = `${prefix}_PORT_${port.port}_${(port.protocol ?? 'TCP').toUpperCase()}`;
@@ -129,9 +177,14 @@ const variablesOf = memoizeByIdentity((service: Service): ReadonlyMap<string, st
 });
 
 /** The downward API: `metadata.labels['app']`, `status.podIP`... */
-export function podField(pod: Pod, path: string, sources: Pick<EnvSources, 'podIP' | 'hostIP' | 'nodeName'>): string {
+export function podField(
+  pod: Pod,
+  path: string,
+  sources: Pick<EnvSources, 'podIP' | 'hostIP' | 'nodeName'>,
+): string {
   const subscript = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path);
-  if (subscript !== null) return pod.metadata[subscript[1] as 'labels' | 'annotations']?.[subscript[2] ?? ''] ?? '';
+  if (subscript !== null)
+    return pod.metadata[subscript[1] as 'labels' | 'annotations']?.[subscript[2] ?? ''] ?? '';
   switch (path) {
     case 'metadata.name':
       return pod.metadata.name;
@@ -188,8 +241,11 @@ export function dataOf(object: ApiObject): Readonly<Record<string, string>> {
   return decodeAll(data);
 }
 
-function decodeAll(data: Readonly<Record<string, string>> | undefined): Readonly<Record<string, string>> {
+function decodeAll(
+  data: Readonly<Record<string, string>> | undefined,
+): Readonly<Record<string, string>> {
   const decoded: Record<string, string> = {};
-  for (const [key, value] of Object.entries(data ?? {})) decoded[key] = decodeUtf8(decodeBase64Bytes(value) ?? [], true);
+  for (const [key, value] of Object.entries(data ?? {}))
+    decoded[key] = decodeUtf8(decodeBase64Bytes(value) ?? [], true);
   return decoded;
 }

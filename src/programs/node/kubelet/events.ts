@@ -3,7 +3,12 @@
 export type KubeletEvent =
   | { readonly type: 'kubelet.started'; readonly node: string; readonly standalone: boolean }
   /** It has a new client certificate: its first, by a bootstrap token, or the next one. */
-  | { readonly type: 'kubelet.certificate'; readonly node: string; readonly how: 'bootstrap' | 'rotation'; readonly notAfterMs: number }
+  | {
+      readonly type: 'kubelet.certificate';
+      readonly node: string;
+      readonly how: 'bootstrap' | 'rotation';
+      readonly notAfterMs: number;
+    }
   | { readonly type: 'kubelet.registered'; readonly node: string }
   | {
       readonly type: 'kubelet.node-status';
@@ -19,13 +24,51 @@ export type KubeletEvent =
       readonly source: 'api' | 'file';
       readonly change: 'add' | 'update' | 'delete' | 'remove';
     }
-  | { readonly type: 'kubelet.rejected'; readonly pod: string; readonly uid: string; readonly reason: string; readonly message: string }
-  | { readonly type: 'kubelet.sync'; readonly pod: string; readonly uid: string; readonly kind: 'sync' | 'terminating' | 'terminated' }
-  | { readonly type: 'kubelet.volumes-mounted'; readonly pod: string; readonly uid: string; readonly volumes: readonly string[] }
-  | { readonly type: 'kubelet.mount-failed'; readonly pod: string; readonly uid: string; readonly message: string }
-  | { readonly type: 'kubelet.sandbox-created'; readonly pod: string; readonly uid: string; readonly sandbox: string; readonly ip: string }
-  | { readonly type: 'kubelet.sandbox-failed'; readonly pod: string; readonly uid: string; readonly message: string }
-  | { readonly type: 'kubelet.pulling'; readonly pod: string; readonly uid: string; readonly container: string; readonly image: string }
+  | {
+      readonly type: 'kubelet.rejected';
+      readonly pod: string;
+      readonly uid: string;
+      readonly reason: string;
+      readonly message: string;
+    }
+  | {
+      readonly type: 'kubelet.sync';
+      readonly pod: string;
+      readonly uid: string;
+      readonly kind: 'sync' | 'terminating' | 'terminated';
+    }
+  | {
+      readonly type: 'kubelet.volumes-mounted';
+      readonly pod: string;
+      readonly uid: string;
+      readonly volumes: readonly string[];
+    }
+  | {
+      readonly type: 'kubelet.mount-failed';
+      readonly pod: string;
+      readonly uid: string;
+      readonly message: string;
+    }
+  | {
+      readonly type: 'kubelet.sandbox-created';
+      readonly pod: string;
+      readonly uid: string;
+      readonly sandbox: string;
+      readonly ip: string;
+    }
+  | {
+      readonly type: 'kubelet.sandbox-failed';
+      readonly pod: string;
+      readonly uid: string;
+      readonly message: string;
+    }
+  | {
+      readonly type: 'kubelet.pulling';
+      readonly pod: string;
+      readonly uid: string;
+      readonly container: string;
+      readonly image: string;
+    }
   | {
       readonly type: 'kubelet.pull-failed';
       readonly pod: string;

@@ -1,5 +1,5 @@
-// Node-pressure eviction with hard thresholds, limits on ephemeral storage, and the removal of unused images.
-// Source: kubernetes pkg/kubelet/eviction.
+// Node-pressure eviction with hard thresholds, limits on ephemeral storage, and the removal of
+// unused images. Source: kubernetes pkg/kubelet/eviction.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { canonicalQuantity, wholeValue } from '#api/meta/quantity.ts';
 import type { Task } from '#kernel/task.ts';
@@ -43,7 +43,8 @@ const imageGcShare = 0.15;
 /** Upstream collects images, and so warns of a full disk, only this often. */
 const imageGcPeriodMs = 300_000;
 
-const kibibytes = (bytes: number): string => canonicalQuantity(`${Math.max(0, Math.ceil(bytes / 1024))}Ki`);
+const kibibytes = (bytes: number): string =>
+  canonicalQuantity(`${Math.max(0, Math.ceil(bytes / 1024))}Ki`);
 
 export class EvictionManager {
   readonly #kubelet: Dependencies;
@@ -58,18 +59,25 @@ export class EvictionManager {
     return [...this.#lastMetMs.keys()];
   }
 
-  /** Memory pressure keeps out only BestEffort pods that do not tolerate it. Disk pressure keeps out all but critical pods. */
+  /**
+   * Memory pressure keeps out only BestEffort pods that do not tolerate it. Disk pressure keeps out
+   * all but critical pods.
+   */
   admit(pod: Pod): Refusal | undefined {
     const { pressures } = this;
     if (pressures.length === 0 || isCritical(pod)) return undefined;
-    const tolerates = pod.spec.tolerations?.some(({ key = '' }) => key === '' || key === 'node.kubernetes.io/memory-pressure') === true;
-    if (!pressures.includes('DiskPressure') && (pod.status?.qosClass !== 'BestEffort' || tolerates)) return undefined;
+    const tolerates =
+      pod.spec.tolerations?.some(
+        ({ key = '' }) => key === '' || key === 'node.kubernetes.io/memory-pressure',
+      ) === true;
+    if (!pressures.includes('DiskPressure') && (pod.status?.qosClass !== 'BestEffort' || tolerates))
+      return undefined;
     return { reason: 'Evicted', message: `The node had condition: [${pressures.join(' ')}]. ` };
   }
 
   /**
-   * One round. Evicts at most one pod for node pressure. Returns true if it evicted any: the next round is then due at once.
-   * Throws RuntimeFailure.
+   * One round. Evicts at most one pod for node pressure. Returns true if it evicted any: the next
+   * round is then due at once. Throws RuntimeFailure.
    */
   *synchronize(stats: readonly ContainerStats[], usedMemoryBytes: number): Task<boolean> {
     const { host, config, images } = this.#kubelet;
@@ -93,17 +101,29 @@ export class EvictionManager {
         thresholdBytes: Math.max(config.evictionNodeFsBytes, config.evictionImageFsBytes),
       },
     ];
-    const met = signals.filter(({ availableBytes, thresholdBytes }) => thresholdBytes > 0 && availableBytes < thresholdBytes);
+    const met = signals.filter(
+      ({ availableBytes, thresholdBytes }) => thresholdBytes > 0 && availableBytes < thresholdBytes,
+    );
     this.#notePressures(met);
     const overLimit = host.os.allocatedBytes('/') > 0 ? this.#enforceLimits(stats) : [];
     if (overLimit.length > 0) return yield* this.#waitForCleanUp(overLimit);
     const [signal] = met;
-    if (signal !== undefined) this.#kubelet.recordNode('Warning', 'EvictionThresholdMet', `Attempting to reclaim ${signal.resource}`);
+    if (signal !== undefined)
+      this.#kubelet.recordNode(
+        'Warning',
+        'EvictionThresholdMet',
+        `Attempting to reclaim ${signal.resource}`,
+      );
     if (signal?.pressure === 'DiskPressure' || freeBefore < rootDisk.sizeBytes * imageGcShare) {
       yield* this.#reclaimDisk();
-      if (freeDisk() < rootDisk.sizeBytes * imageGcShare) this.#warnOfFullDisk(freeBefore, freeDisk() - freeBefore);
+      if (freeDisk() < rootDisk.sizeBytes * imageGcShare)
+        this.#warnOfFullDisk(freeBefore, freeDisk() - freeBefore);
     }
-    if (signal === undefined || (signal.pressure === 'DiskPressure' && freeDisk() >= signal.thresholdBytes)) return false;
+    if (
+      signal === undefined ||
+      (signal.pressure === 'DiskPressure' && freeDisk() >= signal.thresholdBytes)
+    )
+      return false;
     const victim = this.#evictOne(signal, stats);
     return victim !== undefined && (yield* this.#waitForCleanUp([victim]));
   }
@@ -130,14 +150,21 @@ export class EvictionManager {
     const message = `Insufficient free disk space on the node's image filesystem (${percent}% of ${gibibytes} GiB used). Failed to free sufficient space by deleting unused images (freed ${freedBytes} bytes). Investigate disk usage, as it could be used by active images, logs, volumes, or other data.`;
     this.#kubelet.recordNode('Warning', 'FreeDiskSpaceFailed', message);
     // Only the second failure in a row counts as a failure of the collector.
-    if (nowMs - lastMs < 2 * imageGcPeriodMs) this.#kubelet.recordNode('Warning', 'ImageGCFailed', message);
+    if (nowMs - lastMs < 2 * imageGcPeriodMs)
+      this.#kubelet.recordNode('Warning', 'ImageGCFailed', message);
   }
 
   #notePressures(met: readonly Signal[]): void {
     const { host, config } = this.#kubelet;
-    const record = (reason: string): void => this.#kubelet.recordNode('Normal', reason, `Node ${config.nodeName} status is now: ${reason}`);
+    const record = (reason: string): void =>
+      this.#kubelet.recordNode(
+        'Normal',
+        reason,
+        `Node ${config.nodeName} status is now: ${reason}`,
+      );
     for (const { pressure } of met) {
-      if (!this.#lastMetMs.has(pressure)) record(pressure === 'MemoryPressure' ? 'NodeHasInsufficientMemory' : 'NodeHasDiskPressure');
+      if (!this.#lastMetMs.has(pressure))
+        record(pressure === 'MemoryPressure' ? 'NodeHasInsufficientMemory' : 'NodeHasDiskPressure');
       this.#lastMetMs.set(pressure, host.clock.nowMs());
     }
     for (const [pressure, metMs] of this.#lastMetMs) {
@@ -151,24 +178,35 @@ export class EvictionManager {
   *#reclaimDisk(): Task<void> {
     const { workers, runtime, images } = this.#kubelet;
     for (const worker of [...workers.values()].filter((each) => each.isTerminated))
-      for (const { id } of runtime.pod(worker.uid).containers) yield* runtime.call('RuntimeService/RemoveContainer', { containerId: id });
+      for (const { id } of runtime.pod(worker.uid).containers)
+        yield* runtime.call('RuntimeService/RemoveContainer', { containerId: id });
     const pods = [...workers.values()].filter((each) => !each.isTerminated).map(({ pod }) => pod);
     yield* images.removeAllBut(
-      pods.flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers]).map(({ image = '' }) => image),
+      pods
+        .flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers])
+        .map(({ image = '' }) => image),
     );
   }
 
   /** The pods that may be evicted, with their use. */
   #measure(resource: Resource, stats: readonly ContainerStats[]): PodUsage[] {
     const { workers, runtime, host } = this.#kubelet;
-    const bytes = new Map(stats.map((each) => [each.id, resource === 'memory' ? each.memoryBytes : each.diskBytes]));
+    const bytes = new Map(
+      stats.map((each) => [each.id, resource === 'memory' ? each.memoryBytes : each.diskBytes]),
+    );
     return [...workers.values()]
       .filter((worker) => worker.isActive && !isCritical(worker.pod))
       .map((worker) => {
         const running = runtime.pod(worker.uid).containers.filter(({ id }) => bytes.has(id));
-        const byContainer = new Map(running.map(({ id, metadata }) => [metadata.name, bytes.get(id) ?? 0]));
+        const byContainer = new Map(
+          running.map(({ id, metadata }) => [metadata.name, bytes.get(id) ?? 0]),
+        );
         const inVolumes = resource === 'memory' ? 0 : host.os.allocatedBytes(podFolder(worker.uid));
-        return { worker, byContainer, total: [...byContainer.values()].reduce((sum, each) => sum + each, inVolumes) };
+        return {
+          worker,
+          byContainer,
+          total: [...byContainer.values()].reduce((sum, each) => sum + each, inVolumes),
+        };
       });
   }
 
@@ -187,7 +225,12 @@ export class EvictionManager {
   #findExceededLimit({ worker: { pod, uid }, total, byContainer }: PodUsage): string | undefined {
     for (const { name, emptyDir } of pod.spec.volumes ?? []) {
       const limit = wholeValue(emptyDir?.sizeLimit ?? '0');
-      if (limit > 0 && this.#kubelet.host.os.allocatedBytes(`${podFolder(uid)}/volumes/kubernetes.io~empty-dir/${name}`) > limit)
+      if (
+        limit > 0 &&
+        this.#kubelet.host.os.allocatedBytes(
+          `${podFolder(uid)}/volumes/kubernetes.io~empty-dir/${name}`,
+        ) > limit
+      )
         return `Usage of EmptyDir volume "${name}" exceeds the limit "${emptyDir?.sizeLimit}". `;
     }
     const limits = pod.spec.containers.map(({ name, resources }) => ({
@@ -197,18 +240,30 @@ export class EvictionManager {
     const podLimit = limits.reduce((sum, { limit }) => sum + limit, 0);
     if (podLimit > 0 && total > podLimit)
       return `Pod ephemeral local storage usage exceeds the total limit of containers ${kibibytes(podLimit)}. `;
-    const over = limits.find(({ name, limit }) => limit > 0 && (byContainer.get(name) ?? 0) > limit);
+    const over = limits.find(
+      ({ name, limit }) => limit > 0 && (byContainer.get(name) ?? 0) > limit,
+    );
     return over === undefined
       ? undefined
       : `Container ${over.name} exceeded its local ephemeral storage limit "${kibibytes(over.limit)}". `;
   }
 
-  /** Pods that use more than they request go first, among them those of lower priority, among them the one furthest above its request. */
-  #evictOne({ resource, availableBytes, thresholdBytes }: Signal, stats: readonly ContainerStats[]): ManagedPod | undefined {
-    const excess = ({ worker, total }: PodUsage): number => total - (podRequests(worker.pod)[resource] ?? 0);
+  /**
+   * Pods that use more than they request go first, among them those of lower priority, among them
+   * the one furthest above its request.
+   */
+  #evictOne(
+    { resource, availableBytes, thresholdBytes }: Signal,
+    stats: readonly ContainerStats[],
+  ): ManagedPod | undefined {
+    const excess = ({ worker, total }: PodUsage): number =>
+      total - (podRequests(worker.pod)[resource] ?? 0);
     const priority = ({ worker }: PodUsage): number => worker.pod.spec.priority ?? 0;
     const [victim] = this.#measure(resource, stats).sort(
-      (a, b) => Number(excess(b) > 0) - Number(excess(a) > 0) || priority(a) - priority(b) || excess(b) - excess(a),
+      (a, b) =>
+        Number(excess(b) > 0) - Number(excess(a) > 0) ||
+        priority(a) - priority(b) ||
+        excess(b) - excess(a),
     );
     if (victim === undefined) return undefined;
     const threshold = thresholdBytes % 1024 === 0 ? kibibytes(thresholdBytes) : thresholdBytes;

@@ -1,4 +1,5 @@
-// Infers from a pod spec on which ports a container listens and whether it runs to completion. The runtime needs this for unknown images.
+// Infers from a pod spec on which ports a container listens and whether it runs to completion. The
+// runtime needs this for unknown images.
 import { standInPrefix } from '#api/core/stand-in-annotations.ts';
 import type { Container, Pod, Probe, Service } from '#api/generated/core-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
@@ -7,8 +8,14 @@ import { wantsNonRoot } from './container-config.ts';
 import { resolvePort } from './handlers.ts';
 import { isSidecar } from './types.ts';
 
-export function computeExpectedProgram(pod: Pod, container: Container, services: readonly Service[]): ExpectedProgram {
-  const isInit = pod.spec.initContainers?.some(({ name }) => name === container.name) === true && !isSidecar(container);
+export function computeExpectedProgram(
+  pod: Pod,
+  container: Container,
+  services: readonly Service[],
+): ExpectedProgram {
+  const isInit =
+    pod.spec.initContainers?.some(({ name }) => name === container.name) === true &&
+    !isSidecar(container);
   const isOfJob = pod.metadata.ownerReferences?.some(({ kind }) => kind === 'Job') === true;
   const ports = new Map<number, boolean>();
   for (const { containerPort, name = '', protocol = 'TCP' } of container.ports ?? [])
@@ -16,19 +23,34 @@ export function computeExpectedProgram(pod: Pod, container: Container, services:
   for (const probe of [container.startupProbe, container.readinessProbe, container.livenessProbe]) {
     const port = probe === undefined ? undefined : portOf(container, probe);
     if (port !== undefined)
-      ports.set(port, probe?.httpGet === undefined ? ports.get(port) === true : probe.httpGet.scheme?.toUpperCase() === 'HTTPS');
+      ports.set(
+        port,
+        probe?.httpGet === undefined
+          ? ports.get(port) === true
+          : probe.httpGet.scheme?.toUpperCase() === 'HTTPS',
+      );
   }
   const isAlone = pod.spec.containers.length === 1 && pod.spec.hostNetwork !== true;
   const servicePorts = isAlone ? findServicePorts(pod, container, services) : [];
   const { startupProbe, readinessProbe, livenessProbe, lifecycle } = container;
-  const commands = [startupProbe, readinessProbe, livenessProbe, lifecycle?.postStart, lifecycle?.preStop]
+  const commands = [
+    startupProbe,
+    readinessProbe,
+    livenessProbe,
+    lifecycle?.postStart,
+    lifecycle?.preStop,
+  ]
     .map((handler) => handler?.exec?.command)
     .filter((command) => command !== undefined);
   const isRestarted = (container.restartPolicy ?? pod.spec.restartPolicy ?? 'Always') === 'Always';
   const configMapPaths = findConfigMapPaths(pod, container);
-  const annotations = Object.entries(pod.metadata.annotations ?? {}).filter(([key]) => key.startsWith(standInPrefix));
+  const annotations = Object.entries(pod.metadata.annotations ?? {}).filter(([key]) =>
+    key.startsWith(standInPrefix),
+  );
   return {
-    ends: isInit || (container.readinessProbe === undefined && (isOfJob || (!isRestarted && ports.size === 0))),
+    ends:
+      isInit ||
+      (container.readinessProbe === undefined && (isOfJob || (!isRestarted && ports.size === 0))),
     ports: [...ports].map(([port, isSecure]) => (isSecure ? { port, isSecure } : { port })),
     ...definedFields({
       servicePorts: servicePorts.length === 0 ? undefined : servicePorts,
@@ -38,7 +60,10 @@ export function computeExpectedProgram(pod: Pod, container: Container, services:
       told:
         annotations.length === 0
           ? undefined
-          : { annotations: Object.fromEntries(annotations), container: { name: container.name, isInit } },
+          : {
+              annotations: Object.fromEntries(annotations),
+              container: { name: container.name, isInit },
+            },
     }),
     namespace: pod.metadata.namespace ?? 'default',
     isAlone,
@@ -47,18 +72,34 @@ export function computeExpectedProgram(pod: Pod, container: Container, services:
 }
 
 function findConfigMapPaths({ spec }: Pod, { volumeMounts = [] }: Container): readonly string[] {
-  const isConfigMap = (name: string): boolean => spec.volumes?.find((volume) => volume.name === name)?.configMap !== undefined;
+  const isConfigMap = (name: string): boolean =>
+    spec.volumes?.find((volume) => volume.name === name)?.configMap !== undefined;
   return volumeMounts.filter(({ name }) => isConfigMap(name)).map(({ mountPath }) => mountPath);
 }
 
-/** Webhooks often leave their port undeclared. Only port 443 counts, so that an ordinary Service with a wrong targetPort still fails. */
-function findServicePorts({ metadata }: Pod, container: Container, services: readonly Service[]): readonly number[] {
+/**
+ * Webhooks often leave their port undeclared. Only port 443 counts, so that an ordinary Service
+ * with a wrong targetPort still fails.
+ */
+function findServicePorts(
+  { metadata }: Pod,
+  container: Container,
+  services: readonly Service[],
+): readonly number[] {
   const found: number[] = [];
   for (const { metadata: service, spec } of services) {
-    const target = service.namespace === metadata.namespace ? spec?.ports?.find(({ port }) => port === 443)?.targetPort : undefined;
-    if (typeof target !== 'number' || container.ports?.some(({ containerPort }) => containerPort === target) === true) continue;
+    const target =
+      service.namespace === metadata.namespace
+        ? spec?.ports?.find(({ port }) => port === 443)?.targetPort
+        : undefined;
+    if (
+      typeof target !== 'number' ||
+      container.ports?.some(({ containerPort }) => containerPort === target) === true
+    )
+      continue;
     const selector = Object.entries(spec?.selector ?? {});
-    if (selector.length > 0 && selector.every(([key, value]) => metadata.labels?.[key] === value)) found.push(target);
+    if (selector.length > 0 && selector.every(([key, value]) => metadata.labels?.[key] === value))
+      found.push(target);
   }
   return found;
 }

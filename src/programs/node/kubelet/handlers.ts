@@ -1,6 +1,13 @@
-// Carrying out one probe or lifecycle hook: http, tcp, exec, grpc, sleep; with the texts that the kubelet reports.
+// Carrying out one probe or lifecycle hook: http, tcp, exec, grpc, sleep; with the texts that the
+// kubelet reports.
 import { memoize } from '#api/meta/memoize.ts';
-import type { Container, HTTPGetAction, LifecycleHandler, Pod, Probe } from '#api/generated/core-v1.ts';
+import type {
+  Container,
+  HTTPGetAction,
+  LifecycleHandler,
+  Pod,
+  Probe,
+} from '#api/generated/core-v1.ts';
 import type { Task } from '#kernel/task.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { HttpResponse } from '#wire/http.ts';
@@ -35,18 +42,31 @@ export function* runProbeHandler(
   if (handler.exec !== undefined) {
     // A probe's command sees only the variables whose value is in the spec.
     const valueOf = (name: string) => container.env?.findLast((each) => each.name === name)?.value;
-    const lookUp = (name: string) => (container.env?.some((each) => each.name === name) === true ? (valueOf(name) ?? '') : undefined);
+    const lookUp = (name: string) =>
+      container.env?.some((each) => each.name === name) === true
+        ? (valueOf(name) ?? '')
+        : undefined;
     const command = (handler.exec.command ?? []).map((word) => expand(word, lookUp));
     return yield* runExec(kubelet, command, containerId, timeoutMs);
   }
-  if (handler.httpGet !== undefined) return yield* runHttp(kubelet, pod, container, handler.httpGet, timeoutMs);
+  if (handler.httpGet !== undefined)
+    return yield* runHttp(kubelet, pod, container, handler.httpGet, timeoutMs);
   if (handler.tcpSocket !== undefined) {
     const port = resolvePort(container, handler.tcpSocket.port);
     if (port === undefined) return badPort(handler.tcpSocket.port);
-    return yield* runTcp(kubelet, `${handler.tcpSocket.host || podAddress(kubelet, pod)}:${port}`, timeoutMs);
+    return yield* runTcp(
+      kubelet,
+      `${handler.tcpSocket.host || podAddress(kubelet, pod)}:${port}`,
+      timeoutMs,
+    );
   }
   if (handler.grpc !== undefined)
-    return yield* runGrpc(kubelet, `${podAddress(kubelet, pod)}:${handler.grpc.port}`, handler.grpc.service ?? '', timeoutMs);
+    return yield* runGrpc(
+      kubelet,
+      `${podAddress(kubelet, pod)}:${handler.grpc.port}`,
+      handler.grpc.service ?? '',
+      timeoutMs,
+    );
   return { success: false, output: 'missing probe handler', isError: true };
 }
 
@@ -58,19 +78,34 @@ export function* runHook(
   hook: LifecycleHandler,
   id: string,
 ): Task<string | undefined> {
-  if (kubelet.runtime.pod(uidOf(pod)).containers.some((each) => each.id === id && each.isStandIn === true)) return undefined;
+  if (
+    kubelet.runtime
+      .pod(uidOf(pod))
+      .containers.some((each) => each.id === id && each.isStandIn === true)
+  )
+    return undefined;
   const { name, namespace = 'default', uid = '' } = pod.metadata;
   const failed = `for Container "${container.name}" in Pod "${name}_${namespace}(${uid})" failed - error:`;
   if (hook.exec !== undefined) {
     const command = (hook.exec.command ?? []).join(' ');
-    const { success, output, exitCode, stderr } = yield* runExec(kubelet, hook.exec.command ?? [], id, 0);
+    const { success, output, exitCode, stderr } = yield* runExec(
+      kubelet,
+      hook.exec.command ?? [],
+      id,
+      0,
+    );
     if (success) return undefined;
-    const [error, said] = exitCode === undefined ? [output, ''] : [`command '${command}' exited with ${exitCode}: ${stderr ?? ''}`, output];
+    const [error, said] =
+      exitCode === undefined
+        ? [output, '']
+        : [`command '${command}' exited with ${exitCode}: ${stderr ?? ''}`, output];
     return `Exec lifecycle hook ([${command}]) ${failed} ${error}, message: ${JSON.stringify(said)}`;
   }
   if (hook.httpGet !== undefined) {
     const error = yield* runHttpHook(kubelet, pod, container, hook.httpGet);
-    return error === undefined ? undefined : `HTTP lifecycle hook (${hook.httpGet.path ?? ''}) ${failed} ${error}`;
+    return error === undefined
+      ? undefined
+      : `HTTP lifecycle hook (${hook.httpGet.path ?? ''}) ${failed} ${error}`;
   }
   // The API accepts tcpSocket, but no kubelet runs it.
   if (hook.sleep === undefined) return 'Cannot run handler: invalid handler';
@@ -79,10 +114,18 @@ export function* runHook(
 }
 
 /** Any answer counts as success, whatever its status. */
-function* runHttpHook(kubelet: KubeletContext, pod: Pod, container: Container, action: HTTPGetAction): Task<string | undefined> {
+function* runHttpHook(
+  kubelet: KubeletContext,
+  pod: Pod,
+  container: Container,
+  action: HTTPGetAction,
+): Task<string | undefined> {
   const url = urlOf(kubelet, pod, container, action);
   if (url === undefined) return badPort(action.port).output;
-  const headers = headersOf(action, userAgentOf(kubelet.config.version).replace('probe', 'lifecycle'));
+  const headers = headersOf(
+    action,
+    userAgentOf(kubelet.config.version).replace('probe', 'lifecycle'),
+  );
   const answer = yield* get(kubelet, url, headers, 0);
   if (typeof answer !== 'string') return undefined;
   const { authorization: _secret, ...others } = headers;
@@ -100,7 +143,10 @@ function podAddress(kubelet: KubeletContext, pod: Pod): string {
 }
 
 /** A number, or the name of one of the container's ports. */
-export function resolvePort(container: Pick<Container, 'ports'>, port: number | string): number | undefined {
+export function resolvePort(
+  container: Pick<Container, 'ports'>,
+  port: number | string,
+): number | undefined {
   if (typeof port === 'number') return port;
   const named = container.ports?.find((each) => each.name === port);
   if (named !== undefined) return named.containerPort;
@@ -137,23 +183,39 @@ function headersOf({ httpHeaders = [] }: HTTPGetAction, userAgent: string): Reco
   return headers;
 }
 
-function* runHttp(kubelet: KubeletContext, pod: Pod, container: Container, action: HTTPGetAction, timeoutMs: number): Task<Attempt> {
+function* runHttp(
+  kubelet: KubeletContext,
+  pod: Pod,
+  container: Container,
+  action: HTTPGetAction,
+  timeoutMs: number,
+): Task<Attempt> {
   const first = urlOf(kubelet, pod, container, action);
   if (first === undefined) return badPort(action.port);
   const headers = headersOf(action, userAgentOf(kubelet.config.version));
   let url = first;
   for (let redirects = 0; ; redirects++) {
     const answer = yield* get(kubelet, url, headers, timeoutMs);
-    if (typeof answer === 'string') return { success: false, output: `Get "${textOf(url)}": ${answer}` };
+    if (typeof answer === 'string')
+      return { success: false, output: `Get "${textOf(url)}": ${answer}` };
     const { status } = answer;
     const body = typeof answer.body === 'string' ? answer.body : '';
-    if (status < 200 || status >= 400) return { success: false, output: `HTTP probe failed with statuscode: ${status}` };
+    if (status < 200 || status >= 400)
+      return { success: false, output: `HTTP probe failed with statuscode: ${status}` };
     if (status < 300) return { success: true, output: body };
-    const next = answer.headers['location'] === undefined ? undefined : followRedirect(url, answer.headers['location']);
+    const next =
+      answer.headers['location'] === undefined
+        ? undefined
+        : followRedirect(url, answer.headers['location']);
     // A redirect to another host is not followed and counts as success.
     if (next === undefined || next.host !== url.host)
-      return { success: true, output: body, warning: `Probe terminated redirects, Response body: ${body}` };
-    if (redirects === 9) return { success: false, output: `Get "${textOf(next)}": stopped after 10 redirects` };
+      return {
+        success: true,
+        output: body,
+        warning: `Probe terminated redirects, Response body: ${body}`,
+      };
+    if (redirects === 9)
+      return { success: false, output: `Get "${textOf(next)}": stopped after 10 redirects` };
     url = next;
   }
 }
@@ -166,11 +228,16 @@ interface ProbeUrl {
   readonly path: string;
 }
 
-const textOf = ({ scheme, host, port, path }: ProbeUrl): string => `${scheme}://${host}:${port}${path}`;
+const textOf = ({ scheme, host, port, path }: ProbeUrl): string =>
+  `${scheme}://${host}:${port}${path}`;
 
 function followRedirect(from: ProbeUrl, location: string): ProbeUrl {
   const match = /^(https?):\/\/([^/:?#]+)(?::(\d+))?([^#]*)/.exec(location);
-  if (match === null) return { ...from, path: location.startsWith('/') ? location : `${from.path.replace(/[^/]*$/, '')}${location}` };
+  if (match === null)
+    return {
+      ...from,
+      path: location.startsWith('/') ? location : `${from.path.replace(/[^/]*$/, '')}${location}`,
+    };
   const [, scheme = '', host = '', port, path = ''] = match;
   const defaultPort = scheme === 'https' ? 443 : 80;
   return {
@@ -195,10 +262,15 @@ function* get(
     ...(scheme === 'https' ? { tls: {} } : {}),
   });
   try {
-    return yield* client.call({ method: 'GET', path, query, headers }, { note: `probe GET ${whole}` });
+    return yield* client.call(
+      { method: 'GET', path, query, headers },
+      { note: `probe GET ${whole}` },
+    );
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
-    return error.code === 'ETIMEDOUT' ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)' : error.message;
+    return error.code === 'ETIMEDOUT'
+      ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+      : error.message;
   } finally {
     client.close();
   }
@@ -212,11 +284,18 @@ const splitQuery = memoize((whole: string) => {
     .split('&')
     .filter((part) => part !== '')
     .map((part) => part.split('='));
-  return { path, query: pairs.map(([name = '', ...value]) => [queryDecode(name), queryDecode(value.join('='))] as const) };
+  return {
+    path,
+    query: pairs.map(
+      ([name = '', ...value]) => [queryDecode(name), queryDecode(value.join('='))] as const,
+    ),
+  };
 });
 
 /** 0: no limit, as for hooks. */
-const limits = (timeoutMs: number): { readonly timeoutMs?: number; readonly dialTimeoutMs?: number } =>
+const limits = (
+  timeoutMs: number,
+): { readonly timeoutMs?: number; readonly dialTimeoutMs?: number } =>
   timeoutMs > 0 ? { timeoutMs, dialTimeoutMs: timeoutMs } : {};
 
 function* runTcp(kubelet: KubeletContext, address: string, timeoutMs: number): Task<Attempt> {
@@ -226,24 +305,45 @@ function* runTcp(kubelet: KubeletContext, address: string, timeoutMs: number): T
     return { success: true, output: '' };
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
-    return { success: false, output: error.code === 'ETIMEDOUT' ? `dial tcp ${address}: i/o timeout` : error.message };
+    return {
+      success: false,
+      output: error.code === 'ETIMEDOUT' ? `dial tcp ${address}: i/o timeout` : error.message,
+    };
   }
 }
 
 const grpcNotFound = 5;
 
-function* runGrpc(kubelet: KubeletContext, address: string, service: string, timeoutMs: number): Task<Attempt> {
-  const client = new HttpClient(kubelet.host, address, { family: 'probe', timeoutMs, dialTimeoutMs: timeoutMs });
+function* runGrpc(
+  kubelet: KubeletContext,
+  address: string,
+  service: string,
+  timeoutMs: number,
+): Task<Attempt> {
+  const client = new HttpClient(kubelet.host, address, {
+    family: 'probe',
+    timeoutMs,
+    dialTimeoutMs: timeoutMs,
+  });
   try {
     const response = yield* client.call(
       { method: 'POST', path: '/grpc.health.v1.Health/Check', body: { service } },
       { note: 'probe grpc' },
     );
-    const { status, code, message } = (response.body ?? {}) as { status?: string; code?: number; message?: string };
-    if (response.status < 400 && status === 'SERVING') return { success: true, output: 'service healthy' };
-    if (typeof status === 'string') return { success: false, output: `service unhealthy (responded with "${status}")` };
+    const { status, code, message } = (response.body ?? {}) as {
+      status?: string;
+      code?: number;
+      message?: string;
+    };
+    if (response.status < 400 && status === 'SERVING')
+      return { success: true, output: 'service healthy' };
+    if (typeof status === 'string')
+      return { success: false, output: `service unhealthy (responded with "${status}")` };
     if (code === grpcNotFound)
-      return { success: false, output: `error: health rpc probe failed: rpc error: code = NotFound desc = ${message ?? ''}` };
+      return {
+        success: false,
+        output: `error: health rpc probe failed: rpc error: code = NotFound desc = ${message ?? ''}`,
+      };
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
   } finally {
@@ -256,18 +356,31 @@ function* runGrpc(kubelet: KubeletContext, address: string, service: string, tim
   };
 }
 
-function* runExec(kubelet: KubeletContext, cmd: readonly string[], containerId: string, timeoutMs: number): Task<Attempt> {
+function* runExec(
+  kubelet: KubeletContext,
+  cmd: readonly string[],
+  containerId: string,
+  timeoutMs: number,
+): Task<Attempt> {
   try {
     const result = yield* kubelet.runtime.call(
       'RuntimeService/ExecSync',
       { containerId, cmd, timeoutSeconds: timeoutMs / 1000 },
       `exec ${cmd.join(' ')}`,
     );
-    return { success: result.exitCode === 0, output: `${result.stdout}${result.stderr}`, exitCode: result.exitCode, stderr: result.stderr };
+    return {
+      success: result.exitCode === 0,
+      output: `${result.stdout}${result.stderr}`,
+      exitCode: result.exitCode,
+      stderr: result.stderr,
+    };
   } catch (error) {
     if (!(error instanceof RuntimeFailure)) throw error;
     if (error.code === 'DeadlineExceeded')
-      return { success: false, output: `command timed out: "${cmd.join(' ')}" timed out after ${timeoutMs / 1000}s` };
+      return {
+        success: false,
+        output: `command timed out: "${cmd.join(' ')}" timed out after ${timeoutMs / 1000}s`,
+      };
     return { success: false, output: error.message, isError: true };
   }
 }

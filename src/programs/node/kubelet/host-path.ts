@@ -4,7 +4,10 @@ import type { Disk } from '#kernel/host.ts';
 import { installedRuntime, runtimes } from '#wire/runtimes.ts';
 import { MountError } from './projected-files.ts';
 
-/** The disk holds only a few of a distribution's files. So a missing path in the distribution's folders counts as present. */
+/**
+ * The disk holds only a few of a distribution's files. So a missing path in the distribution's
+ * folders counts as present.
+ */
 const ofDistribution =
   /^\/((home|media|mnt|opt|root|srv|tmp)?\/?$|(bin|boot|dev|etc(?!\/kubernetes\/)|lib|lib64|opt\/cni|proc|run|sbin|sys|usr|var)(\/|$))/;
 
@@ -17,16 +20,22 @@ const nouns: Readonly<Record<string, string>> = {
 };
 
 /** The disk keeps a folder through the files in it, or through its mode. */
-export const isOnDisk = (disk: Disk, path: string): boolean => disk.exists(path) || disk.attributes(path).mode !== undefined;
+export const isOnDisk = (disk: Disk, path: string): boolean =>
+  disk.exists(path) || disk.attributes(path).mode !== undefined;
 
 /** Creates the path if its type asks for that. Throws MountError if it has another type. */
 export function prepareHostPath(disk: Disk, { path, type = '' }: HostPathVolumeSource): void {
   // /tmp is world-writable and sticky, as on every distribution.
-  if (path === '/tmp' && disk.attributes(path).mode === undefined) disk.setAttributes(path, { mode: 0o1777 });
+  if (path === '/tmp' && disk.attributes(path).mode === undefined)
+    disk.setAttributes(path, { mode: 0o1777 });
   const wanted = type.replace('OrCreate', '');
   if (!isOnDisk(disk, path)) {
     if (type === 'FileOrCreate') createFile(disk, path);
-    else if (type === '' || type === 'DirectoryOrCreate' || (type === 'Directory' && ofDistribution.test(path)))
+    else if (
+      type === '' ||
+      type === 'DirectoryOrCreate' ||
+      (type === 'Directory' && ofDistribution.test(path))
+    )
       disk.setAttributes(path, { mode: 0o755 });
   }
   if (wanted !== '' && !hasType(disk, path, wanted))
@@ -36,18 +45,24 @@ export function prepareHostPath(disk: Disk, { path, type = '' }: HostPathVolumeS
 /** Unlike a folder, a file is created without its parents. */
 function createFile(disk: Disk, path: string): void {
   const folder = path.replace(/\/[^/]*$/, '') || '/';
-  if (!isOnDisk(disk, folder) && !ofDistribution.test(folder)) throw new MountError(`open ${path}: no such file or directory`);
+  if (!isOnDisk(disk, folder) && !ofDistribution.test(folder))
+    throw new MountError(`open ${path}: no such file or directory`);
   disk.write(path, '');
 }
 
 function hasType(disk: Disk, path: string, type: string): boolean {
   if (disk.read(path) !== undefined) return type === 'File';
   const withoutVar = (socket: string): string => socket.replace(/^(unix:)?(\/var)?/, '');
-  const owner = Object.values(runtimes).find(({ socket }) => withoutVar(socket) === withoutVar(path));
+  const owner = Object.values(runtimes).find(
+    ({ socket }) => withoutVar(socket) === withoutVar(path),
+  );
   if (owner !== undefined) {
     // Docker runs on top of containerd.
     const { name } = installedRuntime(disk);
-    return type === 'Socket' && (owner.name === name || (owner.name === 'containerd' && name === 'docker'));
+    return (
+      type === 'Socket' &&
+      (owner.name === name || (owner.name === 'containerd' && name === 'docker'))
+    );
   }
   if (type === 'Directory') return isOnDisk(disk, path);
   return !disk.exists(path) && ofDistribution.test(path);

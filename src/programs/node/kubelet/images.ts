@@ -1,4 +1,5 @@
-// Sees to it that a container's image is on the node: pull policy, secrets, one pull at a time, back-off.
+// Sees to it that a container's image is on the node: pull policy, secrets, one pull at a time,
+// back-off.
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { Latch, PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -14,7 +15,12 @@ import { podKey, uidOf } from './types.ts';
 import { pauseImage } from '#images/catalog.ts';
 
 export interface ImageProblem {
-  readonly reason: 'ErrImagePull' | 'ImagePullBackOff' | 'ErrImageNeverPull' | 'InvalidImageName' | 'ImageInspectError';
+  readonly reason:
+    | 'ErrImagePull'
+    | 'ImagePullBackOff'
+    | 'ErrImageNeverPull'
+    | 'InvalidImageName'
+    | 'ImageInspectError';
   readonly message: string;
   /** When it may be tried again. */
   readonly retryMs: number;
@@ -46,7 +52,9 @@ export class Images {
 
   /** Removes every image except these and the sandbox image. Throws RuntimeFailure. */
   *removeAllBut(used: readonly string[]): Task<void> {
-    const kept = [...used, pauseImage].map((image) => parseImageName(image)).flatMap((name) => ('problem' in name ? [] : [name.canonical]));
+    const kept = [...used, pauseImage]
+      .map((image) => parseImageName(image))
+      .flatMap((name) => ('problem' in name ? [] : [name.canonical]));
     for (const { id, repoTags, repoDigests } of this.known) {
       const names = [...repoTags, ...repoDigests];
       if (kept.some((name) => names.includes(name) || name.endsWith(id))) continue;
@@ -65,7 +73,8 @@ export class Images {
   /** Returns undefined once the image is present. A problem is also recorded as an event. */
   *ensure(pod: Pod, container: Container): Task<ImageProblem | undefined> {
     const problem = yield* this.#findProblem(pod, container);
-    if (problem !== undefined) this.#kubelet.record(pod, 'Warning', 'Failed', `Error: ${problem.reason}`, container.name);
+    if (problem !== undefined)
+      this.#kubelet.record(pod, 'Warning', 'Failed', `Error: ${problem.reason}`, container.name);
     return problem;
   }
 
@@ -80,15 +89,25 @@ export class Images {
       record('Warning', 'InspectFailed', message);
       return { reason: 'InvalidImageName', message, retryMs: 10_000 };
     }
-    const policy = container.imagePullPolicy ?? (name.tag === 'latest' && name.digest === undefined ? 'Always' : 'IfNotPresent');
+    const policy =
+      container.imagePullPolicy ??
+      (name.tag === 'latest' && name.digest === undefined ? 'Always' : 'IfNotPresent');
     let isPresent = this.#present.has(name.canonical);
     if (!isPresent) {
-      const status = yield* this.#kubelet.runtime.call('ImageService/ImageStatus', { image }, `ImageStatus ${image}`);
+      const status = yield* this.#kubelet.runtime.call(
+        'ImageService/ImageStatus',
+        { image },
+        `ImageStatus ${image}`,
+      );
       isPresent = status.image !== undefined;
       if (isPresent) this.#present.add(name.canonical);
     }
     if (policy !== 'Always' && isPresent) {
-      record('Normal', 'Pulled', `Container image "${image}" already present on machine and can be accessed by the pod`);
+      record(
+        'Normal',
+        'Pulled',
+        `Container image "${image}" already present on machine and can be accessed by the pod`,
+      );
       return undefined;
     }
     if (policy === 'Never') {
@@ -110,7 +129,11 @@ export class Images {
         delayMs: this.#backoff.delay(key),
       });
       const last = this.#lastError.get(key);
-      return { reason: 'ImagePullBackOff', message: last === undefined ? message : `${message}: ErrImagePull: ${last}`, retryMs: waitMs };
+      return {
+        reason: 'ImagePullBackOff',
+        message: last === undefined ? message : `${message}: ErrImagePull: ${last}`,
+        retryMs: waitMs,
+      };
     }
     return yield* this.#pull(pod, container, image, name.canonical, key);
   }
@@ -141,26 +164,51 @@ export class Images {
     else next.set();
   }
 
-  *#pull(pod: Pod, container: Container, image: string, canonical: string, key: string): Task<ImageProblem | undefined> {
+  *#pull(
+    pod: Pod,
+    container: Container,
+    image: string,
+    canonical: string,
+    key: string,
+  ): Task<ImageProblem | undefined> {
     const uid = uidOf(pod);
     const askedMs = this.#host.clock.nowMs();
     this.#kubelet.record(pod, 'Normal', 'Pulling', `Pulling image "${image}"`, container.name);
-    this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.pulling', pod: podKey(pod), uid, container: container.name, image });
+    this.#host.trace.emit<KubeletEvent>({
+      type: 'kubelet.pulling',
+      pod: podKey(pod),
+      uid,
+      container: container.name,
+      image,
+    });
     // serializeImagePulls: one at a time.
     if (this.#kubelet.config.serializeImagePulls) yield* this.#acquirePullSlot();
     const startedMs = this.#host.clock.nowMs();
     let imageRef: string;
     try {
       const auth = findCredentials(this.#kubelet.pullSecrets(pod), canonical);
-      const request: PullImageRequest = { image: canonical, ...(auth === undefined ? {} : { auth }) };
-      imageRef = (yield* this.#kubelet.runtime.call('ImageService/PullImage', request, `PullImage ${image}`)).imageRef;
+      const request: PullImageRequest = {
+        image: canonical,
+        ...(auth === undefined ? {} : { auth }),
+      };
+      imageRef = (yield* this.#kubelet.runtime.call(
+        'ImageService/PullImage',
+        request,
+        `PullImage ${image}`,
+      )).imageRef;
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
       this.#backoff.next(key, this.#host.clock.nowMs());
       // The CRI client drops gRPC's prefix from an error that has no code of its own.
       const message = error.code === 'Unknown' ? error.description : error.message;
       this.#lastError.set(key, message);
-      this.#kubelet.record(pod, 'Warning', 'Failed', `Failed to pull image "${image}": ${message}`, container.name);
+      this.#kubelet.record(
+        pod,
+        'Warning',
+        'Failed',
+        `Failed to pull image "${image}": ${message}`,
+        container.name,
+      );
       this.#host.trace.emit<KubeletEvent>({
         type: 'kubelet.pull-failed',
         pod: podKey(pod),
@@ -170,7 +218,11 @@ export class Images {
         reason: 'ErrImagePull',
         message,
       });
-      return { reason: 'ErrImagePull', message, retryMs: 3000 + this.#host.randomFor(`pull retry ${uid}`).below(2000) };
+      return {
+        reason: 'ErrImagePull',
+        message,
+        retryMs: 3000 + this.#host.randomFor(`pull retry ${uid}`).below(2000),
+      };
     } finally {
       if (this.#kubelet.config.serializeImagePulls) this.#releasePullSlot();
     }
@@ -178,7 +230,10 @@ export class Images {
     this.#present.add(canonical);
     this.#lastError.delete(key);
     if (!this.known.some((each) => each.repoDigests.includes(imageRef))) yield* this.refresh();
-    const size = this.known.find((each) => each.repoTags.includes(canonical) || each.repoDigests.includes(imageRef))?.sizeBytes ?? 0;
+    const size =
+      this.known.find(
+        (each) => each.repoTags.includes(canonical) || each.repoDigests.includes(imageRef),
+      )?.sizeBytes ?? 0;
     this.#kubelet.record(
       pod,
       'Normal',
@@ -193,11 +248,21 @@ export class Images {
 /** Rounded to milliseconds, as the event prints it. */
 const shortDuration = (ms: number): string => formatDuration(Math.round(ms));
 
-/** Credentials for an image's registry from the pod's pull secrets (kubernetes.io/dockerconfigjson). */
-export function findCredentials(secrets: readonly Readonly<Record<string, string>>[], canonical: string): PullImageRequest['auth'] {
+/**
+ * Credentials for an image's registry from the pod's pull secrets (kubernetes.io/dockerconfigjson).
+ */
+export function findCredentials(
+  secrets: readonly Readonly<Record<string, string>>[],
+  canonical: string,
+): PullImageRequest['auth'] {
   const registry = canonical.slice(0, canonical.indexOf('/'));
   for (const secret of secrets) {
-    let auths: Readonly<Record<string, { readonly auth?: string; readonly username?: string; readonly password?: string }>> = {};
+    let auths: Readonly<
+      Record<
+        string,
+        { readonly auth?: string; readonly username?: string; readonly password?: string }
+      >
+    > = {};
     try {
       const config = JSON.parse(secret['.dockerconfigjson'] ?? '{}') as { auths?: typeof auths };
       auths = config.auths ?? {};
@@ -207,7 +272,8 @@ export function findCredentials(secrets: readonly Readonly<Record<string, string
     for (const [server, entry] of Object.entries(auths)) {
       const host = server.replace(/^https?:\/\//, '').replace(/\/.*$/, '');
       if (host !== registry && !(registry === 'docker.io' && host === 'index.docker.io')) continue;
-      if (entry.username !== undefined && entry.password !== undefined) return { username: entry.username, password: entry.password };
+      if (entry.username !== undefined && entry.password !== undefined)
+        return { username: entry.username, password: entry.password };
       const [username = '', password = ''] = (decodeBase64(entry.auth ?? '') ?? '').split(':');
       return { username, password };
     }

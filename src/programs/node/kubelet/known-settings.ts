@@ -1,4 +1,5 @@
-// The names of the real kubelet's flags and configuration keys. `client/settings/known.ts` explains the notation.
+// The names of the real kubelet's flags and configuration keys. `client/settings/known.ts` explains
+// the notation.
 import type { KnownFile, KnownNames } from '#client/settings/known.ts';
 
 export const kubeletFlags: KnownNames = {

@@ -61,10 +61,15 @@ export class Kubelet implements KubeletContext {
     this.runtime = new RuntimeClient(host, config.criSocket);
     this.images = new Images(this);
     this.statuses = new StatusManager(host, client);
-    this.objects = client === undefined ? undefined : new ObjectCache(host, client, (uids) => this.#wakeLater(uids));
+    this.objects =
+      client === undefined
+        ? undefined
+        : new ObjectCache(host, client, (uids) => this.#wakeLater(uids));
     this.mirrors = new MirrorPods(this);
     this.#recorder =
-      client === undefined ? undefined : createEventRecorder(host, client, { component: 'kubelet', instance: config.nodeName });
+      client === undefined
+        ? undefined
+        : createEventRecorder(host, client, { component: 'kubelet', instance: config.nodeName });
     this.machineId = readMachineId(host);
     this.bootId = readBootId(host);
   }
@@ -76,17 +81,23 @@ export class Kubelet implements KubeletContext {
     tasks.spawn('pleg', this.runtime.run());
     const heartbeat = new NodeHeartbeat(this);
     heartbeat.start();
-    if (this.config.shutdownGroups.length > 0) tasks.spawn('shutdown', awaitShutdown(this, heartbeat));
+    if (this.config.shutdownGroups.length > 0)
+      tasks.spawn('shutdown', awaitShutdown(this, heartbeat));
     tasks.spawn('status manager', this.statuses.run());
     if (this.client === undefined) return;
-    if (this.host.disk.read(deviceCheckpoint) !== undefined) this.devices ??= new DeviceClaims(this);
+    if (this.host.disk.read(deviceCheckpoint) !== undefined)
+      this.devices ??= new DeviceClaims(this);
     if (this.config.hasCloudProvider) this.csiNode = new CsiNode(this);
     const { nodeName } = this.config;
-    this.#nodes = startInformer(this.host, this.client, refs.nodes, { fieldSelector: `metadata.name=${nodeName}` });
+    this.#nodes = startInformer(this.host, this.client, refs.nodes, {
+      fieldSelector: `metadata.name=${nodeName}`,
+    });
     this.#nodes.onChange(({ object }) => this.#onNode(object));
     this.#services = startInformer(this.host, this.client, refs.services);
     this.#services.onChange(() => this.host.disk.write(servicesFile, this.services()));
-    this.#pods = startInformer(this.host, this.client, refs.pods, { fieldSelector: `spec.nodeName=${nodeName}` });
+    this.#pods = startInformer(this.host, this.client, refs.pods, {
+      fieldSelector: `spec.nodeName=${nodeName}`,
+    });
     this.#pods.onChange(({ type, object }) => this.#onApiPod(type, object));
     tasks.spawn('usage', watchUsage(this));
     tasks.spawn('clean up', this.#cleanUpOrphans());
@@ -104,7 +115,11 @@ export class Kubelet implements KubeletContext {
 
   allocatable(): Readonly<Record<string, string>> {
     return {
-      ...computeCapacity({ config: this.config, cores: this.host.os.cores, memoryBytes: this.host.os.memoryBytes }).allocatable,
+      ...computeCapacity({
+        config: this.config,
+        cores: this.host.os.cores,
+        memoryBytes: this.host.os.memoryBytes,
+      }).allocatable,
       ...extendedResources(this.node()?.status?.capacity),
     };
   }
@@ -136,37 +151,64 @@ export class Kubelet implements KubeletContext {
 
   // ---------------------------------------------------------------- events
 
-  record(subject: Pod | PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string, container?: string): void {
+  record(
+    subject: Pod | PersistentVolumeClaim,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+    container?: string,
+  ): void {
     if (this.#recorder === undefined) return;
     const { spec } = subject as Pod;
-    const list = (['initContainers', 'ephemeralContainers'] as const).find((each) => spec[each]?.some(({ name }) => name === container));
-    const fieldPath = container === undefined ? undefined : `spec.${list ?? 'containers'}{${container}}`;
-    this.#recorder.event(subject, type, reason, message, fieldPath === undefined ? {} : { fieldPath });
+    const list = (['initContainers', 'ephemeralContainers'] as const).find((each) =>
+      spec[each]?.some(({ name }) => name === container),
+    );
+    const fieldPath =
+      container === undefined ? undefined : `spec.${list ?? 'containers'}{${container}}`;
+    this.#recorder.event(
+      subject,
+      type,
+      reason,
+      message,
+      fieldPath === undefined ? {} : { fieldPath },
+    );
   }
 
   recordNode(type: 'Normal' | 'Warning', reason: string, message: string): void {
     const { nodeName } = this.config;
     // The kubelet names its node by name where others give the uid.
-    this.#recorder?.event({ apiVersion: 'v1', kind: 'Node', metadata: { name: nodeName, uid: nodeName } }, type, reason, message);
+    this.#recorder?.event(
+      { apiVersion: 'v1', kind: 'Node', metadata: { name: nodeName, uid: nodeName } },
+      type,
+      reason,
+      message,
+    );
   }
 
   // ---------------------------------------------------------------- pods
 
   pullSecrets(pod: Pod): readonly Readonly<Record<string, string>>[] {
     const namespace = pod.metadata.namespace ?? 'default';
-    const secrets = (pod.spec.imagePullSecrets ?? []).map((each) => this.objects?.data('secret', namespace, each.name ?? ''));
+    const secrets = (pod.spec.imagePullSecrets ?? []).map((each) =>
+      this.objects?.data('secret', namespace, each.name ?? ''),
+    );
     return secrets.filter((secret) => secret !== undefined);
   }
 
   activePods(except: string): readonly Pod[] {
     const pods: Pod[] = [];
-    for (const [uid, worker] of this.workers) if (uid !== except && worker.isActive) pods.push(worker.pod);
+    for (const [uid, worker] of this.workers)
+      if (uid !== except && worker.isActive) pods.push(worker.pod);
     return pods;
   }
 
   findPod(namespace: string, name: string): PodWorker | undefined {
     for (const worker of this.workers.values())
-      if (worker.pod.metadata.name === name && (worker.pod.metadata.namespace ?? 'default') === namespace) return worker;
+      if (
+        worker.pod.metadata.name === name &&
+        (worker.pod.metadata.namespace ?? 'default') === namespace
+      )
+        return worker;
     return undefined;
   }
 
@@ -184,7 +226,11 @@ export class Kubelet implements KubeletContext {
     const uid = uidOf(pod);
     const worker = this.workers.get(uid);
     if (worker === undefined && change === 'delete') return;
-    if (worker === undefined || change === 'delete' || pod.metadata.deletionTimestamp !== worker.pod.metadata.deletionTimestamp) {
+    if (
+      worker === undefined ||
+      change === 'delete' ||
+      pod.metadata.deletionTimestamp !== worker.pod.metadata.deletionTimestamp
+    ) {
       const changeIfPresent = pod.metadata.deletionTimestamp === undefined ? change : 'delete';
       this.host.trace.emit<KubeletEvent>({
         type: 'kubelet.pod-seen',
@@ -218,22 +264,30 @@ export class Kubelet implements KubeletContext {
     this.workers.get(uid)?.onRuntimeChange(event);
   }
 
-  /** Changed ConfigMaps and Secrets reach their volumes at the pod's next round, within a minute, but never at once. */
+  /**
+   * Changed ConfigMaps and Secrets reach their volumes at the pod's next round, within a minute,
+   * but never at once.
+   */
   #wakeLater(uids: readonly string[]): void {
     for (const uid of uids) {
       const worker = this.workers.get(uid);
-      if (worker !== undefined) worker.remountLater(5000 + this.host.randomFor(`remount ${uid}`).below(55_000));
+      if (worker !== undefined)
+        worker.remountLater(5000 + this.host.randomFor(`remount ${uid}`).below(55_000));
     }
   }
 
-  /** HandlePodCleanups: once all pod sources have synced, removes runtime pods that none of them lists. */
+  /**
+   * HandlePodCleanups: once all pod sources have synced, removes runtime pods that none of them
+   * lists.
+   */
   *#cleanUpOrphans(): Task<void> {
     const pods = this.#pods;
     if (pods === undefined) return;
     yield* pods.waitForSync();
     while (!this.runtime.isListed) yield* this.host.clock.sleep(500);
     yield* this.host.clock.sleep(2000);
-    for (const uid of this.runtime.podUids()) if (!this.workers.has(uid)) yield* this.runtime.removePod(uid);
+    for (const uid of this.runtime.podUids())
+      if (!this.workers.has(uid)) yield* this.runtime.removePod(uid);
     this.devices?.releaseOrphans();
   }
 }
@@ -263,10 +317,18 @@ function readBootId(host: PrivilegedHost): string {
   const mark = host.disk.read(path) as BootMark | undefined;
   const isSame =
     mark !== undefined &&
-    mark.processes.some((seen) => now.some((each) => each.pid === seen.pid && each.startedMs === seen.startedMs && each.pid !== host.pid));
+    mark.processes.some((seen) =>
+      now.some(
+        (each) =>
+          each.pid === seen.pid && each.startedMs === seen.startedMs && each.pid !== host.pid,
+      ),
+    );
   const bootId = isSame
     ? mark.bootId
     : `${host.random.hex(8)}-${host.random.hex(4)}-${host.random.hex(4)}-${host.random.hex(4)}-${host.random.hex(12)}`;
-  host.disk.write(path, { bootId, processes: now.map(({ pid, startedMs }) => ({ pid, startedMs })) } satisfies BootMark);
+  host.disk.write(path, {
+    bootId,
+    processes: now.map(({ pid, startedMs }) => ({ pid, startedMs })),
+  } satisfies BootMark);
   return bootId;
 }

@@ -1,4 +1,5 @@
-// Turns the kubelet's trace events into the log that `journalctl -u kubelet` shows, with upstream's messages.
+// Turns the kubelet's trace events into the log that `journalctl -u kubelet` shows, with upstream's
+// messages.
 import { klog } from '#client/klog.ts';
 import type { Host, Trace, TraceData } from '#kernel/host.ts';
 import type { KubeletEvent } from './events.ts';
@@ -22,7 +23,8 @@ class LoggingTrace implements Trace {
   }
   emit(event: TraceData): number {
     const entry = describe(event as KubeletEvent);
-    if (entry !== undefined) klog(this.#host, entry.level, entry.source, entry.message, entry.values, this.#host.pid);
+    if (entry !== undefined)
+      klog(this.#host, entry.level, entry.source, entry.message, entry.values, this.#host.pid);
     return this.#host.trace.emit(event);
   }
   get cause(): number {
@@ -43,13 +45,22 @@ function describe(event: KubeletEvent): Entry | undefined {
     case 'kubelet.started':
       return info('server.go:1288', 'Started kubelet', {});
     case 'kubelet.registered':
-      return info('kubelet_node_status.go:78', 'Successfully registered node', { node: event.node });
+      return info('kubelet_node_status.go:78', 'Successfully registered node', {
+        node: event.node,
+      });
     case 'kubelet.pod-seen':
-      return info('kubelet.go:2474', `SyncLoop ${changes[event.change]}`, { source: event.source, pods: [event.pod] });
+      return info('kubelet.go:2474', `SyncLoop ${changes[event.change]}`, {
+        source: event.source,
+        pods: [event.pod],
+      });
     case 'kubelet.container-started':
     case 'kubelet.container-died': {
-      const Type = event.type === 'kubelet.container-started' ? 'ContainerStarted' : 'ContainerDied';
-      return info('kubelet.go:2506', 'SyncLoop (PLEG): event for pod', { pod: event.pod, event: { ID: event.uid, Type, Data: event.id } });
+      const Type =
+        event.type === 'kubelet.container-started' ? 'ContainerStarted' : 'ContainerDied';
+      return info('kubelet.go:2506', 'SyncLoop (PLEG): event for pod', {
+        pod: event.pod,
+        event: { ID: event.uid, Type, Data: event.id },
+      });
     }
     case 'kubelet.container-killing':
       return info('kuberuntime_container.go:809', 'Killing container with a grace period', {
@@ -69,12 +80,21 @@ function describe(event: KubeletEvent): Entry | undefined {
             output: event.output,
           });
     case 'kubelet.backoff':
-      return failure(event, `failed to "StartContainer" for "${event.container}" with ${event.what}`);
+      return failure(
+        event,
+        `failed to "StartContainer" for "${event.container}" with ${event.what}`,
+      );
     case 'kubelet.pull-failed':
     case 'kubelet.container-failed':
-      return failure(event, `failed to "StartContainer" for "${event.container}" with ${event.reason}: ${JSON.stringify(event.message)}`);
+      return failure(
+        event,
+        `failed to "StartContainer" for "${event.container}" with ${event.reason}: ${JSON.stringify(event.message)}`,
+      );
     case 'kubelet.sandbox-failed':
-      return failure(event, `failed to "CreatePodSandbox" for "${event.pod}" with CreatePodSandboxError: ${JSON.stringify(event.message)}`);
+      return failure(
+        event,
+        `failed to "CreatePodSandbox" for "${event.pod}" with CreatePodSandboxError: ${JSON.stringify(event.message)}`,
+      );
     case 'kubelet.mount-failed':
       return failure(event, event.message);
     case 'kubelet.api-lost':
@@ -89,8 +109,18 @@ function describe(event: KubeletEvent): Entry | undefined {
   }
 }
 
-const info = (source: string, message: string, values: Entry['values']): Entry => ({ level: 'I', source, message, values });
+const info = (source: string, message: string, values: Entry['values']): Entry => ({
+  level: 'I',
+  source,
+  message,
+  values,
+});
 
 function failure({ pod, uid }: { readonly pod: string; readonly uid: string }, err: string): Entry {
-  return { level: 'E', source: 'pod_workers.go:1301', message: 'Error syncing pod, skipping', values: { err, pod, podUID: uid } };
+  return {
+    level: 'E',
+    source: 'pod_workers.go:1301',
+    message: 'Error syncing pod, skipping',
+    values: { err, pod, podUID: uid },
+  };
 }

@@ -1,4 +1,5 @@
-// kubelet: the agent of a node. Runs the pods that the API server binds to it and those of its manifests folder, and reports on them.
+// kubelet: the agent of a node. Runs the pods that the API server binds to it and those of its
+// manifests folder, and reports on them.
 import type { Host, PrivilegedHost, Program } from '#kernel/host.ts';
 import { loadKubeconfig, type Kubeconfig } from '#client/kubeconfig.ts';
 import { packageVersion } from '#images/releases.ts';
@@ -16,7 +17,11 @@ import { refs } from '#client/resources.ts';
 import { readSettings, recordGaps, type Binary } from '#client/settings/start.ts';
 import { kubeletFlags } from './known-settings.ts';
 
-const binary: Binary = { name: 'kubelet', flags: kubeletFlags, flagErrorPrefix: 'failed to parse kubelet flag: ' };
+const binary: Binary = {
+  name: 'kubelet',
+  flags: kubeletFlags,
+  flagErrorPrefix: 'failed to parse kubelet flag: ',
+};
 
 export const kubelet: Program = {
   name: 'kubelet',
@@ -24,13 +29,20 @@ export const kubelet: Program = {
     const host = withLog(bare);
     const privileged = host as PrivilegedHost;
     const version = packageVersion(host.disk, 'kubelet');
-    const started = readSettings(host, binary, { args, version }, (flags, gaps) => readConfig(privileged, flags, gaps));
+    const started = readSettings(host, binary, { args, version }, (flags, gaps) =>
+      readConfig(privileged, flags, gaps),
+    );
     if (typeof started === 'number') return started;
     const { config } = started;
     let kubeconfig: Kubeconfig | undefined;
     try {
       if (config.kubeconfig !== undefined) {
-        yield* bootstrapIdentity(host, config.kubeconfig, config.bootstrapKubeconfig, config.nodeName);
+        yield* bootstrapIdentity(
+          host,
+          config.kubeconfig,
+          config.bootstrapKubeconfig,
+          config.nodeName,
+        );
         kubeconfig = loadKubeconfig(host, config.kubeconfig);
       }
     } catch (error) {
@@ -56,9 +68,15 @@ export const kubelet: Program = {
             tally: requests,
           });
     if (client !== undefined)
-      recordGaps(host, started, { component: 'kubelet', host: config.nodeName }, (event) => client.create(refs.events, 'default', event));
+      recordGaps(host, started, { component: 'kubelet', host: config.nodeName }, (event) =>
+        client.create(refs.events, 'default', event),
+      );
     host.usage.memoryBytes = 90 << 20;
-    host.trace.emit<KubeletEvent>({ type: 'kubelet.started', node: config.nodeName, standalone: client === undefined });
+    host.trace.emit<KubeletEvent>({
+      type: 'kubelet.started',
+      node: config.nodeName,
+      standalone: client === undefined,
+    });
     const agent = new Kubelet(privileged, config, client, requests);
     host.trace.expose('pods', () =>
       [...agent.workers.values()].map((worker) => ({

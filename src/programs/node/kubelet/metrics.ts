@@ -1,8 +1,16 @@
-// The kubelet's /metrics endpoints. Names, labels and stability follow upstream's reference; only simulated values are included.
+// The kubelet's /metrics endpoints. Names, labels and stability follow upstream's reference; only
+// simulated values are included.
 import { requestsFamily } from '#client/client-metrics.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpResponse } from '#wire/http.ts';
-import { family, metricsAnswer, processFamilies, Counter, type Family, type Sample } from '#wire/metrics.ts';
+import {
+  family,
+  metricsAnswer,
+  processFamilies,
+  Counter,
+  type Family,
+  type Sample,
+} from '#wire/metrics.ts';
 import { buildFamily } from '#images/build-info.ts';
 import { nodeUsage, fetchContainerUsage, type ContainerUsage } from './stats.ts';
 import type { Kubelet } from './kubelet.ts';
@@ -19,7 +27,11 @@ export function* answerMetrics(kubelet: Kubelet, subpath: string): Task<HttpResp
     case 'resource':
       return metricsAnswer(resourceFamilies(kubelet, yield* fetchContainerUsage(kubelet)));
     default:
-      return { status: 404, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: '404 page not found\n' };
+      return {
+        status: 404,
+        headers: { 'content-type': 'text/plain; charset=utf-8' },
+        body: '404 page not found\n',
+      };
   }
 }
 
@@ -47,25 +59,51 @@ function ownFamilies(kubelet: Kubelet): readonly Family[] {
     family('gauge', 'kubelet_node_name', '[ALPHA] Always 1; the label says which node this is.', [
       { labels: { node: config.nodeName }, value: 1 },
     ]),
-    family('gauge', 'kubelet_running_containers', '[ALPHA] Containers of this node, by state.', containers.samples(['container_state'])),
-    family('gauge', 'kubelet_running_pods', '[ALPHA] Pods that have a sandbox which runs.', running),
+    family(
+      'gauge',
+      'kubelet_running_containers',
+      '[ALPHA] Containers of this node, by state.',
+      containers.samples(['container_state']),
+    ),
+    family(
+      'gauge',
+      'kubelet_running_pods',
+      '[ALPHA] Pods that have a sandbox which runs.',
+      running,
+    ),
   ];
 }
 
 function probeFamily(kubelet: Kubelet): Family {
   const found = [...kubelet.workers.values()].flatMap(({ pod: { metadata }, uid, probes }) =>
-    probes.attempts.samples(['container', 'probe_type', 'result']).map(({ labels = {}, value }): Sample => {
-      const { container = '', probe_type = '', result = '' } = labels;
-      return {
-        labels: { container, namespace: metadata.namespace ?? 'default', pod: metadata.name, pod_uid: uid, probe_type, result },
-        value,
-      };
-    }),
+    probes.attempts
+      .samples(['container', 'probe_type', 'result'])
+      .map(({ labels = {}, value }): Sample => {
+        const { container = '', probe_type = '', result = '' } = labels;
+        return {
+          labels: {
+            container,
+            namespace: metadata.namespace ?? 'default',
+            pod: metadata.name,
+            pod_uid: uid,
+            probe_type,
+            result,
+          },
+          value,
+        };
+      }),
   );
-  return family('counter', 'prober_probe_total', '[BETA] Probes of containers, by what they are for and how they ended.', found);
+  return family(
+    'counter',
+    'prober_probe_total',
+    '[BETA] Probes of containers, by what they are for and how they ended.',
+    found,
+  );
 }
 
-const podLabels = ({ worker: { pod } }: ContainerUsage): { readonly namespace: string; readonly pod: string } => ({
+const podLabels = ({
+  worker: { pod },
+}: ContainerUsage): { readonly namespace: string; readonly pod: string } => ({
   namespace: pod.metadata.namespace ?? 'default',
   pod: pod.metadata.name,
 });
@@ -74,7 +112,12 @@ function containerFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): re
   const atMs = kubelet.host.clock.wallMs();
   const rows = (value: (figures: ContainerUsage) => number): readonly Sample[] =>
     all.map((each) => ({
-      labels: { container: each.container.metadata.name, image: each.container.image, name: each.container.id, ...podLabels(each) },
+      labels: {
+        container: each.container.metadata.name,
+        image: each.container.image,
+        name: each.container.id,
+        ...podLabels(each),
+      },
       value: value(each),
       atMs,
     }));
@@ -98,23 +141,40 @@ function containerFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): re
       rows(({ container }) => container.startedAtMs / 1000),
     ),
     family('gauge', 'machine_cpu_cores', 'Cores of the machine.', kubelet.host.os.cores),
-    family('gauge', 'machine_memory_bytes', 'Memory of the machine, in bytes.', kubelet.host.os.memoryBytes),
+    family(
+      'gauge',
+      'machine_memory_bytes',
+      'Memory of the machine, in bytes.',
+      kubelet.host.os.memoryBytes,
+    ),
   ];
 }
 
 function resourceFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): readonly Family[] {
   const atMs = kubelet.host.clock.wallMs();
   const node = nodeUsage(all);
-  const pods = new Map<string, { readonly first: ContainerUsage; cpuMs: number; memoryBytes: number }>();
+  const pods = new Map<
+    string,
+    { readonly first: ContainerUsage; cpuMs: number; memoryBytes: number }
+  >();
   for (const each of all) {
     const sum = pods.get(each.worker.uid) ?? { first: each, cpuMs: 0, memoryBytes: 0 };
     sum.cpuMs += each.cpuMs;
     sum.memoryBytes += each.memoryBytes;
     pods.set(each.worker.uid, sum);
   }
-  const ofContainers = (value: (figures: ContainerUsage) => number, time: { readonly atMs?: number }): readonly Sample[] =>
-    all.map((each) => ({ labels: { container: each.container.metadata.name, ...podLabels(each) }, value: value(each), ...time }));
-  const ofPods = (value: (sum: { readonly cpuMs: number; readonly memoryBytes: number }) => number): readonly Sample[] =>
+  const ofContainers = (
+    value: (figures: ContainerUsage) => number,
+    time: { readonly atMs?: number },
+  ): readonly Sample[] =>
+    all.map((each) => ({
+      labels: { container: each.container.metadata.name, ...podLabels(each) },
+      value: value(each),
+      ...time,
+    }));
+  const ofPods = (
+    value: (sum: { readonly cpuMs: number; readonly memoryBytes: number }) => number,
+  ): readonly Sample[] =>
     [...pods.values()].map((sum) => ({ labels: podLabels(sum.first), value: value(sum), atMs }));
   return [
     family(
@@ -135,10 +195,18 @@ function resourceFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): rea
       '[STABLE] When the container started, in seconds since 1970.',
       ofContainers(({ container }) => container.startedAtMs / 1000, {}),
     ),
-    family('counter', 'node_cpu_usage_seconds_total', '[STABLE] CPU time that the node has used, in core-seconds.', [
-      { value: node.cpuMs / 1000, atMs },
-    ]),
-    family('gauge', 'node_memory_working_set_bytes', '[STABLE] Working set of the node, in bytes.', [{ value: node.memoryBytes, atMs }]),
+    family(
+      'counter',
+      'node_cpu_usage_seconds_total',
+      '[STABLE] CPU time that the node has used, in core-seconds.',
+      [{ value: node.cpuMs / 1000, atMs }],
+    ),
+    family(
+      'gauge',
+      'node_memory_working_set_bytes',
+      '[STABLE] Working set of the node, in bytes.',
+      [{ value: node.memoryBytes, atMs }],
+    ),
     family(
       'counter',
       'pod_cpu_usage_seconds_total',
@@ -151,6 +219,11 @@ function resourceFamilies(kubelet: Kubelet, all: readonly ContainerUsage[]): rea
       '[STABLE] Working set of the pod, in bytes.',
       ofPods(({ memoryBytes }) => memoryBytes),
     ),
-    family('gauge', 'resource_scrape_error', '[STABLE] 1 when the figures of containers could not be read, else 0.', 0),
+    family(
+      'gauge',
+      'resource_scrape_error',
+      '[STABLE] 1 when the figures of containers could not be read, else 0.',
+      0,
+    ),
   ];
 }

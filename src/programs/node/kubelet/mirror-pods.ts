@@ -1,4 +1,5 @@
-// Mirror pods represent static pods in the API. The kubelet creates them with the Node as owner, and recreates a deleted one.
+// Mirror pods represent static pods in the API. The kubelet creates them with the Node as owner,
+// and recreates a deleted one.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { mirrorAnnotation } from '#api/meta/well-known.ts';
 import { refs } from '#client/resources.ts';
@@ -26,7 +27,8 @@ export class MirrorPods {
 
   apiUid(pod: Pod): string | undefined {
     const mirror = this.#mirrors.get(podKey(pod));
-    return mirror?.metadata.annotations?.[mirrorAnnotation] === pod.metadata.annotations?.[hashAnnotation]
+    return mirror?.metadata.annotations?.[mirrorAnnotation] ===
+      pod.metadata.annotations?.[hashAnnotation]
       ? mirror?.metadata.uid
       : undefined;
   }
@@ -35,7 +37,10 @@ export class MirrorPods {
     const key = podKey(mirror);
     if (type === 'delete') this.#mirrors.delete(key);
     else this.#mirrors.set(key, mirror);
-    const worker = this.#kubelet.findPod(mirror.metadata.namespace ?? 'default', mirror.metadata.name);
+    const worker = this.#kubelet.findPod(
+      mirror.metadata.namespace ?? 'default',
+      mirror.metadata.name,
+    );
     if (worker !== undefined && isStaticPod(worker.pod)) {
       this.#kubelet.statuses.setApiUid(worker.uid, this.apiUid(worker.pod));
       if (type === 'update') this.#kubelet.statuses.observe(worker.uid, mirror.status);
@@ -48,14 +53,22 @@ export class MirrorPods {
     const { client } = this.#kubelet;
     if (client === undefined || this.#kubelet.node() === undefined) return;
     const mirror = this.#mirrors.get(podKey(pod));
-    if (mirror !== undefined && mirror.metadata.deletionTimestamp === undefined && this.apiUid(pod) !== undefined) return;
+    if (
+      mirror !== undefined &&
+      mirror.metadata.deletionTimestamp === undefined &&
+      this.apiUid(pod) !== undefined
+    )
+      return;
     this.#spawn(podKey(pod), this.#make(pod, mirror));
   }
 
   /** The static pod is gone: so is its mirror. */
   drop(pod: Pod): void {
     const mirror = this.#mirrors.get(podKey(pod));
-    if (mirror !== undefined && this.#kubelet.findPod(pod.metadata.namespace ?? 'default', pod.metadata.name) === undefined)
+    if (
+      mirror !== undefined &&
+      this.#kubelet.findPod(pod.metadata.namespace ?? 'default', pod.metadata.name) === undefined
+    )
       this.#spawn(podKey(pod), this.#remove(mirror));
   }
 
@@ -88,14 +101,33 @@ export class MirrorPods {
       kind: 'Pod',
       metadata: {
         ...metadata,
-        annotations: { ...metadata.annotations, [mirrorAnnotation]: pod.metadata.annotations?.[hashAnnotation] ?? '' },
-        ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: config.nodeName, uid: uidOf(node), controller: true }],
+        annotations: {
+          ...metadata.annotations,
+          [mirrorAnnotation]: pod.metadata.annotations?.[hashAnnotation] ?? '',
+        },
+        ownerReferences: [
+          {
+            apiVersion: 'v1',
+            kind: 'Node',
+            name: config.nodeName,
+            uid: uidOf(node),
+            controller: true,
+          },
+        ],
       },
       spec: pod.spec,
     };
     try {
-      const made = yield* client.create<Pod>(refs.pods, mirror.metadata.namespace ?? 'default', mirror);
-      this.#kubelet.host.trace.emit<KubeletEvent>({ type: 'kubelet.mirror-created', pod: podKey(pod), uid: uidOf(made) });
+      const made = yield* client.create<Pod>(
+        refs.pods,
+        mirror.metadata.namespace ?? 'default',
+        mirror,
+      );
+      this.#kubelet.host.trace.emit<KubeletEvent>({
+        type: 'kubelet.mirror-created',
+        pod: podKey(pod),
+        uid: uidOf(made),
+      });
     } catch (error) {
       if (!isAlreadyExists(error)) throw error;
     }
@@ -110,7 +142,9 @@ export class MirrorPods {
         kind: 'DeleteOptions',
         apiVersion: 'v1',
         gracePeriodSeconds: 0,
-        ...(mirror.metadata.uid === undefined ? {} : { preconditions: { uid: mirror.metadata.uid } }),
+        ...(mirror.metadata.uid === undefined
+          ? {}
+          : { preconditions: { uid: mirror.metadata.uid } }),
       }),
     );
   }

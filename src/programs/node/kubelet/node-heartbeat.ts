@@ -6,7 +6,13 @@ import { refs, strategicPatch } from '#client/resources.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { formatMicroTime } from '#api/meta/time.ts';
-import { ignoring, isAlreadyExists, isConflict, isNotFound, isRequestError } from '#client/api-error.ts';
+import {
+  ignoring,
+  isAlreadyExists,
+  isConflict,
+  isNotFound,
+  isRequestError,
+} from '#client/api-error.ts';
 import type { KubeletEvent } from './events.ts';
 import type { KubeletContext } from './context.ts';
 import { computeNodeStatus, hasNodeChanged, initialNode, type NodeFacts } from './node-status.ts';
@@ -82,7 +88,9 @@ export class NodeHeartbeat {
       images: images.known,
       pressures: this.#kubelet.eviction.pressures,
       isShuttingDown: this.#kubelet.isShuttingDown,
-      volumesInUse: [...new Set([...this.#kubelet.workers.values()].flatMap(({ volumes }) => volumes.inUse))].sort(),
+      volumesInUse: [
+        ...new Set([...this.#kubelet.workers.values()].flatMap(({ volumes }) => volumes.inUse)),
+      ].sort(),
       nowMs: this.#host.clock.wallMs(),
       machineId: this.#kubelet.machineId,
       bootId: this.#kubelet.bootId,
@@ -99,14 +107,16 @@ export class NodeHeartbeat {
         this.#isLost = false;
       } catch (error) {
         if (!isRequestError(error)) throw error;
-        if (!this.#isLost) this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.api-lost', message: error.message });
+        if (!this.#isLost)
+          this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.api-lost', message: error.message });
         this.#isLost = true;
         if (!this.#isRegistered) {
           yield* this.#host.clock.sleep(1000);
           continue;
         }
       }
-      // fastStatusUpdateOnce: after a start, report the first Ready without waiting for the next period.
+      // fastStatusUpdateOnce: after a start, report the first Ready without waiting for the next
+      // period.
       if (this.#wasReady !== true && this.#host.clock.nowMs() < quickUntilMs) {
         yield* this.#host.clock.sleep(500);
         continue;
@@ -134,10 +144,26 @@ export class NodeHeartbeat {
     this.#isRegistered = true;
     this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.registered', node: config.nodeName });
     this.#kubelet.recordNode('Normal', 'Starting', 'Starting kubelet.');
-    this.#kubelet.recordNode('Normal', 'NodeHasSufficientMemory', `Node ${config.nodeName} status is now: NodeHasSufficientMemory`);
-    this.#kubelet.recordNode('Normal', 'NodeHasNoDiskPressure', `Node ${config.nodeName} status is now: NodeHasNoDiskPressure`);
-    this.#kubelet.recordNode('Normal', 'NodeHasSufficientPID', `Node ${config.nodeName} status is now: NodeHasSufficientPID`);
-    this.#kubelet.recordNode('Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
+    this.#kubelet.recordNode(
+      'Normal',
+      'NodeHasSufficientMemory',
+      `Node ${config.nodeName} status is now: NodeHasSufficientMemory`,
+    );
+    this.#kubelet.recordNode(
+      'Normal',
+      'NodeHasNoDiskPressure',
+      `Node ${config.nodeName} status is now: NodeHasNoDiskPressure`,
+    );
+    this.#kubelet.recordNode(
+      'Normal',
+      'NodeHasSufficientPID',
+      `Node ${config.nodeName} status is now: NodeHasSufficientPID`,
+    );
+    this.#kubelet.recordNode(
+      'Normal',
+      'NodeAllocatableEnforced',
+      'Updated Node Allocatable limit across pods',
+    );
   }
 
   /** Corrects the default labels of an existing node and keeps all others. */
@@ -146,11 +172,20 @@ export class NodeHeartbeat {
     if (client === undefined) return;
     const existing = yield* client.get<Node>(refs.nodes, '', config.nodeName);
     const labels = wanted.metadata.labels ?? {};
-    const isRight = Object.entries(labels).every(([key, value]) => existing.metadata.labels?.[key] === value);
+    const isRight = Object.entries(labels).every(
+      ([key, value]) => existing.metadata.labels?.[key] === value,
+    );
     const before = (existing.status?.nodeInfo as { bootID?: string } | undefined)?.bootID;
     if (before !== undefined && before !== '' && before !== this.#kubelet.bootId)
-      this.#kubelet.recordNode('Warning', 'Rebooted', `Node ${config.nodeName} has been rebooted, boot id: ${this.#kubelet.bootId}`);
-    if (!isRight) yield* client.patch(refs.nodes, '', config.nodeName, strategicPatch, { metadata: { labels } });
+      this.#kubelet.recordNode(
+        'Warning',
+        'Rebooted',
+        `Node ${config.nodeName} has been rebooted, boot id: ${this.#kubelet.bootId}`,
+      );
+    if (!isRight)
+      yield* client.patch(refs.nodes, '', config.nodeName, strategicPatch, {
+        metadata: { labels },
+      });
   }
 
   *#syncStatus(): Task<void> {
@@ -181,7 +216,9 @@ export class NodeHeartbeat {
       { subresource: 'status', query: { timeout: '10s' }, timeoutMs: 10_000 },
     );
     this.#lastReportMs = nowMs;
-    this.#reportAfterMs = config.nodeStatusReportMs * (0.5 + this.#host.randomFor(`status report of ${this.#host.machine}`).next());
+    this.#reportAfterMs =
+      config.nodeStatusReportMs *
+      (0.5 + this.#host.randomFor(`status report of ${this.#host.machine}`).next());
     this.#noteReady(next);
   }
 
@@ -189,7 +226,11 @@ export class NodeHeartbeat {
     if (isSchedulable === this.#isSchedulable) return;
     this.#isSchedulable = isSchedulable;
     const reason = isSchedulable ? 'NodeSchedulable' : 'NodeNotSchedulable';
-    this.#kubelet.recordNode('Normal', reason, `Node ${this.#kubelet.config.nodeName} status is now: ${reason}`);
+    this.#kubelet.recordNode(
+      'Normal',
+      reason,
+      `Node ${this.#kubelet.config.nodeName} status is now: ${reason}`,
+    );
   }
 
   #noteReady(status: NodeStatus): void {
@@ -230,7 +271,9 @@ export class NodeHeartbeat {
           else yield* this.#host.clock.sleep(1000);
         }
       }
-      yield* this.#host.clock.sleep(intervalMs * (1 + 0.04 * this.#host.randomFor(`lease of ${this.#host.machine}`).next()));
+      yield* this.#host.clock.sleep(
+        intervalMs * (1 + 0.04 * this.#host.randomFor(`lease of ${this.#host.machine}`).next()),
+      );
     }
   }
 
@@ -243,7 +286,11 @@ export class NodeHeartbeat {
     const owner =
       node?.metadata.uid === undefined
         ? {}
-        : { ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name: config.nodeName, uid: node.metadata.uid }] };
+        : {
+            ownerReferences: [
+              { apiVersion: 'v1', kind: 'Node', name: config.nodeName, uid: node.metadata.uid },
+            ],
+          };
     const spec = {
       holderIdentity: config.nodeName,
       leaseDurationSeconds: config.leaseDurationSeconds,
@@ -251,7 +298,12 @@ export class NodeHeartbeat {
     };
     if (this.#lease === undefined) {
       try {
-        this.#lease = yield* client.get<Lease>(refs.leases, 'kube-node-lease', config.nodeName, options);
+        this.#lease = yield* client.get<Lease>(
+          refs.leases,
+          'kube-node-lease',
+          config.nodeName,
+          options,
+        );
       } catch (error) {
         if (!isNotFound(error)) throw error;
         this.#lease = yield* client.create<Lease>(
@@ -271,7 +323,11 @@ export class NodeHeartbeat {
     this.#lease = yield* client.update<Lease>(
       refs.leases,
       'kube-node-lease',
-      { ...this.#lease, metadata: merged(owner, this.#lease.metadata), spec: { ...this.#lease.spec, ...spec } },
+      {
+        ...this.#lease,
+        metadata: merged(owner, this.#lease.metadata),
+        spec: { ...this.#lease.spec, ...spec },
+      },
       options,
     );
   }

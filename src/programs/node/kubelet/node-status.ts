@@ -37,7 +37,9 @@ export function computeCapacity(facts: Pick<NodeFacts, 'config' | 'cores' | 'mem
 } {
   const { config } = facts;
   const memoryKi = Math.floor(facts.memoryBytes / 1024);
-  const kept = Math.floor((facts.memoryBytes - config.evictionMemoryBytes - config.reservedMemoryBytes) / 1024);
+  const kept = Math.floor(
+    (facts.memoryBytes - config.evictionMemoryBytes - config.reservedMemoryBytes) / 1024,
+  );
   const pods = String(config.maxPods);
   const cpuMilli = facts.cores * 1000 - config.reservedCpuMilli;
   // In the form that the API server gives back, so that an unchanged node is seen to be unchanged.
@@ -52,7 +54,9 @@ export function computeCapacity(facts: Pick<NodeFacts, 'config' | 'cores' | 'mem
     },
     allocatable: {
       cpu: cpuMilli % 1000 === 0 ? String(cpuMilli / 1000) : `${cpuMilli}m`,
-      'ephemeral-storage': canonicalQuantity(String(rootDisk.sizeBytes - config.evictionNodeFsBytes)),
+      'ephemeral-storage': canonicalQuantity(
+        String(rootDisk.sizeBytes - config.evictionNodeFsBytes),
+      ),
       'hugepages-1Gi': '0',
       'hugepages-2Mi': '0',
       memory: canonicalQuantity(`${kept}Ki`),
@@ -77,7 +81,10 @@ export function computeNodeStatus(facts: NodeFacts, old: NodeStatus | undefined)
     capacity: { ...capacity, ...extended },
     allocatable: { ...allocatable, ...extended },
     conditions: computeConditions(facts, old),
-    addresses: [...facts.config.nodeIPs.map((address) => ({ type: 'InternalIP', address })), { type: 'Hostname', address: facts.hostname }],
+    addresses: [
+      ...facts.config.nodeIPs.map((address) => ({ type: 'InternalIP', address })),
+      { type: 'Hostname', address: facts.hostname },
+    ],
     daemonEndpoints: { kubeletEndpoint: { Port: facts.config.port } },
     nodeInfo: {
       machineID: facts.machineId,
@@ -93,11 +100,16 @@ export function computeNodeStatus(facts: NodeFacts, old: NodeStatus | undefined)
       swap: { capacity: 0 },
     },
     images,
-    ...(facts.volumesInUse.length + (old?.volumesInUse?.length ?? 0) === 0 ? {} : { volumesInUse: facts.volumesInUse }),
+    ...(facts.volumesInUse.length + (old?.volumesInUse?.length ?? 0) === 0
+      ? {}
+      : { volumesInUse: facts.volumesInUse }),
   };
 }
 
-function computeConditions(facts: NodeFacts, old: NodeStatus | undefined): readonly NodeCondition[] {
+function computeConditions(
+  facts: NodeFacts,
+  old: NodeStatus | undefined,
+): readonly NodeCondition[] {
   const problems: string[] = [];
   if (!facts.runtime.isReady) problems.push('[container runtime is down]');
   else if (!facts.runtime.isNetworkReady)
@@ -120,11 +132,31 @@ function computeConditions(facts: NodeFacts, old: NodeStatus | undefined): reado
           message: 'kubelet has sufficient memory available',
         },
     facts.pressures.includes('DiskPressure')
-      ? { type: 'DiskPressure', status: 'True', reason: 'KubeletHasDiskPressure', message: 'kubelet has disk pressure' }
-      : { type: 'DiskPressure', status: 'False', reason: 'KubeletHasNoDiskPressure', message: 'kubelet has no disk pressure' },
-    { type: 'PIDPressure', status: 'False', reason: 'KubeletHasSufficientPID', message: 'kubelet has sufficient PID available' },
+      ? {
+          type: 'DiskPressure',
+          status: 'True',
+          reason: 'KubeletHasDiskPressure',
+          message: 'kubelet has disk pressure',
+        }
+      : {
+          type: 'DiskPressure',
+          status: 'False',
+          reason: 'KubeletHasNoDiskPressure',
+          message: 'kubelet has no disk pressure',
+        },
+    {
+      type: 'PIDPressure',
+      status: 'False',
+      reason: 'KubeletHasSufficientPID',
+      message: 'kubelet has sufficient PID available',
+    },
     problems.length === 0
-      ? { type: 'Ready', status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' }
+      ? {
+          type: 'Ready',
+          status: 'True',
+          reason: 'KubeletReady',
+          message: 'kubelet is posting ready status',
+        }
       : { type: 'Ready', status: 'False', reason: 'KubeletNotReady', message: problems.join(', ') },
   ];
   const now = formatTime(facts.nowMs);
@@ -145,7 +177,11 @@ function computeConditions(facts: NodeFacts, old: NodeStatus | undefined): reado
 }
 
 /** Whether anything but the heartbeat times differs. */
-export function hasNodeChanged(old: NodeStatus | undefined, next: NodeStatus, equal: (a: unknown, b: unknown) => boolean): boolean {
+export function hasNodeChanged(
+  old: NodeStatus | undefined,
+  next: NodeStatus,
+  equal: (a: unknown, b: unknown) => boolean,
+): boolean {
   const strip = (status: NodeStatus | undefined): unknown => ({
     ...status,
     conditions: status?.conditions?.map(({ lastHeartbeatTime: _, ...rest }) => rest),
@@ -173,8 +209,15 @@ export function initialNode(facts: NodeFacts): Node {
   return {
     apiVersion: 'v1',
     kind: 'Node',
-    metadata: { name: config.nodeName, labels, annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' } },
-    spec: definedFields({ taints: nonEmpty(config.registerWithTaints), providerID: config.providerId }),
+    metadata: {
+      name: config.nodeName,
+      labels,
+      annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
+    },
+    spec: definedFields({
+      taints: nonEmpty(config.registerWithTaints),
+      providerID: config.providerId,
+    }),
     status: computeNodeStatus(facts, undefined),
   };
 }

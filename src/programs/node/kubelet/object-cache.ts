@@ -1,5 +1,5 @@
-// ConfigMaps and Secrets that pods of this node use: each is watched alone (as the node authoriser demands) while at least one pod needs
-// it.
+// ConfigMaps and Secrets that pods of this node use: each is watched alone (as the node authoriser
+// demands) while at least one pod needs it.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -34,12 +34,19 @@ export class ObjectCache {
   }
 
   /** Starts watching the objects that the pod refers to. */
-  acquire(podUid: string, namespace: string, references: readonly (readonly [ObjectKind, string])[]): void {
+  acquire(
+    podUid: string,
+    namespace: string,
+    references: readonly (readonly [ObjectKind, string])[],
+  ): void {
     for (const [kind, name] of references) {
       const key = `${kind}/${namespace}/${name}`;
       let entry = this.#entries.get(key);
       if (entry === undefined) {
-        const informer = startInformer(this.#host, this.#client, refs[kind], { namespace, fieldSelector: `metadata.name=${name}` });
+        const informer = startInformer(this.#host, this.#client, refs[kind], {
+          namespace,
+          fieldSelector: `metadata.name=${name}`,
+        });
         const made: Entry = { informer, users: new Set() };
         informer.onChange((change) => {
           if (change.type !== 'add' || informer.synced) this.#onChange([...made.users]);
@@ -58,9 +65,13 @@ export class ObjectCache {
     }
   }
 
-  /** Waits until everything that the pod refers to has been looked up once; false after `timeoutMs`. */
+  /**
+   * Waits until everything that the pod refers to has been looked up once; false after `timeoutMs`.
+   */
   *waitFor(podUid: string, timeoutMs: number): Task<boolean> {
-    const missing = [...this.#entries.values()].filter((entry) => entry.users.has(podUid) && !entry.informer.synced);
+    const missing = [...this.#entries.values()].filter(
+      (entry) => entry.users.has(podUid) && !entry.informer.synced,
+    );
     if (missing.length === 0) return true;
     const done = yield* this.#host.tasks.timeout(
       timeoutMs,
@@ -73,8 +84,14 @@ export class ObjectCache {
   }
 
   /** Decoded data; undefined when there is no such object. */
-  data(kind: ObjectKind, namespace: string, name: string): Readonly<Record<string, string>> | undefined {
-    const object: ApiObject | undefined = this.#entries.get(`${kind}/${namespace}/${name}`)?.informer.get(`${namespace}/${name}`);
+  data(
+    kind: ObjectKind,
+    namespace: string,
+    name: string,
+  ): Readonly<Record<string, string>> | undefined {
+    const object: ApiObject | undefined = this.#entries
+      .get(`${kind}/${namespace}/${name}`)
+      ?.informer.get(`${namespace}/${name}`);
     if (object === undefined) return undefined;
     return dataOf({ ...object, kind: kind === 'secret' ? 'Secret' : 'ConfigMap' });
   }
@@ -94,7 +111,11 @@ export function referencesOf(pod: Pod): readonly (readonly [ObjectKind, string])
     addSource(volume as VolumeSource);
     for (const source of volume.projected?.sources ?? []) addSource(source);
   }
-  for (const container of [...(pod.spec.initContainers ?? []), ...pod.spec.containers, ...(pod.spec.ephemeralContainers ?? [])]) {
+  for (const container of [
+    ...(pod.spec.initContainers ?? []),
+    ...pod.spec.containers,
+    ...(pod.spec.ephemeralContainers ?? []),
+  ]) {
     for (const from of container.envFrom ?? []) {
       add('configmap', from.configMapRef?.name);
       add('secret', from.secretRef?.name);

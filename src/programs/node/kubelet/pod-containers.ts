@@ -1,4 +1,5 @@
-// Syncs one pod's sandbox and containers with its spec, like kuberuntime's SyncPod. actions.ts decides the actions.
+// Syncs one pod's sandbox and containers with its spec, like kuberuntime's SyncPod. actions.ts
+// decides the actions.
 import type { Container } from '#api/generated/core-v1.ts';
 import type { RuntimeClass } from '#api/generated/node-v1.ts';
 import { isRequestError } from '#client/api-error.ts';
@@ -51,26 +52,40 @@ export class PodContainers {
       startupFailed: probes.startupFailed,
       isStarted: (id) => {
         const status = this.#runtime.containers.find((each) => each.id === id);
-        const container = status === undefined ? undefined : containerNamed(this.#owner.pod, status.metadata.name);
+        const container =
+          status === undefined ? undefined : containerNamed(this.#owner.pod, status.metadata.name);
         return container === undefined || probes.isStarted(container, id);
       },
     });
     if (actions.killPod) {
       const hadSandbox = actions.sandboxId !== undefined;
       if (hadSandbox && actions.createSandbox)
-        this.#kubelet.record(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
+        this.#kubelet.record(
+          pod,
+          'Normal',
+          'SandboxChanged',
+          'Pod sandbox changed, it will be killed and re-created.',
+        );
       yield* this.#clear();
       if (!actions.createSandbox) return;
     }
-    for (const each of actions.killPod ? [] : actions.containersToKill) yield* termination.kill(each);
+    for (const each of actions.killPod ? [] : actions.containersToKill)
+      yield* termination.kill(each);
     const { devices } = this.#kubelet;
     // Upstream tries again at the pod's next periodic sync.
-    if (actions.createSandbox && devices !== undefined && !(yield* devices.prepare(pod))) return this.#owner.requeueAfter(60_000);
-    const sandboxId = actions.createSandbox ? yield* this.#createSandbox(actions.attempt) : actions.sandboxId;
+    if (actions.createSandbox && devices !== undefined && !(yield* devices.prepare(pod)))
+      return this.#owner.requeueAfter(60_000);
+    const sandboxId = actions.createSandbox
+      ? yield* this.#createSandbox(actions.attempt)
+      : actions.sandboxId;
     if (sandboxId === undefined) return;
-    const ip = pod.spec.hostNetwork === true ? (this.#kubelet.addresses[0] ?? '') : (readySandbox(this.#runtime)?.ip ?? '');
+    const ip =
+      pod.spec.hostNetwork === true
+        ? (this.#kubelet.addresses[0] ?? '')
+        : (readySandbox(this.#runtime)?.ip ?? '');
     const due = [
-      // As upstream, ephemeral containers start first, so that a pod whose containers fail can be debugged.
+      // As upstream, ephemeral containers start first, so that a pod whose containers fail can be
+      // debugged.
       ...actions.ephemeralToStart.map((index) => pod.spec.ephemeralContainers?.[index]),
       ...actions.initContainersToStart.map((index) => pod.spec.initContainers?.[index]),
       ...actions.containersToStart.map((index) => pod.spec.containers[index]),
@@ -100,7 +115,12 @@ export class PodContainers {
   *#removeForRestart(): Task<void> {
     const { containers } = this.#runtime;
     for (const { id, metadata } of containers.filter(({ state }) => state === 'CONTAINER_RUNNING'))
-      yield* this.#owner.termination.kill({ id, name: metadata.name, message: '', reason: 'restart-all' });
+      yield* this.#owner.termination.kill({
+        id,
+        name: metadata.name,
+        message: '',
+        reason: 'restart-all',
+      });
     for (const status of containers) yield* this.#remove(status);
     // Upstream sees the removal at its next listing of the runtime.
     yield* this.#host.clock.sleep(1000);
@@ -111,10 +131,17 @@ export class PodContainers {
   *#clear(): Task<void> {
     const running = this.#runtime.containers.filter((each) => each.state === 'CONTAINER_RUNNING');
     for (const status of running)
-      yield* this.#owner.termination.kill({ id: status.id, name: status.metadata.name, message: '', reason: 'pod' });
+      yield* this.#owner.termination.kill({
+        id: status.id,
+        name: status.metadata.name,
+        message: '',
+        reason: 'pod',
+      });
     for (const sandbox of this.#runtime.sandboxes)
       if (sandbox.state === 'SANDBOX_READY')
-        yield* this.#kubelet.runtime.call('RuntimeService/StopPodSandbox', { podSandboxId: sandbox.id });
+        yield* this.#kubelet.runtime.call('RuntimeService/StopPodSandbox', {
+          podSandboxId: sandbox.id,
+        });
   }
 
   /** Returns undefined if the pod's settings do not allow a sandbox. */
@@ -122,17 +149,44 @@ export class PodContainers {
     const { pod, uid } = this.#owner;
     try {
       let config = makeSandboxConfig(this.#kubelet, pod, attempt);
-      if (pod.spec.runtimeClassName) config = { ...config, runtimeHandler: yield* this.#findHandler(pod.spec.runtimeClassName) };
-      const reply = yield* this.#kubelet.runtime.call('RuntimeService/RunPodSandbox', { config }, `RunPodSandbox ${podKey(pod)}`);
+      if (pod.spec.runtimeClassName)
+        config = { ...config, runtimeHandler: yield* this.#findHandler(pod.spec.runtimeClassName) };
+      const reply = yield* this.#kubelet.runtime.call(
+        'RuntimeService/RunPodSandbox',
+        { config },
+        `RunPodSandbox ${podKey(pod)}`,
+      );
       // Wait for the runtime's sandbox event, because the containers need the pod's address.
-      for (let n = 0; n < 50 && readySandbox(this.#runtime) === undefined; n++) yield* this.#host.clock.sleep(2);
+      for (let n = 0; n < 50 && readySandbox(this.#runtime) === undefined; n++)
+        yield* this.#host.clock.sleep(2);
       const ip = readySandbox(this.#runtime)?.ip ?? '';
-      this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.sandbox-created', pod: podKey(pod), uid, sandbox: reply.podSandboxId, ip });
+      this.#host.trace.emit<KubeletEvent>({
+        type: 'kubelet.sandbox-created',
+        pod: podKey(pod),
+        uid,
+        sandbox: reply.podSandboxId,
+        ip,
+      });
       return reply.podSandboxId;
     } catch (error) {
-      if (!(error instanceof RuntimeFailure || error instanceof ConfigError || isRequestError(error))) throw error;
-      this.#kubelet.record(pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${error.message}`);
-      this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.sandbox-failed', pod: podKey(pod), uid, message: error.message });
+      if (!(
+        error instanceof RuntimeFailure ||
+        error instanceof ConfigError ||
+        isRequestError(error)
+      ))
+        throw error;
+      this.#kubelet.record(
+        pod,
+        'Warning',
+        'FailedCreatePodSandBox',
+        `Failed to create pod sandbox: ${error.message}`,
+      );
+      this.#host.trace.emit<KubeletEvent>({
+        type: 'kubelet.sandbox-failed',
+        pod: podKey(pod),
+        uid,
+        message: error.message,
+      });
       if (error instanceof RuntimeFailure) throw error;
       this.#owner.requeueAfter(10_000);
       return undefined;
@@ -143,25 +197,46 @@ export class PodContainers {
   *#findHandler(runtimeClass: string): Task<string> {
     const { client } = this.#kubelet;
     if (client === undefined) throw new ConfigError(`RuntimeClass "${runtimeClass}" not found`);
-    return (yield* client.get<RuntimeClass>({ group: 'node.k8s.io', version: 'v1', resource: 'runtimeclasses' }, '', runtimeClass)).handler;
+    return (yield* client.get<RuntimeClass>(
+      { group: 'node.k8s.io', version: 'v1', resource: 'runtimeclasses' },
+      '',
+      runtimeClass,
+    )).handler;
   }
 
-  /** Resizes running containers to their spec if the node has room. Returns whether anything changed. */
+  /**
+   * Resizes running containers to their spec if the node has room. Returns whether anything
+   * changed.
+   */
   *resize(): Task<boolean> {
     const { pod, uid, resources, report, termination } = this.#owner;
     const kubelet = this.#kubelet;
-    const decision = decideResize(resources.actual(pod), pod, kubelet.allocatable(), () => kubelet.activePods(uid));
+    const decision = decideResize(resources.actual(pod), pod, kubelet.allocatable(), () =>
+      kubelet.activePods(uid),
+    );
     if (decision.kind === 'nothing') {
       report.noteResize(undefined);
       return false;
     }
     if (decision.kind === 'pending') {
-      if (report.noteResize({ type: 'PodResizePending', reason: decision.reason, message: decision.message }))
-        kubelet.record(pod, 'Warning', `Resize${decision.reason}`, resizeText(decision.reason, pod, decision.message));
+      if (
+        report.noteResize({
+          type: 'PodResizePending',
+          reason: decision.reason,
+          message: decision.message,
+        })
+      )
+        kubelet.record(
+          pod,
+          'Warning',
+          `Resize${decision.reason}`,
+          resizeText(decision.reason, pod, decision.message),
+        );
       if (decision.reason === 'Deferred') this.#owner.requeueAfter(10_000);
       return false;
     }
-    if (resources.condition?.type !== 'PodResizeInProgress') kubelet.record(pod, 'Normal', 'ResizeStarted', resizeText('started', pod));
+    if (resources.condition?.type !== 'PodResizeInProgress')
+      kubelet.record(pod, 'Normal', 'ResizeStarted', resizeText('started', pod));
     const problem = yield* this.#belowUsage(decision.resizes);
     if (problem !== undefined) {
       if (report.noteResize({ type: 'PodResizeInProgress', reason: 'Error', message: problem }))
@@ -194,16 +269,22 @@ export class PodContainers {
     return true;
   }
 
-  /** Finds a container whose memory use exceeds its new limit. The limit is not lowered until usage drops. */
+  /**
+   * Finds a container whose memory use exceeds its new limit. The limit is not lowered until usage
+   * drops.
+   */
   *#belowUsage(resizes: readonly ContainerResize[]): Task<string | undefined> {
-    const limits = resizes.filter(({ container, restart }) => !restart && container.resources?.limits?.['memory'] !== undefined);
+    const limits = resizes.filter(
+      ({ container, restart }) => !restart && container.resources?.limits?.['memory'] !== undefined,
+    );
     if (limits.length === 0) return undefined;
     const { stats } = yield* this.#kubelet.runtime.call('RuntimeService/ListContainerStats', {});
     for (const { container } of limits) {
       const id = latestContainer(this.#runtime, container.name)?.id;
       const used = stats.find((each) => each.id === id)?.memoryBytes ?? 0;
       const limit = wholeValue(container.resources?.limits?.['memory'] ?? '0');
-      if (limit < used) return `attempting to set container "${container.name}" memory limit (${limit}) below current usage (${used})`;
+      if (limit < used)
+        return `attempting to set container "${container.name}" memory limit (${limit}) below current usage (${used})`;
     }
     return undefined;
   }
@@ -212,12 +293,16 @@ export class PodContainers {
   *removeAll(): Task<void> {
     for (const container of this.#runtime.containers) yield* this.#remove(container);
     for (const sandbox of this.#runtime.sandboxes)
-      yield* this.#kubelet.runtime.call('RuntimeService/RemovePodSandbox', { podSandboxId: sandbox.id });
+      yield* this.#kubelet.runtime.call('RuntimeService/RemovePodSandbox', {
+        podSandboxId: sandbox.id,
+      });
   }
 
   /** MaxPerPodContainer 1: of each container one dead instance is kept, for its logs. */
   *#removeOld(container: Container): Task<void> {
-    const dead = this.#runtime.containers.filter((each) => each.metadata.name === container.name && each.state === 'CONTAINER_EXITED');
+    const dead = this.#runtime.containers.filter(
+      (each) => each.metadata.name === container.name && each.state === 'CONTAINER_EXITED',
+    );
     for (const old of dead.slice(1)) yield* this.#remove(old);
   }
 

@@ -60,7 +60,9 @@ export class PodReport {
     this.#status = status;
   }
 
-  /** Recomputes the status if its inputs have changed, and sends any difference to the API server. */
+  /**
+   * Recomputes the status if its inputs have changed, and sends any difference to the API server.
+   */
   publish(): void {
     const { pod, uid, probes, resources, isTerminated } = this.#subject;
     const seen = this.#kubelet.runtime.pod(uid);
@@ -109,7 +111,10 @@ export class PodReport {
     } as const;
     this.#status = {
       ...this.#status,
-      conditions: [...(this.#status?.conditions ?? []).filter(({ type }) => type !== condition.type), condition],
+      conditions: [
+        ...(this.#status?.conditions ?? []).filter(({ type }) => type !== condition.type),
+        condition,
+      ],
     };
   }
 
@@ -156,7 +161,9 @@ export class PodReport {
     this.#status = status;
     const { pod, uid, source } = this.#subject;
     const containers = (status.containerStatuses ?? []).map((each) => {
-      const state = (['running', 'terminated'] as const).find((name) => each.state[name] !== undefined) ?? 'waiting';
+      const state =
+        (['running', 'terminated'] as const).find((name) => each.state[name] !== undefined) ??
+        'waiting';
       return {
         name: each.name,
         state,
@@ -165,7 +172,8 @@ export class PodReport {
         restarts: each.restartCount,
       };
     });
-    const ready = status.conditions?.find((condition) => condition.type === 'Ready')?.status === 'True';
+    const ready =
+      status.conditions?.find((condition) => condition.type === 'Ready')?.status === 'True';
     this.#kubelet.host.trace.emit<KubeletEvent>({
       type: 'kubelet.status',
       pod: podKey(pod),
@@ -183,8 +191,13 @@ export class PodReport {
       pod,
       resources: { condition },
     } = this.#subject;
-    const conditions = (status.conditions ?? []).filter(({ type }) => type !== 'PodResizePending' && type !== 'PodResizeInProgress');
-    if (condition === undefined) return conditions.length === (status.conditions ?? []).length ? status : { ...status, conditions };
+    const conditions = (status.conditions ?? []).filter(
+      ({ type }) => type !== 'PodResizePending' && type !== 'PodResizeInProgress',
+    );
+    if (condition === undefined)
+      return conditions.length === (status.conditions ?? []).length
+        ? status
+        : { ...status, conditions };
     const { generation } = pod.metadata;
     return {
       ...status,

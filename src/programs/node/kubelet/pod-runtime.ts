@@ -33,21 +33,32 @@ export function applyEvent(runtime: PodRuntime, event: ContainerEvent): PodRunti
   const isSandbox = event.containerId === event.podSandboxId;
   if (isSandbox) {
     const others = runtime.sandboxes.filter((sandbox) => sandbox.id !== event.podSandboxId);
-    return { ...runtime, sandboxes: event.sandbox === undefined ? others : sortSandboxes([event.sandbox, ...others]) };
+    return {
+      ...runtime,
+      sandboxes: event.sandbox === undefined ? others : sortSandboxes([event.sandbox, ...others]),
+    };
   }
   const others = runtime.containers.filter((container) => container.id !== event.containerId);
-  return { ...runtime, containers: event.container === undefined ? others : sortContainers([event.container, ...others]) };
+  return {
+    ...runtime,
+    containers:
+      event.container === undefined ? others : sortContainers([event.container, ...others]),
+  };
 }
 
 export function sortSandboxes(sandboxes: readonly PodSandboxStatus[]): readonly PodSandboxStatus[] {
   return sandboxes.length < 2
     ? sandboxes
-    : [...sandboxes].sort((a, b) => b.metadata.attempt - a.metadata.attempt || b.createdAtMs - a.createdAtMs);
+    : [...sandboxes].sort(
+        (a, b) => b.metadata.attempt - a.metadata.attempt || b.createdAtMs - a.createdAtMs,
+      );
 }
 
 /** Sorts newest first, by attempt, because a machine's clock may go back. */
 export function sortContainers(containers: readonly ContainerStatus[]): readonly ContainerStatus[] {
   return containers.length < 2
     ? containers
-    : [...containers].sort((a, b) => b.metadata.attempt - a.metadata.attempt || b.createdAtMs - a.createdAtMs);
+    : [...containers].sort(
+        (a, b) => b.metadata.attempt - a.metadata.attempt || b.createdAtMs - a.createdAtMs,
+      );
 }

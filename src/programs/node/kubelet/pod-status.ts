@@ -1,10 +1,22 @@
 // The API status of a pod, worked out from its spec and from the runtime's state. Pure.
-import type { Container, ContainerState, ContainerStatus, Pod, PodCondition, PodStatus } from '#api/generated/core-v1.ts';
+import type {
+  Container,
+  ContainerState,
+  ContainerStatus,
+  Pod,
+  PodCondition,
+  PodStatus,
+} from '#api/generated/core-v1.ts';
 import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
 import { formatTime, parseTime } from '#api/meta/time.ts';
 import type { ContainerStatus as RuntimeStatus } from '#wire/cri.ts';
 import { decideRestart, decideRestartAll } from './actions.ts';
-import { latestContainer, type PodRuntime, previousContainer, readySandbox } from './pod-runtime.ts';
+import {
+  latestContainer,
+  type PodRuntime,
+  previousContainer,
+  readySandbox,
+} from './pod-runtime.ts';
 import { isSidecar, type PodPhase } from './types.ts';
 import { mayRestartAll, restartsAfter } from '#api/core/restart-rules.ts';
 
@@ -32,14 +44,25 @@ export function computePodStatus(inputs: StatusInputs): PodStatus {
   const { pod, runtime, old } = inputs;
   const initContainers = pod.spec.initContainers ?? [];
   const hasInit = initContainers.length > 0;
-  const initContainerStatuses = initContainers.map((container) => computeContainerStatus(inputs, container, 'PodInitializing', true));
+  const initContainerStatuses = initContainers.map((container) =>
+    computeContainerStatus(inputs, container, 'PodInitializing', true),
+  );
   const containerStatuses = pod.spec.containers.map((container) =>
-    computeContainerStatus(inputs, container, hasInit ? 'PodInitializing' : 'ContainerCreating', false),
+    computeContainerStatus(
+      inputs,
+      container,
+      hasInit ? 'PodInitializing' : 'ContainerCreating',
+      false,
+    ),
   );
   const ephemeral = (pod.spec.ephemeralContainers ?? [])
     .map((container) => computeContainerStatus(inputs, container, 'ContainerCreating', false))
     .map((state) => ({ ...state, ready: false, started: false }));
-  let phase = computePhase(pod, [...initContainerStatuses, ...containerStatuses], inputs.isTerminal);
+  let phase = computePhase(
+    pod,
+    [...initContainerStatuses, ...containerStatuses],
+    inputs.isTerminal,
+  );
   if (!inputs.isTerminal && decideRestartAll(pod, runtime)) phase = 'Running';
   // A pod that has ended never lives again.
   if (old?.phase === 'Failed' || old?.phase === 'Succeeded') phase = old.phase;
@@ -47,7 +70,9 @@ export function computePodStatus(inputs: StatusInputs): PodStatus {
   const reason = inputs.failure?.reason ?? (phase === 'Failed' ? old?.reason : undefined);
   const message = inputs.failure?.message ?? (phase === 'Failed' ? old?.message : undefined);
   const ip =
-    pod.spec.hostNetwork === true ? inputs.hostIPs[0] : (readySandbox(runtime)?.ip ?? (old?.podIP === undefined ? undefined : old.podIP));
+    pod.spec.hostNetwork === true
+      ? inputs.hostIPs[0]
+      : (readySandbox(runtime)?.ip ?? (old?.podIP === undefined ? undefined : old.podIP));
   const generation = pod.metadata.generation;
   return definedFields({
     observedGeneration: generation,
@@ -69,21 +94,42 @@ export function computePodStatus(inputs: StatusInputs): PodStatus {
 
 // ---------------------------------------------------------------- containers
 
-/** A container is lost if the API knew it but the runtime no longer does. Undefined if it is not lost or will start again. */
+/**
+ * A container is lost if the API knew it but the runtime no longer does. Undefined if it is not
+ * lost or will start again.
+ */
 function stateOfLostContainer(
   { pod, isTerminal }: StatusInputs,
   container: Container,
   known: ContainerStatus | undefined,
 ): ContainerState | undefined {
-  const hasRun = known !== undefined && (known.state.running !== undefined || known.containerID !== undefined);
+  const hasRun =
+    known !== undefined && (known.state.running !== undefined || known.containerID !== undefined);
   if (!hasRun) return undefined;
-  if (known.state.terminated !== undefined && (isTerminal || !decideRestart(pod, container, undefined))) return known.state;
+  if (
+    known.state.terminated !== undefined &&
+    (isTerminal || !decideRestart(pod, container, undefined))
+  )
+    return known.state;
   if (!isTerminal) return undefined;
   const message = 'The container could not be located when the pod was terminated';
-  return { terminated: { exitCode: 137, reason: 'ContainerStatusUnknown', message, startedAt: null, finishedAt: null } };
+  return {
+    terminated: {
+      exitCode: 137,
+      reason: 'ContainerStatusUnknown',
+      message,
+      startedAt: null,
+      finishedAt: null,
+    },
+  };
 }
 
-function computeContainerStatus(inputs: StatusInputs, container: Container, waitingReason: string, isInit: boolean): ContainerStatus {
+function computeContainerStatus(
+  inputs: StatusInputs,
+  container: Container,
+  waitingReason: string,
+  isInit: boolean,
+): ContainerStatus {
   const { pod, runtime } = inputs;
   const status = latestContainer(runtime, container.name);
   const known = [
@@ -92,11 +138,26 @@ function computeContainerStatus(inputs: StatusInputs, container: Container, wait
     ...(inputs.old?.ephemeralContainerStatuses ?? []),
   ].find((each) => each.name === container.name);
   const extras = computeExtras(container);
-  if (status === undefined && known?.containerID !== undefined && !inputs.isTerminal && mayRestartAll(pod.spec)) {
-    const why = { reason: 'RestartingAllContainers', message: 'The container is removed because RestartAllContainers in place' };
+  if (
+    status === undefined &&
+    known?.containerID !== undefined &&
+    !inputs.isTerminal &&
+    mayRestartAll(pod.spec)
+  ) {
+    const why = {
+      reason: 'RestartingAllContainers',
+      message: 'The container is removed because RestartAllContainers in place',
+    };
     const { containerID: _removed, ...rest } = known;
     const lastState = { terminated: { ...why, exitCode: 137, startedAt: null, finishedAt: null } };
-    return { ...rest, state: { waiting: why }, lastState, ready: false, started: false, restartCount: known.restartCount + 1 };
+    return {
+      ...rest,
+      state: { waiting: why },
+      lastState,
+      ready: false,
+      started: false,
+      restartCount: known.restartCount + 1,
+    };
   }
   if (status === undefined) {
     const state = stateOfLostContainer(inputs, container, known) ?? {
@@ -117,9 +178,11 @@ function computeContainerStatus(inputs: StatusInputs, container: Container, wait
   const id = `${inputs.runtimeName}://${status.id}`;
   const previous = previousContainer(runtime, container.name);
   let state: ContainerState;
-  let lastState: ContainerState = previous === undefined ? {} : { terminated: terminatedState(inputs, previous) };
+  let lastState: ContainerState =
+    previous === undefined ? {} : { terminated: terminatedState(inputs, previous) };
   const waiting = inputs.waiting.get(container.name);
-  if (status.state === 'CONTAINER_RUNNING') state = { running: { startedAt: formatTime(status.startedAtMs) } };
+  if (status.state === 'CONTAINER_RUNNING')
+    state = { running: { startedAt: formatTime(status.startedAtMs) } };
   else if (status.state === 'CONTAINER_EXITED') {
     const terminated = { terminated: terminatedState(inputs, status) };
     const restarts =
@@ -151,7 +214,10 @@ function computeContainerStatus(inputs: StatusInputs, container: Container, wait
   };
 }
 
-function terminatedState(inputs: StatusInputs, status: RuntimeStatus): NonNullable<ContainerState['terminated']> {
+function terminatedState(
+  inputs: StatusInputs,
+  status: RuntimeStatus,
+): NonNullable<ContainerState['terminated']> {
   return {
     exitCode: status.exitCode,
     reason: status.reason,
@@ -186,7 +252,10 @@ function computeExtras(container: Container): Partial<ContainerStatus> {
 
 // ---------------------------------------------------------------- phase
 
-function initProgress(container: Container, status: ContainerStatus | undefined): 'pending' | 'failed' | 'done' {
+function initProgress(
+  container: Container,
+  status: ContainerStatus | undefined,
+): 'pending' | 'failed' | 'done' {
   if (status === undefined) return 'pending';
   const { state, lastState, started } = status;
   if (isSidecar(container)) return started || state.terminated !== undefined ? 'done' : 'pending';
@@ -196,17 +265,27 @@ function initProgress(container: Container, status: ContainerStatus | undefined)
 }
 
 /** `ended`: the container failed, or waits for its restart. */
-function containerProgress(status: ContainerStatus | undefined): 'unknown' | 'running' | 'waiting' | 'succeeded' | 'ended' {
+function containerProgress(
+  status: ContainerStatus | undefined,
+): 'unknown' | 'running' | 'waiting' | 'succeeded' | 'ended' {
   if (status === undefined) return 'unknown';
   if (status.state.running !== undefined) return 'running';
   if (status.state.terminated?.exitCode === 0) return 'succeeded';
-  return (status.state.terminated ?? status.lastState.terminated) === undefined ? 'waiting' : 'ended';
+  return (status.state.terminated ?? status.lastState.terminated) === undefined
+    ? 'waiting'
+    : 'ended';
 }
 
 /** kubelet's getPhase. */
-function computePhase(pod: Pod, statuses: readonly ContainerStatus[], isTerminal: boolean): PodPhase {
+function computePhase(
+  pod: Pod,
+  statuses: readonly ContainerStatus[],
+  isTerminal: boolean,
+): PodPhase {
   const byName = new Map(statuses.map((status) => [status.name, status]));
-  const inits = (pod.spec.initContainers ?? []).map((container) => initProgress(container, byName.get(container.name)));
+  const inits = (pod.spec.initContainers ?? []).map((container) =>
+    initProgress(container, byName.get(container.name)),
+  );
   const counts = { unknown: 0, running: 0, waiting: 0, succeeded: 0, ended: 0 };
   for (const { name } of pod.spec.containers) counts[containerProgress(byName.get(name))]++;
   const { unknown, running, waiting, succeeded, ended } = counts;
@@ -215,7 +294,12 @@ function computePhase(pod: Pod, statuses: readonly ContainerStatus[], isTerminal
     const exitCode = byName.get(container.name)?.state.terminated?.exitCode;
     return exitCode === undefined || restartsAfter(pod.spec, container, exitCode);
   };
-  if (pod.spec.initContainers?.some((container, at) => inits[at] === 'failed' && !comesBack(container)) === true) return 'Failed';
+  if (
+    pod.spec.initContainers?.some(
+      (container, at) => inits[at] === 'failed' && !comesBack(container),
+    ) === true
+  )
+    return 'Failed';
   const hasStartedRegular = running + stopped > 0;
   if (inits.includes('pending') && !hasStartedRegular && !isTerminal) return 'Pending';
   if (waiting > 0 && !isTerminal) return 'Pending';
@@ -242,11 +326,16 @@ function computeConditions(
   const containersReady = computeReadiness(pod, regulars, inits, phase);
   const gates = (pod.spec.readinessGates ?? []).flatMap(({ conditionType }) => {
     const status = pod.status?.conditions?.find(({ type }) => type === conditionType)?.status;
-    if (status === undefined) return [`corresponding condition of pod readiness gate "${conditionType}" does not exist.`];
-    return status === 'True' ? [] : [`the status of pod readiness gate "${conditionType}" is not "True", but ${status}`];
+    if (status === undefined)
+      return [`corresponding condition of pod readiness gate "${conditionType}" does not exist.`];
+    return status === 'True'
+      ? []
+      : [`the status of pod readiness gate "${conditionType}" is not "True", but ${status}`];
   });
   const isGated = containersReady.status === 'True' && gates.length > 0;
-  const ready: Verdict = isGated ? { status: 'False', reason: 'ReadinessGatesNotReady', message: gates.join(', ') } : containersReady;
+  const ready: Verdict = isGated
+    ? { status: 'False', reason: 'ReadinessGatesNotReady', message: gates.join(', ') }
+    : containersReady;
   const wanted: [string, Verdict][] = [
     ['PodReadyToStartContainers', { status: hasNetwork ? 'True' : 'False' }],
     ['Initialized', computeInitialized(pod, inits, regulars, phase)],
@@ -257,10 +346,16 @@ function computeConditions(
   const conditions: PodCondition[] = wanted.map(([type, verdict]) => {
     const before = old?.conditions?.find((condition) => condition.type === type);
     const lastTransitionTime =
-      before?.lastTransitionTime !== undefined && before.status === verdict.status ? before.lastTransitionTime : formatTime(inputs.nowMs);
+      before?.lastTransitionTime !== undefined && before.status === verdict.status
+        ? before.lastTransitionTime
+        : formatTime(inputs.nowMs);
     const generation = pod.metadata.generation;
     // Revisions of a pod share the conditions that have not changed.
-    if (before?.lastTransitionTime === lastTransitionTime && before.observedGeneration === generation && saysSame(before, verdict))
+    if (
+      before?.lastTransitionTime === lastTransitionTime &&
+      before.observedGeneration === generation &&
+      saysSame(before, verdict)
+    )
       return before;
     return {
       type,
@@ -272,11 +367,19 @@ function computeConditions(
     };
   });
   // Conditions of others (readiness gates, DisruptionTarget) stay as they are.
-  return conditions.concat((old?.conditions ?? []).filter(({ type }) => !conditions.some((own) => own.type === type)));
+  return conditions.concat(
+    (old?.conditions ?? []).filter(({ type }) => !conditions.some((own) => own.type === type)),
+  );
 }
 
-const saysSame = ({ status, reason, message, lastProbeTime }: PodCondition, verdict: Verdict): boolean =>
-  status === verdict.status && reason === verdict.reason && message === verdict.message && lastProbeTime === null;
+const saysSame = (
+  { status, reason, message, lastProbeTime }: PodCondition,
+  verdict: Verdict,
+): boolean =>
+  status === verdict.status &&
+  reason === verdict.reason &&
+  message === verdict.message &&
+  lastProbeTime === null;
 
 interface Verdict {
   readonly status: 'True' | 'False';
@@ -284,29 +387,57 @@ interface Verdict {
   readonly message?: string;
 }
 
-function computeReadiness(pod: Pod, regulars: readonly ContainerStatus[], inits: readonly ContainerStatus[], phase: PodPhase): Verdict {
+function computeReadiness(
+  pod: Pod,
+  regulars: readonly ContainerStatus[],
+  inits: readonly ContainerStatus[],
+  phase: PodPhase,
+): Verdict {
   if (phase === 'Succeeded') return { status: 'False', reason: 'PodCompleted' };
   if (phase === 'Failed') return { status: 'False', reason: 'PodFailed' };
-  const sidecars = new Set((pod.spec.initContainers ?? []).filter(isSidecar).map((container) => container.name));
+  const sidecars = new Set(
+    (pod.spec.initContainers ?? []).filter(isSidecar).map((container) => container.name),
+  );
   const unready = [...inits.filter((status) => sidecars.has(status.name)), ...regulars]
     .filter((status) => !status.ready)
     .map((status) => status.name);
   if (unready.length === 0) return { status: 'True' };
-  return { status: 'False', reason: 'ContainersNotReady', message: `containers with unready status: [${unready.join(' ')}]` };
+  return {
+    status: 'False',
+    reason: 'ContainersNotReady',
+    message: `containers with unready status: [${unready.join(' ')}]`,
+  };
 }
 
-function computeInitialized(pod: Pod, inits: readonly ContainerStatus[], regulars: readonly ContainerStatus[], phase: PodPhase): Verdict {
-  if (phase === 'Succeeded') return { status: 'True', ...(inits.length > 0 ? { reason: 'PodCompleted' } : {}) };
+function computeInitialized(
+  pod: Pod,
+  inits: readonly ContainerStatus[],
+  regulars: readonly ContainerStatus[],
+  phase: PodPhase,
+): Verdict {
+  if (phase === 'Succeeded')
+    return { status: 'True', ...(inits.length > 0 ? { reason: 'PodCompleted' } : {}) };
   if (
     regulars.some(
-      (status) => status.state.running !== undefined || status.state.terminated !== undefined || status.lastState.terminated !== undefined,
+      (status) =>
+        status.state.running !== undefined ||
+        status.state.terminated !== undefined ||
+        status.lastState.terminated !== undefined,
     )
   )
     return { status: 'True' };
-  const sidecars = new Set((pod.spec.initContainers ?? []).filter(isSidecar).map((container) => container.name));
-  const incomplete = inits.filter((status) => (sidecars.has(status.name) ? !status.started : !status.ready)).map((status) => status.name);
+  const sidecars = new Set(
+    (pod.spec.initContainers ?? []).filter(isSidecar).map((container) => container.name),
+  );
+  const incomplete = inits
+    .filter((status) => (sidecars.has(status.name) ? !status.started : !status.ready))
+    .map((status) => status.name);
   if (incomplete.length === 0) return { status: 'True' };
-  return { status: 'False', reason: 'ContainersNotInitialized', message: `containers with incomplete status: [${incomplete.join(' ')}]` };
+  return {
+    status: 'False',
+    reason: 'ContainersNotInitialized',
+    message: `containers with incomplete status: [${incomplete.join(' ')}]`,
+  };
 }
 
 /** Guaranteed: cpu and memory limits on all, equal to the requests; BestEffort: none at all. */
@@ -327,7 +458,11 @@ export function computeQosClass(pod: Pod): NonNullable<PodStatus['qosClass']> {
 }
 
 /** Milliseconds until activeDeadlineSeconds is exceeded; undefined if the pod has no deadline. */
-export function remainingDeadlineMs(pod: Pod, status: PodStatus | undefined, nowMs: number): number | undefined {
+export function remainingDeadlineMs(
+  pod: Pod,
+  status: PodStatus | undefined,
+  nowMs: number,
+): number | undefined {
   const start = parseTime(status?.startTime);
   if (pod.spec.activeDeadlineSeconds === undefined || start === undefined) return undefined;
   return start + pod.spec.activeDeadlineSeconds * 1000 - nowMs;

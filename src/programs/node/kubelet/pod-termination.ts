@@ -1,4 +1,5 @@
-// Terminates a pod's containers: preStop hook, SIGTERM, the grace period, SIGKILL. Sidecars stop last.
+// Terminates a pod's containers: preStop hook, SIGTERM, the grace period, SIGKILL. Sidecars stop
+// last.
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
 import type { ContainerToKill } from './actions.ts';
@@ -9,7 +10,9 @@ import type { PodRuntime } from './pod-runtime.ts';
 import { RuntimeFailure } from './runtime-client.ts';
 import { containerNamed, isSidecar, podKey } from './types.ts';
 
-/** The minimum time between SIGTERM and SIGKILL, even if a preStop hook used up the grace period. */
+/**
+ * The minimum time between SIGTERM and SIGKILL, even if a preStop hook used up the grace period.
+ */
 const minSeconds = 2;
 
 export class PodTermination {
@@ -23,7 +26,10 @@ export class PodTermination {
     this.#target = target;
   }
 
-  /** Sets the grace period, which can only get shorter. Returns true if an existing one was shortened. */
+  /**
+   * Sets the grace period, which can only get shorter. Returns true if an existing one was
+   * shortened.
+   */
   shorten(seconds: number): boolean {
     const isShorter = this.graceSeconds !== undefined && seconds < this.graceSeconds;
     if (this.graceSeconds === undefined || isShorter) this.graceSeconds = seconds;
@@ -41,7 +47,10 @@ export class PodTermination {
     return own ?? this.graceSeconds ?? this.#target.pod.spec.terminationGracePeriodSeconds ?? 30;
   }
 
-  /** Ends one container; returns when it has ended. SIGTERM waits for `earlier`, within the grace period. Throws RuntimeFailure. */
+  /**
+   * Ends one container; returns when it has ended. SIGTERM waits for `earlier`, within the grace
+   * period. Throws RuntimeFailure.
+   */
   *kill(kill: ContainerToKill, earlier: readonly TaskHandle[] = []): Task<void> {
     const graceSeconds = this.#grace(kill);
     const { pod, uid } = this.#target;
@@ -60,8 +69,12 @@ export class PodTermination {
     const leftMs = (): number => startedMs + graceSeconds * 1000 - clock.nowMs();
     const hook = container?.lifecycle?.preStop;
     if (hook !== undefined && container !== undefined && graceSeconds > 0) {
-      const problem = yield* tasks.timeout(leftMs(), runHook(this.#kubelet, pod, container, hook, kill.id));
-      if (problem !== undefined) this.#kubelet.record(pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', kill.name);
+      const problem = yield* tasks.timeout(
+        leftMs(),
+        runHook(this.#kubelet, pod, container, hook, kill.id),
+      );
+      if (problem !== undefined)
+        this.#kubelet.record(pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', kill.name);
     }
     for (const other of earlier) if (leftMs() > 0) yield* tasks.timeout(leftMs(), other.join());
     const left = graceSeconds - Math.floor((clock.nowMs() - startedMs) / 1000);
@@ -78,14 +91,20 @@ export class PodTermination {
     for (const status of this.#runtime.containers) {
       if (status.state !== 'CONTAINER_RUNNING') continue;
       try {
-        yield* this.#kubelet.runtime.call('RuntimeService/StopContainer', { containerId: status.id, timeoutSeconds });
+        yield* this.#kubelet.runtime.call('RuntimeService/StopContainer', {
+          containerId: status.id,
+          timeoutSeconds,
+        });
       } catch (error) {
         if (!(error instanceof RuntimeFailure)) throw error;
       }
     }
   }
 
-  /** Ends all containers and the sandboxes; returns when nothing of the pod runs. Throws RuntimeFailure. */
+  /**
+   * Ends all containers and the sandboxes; returns when nothing of the pod runs. Throws
+   * RuntimeFailure.
+   */
   *killAll(): Task<void> {
     const { runtime, host } = this.#kubelet;
     const { pod } = this.#target;
@@ -93,29 +112,44 @@ export class PodTermination {
     for (;;) {
       const running = this.#runtime.containers.filter((each) => each.state === 'CONTAINER_RUNNING');
       const created = this.#runtime.containers.filter((each) => each.state === 'CONTAINER_CREATED');
-      for (const each of created) yield* runtime.call('RuntimeService/RemoveContainer', { containerId: each.id });
+      for (const each of created)
+        yield* runtime.call('RuntimeService/RemoveContainer', { containerId: each.id });
       if (running.length === 0) break;
-      // Sidecars outlive the containers that they serve, and end in reverse order. All share one grace period.
+      // Sidecars outlive the containers that they serve, and end in reverse order. All share one
+      // grace period.
       const regular = running.filter((each) => !sidecarNames.includes(each.metadata.name));
-      const sidecars = sidecarNames.flatMap((name) => running.filter((each) => each.metadata.name === name)).reverse();
+      const sidecars = sidecarNames
+        .flatMap((name) => running.filter((each) => each.metadata.name === name))
+        .reverse();
       const handles: TaskHandle[] = [];
       const failures: RuntimeFailure[] = [];
       for (const { id, metadata } of [...regular, ...sidecars]) {
         const kill = { id, name: metadata.name, message: '', reason: 'pod' } as const;
         const earlier = sidecarNames.includes(metadata.name) ? [...handles] : [];
-        handles.push(host.tasks.spawn(`kill ${metadata.name}`, this.#killQuietly(kill, earlier, failures)));
+        handles.push(
+          host.tasks.spawn(`kill ${metadata.name}`, this.#killQuietly(kill, earlier, failures)),
+        );
       }
       for (const handle of handles) yield* handle.join();
       if (failures[0] !== undefined) throw failures[0];
-      if (this.#runtime.containers.some((each) => each.state === 'CONTAINER_RUNNING')) yield* host.clock.sleep(200);
+      if (this.#runtime.containers.some((each) => each.state === 'CONTAINER_RUNNING'))
+        yield* host.clock.sleep(200);
     }
     for (const sandbox of this.#runtime.sandboxes) {
       if (sandbox.state === 'SANDBOX_READY')
-        yield* runtime.call('RuntimeService/StopPodSandbox', { podSandboxId: sandbox.id }, `StopPodSandbox ${podKey(this.#target.pod)}`);
+        yield* runtime.call(
+          'RuntimeService/StopPodSandbox',
+          { podSandboxId: sandbox.id },
+          `StopPodSandbox ${podKey(this.#target.pod)}`,
+        );
     }
   }
 
-  *#killQuietly(kill: ContainerToKill, earlier: readonly TaskHandle[], failures: RuntimeFailure[]): Task<void> {
+  *#killQuietly(
+    kill: ContainerToKill,
+    earlier: readonly TaskHandle[],
+    failures: RuntimeFailure[],
+  ): Task<void> {
     try {
       yield* this.kill(kill, earlier);
     } catch (error) {
@@ -127,7 +161,10 @@ export class PodTermination {
 }
 
 /** A failed probe may have a grace period of its own. */
-function probeGraceSeconds(container: Container | undefined, kill: Pick<ContainerToKill, 'reason'>): number | undefined {
+function probeGraceSeconds(
+  container: Container | undefined,
+  kill: Pick<ContainerToKill, 'reason'>,
+): number | undefined {
   if (kill.reason === 'liveness') return container?.livenessProbe?.terminationGracePeriodSeconds;
   if (kill.reason === 'startup') return container?.startupProbe?.terminationGracePeriodSeconds;
   return undefined;

@@ -1,4 +1,5 @@
-// One task per pod, which syncs it with its spec and terminates it. The individual steps are in separate files.
+// One task per pod, which syncs it with its spec and terminates it. The individual steps are in
+// separate files.
 import type { Pod, PodStatus } from '#api/generated/core-v1.ts';
 import type { Latch, Mailbox, PrivilegedHost } from '#kernel/host.ts';
 import type { Random } from '#kernel/host.ts';
@@ -89,7 +90,8 @@ export class PodWorker implements PodOwner, ReportedPod {
   }
 
   /**
-   * Whether the pod counts when others are admitted to the node. Once deleted from the API it does not, even while its containers stop.
+   * Whether the pod counts when others are admitted to the node. Once deleted from the API it does
+   * not, even while its containers stop.
    */
   get isActive(): boolean {
     return !this.#isGone && !this.#isRejected && !this.isTerminated && !this.report.isOver;
@@ -117,32 +119,54 @@ export class PodWorker implements PodOwner, ReportedPod {
       const grace =
         isGone && pod.metadata.deletionTimestamp === undefined
           ? (pod.spec.terminationGracePeriodSeconds ?? 30)
-          : (pod.metadata.deletionGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30);
+          : (pod.metadata.deletionGracePeriodSeconds ??
+            pod.spec.terminationGracePeriodSeconds ??
+            30);
       const isShorter = this.termination.shorten(grace);
-      if (this.#phase === 'terminating' && isShorter) this.#host.tasks.spawn('sooner', this.termination.shortenStops(grace));
+      if (this.#phase === 'terminating' && isShorter)
+        this.#host.tasks.spawn('sooner', this.termination.shortenStops(grace));
       this.#end();
       this.wake();
       return;
     }
     // The kubelet's own status patches come back through the watch. Only other changes need a sync.
     const isSameSpec =
-      pod.spec === before.spec || (pod.metadata.generation !== undefined && pod.metadata.generation === before.metadata.generation);
+      pod.spec === before.spec ||
+      (pod.metadata.generation !== undefined &&
+        pod.metadata.generation === before.metadata.generation);
     if (!isSameSpec && !sameJson(pod.spec, before.spec)) this.remountLater(0);
-    else if (!sameJson(pod.metadata.labels, before.metadata.labels) || !sameJson(pod.metadata.annotations, before.metadata.annotations))
+    else if (
+      !sameJson(pod.metadata.labels, before.metadata.labels) ||
+      !sameJson(pod.metadata.annotations, before.metadata.annotations)
+    )
       this.remountLater(0);
-    else if (pod.spec.readinessGates !== undefined && !sameJson(pod.status?.conditions, before.status?.conditions)) this.wake();
+    else if (
+      pod.spec.readinessGates !== undefined &&
+      !sameJson(pod.status?.conditions, before.status?.conditions)
+    )
+      this.wake();
   }
 
-  /** Ends the pod as Failed, with the shortest grace period. `isDisruption`: the node is at fault, not the pod's own limit. */
+  /**
+   * Ends the pod as Failed, with the shortest grace period. `isDisruption`: the node is at fault,
+   * not the pod's own limit.
+   */
   evict(message: string, { isDisruption }: { readonly isDisruption: boolean }): void {
     this.#kubelet.record(this.pod, 'Warning', 'Evicted', message);
     this.fail({ reason: 'Evicted', message }, { graceSeconds: 1, isDisruption });
   }
 
-  fail(failure: Refusal, { graceSeconds, isDisruption }: { readonly graceSeconds: number; readonly isDisruption: boolean }): void {
+  fail(
+    failure: Refusal,
+    {
+      graceSeconds,
+      isDisruption,
+    }: { readonly graceSeconds: number; readonly isDisruption: boolean },
+  ): void {
     this.report.fail(failure, isDisruption);
     this.termination.shorten(graceSeconds);
-    if (this.#phase === 'terminating') this.#host.tasks.spawn('sooner', this.termination.shortenStops(graceSeconds));
+    if (this.#phase === 'terminating')
+      this.#host.tasks.spawn('sooner', this.termination.shortenStops(graceSeconds));
     this.#end();
   }
 
@@ -156,14 +180,15 @@ export class PodWorker implements PodOwner, ReportedPod {
   }
 
   onRuntimeChange(event: ContainerEvent | undefined): void {
-    if (event?.type === 'STOPPED' && event.container !== undefined) this.#onContainerExit(event.container);
+    if (event?.type === 'STOPPED' && event.container !== undefined)
+      this.#onContainerExit(event.container);
     if (this.#isRejected || event?.type === 'CREATED' || event?.type === 'DELETED') return;
     if (event?.type === 'STARTED' && event.container !== undefined) {
       const container = containerNamed(this.pod, event.container.metadata.name);
       if (container !== undefined) this.probes.trigger(container);
     }
-    // Publish sandbox changes at once. Container changes wait for the next sync, so that a container replaced within one sync never
-    // appears missing.
+    // Publish sandbox changes at once. Container changes wait for the next sync, so that a
+    // container replaced within one sync never appears missing.
     if (event?.container === undefined) this.report.publish();
     this.wake();
   }
@@ -205,7 +230,8 @@ export class PodWorker implements PodOwner, ReportedPod {
       if (waitMs === Infinity) yield* this.#box.take();
       else if (waitMs > 0) yield* this.#box.take(waitMs);
       while (this.#box.poll() !== undefined);
-      if (this.#phase === 'terminated' && this.pod.metadata.deletionTimestamp !== undefined) this.#kubelet.statuses.finish(this.uid);
+      if (this.#phase === 'terminated' && this.pod.metadata.deletionTimestamp !== undefined)
+        this.#kubelet.statuses.finish(this.uid);
     }
     yield* this.#cleanUp();
   }
@@ -215,7 +241,11 @@ export class PodWorker implements PodOwner, ReportedPod {
     const kubelet = this.#kubelet;
     while (!kubelet.runtime.isListed) yield* this.#host.clock.sleep(100);
     // Wait until an older pod of the same name has terminated.
-    for (let other = this.#workerWithSameName(); other !== undefined; other = this.#workerWithSameName())
+    for (
+      let other = this.#workerWithSameName();
+      other !== undefined;
+      other = this.#workerWithSameName()
+    )
       yield* this.#host.clock.sleep(500);
     if (this.source === 'api' && this.pod.metadata.deletionTimestamp !== undefined) {
       this.termination.graceSeconds = this.pod.metadata.deletionGracePeriodSeconds ?? 30;
@@ -229,18 +259,29 @@ export class PodWorker implements PodOwner, ReportedPod {
     }
     if (runtime.containers.length > 0) this.#rememberProbes(runtime);
     else {
-      const refusal = kubelet.isShuttingDown ? shutdownRefusal : (kubelet.eviction.admit(this.pod) ?? (yield* this.#admit()));
+      const refusal = kubelet.isShuttingDown
+        ? shutdownRefusal
+        : (kubelet.eviction.admit(this.pod) ?? (yield* this.#admit()));
       if (refusal !== undefined && !this.#ending.isSet) this.#reject(refusal);
     }
   }
 
-  /** Returns why the pod does not fit. A critical pod waits until the pods in its way have ended. */
+  /**
+   * Returns why the pod does not fit. A critical pod waits until the pods in its way have ended.
+   */
   *#admit(): Task<Refusal | undefined> {
     const kubelet = this.#kubelet;
-    const inputs = { pod: this.pod, node: kubelet.node(), allocatable: kubelet.allocatable(), others: kubelet.activePods(this.uid) };
+    const inputs = {
+      pod: this.pod,
+      node: kubelet.node(),
+      allocatable: kubelet.allocatable(),
+      others: kubelet.activePods(this.uid),
+    };
     const refusal = decideAdmission(inputs);
     if (refusal === undefined || this.#ending.isSet) return refusal;
-    const victims = decideVictims(inputs).flatMap((victim) => kubelet.workers.get(uidOf(victim)) ?? []);
+    const victims = decideVictims(inputs).flatMap(
+      (victim) => kubelet.workers.get(uidOf(victim)) ?? [],
+    );
     const failure = { reason: 'Preempting', message: 'Preempted in order to admit critical pod' };
     for (const victim of victims) {
       kubelet.record(victim.pod, 'Warning', failure.reason, failure.message);
@@ -264,14 +305,24 @@ export class PodWorker implements PodOwner, ReportedPod {
   #reject(refusal: Refusal): void {
     this.#isRejected = true;
     this.#kubelet.record(this.pod, 'Warning', refusal.reason, refusal.message);
-    this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.rejected', pod: podKey(this.pod), uid: this.uid, ...refusal });
+    this.#host.trace.emit<KubeletEvent>({
+      type: 'kubelet.rejected',
+      pod: podKey(this.pod),
+      uid: this.uid,
+      ...refusal,
+    });
     this.report.reject(refusal);
     this.#end();
   }
 
-  /** Containers that were ready before this kubelet started stay so until a probe says otherwise. */
+  /**
+   * Containers that were ready before this kubelet started stay so until a probe says otherwise.
+   */
   #rememberProbes(runtime: PodRuntime): void {
-    const known = [...(this.pod.status?.containerStatuses ?? []), ...(this.pod.status?.initContainerStatuses ?? [])];
+    const known = [
+      ...(this.pod.status?.containerStatuses ?? []),
+      ...(this.pod.status?.initContainerStatuses ?? []),
+    ];
     for (const state of known) {
       const current = latestContainer(runtime, state.name);
       if (current !== undefined && state.containerID?.endsWith(current.id) === true)
@@ -292,12 +343,16 @@ export class PodWorker implements PodOwner, ReportedPod {
     this.report.publish();
     if (isStaticPod(this.pod)) {
       kubelet.mirrors.ensure(this.pod);
-      if (kubelet.client !== undefined && kubelet.mirrors.apiUid(this.pod) === undefined) this.requeueAfter(3000);
+      if (kubelet.client !== undefined && kubelet.mirrors.apiUid(this.pod) === undefined)
+        this.requeueAfter(3000);
     }
     const { pod } = this;
     const deadlineMs = remainingDeadlineMs(pod, this.report.status, this.#host.clock.wallMs());
     if (deadlineMs !== undefined && deadlineMs <= 0) {
-      const failure = { reason: 'DeadlineExceeded', message: 'Pod was active on the node longer than the specified deadline' };
+      const failure = {
+        reason: 'DeadlineExceeded',
+        message: 'Pod was active on the node longer than the specified deadline',
+      };
       this.report.fail(failure);
       kubelet.record(pod, 'Normal', failure.reason, failure.message);
       this.#end();
@@ -313,11 +368,15 @@ export class PodWorker implements PodOwner, ReportedPod {
     this.volumes.acquire(pod);
     this.probes.start(pod);
     const { clock } = this.#host;
-    if (!this.volumes.isMounted || Math.min(this.#remountAtMs, this.volumes.refreshAtMs) <= clock.nowMs()) {
+    if (
+      !this.volumes.isMounted ||
+      Math.min(this.#remountAtMs, this.volumes.refreshAtMs) <= clock.nowMs()
+    ) {
       this.#remountAtMs = Infinity;
       const retryMs = yield* this.#mount();
       if (retryMs !== undefined && !this.volumes.isMounted) return this.requeueAfter(retryMs);
-      if (retryMs !== undefined) this.#remountAtMs = Math.min(this.#remountAtMs, clock.nowMs() + retryMs);
+      if (retryMs !== undefined)
+        this.#remountAtMs = Math.min(this.#remountAtMs, clock.nowMs() + retryMs);
     }
     this.requeueAfter(Math.min(this.#remountAtMs, this.volumes.refreshAtMs) - clock.nowMs());
     this.#warnOfSettings();
@@ -338,7 +397,11 @@ export class PodWorker implements PodOwner, ReportedPod {
     const kubelet = this.#kubelet;
     const missing = (pod.spec.imagePullSecrets ?? [])
       .map(({ name = '' }) => name)
-      .filter((name) => name !== '' && kubelet.objects?.data('secret', pod.metadata.namespace ?? 'default', name) === undefined);
+      .filter(
+        (name) =>
+          name !== '' &&
+          kubelet.objects?.data('secret', pod.metadata.namespace ?? 'default', name) === undefined,
+      );
     if (missing.length > 0) {
       const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
       kubelet.record(pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
@@ -349,7 +412,11 @@ export class PodWorker implements PodOwner, ReportedPod {
   /** The volume manager works in rounds: a new pod's volumes are mounted within about 0.3 s. */
   *#mount(): Task<number | undefined> {
     const roundMs = this.#kubelet.config.volumeRoundMs;
-    const isFirst = roundMs > 0 && !this.volumes.isMounted && (this.pod.spec.volumes?.length ?? 0) > 0 && !isStaticPod(this.pod);
+    const isFirst =
+      roundMs > 0 &&
+      !this.volumes.isMounted &&
+      (this.pod.spec.volumes?.length ?? 0) > 0 &&
+      !isStaticPod(this.pod);
     const startedMs = this.#host.clock.nowMs();
     if (isFirst) yield* this.#host.clock.sleep(roundMs / 3 + this.#random.below(roundMs / 3));
     const retryMs = yield* this.volumes.mount(this.pod);
@@ -374,7 +441,12 @@ export class PodWorker implements PodOwner, ReportedPod {
         return;
       } catch (error) {
         if (!(error instanceof RuntimeFailure)) throw error;
-        this.#kubelet.record(this.pod, 'Warning', 'FailedKillPod', `error killing pod: ${error.description}`);
+        this.#kubelet.record(
+          this.pod,
+          'Warning',
+          'FailedKillPod',
+          `error killing pod: ${error.description}`,
+        );
         yield* this.#host.clock.sleep(2000);
       }
     }
@@ -385,8 +457,10 @@ export class PodWorker implements PodOwner, ReportedPod {
     this.#emitSync('terminated');
     this.probes.stop();
     if (!this.#isRejected) this.report.publish();
-    // The volume manager works in rounds here too; the pod is deleted only after its volumes are unmounted.
-    if (this.volumes.isMounted && (this.pod.spec.volumes?.length ?? 0) > 0) yield* this.#host.clock.sleep(200 + this.#random.below(200));
+    // The volume manager works in rounds here too; the pod is deleted only after its volumes are
+    // unmounted.
+    if (this.volumes.isMounted && (this.pod.spec.volumes?.length ?? 0) > 0)
+      yield* this.#host.clock.sleep(200 + this.#random.below(200));
     this.volumes.unmount();
     if (this.#isGone) return;
     if (this.pod.metadata.deletionTimestamp !== undefined) this.#kubelet.statuses.finish(this.uid);
@@ -400,12 +474,21 @@ export class PodWorker implements PodOwner, ReportedPod {
       if (!(error instanceof RuntimeFailure)) throw error;
     }
     this.#host.disk.remove(`${podFolder(this.uid)}/etc-hosts`);
-    this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.pod-removed', pod: podKey(this.pod), uid: this.uid });
+    this.#host.trace.emit<KubeletEvent>({
+      type: 'kubelet.pod-removed',
+      pod: podKey(this.pod),
+      uid: this.uid,
+    });
     this.#kubelet.forgetWorker(this.uid);
     if (isStaticPod(this.pod)) this.#kubelet.mirrors.drop(this.pod);
   }
 
   #emitSync(kind: 'sync' | 'terminating' | 'terminated'): void {
-    this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.sync', pod: podKey(this.pod), uid: this.uid, kind });
+    this.#host.trace.emit<KubeletEvent>({
+      type: 'kubelet.sync',
+      pod: podKey(this.pod),
+      uid: this.uid,
+      kind,
+    });
   }
 }

@@ -1,4 +1,5 @@
-// A critical pod that does not fit on its node takes the place of other pods. Source: kubernetes pkg/kubelet/preemption.
+// A critical pod that does not fit on its node takes the place of other pods. Source: kubernetes
+// pkg/kubelet/preemption.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { type AdmissionInputs, decideAdmission, podRequests } from './admission.ts';
 import { computeQosClass } from './pod-status.ts';
@@ -6,25 +7,34 @@ import { isStaticPod } from './types.ts';
 
 const criticalPriority = 2_000_000_000;
 
-export const isCritical = (pod: Pod): boolean => isStaticPod(pod) || (pod.spec.priority ?? 0) >= criticalPriority;
+export const isCritical = (pod: Pod): boolean =>
+  isStaticPod(pod) || (pod.spec.priority ?? 0) >= criticalPriority;
 
 function mayPreempt(pod: Pod, other: Pod): boolean {
   if (!isCritical(other)) return true;
-  return pod.spec.priority !== undefined && other.spec.priority !== undefined && pod.spec.priority > other.spec.priority;
+  return (
+    pod.spec.priority !== undefined &&
+    other.spec.priority !== undefined &&
+    pod.spec.priority > other.spec.priority
+  );
 }
 
 /**
- * The pods that must end so that the pod is admitted; none if that cannot help. It spares as many as it can: Guaranteed pods before
- * Burstable and BestEffort ones, and small pods before large ones. Upstream weighs the pods of one class more finely.
+ * The pods that must end so that the pod is admitted; none if that cannot help. It spares as many
+ * as it can: Guaranteed pods before Burstable and BestEffort ones, and small pods before large
+ * ones. Upstream weighs the pods of one class more finely.
  */
 export function decideVictims(inputs: AdmissionInputs): readonly Pod[] {
   const { pod, others } = inputs;
   if (!isCritical(pod) || decideAdmission(inputs)?.reason.startsWith('OutOf') !== true) return [];
-  const fits = (kept: readonly Pod[]): boolean => decideAdmission({ ...inputs, others: kept }) === undefined;
+  const fits = (kept: readonly Pod[]): boolean =>
+    decideAdmission({ ...inputs, others: kept }) === undefined;
   const kept = others.filter((other) => !mayPreempt(pod, other));
   if (!fits(kept)) return [];
-  const rank = (each: Pod): number => ['Guaranteed', 'Burstable', 'BestEffort'].indexOf(computeQosClass(each));
-  const larger = (a: Pod, b: Pod, resource: string): number => (podRequests(a)[resource] ?? 0) - (podRequests(b)[resource] ?? 0);
+  const rank = (each: Pod): number =>
+    ['Guaranteed', 'Burstable', 'BestEffort'].indexOf(computeQosClass(each));
+  const larger = (a: Pod, b: Pod, resource: string): number =>
+    (podRequests(a)[resource] ?? 0) - (podRequests(b)[resource] ?? 0);
   const candidates = others.filter((other) => mayPreempt(pod, other));
   candidates.sort((a, b) => rank(a) - rank(b) || larger(a, b, 'memory') || larger(a, b, 'cpu'));
   for (const candidate of candidates) if (fits([...kept, candidate])) kept.push(candidate);

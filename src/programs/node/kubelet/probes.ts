@@ -31,7 +31,10 @@ export class PodProbes {
   readonly #target: ProbeTarget;
   readonly #ready = new Map<string, boolean>();
   readonly #started = new Set<string>();
-  readonly #tasks = new Map<string, { readonly handle: TaskHandle; readonly trigger: Mailbox<true> }>();
+  readonly #tasks = new Map<
+    string,
+    { readonly handle: TaskHandle; readonly trigger: Mailbox<true> }
+  >();
   #stopped: Latch | undefined;
 
   constructor(kubelet: KubeletContext, target: ProbeTarget) {
@@ -41,13 +44,19 @@ export class PodProbes {
 
   /** Starts the tasks of all containers that have probes. */
   start(pod: Pod): void {
-    for (const container of [...(pod.spec.initContainers ?? []).filter(isSidecar), ...pod.spec.containers]) {
+    for (const container of [
+      ...(pod.spec.initContainers ?? []).filter(isSidecar),
+      ...pod.spec.containers,
+    ]) {
       for (const kind of ['startup', 'liveness', 'readiness'] as const) {
         const probe = probeOf(container, kind);
         const key = `${container.name}/${kind}`;
         if (probe === undefined || this.#tasks.has(key)) continue;
         const trigger = this.#kubelet.host.tasks.mailbox<true>();
-        const handle = this.#kubelet.host.tasks.spawn(`probe ${key}`, this.#run(container, kind, probe, trigger));
+        const handle = this.#kubelet.host.tasks.spawn(
+          `probe ${key}`,
+          this.#run(container, kind, probe, trigger),
+        );
         this.#tasks.set(key, { handle, trigger });
       }
     }
@@ -64,16 +73,25 @@ export class PodProbes {
   }
 
   isReady(container: Container, id: string): boolean {
-    return container.readinessProbe === undefined || this.#ready.get(id) === true || this.#isStandIn(container);
+    return (
+      container.readinessProbe === undefined ||
+      this.#ready.get(id) === true ||
+      this.#isStandIn(container)
+    );
   }
 
   isStarted(container: Container, id: string): boolean {
-    return container.startupProbe === undefined || this.#started.has(id) || this.#isStandIn(container);
+    return (
+      container.startupProbe === undefined || this.#started.has(id) || this.#isStandIn(container)
+    );
   }
 
   /** A stand-in for an unknown image is not probed. It passes as long as it runs. */
   #isStandIn(container: Container): boolean {
-    return latestContainer(this.#kubelet.runtime.pod(this.#target.uid), container.name)?.isStandIn === true;
+    return (
+      latestContainer(this.#kubelet.runtime.pod(this.#target.uid), container.name)?.isStandIn ===
+      true
+    );
   }
 
   /** A running container that is not ready yet is probed at once, not only at the next round. */
@@ -88,7 +106,10 @@ export class PodProbes {
     const { host } = this.#kubelet;
     const periodMs = (probe.periodSeconds ?? 10) * 1000;
     // After a restart of the kubelet the probes of its pods are spread over their first period.
-    if (host.clock.nowMs() - this.#kubelet.startedMs < periodMs && this.#runningId(container) !== undefined)
+    if (
+      host.clock.nowMs() - this.#kubelet.startedMs < periodMs &&
+      this.#runningId(container) !== undefined
+    )
       yield* host.clock.sleep(periodMs * host.random.next());
     let current = '';
     let run = 0;
@@ -99,7 +120,8 @@ export class PodProbes {
       if (waitMs > 0) yield* trigger.take(waitMs);
       if (host.clock.nowMs() >= nextMs) nextMs = host.clock.nowMs() + periodMs;
       const status = latestContainer(this.#kubelet.runtime.pod(this.#target.uid), container.name);
-      if (status === undefined || status.state !== 'CONTAINER_RUNNING' || status.isStandIn === true) continue;
+      if (status === undefined || status.state !== 'CONTAINER_RUNNING' || status.isStandIn === true)
+        continue;
       if (status.id !== current) {
         current = status.id;
         run = 0;
@@ -108,24 +130,31 @@ export class PodProbes {
       const isStarted = this.isStarted(container, current);
       if (kind === 'startup' ? isStarted || this.startupFailed.has(current) : !isStarted) continue;
       if (kind === 'liveness' && this.livenessFailed.has(current)) continue;
-      const delayMs = (probe.initialDelaySeconds ?? 0) * 1000 - (host.clock.wallMs() - status.startedAtMs);
+      const delayMs =
+        (probe.initialDelaySeconds ?? 0) * 1000 - (host.clock.wallMs() - status.startedAtMs);
       if (delayMs > 0) {
         nextMs = Math.min(nextMs, host.clock.nowMs() + delayMs);
         continue;
       }
       const attempt = yield* runProbe(this.#kubelet, this.#target.pod(), container, probe, current);
-      if (latestContainer(this.#kubelet.runtime.pod(this.#target.uid), container.name)?.id !== current) continue;
+      if (
+        latestContainer(this.#kubelet.runtime.pod(this.#target.uid), container.name)?.id !== current
+      )
+        continue;
       if (attempt.isError === true) {
         // A probe that could not run has no result: the verdict stays as it is.
         const message = `${title(kind)} probe errored and resulted in unknown state: ${attempt.output}`;
         this.#kubelet.record(this.#target.pod(), 'Warning', 'Unhealthy', message, container.name);
         continue;
       }
-      this.attempts.add(`${container.name}\n${title(kind)}\n${attempt.success ? 'successful' : 'failed'}`);
+      this.attempts.add(
+        `${container.name}\n${title(kind)}\n${attempt.success ? 'successful' : 'failed'}`,
+      );
       run = attempt.success === lastSuccess ? run + 1 : 1;
       lastSuccess = attempt.success;
       const changed = this.#note(container, kind, probe, current, attempt, run);
-      if (changed || !attempt.success || kind === 'startup') this.#emit(container, kind, attempt, changed);
+      if (changed || !attempt.success || kind === 'startup')
+        this.#emit(container, kind, attempt, changed);
       if (changed) {
         this.version++;
         this.#target.onVerdict();
@@ -134,9 +163,22 @@ export class PodProbes {
   }
 
   /** Returns whether the verdict changed. */
-  #note(container: Container, kind: ProbeKind, probe: Probe, id: string, attempt: Attempt, run: number): boolean {
+  #note(
+    container: Container,
+    kind: ProbeKind,
+    probe: Probe,
+    id: string,
+    attempt: Attempt,
+    run: number,
+  ): boolean {
     if (!attempt.success) {
-      this.#kubelet.record(this.#target.pod(), 'Warning', 'Unhealthy', `${title(kind)} probe failed: ${attempt.output}`, container.name);
+      this.#kubelet.record(
+        this.#target.pod(),
+        'Warning',
+        'Unhealthy',
+        `${title(kind)} probe failed: ${attempt.output}`,
+        container.name,
+      );
     }
     if (attempt.warning !== undefined)
       this.#kubelet.record(
@@ -214,9 +256,18 @@ function probeOf(container: Container, kind: ProbeKind): Probe | undefined {
   return kind === 'liveness' ? container.livenessProbe : container.readinessProbe;
 }
 
-function* runProbe(kubelet: KubeletContext, pod: Pod, container: Container, probe: Probe, containerId: string): Task<Attempt> {
+function* runProbe(
+  kubelet: KubeletContext,
+  pod: Pod,
+  container: Container,
+  probe: Probe,
+  containerId: string,
+): Task<Attempt> {
   const host: PrivilegedHost = kubelet.host;
   const timeoutMs = (probe.timeoutSeconds ?? 1) * 1000;
-  const attempt = yield* host.tasks.timeout(timeoutMs + 50, runProbeHandler(kubelet, pod, container, probe, containerId, timeoutMs));
+  const attempt = yield* host.tasks.timeout(
+    timeoutMs + 50,
+    runProbeHandler(kubelet, pod, container, probe, containerId, timeoutMs),
+  );
   return attempt ?? { success: false, output: 'context deadline exceeded' };
 }

@@ -1,4 +1,5 @@
-// The contents of volumes that the kubelet writes itself: ConfigMaps, Secrets, the downward API and service account tokens.
+// The contents of volumes that the kubelet writes itself: ConfigMaps, Secrets, the downward API and
+// service account tokens.
 import type { TokenRequest } from '#api/generated/authentication-v1.ts';
 import type { DownwardAPIVolumeFile, KeyToPath, Pod, Volume } from '#api/generated/core-v1.ts';
 import { parseTime } from '#api/meta/time.ts';
@@ -12,20 +13,33 @@ import type { VolumeSource } from './types.ts';
 
 export const mapSteps = ['FindMapperPluginBySpec', 'EvalHostSymlinks', 'MapBlockVolume'] as const;
 
-/** A volume cannot be set up now. The message becomes an event, whose first words name the step that failed. */
+/**
+ * A volume cannot be set up now. The message becomes an event, whose first words name the step that
+ * failed.
+ */
 export class MountError extends Error {
   constructor(
     message: string,
-    readonly step: 'lookup' | 'NewMounter initialization' | 'SetUp' | (typeof mapSteps)[number] = 'SetUp',
+    readonly step:
+      | 'lookup'
+      | 'NewMounter initialization'
+      | 'SetUp'
+      | (typeof mapSteps)[number] = 'SetUp',
   ) {
     super(message);
   }
 }
 
 /** Files by their path in the volume. A file without a mode gets the volume's default mode. */
-type CollectedFiles = Map<string, { readonly text: string; readonly mode: number | undefined; readonly uid?: number }>;
+type CollectedFiles = Map<
+  string,
+  { readonly text: string; readonly mode: number | undefined; readonly uid?: number }
+>;
 
-/** The uid that all containers declare, if they agree. Token files then belong to it (util.FsUserFrom). */
+/**
+ * The uid that all containers declare, if they agree. Token files then belong to it
+ * (util.FsUserFrom).
+ */
 function commonUser({ spec }: Pod): number | undefined {
   const [first, ...others] = [...(spec.initContainers ?? []), ...spec.containers].map(
     (container) => container.securityContext?.runAsUser ?? spec.securityContext?.runAsUser,
@@ -48,17 +62,32 @@ export class ProjectedFiles {
   /** The files of a configMap, secret, downwardAPI or projected volume. Throws MountError. */
   *filesOf(pod: Pod, volume: Volume): Task<CollectedFiles> {
     const files: CollectedFiles = new Map();
-    for (const source of volume.projected?.sources ?? [volume as VolumeSource]) yield* this.#collect(pod, source, files);
+    for (const source of volume.projected?.sources ?? [volume as VolumeSource])
+      yield* this.#collect(pod, source, files);
     return files;
   }
 
   *#collect(pod: Pod, source: VolumeSource, files: CollectedFiles): Task<void> {
     const namespace = pod.metadata.namespace ?? 'default';
-    if (source.configMap !== undefined) this.#collectData('configmap', namespace, source.configMap.name ?? '', source.configMap, files);
+    if (source.configMap !== undefined)
+      this.#collectData(
+        'configmap',
+        namespace,
+        source.configMap.name ?? '',
+        source.configMap,
+        files,
+      );
     if (source.secret !== undefined)
-      this.#collectData('secret', namespace, source.secret.secretName ?? source.secret.name ?? '', source.secret, files);
+      this.#collectData(
+        'secret',
+        namespace,
+        source.secret.secretName ?? source.secret.name ?? '',
+        source.secret,
+        files,
+      );
     if (source.downwardAPI !== undefined)
-      for (const item of source.downwardAPI.items ?? []) files.set(item.path, { text: this.#downward(pod, item), mode: item.mode });
+      for (const item of source.downwardAPI.items ?? [])
+        files.set(item.path, { text: this.#downward(pod, item), mode: item.mode });
     if (source.serviceAccountToken !== undefined) {
       const uid = commonUser(pod);
       const isPrivate = uid !== undefined || pod.spec.securityContext?.fsGroup !== undefined;
@@ -99,7 +128,11 @@ export class ProjectedFiles {
   #downward(pod: Pod, item: DownwardAPIVolumeFile): string {
     const node = this.#kubelet.addresses;
     if (item.fieldRef !== undefined)
-      return podField(pod, item.fieldRef.fieldPath, { podIP: '', hostIP: node[0] ?? '', nodeName: this.#kubelet.config.nodeName });
+      return podField(pod, item.fieldRef.fieldPath, {
+        podIP: '',
+        hostIP: node[0] ?? '',
+        nodeName: this.#kubelet.config.nodeName,
+      });
     const first = pod.spec.containers[0];
     if (item.resourceFieldRef === undefined || first === undefined) return '';
     return resourceField(pod, first, item.resourceFieldRef, this.#kubelet.allocatable());
@@ -108,12 +141,18 @@ export class ProjectedFiles {
   /** A token bound to this pod. It is renewed after 80 % of its lifetime. */
   *#token(pod: Pod, source: NonNullable<VolumeSource['serviceAccountToken']>): Task<string> {
     const { client } = this.#kubelet;
-    if (client === undefined) throw new MountError('failed to fetch token: cannot use TokenManager when kubelet is in standalone mode');
+    if (client === undefined)
+      throw new MountError(
+        'failed to fetch token: cannot use TokenManager when kubelet is in standalone mode',
+      );
     const nowMs = this.#host.clock.wallMs();
     const key = `${source.audience ?? ''} ${source.expirationSeconds ?? ''}`;
     const known = this.#tokens.get(key);
     if (known !== undefined && known.refreshAtMs > nowMs) {
-      this.refreshAtMs = Math.min(this.refreshAtMs, known.refreshAtMs - nowMs + this.#host.clock.nowMs());
+      this.refreshAtMs = Math.min(
+        this.refreshAtMs,
+        known.refreshAtMs - nowMs + this.#host.clock.nowMs(),
+      );
       return known.token;
     }
     const account = pod.spec.serviceAccountName ?? 'default';
@@ -125,7 +164,12 @@ export class ProjectedFiles {
       spec: {
         audiences: source.audience === undefined ? [] : [source.audience],
         expirationSeconds,
-        boundObjectRef: { kind: 'Pod', apiVersion: 'v1', name: pod.metadata.name, uid: pod.metadata.uid },
+        boundObjectRef: {
+          kind: 'Pod',
+          apiVersion: 'v1',
+          name: pod.metadata.name,
+          uid: pod.metadata.uid,
+        },
       },
     };
     let reply: TokenRequest;
@@ -143,7 +187,8 @@ export class ProjectedFiles {
       throw error;
     }
     const token = reply.status?.token ?? '';
-    const expiresMs = parseTime(reply.status?.expirationTimestamp) ?? nowMs + expirationSeconds * 1000;
+    const expiresMs =
+      parseTime(reply.status?.expirationTimestamp) ?? nowMs + expirationSeconds * 1000;
     const refreshAtMs = nowMs + (expiresMs - nowMs) * 0.8;
     this.#tokens.set(key, { token, refreshAtMs });
     this.refreshAtMs = Math.min(this.refreshAtMs, refreshAtMs - nowMs + this.#host.clock.nowMs());

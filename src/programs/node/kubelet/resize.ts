@@ -1,4 +1,5 @@
-// In-place resize: compares the containers' actual resources with the spec and decides how to apply the difference.
+// In-place resize: compares the containers' actual resources with the spec and decides how to apply
+// the difference.
 import type { Container, Pod, PodCondition } from '#api/generated/core-v1.ts';
 import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 import type { ContainerResources } from '#wire/cri.ts';
@@ -17,7 +18,11 @@ export interface ContainerResize {
 export type ResizeDecision =
   | { readonly kind: 'nothing' }
   | { readonly kind: 'carry-out'; readonly pod: Pod; readonly resizes: readonly ContainerResize[] }
-  | { readonly kind: 'pending'; readonly reason: 'Infeasible' | 'Deferred'; readonly message: string };
+  | {
+      readonly kind: 'pending';
+      readonly reason: 'Infeasible' | 'Deferred';
+      readonly message: string;
+    };
 
 /** The actual resources of one pod's containers. */
 export class PodResources {
@@ -25,17 +30,29 @@ export class PodResources {
   /** Conditions that the status shows meanwhile. */
   condition: Pick<PodCondition, 'type' | 'reason' | 'message'> | undefined;
 
-  /** The pod with its containers' actual resources, which differ from the spec while a resize is pending. */
+  /**
+   * The pod with its containers' actual resources, which differ from the spec while a resize is
+   * pending.
+   */
   actual(pod: Pod): Pod {
     // Every API response brings new objects, so only a different value counts as a resize.
     for (const { name, resources } of pod.spec.containers) {
-      if (!this.#actual.has(name) || (this.#actual.get(name) !== resources && sameJson(this.#actual.get(name), resources)))
+      if (
+        !this.#actual.has(name) ||
+        (this.#actual.get(name) !== resources && sameJson(this.#actual.get(name), resources))
+      )
         this.#actual.set(name, resources);
     }
-    if (pod.spec.containers.every(({ name, resources }) => this.#actual.get(name) === resources)) return pod;
+    if (pod.spec.containers.every(({ name, resources }) => this.#actual.get(name) === resources))
+      return pod;
     return {
       ...pod,
-      spec: { ...pod.spec, containers: pod.spec.containers.map((container) => withResources(container, this.#actual.get(container.name))) },
+      spec: {
+        ...pod.spec,
+        containers: pod.spec.containers.map((container) =>
+          withResources(container, this.#actual.get(container.name)),
+        ),
+      },
     };
   }
 
@@ -62,14 +79,17 @@ export function decideResize(
     if (before === undefined || before.resources === container.resources) return;
     const changed = (['cpu', 'memory'] as const).filter((name) =>
       (['requests', 'limits'] as const).some(
-        (list) => amountIn(name, before.resources?.[list]) !== amountIn(name, container.resources?.[list]),
+        (list) =>
+          amountIn(name, before.resources?.[list]) !== amountIn(name, container.resources?.[list]),
       ),
     );
     resizes.push({
       container,
       restart: changed.some(
         (name) =>
-          container.resizePolicy?.some((policy) => policy.resourceName === name && policy.restartPolicy === 'RestartContainer') === true,
+          container.resizePolicy?.some(
+            (policy) => policy.resourceName === name && policy.restartPolicy === 'RestartContainer',
+          ) === true,
       ),
     });
   });
@@ -97,19 +117,38 @@ export function decideResize(
 
 /** The message of a resize event: what the pod's spec asks for, as JSON. */
 export function resizeText(stage: string, { metadata, spec }: Pod, error?: string): string {
-  const summary = ({ name, resources }: Container) => ({ name, resources: { limits: resources?.limits, requests: resources?.requests } });
-  const containers = { initContainers: spec.initContainers?.map(summary), containers: spec.containers.map(summary) };
+  const summary = ({ name, resources }: Container) => ({
+    name,
+    resources: { limits: resources?.limits, requests: resources?.requests },
+  });
+  const containers = {
+    initContainers: spec.initContainers?.map(summary),
+    containers: spec.containers.map(summary),
+  };
   return `Pod resize ${stage}: ${JSON.stringify({ ...containers, generation: metadata.generation ?? 0, error })}`;
 }
 
-const amountIn = (name: 'cpu' | 'memory', list: Readonly<Record<string, string>> | undefined): number => {
+const amountIn = (
+  name: 'cpu' | 'memory',
+  list: Readonly<Record<string, string>> | undefined,
+): number => {
   if (list?.[name] === undefined) return 0;
   return name === 'cpu' ? milliValue(list[name]) : wholeValue(list[name]);
 };
 
-/** A container's cgroup settings for the runtime; undefined if the pod has no requests or limits. */
-export function runtimeResources(pod: Pod, container: Container, memoryCapacityBytes: number): ContainerResources | undefined {
-  if ([pod.spec, ...pod.spec.containers].every(({ resources }) => resources?.requests === undefined && resources?.limits === undefined))
+/**
+ * A container's cgroup settings for the runtime; undefined if the pod has no requests or limits.
+ */
+export function runtimeResources(
+  pod: Pod,
+  container: Container,
+  memoryCapacityBytes: number,
+): ContainerResources | undefined {
+  if (
+    [pod.spec, ...pod.spec.containers].every(
+      ({ resources }) => resources?.requests === undefined && resources?.limits === undefined,
+    )
+  )
     return undefined;
   const { requests } = container.resources ?? {};
   // A container without a limit of its own has its pod's.

@@ -1,14 +1,29 @@
-// The kubelet's side of the CRI: calls, and a cache of all sandboxes and containers that container events keep up to date (evented PLEG).
+// The kubelet's side of the CRI: calls, and a cache of all sandboxes and containers that container
+// events keep up to date (evented PLEG).
 import type { PrivilegedHost } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
-import { type ContainerEvent, type ContainerStatus, type CriMethods, type PodSandboxStatus } from '#wire/cri.ts';
+import {
+  type ContainerEvent,
+  type ContainerStatus,
+  type CriMethods,
+  type PodSandboxStatus,
+} from '#wire/cri.ts';
 import type { RpcError } from '#wire/etcd-rpc.ts';
 import { HttpClient, type HttpStream } from '#wire/http-client.ts';
-import { applyEvent, noRuntime, type PodRuntime, podUidLabel, sortContainers, sortSandboxes } from './pod-runtime.ts';
+import {
+  applyEvent,
+  noRuntime,
+  type PodRuntime,
+  podUidLabel,
+  sortContainers,
+  sortSandboxes,
+} from './pod-runtime.ts';
 import { klog } from '#client/klog.ts';
 
-/** A refusal of the runtime; `message` as gRPC prints it: `rpc error: code = NotFound desc = ...`. */
+/**
+ * A refusal of the runtime; `message` as gRPC prints it: `rpc error: code = NotFound desc = ...`.
+ */
 export class RuntimeFailure extends Error {
   readonly code: RpcError['code'];
   readonly description: string;
@@ -38,7 +53,11 @@ export class RuntimeClient {
   }
 
   /** Throws RuntimeFailure, with the code Unavailable if the runtime is unreachable. */
-  *call<Method extends keyof CriMethods>(method: Method, request: CriMethods[Method][0], note?: string): Task<CriMethods[Method][1]> {
+  *call<Method extends keyof CriMethods>(
+    method: Method,
+    request: CriMethods[Method][0],
+    note?: string,
+  ): Task<CriMethods[Method][1]> {
     try {
       const response = yield* this.#http.call(
         { method: 'POST', path: `/runtime.v1.${method}`, body: request },
@@ -51,7 +70,10 @@ export class RuntimeClient {
     }
   }
 
-  *open<Method extends keyof CriMethods>(method: Method, request: CriMethods[Method][0]): Task<HttpStream> {
+  *open<Method extends keyof CriMethods>(
+    method: Method,
+    request: CriMethods[Method][0],
+  ): Task<HttpStream> {
     try {
       const stream = yield* this.#http.open(
         { method: 'POST', path: `/runtime.v1.${method}`, body: request },
@@ -101,7 +123,14 @@ export class RuntimeClient {
       } catch (error) {
         if (!(error instanceof RuntimeFailure || error instanceof NetworkError)) throw error;
         if (error.message !== logged)
-          klog(this.#host, 'E', 'log.go:32', 'Version from runtime service failed', { err: error.message }, this.#host.pid);
+          klog(
+            this.#host,
+            'E',
+            'log.go:32',
+            'Version from runtime service failed',
+            { err: error.message },
+            this.#host.pid,
+          );
         logged = error.message;
       }
       this.isReady = false;
@@ -124,7 +153,9 @@ export class RuntimeClient {
     }
   }
 
-  /** The node's pod CIDR became known: runtimes whose network configuration is a template need it. */
+  /**
+   * The node's pod CIDR became known: runtimes whose network configuration is a template need it.
+   */
   *updatePodCidr(podCidr: string): Task<void> {
     for (;;) {
       try {
@@ -141,7 +172,10 @@ export class RuntimeClient {
   *removePod(uid: string): Task<void> {
     try {
       for (const container of this.pod(uid).containers)
-        yield* this.call('RuntimeService/StopContainer', { containerId: container.id, timeoutSeconds: 30 });
+        yield* this.call('RuntimeService/StopContainer', {
+          containerId: container.id,
+          timeoutSeconds: 30,
+        });
       for (const sandbox of this.pod(uid).sandboxes) {
         yield* this.call('RuntimeService/StopPodSandbox', { podSandboxId: sandbox.id });
         yield* this.call('RuntimeService/RemovePodSandbox', { podSandboxId: sandbox.id });
@@ -157,11 +191,16 @@ export class RuntimeClient {
     const sandboxes = new Map<string, PodSandboxStatus[]>();
     const grouped = new Map<string, ContainerStatus[]>();
     for (const sandbox of items) push(sandboxes, sandbox.metadata.uid, sandbox);
-    for (const container of containers) push(grouped, container.labels[podUidLabel] ?? '', container);
+    for (const container of containers)
+      push(grouped, container.labels[podUidLabel] ?? '', container);
     const uids = new Set([...this.#pods.keys(), ...sandboxes.keys(), ...grouped.keys()]);
     for (const uid of uids) {
       if (!sandboxes.has(uid) && !grouped.has(uid)) this.#pods.delete(uid);
-      else this.#pods.set(uid, { sandboxes: sortSandboxes(sandboxes.get(uid) ?? []), containers: sortContainers(grouped.get(uid) ?? []) });
+      else
+        this.#pods.set(uid, {
+          sandboxes: sortSandboxes(sandboxes.get(uid) ?? []),
+          containers: sortContainers(grouped.get(uid) ?? []),
+        });
     }
     this.#isListed = true;
     for (const uid of uids) this.#onChange(uid, undefined);
@@ -169,7 +208,8 @@ export class RuntimeClient {
 
   #apply(event: ContainerEvent): void {
     const next = applyEvent(this.pod(event.podUid), event);
-    if (next.sandboxes.length === 0 && next.containers.length === 0) this.#pods.delete(event.podUid);
+    if (next.sandboxes.length === 0 && next.containers.length === 0)
+      this.#pods.delete(event.podUid);
     else this.#pods.set(event.podUid, next);
     this.#onChange(event.podUid, event);
   }
@@ -189,5 +229,8 @@ function failureOf(body: unknown): RuntimeFailure {
 function asFailure(error: unknown): RuntimeFailure {
   if (error instanceof RuntimeFailure) return error;
   if ((error as { code?: string }).code === undefined) throw error;
-  return new RuntimeFailure('Unavailable', `connection error: desc = "transport: Error while dialing: ${(error as Error).message}"`);
+  return new RuntimeFailure(
+    'Unavailable',
+    `connection error: desc = "transport: Error while dialing: ${(error as Error).message}"`,
+  );
 }

@@ -1,4 +1,5 @@
-// The kubelet's server on port 10250: pods, logs, exec, attach, port-forward, metrics; for the API server and other authorized clients.
+// The kubelet's server on port 10250: pods, logs, exec, attach, port-forward, metrics; for the API
+// server and other authorized clients.
 import { isRequestError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { formatNanoTime, parseTime } from '#api/meta/time.ts';
@@ -8,7 +9,12 @@ import { answerFile } from '#wire/file-server.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { type Peer, serveHttp, type StreamReply } from '#wire/http-server.ts';
 import type { HttpStream } from '#wire/http-client.ts';
-import { issueCertificate, loadCertificates, loadKeyPair, verifyPeer } from '#wire/tls-handshake.ts';
+import {
+  issueCertificate,
+  loadCertificates,
+  loadKeyPair,
+  verifyPeer,
+} from '#wire/tls-handshake.ts';
 import type { KeyPair } from '#wire/tls.ts';
 import { describeConfig } from './config.ts';
 import { summary } from './stats.ts';
@@ -26,10 +32,14 @@ export function* serveKubelet(kubelet: Kubelet): Task<void> {
   });
 }
 
-/** The certificate that the node was given, or one that it signs itself; that names the host, and none of its addresses. */
+/**
+ * The certificate that the node was given, or one that it signs itself; that names the host, and
+ * none of its addresses.
+ */
 function servingIdentity({ host, config }: Kubelet): KeyPair {
   const folder = '/var/lib/kubelet/pki';
-  if (host.disk.read(`${folder}/kubelet.crt`) !== undefined) return loadKeyPair(host, `${folder}/kubelet.crt`, `${folder}/kubelet.key`);
+  if (host.disk.read(`${folder}/kubelet.crt`) !== undefined)
+    return loadKeyPair(host, `${folder}/kubelet.crt`, `${folder}/kubelet.key`);
   const nowMs = host.clock.wallMs();
   return issueCertificate(host.random, {
     commonName: `${config.nodeName}@${Math.floor(nowMs / 1000)}`,
@@ -41,7 +51,11 @@ function servingIdentity({ host, config }: Kubelet): KeyPair {
   });
 }
 
-const text = (status: number, body: string): HttpResponse => ({ status, headers: { 'content-type': 'text/plain' }, body });
+const text = (status: number, body: string): HttpResponse => ({
+  status,
+  headers: { 'content-type': 'text/plain' },
+  body,
+});
 
 const podList = (items: readonly object[]): HttpResponse => ({
   status: 200,
@@ -57,24 +71,40 @@ function runningPods({ workers, runtime }: Kubelet): readonly object[] {
     const containers = seen.containers
       .filter(({ state }) => state === 'CONTAINER_RUNNING')
       .map(({ metadata, image }) => ({ name: metadata.name, image, resources: {} }));
-    return [{ metadata: { name: pod.metadata.name, namespace: pod.metadata.namespace, uid }, spec: { containers }, status: {} }];
+    return [
+      {
+        metadata: { name: pod.metadata.name, namespace: pod.metadata.namespace, uid },
+        spec: { containers },
+        status: {},
+      },
+    ];
   });
 }
 
-function* answer(kubelet: Kubelet, request: HttpRequest, peer: Peer): Task<HttpResponse | StreamReply> {
+function* answer(
+  kubelet: Kubelet,
+  request: HttpRequest,
+  peer: Peer,
+): Task<HttpResponse | StreamReply> {
   if (request.path === '/healthz') return text(200, 'ok');
   const refused = yield* authorize(kubelet, request, peer);
   if (refused !== undefined) return refused;
   const [, root = '', ...parts] = request.path.split('/');
   switch (root) {
     case 'pods':
-      return podList([...kubelet.workers.values()].map(({ pod, status }) => (status === undefined ? pod : { ...pod, status })));
+      return podList(
+        [...kubelet.workers.values()].map(({ pod, status }) =>
+          status === undefined ? pod : { ...pod, status },
+        ),
+      );
     case 'runningpods':
       return podList(runningPods(kubelet));
     case 'containerLogs':
       return logs(kubelet, parts, new Map(request.query));
     case 'logs':
-      return answerFile(kubelet.host.disk, '/var/log', `/${parts.join('/')}`, (record) => formatCriLine(record as LogRecord));
+      return answerFile(kubelet.host.disk, '/var/log', `/${parts.join('/')}`, (record) =>
+        formatCriLine(record as LogRecord),
+      );
     case 'exec':
     case 'attach':
       return yield* openShell(kubelet, root, parts, request);
@@ -94,9 +124,17 @@ function* answer(kubelet: Kubelet, request: HttpRequest, peer: Peer): Task<HttpR
 // ---------------------------------------------------------------- authorization
 
 /** The node subresource that authorizes each path. */
-const subresources: Readonly<Record<string, string>> = { stats: 'stats', metrics: 'metrics', logs: 'log' };
+const subresources: Readonly<Record<string, string>> = {
+  stats: 'stats',
+  metrics: 'metrics',
+  logs: 'log',
+};
 
-function* authorize(kubelet: Kubelet, request: HttpRequest, peer: Peer): Task<HttpResponse | undefined> {
+function* authorize(
+  kubelet: Kubelet,
+  request: HttpRequest,
+  peer: Peer,
+): Task<HttpResponse | undefined> {
   const { config, host, client } = kubelet;
   let user: { readonly name: string; readonly groups: readonly string[] } | undefined;
   if (peer.certificate !== undefined && config.clientCAFile !== undefined) {
@@ -105,16 +143,33 @@ function* authorize(kubelet: Kubelet, request: HttpRequest, peer: Peer): Task<Ht
       wallMs: host.clock.wallMs(),
       usage: 'client auth',
     });
-    if (problem === undefined) user = { name: peer.certificate.subject.commonName, groups: peer.certificate.subject.organizations };
+    if (problem === undefined)
+      user = {
+        name: peer.certificate.subject.commonName,
+        groups: peer.certificate.subject.organizations,
+      };
   }
   const token = request.headers['authorization']?.replace(/^Bearer /, '');
   try {
     if (user === undefined && token !== undefined && client !== undefined) {
       const review = (yield* client.raw('POST', '/apis/authentication.k8s.io/v1/tokenreviews', {
-        body: { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', metadata: {}, spec: { token } },
-      })).body as { status?: { authenticated?: boolean; user?: { username?: string; groups?: readonly string[] } } };
+        body: {
+          apiVersion: 'authentication.k8s.io/v1',
+          kind: 'TokenReview',
+          metadata: {},
+          spec: { token },
+        },
+      })).body as {
+        status?: {
+          authenticated?: boolean;
+          user?: { username?: string; groups?: readonly string[] };
+        };
+      };
       if (review.status?.authenticated === true)
-        user = { name: review.status.user?.username ?? '', groups: review.status.user?.groups ?? [] };
+        user = {
+          name: review.status.user?.username ?? '',
+          groups: review.status.user?.groups ?? [],
+        };
     }
     if (user === undefined) return text(401, 'Unauthorized');
     if (
@@ -124,21 +179,40 @@ function* authorize(kubelet: Kubelet, request: HttpRequest, peer: Peer): Task<Ht
       user.name === 'kube-apiserver-kubelet-client'
     )
       return undefined;
-    const verb = { GET: 'get', POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete', HEAD: 'get', OPTIONS: 'get' }[
-      request.method
-    ];
+    const verb = {
+      GET: 'get',
+      POST: 'create',
+      PUT: 'update',
+      PATCH: 'patch',
+      DELETE: 'delete',
+      HEAD: 'get',
+      OPTIONS: 'get',
+    }[request.method];
     const subresource = subresources[request.path.split('/')[1] ?? ''] ?? 'proxy';
-    const attributes = { verb, version: 'v1', resource: 'nodes', subresource, name: config.nodeName };
-    const review = (yield* client.raw('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', {
-      body: {
-        apiVersion: 'authorization.k8s.io/v1',
-        kind: 'SubjectAccessReview',
-        metadata: {},
-        spec: { user: user.name, groups: user.groups, resourceAttributes: attributes },
+    const attributes = {
+      verb,
+      version: 'v1',
+      resource: 'nodes',
+      subresource,
+      name: config.nodeName,
+    };
+    const review = (yield* client.raw(
+      'POST',
+      '/apis/authorization.k8s.io/v1/subjectaccessreviews',
+      {
+        body: {
+          apiVersion: 'authorization.k8s.io/v1',
+          kind: 'SubjectAccessReview',
+          metadata: {},
+          spec: { user: user.name, groups: user.groups, resourceAttributes: attributes },
+        },
       },
-    })).body as { status?: { allowed?: boolean } };
+    )).body as { status?: { allowed?: boolean } };
     if (review.status?.allowed === true) return undefined;
-    return text(403, `Forbidden (user=${user.name}, verb=${verb}, resource=nodes, subresource(s)=[${subresource}])`);
+    return text(
+      403,
+      `Forbidden (user=${user.name}, verb=${verb}, resource=nodes, subresource(s)=[${subresource}])`,
+    );
   } catch (error) {
     if (isRequestError(error)) return text(500, `Authorization error: ${error.message}`);
     throw error;
@@ -157,22 +231,41 @@ function logs(
   const found = findLog(kubelet, worker, container, query.get('previous') === 'true');
   if (typeof found === 'string') return text(400, found);
   const options = readLogOptions(query, kubelet.host.clock.wallMs());
-  const lines = selectLines(kubelet.host.disk.readLog(found.logPath) as readonly LogRecord[], options);
-  if (query.get('follow') !== 'true') return { status: 200, headers: { 'content-type': 'text/plain' }, body: lines.join('') };
+  const lines = selectLines(
+    kubelet.host.disk.readLog(found.logPath) as readonly LogRecord[],
+    options,
+  );
+  if (query.get('follow') !== 'true')
+    return { status: 200, headers: { 'content-type': 'text/plain' }, body: lines.join('') };
   return {
     response: { status: 200, headers: { 'content-type': 'text/plain' } },
     run: (stream) => followLog(kubelet, worker, found, options, lines, stream),
   };
 }
 
-function findLog(kubelet: Kubelet, worker: PodWorker, container: string, previous: boolean): ContainerStatus | string {
+function findLog(
+  kubelet: Kubelet,
+  worker: PodWorker,
+  container: string,
+  previous: boolean,
+): ContainerStatus | string {
   const { pod } = worker;
-  const all = [...(pod.spec.initContainers ?? []), ...pod.spec.containers, ...(pod.spec.ephemeralContainers ?? [])];
-  if (!all.some((each) => each.name === container)) return `container ${container} is not valid for pod ${pod.metadata.name}`;
-  const started = kubelet.runtime.pod(worker.uid).containers.filter((each) => each.metadata.name === container && each.startedAtMs > 0);
-  const found = previous ? started[started[0]?.state === 'CONTAINER_RUNNING' || started.length > 1 ? 1 : 0] : started[0];
+  const all = [
+    ...(pod.spec.initContainers ?? []),
+    ...pod.spec.containers,
+    ...(pod.spec.ephemeralContainers ?? []),
+  ];
+  if (!all.some((each) => each.name === container))
+    return `container ${container} is not valid for pod ${pod.metadata.name}`;
+  const started = kubelet.runtime
+    .pod(worker.uid)
+    .containers.filter((each) => each.metadata.name === container && each.startedAtMs > 0);
+  const found = previous
+    ? started[started[0]?.state === 'CONTAINER_RUNNING' || started.length > 1 ? 1 : 0]
+    : started[0];
   if (found !== undefined) return found;
-  if (previous) return `previous terminated container "${container}" in pod "${pod.metadata.name}" not found`;
+  if (previous)
+    return `previous terminated container "${container}" in pod "${pod.metadata.name}" not found`;
   const state = [
     ...(worker.status?.containerStatuses ?? []),
     ...(worker.status?.initContainerStatuses ?? []),
@@ -184,7 +277,10 @@ function findLog(kubelet: Kubelet, worker: PodWorker, container: string, previou
     .containers.find((each) => each.metadata.name === container && each.reason === 'StartError');
   if (failed !== undefined) return failed;
   const reason = state?.state.waiting?.reason ?? 'ContainerCreating';
-  const why = reason === 'ErrImagePull' || reason === 'ImagePullBackOff' ? 'trying and failing to pull image' : reason;
+  const why =
+    reason === 'ErrImagePull' || reason === 'ImagePullBackOff'
+      ? 'trying and failing to pull image'
+      : reason;
   return `container "${container}" in pod "${pod.metadata.name}" is waiting to start: ${why}`;
 }
 
@@ -196,11 +292,13 @@ export interface LogOptions {
 }
 
 function readLogOptions(query: ReadonlyMap<string, string>, nowMs: number): LogOptions {
-  const number = (name: string): number | undefined => (query.get(name) === undefined ? undefined : Number(query.get(name)));
+  const number = (name: string): number | undefined =>
+    query.get(name) === undefined ? undefined : Number(query.get(name));
   const sinceSeconds = number('sinceSeconds');
   return {
     tailLines: number('tailLines'),
-    sinceMs: sinceSeconds === undefined ? parseTime(query.get('sinceTime')) : nowMs - sinceSeconds * 1000,
+    sinceMs:
+      sinceSeconds === undefined ? parseTime(query.get('sinceTime')) : nowMs - sinceSeconds * 1000,
     timestamps: query.get('timestamps') === 'true',
     limitBytes: number('limitBytes'),
   };
@@ -209,7 +307,9 @@ function readLogOptions(query: ReadonlyMap<string, string>, nowMs: number): LogO
 export function selectLines(records: readonly LogRecord[], options: LogOptions): readonly string[] {
   const { sinceMs, tailLines } = options;
   // Skip records torn by a power loss.
-  let chosen = records.filter((record) => record.text !== undefined && (sinceMs === undefined || record.timeMs >= sinceMs));
+  let chosen = records.filter(
+    (record) => record.text !== undefined && (sinceMs === undefined || record.timeMs >= sinceMs),
+  );
   if (tailLines !== undefined) chosen = tailLines === 0 ? [] : chosen.slice(-tailLines);
   const lines = chosen.map((record) => formatLine(record, options));
   if (options.limitBytes === undefined) return lines;
@@ -239,9 +339,12 @@ function* followLog(
     if (records !== file) seen = 0;
     file = records;
     for (const record of records.slice(seen))
-      if (record.text !== undefined) stream.send(formatLine(record, options), record.text.slice(0, 40));
+      if (record.text !== undefined)
+        stream.send(formatLine(record, options), record.text.slice(0, 40));
     seen = records.length;
-    const status = kubelet.runtime.pod(worker.uid).containers.find((each) => each.id === container.id);
+    const status = kubelet.runtime
+      .pod(worker.uid)
+      .containers.find((each) => each.id === container.id);
     if (status === undefined || status.state !== 'CONTAINER_RUNNING') break;
     yield* changes.take(1000);
   }
@@ -260,21 +363,32 @@ function* openShell(
   const worker = kubelet.findPod(namespace, name);
   if (worker === undefined) return text(404, 'pod does not exist');
   const containerName = rest[rest.length - 1] ?? '';
-  const running = kubelet.runtime.pod(worker.uid).containers.find((each) => each.metadata.name === containerName);
+  const running = kubelet.runtime
+    .pod(worker.uid)
+    .containers.find((each) => each.metadata.name === containerName);
   if (running === undefined || running.state !== 'CONTAINER_RUNNING')
     return text(500, `unable to upgrade connection: container not found ("${containerName}")`);
   const query = new Map(request.query);
-  const isEnabled = (...names: readonly string[]): boolean => names.some((each) => query.get(each) === 'true' || query.get(each) === '1');
-  const options = { containerId: running.id, tty: isEnabled('tty'), stdin: isEnabled('stdin', 'input') };
+  const isEnabled = (...names: readonly string[]): boolean =>
+    names.some((each) => query.get(each) === 'true' || query.get(each) === '1');
+  const options = {
+    containerId: running.id,
+    tty: isEnabled('tty'),
+    stdin: isEnabled('stdin', 'input'),
+  };
   const cmd = request.query.filter(([key]) => key === 'command').map(([, value]) => value);
   try {
     const inner =
       verb === 'exec'
         ? yield* kubelet.runtime.open('RuntimeService/Exec', { ...options, cmd })
         : yield* kubelet.runtime.open('RuntimeService/Attach', options);
-    return { response: { status: 200, headers: {} }, run: (stream) => join(kubelet, stream, inner) };
+    return {
+      response: { status: 200, headers: {} },
+      run: (stream) => join(kubelet, stream, inner),
+    };
   } catch (error) {
-    if (error instanceof RuntimeFailure) return text(500, `error executing command in container: ${error.description}`);
+    if (error instanceof RuntimeFailure)
+      return text(500, `error executing command in container: ${error.description}`);
     throw error;
   }
 }
@@ -292,8 +406,14 @@ function* openPort(
   // The connection first, the ports later, each on a stream of its own.
   if (port === undefined) return { response: { status: 200, headers: {} }, run: waitForEnd };
   try {
-    const inner = yield* kubelet.runtime.open('RuntimeService/PortForward', { podSandboxId: sandbox.id, port: Number(port) });
-    return { response: { status: 200, headers: {} }, run: (stream) => join(kubelet, stream, inner) };
+    const inner = yield* kubelet.runtime.open('RuntimeService/PortForward', {
+      podSandboxId: sandbox.id,
+      port: Number(port),
+    });
+    return {
+      response: { status: 200, headers: {} },
+      run: (stream) => join(kubelet, stream, inner),
+    };
   } catch (error) {
     if (error instanceof RuntimeFailure) return text(500, error.description);
     throw error;

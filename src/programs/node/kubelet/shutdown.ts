@@ -1,4 +1,5 @@
-// Graceful node shutdown: the kubelet delays a reboot until its pods have ended. Source: kubernetes pkg/kubelet/nodeshutdown.
+// Graceful node shutdown: the kubelet delays a reboot until its pods have ended. Source: kubernetes
+// pkg/kubelet/nodeshutdown.
 import type { Task } from '#kernel/task.ts';
 import type { Refusal } from './admission.ts';
 import type { KubeletContext } from './context.ts';
@@ -10,7 +11,10 @@ interface Dependencies extends KubeletContext {
   isShuttingDown: boolean;
 }
 
-const failure: Refusal = { reason: 'Terminated', message: 'Pod was terminated in response to imminent node shutdown.' };
+const failure: Refusal = {
+  reason: 'Terminated',
+  message: 'Pod was terminated in response to imminent node shutdown.',
+};
 
 /** Ends the pods group by group, from the lowest priority up. */
 export function* awaitShutdown(kubelet: Dependencies, heartbeat: NodeHeartbeat): Task<void> {
@@ -23,15 +27,23 @@ export function* awaitShutdown(kubelet: Dependencies, heartbeat: NodeHeartbeat):
   kubelet.recordNode('Normal', 'Shutdown', 'Shutdown manager detected shutdown event');
   kubelet.isShuttingDown = true;
   host.tasks.spawn('last status', heartbeat.reportNow());
-  const groupOf = ({ pod }: PodWorker) => groups.filter(({ priority }) => priority <= (pod.spec.priority ?? 0)).at(-1) ?? groups[0];
+  const groupOf = ({ pod }: PodWorker) =>
+    groups.filter(({ priority }) => priority <= (pod.spec.priority ?? 0)).at(-1) ?? groups[0];
   for (const group of groups) {
     const seconds = group.shutdownGracePeriodSeconds;
-    const members = [...workers.values()].filter((worker) => worker.isActive && groupOf(worker) === group);
+    const members = [...workers.values()].filter(
+      (worker) => worker.isActive && groupOf(worker) === group,
+    );
     for (const worker of members) {
       const graceSeconds = Math.min(seconds, worker.pod.spec.terminationGracePeriodSeconds ?? 30);
       worker.fail(failure, { graceSeconds, isDisruption: true });
     }
-    for (let waited = 0; waited < seconds && members.some((worker) => !worker.isTerminated); waited++) yield* host.clock.sleep(1000);
+    for (
+      let waited = 0;
+      waited < seconds && members.some((worker) => !worker.isTerminated);
+      waited++
+    )
+      yield* host.clock.sleep(1000);
   }
   release();
 }

@@ -1,4 +1,5 @@
-// A machine with containerd and a kubelet without an API server: static pods run, crash, are probed, outlive restarts.
+// A machine with containerd and a kubelet without an API server: static pods run, crash, are
+// probed, outlive restarts.
 import { describe, expect, it } from 'vitest';
 import { createWorld } from '#kernel/create-world.ts';
 import type { Program } from '#kernel/host.ts';
@@ -21,7 +22,9 @@ const web: Program = {
     const startedMs = host.clock.nowMs();
     const listener = host.network.listen(':8080');
     yield* serveHttp(host, listener, function* () {
-      const sick = host.env['SICK_AFTER'] !== undefined && host.clock.nowMs() - startedMs > Number(host.env['SICK_AFTER']);
+      const sick =
+        host.env['SICK_AFTER'] !== undefined &&
+        host.clock.nowMs() - startedMs > Number(host.env['SICK_AFTER']);
       return { status: sick ? 500 : 200, headers: {}, body: 'ok' };
     });
     return 0;
@@ -43,7 +46,12 @@ const once: Program = {
   },
 };
 
-const image = (program: string) => ({ program, args: [], sizeBytes: 1_000_000, digest: `sha256:${program.padEnd(64, '0')}` });
+const image = (program: string) => ({
+  program,
+  args: [],
+  sizeBytes: 1_000_000,
+  digest: `sha256:${program.padEnd(64, '0')}`,
+});
 
 function createNode(manifests: Record<string, string>): { world: World; events: TraceEvent[] } {
   const world = createWorld({ seed: 1, programs: [containerd, kubelet, pause, web, crash, once] });
@@ -51,13 +59,18 @@ function createNode(manifests: Record<string, string>): { world: World; events: 
     '/etc/hosts': '127.0.0.1 localhost\n192.168.2.10 docker.io\n',
     '/var/lib/containerd/images/registry.k8s.io/pause:3.10.1': image('pause'),
   };
-  for (const name of ['web', 'crash', 'once']) files[`/var/lib/containerd/images/docker.io/library/${name}:1`] = image(name);
-  for (const [name, text] of Object.entries(manifests)) files[`/etc/kubernetes/manifests/${name}.yaml`] = text;
+  for (const name of ['web', 'crash', 'once'])
+    files[`/var/lib/containerd/images/docker.io/library/${name}:1`] = image(name);
+  for (const [name, text] of Object.entries(manifests))
+    files[`/etc/kubernetes/manifests/${name}.yaml`] = text;
   const machine = world.addMachine({
     name: 'node',
     address: '192.168.1.10',
     files,
-    units: [{ program: 'containerd' }, { program: 'kubelet', args: ['--pod-manifest-path=/etc/kubernetes/manifests'] }],
+    units: [
+      { program: 'containerd' },
+      { program: 'kubelet', args: ['--pod-manifest-path=/etc/kubernetes/manifests'] },
+    ],
   });
   const events: TraceEvent[] = [];
   world.onTrace((event) => events.push(event));
@@ -71,7 +84,10 @@ const status = (world: World, name: string) =>
   (
     world.view('node', 'kubelet', 'pods') as readonly {
       pod: string;
-      status?: { phase?: string; containerStatuses?: readonly { restartCount: number; ready: boolean; state: object }[] };
+      status?: {
+        phase?: string;
+        containerStatuses?: readonly { restartCount: number; ready: boolean; state: object }[];
+      };
     }[]
   ).find((each) => each.pod === `kube-system/${name}-node`)?.status;
 const names = (world: World): readonly string[] =>
@@ -83,17 +99,27 @@ const names = (world: World): readonly string[] =>
 describe('a kubelet without an API server', () => {
   it('runs a static pod, probes it and calls it ready', () => {
     const { world } = createNode({
-      web: pod('web', '  containers:\n  - {name: web, image: "web:1", readinessProbe: {httpGet: {port: 8080, path: /}}}\n'),
+      web: pod(
+        'web',
+        '  containers:\n  - {name: web, image: "web:1", readinessProbe: {httpGet: {port: 8080, path: /}}}\n',
+      ),
     });
     world.run(5000);
     expect(names(world)).toContain('web');
-    expect(status(world, 'web')).toMatchObject({ phase: 'Running', containerStatuses: [{ ready: true, restartCount: 0 }] });
+    expect(status(world, 'web')).toMatchObject({
+      phase: 'Running',
+      containerStatuses: [{ ready: true, restartCount: 0 }],
+    });
   });
 
   it('backs off from a container that crashes: at once, then 10 s, 20 s', () => {
-    const { world, events } = createNode({ crash: pod('crash', '  containers:\n  - {name: crash, image: "crash:1"}\n') });
+    const { world, events } = createNode({
+      crash: pod('crash', '  containers:\n  - {name: crash, image: "crash:1"}\n'),
+    });
     world.run(60_000);
-    const starts = events.filter((event) => event.data.type === 'containerd.container-started').map((event) => event.atMs);
+    const starts = events
+      .filter((event) => event.data.type === 'containerd.container-started')
+      .map((event) => event.atMs);
     expect(starts.length).toBe(4);
     const gaps = starts.slice(1).map((at, index) => Math.round((at - (starts[index] ?? 0)) / 1000));
     expect(gaps[0]).toBe(1);
@@ -115,12 +141,22 @@ describe('a kubelet without an API server', () => {
     });
     world.run(40_000);
     const kill = events.find((event) => event.data.type === 'kubelet.container-killing');
-    expect(kill?.data).toMatchObject({ message: 'Container web failed liveness probe, will be restarted' });
-    expect(status(world, 'web')?.containerStatuses?.[0]).toMatchObject({ restartCount: 1, state: { running: {} } });
+    expect(kill?.data).toMatchObject({
+      message: 'Container web failed liveness probe, will be restarted',
+    });
+    expect(status(world, 'web')?.containerStatuses?.[0]).toMatchObject({
+      restartCount: 1,
+      state: { running: {} },
+    });
   });
 
   it('ends with Succeeded when everything has completed', () => {
-    const { world } = createNode({ once: pod('once', '  restartPolicy: Never\n  containers:\n  - {name: once, image: "once:1"}\n') });
+    const { world } = createNode({
+      once: pod(
+        'once',
+        '  restartPolicy: Never\n  containers:\n  - {name: once, image: "once:1"}\n',
+      ),
+    });
     world.run(5000);
     expect(status(world, 'once')).toMatchObject({
       phase: 'Succeeded',
@@ -145,7 +181,9 @@ describe('a kubelet without an API server', () => {
   });
 
   it("says in runc's words that a command is not there", () => {
-    const { world } = createNode({ web: pod('web', '  containers:\n  - {name: web, image: "web:1", command: [foo]}\n') });
+    const { world } = createNode({
+      web: pod('web', '  containers:\n  - {name: web, image: "web:1", command: [foo]}\n'),
+    });
     world.run(2000);
     const state = status(world, 'web')?.containerStatuses?.[0];
     expect(state).toMatchObject({
@@ -156,7 +194,9 @@ describe('a kubelet without an API server', () => {
   });
 
   it('goes on with its containers after containerd and kubelet were killed', () => {
-    const { world } = createNode({ web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n') });
+    const { world } = createNode({
+      web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n'),
+    });
     world.run(5000);
     const before = world
       .machine('node')
@@ -171,27 +211,42 @@ describe('a kubelet without an API server', () => {
         .processes()
         .find((process) => process.name === 'web')?.pid,
     ).toBe(before);
-    expect(status(world, 'web')).toMatchObject({ phase: 'Running', containerStatuses: [{ restartCount: 0 }] });
+    expect(status(world, 'web')).toMatchObject({
+      phase: 'Running',
+      containerStatuses: [{ restartCount: 0 }],
+    });
     world.machine('node').kill('web');
     world.run(20_000);
-    expect(status(world, 'web')).toMatchObject({ phase: 'Running', containerStatuses: [{ restartCount: 1 }] });
+    expect(status(world, 'web')).toMatchObject({
+      phase: 'Running',
+      containerStatuses: [{ restartCount: 1 }],
+    });
   });
 
   it('outlives containerd alone', () => {
-    const { world, events } = createNode({ web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n') });
+    const { world, events } = createNode({
+      web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n'),
+    });
     world.run(5000);
     world.machine('node').kill('containerd');
     world.run(15_000);
     expect(
-      events.filter((event) => event.data.type === 'process.exited').map((event) => (event.data as unknown as { name: string }).name),
+      events
+        .filter((event) => event.data.type === 'process.exited')
+        .map((event) => (event.data as unknown as { name: string }).name),
     ).toEqual(['containerd']);
     world.machine('node').kill('web');
     world.run(20_000);
-    expect(status(world, 'web')).toMatchObject({ phase: 'Running', containerStatuses: [{ restartCount: 1 }] });
+    expect(status(world, 'web')).toMatchObject({
+      phase: 'Running',
+      containerStatuses: [{ restartCount: 1 }],
+    });
   });
 
   it('starts everything anew after a power loss', () => {
-    const { world } = createNode({ web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n') });
+    const { world } = createNode({
+      web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n'),
+    });
     world.run(5000);
     world.machine('node').powerOff();
     world.run(6000);
@@ -200,12 +255,16 @@ describe('a kubelet without an API server', () => {
     expect(names(world)).toContain('web');
     expect(status(world, 'web')).toMatchObject({
       phase: 'Running',
-      containerStatuses: [{ restartCount: 1, lastState: { terminated: { exitCode: 255, reason: 'Unknown' } } }],
+      containerStatuses: [
+        { restartCount: 1, lastState: { terminated: { exitCode: 255, reason: 'Unknown' } } },
+      ],
     });
   });
 
   it('ends the pod when its manifest goes', () => {
-    const { world } = createNode({ web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n') });
+    const { world } = createNode({
+      web: pod('web', '  containers:\n  - {name: web, image: "web:1"}\n'),
+    });
     world.run(5000);
     const machine = world.machine('node');
     machine.wipeDisk('/etc/kubernetes/manifests');

@@ -21,13 +21,15 @@ export function* watchStaticPods(kubelet: Kubelet): Task<void> {
   const pods = new Map<string, Pod>();
   const seen = formatTime(host.clock.wallMs());
   for (;;) {
-    // Every file counts, also a backup such as `etcd.yaml.bak`. Of two files with one pod, the later in the alphabet wins.
+    // Every file counts, also a backup such as `etcd.yaml.bak`. Of two files with one pod, the
+    // later in the alphabet wins.
     const byName = new Map<string, Pod>();
     for (const path of host.disk.list(folder)) {
       if (/^\/\.|.\//.test(path.slice(folder.replace(/\/$/, '').length))) continue;
       const text = host.disk.readText(path);
       const pod = text === undefined ? undefined : readStaticPod(text, path, config.nodeName, seen);
-      if (typeof pod === 'string') klog(host, 'E', 'file.go', 'Could not process manifest file', { err: pod, path }, host.pid);
+      if (typeof pod === 'string')
+        klog(host, 'E', 'file.go', 'Could not process manifest file', { err: pod, path }, host.pid);
       else if (pod !== undefined) byName.set(podKey(pod), pod);
     }
     const found = new Map([...byName.values()].map((pod) => [uidOf(pod), pod]));
@@ -50,17 +52,24 @@ export function* watchStaticPods(kubelet: Kubelet): Task<void> {
   }
 }
 
-/** Parses a manifest and adds the kubelet's own fields. Returns the problem if the text is not a valid pod. */
+/**
+ * Parses a manifest and adds the kubelet's own fields. Returns the problem if the text is not a
+ * valid pod.
+ */
 function readStaticPod(text: string, path: string, nodeName: string, seen: string): Pod | string {
-  const unreadable = (why: string): string => `${path}: couldn't parse as pod(${why}), please check config file`;
+  const unreadable = (why: string): string =>
+    `${path}: couldn't parse as pod(${why}), please check config file`;
   const { value, problem } = tryParseYaml(text);
   if (problem !== undefined) return unreadable(problem.message);
   const { apiVersion, kind } = (value ?? {}) as Partial<Pod>;
   if (kind === undefined) return unreadable("Object 'Kind' is missing");
-  if (kind !== 'Pod' || apiVersion !== 'v1') return unreadable(`no kind "${kind}" is registered for version "${apiVersion ?? ''}"`);
+  if (kind !== 'Pod' || apiVersion !== 'v1')
+    return unreadable(`no kind "${kind}" is registered for version "${apiVersion ?? ''}"`);
   const { object, error } = decodeObject<Pod>(value, podKind.definition);
   if (error !== undefined) return unreadable(error);
-  const errors = podKind.validate(podKind.defaults({ ...object, metadata: { namespace: 'default', ...object.metadata } }));
+  const errors = podKind.validate(
+    podKind.defaults({ ...object, metadata: { namespace: 'default', ...object.metadata } }),
+  );
   if (errors.length > 0) return `invalid pod: [${errors.map(formatFieldError).join(' ')}]`;
   const pod = value as unknown as Pod;
   const hash = digest(`${nodeName} ${path} ${text}`);
@@ -71,7 +80,12 @@ function readStaticPod(text: string, path: string, nodeName: string, seen: strin
       name: `${pod.metadata.name}-${nodeName.toLowerCase()}`,
       namespace: pod.metadata.namespace ?? 'default',
       uid: hash,
-      annotations: { ...pod.metadata.annotations, [hashAnnotation]: hash, [seenAnnotation]: seen, [sourceAnnotation]: 'file' },
+      annotations: {
+        ...pod.metadata.annotations,
+        [hashAnnotation]: hash,
+        [seenAnnotation]: seen,
+        [sourceAnnotation]: 'file',
+      },
     },
     spec: applyDefaults(pod.spec, nodeName),
   };
@@ -83,7 +97,9 @@ function applyDefaults(spec: Pod['spec'], nodeName: string): Pod['spec'] {
     ...container,
     imagePullPolicy:
       container.imagePullPolicy ??
-      (/:latest$/.test(container.image ?? '') || !/:[^/]*$/.test(container.image ?? '') ? 'Always' : 'IfNotPresent'),
+      (/:latest$/.test(container.image ?? '') || !/:[^/]*$/.test(container.image ?? '')
+        ? 'Always'
+        : 'IfNotPresent'),
     ...definedFields({
       livenessProbe: container.livenessProbe && probeDefaults(container.livenessProbe),
       readinessProbe: container.readinessProbe && probeDefaults(container.readinessProbe),
@@ -99,7 +115,9 @@ function applyDefaults(spec: Pod['spec'], nodeName: string): Pod['spec'] {
     enableServiceLinks: spec.enableServiceLinks ?? true,
     tolerations: [...(spec.tolerations ?? []), { operator: 'Exists', effect: 'NoExecute' }],
     containers: spec.containers.map(withDefaults),
-    ...(spec.initContainers === undefined ? {} : { initContainers: spec.initContainers.map(withDefaults) }),
+    ...(spec.initContainers === undefined
+      ? {}
+      : { initContainers: spec.initContainers.map(withDefaults) }),
   };
 }
 

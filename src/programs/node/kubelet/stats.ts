@@ -15,7 +15,11 @@ export interface ContainerUsage {
 }
 
 export function* fetchContainerUsage(kubelet: Kubelet): Task<readonly ContainerUsage[]> {
-  let stats: readonly { readonly id: string; readonly cpuMs: number; readonly memoryBytes: number }[] = [];
+  let stats: readonly {
+    readonly id: string;
+    readonly cpuMs: number;
+    readonly memoryBytes: number;
+  }[] = [];
   try {
     stats = (yield* kubelet.runtime.call('RuntimeService/ListContainerStats', {})).stats;
   } catch (error) {
@@ -26,7 +30,8 @@ export function* fetchContainerUsage(kubelet: Kubelet): Task<readonly ContainerU
   for (const worker of kubelet.workers.values()) {
     for (const container of kubelet.runtime.pod(worker.uid).containers) {
       const stat = byId.get(container.id);
-      if (stat !== undefined) found.push({ worker, container, cpuMs: stat.cpuMs, memoryBytes: stat.memoryBytes });
+      if (stat !== undefined)
+        found.push({ worker, container, cpuMs: stat.cpuMs, memoryBytes: stat.memoryBytes });
     }
   }
   return found;
@@ -48,15 +53,24 @@ export function* summary(kubelet: Kubelet): Task<object> {
         mine.reduce((sum, each) => sum + each.cpuMs, 0),
         mine.reduce((sum, each) => sum + each.memoryBytes, 0),
       ),
-      containers: mine.map((each) => ({ name: each.container.metadata.name, ...figures(each.cpuMs, each.memoryBytes) })),
+      containers: mine.map((each) => ({
+        name: each.container.metadata.name,
+        ...figures(each.cpuMs, each.memoryBytes),
+      })),
     };
   });
   const node = nodeUsage(all);
-  return { node: { nodeName: kubelet.config.nodeName, ...figures(node.cpuMs, node.memoryBytes) }, pods };
+  return {
+    node: { nodeName: kubelet.config.nodeName, ...figures(node.cpuMs, node.memoryBytes) },
+    pods,
+  };
 }
 
 /** The usage of all containers plus the system. */
-export function nodeUsage(all: readonly ContainerUsage[]): { readonly cpuMs: number; readonly memoryBytes: number } {
+export function nodeUsage(all: readonly ContainerUsage[]): {
+  readonly cpuMs: number;
+  readonly memoryBytes: number;
+} {
   return {
     cpuMs: all.reduce((sum, each) => sum + each.cpuMs, 0),
     memoryBytes: systemMemoryBytes + all.reduce((sum, each) => sum + each.memoryBytes, 0),

@@ -1,5 +1,5 @@
-// Sends pod statuses to the API server, one pod at a time: a GET, then a patch of the differences. When a pod that is being deleted has
-// terminated, it removes the pod from the API.
+// Sends pod statuses to the API server, one pod at a time: a GET, then a patch of the differences.
+// When a pod that is being deleted has terminated, it removes the pod from the API.
 import type { Pod, PodStatus } from '#api/generated/core-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
@@ -15,7 +15,9 @@ import { isStaticPod } from './types.ts';
 interface Entry {
   readonly namespace: string;
   readonly name: string;
-  /** The uid in the API. For a static pod it is the mirror pod's, and undefined while there is none. */
+  /**
+   * The uid in the API. For a static pod it is the mirror pod's, and undefined while there is none.
+   */
   apiUid: string | undefined;
   status: PodStatus;
   /** Counts changes. The status needs sending while this differs from `sentVersion`. */
@@ -46,7 +48,9 @@ const ownConditions = new Set([
 
 /** Whether the status in the API differs from ours. */
 function differs({ apiStatus, status }: Entry): boolean {
-  return apiStatus !== undefined && diffStatus(apiStatus, mergeStatus(apiStatus, status)) !== undefined;
+  return (
+    apiStatus !== undefined && diffStatus(apiStatus, mergeStatus(apiStatus, status)) !== undefined
+  );
 }
 
 const hasEnded = ({ phase }: PodStatus): boolean => phase === 'Succeeded' || phase === 'Failed';
@@ -89,7 +93,10 @@ export class StatusManager {
       this.#entries.set(uid, entry);
     }
     // A static pod keeps its uid when its file comes back.
-    assert(!hasEnded(entry.status) || hasEnded(status) || isStaticPod(pod), 'a pod that has ended runs again');
+    assert(
+      !hasEnded(entry.status) || hasEnded(status) || isStaticPod(pod),
+      'a pod that has ended runs again',
+    );
     entry.apiUid = apiUid ?? entry.apiUid;
     entry.status = status;
     entry.version++;
@@ -105,7 +112,10 @@ export class StatusManager {
     if (apiUid !== undefined) this.#enqueue(uid, entry);
   }
 
-  /** Notes the status in the API. Changes by others, e.g. marking a lost node's pods not ready, are corrected after 10 s. */
+  /**
+   * Notes the status in the API. Changes by others, e.g. marking a lost node's pods not ready, are
+   * corrected after 10 s.
+   */
   observe(uid: string, apiStatus: PodStatus | undefined): void {
     const entry = this.#entries.get(uid);
     if (entry === undefined) return;
@@ -184,10 +194,17 @@ export class StatusManager {
     const patch = diffStatus(pod.status, wanted);
     if (patch !== undefined && version !== entry.sentVersion) {
       const body = { metadata: { uid: apiUid }, status: patch };
-      pod = yield* client.patch<Pod>(refs.pods, entry.namespace, entry.name, strategicPatch, body, { subresource: 'status' });
+      pod = yield* client.patch<Pod>(refs.pods, entry.namespace, entry.name, strategicPatch, body, {
+        subresource: 'status',
+      });
     }
     entry.sentVersion = version;
-    if (!entry.isFinished || pod.metadata.deletionTimestamp === undefined || entry.version !== version) return;
+    if (
+      !entry.isFinished ||
+      pod.metadata.deletionTimestamp === undefined ||
+      entry.version !== version
+    )
+      return;
     yield* client.delete(refs.pods, entry.namespace, entry.name, {
       kind: 'DeleteOptions',
       apiVersion: 'v1',
@@ -198,10 +215,15 @@ export class StatusManager {
   }
 }
 
-/** Our status, plus the conditions that others own. An unchanged condition keeps its transition time. */
+/**
+ * Our status, plus the conditions that others own. An unchanged condition keeps its transition
+ * time.
+ */
 function mergeStatus(server: PodStatus | undefined, ours: PodStatus): PodStatus {
-  const isEvicted = ours.conditions?.some(({ reason }) => reason === 'TerminationByKubelet') === true;
-  const isOurs = (type: string): boolean => ownConditions.has(type) || (isEvicted && type === 'DisruptionTarget');
+  const isEvicted =
+    ours.conditions?.some(({ reason }) => reason === 'TerminationByKubelet') === true;
+  const isOurs = (type: string): boolean =>
+    ownConditions.has(type) || (isEvicted && type === 'DisruptionTarget');
   const own = (ours.conditions ?? []).filter(({ type }) => isOurs(type));
   const others = (server?.conditions ?? []).filter(({ type }) => !isOurs(type));
   const conditions = own.map((condition) => {
@@ -213,5 +235,9 @@ function mergeStatus(server: PodStatus | undefined, ours: PodStatus): PodStatus 
       : condition;
   });
   const { nominatedNodeName, resourceClaimStatuses } = server ?? {};
-  return { ...ours, ...definedFields({ nominatedNodeName, resourceClaimStatuses }), conditions: conditions.concat(others) };
+  return {
+    ...ours,
+    ...definedFields({ nominatedNodeName, resourceClaimStatuses }),
+    conditions: conditions.concat(others),
+  };
 }

@@ -1,14 +1,23 @@
-// The strategic merge patch from one status to another, as client-go's CreateTwoWayMergePatch makes it for the lists that a status has.
+// The strategic merge patch from one status to another, as client-go's CreateTwoWayMergePatch makes
+// it for the lists that a status has.
 import { sameJson } from '#api/meta/equality.ts';
 
 type JsonObject = Readonly<Record<string, unknown>>;
 type MergeKey = 'type' | 'ip';
 
 /** Lists that merge by a key; all others are replaced whole. */
-const mergeKeys: Readonly<Record<string, MergeKey>> = { conditions: 'type', podIPs: 'ip', hostIPs: 'ip', addresses: 'type' };
+const mergeKeys: Readonly<Record<string, MergeKey>> = {
+  conditions: 'type',
+  podIPs: 'ip',
+  hostIPs: 'ip',
+  addresses: 'type',
+};
 
 /** undefined when nothing differs. */
-export function diffStatus(before: object | undefined, after: object): Record<string, unknown> | undefined {
+export function diffStatus(
+  before: object | undefined,
+  after: object,
+): Record<string, unknown> | undefined {
   const from = (before ?? {}) as JsonObject;
   const to = after as JsonObject;
   const patch: Record<string, unknown> = {};
@@ -19,11 +28,16 @@ export function diffStatus(before: object | undefined, after: object): Record<st
       patch[key] = to[key];
       continue;
     }
-    const entries = diffList((from[key] ?? []) as readonly JsonObject[], to[key] as readonly JsonObject[], mergeKey);
+    const entries = diffList(
+      (from[key] ?? []) as readonly JsonObject[],
+      to[key] as readonly JsonObject[],
+      mergeKey,
+    );
     if (entries.order !== undefined) patch[`$setElementOrder/${key}`] = entries.order;
     if (entries.changed.length > 0) patch[key] = entries.changed;
   }
-  for (const key of Object.keys(from)) if ((from[key] ?? undefined) !== undefined && to[key] === undefined) patch[key] = null;
+  for (const key of Object.keys(from))
+    if ((from[key] ?? undefined) !== undefined && to[key] === undefined) patch[key] = null;
   return Object.keys(patch).length === 0 ? undefined : patch;
 }
 
@@ -42,12 +56,18 @@ function diffList(
     }
     if (sameJson(old, entry)) continue;
     const part: Record<string, unknown> = {};
-    for (const key of Object.keys(entry)) if (!sameJson(old[key], entry[key])) part[key] = entry[key];
-    for (const key of Object.keys(old)) if (entry[key] === undefined && (old[key] ?? undefined) !== undefined) part[key] = null;
+    for (const key of Object.keys(entry))
+      if (!sameJson(old[key], entry[key])) part[key] = entry[key];
+    for (const key of Object.keys(old))
+      if (entry[key] === undefined && (old[key] ?? undefined) !== undefined) part[key] = null;
     part[mergeKey] = entry[mergeKey];
     changed.push(part);
   }
   for (const entry of from)
-    if (!to.some((each) => each[mergeKey] === entry[mergeKey])) changed.push({ $patch: 'delete', [mergeKey]: entry[mergeKey] });
-  return { order: to.map((entry) => (mergeKey === 'ip' ? { ip: entry['ip'] } : { type: entry['type'] })), changed };
+    if (!to.some((each) => each[mergeKey] === entry[mergeKey]))
+      changed.push({ $patch: 'delete', [mergeKey]: entry[mergeKey] });
+  return {
+    order: to.map((entry) => (mergeKey === 'ip' ? { ip: entry['ip'] } : { type: entry['type'] })),
+    changed,
+  };
 }

@@ -34,11 +34,21 @@ it.each([
   ['the last 80 lines of the log', undefined, fallback, dead(1), tail],
   ['nothing after a success', undefined, fallback, dead(0), ''],
   ['nothing where the log is not asked for', undefined, { name: 'web' }, dead(1), ''],
-  ['what the runtime says first', 'out of memory', { name: 'web' }, dead(128, 'runc create failed'), 'runc create failed'],
+  [
+    'what the runtime says first',
+    'out of memory',
+    { name: 'web' },
+    dead(128, 'runc create failed'),
+    'runc create failed',
+  ],
 ])('a dead container leaves %s', (_name, file, container, status, expected) => {
   const files = new Map(file === undefined ? [] : [[terminationLog('uid', 'web'), file]]);
   const messages = new TerminationMessages(
-    { readText: (path) => files.get(path), readLog: () => log, remove: (path) => void files.delete(path) },
+    {
+      readText: (path) => files.get(path),
+      readLog: () => log,
+      remove: (path) => void files.delete(path),
+    },
     'uid',
   );
   messages.collect(status, container);

@@ -1,4 +1,5 @@
-// Termination messages: the text of /dev/termination-log or, where the container asks for it, the tail of its log.
+// Termination messages: the text of /dev/termination-log or, where the container asks for it, the
+// tail of its log.
 import type { Container } from '#api/generated/core-v1.ts';
 import type { Disk } from '#kernel/host.ts';
 import { type ContainerStatus, logText, type LogRecord } from '#wire/cri.ts';
@@ -21,14 +22,18 @@ export class TerminationMessages {
   }
 
   /**
-   * Takes the message of a container that just ended; its next instance begins with an empty file. `container` is undefined when the pod
-   * no longer names it.
+   * Takes the message of a container that just ended; its next instance begins with an empty file.
+   * `container` is undefined when the pod no longer names it.
    */
   collect(status: ContainerStatus, container: Container | undefined): void {
     const path = terminationLog(this.#uid, status.metadata.name);
     let message = this.#disk.readText(path) ?? '';
     if (message !== '') this.#disk.remove(path);
-    if (message === '' && container?.terminationMessagePolicy === 'FallbackToLogsOnError' && status.exitCode !== 0) {
+    if (
+      message === '' &&
+      container?.terminationMessagePolicy === 'FallbackToLogsOnError' &&
+      status.exitCode !== 0
+    ) {
       message = (this.#disk.readLog(status.logPath) as readonly LogRecord[])
         .slice(-fallbackLines)
         .map(logText)
@@ -42,13 +47,18 @@ export class TerminationMessages {
     this.#byId.delete(containerId);
   }
 
-  /** A copy of the pod's runtime state with these messages. A message from the runtime itself takes precedence. */
+  /**
+   * A copy of the pod's runtime state with these messages. A message from the runtime itself takes
+   * precedence.
+   */
   addTo(runtime: PodRuntime): PodRuntime {
     if (this.#byId.size === 0) return runtime;
     return {
       ...runtime,
       containers: runtime.containers.map((each) =>
-        this.#byId.has(each.id) && each.message === '' ? { ...each, message: this.#byId.get(each.id) ?? '' } : each,
+        this.#byId.has(each.id) && each.message === ''
+          ? { ...each, message: this.#byId.get(each.id) ?? '' }
+          : each,
       ),
     };
   }

@@ -1,5 +1,11 @@
 // The kubelet's annotations and small questions about pods.
-import type { Container, Pod, PodStatus, Volume, VolumeProjection } from '#api/generated/core-v1.ts';
+import type {
+  Container,
+  Pod,
+  PodStatus,
+  Volume,
+  VolumeProjection,
+} from '#api/generated/core-v1.ts';
 import { mirrorAnnotation } from '#api/meta/well-known.ts';
 import { assert } from '#kernel/assert.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -12,7 +18,8 @@ export const hashAnnotation = 'kubernetes.io/config.hash';
 export const sourceAnnotation = 'kubernetes.io/config.source';
 export const seenAnnotation = 'kubernetes.io/config.seen';
 
-export const podKey = (pod: Pod): string => `${pod.metadata.namespace ?? 'default'}/${pod.metadata.name}`;
+export const podKey = (pod: Pod): string =>
+  `${pod.metadata.namespace ?? 'default'}/${pod.metadata.name}`;
 /** The API server gives every object a uid, and `static-pods.ts` gives one to every static pod. */
 export function uidOf({ metadata: { uid } }: ApiObject): string {
   assert(uid !== undefined, 'the kubelet has an object without a uid');
@@ -22,7 +29,8 @@ export const isStaticPod = (pod: Pod): boolean => {
   const source = pod.metadata.annotations?.[sourceAnnotation];
   return source !== undefined && source !== 'api';
 };
-export const isMirrorPod = (pod: Pod): boolean => pod.metadata.annotations?.[mirrorAnnotation] !== undefined;
+export const isMirrorPod = (pod: Pod): boolean =>
+  pod.metadata.annotations?.[mirrorAnnotation] !== undefined;
 /** Init containers that stay: native sidecars. */
 export const isSidecar = (container: Container): boolean => container.restartPolicy === 'Always';
 /** A container of the pod of whatever kind. */

@@ -1,4 +1,5 @@
-// Samples the node's resource usage every ten seconds, like the kubelet's housekeeping, and traces it for the page.
+// Samples the node's resource usage every ten seconds, like the kubelet's housekeeping, and traces
+// it for the page.
 import type { Task } from '#kernel/task.ts';
 import type { ContainerUsage, KubeletEvent } from './events.ts';
 import type { KubeletContext } from './context.ts';
@@ -10,7 +11,10 @@ interface Dependencies extends KubeletContext {
 }
 
 const periodMs = 10_000;
-/** Upstream lists the containers once a minute to collect dead ones, and warns if it cannot. Here the sample serves as that listing. */
+/**
+ * Upstream lists the containers once a minute to collect dead ones, and warns if it cannot. Here
+ * the sample serves as that listing.
+ */
 const roundsPerCollection = 6;
 /** Memory of the kernel, runtime and kubelet, which run outside containers. */
 export const systemMemoryBytes = 300 << 20;
@@ -30,7 +34,8 @@ export function* watchUsage(kubelet: Dependencies): Task<void> {
       ({ stats } = yield* runtime.call('RuntimeService/ListContainerStats', {}));
     } catch (error) {
       if (!(error instanceof RuntimeFailure)) throw error;
-      if (round % roundsPerCollection === 0) kubelet.recordNode('Warning', 'ContainerGCFailed', error.message);
+      if (round % roundsPerCollection === 0)
+        kubelet.recordNode('Warning', 'ContainerGCFailed', error.message);
       continue;
     }
     const elapsedMs = host.clock.nowMs() - sampledMs;
@@ -54,6 +59,12 @@ export function* watchUsage(kubelet: Dependencies): Task<void> {
     const text = `${Math.round(cpuMilli / 5)} ${Math.round(memory / (8 << 20))} ${stats.at(-1)?.id}`;
     if (text === lastTraced) continue;
     lastTraced = text;
-    host.trace.emit<KubeletEvent>({ type: 'kubelet.usage', node: config.nodeName, cpuMilli, memoryBytes: memory, containers });
+    host.trace.emit<KubeletEvent>({
+      type: 'kubelet.usage',
+      node: config.nodeName,
+      cpuMilli,
+      memoryBytes: memory,
+      containers,
+    });
   }
 }

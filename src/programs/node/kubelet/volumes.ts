@@ -1,5 +1,11 @@
 // A pod's volumes as folders on the machine's disk, and each container's mounts.
-import type { Container, Pod, Volume, PersistentVolume, PersistentVolumeClaim } from '#api/generated/core-v1.ts';
+import type {
+  Container,
+  Pod,
+  Volume,
+  PersistentVolume,
+  PersistentVolumeClaim,
+} from '#api/generated/core-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import { isRequestError } from '#client/api-error.ts';
@@ -8,7 +14,13 @@ import type { PrivilegedHost } from '#kernel/host.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
 import type { ContainerConfig, Mount } from '#wire/cri.ts';
 import { mountNfs, type NfsMount } from '#wire/nfs.ts';
-import { findLocalDevice, isListedIn, openDevice, recordMapped, requireFittingMode } from './block-volumes.ts';
+import {
+  findLocalDevice,
+  isListedIn,
+  openDevice,
+  recordMapped,
+  requireFittingMode,
+} from './block-volumes.ts';
 import { ConfigError, expand } from './env.ts';
 import type { KubeletEvent } from './events.ts';
 import { isOnDisk, prepareHostPath } from './host-path.ts';
@@ -60,7 +72,11 @@ export class PodVolumes {
   acquire(pod: Pod): void {
     if (this.#isAcquired || this.#kubelet.objects === undefined) return;
     this.#isAcquired = true;
-    this.#kubelet.objects.acquire(this.#uid, pod.metadata.namespace ?? 'default', referencesOf(pod));
+    this.#kubelet.objects.acquire(
+      this.#uid,
+      pod.metadata.namespace ?? 'default',
+      referencesOf(pod),
+    );
   }
 
   /** The folder of a mounted volume. */
@@ -69,8 +85,9 @@ export class PodVolumes {
   }
 
   /**
-   * Mounts the volumes that a container uses, or refreshes their contents. Returns the backoff in milliseconds after a failure, else
-   * undefined. A volume that cannot be refreshed stays mounted with its old contents.
+   * Mounts the volumes that a container uses, or refreshes their contents. Returns the backoff in
+   * milliseconds after a failure, else undefined. A volume that cannot be refreshed stays mounted
+   * with its old contents.
    */
   *mount(pod: Pod): Task<number | undefined> {
     this.acquire(pod);
@@ -83,14 +100,22 @@ export class PodVolumes {
       // Events name a claim's volume as the PersistentVolume is named.
       const source = { name: volume.name };
       try {
-        if (!isSynced) throw new MountError('failed to sync configmap cache: timed out waiting for the condition');
+        if (!isSynced)
+          throw new MountError(
+            'failed to sync configmap cache: timed out waiting for the condition',
+          );
         this.#folders.set(volume.name, yield* this.#mountOne(pod, volume, source));
       } catch (error) {
         if (!(error instanceof MountError || isRequestError(error))) throw error;
         hasFailed = true;
         const { reason, message } = describeFailure(source.name, error);
         if (reason !== undefined) this.#kubelet.record(pod, 'Warning', reason, message);
-        this.#host.trace.emit<KubeletEvent>({ type: 'kubelet.mount-failed', pod: podKey(pod), uid: this.#uid, message });
+        this.#host.trace.emit<KubeletEvent>({
+          type: 'kubelet.mount-failed',
+          pod: podKey(pod),
+          uid: this.#uid,
+          message,
+        });
       }
     }
     if (hasFailed) return Math.min(500 * (1 << Math.min(this.#failures++, 8)), 122_000);
@@ -114,7 +139,8 @@ export class PodVolumes {
     });
     this.#nfsMounts = undefined;
     for (const path of this.#files) this.#host.disk.remove(path);
-    for (const path of this.#folders.values()) if (path.includes('kubernetes.io~empty-dir')) this.#host.disk.remove(path);
+    for (const path of this.#folders.values())
+      if (path.includes('kubernetes.io~empty-dir')) this.#host.disk.remove(path);
     this.#files.clear();
     this.#folders.clear();
     this.#expanders?.forEach((task) => task.cancel());
@@ -125,15 +151,31 @@ export class PodVolumes {
     this.#isAcquired = false;
   }
 
-  /** The container's mounts. `podIP` goes into its hosts file; `env` expands `subPathExpr`. Throws ConfigError. */
-  mountsFor(pod: Pod, container: Container, podIP: string, env: ReadonlyMap<string, string>): ContainerConfig['mounts'] {
+  /**
+   * The container's mounts. `podIP` goes into its hosts file; `env` expands `subPathExpr`. Throws
+   * ConfigError.
+   */
+  mountsFor(
+    pod: Pod,
+    container: Container,
+    podIP: string,
+    env: ReadonlyMap<string, string>,
+  ): ContainerConfig['mounts'] {
     const mounts: Mount[] = [];
     for (const mount of container.volumeMounts ?? []) {
       const folder = this.#folders.get(mount.name);
-      if (folder === undefined) throw new ConfigError(`cannot find volume "${mount.name}" to mount into container "${container.name}"`);
-      const isReadOnly = mount.readOnly === true || isReadOnlyVolume(pod, mount.name) || this.#nfsMounts?.get(folder)?.isReadOnly === true;
+      if (folder === undefined)
+        throw new ConfigError(
+          `cannot find volume "${mount.name}" to mount into container "${container.name}"`,
+        );
+      const isReadOnly =
+        mount.readOnly === true ||
+        isReadOnlyVolume(pod, mount.name) ||
+        this.#nfsMounts?.get(folder)?.isReadOnly === true;
       const subPath =
-        mount.subPathExpr === undefined || mount.subPathExpr === '' ? (mount.subPath ?? '') : expandSubPath(mount.subPathExpr, env);
+        mount.subPathExpr === undefined || mount.subPathExpr === ''
+          ? (mount.subPath ?? '')
+          : expandSubPath(mount.subPathExpr, env);
       const image = imageOf(pod, mount.name)?.reference;
       if (image !== undefined) {
         mounts.push({
@@ -153,28 +195,51 @@ export class PodVolumes {
       }
       mounts.push({
         containerPath: mount.mountPath,
-        hostPath: subPath === '' ? folder : this.#pinSubPath(place, `${mount.name}/${container.name}/${mounts.length}`),
+        hostPath:
+          subPath === ''
+            ? folder
+            : this.#pinSubPath(place, `${mount.name}/${container.name}/${mounts.length}`),
         readonly: isReadOnly,
         propagation: mount.mountPropagation,
       });
     }
     for (const { name, devicePath } of container.volumeDevices ?? []) {
       const device = this.#folders.get(name);
-      if (device === undefined) throw new ConfigError(`cannot find volume "${name}" to pass into container "${container.name}"`);
-      mounts.push({ containerPath: devicePath, hostPath: device, readonly: isReadOnlyVolume(pod, name) });
+      if (device === undefined)
+        throw new ConfigError(
+          `cannot find volume "${name}" to pass into container "${container.name}"`,
+        );
+      mounts.push({
+        containerPath: devicePath,
+        hostPath: device,
+        readonly: isReadOnlyVolume(pod, name),
+      });
     }
     if (!mounts.some((mount) => mount.containerPath === '/etc/hosts'))
-      mounts.push({ containerPath: '/etc/hosts', hostPath: this.#writeHosts(pod, podIP), readonly: false });
+      mounts.push({
+        containerPath: '/etc/hosts',
+        hostPath: this.#writeHosts(pod, podIP),
+        readonly: false,
+      });
     const messagePath = container.terminationMessagePath ?? '/dev/termination-log';
     if (messagePath !== '')
-      mounts.push({ containerPath: messagePath, hostPath: terminationLog(this.#uid, container.name), readonly: false });
+      mounts.push({
+        containerPath: messagePath,
+        hostPath: terminationLog(this.#uid, container.name),
+        readonly: false,
+      });
     return mounts;
   }
 
-  /** A subPath mount of files that the kubelet writes keeps the content that they had when the container started. Returns what to mount. */
+  /**
+   * A subPath mount of files that the kubelet writes keeps the content that they had when the
+   * container started. Returns what to mount.
+   */
   #pinSubPath(source: string, name: string): string {
     const { disk } = this.#host;
-    const files = [...this.#files].filter((path) => path === source || path.startsWith(`${source}/`));
+    const files = [...this.#files].filter(
+      (path) => path === source || path.startsWith(`${source}/`),
+    );
     if (files.length === 0) return source;
     const pinned = `${podFolder(this.#uid)}/volume-subpaths/${name}`;
     disk.remove(pinned);
@@ -198,43 +263,61 @@ export class PodVolumes {
   }
 
   *#mountOne(pod: Pod, volume: Volume, source: { name: string }): Task<string> {
-    const folder = (type: string): string => `${podFolder(this.#uid)}/volumes/kubernetes.io~${type}/${volume.name}`;
+    const folder = (type: string): string =>
+      `${podFolder(this.#uid)}/volumes/kubernetes.io~${type}/${volume.name}`;
     if (volume.hostPath !== undefined) {
       prepareHostPath(this.#host.disk, volume.hostPath);
       return volume.hostPath.path;
     }
     // The runtime mounts image volumes. The image is pulled before the container starts.
     if (volume.image !== undefined) return '';
-    if (volume.persistentVolumeClaim !== undefined) return yield* this.#mountClaim(pod, volume.persistentVolumeClaim.claimName, source);
-    if (volume.ephemeral !== undefined) return yield* this.#mountClaim(pod, `${pod.metadata.name}-${volume.name}`, source);
-    if (volume.configMap !== undefined) return yield* this.#writeFiles(pod, volume, folder('configmap'));
+    if (volume.persistentVolumeClaim !== undefined)
+      return yield* this.#mountClaim(pod, volume.persistentVolumeClaim.claimName, source);
+    if (volume.ephemeral !== undefined)
+      return yield* this.#mountClaim(pod, `${pod.metadata.name}-${volume.name}`, source);
+    if (volume.configMap !== undefined)
+      return yield* this.#writeFiles(pod, volume, folder('configmap'));
     if (volume.secret !== undefined) return yield* this.#writeFiles(pod, volume, folder('secret'));
-    if (volume.downwardAPI !== undefined) return yield* this.#writeFiles(pod, volume, folder('downward-api'));
-    if (volume.projected !== undefined) return yield* this.#writeFiles(pod, volume, folder('projected'));
-    if (volume.emptyDir !== undefined) return this.#makeEmptyFolder(pod, folder('empty-dir'), volume.emptyDir);
+    if (volume.downwardAPI !== undefined)
+      return yield* this.#writeFiles(pod, volume, folder('downward-api'));
+    if (volume.projected !== undefined)
+      return yield* this.#writeFiles(pod, volume, folder('projected'));
+    if (volume.emptyDir !== undefined)
+      return this.#makeEmptyFolder(pod, folder('empty-dir'), volume.emptyDir);
     if (volume.nfs !== undefined) return yield* this.#mountNfs(volume.nfs, folder('nfs'));
     if (volume.csi !== undefined)
       throw new MountError(
         `kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: driver name ${volume.csi.driver} not found in the list of registered CSI drivers`,
       );
-    throw new MountError(`failed to get Plugin from volumeSpec for volume "${volume.name}" err=no volume plugin matched`, 'lookup');
+    throw new MountError(
+      `failed to get Plugin from volumeSpec for volume "${volume.name}" err=no volume plugin matched`,
+      'lookup',
+    );
   }
 
-  *#mountNfs({ server, path, readOnly = false }: NonNullable<Volume['nfs']>, folder: string): Task<string> {
+  *#mountNfs(
+    { server, path, readOnly = false }: NonNullable<Volume['nfs']>,
+    folder: string,
+  ): Task<string> {
     if (this.#nfsMounts?.has(folder)) return folder;
     const mount = yield* mountNfs(this.#host, server, path, folder);
     if (typeof mount === 'string')
       throw new MountError(
         `mount failed: exit status 32\nMounting command: mount\nMounting arguments: -t nfs ${server}:${path} ${folder}\nOutput: mount.nfs: ${mount}\n`,
       );
-    (this.#nfsMounts ??= new Map()).set(folder, { ...mount, isReadOnly: readOnly || mount.isReadOnly });
+    (this.#nfsMounts ??= new Map()).set(folder, {
+      ...mount,
+      isReadOnly: readOnly || mount.isReadOnly,
+    });
     return folder;
   }
 
   /** Writes the volume's files into `path`, and removes those whose key is gone. */
   *#writeFiles(pod: Pod, volume: Volume, path: string): Task<string> {
     const files = yield* this.#projected.filesOf(pod, volume);
-    const defaultMode = (volume.projected ?? volume.configMap ?? volume.secret ?? volume.downwardAPI)?.defaultMode ?? 0o644;
+    const defaultMode =
+      (volume.projected ?? volume.configMap ?? volume.secret ?? volume.downwardAPI)?.defaultMode ??
+      0o644;
     for (const [name, { text, mode, uid }] of files) {
       const file = `${path}/${name}`;
       this.#write(file, text);
@@ -250,13 +333,19 @@ export class PodVolumes {
   }
 
   /** Creates a world-writable folder whose files belong to the pod's fsGroup. */
-  #makeEmptyFolder(pod: Pod, path: string, { medium, sizeLimit }: NonNullable<Volume['emptyDir']>): string {
+  #makeEmptyFolder(
+    pod: Pod,
+    path: string,
+    { medium, sizeLimit }: NonNullable<Volume['emptyDir']>,
+  ): string {
     const gid = pod.spec.securityContext?.fsGroup;
     this.#host.disk.setAttributes(path, {
       // The root of a tmpfs is sticky.
       mode: (medium === 'Memory' ? 0o1777 : 0o777) | (gid === undefined ? 0 : 0o2000),
       ...definedFields({ gid }),
-      ...(medium === 'Memory' ? { medium: 'tmpfs' as const, sizeBytes: this.#memoryFor(pod, sizeLimit) } : {}),
+      ...(medium === 'Memory'
+        ? { medium: 'tmpfs' as const, sizeBytes: this.#memoryFor(pod, sizeLimit) }
+        : {}),
     });
     return path;
   }
@@ -265,7 +354,8 @@ export class PodVolumes {
   #memoryFor(pod: Pod, sizeLimit: string | undefined): number {
     const limits = pod.spec.containers.map((container) => container.resources?.limits?.['memory']);
     const sizes = [wholeValue(this.#kubelet.allocatable()['memory'] ?? '0')];
-    if (limits.every((limit) => limit !== undefined)) sizes.push(limits.reduce((sum, limit) => sum + wholeValue(limit), 0));
+    if (limits.every((limit) => limit !== undefined))
+      sizes.push(limits.reduce((sum, limit) => sum + wholeValue(limit), 0));
     if (sizeLimit !== undefined && wholeValue(sizeLimit) > 0) sizes.push(wholeValue(sizeLimit));
     return Math.min(...sizes);
   }
@@ -273,24 +363,38 @@ export class PodVolumes {
   /** Makes a file readable for the pod's fsGroup, if it has one (volume.SetVolumeOwnership). */
   #setOwnership(pod: Pod, path: string, mode: number, uid: number | undefined): void {
     const gid = pod.spec.securityContext?.fsGroup;
-    this.#host.disk.setAttributes(path, definedFields({ mode: gid === undefined ? mode : mode | 0o440, gid, uid }));
+    this.#host.disk.setAttributes(
+      path,
+      definedFields({ mode: gid === undefined ? mode : mode | 0o440, gid, uid }),
+    );
   }
 
   /** The PersistentVolume of a bound claim. Throws MountError. */
   *#findVolume(namespace: string, claimName: string): Task<PersistentVolume> {
     const { client } = this.#kubelet;
-    const refuse = (why: string): MountError => new MountError(`error processing PVC ${namespace}/${claimName}: ${why}`, 'lookup');
+    const refuse = (why: string): MountError =>
+      new MountError(`error processing PVC ${namespace}/${claimName}: ${why}`, 'lookup');
     if (client === undefined) throw refuse('the kubelet runs without an API server');
     try {
-      const { spec, status } = yield* client.get<PersistentVolumeClaim>(refs.claims, namespace, claimName);
-      if (spec.volumeName === undefined || status?.phase !== 'Bound') throw refuse('PVC is not bound');
+      const { spec, status } = yield* client.get<PersistentVolumeClaim>(
+        refs.claims,
+        namespace,
+        claimName,
+      );
+      if (spec.volumeName === undefined || status?.phase !== 'Bound')
+        throw refuse('PVC is not bound');
       return yield* client.get<PersistentVolume>(refs.volumes, '', spec.volumeName);
     } catch (error) {
-      throw isRequestError(error) ? refuse(`failed to fetch PVC from API server: ${error.message}`) : error;
+      throw isRequestError(error)
+        ? refuse(`failed to fetch PVC from API server: ${error.message}`)
+        : error;
     }
   }
 
-  /** Mounts or maps the volume of a bound claim, and writes the PersistentVolume's name into `source`. */
+  /**
+   * Mounts or maps the volume of a bound claim, and writes the PersistentVolume's name into
+   * `source`.
+   */
   *#mountClaim(pod: Pod, claimName: string, source: { name: string }): Task<string> {
     const volume = yield* this.#findVolume(pod.metadata.namespace ?? 'default', claimName);
     requireFittingMode(pod, source.name, volume);
@@ -299,48 +403,72 @@ export class PodVolumes {
     source.name = name;
     const { csi, hostPath, nfs, local, volumeMode } = volume.spec;
     if (volumeMode === 'Block') {
-      const device = csi === undefined ? findLocalDevice(this.#host.disk, volume) : yield* this.#mountDisk(pod, claimName, volume, csi);
+      const device =
+        csi === undefined
+          ? findLocalDevice(this.#host.disk, volume)
+          : yield* this.#mountDisk(pod, claimName, volume, csi);
       if (isNew) recordMapped(this.#kubelet, pod, volume);
       return device;
     }
     if (csi !== undefined) return yield* this.#mountDisk(pod, claimName, volume, csi);
-    if (local === undefined) return yield* this.#mountOne(pod, { name, ...definedFields({ hostPath, nfs }) }, source);
-    if (!isOnDisk(this.#host.disk, local.path)) throw new MountError(`path "${local.path}" does not exist`, 'NewMounter initialization');
+    if (local === undefined)
+      return yield* this.#mountOne(pod, { name, ...definedFields({ hostPath, nfs }) }, source);
+    if (!isOnDisk(this.#host.disk, local.path))
+      throw new MountError(`path "${local.path}" does not exist`, 'NewMounter initialization');
     if (isNew) this.#handToGroup(pod, name, local.path);
     return local.path;
   }
 
   /** Returns the folder of an attached disk, or its device. */
-  *#mountDisk(pod: Pod, claimName: string, { spec }: PersistentVolume, csi: CsiVolume): Task<string> {
+  *#mountDisk(
+    pod: Pod,
+    claimName: string,
+    { spec }: PersistentVolume,
+    csi: CsiVolume,
+  ): Task<string> {
     const { disk, tasks } = this.#host;
     this.inUse = [...new Set([...this.inUse, uniqueVolumeName(csi)])];
     const folder = yield* waitForAttach(this.#kubelet, csi);
-    if (folder === undefined) throw new MountError('timed out waiting for the volume to be attached');
+    if (folder === undefined)
+      throw new MountError('timed out waiting for the volume to be attached');
     const isBlock = spec.volumeMode === 'Block';
     const gid = isBlock ? undefined : pod.spec.securityContext?.fsGroup;
     // A new disk gets a file system of its full size.
-    const { mode = 0o755, sizeBytes = wholeValue(spec.capacity?.['storage']) } = disk.attributes(folder);
-    disk.setAttributes(folder, gid === undefined ? { mode, sizeBytes } : { mode: mode | 0o2770, gid, sizeBytes });
+    const { mode = 0o755, sizeBytes = wholeValue(spec.capacity?.['storage']) } =
+      disk.attributes(folder);
+    disk.setAttributes(
+      folder,
+      gid === undefined ? { mode, sizeBytes } : { mode: mode | 0o2770, gid, sizeBytes },
+    );
     const path = isBlock ? openDevice(disk, folder, sizeBytes) : folder;
     this.#expanders ??= new Map();
     if (!this.#expanders.has(claimName))
-      this.#expanders.set(claimName, tasks.spawn('expand', keepExpanded(this.#kubelet, pod, claimName, path)));
+      this.#expanders.set(
+        claimName,
+        tasks.spawn('expand', keepExpanded(this.#kubelet, pod, claimName, path)),
+      );
     return path;
   }
 
-  /** Unlike a hostPath, a local volume is handed to the pod's fsGroup, unless another pod has it mounted. */
+  /**
+   * Unlike a hostPath, a local volume is handed to the pod's fsGroup, unless another pod has it
+   * mounted.
+   */
   #handToGroup(pod: Pod, volume: string, path: string): void {
     const wanted = pod.spec.securityContext?.fsGroup;
     if (wanted === undefined) return;
     const { mode = 0o755, gid = 0 } = this.#host.disk.attributes(path);
-    const isShared = [...this.#kubelet.workers.values()].some(({ volumes }) => [...volumes.#folders.values()].includes(path));
+    const isShared = [...this.#kubelet.workers.values()].some(({ volumes }) =>
+      [...volumes.#folders.values()].includes(path),
+    );
     const warning = `The requested fsGroup is ${wanted}, but the volume ${volume} has GID ${gid}. The volume may not be shareable.`;
     if (!isShared) this.#host.disk.setAttributes(path, { mode: mode | 0o2770, gid: wanted });
     else if (gid !== wanted) this.#kubelet.record(pod, 'Warning', 'AlreadyMountedVolume', warning);
   }
 }
 
-const isUsed = (pod: Pod, volume: string): boolean => isListedIn(pod, 'volumeMounts', volume) || isListedIn(pod, 'volumeDevices', volume);
+const isUsed = (pod: Pod, volume: string): boolean =>
+  isListedIn(pod, 'volumeMounts', volume) || isListedIn(pod, 'volumeDevices', volume);
 
 /** The files that the kubelet writes are always mounted read-only. */
 function isReadOnlyVolume({ spec }: Pod, name: string): boolean {
@@ -349,14 +477,24 @@ function isReadOnlyVolume({ spec }: Pod, name: string): boolean {
   return written !== undefined || volume?.persistentVolumeClaim?.readOnly === true;
 }
 
-function describeFailure(volume: string, error: Error): { readonly reason?: string; readonly message: string } {
+function describeFailure(
+  volume: string,
+  error: Error,
+): { readonly reason?: string; readonly message: string } {
   const step = error instanceof MountError ? error.step : 'SetUp';
   // Upstream only logs that a type of volume cannot be a device.
-  if (step === 'FindMapperPluginBySpec') return { message: `MapVolume.${step} failed to find BlockVolumeMapper plugin. ${error.message}` };
+  if (step === 'FindMapperPluginBySpec')
+    return {
+      message: `MapVolume.${step} failed to find BlockVolumeMapper plugin. ${error.message}`,
+    };
   const failed = `${step} failed for volume "${volume}" : ${error.message}`;
-  if (mapSteps.some((each) => each === step)) return { reason: 'FailedMapVolume', message: `MapVolume.${failed}` };
+  if (mapSteps.some((each) => each === step))
+    return { reason: 'FailedMapVolume', message: `MapVolume.${failed}` };
   const lists = `unmounted volumes=[${volume}], unattached volumes=[], failed to process volumes=[${volume}]`;
-  const message = step === 'lookup' ? `Unable to attach or mount volumes: ${lists}: ${error.message}` : `MountVolume.${failed}`;
+  const message =
+    step === 'lookup'
+      ? `Unable to attach or mount volumes: ${lists}: ${error.message}`
+      : `MountVolume.${failed}`;
   return { reason: 'FailedMount', message };
 }
 
@@ -365,7 +503,9 @@ export function imageOf(pod: Pod, volume: string): Volume['image'] {
   return pod.spec.volumes?.find(({ name }) => name === volume)?.image;
 }
 
-/** As kubelet's makeMounts: every variable must have a value, the result relative and without `..`. */
+/**
+ * As kubelet's makeMounts: every variable must have a value, the result relative and without `..`.
+ */
 function expandSubPath(text: string, env: ReadonlyMap<string, string>): string {
   const missing: string[] = [];
   const expanded = expand(text, (name) => {
@@ -373,10 +513,14 @@ function expandSubPath(text: string, env: ReadonlyMap<string, string>): string {
     if (value === undefined || value === '') missing.push(name);
     return value;
   });
-  if (missing.length > 0) throw new ConfigError(`missing value for ${[...new Set(missing)].sort().join(', ')}`);
-  if (expanded.startsWith('/')) throw new ConfigError(`error SubPath \`${expanded}\` must not be an absolute path`);
-  if (expanded.split('/').includes('..')) throw new ConfigError(`unable to provision SubPath \`${expanded}\`: must not contain '..'`);
+  if (missing.length > 0)
+    throw new ConfigError(`missing value for ${[...new Set(missing)].sort().join(', ')}`);
+  if (expanded.startsWith('/'))
+    throw new ConfigError(`error SubPath \`${expanded}\` must not be an absolute path`);
+  if (expanded.split('/').includes('..'))
+    throw new ConfigError(`unable to provision SubPath \`${expanded}\`: must not contain '..'`);
   return expanded;
 }
 
-export const terminationLog = (uid: string, container: string): string => `${podFolder(uid)}/containers/${container}/termination-log`;
+export const terminationLog = (uid: string, container: string): string =>
+  `${podFolder(uid)}/containers/${container}/termination-log`;

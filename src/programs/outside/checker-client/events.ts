@@ -4,10 +4,15 @@ import type { RegisterAnswer, RegisterCall } from './register.ts';
 export type CheckerClientEvent =
   | { readonly type: 'checker.violation'; readonly text: string }
   /** One operation on the ConfigMap `register-<key>` begins. */
-  | { readonly type: 'checker.called'; readonly id: number; readonly key: string; readonly call: RegisterCall }
+  | {
+      readonly type: 'checker.called';
+      readonly id: number;
+      readonly key: string;
+      readonly call: RegisterCall;
+    }
   /**
-   * The operation ends. No `answer` means it was rejected before it had any effect. `revision` is the returned object's, `atRevision` the
-   * returned list's.
+   * The operation ends. No `answer` means it was rejected before it had any effect. `revision` is
+   * the returned object's, `atRevision` the returned list's.
    */
   | {
       readonly type: 'checker.answered';
@@ -18,8 +23,15 @@ export type CheckerClientEvent =
       readonly revision?: number;
       readonly atRevision?: number;
     }
-  | { readonly type: 'checker.operation'; readonly operation: string; readonly outcome: 'ok' | 'refused' | 'unknown' }
-  /** A watcher of the ConfigMaps in `default` received a list (it continues from that revision), a change or a bookmark. */
+  | {
+      readonly type: 'checker.operation';
+      readonly operation: string;
+      readonly outcome: 'ok' | 'refused' | 'unknown';
+    }
+  /**
+   * A watcher of the ConfigMaps in `default` received a list (it continues from that revision), a
+   * change or a bookmark.
+   */
   | {
       readonly type: 'checker.watched';
       readonly watcher: string;

@@ -1,5 +1,6 @@
-// The checkers' workload client. It keeps writing, reading and watching through the API servers and traces every call and response. The
-// checkers compare this history with the revisions that etcd committed.
+// The checkers' workload client. It keeps writing, reading and watching through the API servers and
+// traces every call and response. The checkers compare this history with the revisions that etcd
+// committed.
 import { ApiError, isAlreadyExists, isApiError } from '#client/api-error.ts';
 import type { WatchEvent } from '#client/contract.ts';
 import { mergePatch, refs } from '#client/resources.ts';
@@ -25,18 +26,27 @@ const fenceName = 'checker-fence';
 const fenceLimitMs = 180_000;
 
 /**
- * Args: CheckerClientOptions as JSON. At the end every acknowledged creation must exist and every watcher must see the last write;
- * otherwise it exits with 1.
+ * Args: CheckerClientOptions as JSON. At the end every acknowledged creation must exist and every
+ * watcher must see the last write; otherwise it exits with 1.
  */
 export const checkerClient: Program = {
   name: 'checker-client',
   *main(host, args) {
     const options = JSON.parse(args[0] ?? '{}') as CheckerClientOptions;
-    const shared: Shared = { options, created: new Set(), lastOperation: 0, fence: 0, arrived: new Set() };
+    const shared: Shared = {
+      options,
+      created: new Set(),
+      lastOperation: 0,
+      fence: 0,
+      arrived: new Set(),
+    };
     const running = [];
-    for (let n = 0; n < options.workers; n++) running.push(host.tasks.spawn(`worker ${n}`, new Worker(host, shared, n).work()));
-    for (let n = 0; n < options.watchers; n++) host.tasks.spawn(`watcher ${n}`, watch(host, shared, n));
-    if (options.deployment !== undefined) running.push(host.tasks.spawn('scaler', scale(host, shared, options.deployment)));
+    for (let n = 0; n < options.workers; n++)
+      running.push(host.tasks.spawn(`worker ${n}`, new Worker(host, shared, n).work()));
+    for (let n = 0; n < options.watchers; n++)
+      host.tasks.spawn(`watcher ${n}`, watch(host, shared, n));
+    if (options.deployment !== undefined)
+      running.push(host.tasks.spawn('scaler', scale(host, shared, options.deployment)));
     for (const each of running) yield* each.join();
     const lost = yield* verifyAcknowledged(host, shared);
     yield* drawFence(host, shared);
@@ -50,8 +60,19 @@ function* scale(host: Host, shared: Shared, name: string): Task<void> {
   while (host.clock.nowMs() < shared.options.untilMs) {
     yield* host.clock.sleep(2000 + host.random.below(15_000));
     try {
-      yield* api.patch(refs.deployments, namespace, name, mergePatch, { spec: { replicas: 1 + host.random.below(6) } }, { timeoutMs });
-      host.trace.emit<CheckerClientEvent>({ type: 'checker.operation', operation: 'scale', outcome: 'ok' });
+      yield* api.patch(
+        refs.deployments,
+        namespace,
+        name,
+        mergePatch,
+        { spec: { replicas: 1 + host.random.below(6) } },
+        { timeoutMs },
+      );
+      host.trace.emit<CheckerClientEvent>({
+        type: 'checker.operation',
+        operation: 'scale',
+        outcome: 'ok',
+      });
     } catch (error) {
       if (!isExpected(error)) throw error;
       host.trace.emit<CheckerClientEvent>({
@@ -65,21 +86,32 @@ function* scale(host: Host, shared: Shared, name: string): Task<void> {
 
 // ---------------------------------------------------------------- watching
 
-/** Lists once, then watches and resumes from the last seen revision after each disconnect. Relists only if that revision has expired. */
+/**
+ * Lists once, then watches and resumes from the last seen revision after each disconnect. Relists
+ * only if that revision has expired.
+ */
 function* watch(host: Host, shared: Shared, number: number): Task<void> {
   const api = connect(host, serverOf(shared, number));
   const watcher = `${number} at ${serverOf(shared, number) || 'the load balancer'}`;
-  const tell = (what: Extract<CheckerClientEvent, { type: 'checker.watched' }>['what'], revision: number, name: string): void => {
+  const tell = (
+    what: Extract<CheckerClientEvent, { type: 'checker.watched' }>['what'],
+    revision: number,
+    name: string,
+  ): void => {
     host.trace.emit<CheckerClientEvent>({ type: 'checker.watched', watcher, what, revision, name });
     if (shared.fence > 0 && revision >= shared.fence) shared.arrived.add(watcher);
   };
   let revision = 0;
-  // A cached list may be older than events already seen, so only the first list may come from the cache.
+  // A cached list may be older than events already seen, so only the first list may come from the
+  // cache.
   let mayBeStale = host.random.next() < 0.5;
   for (;;) {
     try {
       if (revision === 0) {
-        const list = yield* api.list(refs.configMaps, namespace, { timeoutMs, ...(mayBeStale ? { query: { resourceVersion: '0' } } : {}) });
+        const list = yield* api.list(refs.configMaps, namespace, {
+          timeoutMs,
+          ...(mayBeStale ? { query: { resourceVersion: '0' } } : {}),
+        });
         mayBeStale = false;
         revision = Number(list.metadata.resourceVersion);
         tell('listed', revision, '');
@@ -120,7 +152,9 @@ function* drawFence(host: Host, shared: Shared): Task<void> {
       shared.fence = revisionOf(
         exists
           ? yield* api.get(refs.configMaps, namespace, fenceName, { timeoutMs })
-          : yield* api.create<Register>(refs.configMaps, namespace, registerOf(fenceName, 'x'), { timeoutMs }),
+          : yield* api.create<Register>(refs.configMaps, namespace, registerOf(fenceName, 'x'), {
+              timeoutMs,
+            }),
       );
     } catch (error) {
       if (!isExpected(error)) throw error;
@@ -129,7 +163,8 @@ function* drawFence(host: Host, shared: Shared): Task<void> {
       yield* host.clock.sleep(1000);
     }
   }
-  while (shared.arrived.size < shared.options.watchers && host.clock.nowMs() < limitMs) yield* host.clock.sleep(500);
+  while (shared.arrived.size < shared.options.watchers && host.clock.nowMs() < limitMs)
+    yield* host.clock.sleep(500);
   if (shared.arrived.size < shared.options.watchers)
     violate(
       host,

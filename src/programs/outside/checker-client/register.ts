@@ -1,6 +1,8 @@
 // The calls that the checkers' client makes, and their answers.
 
-/** One Kubernetes object as a register: absent (null) or a value. No value is ever written twice. */
+/**
+ * One Kubernetes object as a register: absent (null) or a value. No value is ever written twice.
+ */
 export type RegisterCall =
   | { readonly op: 'read' }
   | { readonly op: 'create'; readonly value: string }

@@ -8,7 +8,10 @@ import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 
 export interface CheckerClientOptions {
-  /** `https://ip:port` of each API server; '' means the kubeconfig's server. Workers and watchers are spread over them. */
+  /**
+   * `https://ip:port` of each API server; '' means the kubeconfig's server. Workers and watchers
+   * are spread over them.
+   */
   readonly servers: readonly string[];
   readonly workers: number;
   readonly watchers: number;

@@ -1,13 +1,30 @@
-// One worker of the checkers' client: it reads and writes a few ConfigMaps at random and traces each outcome.
+// One worker of the checkers' client: it reads and writes a few ConfigMaps at random and traces
+// each outcome.
 import { definedFields } from '#api/meta/defined-fields.ts';
-import { ApiError, isAlreadyExists, isApiError, isConflict, isNotFound } from '#client/api-error.ts';
+import {
+  ApiError,
+  isAlreadyExists,
+  isApiError,
+  isConflict,
+  isNotFound,
+} from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { mergePatch, refs } from '#client/resources.ts';
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import type { CheckerClientEvent } from './events.ts';
-import { namespace, timeoutMs, type Register, type Shared, connect, serverOf, isExpected, registerOf, revisionOf } from './session.ts';
+import {
+  namespace,
+  timeoutMs,
+  type Register,
+  type Shared,
+  connect,
+  serverOf,
+  isExpected,
+  registerOf,
+  revisionOf,
+} from './session.ts';
 import type { RegisterAnswer, RegisterCall } from './register.ts';
 
 const keys = ['alpha', 'beta', 'gamma'] as const;
@@ -17,7 +34,10 @@ export class Worker {
   private readonly shared: Shared;
   private readonly number: number;
   private readonly api: ApiClient;
-  /** The objects as this worker last saw them. Its updates are based on these, even if they are stale. */
+  /**
+   * The objects as this worker last saw them. Its updates are based on these, even if they are
+   * stale.
+   */
   private readonly seen = new Map<string, Register>();
 
   constructor(host: Host, shared: Shared, number: number) {
@@ -66,7 +86,12 @@ export class Worker {
       type: 'checker.answered',
       id,
       key,
-      ...definedFields({ answer, value, revision: object === undefined ? undefined : revisionOf(object), atRevision }),
+      ...definedFields({
+        answer,
+        value,
+        revision: object === undefined ? undefined : revisionOf(object),
+        atRevision,
+      }),
     });
     this.count(operation, answer);
     if (object !== undefined) this.seen.set(key, object);
@@ -81,7 +106,9 @@ export class Worker {
   private *createOne(): Task<void> {
     const name = `created-${this.number}-${++this.shared.lastOperation}`;
     try {
-      yield* this.api.create<Register>(refs.configMaps, namespace, registerOf(name, 'x'), { timeoutMs });
+      yield* this.api.create<Register>(refs.configMaps, namespace, registerOf(name, 'x'), {
+        timeoutMs,
+      });
       this.shared.created.add(name);
       this.count('create', { done: true });
     } catch (error) {
@@ -93,7 +120,9 @@ export class Worker {
   private *read(key: string): Task<void> {
     const id = this.call(key, { op: 'read' });
     try {
-      const object = yield* this.api.get<Register>(refs.configMaps, namespace, `register-${key}`, { timeoutMs });
+      const object = yield* this.api.get<Register>(refs.configMaps, namespace, `register-${key}`, {
+        timeoutMs,
+      });
       this.answer(id, key, 'read', { value: object.data?.['value'] ?? '' }, object);
     } catch (error) {
       if (!isExpected(error)) throw error;
@@ -105,7 +134,9 @@ export class Worker {
   private *list(): Task<void> {
     const ids = keys.map((key) => this.call(key, { op: 'read' }));
     try {
-      const { items, metadata } = yield* this.api.list<Register>(refs.configMaps, namespace, { timeoutMs });
+      const { items, metadata } = yield* this.api.list<Register>(refs.configMaps, namespace, {
+        timeoutMs,
+      });
       const atRevision = Number(metadata.resourceVersion);
       keys.forEach((key, n) => {
         const object = items.find((each) => each.metadata.name === `register-${key}`);
@@ -153,7 +184,11 @@ export class Worker {
         refs.configMaps,
         namespace,
         `register-${key}`,
-        { kind: 'DeleteOptions', apiVersion: 'v1', preconditions: { resourceVersion: known.metadata.resourceVersion } },
+        {
+          kind: 'DeleteOptions',
+          apiVersion: 'v1',
+          preconditions: { resourceVersion: known.metadata.resourceVersion },
+        },
         { timeoutMs },
       );
       this.answer(id, key, 'delete', { done: true });
@@ -169,25 +204,41 @@ export class Worker {
     const known = this.seen.get(key);
     const value = this.value();
     const name = `register-${key}`;
-    const id = this.call(key, known === undefined ? { op: 'create', value } : { op: 'swap', expect: known.data?.['value'] ?? '', value });
+    const id = this.call(
+      key,
+      known === undefined
+        ? { op: 'create', value }
+        : { op: 'swap', expect: known.data?.['value'] ?? '', value },
+    );
     const operation = known === undefined ? 'create-register' : 'update';
     try {
       const object =
         known === undefined
-          ? yield* this.api.create<Register>(refs.configMaps, namespace, registerOf(name, value), { timeoutMs })
-          : yield* this.api.update<Register>(refs.configMaps, namespace, { ...known, data: { value } }, { timeoutMs });
+          ? yield* this.api.create<Register>(refs.configMaps, namespace, registerOf(name, value), {
+              timeoutMs,
+            })
+          : yield* this.api.update<Register>(
+              refs.configMaps,
+              namespace,
+              { ...known, data: { value } },
+              { timeoutMs },
+            );
       this.answer(id, key, operation, { done: true }, object);
     } catch (error) {
       if (!isExpected(error)) throw error;
       this.answer(id, key, operation, refusalOf(error));
-      // After a conflict, read again. After an unknown outcome, keep the old version, as a careless client would.
+      // After a conflict, read again. After an unknown outcome, keep the old version, as a careless
+      // client would.
       if (isNotFound(error)) this.seen.delete(key);
       else if (isApiError(error) && error.code === 409) yield* this.read(key);
     }
   }
 }
 
-/** Maps an error to the register's answer; undefined if the request was rejected before it had any effect. */
+/**
+ * Maps an error to the register's answer; undefined if the request was rejected before it had any
+ * effect.
+ */
 function refusalOf(error: ApiError | NetworkError): RegisterAnswer | undefined {
   if (isAlreadyExists(error)) return { refused: 'exists' };
   if (isConflict(error)) return { refused: 'conflict' };

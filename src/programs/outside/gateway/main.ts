@@ -1,4 +1,5 @@
-// Forwards external requests to the API server and returns the responses, including two-way streams.
+// Forwards external requests to the API server and returns the responses, including two-way
+// streams.
 import type { Host, Mailbox, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -46,7 +47,10 @@ class Clients {
     if (this.open.size >= maxClients) this.drop(this.open.keys().next().value as string);
     const { server, tls } = this.config;
     const client = new HttpClient(this.host, server.replace(/^https?:\/\//, ''), {
-      tls: { ...(tls.trust === undefined ? {} : { trust: tls.trust }), ...this.identity(certificate) },
+      tls: {
+        ...(tls.trust === undefined ? {} : { trust: tls.trust }),
+        ...this.identity(certificate),
+      },
       family: 'client',
       dialTimeoutMs: 10_000,
       keepAlive: { idleMs: 15_000, timeoutMs: 15_000 },
@@ -62,7 +66,8 @@ class Clients {
 
   identity(certificate: string | undefined): TlsIdentity {
     if (certificate === undefined || certificate === '') return {};
-    if (certificate === 'kubeconfig') return this.config.tls.own === undefined ? {} : { own: this.config.tls.own };
+    if (certificate === 'kubeconfig')
+      return this.config.tls.own === undefined ? {} : { own: this.config.tls.own };
     // The API proxy has checked that the client holds the key.
     const [shown] = decodeCertificates(certificate);
     return shown === undefined ? {} : { own: { certificate: shown } };
@@ -106,7 +111,9 @@ function* serve(host: Host, clients: Clients, outside: ExternalRequest): Task<vo
   }
 }
 
-/** Waits until the client outside is gone; input that comes before the answer is put back for later. */
+/**
+ * Waits until the client outside is gone; input that comes before the answer is put back for later.
+ */
 function* hangUp(upstream: Mailbox<unknown>): Task<'hung up'> {
   const held: unknown[] = [];
   try {
@@ -127,9 +134,11 @@ function* pumpUp(upstream: Mailbox<unknown>, stream: HttpStream, clients: Client
       stream.close();
       return;
     }
-    if (isCertificateFrame(frame)) stream.send(finishedWith(clients.identity(frame.shown).own), 'TLS finished');
+    if (isCertificateFrame(frame))
+      stream.send(finishedWith(clients.identity(frame.shown).own), 'TLS finished');
     else stream.send(frame);
   }
 }
 
-const isCertificateFrame = (frame: unknown): frame is ShownCertificate => typeof frame === 'object' && frame !== null && 'shown' in frame;
+const isCertificateFrame = (frame: unknown): frame is ShownCertificate =>
+  typeof frame === 'object' && frame !== null && 'shown' in frame;

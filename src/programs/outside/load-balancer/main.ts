@@ -1,5 +1,5 @@
-// A TCP load balancer for API servers, like haproxy with `option httpchk GET /readyz`: round robin over the healthy backends. TLS passes
-// through. Flags: --listen=:6443 --backends=ip:port,ip:port
+// A TCP load balancer for API servers, like haproxy with `option httpchk GET /readyz`: round robin
+// over the healthy backends. TLS passes through. Flags: --listen=:6443 --backends=ip:port,ip:port
 import { parseFlags } from '#client/flags.ts';
 import type { Connection, TrafficClass, Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
@@ -9,7 +9,8 @@ import { HttpClient } from '#wire/http-client.ts';
 import type { LoadBalancerEvent } from './events.ts';
 
 const checkIntervalMs = 2000;
-// haproxy's `option srvtcpka`. Without it, a watch would never notice that its server restarted between two health checks.
+// haproxy's `option srvtcpka`. Without it, a watch would never notice that its server restarted
+// between two health checks.
 const serverKeepAlive = { idleMs: 30_000, timeoutMs: 15_000 };
 const fall = 3;
 const rise = 2;
@@ -28,8 +29,15 @@ export const loadBalancer: Program = {
     const backends: Backend[] = (flags.get('backends') ?? '')
       .split(',')
       .map((address) => ({ address, healthy: false, streak: 0, pairs: new Set() }));
-    for (const backend of backends) host.tasks.spawn(`check ${backend.address}`, check(host, backend));
-    host.trace.expose('backends', () => backends.map(({ address, healthy, pairs }) => ({ address, healthy, connections: pairs.size })));
+    for (const backend of backends)
+      host.tasks.spawn(`check ${backend.address}`, check(host, backend));
+    host.trace.expose('backends', () =>
+      backends.map(({ address, healthy, pairs }) => ({
+        address,
+        healthy,
+        connections: pairs.size,
+      })),
+    );
     const listener = host.network.listen(flags.get('listen') ?? ':6443', { family: 'client' });
     let turn = 0;
     for (;;) {
@@ -76,13 +84,22 @@ function* ask(client: HttpClient): Task<string | undefined> {
   }
 }
 
-function* forward(host: Host, client: Connection, backends: readonly Backend[], turn: number): Task<void> {
+function* forward(
+  host: Host,
+  client: Connection,
+  backends: readonly Backend[],
+  turn: number,
+): Task<void> {
   const healthy = backends.filter((backend) => backend.healthy);
   for (let n = 0; n < healthy.length; n++) {
     const backend = healthy[(turn + n) % healthy.length] as Backend;
     let server: Connection;
     try {
-      server = yield* host.network.dial(backend.address, { timeoutMs: 2000, family: 'client', keepAlive: serverKeepAlive });
+      server = yield* host.network.dial(backend.address, {
+        timeoutMs: 2000,
+        family: 'client',
+        keepAlive: serverKeepAlive,
+      });
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       continue;
@@ -93,7 +110,11 @@ function* forward(host: Host, client: Connection, backends: readonly Backend[], 
       server.close();
     };
     backend.pairs.add(cut);
-    host.trace.emit<LoadBalancerEvent>({ type: 'lb.forwarded', backend: backend.address, client: client.remote });
+    host.trace.emit<LoadBalancerEvent>({
+      type: 'lb.forwarded',
+      backend: backend.address,
+      client: client.remote,
+    });
     host.tasks.spawn('down', pump(server, client, cut));
     yield* pump(client, server, cut);
     return;
@@ -117,8 +138,15 @@ function describe(message: unknown): { readonly note: string; readonly family: T
   const frame = message as Partial<HttpFrame> | undefined;
   if (frame?.kind === 'request') {
     const { method, path, query } = (frame as HttpFrame & { kind: 'request' }).request;
-    return { note: `${method} ${path}`, family: query.some(([name]) => name === 'watch') ? 'watch' : 'client' };
+    return {
+      note: `${method} ${path}`,
+      family: query.some(([name]) => name === 'watch') ? 'watch' : 'client',
+    };
   }
-  if (frame?.kind === 'response') return { note: String((frame as HttpFrame & { kind: 'response' }).response.status), family: 'client' };
+  if (frame?.kind === 'response')
+    return {
+      note: String((frame as HttpFrame & { kind: 'response' }).response.status),
+      family: 'client',
+    };
   return { note: '', family: frame?.kind === 'data' ? 'watch' : 'client' };
 }

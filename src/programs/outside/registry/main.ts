@@ -1,10 +1,16 @@
-// An image registry: manifests and layers by the distribution API. It has every image except the missing ones (decision 420).
-// A push writes a record to /var/lib/registry/<host>/<repository>/<tag>.
+// An image registry: manifests and layers by the distribution API. It has every image except the
+// missing ones (decision 420). A push writes a record to
+// /var/lib/registry/<host>/<repository>/<tag>.
 import { decodeBase64 } from '#api/meta/base64.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { serveHttp } from '#wire/http-server.ts';
-import { findMissingImage, isWholeRepository, type MissingImage, missingImages } from '#wire/missing-images.ts';
+import {
+  findMissingImage,
+  isWholeRepository,
+  type MissingImage,
+  missingImages,
+} from '#wire/missing-images.ts';
 import { packageFolder, packageHost } from '#images/package-repository.ts';
 import type { ImageContent } from '#images/image-content.ts';
 import { findOwner, isWrongPassword, rememberLogin, userOf } from './accounts.ts';
@@ -36,15 +42,25 @@ export const registry: Program = {
   },
 };
 
-function answer(host: Host, request: HttpRequest, pulls: PullCounter, remote: string): HttpResponse {
+function answer(
+  host: Host,
+  request: HttpRequest,
+  pulls: PullCounter,
+  remote: string,
+): HttpResponse {
   // The old name of Kubernetes' registry leads to the new one.
-  const site = (request.headers['host'] ?? '').replace(/^registry-1\./, '').replace(/^k8s\.gcr\.io$/, 'registry.k8s.io');
+  const site = (request.headers['host'] ?? '')
+    .replace(/^registry-1\./, '')
+    .replace(/^k8s\.gcr\.io$/, 'registry.k8s.io');
   if (site === packageHost) {
     const text = host.disk.readText(`${packageFolder}${request.path}`);
-    return text === undefined ? { status: 404, headers: {} } : { status: 200, headers: { 'content-type': 'text/plain' }, body: text };
+    return text === undefined
+      ? { status: 404, headers: {} }
+      : { status: 200, headers: { 'content-type': 'text/plain' }, body: text };
   }
   const account = credentials(request);
-  if (account !== '' && isWrongPassword(host.disk, site, account)) return failure(401, 'UNAUTHORIZED', 'incorrect username or password');
+  if (account !== '' && isWrongPassword(host.disk, site, account))
+    return failure(401, 'UNAUTHORIZED', 'incorrect username or password');
   if (request.path === '/v2/' || request.path === '/v2') {
     if (account !== '') rememberLogin(host.disk, site, account);
     return json(200, {});
@@ -55,10 +71,13 @@ function answer(host: Host, request: HttpRequest, pulls: PullCounter, remote: st
   const full = `${site}/${repository}`;
   const owner = findOwner(host.disk, full);
   // A name with a port is a registry that people run themselves, and that one has no accounts.
-  const needsAccount = !site.includes(':') && (request.method === 'PUT' || host.disk.read(`${privateFolder}/${full}`) === true);
+  const needsAccount =
+    !site.includes(':') &&
+    (request.method === 'PUT' || host.disk.read(`${privateFolder}/${full}`) === true);
   if (owner === undefined ? needsAccount && account === '' : account !== owner)
     return failure(401, 'UNAUTHORIZED', 'authentication required');
-  if (request.method === 'PUT' && what === 'manifests') return push(host, request, site, repository, reference);
+  if (request.method === 'PUT' && what === 'manifests')
+    return push(host, request, site, repository, reference);
   if (what === 'blobs') {
     host.trace.emit<RegistryEvent>({ type: 'registry.blob', repository, digest: reference });
     return { status: 200, headers: { 'content-type': 'application/octet-stream' } };
@@ -66,8 +85,18 @@ function answer(host: Host, request: HttpRequest, pulls: PullCounter, remote: st
   const found = find(host, full, reference);
   const image = typeof found === 'string' ? undefined : found;
   const limit = host.disk.readText(pullLimitPath);
-  if (image !== undefined && limit !== undefined && account === '' && !pulls.allow(remote, Number(limit))) {
-    host.trace.emit<RegistryEvent>({ type: 'registry.manifest', repository: full, reference, status: 429 });
+  if (
+    image !== undefined &&
+    limit !== undefined &&
+    account === '' &&
+    !pulls.allow(remote, Number(limit))
+  ) {
+    host.trace.emit<RegistryEvent>({
+      type: 'registry.manifest',
+      repository: full,
+      reference,
+      status: 429,
+    });
     const refusal = failure(
       429,
       'TOOMANYREQUESTS',
@@ -78,24 +107,39 @@ function answer(host: Host, request: HttpRequest, pulls: PullCounter, remote: st
   // Docker Hub does not tell a repository that is missing from one that is private.
   const statusIfMissing = found === 'no such repository' && site === 'docker.io' ? 401 : 404;
   const status = image === undefined ? statusIfMissing : 200;
-  host.trace.emit<RegistryEvent>({ type: 'registry.manifest', repository: full, reference, status });
+  host.trace.emit<RegistryEvent>({
+    type: 'registry.manifest',
+    repository: full,
+    reference,
+    status,
+  });
   if (image === undefined)
     return status === 401
       ? failure(401, 'UNAUTHORIZED', 'authentication required')
       : failure(404, 'MANIFEST_UNKNOWN', `manifest unknown: ${reference}`);
   return {
     status: 200,
-    headers: { 'content-type': 'application/vnd.oci.image.manifest.v1+json', 'docker-content-digest': image.digest },
+    headers: {
+      'content-type': 'application/vnd.oci.image.manifest.v1+json',
+      'docker-content-digest': image.digest,
+    },
     body: image,
   };
 }
 
 function readMissing({ disk }: Host): readonly MissingImage[] {
-  return [...(disk.readText(missingPath)?.match(/\S+/g) ?? []).map((name) => ({ name })), ...missingImages];
+  return [
+    ...(disk.readText(missingPath)?.match(/\S+/g) ?? []).map((name) => ({ name })),
+    ...missingImages,
+  ];
 }
 
 /** A repository that somebody pushed to holds only what was pushed. */
-function find(host: Host, full: string, reference: string): ImageContent | 'no such repository' | 'no such tag' {
+function find(
+  host: Host,
+  full: string,
+  reference: string,
+): ImageContent | 'no such repository' | 'no such tag' {
   const isDigest = reference.startsWith('sha256:');
   const folder = `${registryFolder}/${full}`;
   const pushed = host.disk.list(folder).filter((path) => !path.includes('/', folder.length + 1));
@@ -131,9 +175,16 @@ class PullCounter {
   }
 }
 
-function push(host: Host, request: HttpRequest, site: string, repository: string, tag: string): HttpResponse {
+function push(
+  host: Host,
+  request: HttpRequest,
+  site: string,
+  repository: string,
+  tag: string,
+): HttpResponse {
   const body = request.body as Partial<ImageContent> | undefined;
-  if (typeof body !== 'object' || typeof body.program !== 'string') return failure(400, 'MANIFEST_INVALID', 'manifest invalid');
+  if (typeof body !== 'object' || typeof body.program !== 'string')
+    return failure(400, 'MANIFEST_INVALID', 'manifest invalid');
   const image: ImageContent = {
     ...body,
     program: body.program,
@@ -144,7 +195,12 @@ function push(host: Host, request: HttpRequest, site: string, repository: string
   host.disk.write(`${registryFolder}/${site}/${repository}/${tag}`, image);
   // Only Docker Hub makes a new repository public.
   if (site !== 'docker.io') host.disk.write(`${privateFolder}/${site}/${repository}`, true);
-  host.trace.emit<RegistryEvent>({ type: 'registry.pushed', repository: `${site}/${repository}`, tag, user: userOf(credentials(request)) });
+  host.trace.emit<RegistryEvent>({
+    type: 'registry.pushed',
+    repository: `${site}/${repository}`,
+    tag,
+    user: userOf(credentials(request)),
+  });
   return { status: 201, headers: { 'docker-content-digest': image.digest } };
 }
 

@@ -1,4 +1,5 @@
-// The content of an image that nobody pushed: a component of the cluster, a known image, or a stand-in.
+// The content of an image that nobody pushed: a component of the cluster, a known image, or a
+// stand-in.
 import { fakeDigest } from '#kernel/hash.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import { catalog, type CatalogImage } from '#images/catalog.ts';
@@ -10,7 +11,11 @@ export function publicImage(full: string, reference: string): ImageContent {
   const isDigest = reference.startsWith('sha256:');
   const digest = isDigest ? reference : inventDigest(`${full}:${reference}`);
   const component = catalog.find(({ repository }) => repository === full);
-  if (component !== undefined) return { ...contentOfCatalogImage(component, isDigest ? (component.tags.at(-1) ?? '') : reference), digest };
+  if (component !== undefined)
+    return {
+      ...contentOfCatalogImage(component, isDigest ? (component.tags.at(-1) ?? '') : reference),
+      digest,
+    };
   const tag = isDigest ? 'latest' : reference;
   const known = findKnownImage(full, tag);
   return known === undefined ? inventContent(digest) : contentOf(known, tag, digest);

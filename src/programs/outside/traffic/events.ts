@@ -1,7 +1,12 @@
 // Trace events of the traffic client.
 
 export type TrafficEvent =
-  | { readonly type: 'traffic.started'; readonly name: string; readonly target: string; readonly ratePerSecond: number }
+  | {
+      readonly type: 'traffic.started';
+      readonly name: string;
+      readonly target: string;
+      readonly ratePerSecond: number;
+    }
   | { readonly type: 'traffic.failed'; readonly name: string; readonly error: string }
   /** One virtual second's sum, at its end. */
   | {

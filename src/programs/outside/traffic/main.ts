@@ -1,7 +1,9 @@
-// A client outside the cluster that sends requests to a Service at a fixed rate and counts the results. It stands behind an edge router
-// that knows the cluster's Service addresses by route and sends each connection over a node whose kube-proxy answers its health check on
-// port 10256, as cloud load balancers and BGP routers do. Flags: --name=N --target=web.default[:80]|ip:port --rate=R, and
-// --protocol=tcp if a connection is enough. The router's settings are in /etc/edge: EdgeConfig.
+// A client outside the cluster that sends requests to a Service at a fixed rate and counts the
+// results. It stands behind an edge router that knows the cluster's Service addresses by route and
+// sends each connection over a node whose kube-proxy answers its health check on port 10256, as
+// cloud load balancers and BGP routers do. Flags: --name=N --target=web.default[:80]|ip:port
+// --rate=R, and --protocol=tcp if a connection is enough. The router's settings are in /etc/edge:
+// EdgeConfig.
 import { parseFlags } from '#client/flags.ts';
 import type { Host, PrivilegedHost, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
@@ -51,7 +53,13 @@ export const traffic: Program = {
     const rate = Number(flags.get('rate') ?? '1');
     const { serviceCidr: cidr, dns } = readConfig(host);
     const edge: Edge = { nodes: [], healthy: new Set(), turn: 0 };
-    const client: Client = { name, target, onlyConnects: flags.get('protocol') === 'tcp', cidr, dns };
+    const client: Client = {
+      name,
+      target,
+      onlyConnects: flags.get('protocol') === 'tcp',
+      cidr,
+      dns,
+    };
     watchNewNodes(host, edge);
     host.trace.emit<TrafficEvent>({ type: 'traffic.started', name, target, ratePerSecond: rate });
     let tally: Tally = { ok: 0, failed: 0, totalMs: 0 };
@@ -86,7 +94,11 @@ export const traffic: Program = {
 };
 
 const readConfig = ({ disk }: PrivilegedHost): EdgeConfig =>
-  (disk.read(edgeConfigPath) as EdgeConfig | undefined) ?? { nodes: [], serviceCidr: '10.96.0.0/12', dns: '10.96.0.10' };
+  (disk.read(edgeConfigPath) as EdgeConfig | undefined) ?? {
+    nodes: [],
+    serviceCidr: '10.96.0.0/12',
+    dns: '10.96.0.10',
+  };
 
 /** The configuration changes when a worker is added. */
 function watchNewNodes(host: PrivilegedHost, edge: Edge): void {
@@ -97,7 +109,11 @@ function watchNewNodes(host: PrivilegedHost, edge: Edge): void {
 }
 
 function* watchNode(host: PrivilegedHost, edge: Edge, node: string): Task<void> {
-  const client = new HttpClient(host, `${node}:10256`, { family: 'probe', timeoutMs: healthIntervalMs, dialTimeoutMs: healthIntervalMs });
+  const client = new HttpClient(host, `${node}:10256`, {
+    family: 'probe',
+    timeoutMs: healthIntervalMs,
+    dialTimeoutMs: healthIntervalMs,
+  });
   for (;;) {
     let healthy = false;
     try {
@@ -114,7 +130,12 @@ function* watchNode(host: PrivilegedHost, edge: Edge, node: string): Task<void> 
   }
 }
 
-function* request(host: PrivilegedHost, edge: Edge, client: Client, tally: () => Tally): Task<void> {
+function* request(
+  host: PrivilegedHost,
+  edge: Edge,
+  client: Client,
+  tally: () => Tally,
+): Task<void> {
   const startedMs = host.clock.nowMs();
   const problem = yield* tryOnce(host, edge, client);
   if (problem === undefined) {
@@ -127,26 +148,41 @@ function* request(host: PrivilegedHost, edge: Edge, client: Client, tally: () =>
 }
 
 /** The problem, or undefined when the answer was good. */
-function* tryOnce(host: PrivilegedHost, edge: Edge, { cidr, dns, target, onlyConnects }: Client): Task<string | undefined> {
+function* tryOnce(
+  host: PrivilegedHost,
+  edge: Edge,
+  { cidr, dns, target, onlyConnects }: Client,
+): Task<string | undefined> {
   const nodes = edge.nodes.filter((node) => edge.healthy.has(node));
   if (nodes.length === 0) return 'no node of the cluster answers its health check';
-  host.os.setRoutes('edge', [{ destination: cidr, via: nodes[edge.turn++ % nodes.length] as string, owner: 'edge' }]);
+  host.os.setRoutes('edge', [
+    { destination: cidr, via: nodes[edge.turn++ % nodes.length] as string, owner: 'edge' },
+  ]);
   let address: string;
   const colon = target.lastIndexOf(':');
-  const [where, port] = colon < 0 ? [target, '80'] : [target.slice(0, colon), target.slice(colon + 1)];
+  const [where, port] =
+    colon < 0 ? [target, '80'] : [target.slice(0, colon), target.slice(colon + 1)];
   if (/^[\d.]+$/.test(where)) address = `${where}:${port}`;
   else {
     const found = yield* lookup(host, dns, where);
     if ('problem' in found) return found.problem;
     address = `${found.ip}:${port}`;
   }
-  const client = new HttpClient(host, address, { family: 'data', timeoutMs: requestTimeoutMs, dialTimeoutMs: requestTimeoutMs });
+  const client = new HttpClient(host, address, {
+    family: 'data',
+    timeoutMs: requestTimeoutMs,
+    dialTimeoutMs: requestTimeoutMs,
+  });
   try {
     if (onlyConnects) {
       (yield* host.network.dial(address, { family: 'data', timeoutMs: requestTimeoutMs })).close();
       return undefined;
     }
-    const response = yield* client.call({ method: 'GET', path: '/', headers: { 'user-agent': 'traffic' } });
+    const response = yield* client.call({
+      method: 'GET',
+      path: '/',
+      headers: { 'user-agent': 'traffic' },
+    });
     return response.status < 500 ? undefined : `HTTP status ${response.status}`;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
@@ -159,19 +195,34 @@ function* tryOnce(host: PrivilegedHost, edge: Edge, { cidr, dns, target, onlyCon
 const cache = new WeakMap<Host, Map<string, { readonly ip: string; readonly untilMs: number }>>();
 
 /** Asks the cluster's DNS, and keeps the answer for its time to live, as a stub resolver does. */
-function* lookup(host: Host, dns: string, name: string): Task<{ readonly ip: string } | { readonly problem: string }> {
+function* lookup(
+  host: Host,
+  dns: string,
+  name: string,
+): Task<{ readonly ip: string } | { readonly problem: string }> {
   const full = fullServiceName(name);
   let known = cache.get(host);
   if (known === undefined) cache.set(host, (known = new Map()));
   const kept = known.get(full);
   if (kept !== undefined && kept.untilMs > host.clock.nowMs()) return kept;
   try {
-    const connection = yield* host.network.dial(`${dns}:53`, { transport: 'udp', family: 'dns', timeoutMs: requestTimeoutMs });
-    connection.send({ id: host.random.below(65536), name: full, type: 'A' } satisfies DnsQuery, full);
+    const connection = yield* host.network.dial(`${dns}:53`, {
+      transport: 'udp',
+      family: 'dns',
+      timeoutMs: requestTimeoutMs,
+    });
+    connection.send(
+      { id: host.random.below(65536), name: full, type: 'A' } satisfies DnsQuery,
+      full,
+    );
     const answer = (yield* connection.receive(requestTimeoutMs)) as DnsAnswer | undefined;
     connection.close();
     const record = answer?.records.find((each) => each.type === 'A');
-    if (record === undefined) return { problem: answer === undefined ? `lookup ${full}: i/o timeout` : `lookup ${full}: no such host` };
+    if (record === undefined)
+      return {
+        problem:
+          answer === undefined ? `lookup ${full}: i/o timeout` : `lookup ${full}: no such host`,
+      };
     known.set(full, { ip: record.value, untilMs: host.clock.nowMs() + record.ttl * 1000 });
     return { ip: record.value };
   } catch (error) {

@@ -1,4 +1,5 @@
-// Listens on loopback ports of a control plane machine, and passes each request to the same port of the user's own machine.
+// Listens on loopback ports of a control plane machine, and passes each request to the same port of
+// the user's own machine.
 import type { Connection, Host, Listener, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpFrame } from '#wire/http.ts';
@@ -10,7 +11,8 @@ export function createWebhookRelay(line: WebhookLine): Program {
   return {
     name: 'webhook-relay',
     *main(host, ports) {
-      for (const port of ports) host.tasks.spawn('accept', accept(host, line, host.network.listen(`127.0.0.1:${port}`)));
+      for (const port of ports)
+        host.tasks.spawn('accept', accept(host, line, host.network.listen(`127.0.0.1:${port}`)));
       yield* host.signals.catchTerminate().wait();
       return 0;
     },
@@ -29,18 +31,41 @@ function* serve(host: Host, line: WebhookLine, port: number, connection: Connect
     const { serverName, authorities = '' } = hello;
     for (let frame; (frame = (yield* connection.receive()) as HttpFrame | undefined) !== undefined;)
       if (frame.kind === 'request')
-        host.tasks.spawn('call', relay(host, line, connection, frame.stream, { port, serverName, authorities, request: frame.request }));
+        host.tasks.spawn(
+          'call',
+          relay(host, line, connection, frame.stream, {
+            port,
+            serverName,
+            authorities,
+            request: frame.request,
+          }),
+        );
   }
   connection.close();
 }
 
-function* relay(host: Host, line: WebhookLine, connection: Connection, stream: number, call: WebhookCall): Task<void> {
+function* relay(
+  host: Host,
+  line: WebhookLine,
+  connection: Connection,
+  stream: number,
+  call: WebhookCall,
+): Task<void> {
   const answer = yield* line.call(host, call, maxWebhookMs);
   if (answer === undefined) return;
-  if ('error' in answer) connection.send({ kind: 'relay-failed', stream, error: answer.error } satisfies HttpFrame, answer.error);
+  if ('error' in answer)
+    connection.send(
+      { kind: 'relay-failed', stream, error: answer.error } satisfies HttpFrame,
+      answer.error,
+    );
   else
     connection.send(
-      { kind: 'response', stream, response: { ...answer, headers: {} }, open: false } satisfies HttpFrame,
+      {
+        kind: 'response',
+        stream,
+        response: { ...answer, headers: {} },
+        open: false,
+      } satisfies HttpFrame,
       `${answer.status}`,
     );
 }

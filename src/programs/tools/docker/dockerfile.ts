@@ -1,4 +1,5 @@
-// Applies a Dockerfile to its base image, as far as it affects a container: environment, user, files and command.
+// Applies a Dockerfile to its base image, as far as it affects a container: environment, user,
+// files and command.
 import { idOf } from '#images/accounts.ts';
 import { type ImageContent, standIn } from '#images/image-content.ts';
 import { findImageProgram } from '#images/image-facts.ts';
@@ -16,7 +17,8 @@ export function parseDockerfile(text: string): readonly Instruction[] {
     const line = at + 1;
     let whole = (lines[at] as string).trim();
     if (whole === '' || whole.startsWith('#')) continue;
-    while (whole.endsWith('\\') && at + 1 < lines.length) whole = `${whole.slice(0, -1)} ${(lines[++at] as string).trim()}`;
+    while (whole.endsWith('\\') && at + 1 < lines.length)
+      whole = `${whole.slice(0, -1)} ${(lines[++at] as string).trim()}`;
     const [, name = '', rest = ''] = /^(\S+)\s*([\s\S]*)$/.exec(whole) ?? [];
     instructions.push({ name: name.toUpperCase(), rest, line });
   }
@@ -40,7 +42,10 @@ export interface Build {
   readonly command: readonly string[] | undefined;
 }
 
-/** `copy` gives the files of a source by their path below it (`''` for a single one). Throws an Error with docker's messages. */
+/**
+ * `copy` gives the files of a source by their path below it (`''` for a single one). Throws an
+ * Error with docker's messages.
+ */
 export function applyInstruction(
   build: Build,
   { name, rest, line }: Instruction,
@@ -51,9 +56,18 @@ export function applyInstruction(
   switch (name) {
     case 'ENV': {
       const pairs = rest.includes('=')
-        ? [...rest.matchAll(/([\w.]+)=("[^"]*"|\S*)/g)].map(([, key = '', value = '']) => [key, value.replace(/^"|"$/g, '')])
+        ? [...rest.matchAll(/([\w.]+)=("[^"]*"|\S*)/g)].map(([, key = '', value = '']) => [
+            key,
+            value.replace(/^"|"$/g, ''),
+          ])
         : [rest.split(/\s+(.*)/)];
-      return { ...build, content: { ...content, env: { ...content.env, ...(Object.fromEntries(pairs) as Record<string, string>) } } };
+      return {
+        ...build,
+        content: {
+          ...content,
+          env: { ...content.env, ...(Object.fromEntries(pairs) as Record<string, string>) },
+        },
+      };
     }
     case 'USER': {
       const [word = ''] = rest.split(':');
@@ -61,17 +75,25 @@ export function applyInstruction(
       return { ...build, content: { ...content, user, userName: word === user ? '' : word } };
     }
     case 'WORKDIR':
-      return { ...build, content: { ...content, workingDir: rest.startsWith('/') ? rest : `${workFolder}/${rest}` } };
+      return {
+        ...build,
+        content: { ...content, workingDir: rest.startsWith('/') ? rest : `${workFolder}/${rest}` },
+      };
     case 'COPY':
     case 'ADD': {
       const words = rest.split(/\s+/).filter((word) => !word.startsWith('--'));
       const target = words.pop() ?? '';
-      const folder = target.startsWith('/') ? target : `${workFolder}/${target.replace(/^\.\/?/, '')}`;
+      const folder = target.startsWith('/')
+        ? target
+        : `${workFolder}/${target.replace(/^\.\/?/, '')}`;
       const files: Record<string, string> = { ...content.files };
       for (const source of words)
         for (const [path, text] of copy(source)) {
           const isFolder =
-            folder.endsWith('/') || words.length > 1 || path !== '' || Object.keys(files).some((each) => each.startsWith(`${folder}/`));
+            folder.endsWith('/') ||
+            words.length > 1 ||
+            path !== '' ||
+            Object.keys(files).some((each) => each.startsWith(`${folder}/`));
           const name = path === '' ? source.slice(source.lastIndexOf('/') + 1) : path;
           files[isFolder ? `${folder.replace(/\/$/, '')}/${name}` : folder] = text;
         }
@@ -83,7 +105,10 @@ export function applyInstruction(
       return { ...build, entrypoint: readCommand(rest), command: undefined };
     case 'EXPOSE': {
       const ports = (rest.match(/\d+/g) ?? []).map(Number);
-      return { ...build, content: { ...content, exposedPorts: [...(content.exposedPorts ?? []), ...ports] } };
+      return {
+        ...build,
+        content: { ...content, exposedPorts: [...(content.exposedPorts ?? []), ...ports] },
+      };
     }
     case 'LABEL':
     case 'VOLUME':

@@ -1,4 +1,5 @@
-// docker on the laptop, as far as images go: build, tag, push, pull, save, remove, login. They are stored under /var/lib/docker/images.
+// docker on the laptop, as far as images go: build, tag, push, pull, save, remove, login. They are
+// stored under /var/lib/docker/images.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import { sha256Hex } from '#api/meta/sha256.ts';
@@ -25,32 +26,57 @@ const configPath = '/root/.docker/config.json';
 class DockerError extends Error {}
 
 type Config = { readonly auths?: Readonly<Record<string, { readonly auth: string }>> };
-const readConfig = ({ disk }: Host): Config => JSON.parse(disk.readText(configPath) ?? '{}') as Config;
-const keyOf = (registry: string): string => (registry === 'docker.io' ? 'https://index.docker.io/v1/' : registry);
+const readConfig = ({ disk }: Host): Config =>
+  JSON.parse(disk.readText(configPath) ?? '{}') as Config;
+const keyOf = (registry: string): string =>
+  registry === 'docker.io' ? 'https://index.docker.io/v1/' : registry;
 
 function parseName(text: string): ImageName {
   const name = parseImageName(text);
-  if ('problem' in name) throw new DockerError(`invalid argument "${text}" for "-t, --tag" flag: ${name.problem}`);
+  if ('problem' in name)
+    throw new DockerError(`invalid argument "${text}" for "-t, --tag" flag: ${name.problem}`);
   return name;
 }
 
-function* call(host: Host, registry: string, method: 'GET' | 'PUT', path: string, body?: unknown, auth?: string): Task<HttpResponse> {
+function* call(
+  host: Host,
+  registry: string,
+  method: 'GET' | 'PUT',
+  path: string,
+  body?: unknown,
+  auth?: string,
+): Task<HttpResponse> {
   const known = auth ?? readConfig(host).auths?.[keyOf(registry)]?.auth;
   try {
     const [address = ''] = yield* resolve(host, registryMachineOf(registry));
     const client = new HttpClient(host, `${address}:443`, { family: 'image', timeoutMs: 30_000 });
-    const headers = { host: registry, ...(known === undefined ? {} : { authorization: `Basic ${known}` }) };
-    const response = yield* client.call({ method, path, headers, ...(body === undefined ? {} : { body }) });
+    const headers = {
+      host: registry,
+      ...(known === undefined ? {} : { authorization: `Basic ${known}` }),
+    };
+    const response = yield* client.call({
+      method,
+      path,
+      headers,
+      ...(body === undefined ? {} : { body }),
+    });
     client.close();
     return response;
   } catch (error) {
     if (!(error instanceof NetworkError) && !(error instanceof DnsError)) throw error;
-    throw new DockerError(`Error response from daemon: Get "https://${registry}/v2/": ${error.message}`);
+    throw new DockerError(
+      `Error response from daemon: Get "https://${registry}/v2/": ${error.message}`,
+    );
   }
 }
 
 function* fetchImage(host: Host, name: ImageName): Task<ImageContent> {
-  const response = yield* call(host, name.registry, 'GET', `/v2/${name.repository}/manifests/${name.digest ?? name.tag ?? 'latest'}`);
+  const response = yield* call(
+    host,
+    name.registry,
+    'GET',
+    `/v2/${name.repository}/manifests/${name.digest ?? name.tag ?? 'latest'}`,
+  );
   if (response.status < 400) return response.body as ImageContent;
   const short = name.canonical.replace(/^docker\.io\/(library\/)?/, '');
   throw new DockerError(
@@ -64,15 +90,19 @@ const localImage = ({ disk }: Host, name: ImageName): ImageContent | undefined =
   disk.read(`${imageFolder}/${name.canonical}`) as ImageContent | undefined;
 
 function* build(host: Host, args: readonly string[]): Task<void> {
-  const known = 't|tag= f|file= build-arg= target= q|quiet push platform= label= progress= network= no-cache pull load rm';
+  const known =
+    't|tag= f|file= build-arg= target= q|quiet push platform= label= progress= network= no-cache pull load rm';
   const { flags, values, lists, operands } = readOptions(args, known);
   const [tags, buildArgs] = [lists.get('t') ?? [], lists.get('build-arg') ?? []];
   const [file, target, isQuiet] = [values.get('f'), values.get('target'), flags.has('q')];
   const [folder = ''] = operands;
-  if (folder === '') throw new DockerError("ERROR: docker: 'docker buildx build' requires 1 argument");
+  if (folder === '')
+    throw new DockerError("ERROR: docker: 'docker buildx build' requires 1 argument");
   const cwd = host.env['PWD'] ?? '/';
   const absolute = (path: string): string =>
-    (path.startsWith('/') ? path : `${cwd}/${path}`).replace(/\/\.(?=\/|$)|\/(?=\/)/g, '').replace(/(.)\/$/, '$1');
+    (path.startsWith('/') ? path : `${cwd}/${path}`)
+      .replace(/\/\.(?=\/|$)|\/(?=\/)/g, '')
+      .replace(/(.)\/$/, '$1');
   const root = absolute(folder);
   const text = host.disk.readText(file === undefined ? `${root}/Dockerfile` : absolute(file));
   if (text === undefined)
@@ -88,12 +118,21 @@ function* build(host: Host, args: readonly string[]): Task<void> {
       const [start = '', end = ''] = path.split('*');
       const matches = host.disk
         .list(parent.slice(0, -1) || '/')
-        .filter((each) => each.startsWith(start) && each.endsWith(end) && !each.includes('/', parent.length));
-      return new Map(matches.map((each) => [each.slice(parent.length), host.disk.readText(each) ?? '']));
+        .filter(
+          (each) =>
+            each.startsWith(start) && each.endsWith(end) && !each.includes('/', parent.length),
+        );
+      return new Map(
+        matches.map((each) => [each.slice(parent.length), host.disk.readText(each) ?? '']),
+      );
     }
-    const below = host.disk.list(path).map((each) => [each.slice(path.length + 1), host.disk.readText(each) ?? ''] as const);
+    const below = host.disk
+      .list(path)
+      .map((each) => [each.slice(path.length + 1), host.disk.readText(each) ?? ''] as const);
     if (below.length === 0)
-      throw new DockerError(`ERROR: failed to build: failed to solve: failed to compute cache key: "/${source}": not found`);
+      throw new DockerError(
+        `ERROR: failed to build: failed to solve: failed to compute cache key: "/${source}": not found`,
+      );
     return new Map(below);
   };
   const made = yield* buildStages(host as PrivilegedHost, parseDockerfile(text), {
@@ -124,12 +163,22 @@ function* push(host: Host, text = ''): Task<void> {
   const repository = `${name.registry}/${name.repository}`;
   host.output.write(`The push refers to repository [${repository}]\n`);
   if (image === undefined)
-    throw new DockerError(`An image does not exist locally with the tag: ${repository.replace(/^docker\.io\/(library\/)?/, '')}`);
+    throw new DockerError(
+      `An image does not exist locally with the tag: ${repository.replace(/^docker\.io\/(library\/)?/, '')}`,
+    );
   yield* host.clock.sleep(image.sizeBytes / 60_000);
-  const { status } = yield* call(host, name.registry, 'PUT', `/v2/${name.repository}/manifests/${name.tag ?? 'latest'}`, image);
+  const { status } = yield* call(
+    host,
+    name.registry,
+    'PUT',
+    `/v2/${name.repository}/manifests/${name.tag ?? 'latest'}`,
+    image,
+  );
   if (status >= 400)
     throw new DockerError(
-      status === 401 ? 'denied: requested access to the resource is denied' : `received unexpected HTTP status: ${status}`,
+      status === 401
+        ? 'denied: requested access to the resource is denied'
+        : `received unexpected HTTP status: ${status}`,
     );
   host.output.write(`${name.tag ?? 'latest'}: digest: ${image.digest} size: 1573\n`);
 }
@@ -137,14 +186,18 @@ function* push(host: Host, text = ''): Task<void> {
 function* login(host: Host, args: readonly string[]): Task<void> {
   const { flags, values, operands } = readOptions(args, 'u|username= p|password= password-stdin');
   const [registry = 'docker.io'] = operands;
-  const password = flags.has('password-stdin') ? (yield* host.input.read())?.trim() : values.get('p');
+  const password = flags.has('password-stdin')
+    ? (yield* host.input.read())?.trim()
+    : values.get('p');
   const user = values.get('u');
   if (user === undefined || password === undefined)
     throw new DockerError('Error: Cannot perform an interactive login from a non TTY device');
   const auth = encodeBase64(`${user}:${password}`);
   const { status } = yield* call(host, registry, 'GET', '/v2/', undefined, auth);
   if (status === 401)
-    throw new DockerError(`Error response from daemon: Get "https://${registry}/v2/": unauthorized: incorrect username or password`);
+    throw new DockerError(
+      `Error response from daemon: Get "https://${registry}/v2/": unauthorized: incorrect username or password`,
+    );
   const config = readConfig(host);
   host.disk.write(
     configPath,
@@ -155,16 +208,24 @@ function* login(host: Host, args: readonly string[]): Task<void> {
 
 function requireImage(host: Host, text = ''): ImageContent {
   const image = localImage(host, parseName(text));
-  if (image === undefined) throw new DockerError(`Error response from daemon: No such image: ${text}`);
+  if (image === undefined)
+    throw new DockerError(`Error response from daemon: No such image: ${text}`);
   return image;
 }
 
 /** Writes an archive that names the images. It has no layers, because the images have none. */
 function save(host: Host, args: readonly string[]): void {
   const { values, operands } = readOptions(args, 'o|output=');
-  if (operands.length === 0) throw new DockerError(`${host.argv0}: '${host.argv0} save' requires at least 1 argument`);
-  const manifest = operands.map((name) => ({ Config: requireImage(host, name).digest, RepoTags: [name], Layers: [] }));
-  const archive = writeArchive([{ name: 'manifest.json', folder: false, content: `${JSON.stringify(manifest)}\n` }]);
+  if (operands.length === 0)
+    throw new DockerError(`${host.argv0}: '${host.argv0} save' requires at least 1 argument`);
+  const manifest = operands.map((name) => ({
+    Config: requireImage(host, name).digest,
+    RepoTags: [name],
+    Layers: [],
+  }));
+  const archive = writeArchive([
+    { name: 'manifest.json', folder: false, content: `${JSON.stringify(manifest)}\n` },
+  ]);
   const file = values.get('o');
   if (file === undefined) host.output.write(archive);
   else host.disk.write(file.startsWith('/') ? file : `${host.env['PWD'] ?? ''}/${file}`, archive);
@@ -176,7 +237,9 @@ function listImages({ disk, output }: Host): void {
     const { digest, sizeBytes } = disk.read(path) as ImageContent;
     const [, name = '', tag = ''] = /^(.*):([^:]*)$/.exec(path.slice(imageFolder.length + 1)) ?? [];
     const shown = name.replace(/^docker\.io\/(library\/)?/, '');
-    output.write(`${shown.padEnd(29)} ${tag.padEnd(9)} ${digest.slice(7, 19)}   ${(sizeBytes / 1e6).toFixed(1)}MB\n`);
+    output.write(
+      `${shown.padEnd(29)} ${tag.padEnd(9)} ${digest.slice(7, 19)}   ${(sizeBytes / 1e6).toFixed(1)}MB\n`,
+    );
   }
 }
 
@@ -190,20 +253,36 @@ function remove(host: Host, args: readonly string[]): void {
 
 /** The nodes of kind and minikube are containers, so their courses enter a node in this way. */
 function enterNode(host: Host, args: readonly string[]): Task<number> {
-  const [node = '', ...words] = readOptions(args, 'i|interactive t|tty', { stopsAtOperand: true }).operands;
+  const [node = '', ...words] = readOptions(args, 'i|interactive t|tty', {
+    stopsAtOperand: true,
+  }).operands;
   if (findInHosts(host.disk.readText('/etc/hosts') ?? '', node).length === 0)
-    throw new DockerError(notSimulated(`the container "${node}"`, `${host.argv0} exec enters a node by its name: see kubectl get nodes.`));
+    throw new DockerError(
+      notSimulated(
+        `the container "${node}"`,
+        `${host.argv0} exec enters a node by its name: see kubectl get nodes.`,
+      ),
+    );
   const isShell = /^(\S*\/)?(ba)?sh$/.test(words.join(' '));
-  return runAttached(host, { program: 'ssh', args: [node, ...(isShell ? [] : words.map(shellWord))] });
+  return runAttached(host, {
+    program: 'ssh',
+    args: [node, ...(isShell ? [] : words.map(shellWord))],
+  });
 }
 
 const refuse = ({ argv0 }: Host, command: string): DockerError =>
-  new DockerError(notSimulated(`${argv0} ${command}`, 'Containers run only in the cluster: push the image, and use kubectl run.'));
+  new DockerError(
+    notSimulated(
+      `${argv0} ${command}`,
+      'Containers run only in the cluster: push the image, and use kubectl run.',
+    ),
+  );
 
 export const docker: Program = {
   name: 'docker',
   *main(host, words) {
-    const [command = '', ...args] = words[0] === 'buildx' || words[0] === 'image' ? words.slice(1) : words;
+    const [command = '', ...args] =
+      words[0] === 'buildx' || words[0] === 'image' ? words.slice(1) : words;
     const runtime = installedRuntime(host.disk);
     if (runtime.name === 'docker') return yield* dockerOnNode(host, command, args);
     // Nodes with another runtime have no docker.
@@ -212,13 +291,19 @@ export const docker: Program = {
       return 127;
     }
     try {
-      const { operands } = readOptions(['tag', 'push', 'pull', 'logout', 'ls', 'images'].includes(command) ? args : [], '');
+      const { operands } = readOptions(
+        ['tag', 'push', 'pull', 'logout', 'ls', 'images'].includes(command) ? args : [],
+        '',
+      );
       switch (command) {
         case 'build':
           yield* build(host, args);
           return 0;
         case 'tag':
-          host.disk.write(`${imageFolder}/${parseName(operands[1] ?? '').canonical}`, requireImage(host, operands[0]));
+          host.disk.write(
+            `${imageFolder}/${parseName(operands[1] ?? '').canonical}`,
+            requireImage(host, operands[0]),
+          );
           return 0;
         case 'save':
           save(host, args);
@@ -230,7 +315,9 @@ export const docker: Program = {
           const name = parseName(operands[0] ?? '');
           const image = yield* fetchImage(host, name);
           host.disk.write(`${imageFolder}/${name.canonical}`, image);
-          host.output.write(`Digest: ${image.digest}\nStatus: Downloaded newer image for ${operands[0] ?? ''}\n${name.canonical}\n`);
+          host.output.write(
+            `Digest: ${image.digest}\nStatus: Downloaded newer image for ${operands[0] ?? ''}\n${name.canonical}\n`,
+          );
           return 0;
         }
         case 'rm':
@@ -249,12 +336,16 @@ export const docker: Program = {
           return 0;
         case 'ls':
         case 'images':
-          if (operands.length > 0) throw new DockerError(notSimulated('a filter of images', 'Use grep.'));
+          if (operands.length > 0)
+            throw new DockerError(notSimulated('a filter of images', 'Use grep.'));
           listImages(host);
           return 0;
         default:
-          if (command !== '' && command !== '--help') throw refuse(host, words.slice(0, words.length - args.length).join(' '));
-          host.output.write(`Usage:  ${host.argv0} build|tag|push|pull|save|rmi|login|logout|images|exec\n`);
+          if (command !== '' && command !== '--help')
+            throw refuse(host, words.slice(0, words.length - args.length).join(' '));
+          host.output.write(
+            `Usage:  ${host.argv0} build|tag|push|pull|save|rmi|login|logout|images|exec\n`,
+          );
           return 0;
       }
     } catch (error) {

@@ -1,4 +1,5 @@
-// A Dockerfile's RUN: a shell works on the image's files in a root folder of its own, and what it changes becomes part of the image.
+// A Dockerfile's RUN: a shell works on the image's files in a root folder of its own, and what it
+// changes becomes part of the image.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import type { FileAttributes, PrivilegedHost } from '#kernel/host.ts';
 import { normalisePath } from '#kernel/machine/path.ts';
@@ -16,11 +17,21 @@ export function* runStep(
 ): Task<ImageContent> {
   const { disk, output } = host;
   const root = `/var/lib/docker/build/${host.random.hex(12)}`;
-  const facts = { image: 'the image being built', programs: content.programs, isStandIn: true, servers: [] };
+  const facts = {
+    image: 'the image being built',
+    programs: content.programs,
+    isStandIn: true,
+    servers: [],
+  };
   const shell = host.os.spawn({
     program: 'bash',
     args: ['-c', '"$@"', 'sh', program, ...args],
-    env: { ...buildArgs, ...content.env, PWD: content.workingDir ?? '/', [imageVariable]: JSON.stringify(facts) },
+    env: {
+      ...buildArgs,
+      ...content.env,
+      PWD: content.workingDir ?? '/',
+      [imageVariable]: JSON.stringify(facts),
+    },
     root,
     imageFiles: { ...content.files, [`${content.workingDir ?? '/tmp'}/.folder`]: '' },
     onOutput: (_, text) => output.error(text),
@@ -29,22 +40,37 @@ export function* runStep(
     const { code } = yield* shell.wait();
     if (code !== 0) {
       const failure = `process ${JSON.stringify([program, ...args].join(' '))} did not complete successfully: exit code: ${code}`;
-      const gap = notSimulated('the internet, or every file of a base image', 'Leave out a step that fails only for that.');
+      const gap = notSimulated(
+        'the internet, or every file of a base image',
+        'Leave out a step that fails only for that.',
+      );
       throw new Error(`ERROR: failed to build: failed to solve: ${failure}
 ${gap}`);
     }
-    const kept = Object.entries(content.files ?? {}).filter(([path]) => !disk.exists(`${root}.removed${path}`));
+    const kept = Object.entries(content.files ?? {}).filter(
+      ([path]) => !disk.exists(`${root}.removed${path}`),
+    );
     const files: Record<string, string> = Object.fromEntries(kept);
-    const paths = disk.list(root).map((path) => ({ path: path.slice(root.length), link: disk.readLink(path) }));
-    for (const { path, link } of paths) if (link === undefined) files[path] = disk.readText(root + path) ?? '';
-    // An image holds no links, so a link becomes a copy of the image's file. On this disk it would lead to the laptop's.
+    const paths = disk
+      .list(root)
+      .map((path) => ({ path: path.slice(root.length), link: disk.readLink(path) }));
+    for (const { path, link } of paths)
+      if (link === undefined) files[path] = disk.readText(root + path) ?? '';
+    // An image holds no links, so a link becomes a copy of the image's file. On this disk it would
+    // lead to the laptop's.
     for (const { path, link } of paths) {
-      const text = link === undefined ? undefined : files[normalisePath(link.startsWith('/') ? link : `${path}/../${link}`)];
+      const text =
+        link === undefined
+          ? undefined
+          : files[normalisePath(link.startsWith('/') ? link : `${path}/../${link}`)];
       if (text !== undefined) files[path] = text;
     }
-    const attributes: Record<string, FileAttributes> = { ...readImageAttributes(content.env ?? {}) };
+    const attributes: Record<string, FileAttributes> = {
+      ...readImageAttributes(content.env ?? {}),
+    };
     for (const [path] of args.join(' ').matchAll(/(?<=^|\s)(\/[\w.-]+)+/g)) {
-      const changed = disk.realPath(root + path) === root + path ? disk.attributes(root + path) : {};
+      const changed =
+        disk.realPath(root + path) === root + path ? disk.attributes(root + path) : {};
       if (Object.keys(changed).length > 0) attributes[path] = { ...attributes[path], ...changed };
     }
     const env = { ...content.env, [attributesVariable]: JSON.stringify(attributes) };

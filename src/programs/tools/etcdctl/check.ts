@@ -16,7 +16,12 @@ const loads: Readonly<Record<string, Load>> = {
   l: { limit: 8000, clients: 500 },
   xl: { limit: 15_000, clients: 1000 },
 };
-const aliases: Readonly<Record<string, string>> = { small: 's', medium: 'm', large: 'l', xLarge: 'xl' };
+const aliases: Readonly<Record<string, string>> = {
+  small: 's',
+  medium: 'm',
+  large: 'l',
+  xLarge: 'xl',
+};
 const seconds = 60;
 const valueBytes = 1024;
 
@@ -39,7 +44,11 @@ class Report {
   }
   get deviationSeconds(): number {
     const mean = this.tookMs.reduce((sum, each) => sum + each, 0) / Math.max(this.count, 1);
-    return Math.sqrt(this.tookMs.reduce((sum, each) => sum + (each - mean) ** 2, 0) / Math.max(this.count, 1)) / 1000;
+    return (
+      Math.sqrt(
+        this.tookMs.reduce((sum, each) => sum + (each - mean) ** 2, 0) / Math.max(this.count, 1),
+      ) / 1000
+    );
   }
 }
 
@@ -53,7 +62,10 @@ export function* checkPerf(session: Session): Task<void> {
   const range = { key: prefix, rangeEnd: prefixEnd(prefix) };
   const before = yield* session.call<RangeResponse>('KV/Range', { ...range, limit: 1 });
   if (before.kvs.length > 0)
-    throw new Failure(`prefix ${JSON.stringify(prefix)} has keys. Delete with etcdctl del --prefix ${prefix} first`, 3);
+    throw new Failure(
+      `prefix ${JSON.stringify(prefix)} has keys. Delete with etcdctl del --prefix ${prefix} first`,
+      3,
+    );
 
   const report = new Report();
   const startMs = host.clock.nowMs();
@@ -67,13 +79,26 @@ export function* checkPerf(session: Session): Task<void> {
   const rate = report.count / ((host.clock.nowMs() - startMs) / 1000);
   session.print(` ${seconds} / ${seconds} B${'o'.repeat(50)}m! 100.00% 1m0s\n`);
   const gone = yield* session.call<DeleteRangeResponse>('KV/DeleteRange', range);
-  if (flags.bool('auto-compact')) yield* session.call('KV/Compact', { revision: gone.header.revision });
-  if (flags.bool('auto-defrag')) for (const endpoint of session.endpoints) yield* session.callAt(endpoint, 'Maintenance/Defragment', {});
+  if (flags.bool('auto-compact'))
+    yield* session.call('KV/Compact', { revision: gone.header.revision });
+  if (flags.bool('auto-defrag'))
+    for (const endpoint of session.endpoints)
+      yield* session.callAt(endpoint, 'Maintenance/Defragment', {});
   if (!printReport(session, load, report, rate)) throw new Failure('');
 }
 
-/** One of the clients: its share of the rate, evenly spread. A write that is late makes the next ones late too. */
-function* write(session: Session, load: Load, client: number, prefix: string, report: Report, done: () => void): Task<void> {
+/**
+ * One of the clients: its share of the rate, evenly spread. A write that is late makes the next
+ * ones late too.
+ */
+function* write(
+  session: Session,
+  load: Load,
+  client: number,
+  prefix: string,
+  report: Report,
+  done: () => void,
+): Task<void> {
   const { host } = session;
   const startMs = host.clock.nowMs();
   const everyMs = (1000 * load.clients) / load.limit;
@@ -99,7 +124,8 @@ function printReport(session: Session, load: Load, report: Report, rate: number)
   let passed = report.errors.size === 0;
   if (!passed) {
     session.print('FAIL: too many errors\n');
-    for (const [message, count] of report.errors) session.print(`FAIL: ERROR(${message}) -> ${count}\n`);
+    for (const [message, count] of report.errors)
+      session.print(`FAIL: ERROR(${message}) -> ${count}\n`);
   }
   const judge = (good: boolean, yes: string, no: string): void => {
     session.print(`${good ? yes : no}\n`);
@@ -108,9 +134,21 @@ function printReport(session: Session, load: Load, report: Report, rate: number)
   const writes = Math.floor(rate) + 1;
   const slowest = report.slowestSeconds.toFixed(6);
   const deviation = report.deviationSeconds.toFixed(6);
-  judge(rate / load.limit > 0.9, `PASS: Throughput is ${writes} writes/s`, `FAIL: Throughput too low: ${writes} writes/s`);
-  judge(report.slowestSeconds <= 0.5, `PASS: Slowest request took ${slowest}s`, `Slowest request took too long: ${slowest}s`);
-  judge(report.deviationSeconds <= 0.1, `PASS: Stddev is ${deviation}s`, `Stddev too high: ${deviation}s`);
+  judge(
+    rate / load.limit > 0.9,
+    `PASS: Throughput is ${writes} writes/s`,
+    `FAIL: Throughput too low: ${writes} writes/s`,
+  );
+  judge(
+    report.slowestSeconds <= 0.5,
+    `PASS: Slowest request took ${slowest}s`,
+    `Slowest request took too long: ${slowest}s`,
+  );
+  judge(
+    report.deviationSeconds <= 0.1,
+    `PASS: Stddev is ${deviation}s`,
+    `Stddev too high: ${deviation}s`,
+  );
   session.print(passed ? 'PASS\n' : 'FAIL\n');
   return passed;
 }

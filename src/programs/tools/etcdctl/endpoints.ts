@@ -59,7 +59,12 @@ export function* endpointHealth(session: Session): Task<void> {
     session.print(
       drawTable(
         ['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'],
-        found.map((health) => [health.endpoint, String(health.error === ''), goDuration(health.tookMs), health.error]),
+        found.map((health) => [
+          health.endpoint,
+          String(health.error === ''),
+          goDuration(health.tookMs),
+          health.error,
+        ]),
       ),
     );
   } else if (session.output === 'json') {
@@ -77,8 +82,13 @@ export function* endpointHealth(session: Session): Task<void> {
   } else {
     for (const health of found) {
       if (health.error === '')
-        session.print(`${health.endpoint} is healthy: successfully committed proposal: took = ${goDuration(health.tookMs)}\n`);
-      else host.output.error(`${health.endpoint} is unhealthy: failed to commit proposal: ${health.error}\n`);
+        session.print(
+          `${health.endpoint} is healthy: successfully committed proposal: took = ${goDuration(health.tookMs)}\n`,
+        );
+      else
+        host.output.error(
+          `${health.endpoint} is unhealthy: failed to commit proposal: ${health.error}\n`,
+        );
     }
   }
   if (isUnhealthy) throw new Failure('unhealthy cluster');
@@ -90,8 +100,13 @@ function* probe(session: Session, endpoint: string, done: (health: Health) => vo
   let error = '';
   try {
     yield* session.callAt(endpoint, 'KV/Range', { key: 'health' });
-    const { alarms } = yield* session.callAt<{ readonly alarms: readonly Alarm[] }>(endpoint, 'Maintenance/Alarm', { action: 'GET' });
-    if (alarms.length > 0) error = `Active Alarm(s): ${alarms.map((each) => each.alarm).join(', ')}`;
+    const { alarms } = yield* session.callAt<{ readonly alarms: readonly Alarm[] }>(
+      endpoint,
+      'Maintenance/Alarm',
+      { action: 'GET' },
+    );
+    if (alarms.length > 0)
+      error = `Active Alarm(s): ${alarms.map((each) => each.alarm).join(', ')}`;
   } catch (failure) {
     if (!(failure instanceof Failure)) throw failure;
     error = failure.message;
@@ -106,10 +121,15 @@ export function* endpointStatus(session: Session): Task<void> {
   let failed = false;
   for (const endpoint of yield* chosenEndpoints(session)) {
     try {
-      found.push({ endpoint, status: yield* session.callAt<StatusResponse>(endpoint, 'Maintenance/Status', {}) });
+      found.push({
+        endpoint,
+        status: yield* session.callAt<StatusResponse>(endpoint, 'Maintenance/Status', {}),
+      });
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
-      session.host.output.error(`Failed to get the status of endpoint ${endpoint} (${error.message})\n`);
+      session.host.output.error(
+        `Failed to get the status of endpoint ${endpoint} (${error.message})\n`,
+      );
       failed = true;
     }
   }
@@ -128,7 +148,18 @@ export function* endpointStatus(session: Session): Task<void> {
   if (session.output === 'table') {
     session.print(
       drawTable(
-        ['ENDPOINT', 'ID', 'VERSION', 'DB SIZE', 'IS LEADER', 'IS LEARNER', 'RAFT TERM', 'RAFT INDEX', 'RAFT APPLIED INDEX', 'ERRORS'],
+        [
+          'ENDPOINT',
+          'ID',
+          'VERSION',
+          'DB SIZE',
+          'IS LEADER',
+          'IS LEARNER',
+          'RAFT TERM',
+          'RAFT INDEX',
+          'RAFT APPLIED INDEX',
+          'ERRORS',
+        ],
         rows,
       ),
     );
@@ -163,11 +194,15 @@ export function* endpointHashKv(session: Session): Task<void> {
     try {
       found.push({
         endpoint,
-        answer: yield* session.callAt<HashKvResponse>(endpoint, 'Maintenance/HashKV', { revision: session.flags.number('rev', 0) }),
+        answer: yield* session.callAt<HashKvResponse>(endpoint, 'Maintenance/HashKV', {
+          revision: session.flags.number('rev', 0),
+        }),
       });
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
-      session.host.output.error(`Failed to get the hash of endpoint ${endpoint} (${error.message})\n`);
+      session.host.output.error(
+        `Failed to get the hash of endpoint ${endpoint} (${error.message})\n`,
+      );
       failed = true;
     }
   }

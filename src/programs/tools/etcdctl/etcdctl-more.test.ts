@@ -1,4 +1,5 @@
-// Cases beyond the transcript: transactions, watches that outlive a member, members by hand, alarms, corrupt snapshots, check perf.
+// Cases beyond the transcript: transactions, watches that outlive a member, members by hand,
+// alarms, corrupt snapshots, check perf.
 import { expect, test } from 'vitest';
 import { etcdutl } from '../../control-plane/etcd/etcdutl.ts';
 import { createTestCluster, type TestCluster } from '../../control-plane/etcd/testing/cluster.ts';
@@ -10,8 +11,17 @@ const urls = ['https://10.0.0.1:2379', 'https://10.0.0.2:2379', 'https://10.0.0.
 function setUp(options: Parameters<typeof createTestCluster>[0] = {}) {
   const cluster = createTestCluster({ programs: [etcdctl, etcdutl], ...options });
   const tls = ['--cacert=/pki/ca.crt', '--cert=/pki/client.crt', '--key=/pki/client.key'];
-  const ctl = (line: string, stdin?: string, at: readonly string[] = urls.slice(0, cluster.names.length)): string => {
-    const { code, text } = cluster.command('etcdctl', [`--endpoints=${at.join(',')}`, ...tls, ...line.split(' ')], 'client', stdin);
+  const ctl = (
+    line: string,
+    stdin?: string,
+    at: readonly string[] = urls.slice(0, cluster.names.length),
+  ): string => {
+    const { code, text } = cluster.command(
+      'etcdctl',
+      [`--endpoints=${at.join(',')}`, ...tls, ...line.split(' ')],
+      'client',
+      stdin,
+    );
     return code === 0 ? text : `${text}? ${code}`;
   };
   const start = (line: string): { text: () => string } => {
@@ -25,7 +35,12 @@ function setUp(options: Parameters<typeof createTestCluster>[0] = {}) {
   };
   cluster.leader();
   cluster.world.run(cluster.world.nowMs + 3000);
-  return { cluster, ctl, start, settle: (ms: number) => cluster.world.run(cluster.world.nowMs + ms) };
+  return {
+    cluster,
+    ctl,
+    start,
+    settle: (ms: number) => cluster.world.run(cluster.world.nowMs + ms),
+  };
 }
 
 const idOf = (cluster: TestCluster, name: string): string => cluster.raft(name)?.id ?? '';
@@ -41,8 +56,15 @@ test('txn: conditions and both branches from standard input', () => {
   );
   expect(ctl('txn', 'nonsense\n\n\n\n')).toBe('Error: malformed comparison: nonsense\n? 3');
   expect(ctl('txn', '\nfly key\n\n\n')).toBe('Error: invalid txn request: fly key\n? 3');
-  expect(ctl('txn', '\nput a 1\nput a 2\n\n\n')).toBe('Error: etcdserver: duplicate key given in txn request\n? 1');
-  expect(parseCompare('c("a \\"b\\"") != "12"')).toEqual({ key: 'a "b"', target: 'CREATE', result: 'NOT_EQUAL', value: 12 });
+  expect(ctl('txn', '\nput a 1\nput a 2\n\n\n')).toBe(
+    'Error: etcdserver: duplicate key given in txn request\n? 1',
+  );
+  expect(parseCompare('c("a \\"b\\"") != "12"')).toEqual({
+    key: 'a "b"',
+    target: 'CREATE',
+    result: 'NOT_EQUAL',
+    value: 12,
+  });
   expect(() => parseCompare('__proto__("a") = "1"')).toThrow('unknown target __proto__');
 });
 
@@ -58,7 +80,9 @@ test('put and get with their options', () => {
   expect(ctl('put /nothing --ignore-value')).toBe('Error: etcdserver: key not found\n? 1');
   expect(ctl('put /stdin', 'from standard input')).toBe('OK\n');
   expect(ctl('get /stdin --print-value-only')).toBe('from standard input\n');
-  expect(ctl('get /k/ --prefix --sort-by=CREATE --order=DESCEND --print-value-only')).toBe('2\n1\n3\n');
+  expect(ctl('get /k/ --prefix --sort-by=CREATE --order=DESCEND --print-value-only')).toBe(
+    '2\n1\n3\n',
+  );
   expect(ctl('get /k/ --prefix --limit=2 --keys-only')).toBe('/k/a\n\n/k/b\n\n');
   expect(ctl('get /k/b --from-key --keys-only')).toBe('/k/b\n\n/k/c\n\n/stdin\n\n');
   expect(ctl('get /k/a /k/c --print-value-only')).toBe('1\n2\n');
@@ -82,7 +106,9 @@ test('a watch goes on at another member when its own dies, and misses nothing', 
   settle(20_000);
   ctl('del /a/1', undefined, urls.slice(1));
   settle(1000);
-  expect(watched.text()).toBe('PUT\n/a/1\none\nPUT\n/a/1\none\n/a/1\ntwo\nPUT\n/a/2\nwhile-away\nDELETE\n/a/1\ntwo\n/a/1\n\n');
+  expect(watched.text()).toBe(
+    'PUT\n/a/1\none\nPUT\n/a/1\none\n/a/1\ntwo\nPUT\n/a/2\nwhile-away\nDELETE\n/a/1\ntwo\n/a/1\n\n',
+  );
   const compacted = start('watch /a --prefix --rev=2');
   ctl('compact 4', undefined, urls.slice(1));
   settle(100);
@@ -104,16 +130,26 @@ test('members by hand: added as a learner, promoted, renamed in its address, rem
   expect(ctl('member list')).toContain(`${id}, unstarted, , https://10.0.0.4:2380, , true\n`);
   cluster.addMember({ state: 'existing', members: ['m1', 'm2', 'm3'] });
   settle(4000);
-  expect(ctl('endpoint status', undefined, ['https://10.0.0.4:2379'])).toMatch(/, false, true, \d+, \d+, \d+, \n$/);
-  expect(ctl('get a', undefined, ['https://10.0.0.4:2379'])).toBe('Error: etcdserver: rpc not supported for learner\n? 1');
-  expect(ctl(`member promote ${id}`)).toMatch(/^Member [0-9a-f ]{16} promoted in cluster [0-9a-f ]{16}\n$/);
-  expect(ctl(`member update ${id} --peer-urls=https://10.0.0.4:2380,https://m4.example:2380`)).toMatch(
-    /^Member [0-9a-f ]{16} updated in cluster [0-9a-f ]{16}\n$/,
+  expect(ctl('endpoint status', undefined, ['https://10.0.0.4:2379'])).toMatch(
+    /, false, true, \d+, \d+, \d+, \n$/,
   );
-  expect(ctl('member list')).toContain(`${id}, started, m4, https://10.0.0.4:2380,https://m4.example:2380, https://10.0.0.4:2379, false\n`);
+  expect(ctl('get a', undefined, ['https://10.0.0.4:2379'])).toBe(
+    'Error: etcdserver: rpc not supported for learner\n? 1',
+  );
+  expect(ctl(`member promote ${id}`)).toMatch(
+    /^Member [0-9a-f ]{16} promoted in cluster [0-9a-f ]{16}\n$/,
+  );
+  expect(
+    ctl(`member update ${id} --peer-urls=https://10.0.0.4:2380,https://m4.example:2380`),
+  ).toMatch(/^Member [0-9a-f ]{16} updated in cluster [0-9a-f ]{16}\n$/);
+  expect(ctl('member list')).toContain(
+    `${id}, started, m4, https://10.0.0.4:2380,https://m4.example:2380, https://10.0.0.4:2379, false\n`,
+  );
   expect(ctl(`member update ${id}`)).toBe('Error: member peer urls not provided\n? 128');
   settle(6000);
-  expect(ctl(`member remove ${id}`)).toMatch(/^Member [0-9a-f ]{16} removed from cluster [0-9a-f ]{16}\n$/);
+  expect(ctl(`member remove ${id}`)).toMatch(
+    /^Member [0-9a-f ]{16} removed from cluster [0-9a-f ]{16}\n$/,
+  );
   expect(ctl(`member promote ${id}`)).toBe('Error: etcdserver: member not found\n? 1');
 });
 
@@ -137,27 +173,43 @@ test('snapshots: status in every format, a wrong hash, a copy of a data director
   const { ctl, cluster } = setUp({ members: 1, flags: ['--snapshot-count=5'] });
   for (let i = 0; i < 12; i++) ctl(`put /k/${i} ${i}`);
   ctl('snapshot save /snap.db');
-  const utl = (line: string, machine = 'client'): string => cluster.command('etcdutl', line.split(' '), machine).text;
+  const utl = (line: string, machine = 'client'): string =>
+    cluster.command('etcdutl', line.split(' '), machine).text;
   expect(utl('snapshot status /snap.db -w json')).toMatch(
     /^{"hash":\d+,"revision":13,"totalKey":20,"totalSize":20480,"version":"3\.6\.0"}\n$/,
   );
   expect(utl('snapshot status /snap.db --write-out=table')).toMatch(/│ 13 │|│ +13 │/);
   expect(utl('hashkv /snap.db')).toMatch(/^\d+, 13, -1\n$/);
-  const rest = '--name m1 --initial-cluster m1=https://10.0.0.1:2380 --initial-advertise-peer-urls https://10.0.0.1:2380';
-  expect(utl(`snapshot restore /snap.db --data-dir /new ${rest} --bump-revision 10`)).toMatch(/--mark-compacted required/);
-  expect(utl(`snapshot restore /snap.db --data-dir /new --name other --initial-cluster m1=https://10.0.0.1:2380`)).toBe(
-    'Error: couldn\'t find local name "other" in the initial cluster configuration\n',
+  const rest =
+    '--name m1 --initial-cluster m1=https://10.0.0.1:2380 --initial-advertise-peer-urls https://10.0.0.1:2380';
+  expect(utl(`snapshot restore /snap.db --data-dir /new ${rest} --bump-revision 10`)).toMatch(
+    /--mark-compacted required/,
   );
+  expect(
+    utl(
+      `snapshot restore /snap.db --data-dir /new --name other --initial-cluster m1=https://10.0.0.1:2380`,
+    ),
+  ).toBe('Error: couldn\'t find local name "other" in the initial cluster configuration\n');
   const machine = cluster.world.machine('client');
   const file = machine.readFile('/snap.db') as object;
   machine.writeFile('/lying.db', { ...file, hash: 1 });
-  expect(utl(`snapshot restore /lying.db --data-dir /new ${rest}`)).toMatch(/Error: expected sha256 1, got [0-9a-f]+\n$/);
-  expect(utl(`snapshot restore /lying.db --skip-hash-check --data-dir /new ${rest}`)).toMatch(/restored snapshot/);
-  expect(utl(`snapshot restore /snap.db --data-dir /new ${rest}`)).toBe('Error: data-dir "/new" not empty or could not be read\n');
+  expect(utl(`snapshot restore /lying.db --data-dir /new ${rest}`)).toMatch(
+    /Error: expected sha256 1, got [0-9a-f]+\n$/,
+  );
+  expect(utl(`snapshot restore /lying.db --skip-hash-check --data-dir /new ${rest}`)).toMatch(
+    /restored snapshot/,
+  );
+  expect(utl(`snapshot restore /snap.db --data-dir /new ${rest}`)).toBe(
+    'Error: data-dir "/new" not empty or could not be read\n',
+  );
   const own = cluster.world.machine('m1').listFiles('/var/lib/etcd/member/snap').at(-1) as string;
   machine.writeFile('/copied.db', cluster.world.machine('m1').readFile(own));
-  expect(utl(`snapshot restore /copied.db --data-dir /copy ${rest}`)).toBe('Error: snapshot missing hash but --skip-hash-check=false\n');
-  expect(utl(`snapshot restore /copied.db --skip-hash-check --data-dir /copy ${rest}`)).toMatch(/restored snapshot/);
+  expect(utl(`snapshot restore /copied.db --data-dir /copy ${rest}`)).toBe(
+    'Error: snapshot missing hash but --skip-hash-check=false\n',
+  );
+  expect(utl(`snapshot restore /copied.db --skip-hash-check --data-dir /copy ${rest}`)).toMatch(
+    /restored snapshot/,
+  );
   machine.writeFile('/text.db', 'not a snapshot');
   expect(utl('snapshot status /text.db')).toBe('Error: invalid database\n');
 });
@@ -180,7 +232,10 @@ test('leases: their keys, keeping them alive, revoking them, and wrong arguments
     ['grant', 'Error: lease grant command needs TTL argument\n? 128'],
     ['grant soon', 'Error: bad TTL (strconv.ParseInt: parsing "soon": invalid syntax)\n? 128'],
     ['revoke', 'Error: lease revoke command needs 1 argument\n? 128'],
-    ['revoke xyz', 'Error: bad lease ID arg (strconv.ParseInt: parsing "xyz": invalid syntax), expecting ID in Hex\n? 128'],
+    [
+      'revoke xyz',
+      'Error: bad lease ID arg (strconv.ParseInt: parsing "xyz": invalid syntax), expecting ID in Hex\n? 128',
+    ],
     ['revoke 1f', 'Error: failed to revoke lease (etcdserver: requested lease not found)\n? 1'],
     ['timetolive 1F', 'lease 000000000000001f already expired\n'],
     ['keep-alive 1f', 'lease 000000000000001f expired or revoked.\n'],
@@ -199,7 +254,12 @@ test('leases: their keys, keeping them alive, revoking them, and wrong arguments
     [`timetolive ${id}`, /^"id":\d+,"ttl":\d+,"granted-ttl":600,"keys":null\}\n$/],
     [`timetolive ${id} --keys`, /^"id":\d+,"ttl":\d+,"granted-ttl":600,"keys":\["L2E="\]\}\n$/],
   ] as const)
-    expect(ctl(`lease ${line} -w json`).replace(/^\{"cluster_id":\d+,"member_id":\d+,"revision":\d+,"raft_term":\d+,/, '')).toMatch(fields);
+    expect(
+      ctl(`lease ${line} -w json`).replace(
+        /^\{"cluster_id":\d+,"member_id":\d+,"revision":\d+,"raft_term":\d+,/,
+        '',
+      ),
+    ).toMatch(fields);
   expect(ctl(`lease keep-alive --once ${id}`)).toBe(`lease ${id} keepalived with TTL(600)\n`);
   expect(ctl(`lease revoke ${id}`)).toBe(`lease ${id} revoked\n`);
   expect(ctl('get /a')).toBe('');
@@ -209,5 +269,7 @@ test('leases: their keys, keeping them alive, revoking them, and wrong arguments
   settle(10_000);
   ctl(`lease revoke ${short}`);
   settle(5000);
-  expect(keeper.text()).toMatch(/^(lease \w{16} keepalived with TTL\(6\)\n){3,}lease \w{16} expired or revoked\.\n$/);
+  expect(keeper.text()).toMatch(
+    /^(lease \w{16} keepalived with TTL\(6\)\n){3,}lease \w{16} expired or revoked\.\n$/,
+  );
 });

@@ -45,23 +45,36 @@ test('keys, as the transcript has them', () => {
     /^"ClusterID" : \d+\n"MemberID" : \d+\n"Revision" : 4\n"RaftTerm" : \d+\n"Key" : "\/registry\/a"\n"CreateRevision" : 2\n"ModRevision" : 4\n"Version" : 2\n"Value" : "3"\n"Lease" : 0\n"More" : false\n"Count" : 1\n$/,
   );
   expect(ctl('get nothing')).toBe('');
-  expect(ctl('get /registry --prefix --count-only -w fields')).toMatch(/"RaftTerm" : \d+\n"More" : false\n"Count" : 2\n$/);
+  expect(ctl('get /registry --prefix --count-only -w fields')).toMatch(
+    /"RaftTerm" : \d+\n"More" : false\n"Count" : 2\n$/,
+  );
   expect(ctl('del /registry/b')).toBe('1\n');
   expect(ctl('del /registry/zzz')).toBe('0\n');
   expect(ctl('compact 3')).toBe('compacted revision 3\n');
-  expect(ctl('get /registry/a --rev=2')).toBe('Error: etcdserver: mvcc: required revision has been compacted\n? 1');
-  expect(ctl('compact 99')).toBe('Error: etcdserver: mvcc: required revision is a future revision\n? 1');
+  expect(ctl('get /registry/a --rev=2')).toBe(
+    'Error: etcdserver: mvcc: required revision has been compacted\n? 1',
+  );
+  expect(ctl('compact 99')).toBe(
+    'Error: etcdserver: mvcc: required revision is a future revision\n? 1',
+  );
   expect(ctl('lease grant 60')).toMatch(/^lease [0-9a-f]{16} granted with TTL\(60s\)\n$/);
   expect(ctl('lease list')).toMatch(/^found 1 leases\n[0-9a-f]{16}\n$/);
   expect(ctl('alarm list')).toBe('');
-  expect(ctl('defrag')).toBe(endpoints.map((each) => `Finished defragmenting etcd member[${each}]\n`).join(''));
+  expect(ctl('defrag')).toBe(
+    endpoints.map((each) => `Finished defragmenting etcd member[${each}]\n`).join(''),
+  );
 });
 
 test('members, endpoints, leadership', () => {
   const { cluster, ctl } = setUp();
   const members = cluster.raft('m1')?.members ?? [];
   expect(ctl('member list')).toBe(
-    members.map((each) => `${each.id}, started, ${each.name}, ${each.peerUrls[0]}, ${each.clientUrls[0]}, false\n`).join(''),
+    members
+      .map(
+        (each) =>
+          `${each.id}, started, ${each.name}, ${each.peerUrls[0]}, ${each.clientUrls[0]}, false\n`,
+      )
+      .join(''),
   );
   const url = '─'.repeat(23);
   expect(ctl('member list -w table')).toBe(
@@ -69,7 +82,10 @@ test('members, endpoints, leadership', () => {
       `┌──────────────────┬─────────┬──────┬${url}┬${url}┬────────────┐`,
       '│        ID        │ STATUS  │ NAME │      PEER ADDRS       │     CLIENT ADDRS      │ IS LEARNER │',
       `├──────────────────┼─────────┼──────┼${url}┼${url}┼────────────┤`,
-      ...members.map((each) => `│ ${each.id} │ started │   ${each.name} │ ${each.peerUrls[0]} │ ${each.clientUrls[0]} │      false │`),
+      ...members.map(
+        (each) =>
+          `│ ${each.id} │ started │   ${each.name} │ ${each.peerUrls[0]} │ ${each.clientUrls[0]} │      false │`,
+      ),
       `└──────────────────┴─────────┴──────┴${url}┴${url}┴────────────┘\n`,
     ].join('\n'),
   );
@@ -116,8 +132,12 @@ test('a cluster that lost all its disks comes back from a snapshot', () => {
   ctl('snapshot save /snap.db', endpoints.slice(0, 1));
   ctl('put /registry/b later');
   const { world, names } = cluster;
-  expect(cluster.command('etcdutl', ['snapshot', 'status', '/snap.db']).text).toMatch(/^[0-9a-f]+, 3, \d+, 20 kB\n$/);
-  expect(cluster.command('etcdutl', ['snapshot', 'status', 'nowhere']).text).toBe('Error: stat nowhere: no such file or directory\n');
+  expect(cluster.command('etcdutl', ['snapshot', 'status', '/snap.db']).text).toMatch(
+    /^[0-9a-f]+, 3, \d+, 20 kB\n$/,
+  );
+  expect(cluster.command('etcdutl', ['snapshot', 'status', 'nowhere']).text).toBe(
+    'Error: stat nowhere: no such file or directory\n',
+  );
   const file = world.machine('client').readFile('/snap.db');
   const initial = names.map((name, i) => `${name}=https://10.0.0.${i + 1}:2380`).join(',');
   for (const name of names) world.machine(name).powerOff();
@@ -149,7 +169,9 @@ test('a cluster that lost all its disks comes back from a snapshot', () => {
   });
   world.run(world.nowMs + 4000);
   expect(ctl('get /registry --prefix')).toBe('/registry/a\n2\n');
-  expect(ctl('get /registry/a --rev=3')).toBe('Error: etcdserver: mvcc: required revision has been compacted\n? 1');
+  expect(ctl('get /registry/a --rev=3')).toBe(
+    'Error: etcdserver: mvcc: required revision has been compacted\n? 1',
+  );
   expect(ctl('put /registry/c new')).toBe('OK\n');
   expect(ctl('get /registry/c -w fields')).toMatch(/"ModRevision" : 1004\n/);
   expect(ctl('member list')).toMatch(/^([0-9a-f]{16}, started, m\d, .*\n){3}$/);
@@ -159,22 +181,43 @@ test('refuses a client without a certificate or with one from another authority'
   const { cluster } = setUp();
   const first = '--endpoints=https://10.0.0.1:2379';
   const without = cluster.command('etcdctl', [first, '--cacert=/pki/ca.crt', 'get', 'a']);
-  expect(without).toMatchObject({ code: 1, text: expect.stringMatching(/certificate required|context deadline exceeded/) as string });
+  expect(without).toMatchObject({
+    code: 1,
+    text: expect.stringMatching(/certificate required|context deadline exceeded/) as string,
+  });
   const client = cluster.world.machine('client');
   let digit = 0;
   const random = { hex: (digits: number) => String(++digit).padStart(digits, '0') };
-  const issue = (names: Partial<Parameters<typeof issueCertificate>[1]>, by?: Parameters<typeof issueCertificate>[2]) =>
-    issueCertificate(random, { commonName: 'client', usages: ['client auth'], notBeforeMs: 0, notAfterMs: 4e12, ...names }, by);
+  const issue = (
+    names: Partial<Parameters<typeof issueCertificate>[1]>,
+    by?: Parameters<typeof issueCertificate>[2],
+  ) =>
+    issueCertificate(
+      random,
+      { commonName: 'client', usages: ['client auth'], notBeforeMs: 0, notAfterMs: 4e12, ...names },
+      by,
+    );
   const stranger = issue({ commonName: 'other-ca', isCa: true });
   const forged = issue({}, stranger);
   client.writeFile('/pki/forged.crt', encodeCertificate(forged.certificate));
   client.writeFile('/pki/forged.key', encodePrivateKey(forged.privateKey));
-  const wrong = cluster.command('etcdctl', [first, '--cacert=/pki/ca.crt', '--cert=/pki/forged.crt', '--key=/pki/forged.key', 'get', 'a']);
+  const wrong = cluster.command('etcdctl', [
+    first,
+    '--cacert=/pki/ca.crt',
+    '--cert=/pki/forged.crt',
+    '--key=/pki/forged.key',
+    'get',
+    'a',
+  ]);
   expect(wrong).toMatchObject({
     code: 1,
-    text: expect.stringMatching(/bad certificate|unknown authority|unknown certificate authority|context deadline exceeded/) as string,
+    text: expect.stringMatching(
+      /bad certificate|unknown authority|unknown certificate authority|context deadline exceeded/,
+    ) as string,
   });
-  expect(cluster.log('m1')).toMatch(/"msg":"rejected connection on client endpoint".*(unknown authority|didn't provide a certificate)/);
+  expect(cluster.log('m1')).toMatch(
+    /"msg":"rejected connection on client endpoint".*(unknown authority|didn't provide a certificate)/,
+  );
   // The other way round: a client that trusts another CA rejects this etcd.
   client.writeFile('/pki/other-ca.crt', encodeCertificate(stranger.certificate));
   const distrust = cluster.command('etcdctl', [
@@ -185,12 +228,17 @@ test('refuses a client without a certificate or with one from another authority'
     'get',
     'a',
   ]);
-  expect(distrust).toMatchObject({ code: 1, text: expect.stringContaining('certificate signed by unknown authority') as string });
+  expect(distrust).toMatchObject({
+    code: 1,
+    text: expect.stringContaining('certificate signed by unknown authority') as string,
+  });
 });
 
 test('words', () => {
   expect(humanBytes(20480)).toBe('20 kB');
   expect(humanBytes(1_500_000)).toBe('1.5 MB');
   expect(goDuration(4.283717)).toBe('4.283717ms');
-  expect(drawTable(['A', 'LONG'], [['1', 'x']])).toBe('┌───┬──────┐\n│ A │ LONG │\n├───┼──────┤\n│ 1 │    x │\n└───┴──────┘\n');
+  expect(drawTable(['A', 'LONG'], [['1', 'x']])).toBe(
+    '┌───┬──────┐\n│ A │ LONG │\n├───┼──────┤\n│ 1 │    x │\n└───┴──────┘\n',
+  );
 });

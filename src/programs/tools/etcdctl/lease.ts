@@ -10,13 +10,24 @@ const headerFields = (header: ResponseHeader): string => jsonHeader(header).slic
 
 export function* leaseGrant(session: Session): Task<void> {
   const [text] = session.args;
-  if (text === undefined || session.args.length !== 1) throw new Failure('lease grant command needs TTL argument', badArguments);
-  if (!/^-?\d+$/.test(text)) throw new Failure(`bad TTL (strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax)`, badArguments);
-  const answer = yield* session.call<{ readonly header: ResponseHeader; readonly id: string; readonly ttl: number }>('Lease/LeaseGrant', {
+  if (text === undefined || session.args.length !== 1)
+    throw new Failure('lease grant command needs TTL argument', badArguments);
+  if (!/^-?\d+$/.test(text))
+    throw new Failure(
+      `bad TTL (strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax)`,
+      badArguments,
+    );
+  const answer = yield* session.call<{
+    readonly header: ResponseHeader;
+    readonly id: string;
+    readonly ttl: number;
+  }>('Lease/LeaseGrant', {
     ttl: Number(text),
   });
   if (session.output === 'json')
-    return session.print(`{${headerFields(answer.header)},"ID":${decimal(answer.id)},"TTL":${answer.ttl},"Error":""}\n`);
+    return session.print(
+      `{${headerFields(answer.header)},"ID":${decimal(answer.id)},"TTL":${answer.ttl},"Error":""}\n`,
+    );
   session.print(`lease ${answer.id.padStart(16, '0')} granted with TTL(${answer.ttl}s)\n`);
 }
 
@@ -36,7 +47,9 @@ export function* leaseRevoke(session: Session): Task<void> {
   try {
     yield* session.call('Lease/LeaseRevoke', { id });
   } catch (error) {
-    throw error instanceof Failure ? new Failure(`failed to revoke lease (${error.message})`) : error;
+    throw error instanceof Failure
+      ? new Failure(`failed to revoke lease (${error.message})`)
+      : error;
   }
   session.print(`lease ${id.padStart(16, '0')} revoked\n`);
 }
@@ -57,14 +70,16 @@ export function* leaseTimeToLive(session: Session): Task<void> {
   const name = id.padStart(16, '0');
   if (answer.ttl < 0) return session.print(`lease ${name} already expired\n`);
   const attached = keys ? `, attached keys([${answer.keys.join(' ')}])` : '';
-  session.print(`lease ${name} granted with TTL(${answer.grantedTtl}s), remaining(${answer.ttl}s)${attached}\n`);
+  session.print(
+    `lease ${name} granted with TTL(${answer.grantedTtl}s), remaining(${answer.ttl}s)${attached}\n`,
+  );
 }
 
 export function* leaseList(session: Session): Task<void> {
-  const answer = yield* session.call<{ readonly header: ResponseHeader; readonly leases: readonly { readonly id: string }[] }>(
-    'Lease/LeaseLeases',
-    {},
-  );
+  const answer = yield* session.call<{
+    readonly header: ResponseHeader;
+    readonly leases: readonly { readonly id: string }[];
+  }>('Lease/LeaseLeases', {});
   if (session.output === 'json') {
     const leasesJson = answer.leases.map((each) => `{"id":${decimal(each.id)}}`).join(',');
     return session.print(`{${headerFields(answer.header)},"leases":[${leasesJson}]}\n`);
@@ -80,7 +95,9 @@ export function* leaseKeepAlive(session: Session): Task<void> {
   const stream = yield* session.open('Lease/LeaseKeepAlive');
   for (;;) {
     stream.send({ id }, 'renew');
-    const answer = (yield* stream.receive(session.timeoutMs)) as { readonly ttl: number } | undefined;
+    const answer = (yield* stream.receive(session.timeoutMs)) as
+      | { readonly ttl: number }
+      | undefined;
     if (answer === undefined || answer.ttl <= 0) {
       if (session.flags.bool('once')) throw new Failure('etcdserver: requested lease not found', 2);
       return session.print(`lease ${name} expired or revoked.\n`);

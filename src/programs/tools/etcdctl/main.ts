@@ -54,14 +54,18 @@ export const etcdctl: Program = {
       const [first, second] = whole.args;
       if (first === undefined || first === 'help') {
         host.output.write(
-          `NAME:\n\tetcdctl - A simple command line client for etcd3.\n\nCOMMANDS:\n${Object.keys(commands)
+          `NAME:\n\tetcdctl - A simple command line client for etcd3.\n\nCOMMANDS:\n${Object.keys(
+            commands,
+          )
             .map((name) => `\t${name}\n`)
             .join('')}`,
         );
         return 0;
       }
       if (first === 'version') {
-        host.output.write(`etcdctl version: ${version}\nAPI version: ${version.replace(/\.\d+$/, '')}\n`);
+        host.output.write(
+          `etcdctl version: ${version}\nAPI version: ${version.replace(/\.\d+$/, '')}\n`,
+        );
         return 0;
       }
       const name = groups.includes(first) ? `${first} ${second ?? ''}`.trim() : first;
@@ -72,7 +76,11 @@ export const etcdctl: Program = {
         );
       const unknown = whole.flags.findUnknown([...booleans, ...valued]);
       if (unknown !== undefined) throw new Failure(refuseOption(unknown).message);
-      host.trace.emit<EtcdctlEvent>({ type: 'etcdctl.request', command: words.join(' '), endpoint: whole.endpoints[0] ?? '' });
+      host.trace.emit<EtcdctlEvent>({
+        type: 'etcdctl.request',
+        command: words.join(' '),
+        endpoint: whole.endpoints[0] ?? '',
+      });
       yield* command(whole.without(name.split(' ').length));
       return 0;
     } catch (error) {

@@ -6,10 +6,14 @@ import { absolute, badArguments, Failure, type Session } from './session.ts';
 import { decimal, jsonHeader } from './values.ts';
 
 export function* moveLeader(session: Session): Task<void> {
-  if (session.args.length !== 1) throw new Failure('move-leader command needs 1 argument', badArguments);
+  if (session.args.length !== 1)
+    throw new Failure('move-leader command needs 1 argument', badArguments);
   const target = (session.args[0] as string).toLowerCase();
   if (!/^[0-9a-f]{1,16}$/.test(target))
-    throw new Failure(`strconv.ParseUint: parsing ${JSON.stringify(session.args[0])}: invalid syntax`, badArguments);
+    throw new Failure(
+      `strconv.ParseUint: parsing ${JSON.stringify(session.args[0])}: invalid syntax`,
+      badArguments,
+    );
   for (const endpoint of session.endpoints) {
     const status = yield* session.callAt<StatusResponse>(endpoint, 'Maintenance/Status', {});
     if (status.header.memberId !== status.leader) continue;
@@ -21,9 +25,13 @@ export function* moveLeader(session: Session): Task<void> {
 }
 
 export function* snapshotSave(session: Session): Task<void> {
-  if (session.args.length !== 1) throw new Failure('snapshot save expects one argument', badArguments);
+  if (session.args.length !== 1)
+    throw new Failure('snapshot save expects one argument', badArguments);
   if (session.endpoints.length !== 1)
-    throw new Failure(`snapshot must be requested to one selected node, not multiple [${session.endpoints.join(' ')}]`, 5);
+    throw new Failure(
+      `snapshot must be requested to one selected node, not multiple [${session.endpoints.join(' ')}]`,
+      5,
+    );
   const { host } = session;
   const path = session.args[0] as string;
   const answer = yield* session.callAt<{
@@ -60,7 +68,9 @@ export function* defrag(session: Session): Task<void> {
     } catch (error) {
       if (!(error instanceof Failure)) throw error;
       failures++;
-      session.host.output.error(`Failed to defragment etcd member[${endpoint}] (${error.message})\n`);
+      session.host.output.error(
+        `Failed to defragment etcd member[${endpoint}] (${error.message})\n`,
+      );
     }
   }
   if (failures > 0) throw new Failure('');
@@ -69,15 +79,23 @@ export function* defrag(session: Session): Task<void> {
 /** alarm list, alarm disarm: prints the alarms there are, or those that were cleared. */
 export function* alarm(session: Session, action: 'GET' | 'DEACTIVATE'): Task<void> {
   if (session.args.length > 0)
-    throw new Failure(`alarm ${action === 'GET' ? 'list' : 'disarm'} command accepts no arguments`, badArguments);
-  const { header, alarms } = yield* session.call<{ readonly header: ResponseHeader; readonly alarms: readonly Alarm[] }>(
-    'Maintenance/Alarm',
-    { action },
-  );
+    throw new Failure(
+      `alarm ${action === 'GET' ? 'list' : 'disarm'} command accepts no arguments`,
+      badArguments,
+    );
+  const { header, alarms } = yield* session.call<{
+    readonly header: ResponseHeader;
+    readonly alarms: readonly Alarm[];
+  }>('Maintenance/Alarm', { action });
   if (session.output === 'json') {
-    const items = alarms.map((each) => `{"memberID":${decimal(each.memberId)},"alarm":${each.alarm === 'NOSPACE' ? 1 : 2}}`);
+    const items = alarms.map(
+      (each) =>
+        `{"memberID":${decimal(each.memberId)},"alarm":${each.alarm === 'NOSPACE' ? 1 : 2}}`,
+    );
     const alarmsJson = items.length === 0 ? '' : `,"alarms":[${items.join(',')}]`;
     return session.print(`{"header":${jsonHeader(header)}${alarmsJson}}\n`);
   }
-  session.print(alarms.map((each) => `memberID:${decimal(each.memberId)} alarm:${each.alarm} \n`).join(''));
+  session.print(
+    alarms.map((each) => `memberID:${decimal(each.memberId)} alarm:${each.alarm} \n`).join(''),
+  );
 }

@@ -20,24 +20,36 @@ const memberRow = (member: EtcdMember): string[] => [
 ];
 
 function jsonMember(member: EtcdMember): string {
-  const urls = (list: readonly string[]): string => list.map((url) => JSON.stringify(url)).join(',');
+  const urls = (list: readonly string[]): string =>
+    list.map((url) => JSON.stringify(url)).join(',');
   const nameJson = member.name === '' ? '' : `,"name":${JSON.stringify(member.name)}`;
-  const clientUrlsJson = member.clientUrls.length === 0 ? '' : `,"clientURLs":[${urls(member.clientUrls)}]`;
+  const clientUrlsJson =
+    member.clientUrls.length === 0 ? '' : `,"clientURLs":[${urls(member.clientUrls)}]`;
   const learnerJson = member.isLearner ? ',"isLearner":true' : '';
   return `{"ID":${decimal(member.id)}${nameJson},"peerURLs":[${urls(member.peerUrls)}]${clientUrlsJson}${learnerJson}}`;
 }
 
 export function* memberList(session: Session): Task<void> {
-  const answer = yield* session.call<MemberListResponse>('Cluster/MemberList', { linearizable: true });
+  const answer = yield* session.call<MemberListResponse>('Cluster/MemberList', {
+    linearizable: true,
+  });
   const rows = answer.members.map(memberRow);
   if (session.output === 'table')
-    return session.print(drawTable(['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], rows));
+    return session.print(
+      drawTable(['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], rows),
+    );
   if (session.output === 'json')
-    return session.print(`{"header":${jsonHeader(answer.header)},"members":[${answer.members.map(jsonMember).join(',')}]}\n`);
+    return session.print(
+      `{"header":${jsonHeader(answer.header)},"members":[${answer.members.map(jsonMember).join(',')}]}\n`,
+    );
   if (session.output === 'fields') {
     const fieldsOf = (member: EtcdMember): string => {
-      const peerLines = member.peerUrls.map((url) => `"PeerURL" : ${JSON.stringify(url)}\n`).join('');
-      const clientLines = member.clientUrls.map((url) => `"ClientURL" : ${JSON.stringify(url)}\n`).join('');
+      const peerLines = member.peerUrls
+        .map((url) => `"PeerURL" : ${JSON.stringify(url)}\n`)
+        .join('');
+      const clientLines = member.clientUrls
+        .map((url) => `"ClientURL" : ${JSON.stringify(url)}\n`)
+        .join('');
       return (
         `"ID" : ${decimal(member.id)}\n"Name" : ${JSON.stringify(member.name)}\n` +
         `${peerLines}${clientLines}"IsLearner" : ${member.isLearner}\n\n`
@@ -55,7 +67,11 @@ export function* memberAdd(session: Session): Task<void> {
   const peerUrls = session.flags.list('peer-urls');
   if (peerUrls.length === 0) throw new Failure('member peer urls not provided', badArguments);
   const isLearner = session.flags.bool('learner');
-  const answer = yield* session.call<{ header: ResponseHeader; member: EtcdMember; members: readonly EtcdMember[] }>('Cluster/MemberAdd', {
+  const answer = yield* session.call<{
+    header: ResponseHeader;
+    member: EtcdMember;
+    members: readonly EtcdMember[];
+  }>('Cluster/MemberAdd', {
     peerUrls,
     isLearner,
   });
@@ -63,7 +79,9 @@ export function* memberAdd(session: Session): Task<void> {
     return session.print(
       `{"header":${jsonHeader(answer.header)},"member":${jsonMember(answer.member)},"members":[${answer.members.map(jsonMember).join(',')}]}\n`,
     );
-  session.print(`Member ${padded(answer.member.id)} added to cluster ${padded(answer.header.clusterId)}\n`);
+  session.print(
+    `Member ${padded(answer.member.id)} added to cluster ${padded(answer.header.clusterId)}\n`,
+  );
   const parts = answer.members.flatMap((member) =>
     member.peerUrls.map((url) => `${member.id === answer.member.id ? name : member.name}=${url}`),
   );
@@ -87,9 +105,14 @@ function memberId(session: Session): string {
 /** Changes the member that the command names. `done` is the verb for the output. */
 function* changeMember(session: Session, method: string, body: object, done: string): Task<void> {
   const id = memberId(session);
-  const answer = yield* session.call<{ header: ResponseHeader; members?: readonly EtcdMember[] }>(method, { id, ...body });
+  const answer = yield* session.call<{ header: ResponseHeader; members?: readonly EtcdMember[] }>(
+    method,
+    { id, ...body },
+  );
   if (session.output === 'json')
-    return session.print(`{"header":${jsonHeader(answer.header)},"members":[${(answer.members ?? []).map(jsonMember).join(',')}]}\n`);
+    return session.print(
+      `{"header":${jsonHeader(answer.header)},"members":[${(answer.members ?? []).map(jsonMember).join(',')}]}\n`,
+    );
   session.print(`Member ${padded(id)} ${done} cluster ${padded(answer.header.clusterId)}\n`);
 }
 

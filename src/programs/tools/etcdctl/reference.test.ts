@@ -1,5 +1,5 @@
-// The transcript of a real etcdctl (3.5), played against three members of ours: the same commands, the same words. Addresses, ids, times
-// and the version are masked.
+// The transcript of a real etcdctl (3.5), played against three members of ours: the same commands,
+// the same words. Addresses, ids, times and the version are masked.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { etcdutl } from '../../control-plane/etcd/etcdutl.ts';
@@ -18,7 +18,8 @@ function parse(text: string): Step[] {
   const steps: { line: string; output: string }[] = [];
   for (const line of text.split('\n')) {
     if (line.startsWith('$ ') || line.startsWith('# ')) steps.push({ line, output: '' });
-    else if (steps.length > 0) (steps[steps.length - 1] as { output: string }).output += `${line}\n`;
+    else if (steps.length > 0)
+      (steps[steps.length - 1] as { output: string }).output += `${line}\n`;
   }
   return steps;
 }
@@ -61,7 +62,12 @@ test('the transcript of the real etcdctl', () => {
       cluster.world.run(cluster.world.nowMs + 4000);
       continue;
     }
-    const leader = urls[cluster.names.findIndex((name) => cluster.world.machine(name).on && cluster.raft(name)?.role === 'leader')] ?? '';
+    const leader =
+      urls[
+        cluster.names.findIndex(
+          (name) => cluster.world.machine(name).on && cluster.raft(name)?.role === 'leader',
+        )
+      ] ?? '';
     const words = line
       .slice(2)
       .replace('LEADER', leader)
@@ -71,13 +77,21 @@ test('the transcript of the real etcdctl', () => {
       .replace('866e9665bbc7041f', cluster.raft('m1')?.id ?? '')
       .split(' ');
     const [program = '', ...args] = words;
-    const tls = program === 'etcdctl' ? ['--cacert=/pki/ca.crt', '--cert=/pki/client.crt', '--key=/pki/client.key'] : [];
-    const endpoints = program === 'etcdctl' && !line.includes('--endpoints') ? [`--endpoints=${urls.join(',')}`] : [];
+    const tls =
+      program === 'etcdctl'
+        ? ['--cacert=/pki/ca.crt', '--cert=/pki/client.crt', '--key=/pki/client.key']
+        : [];
+    const endpoints =
+      program === 'etcdctl' && !line.includes('--endpoints')
+        ? [`--endpoints=${urls.join(',')}`]
+        : [];
     const { code, text } = cluster.command(program, [...endpoints, ...tls, ...args]);
     const ours = normal(text + (code === 0 ? '' : `? ${code}\n`));
     const theirs = normal(output);
     if (JSON.stringify(ours) !== JSON.stringify(theirs))
-      wrong.push(`${line}\n  ours:   ${ours.join('\n          ')}\n  theirs: ${theirs.join('\n          ')}`);
+      wrong.push(
+        `${line}\n  ours:   ${ours.join('\n          ')}\n  theirs: ${theirs.join('\n          ')}`,
+      );
   }
   expect(wrong.join('\n\n')).toBe('');
 });

@@ -16,7 +16,10 @@ export function absolute(env: Readonly<Record<string, string>>, path: string): s
   return path.startsWith('/') ? path : `${env['PWD'] ?? '/root'}/${path}`;
 }
 
-/** Ends the program with a message and etcdctl's exit code: 1 error, 5 bad connection arguments, 128 bad arguments. */
+/**
+ * Ends the program with a message and etcdctl's exit code: 1 error, 5 bad connection arguments, 128
+ * bad arguments.
+ */
 export class Failure extends Error {
   readonly exitCode: number;
   constructor(message: string, exitCode = 1) {
@@ -57,7 +60,10 @@ export const valued: readonly string[] =
   `endpoints cacert cert key write-out command-timeout dial-timeout consistency lease limit load order sort-by
   peer-urls rev min-mod-rev max-mod-rev min-create-rev max-create-rev`.split(/\s+/);
 
-/** The defaults of --keepalive-time and --keepalive-timeout. They let a watch detect that its member is gone. */
+/**
+ * The defaults of --keepalive-time and --keepalive-timeout. They let a watch detect that its member
+ * is gone.
+ */
 const keepAlive = { idleMs: 2000, timeoutMs: 6000 };
 
 export class Session {
@@ -85,18 +91,24 @@ export class Session {
     );
     this.flags = flags;
     this.args = flags.positional;
-    const setting = (name: string): string | undefined => flags.get(name) ?? host.env[`ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`];
+    const setting = (name: string): string | undefined =>
+      flags.get(name) ?? host.env[`ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`];
     this.output = setting('write-out') ?? 'simple';
     if (!['simple', 'table', 'json', 'fields', 'protobuf'].includes(this.output))
       throw new Failure(`unsupported output format ${this.output}`, badArguments);
-    this.endpoints = (setting('endpoints') ?? '127.0.0.1:2379').split(',').filter((each) => each !== '');
+    this.endpoints = (setting('endpoints') ?? '127.0.0.1:2379')
+      .split(',')
+      .filter((each) => each !== '');
     this.timeoutMs = flags.durationMs('command-timeout', 5000);
     const cert = setting('cert');
     const key = setting('key');
     const ca = setting('cacert');
     try {
       this.tls = definedFields({
-        own: cert === undefined ? undefined : loadKeyPair(host, absolute(host.env, cert), absolute(host.env, key ?? cert)),
+        own:
+          cert === undefined
+            ? undefined
+            : loadKeyPair(host, absolute(host.env, cert), absolute(host.env, key ?? cert)),
         trust: ca === undefined ? undefined : loadCertificates(host, absolute(host.env, ca)),
       });
     } catch (error) {
@@ -109,7 +121,8 @@ export class Session {
     if (client === undefined) {
       const secure =
         endpoint.startsWith('https://') ||
-        (!endpoint.startsWith('http://') && (this.tls.own !== undefined || this.tls.trust !== undefined));
+        (!endpoint.startsWith('http://') &&
+          (this.tls.own !== undefined || this.tls.trust !== undefined));
       client = new HttpClient(this.host, endpoint.replace(/^https?:\/\//, '').replace(/\/+$/, ''), {
         ...(secure ? { tls: this.tls } : {}),
         family: 'etcd',
@@ -134,14 +147,17 @@ export class Session {
         );
         if (response.status < 400) return response.body as T;
         const error = response.body as RpcError;
-        throw new Failure(error.code === 'DeadlineExceeded' ? 'context deadline exceeded' : error.message);
+        throw new Failure(
+          error.code === 'DeadlineExceeded' ? 'context deadline exceeded' : error.message,
+        );
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error;
         if (error.code === 'EPROTO')
           throw new Failure(
             `rpc error: code = Unavailable desc = connection error: desc = "transport: authentication handshake failed: ${error.message}"`,
           );
-        // As grpc's balancer: an endpoint that cannot be reached is tried again until the time is over.
+        // As grpc's balancer: an endpoint that cannot be reached is tried again until the time is
+        // over.
         yield* this.host.clock.sleep(Math.min(500, Math.max(leftMs, 1)));
       }
     }
@@ -154,7 +170,10 @@ export class Session {
       const endpoint = this.endpoints[attempt % this.endpoints.length] as string;
       const leftMs = deadlineMs - this.host.clock.nowMs();
       if (leftMs <= 1) throw new Failure('context deadline exceeded');
-      const share = attempt < this.endpoints.length && this.endpoints.length > 1 ? Math.min(leftMs, 2000) : leftMs;
+      const share =
+        attempt < this.endpoints.length && this.endpoints.length > 1
+          ? Math.min(leftMs, 2000)
+          : leftMs;
       try {
         const response = yield* this.client(endpoint).call(
           { method: 'POST', path: `/etcdserverpb.${method}`, body },

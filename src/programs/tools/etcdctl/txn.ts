@@ -7,7 +7,8 @@ import { badArguments, booleans, Failure, type Session } from './session.ts';
 import { jsonHeader } from './values.ts';
 
 export function* txn(session: Session): Task<void> {
-  if (session.args.length > 0) throw new Failure('txn command does not accept argument', badArguments);
+  if (session.args.length > 0)
+    throw new Failure('txn command does not accept argument', badArguments);
   const isInteractive = session.flags.bool('interactive');
   const lines = new Lines(session);
   const prompt = (text: string): void => {
@@ -19,7 +20,10 @@ export function* txn(session: Session): Task<void> {
   const success = (yield* lines.block()).map(parseOp);
   prompt('failure requests (get, put, del):');
   const failure = (yield* lines.block()).map(parseOp);
-  print(session, yield* session.call<TxnResponse>('KV/Txn', { compare, success, failure } satisfies TxnRequest));
+  print(
+    session,
+    yield* session.call<TxnResponse>('KV/Txn', { compare, success, failure } satisfies TxnRequest),
+  );
 }
 
 /** Standard input in blocks that an empty line ends. */
@@ -68,7 +72,12 @@ const targets: Readonly<Record<string, Compare['target']>> = {
   value: 'VALUE',
   lease: 'LEASE',
 };
-const results: Readonly<Record<string, Compare['result']>> = { '=': 'EQUAL', '!=': 'NOT_EQUAL', '>': 'GREATER', '<': 'LESS' };
+const results: Readonly<Record<string, Compare['result']>> = {
+  '=': 'EQUAL',
+  '!=': 'NOT_EQUAL',
+  '>': 'GREATER',
+  '<': 'LESS',
+};
 
 /** `mod("key") > "0"` */
 export function parseCompare(line: string): Compare {
@@ -76,14 +85,19 @@ export function parseCompare(line: string): Compare {
   if (match === null) throw new Failure(`malformed comparison: ${line}`, 3);
   const [, name = '', key = '', sign = '', value = ''] = match;
   const target = Object.hasOwn(targets, name) ? targets[name] : undefined;
-  if (target === undefined) throw new Failure(`malformed comparison: ${line} (unknown target ${name})`, 3);
+  if (target === undefined)
+    throw new Failure(`malformed comparison: ${line} (unknown target ${name})`, 3);
   const result = Object.hasOwn(results, sign) ? results[sign] : undefined;
   if (result === undefined) throw new Failure(`malformed comparison: ${line}`, 3);
   const text = unescape(value);
   if (target === 'VALUE') return { key: unescape(key), target, result, value: text };
-  if (target === 'LEASE') return { key: unescape(key), target, result, value: text === '0' ? '' : text };
+  if (target === 'LEASE')
+    return { key: unescape(key), target, result, value: text === '0' ? '' : text };
   if (!/^-?\d+$/.test(text))
-    throw new Failure(`invalid txn compare request: ${line} (strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax)`, 3);
+    throw new Failure(
+      `invalid txn compare request: ${line} (strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax)`,
+      3,
+    );
   return { key: unescape(key), target, result, value: Number(text) };
 }
 
@@ -108,8 +122,9 @@ function parseOp(line: string): RequestOp {
 
 /** Words, of which those in quotation marks may hold spaces. */
 function argify(line: string): string[] {
-  return [...line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|(\S+)/g)].map(([, double, single, plain]) =>
-    double !== undefined ? unescape(double) : (single ?? plain ?? ''),
+  return [...line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|(\S+)/g)].map(
+    ([, double, single, plain]) =>
+      double !== undefined ? unescape(double) : (single ?? plain ?? ''),
   );
 }
 
@@ -118,7 +133,9 @@ function print(session: Session, answer: TxnResponse): void {
     const parts = answer.responses.map((each) => JSON.stringify({ Response: each }));
     const succeededJson = answer.succeeded ? ',"succeeded":true' : '';
     const responsesJson = parts.length === 0 ? '' : `,"responses":[${parts.join(',')}]`;
-    return session.print(`{"header":${jsonHeader(answer.header)}${succeededJson}${responsesJson}}\n`);
+    return session.print(
+      `{"header":${jsonHeader(answer.header)}${succeededJson}${responsesJson}}\n`,
+    );
   }
   session.print(answer.succeeded ? 'SUCCESS\n' : 'FAILURE\n');
   for (const response of answer.responses) {

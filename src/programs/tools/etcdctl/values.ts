@@ -39,7 +39,10 @@ export function fieldsKv(kv: KeyValue): string {
 }
 
 /** Key and value, a line each; `valueOnly` and `hex` as the flags say. */
-export function simpleKv(kv: KeyValue, options: { readonly valueOnly: boolean; readonly hex: boolean }): string {
+export function simpleKv(
+  kv: KeyValue,
+  options: { readonly valueOnly: boolean; readonly hex: boolean },
+): string {
   const show = options.hex ? hexEscaped : (text: string): string => text;
   return `${options.valueOnly ? '' : `${show(kv.key)}\n`}${show(valueText(kv.value))}\n`;
 }
@@ -54,5 +57,10 @@ function utf8(code: number): number[] {
   if (code < 0x80) return [code];
   if (code < 0x800) return [0xc0 | (code >> 6), 0x80 | (code & 63)];
   if (code < 0x10000) return [0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63)];
-  return [0xf0 | (code >> 18), 0x80 | ((code >> 12) & 63), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63)];
+  return [
+    0xf0 | (code >> 18),
+    0x80 | ((code >> 12) & 63),
+    0x80 | ((code >> 6) & 63),
+    0x80 | (code & 63),
+  ];
 }

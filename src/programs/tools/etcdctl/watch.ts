@@ -1,4 +1,5 @@
-// etcdctl watch: prints changes. If the stream breaks, it resumes at another endpoint from the first unseen revision.
+// etcdctl watch: prints changes. If the stream breaks, it resumes at another endpoint from the
+// first unseen revision.
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import type { WatchResponse } from '#wire/etcd-rpc.ts';
@@ -18,7 +19,10 @@ export function* watch(session: Session): Task<void> {
   const cursor: Cursor = { next: flags.number('rev', 0) };
   for (let attempt = 0; ; attempt++) {
     try {
-      const stream = yield* session.open('Watch/Watch', session.endpoints[attempt % session.endpoints.length] as string);
+      const stream = yield* session.open(
+        'Watch/Watch',
+        session.endpoints[attempt % session.endpoints.length] as string,
+      );
       stream.send(
         {
           create: {
@@ -50,7 +54,11 @@ function* follow(session: Session, stream: HttpStream, cursor: Cursor): Task<voi
       session.host.output.error(`watch was canceled (${answer.cancelReason ?? ''})\n`);
       throw new Failure('watch is canceled by the server', 5);
     }
-    if (answer.events.length > 0) cursor.next = Math.max(cursor.next, ...answer.events.map((event) => event.kv.modRevision + 1));
+    if (answer.events.length > 0)
+      cursor.next = Math.max(
+        cursor.next,
+        ...answer.events.map((event) => event.kv.modRevision + 1),
+      );
     else if (answer.created !== true) session.print(`progress notify: ${answer.header.revision}\n`);
     // Remember the revision even before the first event, so that a reconnect misses nothing.
     if (cursor.next === 0) cursor.next = answer.header.revision + 1;

@@ -10,7 +10,10 @@ import { absolute } from './files.ts';
 import { Cluster } from './release/cluster.ts';
 
 export interface Command {
-  /** The name and the arguments, as in `rollback RELEASE [REVISION]`. They say how many arguments the command takes. */
+  /**
+   * The name and the arguments, as in `rollback RELEASE [REVISION]`. They say how many arguments
+   * the command takes.
+   */
   readonly use: string;
   readonly aliases?: readonly string[];
   readonly about: string;
@@ -27,12 +30,18 @@ export const globalFlags = [
   flag.bool('help', 'print this help', { short: 'h' }),
 ];
 
-export const outputFlag = flag.string('output', 'table, json or yaml', { short: 'o', value: 'table' });
+export const outputFlag = flag.string('output', 'table, json or yaml', {
+  short: 'o',
+  value: 'table',
+});
 
 /** Pads each cell to its column's width. */
 export function columns(rows: readonly (readonly string[])[], separator = '\t'): string {
-  const widths = rows[0]?.map((_, at) => Math.max(...rows.map((row) => row[at]?.length ?? 0))) ?? [];
-  return rows.map((row) => `${row.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join(separator)}\n`).join('');
+  const widths =
+    rows[0]?.map((_, at) => Math.max(...rows.map((row) => row[at]?.length ?? 0))) ?? [];
+  return rows
+    .map((row) => `${row.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join(separator)}\n`)
+    .join('');
 }
 
 export class Helm {
@@ -62,9 +71,15 @@ export class Helm {
   }
 
   /** The headings are the keys, in capitals. */
-  printTable<K extends string>(keys: readonly K[], rows: readonly Readonly<Record<K, string | number>>[]): void {
+  printTable<K extends string>(
+    keys: readonly K[],
+    rows: readonly Readonly<Record<K, string | number>>[],
+  ): void {
     const headings = keys.map((key) => key.replace('_', ' ').toUpperCase());
-    this.print(rows, columns([headings, ...rows.map((row) => keys.map((key) => String(row[key])))]));
+    this.print(
+      rows,
+      columns([headings, ...rows.map((row) => keys.map((key) => String(row[key])))]),
+    );
   }
 
   readFile(path: string): string {
@@ -76,7 +91,10 @@ export class Helm {
   /** Reads the first of the named files that exists. Without one, the server is localhost:8080. */
   private kubeconfig(): Kubeconfig {
     const { host, flags } = this;
-    const named = flags.string('kubeconfig') || host.env['KUBECONFIG'] || `${host.env['HOME'] ?? '/root'}/.kube/config`;
+    const named =
+      flags.string('kubeconfig') ||
+      host.env['KUBECONFIG'] ||
+      `${host.env['HOME'] ?? '/root'}/.kube/config`;
     const path =
       named
         .split(':')
@@ -95,7 +113,11 @@ export class Helm {
   }
 
   get namespace(): string {
-    return this.flags.string('namespace') || this.host.env['HELM_NAMESPACE'] || this.kubeconfig().namespace;
+    return (
+      this.flags.string('namespace') ||
+      this.host.env['HELM_NAMESPACE'] ||
+      this.kubeconfig().namespace
+    );
   }
 
   connect(): Task<Cluster> {

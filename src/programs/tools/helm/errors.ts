@@ -6,7 +6,8 @@ import type { Task } from '#kernel/task.ts';
 export class HelmError extends Error {}
 
 /** Any other error is a bug of ours. */
-export const isExpected = (error: unknown): error is Error => error instanceof HelmError || isRequestError(error);
+export const isExpected = (error: unknown): error is Error =>
+  error instanceof HelmError || isRequestError(error);
 
 /** Puts `context` before the message of an expected error, as Go wraps errors. */
 export function* explained<T>(context: string, task: Task<T>): Task<T> {

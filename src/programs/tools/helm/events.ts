@@ -5,5 +5,10 @@ export interface HelmEvent {
   readonly type: 'helm.rendered';
   readonly release: string;
   readonly revision: number;
-  readonly objects: readonly { readonly kind: string; readonly resource: string; readonly namespace: string; readonly name: string }[];
+  readonly objects: readonly {
+    readonly kind: string;
+    readonly resource: string;
+    readonly namespace: string;
+    readonly name: string;
+  }[];
 }

@@ -1,4 +1,5 @@
-// Paths, globs and file contents. A content is byte text (api/meta/byte-text.ts), so it may be binary.
+// Paths, globs and file contents. A content is byte text (api/meta/byte-text.ts), so it may be
+// binary.
 import { bytesOf, decodeBase64Bytes, decodeUtf8, encodeBase64Bytes } from '#api/meta/base64.ts';
 import { compileRegex } from '#api/regex/regex.ts';
 import type { Host } from '#kernel/host.ts';
@@ -18,22 +19,37 @@ export function cleanPath(path: string): string {
 }
 
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
-export const folderOf = (path: string): string => cleanPath(path.slice(0, path.lastIndexOf('/') + 1));
+export const folderOf = (path: string): string =>
+  cleanPath(path.slice(0, path.lastIndexOf('/') + 1));
 export const absolute = ({ env }: Pick<Host, 'env'>, path: string): string =>
   cleanPath(path.startsWith('/') ? path : `${env['PWD'] ?? ''}/${path}`);
 
 export const filesBelow = (files: Files, folder: string): Files =>
-  new Map([...files].filter(([path]) => path.startsWith(`${folder}/`)).map(([path, text]) => [path.slice(folder.length + 1), text]));
+  new Map(
+    [...files]
+      .filter(([path]) => path.startsWith(`${folder}/`))
+      .map(([path, text]) => [path.slice(folder.length + 1), text]),
+  );
 
 export function writeFiles(host: Host, folder: string, files: Files): void {
   for (const [path, text] of files) host.disk.write(absolute(host, `${folder}/${path}`), text);
 }
 
-const globParts: Readonly<Record<string, string>> = { '**': '.*', '*': '[^/]*', '?': '[^/]', '{': '(?:', ',': '|', '}': ')', '[!': '[^' };
+const globParts: Readonly<Record<string, string>> = {
+  '**': '.*',
+  '*': '[^/]*',
+  '?': '[^/]',
+  '{': '(?:',
+  ',': '|',
+  '}': ')',
+  '[!': '[^',
+};
 
 /** `*` stays within a folder and `**` does not. A malformed glob matches nothing. */
 export function globMatcher(glob: string): (path: string) => boolean {
-  const regex = compileRegex(`^(?:${glob.replace(/\*\*|\[!|[*?{,}.+()|^$]/g, (part) => globParts[part] ?? `\\${part}`)})$`);
+  const regex = compileRegex(
+    `^(?:${glob.replace(/\*\*|\[!|[*?{,}.+()|^$]/g, (part) => globParts[part] ?? `\\${part}`)})$`,
+  );
   return (path) => !('problem' in regex) && regex.test(path);
 }
 

@@ -1,4 +1,5 @@
-// Versions and version ranges as Helm's library reads them. Unlike npm's, a range with any pre-release (`>=1.19-0`) admits all of them.
+// Versions and version ranges as Helm's library reads them. Unlike npm's, a range with any
+// pre-release (`>=1.19-0`) admits all of them.
 import { ascending } from '#api/meta/order.ts';
 
 export interface Version {
@@ -9,14 +10,23 @@ export interface Version {
 
 const suffixes = String.raw`(?:-([\dA-Za-z.-]+))?(?:\+([\dA-Za-z.-]+))?`;
 const versionPattern = new RegExp(String.raw`^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?${suffixes}$`);
-const boundPattern = new RegExp(String.raw`^(|=|!=|>|<|>=|=>|<=|=<|~>?|\^)v?([\dxX*]+(?:\.[\dxX*]+){0,2})${suffixes}$`);
+const boundPattern = new RegExp(
+  String.raw`^(|=|!=|>|<|>=|=>|<=|=<|~>?|\^)v?([\dxX*]+(?:\.[\dxX*]+){0,2})${suffixes}$`,
+);
 
 export function parseVersion(text: string): Version | undefined {
-  const [, major, minor = '0', patch = '0', prerelease = '', metadata = ''] = versionPattern.exec(text) ?? [];
-  return major === undefined ? undefined : { numbers: [Number(major), Number(minor), Number(patch)], prerelease, metadata };
+  const [, major, minor = '0', patch = '0', prerelease = '', metadata = ''] =
+    versionPattern.exec(text) ?? [];
+  return major === undefined
+    ? undefined
+    : { numbers: [Number(major), Number(minor), Number(patch)], prerelease, metadata };
 }
 
-function compareLists<T>(a: readonly T[], b: readonly T[], compare: (x: T, y: T) => number): number {
+function compareLists<T>(
+  a: readonly T[],
+  b: readonly T[],
+  compare: (x: T, y: T) => number,
+): number {
   const orders = a.slice(0, b.length).map((item, at) => compare(item, b[at] as T));
   return orders.find((order) => order !== 0) ?? ascending(a.length, b.length);
 }
@@ -47,11 +57,13 @@ export function parseRange(text: string): ((version: Version) => boolean) | unde
       .filter((word) => word !== '')
       .map(parseBound),
   );
-  if (alternatives.some((bounds) => bounds.length === 0 || bounds.includes(undefined))) return undefined;
+  if (alternatives.some((bounds) => bounds.length === 0 || bounds.includes(undefined)))
+    return undefined;
   return (version) =>
     alternatives.some(
       (bounds) =>
-        bounds.every((bound) => bound?.admits(version)) && (version.prerelease === '' || bounds.some((bound) => bound?.hasPrerelease)),
+        bounds.every((bound) => bound?.admits(version)) &&
+        (version.prerelease === '' || bounds.some((bound) => bound?.hasPrerelease)),
     );
 }
 
@@ -60,17 +72,24 @@ export function satisfies(version: string, range: string): boolean {
   return parsed !== undefined && parseRange(range)?.(parsed) === true;
 }
 
-function parseBound(text: string): { readonly hasPrerelease: boolean; admits(version: Version): boolean } | undefined {
+function parseBound(
+  text: string,
+): { readonly hasPrerelease: boolean; admits(version: Version): boolean } | undefined {
   const [, operator = '', digits, prerelease = ''] = boundPattern.exec(text) ?? [];
   if (digits === undefined) return undefined;
   // `1.2` and `1.2.x` give two numbers, and leave the third open.
   const given = (/^\d+(\.\d+)*/.exec(digits)?.[0].split('.') ?? []).map(Number);
-  const least: Version = { numbers: [given[0] ?? 0, given[1] ?? 0, given[2] ?? 0], prerelease, metadata: '' };
+  const least: Version = {
+    numbers: [given[0] ?? 0, given[1] ?? 0, given[2] ?? 0],
+    prerelease,
+    metadata: '',
+  };
   const compareFirst = (version: Version, count: number): number =>
     compareLists(version.numbers.slice(0, count), given.slice(0, count), ascending);
   const admits = (version: Version): boolean => {
     const isAtLeast = compareVersions(version, least) >= 0;
-    const order = given.length === 3 ? compareVersions(version, least) : compareFirst(version, given.length);
+    const order =
+      given.length === 3 ? compareVersions(version, least) : compareFirst(version, given.length);
     if (operator === '>=' || operator === '=>') return isAtLeast;
     if (operator === '<=' || operator === '=<') return order <= 0;
     if (operator === '<') return !isAtLeast;

@@ -1,7 +1,16 @@
-// Compares what Helm prints without a cluster to what the real Helm 4.2 printed for the same files and arguments.
-// To record that anew: `REAL_HELM=/path/to/helm npx vitest run src/programs/tools/helm --update`.
+// Compares what Helm prints without a cluster to what the real Helm 4.2 printed for the same files
+// and arguments. To record that anew: `REAL_HELM=/path/to/helm npx vitest run
+// src/programs/tools/helm --update`.
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
@@ -17,15 +26,21 @@ const charts: Files = Object.fromEntries([
   ...readdirSync(testdata, { recursive: true, encoding: 'utf8' })
     .filter((path) => statSync(join(testdata, path)).isFile())
     .map((path) => [path.replaceAll('\\', '/'), readFileSync(join(testdata, path), 'utf8')]),
-  ...ownCharts().flatMap(({ metadata, files }) => [...files].map(([path, text]) => [`${metadata.name}-${metadata.version}/${path}`, text])),
+  ...ownCharts().flatMap(({ metadata, files }) =>
+    [...files].map(([path, text]) => [`${metadata.name}-${metadata.version}/${path}`, text]),
+  ),
 ]);
 
 /** Runs the lines one after the other in a folder with these files. Returns all that they print. */
 function ours(files: Files, lines: readonly string[]): string {
   const world = createWorld({ seed: 1, programs: [helm] });
-  const onDisk = Object.fromEntries(Object.entries(files).map(([path, text]) => [`/${path}`, text]));
+  const onDisk = Object.fromEntries(
+    Object.entries(files).map(([path, text]) => [`/${path}`, text]),
+  );
   world.addMachine({ name: 'laptop', address: '192.168.1.5', files: onDisk }).powerOn();
-  return lines.map((line) => `$ helm ${line}\n${run(world, 'laptop', 'helm', line.split(' ')).text}`).join('');
+  return lines
+    .map((line) => `$ helm ${line}\n${run(world, 'laptop', 'helm', line.split(' ')).text}`)
+    .join('');
 }
 
 function real(files: Files, lines: readonly string[]): string {
@@ -35,7 +50,11 @@ function real(files: Files, lines: readonly string[]): string {
     writeFileSync(join(cwd, path), text);
   }
   const printed = lines.map((line) => {
-    const { stdout, stderr } = spawnSync(process.env['REAL_HELM'] ?? '', line.split(' '), { cwd, env: { HOME: cwd }, encoding: 'utf8' });
+    const { stdout, stderr } = spawnSync(process.env['REAL_HELM'] ?? '', line.split(' '), {
+      cwd,
+      env: { HOME: cwd },
+      encoding: 'utf8',
+    });
     return `$ helm ${line}\n${stdout}${stderr}`.replaceAll(cwd, '');
   });
   rmSync(cwd, { recursive: true });
@@ -43,14 +62,22 @@ function real(files: Files, lines: readonly string[]): string {
 }
 
 const play = (files: Files, lines: readonly string[]): string =>
-  (process.env['REAL_HELM'] === undefined ? ours : real)(files, lines).replace(/\nUse --debug flag.*\n/g, '');
+  (process.env['REAL_HELM'] === undefined ? ours : real)(files, lines).replace(
+    /\nUse --debug flag.*\n/g,
+    '',
+  );
 
 const everything =
   'ingress.enabled=true,ingress.className=nginx,ingress.tls[0].hosts={a.example},ingress.tls[0].secretName=a,autoscaling.enabled=true,autoscaling.targetMemoryUtilizationPercentage=50,podLabels.a=b,podAnnotations.c\\.d/e=f,resources.limits.cpu=1,nodeSelector.disk=ssd,serviceAccount.create=false,livenessProbe=null,imagePullSecrets[0].name=s,httpRoute.enabled=true';
 
 const cases: Readonly<Record<string, readonly string[]>> = {
   // Each Helm renders the chart that it has created itself.
-  create: ['create web', 'template web', `template my-web web -n shop --skip-tests --set ${everything}`, 'lint web'],
+  create: [
+    'create web',
+    'template web',
+    `template my-web web -n shop --skip-tests --set ${everything}`,
+    'lint web',
+  ],
   repository: [
     'template nginx-1.1.0 -s templates/deployment.yaml',
     'template db redis-1.0.0 --set auth.password=1,persistence.enabled=true',
@@ -78,7 +105,10 @@ test.each(Object.entries(cases))('%s', async (name, lines) => {
   await expect(play(charts, lines)).toMatchFileSnapshot(`testdata/recorded/${name}.txt`);
 });
 
-const withTemplate = (text: string): Files => ({ ...charts, 'functions/templates/calls.yaml': `a: ${text}\n` });
+const withTemplate = (text: string): Files => ({
+  ...charts,
+  'functions/templates/calls.yaml': `a: ${text}\n`,
+});
 
 const mistakes = [
   '{{ .Values.no.such }}',
@@ -109,20 +139,36 @@ const mistakes = [
 ];
 
 test('mistakes in a template', async () => {
-  const printed = mistakes.map((text) => `${text}\n${play(withTemplate(text), ['template functions'])}\n`);
-  const linted = ['b: c', '{{ .Values.no.such }}', '1\nkind: Deployment\nmetadata: {name: A}'].map((text) =>
-    play(withTemplate(text), ['lint functions']),
+  const printed = mistakes.map(
+    (text) => `${text}\n${play(withTemplate(text), ['template functions'])}\n`,
   );
-  await expect([...printed, ...linted].join('')).toMatchFileSnapshot('testdata/recorded/mistakes.txt');
+  const linted = ['b: c', '{{ .Values.no.such }}', '1\nkind: Deployment\nmetadata: {name: A}'].map(
+    (text) => play(withTemplate(text), ['lint functions']),
+  );
+  await expect([...printed, ...linted].join('')).toMatchFileSnapshot(
+    'testdata/recorded/mistakes.txt',
+  );
 });
 
 test.each([
   ['{{ genCA "a" 1 }}', 'Terrarium does not simulate the template function genCA.'],
-  ['{{ range 99 }}{{ range 100000 }}{{ break }}{{ end }}{{ end }}', 'Terrarium does not simulate a template that does this much work.'],
-  ['{{ $s := "x" }}{{ range 99 }}{{ $s = print $s $s }}{{ end }}', 'Terrarium does not simulate a value of this size.'],
-  ['{{ $d := dict }}{{ toYaml (set $d "d" $d) }}', 'Terrarium does not simulate a value of this size.'],
+  [
+    '{{ range 99 }}{{ range 100000 }}{{ break }}{{ end }}{{ end }}',
+    'Terrarium does not simulate a template that does this much work.',
+  ],
+  [
+    '{{ $s := "x" }}{{ range 99 }}{{ $s = print $s $s }}{{ end }}',
+    'Terrarium does not simulate a value of this size.',
+  ],
+  [
+    '{{ $d := dict }}{{ toYaml (set $d "d" $d) }}',
+    'Terrarium does not simulate a value of this size.',
+  ],
   ['{{ $d := dict }}{{ set $d "d" $d }}', 'Terrarium does not simulate a value of this size.'],
-  ['{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}', 'exceeded maximum template depth'],
+  [
+    '{{ define "a" }}{{ include "a" . }}{{ end }}{{ include "a" . }}',
+    'exceeded maximum template depth',
+  ],
 ])('refuses %s', (text, message) => {
   expect(ours(withTemplate(text), ['template functions'])).toContain(message);
 });

@@ -1,9 +1,16 @@
-// Times in Go's layouts, which show how 2 January 2006, 15:04:05 would be written. Every machine is in UTC.
+// Times in Go's layouts, which show how 2 January 2006, 15:04:05 would be written. Every machine is
+// in UTC.
 import { civilTime, months, weekdays } from '#api/meta/time.ts';
 
-export const timeLayouts = { ansic: 'Mon Jan _2 15:04:05 2006', string: '2006-01-02 15:04:05.999999999 -0700 MST' };
+export const timeLayouts = {
+  ansic: 'Mon Jan _2 15:04:05 2006',
+  string: '2006-01-02 15:04:05.999999999 -0700 MST',
+};
 
-const monthNames = 'January February March April May June July August September October November December'.split(' ');
+const monthNames =
+  'January February March April May June July August September October November December'.split(
+    ' ',
+  );
 const dayNames = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
 const two = (number: number): string => String(number).padStart(2, '0');
 

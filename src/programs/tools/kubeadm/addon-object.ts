@@ -30,11 +30,14 @@ export function addonObject<T extends ApiObject>(object: T): AddonObject {
 
 /** The objects of a manifest of built-in kinds. */
 export function objectsOf(manifest: string): readonly AddonObject[] {
-  return splitDocuments(manifest).map(({ text }) => addonObject(parseYaml(text) as object as ApiObject));
+  return splitDocuments(manifest).map(({ text }) =>
+    addonObject(parseYaml(text) as object as ApiObject),
+  );
 }
 
 export const rbacVersion = 'rbac.authorization.k8s.io/v1';
-export const account = (name: string) => addonObject({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace: system } });
+export const account = (name: string) =>
+  addonObject({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace: system } });
 export const clusterRole = (name: string, rules: readonly object[]) =>
   addonObject({ apiVersion: rbacVersion, kind: 'ClusterRole', metadata: { name }, rules });
 export const bind = (name: string, role: string, subject: object) =>
@@ -54,5 +57,12 @@ export const roleBinding = (namespace: string, name: string, subjects: readonly 
     subjects,
   });
 export const sa = (name: string) => ({ kind: 'ServiceAccount', name, namespace: system });
-export const group = (name: string) => ({ apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name });
-export const hostPath = (name: string, path: string, type = 'DirectoryOrCreate') => ({ name, hostPath: { path, type } });
+export const group = (name: string) => ({
+  apiGroup: 'rbac.authorization.k8s.io',
+  kind: 'Group',
+  name,
+});
+export const hostPath = (name: string, path: string, type = 'DirectoryOrCreate') => ({
+  name,
+  hostPath: { path, type },
+});

@@ -1,4 +1,5 @@
-// The objects that `kubeadm init` puts into a new cluster: roles, configuration, kube-proxy and CoreDNS.
+// The objects that `kubeadm init` puts into a new cluster: roles, configuration, kube-proxy and
+// CoreDNS.
 import { encodeBase64 } from '#api/meta/base64.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import { releaseOf } from '#images/releases.ts';
@@ -20,8 +21,13 @@ import { nodeTokenGroup } from './bootstrap-tokens.ts';
 import { clusterConfigurationText, kubeletConfigurationText } from './cluster-configuration.ts';
 import type { ClusterPlan } from './cluster-plan.ts';
 
-/** The objects that other machines need to join: the configuration, and RBAC for bootstrap tokens. */
-export function joinObjects({ plan }: AddonOptions, kubelet = kubeletConfigurationText(plan)): readonly AddonObject[] {
+/**
+ * The objects that other machines need to join: the configuration, and RBAC for bootstrap tokens.
+ */
+export function joinObjects(
+  { plan }: AddonOptions,
+  kubelet = kubeletConfigurationText(plan),
+): readonly AddonObject[] {
   const signing = 'system:certificates.k8s.io:certificatesigningrequests';
   return [
     addonObject({
@@ -30,19 +36,45 @@ export function joinObjects({ plan }: AddonOptions, kubelet = kubeletConfigurati
       metadata: { name: 'kubeadm-config', namespace: system },
       data: { ClusterConfiguration: clusterConfigurationText(plan) },
     }),
-    addonObject({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'kubelet-config', namespace: system }, data: { kubelet } }),
-    ...readableBy('kubeadm:nodes-kubeadm-config', 'configmaps', ['kubeadm-config'], [group(nodeTokenGroup), group('system:nodes')]),
-    ...readableBy('kubeadm:kubelet-config', 'configmaps', ['kubelet-config'], [group(nodeTokenGroup), group('system:nodes')]),
+    addonObject({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'kubelet-config', namespace: system },
+      data: { kubelet },
+    }),
+    ...readableBy(
+      'kubeadm:nodes-kubeadm-config',
+      'configmaps',
+      ['kubeadm-config'],
+      [group(nodeTokenGroup), group('system:nodes')],
+    ),
+    ...readableBy(
+      'kubeadm:kubelet-config',
+      'configmaps',
+      ['kubelet-config'],
+      [group(nodeTokenGroup), group('system:nodes')],
+    ),
     clusterRole('kubeadm:get-nodes', [{ apiGroups: [''], resources: ['nodes'], verbs: ['get'] }]),
     bind('kubeadm:get-nodes', 'kubeadm:get-nodes', group(nodeTokenGroup)),
     bind('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', group(nodeTokenGroup)),
     bind('kubeadm:node-autoapprove-bootstrap', `${signing}:nodeclient`, group(nodeTokenGroup)),
-    bind('kubeadm:node-autoapprove-certificate-rotation', `${signing}:selfnodeclient`, group('system:nodes')),
+    bind(
+      'kubeadm:node-autoapprove-certificate-rotation',
+      `${signing}:selfnodeclient`,
+      group('system:nodes'),
+    ),
     addonObject({
       apiVersion: rbacVersion,
       kind: 'Role',
       metadata: { name: 'kubeadm:bootstrap-signer-clusterinfo', namespace: 'kube-public' },
-      rules: [{ apiGroups: [''], resources: ['configmaps'], resourceNames: ['cluster-info'], verbs: ['get'] }],
+      rules: [
+        {
+          apiGroups: [''],
+          resources: ['configmaps'],
+          resourceNames: ['cluster-info'],
+          verbs: ['get'],
+        },
+      ],
     }),
     roleBinding('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', [
       { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'system:anonymous' },
@@ -122,8 +154,14 @@ users:
                 name: 'kube-proxy',
                 image: `registry.k8s.io/kube-proxy:${options.plan.kubernetesVersion}`,
                 imagePullPolicy: 'IfNotPresent',
-                command: ['/usr/local/bin/kube-proxy', '--config=/var/lib/kube-proxy/config.conf', '--hostname-override=$(NODE_NAME)'],
-                env: [{ name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } }],
+                command: [
+                  '/usr/local/bin/kube-proxy',
+                  '--config=/var/lib/kube-proxy/config.conf',
+                  '--hostname-override=$(NODE_NAME)',
+                ],
+                env: [
+                  { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
+                ],
                 securityContext: { privileged: true },
                 volumeMounts: [
                   { name: 'kube-proxy', mountPath: '/var/lib/kube-proxy' },
@@ -178,18 +216,31 @@ export function coredns(options: AddonOptions): readonly AddonObject[] {
   return [
     account('coredns'),
     clusterRole('system:coredns', [
-      { apiGroups: [''], resources: ['endpoints', 'services', 'pods', 'namespaces'], verbs: ['list', 'watch'] },
+      {
+        apiGroups: [''],
+        resources: ['endpoints', 'services', 'pods', 'namespaces'],
+        verbs: ['list', 'watch'],
+      },
       { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list', 'watch'] },
     ]),
     bind('system:coredns', 'system:coredns', sa('coredns')),
-    addonObject({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'coredns', namespace: system }, data: { Corefile: corefile } }),
+    addonObject({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'coredns', namespace: system },
+      data: { Corefile: corefile },
+    }),
     addonObject({
       apiVersion: 'v1',
       kind: 'Service',
       metadata: {
         name: 'kube-dns',
         namespace: system,
-        labels: { 'k8s-app': 'kube-dns', 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' },
+        labels: {
+          'k8s-app': 'kube-dns',
+          'kubernetes.io/cluster-service': 'true',
+          'kubernetes.io/name': 'CoreDNS',
+        },
         annotations: { 'prometheus.io/port': '9153', 'prometheus.io/scrape': 'true' },
       },
       spec: {
@@ -221,7 +272,11 @@ export function coredns(options: AddonOptions): readonly AddonObject[] {
                   {
                     weight: 100,
                     podAffinityTerm: {
-                      labelSelector: { matchExpressions: [{ key: 'k8s-app', operator: 'In', values: ['kube-dns'] }] },
+                      labelSelector: {
+                        matchExpressions: [
+                          { key: 'k8s-app', operator: 'In', values: ['kube-dns'] },
+                        ],
+                      },
                       topologyKey: 'kubernetes.io/hostname',
                     },
                   },
@@ -238,9 +293,14 @@ export function coredns(options: AddonOptions): readonly AddonObject[] {
                 name: 'coredns',
                 image: releaseOf(options.plan.kubernetesVersion).corednsImage,
                 imagePullPolicy: 'IfNotPresent',
-                resources: { limits: { memory: '170Mi' }, requests: { cpu: '100m', memory: '70Mi' } },
+                resources: {
+                  limits: { memory: '170Mi' },
+                  requests: { cpu: '100m', memory: '70Mi' },
+                },
                 args: ['-conf', '/etc/coredns/Corefile'],
-                volumeMounts: [{ name: 'config-volume', mountPath: '/etc/coredns', readOnly: true }],
+                volumeMounts: [
+                  { name: 'config-volume', mountPath: '/etc/coredns', readOnly: true },
+                ],
                 ports: [
                   { containerPort: 53, name: 'dns', protocol: 'UDP' },
                   { containerPort: 53, name: 'dns-tcp', protocol: 'TCP' },
@@ -255,7 +315,9 @@ export function coredns(options: AddonOptions): readonly AddonObject[] {
                   successThreshold: 1,
                   failureThreshold: 5,
                 },
-                readinessProbe: { httpGet: { path: '/ready', port: 'readiness-probe', scheme: 'HTTP' } },
+                readinessProbe: {
+                  httpGet: { path: '/ready', port: 'readiness-probe', scheme: 'HTTP' },
+                },
                 securityContext: {
                   allowPrivilegeEscalation: false,
                   capabilities: { add: ['NET_BIND_SERVICE'], drop: ['ALL'] },
@@ -264,7 +326,12 @@ export function coredns(options: AddonOptions): readonly AddonObject[] {
               },
             ],
             dnsPolicy: 'Default',
-            volumes: [{ name: 'config-volume', configMap: { name: 'coredns', items: [{ key: 'Corefile', path: 'Corefile' }] } }],
+            volumes: [
+              {
+                name: 'config-volume',
+                configMap: { name: 'coredns', items: [{ key: 'Corefile', path: 'Corefile' }] },
+              },
+            ],
           },
         },
       },
@@ -273,13 +340,25 @@ export function coredns(options: AddonOptions): readonly AddonObject[] {
 }
 
 /** In every cluster, add-ons or not: the administrators of admin.conf. */
-export const clusterAdmins: AddonObject = bind('kubeadm:cluster-admins', 'cluster-admin', group('kubeadm:cluster-admins'));
+export const clusterAdmins: AddonObject = bind(
+  'kubeadm:cluster-admins',
+  'cluster-admin',
+  group('kubeadm:cluster-admins'),
+);
 
 /** The cluster-info ConfigMap for joining machines: a kubeconfig without a user. */
 export function clusterInfo(plan: ClusterPlan, authority: string): AddonObject {
   const kubeconfig = printYaml({
     apiVersion: 'v1',
-    clusters: [{ cluster: { 'certificate-authority-data': encodeBase64(authority), server: `https://${plan.endpoint}` }, name: '' }],
+    clusters: [
+      {
+        cluster: {
+          'certificate-authority-data': encodeBase64(authority),
+          server: `https://${plan.endpoint}`,
+        },
+        name: '',
+      },
+    ],
     contexts: null,
     'current-context': '',
     kind: 'Config',

@@ -1,4 +1,5 @@
-// Bootstrap tokens: Secrets bootstrap-token-<id> in kube-system that a joining machine shows before it has a certificate.
+// Bootstrap tokens: Secrets bootstrap-token-<id> in kube-system that a joining machine shows before
+// it has a certificate.
 import { decodeBase64 } from '#api/meta/base64.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -48,14 +49,19 @@ export function tokenSecret(token: BootstrapToken): ApiObject {
 }
 
 function readTokenSecret(secret: ApiObject): BootstrapToken | undefined {
-  const { type: kind, data = {} } = secret as { readonly type?: string; readonly data?: Readonly<Record<string, string>> };
+  const { type: kind, data = {} } = secret as {
+    readonly type?: string;
+    readonly data?: Readonly<Record<string, string>>;
+  };
   const field = (name: string): string => decodeBase64(data[name] ?? '') ?? '';
   if (kind !== type || field('token-id') === '') return undefined;
   return {
     id: field('token-id'),
     secret: field('token-secret'),
     expiresMs: parseTime(field('expiration')),
-    usages: ['authentication', 'signing'].filter((usage) => field(`usage-bootstrap-${usage}`) === 'true'),
+    usages: ['authentication', 'signing'].filter(
+      (usage) => field(`usage-bootstrap-${usage}`) === 'true',
+    ),
     description: field('description'),
     groups: field('auth-extra-groups')
       .split(',')
@@ -64,6 +70,8 @@ function readTokenSecret(secret: ApiObject): BootstrapToken | undefined {
 }
 
 export function* listTokens(api: ApiClient): Task<readonly BootstrapToken[]> {
-  const list = yield* api.list(refs.secrets, 'kube-system', { query: { fieldSelector: `type=${type}` } });
+  const list = yield* api.list(refs.secrets, 'kube-system', {
+    query: { fieldSelector: `type=${type}` },
+  });
   return list.items.map(readTokenSecret).filter((token) => token !== undefined);
 }

@@ -1,6 +1,16 @@
 // The objects of Calico's manifest.
 import { calicoVersion } from '#images/catalog.ts';
-import { type AddonObject, type AddonOptions, system, account, clusterRole, bind, sa, hostPath, addonObject } from './addon-object.ts';
+import {
+  type AddonObject,
+  type AddonOptions,
+  system,
+  account,
+  clusterRole,
+  bind,
+  sa,
+  hostPath,
+  addonObject,
+} from './addon-object.ts';
 
 /** Calico's manifest: applied by an administrator after `kubeadm init`. */
 export function calicoObjects(options: AddonOptions): readonly AddonObject[] {
@@ -14,7 +24,11 @@ export function calicoObjects(options: AddonOptions): readonly AddonObject[] {
         verbs: ['get', 'list', 'watch'],
       },
       { apiGroups: ['discovery.k8s.io'], resources: ['endpointslices'], verbs: ['list', 'watch'] },
-      { apiGroups: ['networking.k8s.io'], resources: ['networkpolicies'], verbs: ['list', 'watch'] },
+      {
+        apiGroups: ['networking.k8s.io'],
+        resources: ['networkpolicies'],
+        verbs: ['list', 'watch'],
+      },
       { apiGroups: [''], resources: ['nodes/status', 'pods/status'], verbs: ['patch', 'update'] },
     ]),
     bind('calico-node', 'calico-node', sa('calico-node')),
@@ -67,7 +81,9 @@ export function calicoObjects(options: AddonOptions): readonly AddonObject[] {
                   nodeName,
                   { name: 'CALICO_IPV4POOL_CIDR', value: options.plan.podCidr },
                   { name: 'KUBERNETES_ENDPOINT', value: options.plan.endpoint },
-                  ...(options.plan.podRouter === undefined ? [] : [{ name: 'POD_ROUTER', value: options.plan.podRouter }]),
+                  ...(options.plan.podRouter === undefined
+                    ? []
+                    : [{ name: 'POD_ROUTER', value: options.plan.podRouter }]),
                 ],
                 securityContext: { privileged: true },
                 resources: { requests: { cpu: '250m' } },
@@ -78,7 +94,11 @@ export function calicoObjects(options: AddonOptions): readonly AddonObject[] {
                   failureThreshold: 6,
                   timeoutSeconds: 10,
                 },
-                readinessProbe: { httpGet: { host: 'localhost', path: '/readiness', port: 9099 }, periodSeconds: 10, timeoutSeconds: 10 },
+                readinessProbe: {
+                  httpGet: { host: 'localhost', path: '/readiness', port: 9099 },
+                  periodSeconds: 10,
+                  timeoutSeconds: 10,
+                },
                 volumeMounts: [
                   { mountPath: '/host/etc/cni/net.d', name: 'cni-net-dir' },
                   { mountPath: '/var/run/calico', name: 'var-run-calico' },

@@ -1,5 +1,6 @@
-// The certificates of a kubeadm cluster: their files, subjects and CAs. `cluster/` writes them to preinstalled machines; `kubeadm init`,
-// `join` and `certs renew` write the same ones. Names and lifetimes as `kubeadm certs check-expiration` lists them.
+// The certificates of a kubeadm cluster: their files, subjects and CAs. `cluster/` writes them to
+// preinstalled machines; `kubeadm init`, `join` and `certs renew` write the same ones. Names and
+// lifetimes as `kubeadm certs check-expiration` lists them.
 import type { Random } from '#kernel/host.ts';
 import {
   encodeCertificate,
@@ -47,8 +48,16 @@ export interface CertificateSpec {
   readonly names: (cluster: ClusterPlan, machine: MachineIdentity) => Names;
 }
 
-const serviceNames = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', 'kubernetes.default.svc.cluster.local'];
-const clientAndServerAuth: readonly ('client auth' | 'server auth')[] = ['client auth', 'server auth'];
+const serviceNames = [
+  'kubernetes',
+  'kubernetes.default',
+  'kubernetes.default.svc',
+  'kubernetes.default.svc.cluster.local',
+];
+const clientAndServerAuth: readonly ('client auth' | 'server auth')[] = [
+  'client auth',
+  'server auth',
+];
 
 function etcdNames(_: ClusterPlan, machine: MachineIdentity): Names {
   return {
@@ -71,7 +80,15 @@ export const certificateSpecs: readonly CertificateSpec[] = [
       commonName: 'kube-apiserver',
       usages: ['server auth'],
       dnsNames: [...serviceNames, 'localhost', machine.name],
-      ipAddresses: [...new Set([cluster.firstServiceAddress, '127.0.0.1', machine.address, host(cluster.endpoint), ...cluster.extraSans])],
+      ipAddresses: [
+        ...new Set([
+          cluster.firstServiceAddress,
+          '127.0.0.1',
+          machine.address,
+          host(cluster.endpoint),
+          ...cluster.extraSans,
+        ]),
+      ],
     }),
   },
   {
@@ -116,9 +133,24 @@ export interface KubeconfigSpec {
 }
 
 export const kubeconfigSpecs: readonly KubeconfigSpec[] = [
-  { file: 'admin.conf', user: 'kubernetes-admin', organizations: ['kubeadm:cluster-admins'], local: false },
-  { file: 'super-admin.conf', user: 'kubernetes-super-admin', organizations: ['system:masters'], local: true },
-  { file: 'controller-manager.conf', user: 'system:kube-controller-manager', organizations: [], local: true },
+  {
+    file: 'admin.conf',
+    user: 'kubernetes-admin',
+    organizations: ['kubeadm:cluster-admins'],
+    local: false,
+  },
+  {
+    file: 'super-admin.conf',
+    user: 'kubernetes-super-admin',
+    organizations: ['system:masters'],
+    local: true,
+  },
+  {
+    file: 'controller-manager.conf',
+    user: 'system:kube-controller-manager',
+    organizations: [],
+    local: true,
+  },
   { file: 'scheduler.conf', user: 'system:kube-scheduler', organizations: [], local: true },
 ];
 
@@ -130,61 +162,117 @@ export interface Signer {
 }
 
 /** A few minutes back, so that a machine whose clock is behind accepts it. */
-const validity = (wallMs: number, lifeMs: number) => ({ notBeforeMs: wallMs - 5 * 60_000, notAfterMs: wallMs + lifeMs });
+const validity = (wallMs: number, lifeMs: number) => ({
+  notBeforeMs: wallMs - 5 * 60_000,
+  notAfterMs: wallMs + lifeMs,
+});
 
-export function createAuthority(random: Pick<Random, 'hex'>, spec: AuthoritySpec, wallMs: number): KeyPair {
-  return issueCertificate(random, { commonName: spec.commonName, isCa: true, ...validity(wallMs, authorityLifeMs) });
+export function createAuthority(
+  random: Pick<Random, 'hex'>,
+  spec: AuthoritySpec,
+  wallMs: number,
+): KeyPair {
+  return issueCertificate(random, {
+    commonName: spec.commonName,
+    isCa: true,
+    ...validity(wallMs, authorityLifeMs),
+  });
 }
 
 export function issueLeaf(signer: Signer, authority: AuthorityName, names: Names): KeyPair {
-  return issueCertificate(signer.random, { ...names, ...validity(signer.wallMs, certificateLifeMs) }, signer.authorities[authority]);
+  return issueCertificate(
+    signer.random,
+    { ...names, ...validity(signer.wallMs, certificateLifeMs) },
+    signer.authorities[authority],
+  );
 }
 
 /** `NAME.crt` and `NAME.key` below /etc/kubernetes/pki. */
-export function pairFiles(file: string, { certificate, privateKey }: KeyPair): Record<string, string> {
-  return { [`${pkiFolder}/${file}.crt`]: encodeCertificate(certificate), [`${pkiFolder}/${file}.key`]: encodePrivateKey(privateKey) };
+export function pairFiles(
+  file: string,
+  { certificate, privateKey }: KeyPair,
+): Record<string, string> {
+  return {
+    [`${pkiFolder}/${file}.crt`]: encodeCertificate(certificate),
+    [`${pkiFolder}/${file}.key`]: encodePrivateKey(privateKey),
+  };
 }
 
-/** The files every control plane shares: authorities and the key that signs service account tokens. */
-export function sharedFiles(authorities: Authorities, serviceAccountKey: string): Record<string, string> {
+/**
+ * The files every control plane shares: authorities and the key that signs service account tokens.
+ */
+export function sharedFiles(
+  authorities: Authorities,
+  serviceAccountKey: string,
+): Record<string, string> {
   const files: Record<string, string> = {};
-  for (const spec of authoritySpecs) Object.assign(files, pairFiles(spec.file, authorities[spec.name]));
+  for (const spec of authoritySpecs)
+    Object.assign(files, pairFiles(spec.file, authorities[spec.name]));
   files[`${pkiFolder}/sa.key`] = encodePrivateKey(serviceAccountKey);
   files[`${pkiFolder}/sa.pub`] = encodePublicKey(publicKeyOf(serviceAccountKey));
   return files;
 }
 
 /** The files of a machine that has nothing of the control plane but a member of etcd. */
-export function etcdMachineFiles(signer: Signer, cluster: ClusterPlan, machine: MachineIdentity): Record<string, string> {
-  const files: Record<string, string> = { [`${pkiFolder}/etcd/ca.crt`]: encodeCertificate(signer.authorities['etcd-ca'].certificate) };
+export function etcdMachineFiles(
+  signer: Signer,
+  cluster: ClusterPlan,
+  machine: MachineIdentity,
+): Record<string, string> {
+  const files: Record<string, string> = {
+    [`${pkiFolder}/etcd/ca.crt`]: encodeCertificate(signer.authorities['etcd-ca'].certificate),
+  };
   for (const spec of certificateSpecs)
     if (spec.file.startsWith('etcd/'))
-      Object.assign(files, pairFiles(spec.file, issueLeaf(signer, spec.authority, spec.names(cluster, machine))));
+      Object.assign(
+        files,
+        pairFiles(spec.file, issueLeaf(signer, spec.authority, spec.names(cluster, machine))),
+      );
   return files;
 }
 
 /** The files of one control plane machine's own identities. */
-export function machineCertificateFiles(signer: Signer, cluster: ClusterPlan, machine: MachineIdentity): Record<string, string> {
+export function machineCertificateFiles(
+  signer: Signer,
+  cluster: ClusterPlan,
+  machine: MachineIdentity,
+): Record<string, string> {
   const files: Record<string, string> = {};
   for (const spec of certificateSpecs)
-    Object.assign(files, pairFiles(spec.file, issueLeaf(signer, spec.authority, spec.names(cluster, machine))));
+    Object.assign(
+      files,
+      pairFiles(spec.file, issueLeaf(signer, spec.authority, spec.names(cluster, machine))),
+    );
   return files;
 }
 
 /** A kubeconfig with a fresh certificate for its user. */
-export function kubeconfigFor(signer: Signer, cluster: ClusterPlan, machine: MachineIdentity, spec: KubeconfigSpec): string {
+export function kubeconfigFor(
+  signer: Signer,
+  cluster: ClusterPlan,
+  machine: MachineIdentity,
+  spec: KubeconfigSpec,
+): string {
   return kubeconfigFile({
     server: `https://${spec.local ? `${machine.address}:6443` : cluster.endpoint}`,
     ca: signer.authorities.ca.certificate,
     user: spec.user,
-    identity: issueLeaf(signer, 'ca', { commonName: spec.user, organizations: spec.organizations, usages: ['client auth'] }),
+    identity: issueLeaf(signer, 'ca', {
+      commonName: spec.user,
+      organizations: spec.organizations,
+      usages: ['client auth'],
+    }),
   });
 }
 
 const kubeletPair = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 
 /** kubelet.conf, which names the file of the pair that the kubelet itself renews, and that file. */
-export function kubeletIdentityFiles(signer: Signer, cluster: ClusterPlan, machine: MachineIdentity): Record<string, string> {
+export function kubeletIdentityFiles(
+  signer: Signer,
+  cluster: ClusterPlan,
+  machine: MachineIdentity,
+): Record<string, string> {
   const user = `system:node:${machine.name}`;
   const { certificate, privateKey } = issueLeaf(signer, 'ca', {
     commonName: user,
@@ -202,7 +290,9 @@ export function kubeletIdentityFiles(signer: Signer, cluster: ClusterPlan, machi
   };
 }
 
-/** A kubelet's serving certificate as serverTLSBootstrap gets it, signed by the cluster's authority. */
+/**
+ * A kubelet's serving certificate as serverTLSBootstrap gets it, signed by the cluster's authority.
+ */
 export function signedKubeletServing(signer: Signer, machine: MachineIdentity): KeyPair {
   return issueLeaf(signer, 'ca', {
     commonName: `system:node:${machine.name}`,
@@ -214,7 +304,11 @@ export function signedKubeletServing(signer: Signer, machine: MachineIdentity): 
 }
 
 /** A kubelet's serving certificate, signed by itself as kubelets do without serverTLSBootstrap. */
-export function kubeletServing(random: Pick<Random, 'hex'>, machine: MachineIdentity, wallMs: number): KeyPair {
+export function kubeletServing(
+  random: Pick<Random, 'hex'>,
+  machine: MachineIdentity,
+  wallMs: number,
+): KeyPair {
   return issueCertificate(random, {
     commonName: `${machine.name}@${Math.floor(wallMs / 1000)}`,
     usages: ['server auth'],

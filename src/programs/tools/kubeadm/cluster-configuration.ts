@@ -1,4 +1,5 @@
-// The ClusterConfiguration that kubeadm keeps in the ConfigMap kube-system/kubeadm-config, and the KubeletConfiguration it gives to nodes.
+// The ClusterConfiguration that kubeadm keeps in the ConfigMap kube-system/kubeadm-config, and the
+// KubeletConfiguration it gives to nodes.
 import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
@@ -75,10 +76,16 @@ export function extrasOf({
   scheduler,
 }: ClusterConfiguration): Pick<ClusterPlan, 'apiServer' | 'controllerManager' | 'scheduler'> {
   const { extraArgs, extraVolumes } = apiServer;
-  return definedFields({ apiServer: definedFields({ extraArgs, extraVolumes }), controllerManager, scheduler });
+  return definedFields({
+    apiServer: definedFields({ extraArgs, extraVolumes }),
+    controllerManager,
+    scheduler,
+  });
 }
 
-export function makePlan(given: Omit<ClusterPlan, 'etcdImage' | 'firstServiceAddress' | 'dnsAddress'>): ClusterPlan {
+export function makePlan(
+  given: Omit<ClusterPlan, 'etcdImage' | 'firstServiceAddress' | 'dnsAddress'>,
+): ClusterPlan {
   const firstServiceAddress = firstAddress(given.serviceCidr);
   return {
     ...given,
@@ -90,11 +97,18 @@ export function makePlan(given: Omit<ClusterPlan, 'etcdImage' | 'firstServiceAdd
 
 export const kubeletConfigPath = '/var/lib/kubelet/config.yaml';
 
-export function kubeletConfigurationText(plan: Pick<ClusterPlan, 'dnsAddress'>, maxPods = 110): string {
+export function kubeletConfigurationText(
+  plan: Pick<ClusterPlan, 'dnsAddress'>,
+  maxPods = 110,
+): string {
   return printYaml({
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
     kind: 'KubeletConfiguration',
-    authentication: { anonymous: { enabled: false }, webhook: { enabled: true }, x509: { clientCAFile: `${pkiFolder}/ca.crt` } },
+    authentication: {
+      anonymous: { enabled: false },
+      webhook: { enabled: true },
+      x509: { clientCAFile: `${pkiFolder}/ca.crt` },
+    },
     authorization: { mode: 'Webhook' },
     cgroupDriver: 'systemd',
     clusterDNS: [plan.dnsAddress],

@@ -1,5 +1,5 @@
-// Loads the cluster's configuration from the ConfigMap kubeadm-config. Falls back to this machine's files if the API server does not
-// answer, e.g. because its certificate expired.
+// Loads the cluster's configuration from the ConfigMap kubeadm-config. Falls back to this machine's
+// files if the API server does not answer, e.g. because its certificate expired.
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
 import { isApiError, isNotFound } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
@@ -19,18 +19,25 @@ type ConfigMap = ApiObject & { readonly data?: Readonly<Record<string, string>> 
 
 /** Throws ApiError or NetworkError. */
 export function* fetchPlan(api: ApiClient): Task<ClusterPlan> {
-  const map = yield* api.get<ConfigMap>(refs.configMaps, 'kube-system', 'kubeadm-config', { timeoutMs: 10_000 });
+  const map = yield* api.get<ConfigMap>(refs.configMaps, 'kube-system', 'kubeadm-config', {
+    timeoutMs: 10_000,
+  });
   return readClusterConfiguration(map.data?.['ClusterConfiguration'] ?? '');
 }
 
 export function* readPlan(context: Context): Task<ClusterPlan> {
   try {
-    context.print('[config] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...');
+    context.print(
+      '[config] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
+    );
     return yield* fetchPlan(context.api());
   } catch (error) {
-    if (!(error instanceof NetworkError) && !isApiError(error) && !(error instanceof Failure)) throw error;
+    if (!(error instanceof NetworkError) && !isApiError(error) && !(error instanceof Failure))
+      throw error;
     if (!isNotFound(error))
-      context.warn(`[config] WARNING: the API server does not answer (${error.message}); the files of this machine are used instead`);
+      context.warn(
+        `[config] WARNING: the API server does not answer (${error.message}); the files of this machine are used instead`,
+      );
     return planFromFiles(context);
   }
 }
@@ -40,12 +47,21 @@ function planFromFiles(context: Context): ClusterPlan {
   const command =
     text === undefined
       ? []
-      : ((parseYaml(text) as { readonly spec?: { readonly containers?: readonly { readonly command?: readonly string[] }[] } }).spec
-          ?.containers?.[0]?.command ?? []);
-  const flag = (name: string): string | undefined => command.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3);
+      : ((
+          parseYaml(text) as {
+            readonly spec?: {
+              readonly containers?: readonly { readonly command?: readonly string[] }[];
+            };
+          }
+        ).spec?.containers?.[0]?.command ?? []);
+  const flag = (name: string): string | undefined =>
+    command.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3);
   let endpoint = `${context.machine.address}:6443`;
   try {
-    endpoint = loadKubeconfig(context.host, `${kubernetesFolder}/admin.conf`).server.replace(/^https:\/\//, '');
+    endpoint = loadKubeconfig(context.host, `${kubernetesFolder}/admin.conf`).server.replace(
+      /^https:\/\//,
+      '',
+    );
   } catch {
     // Without an admin.conf, fall back to this machine's own address.
   }

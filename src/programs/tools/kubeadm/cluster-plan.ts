@@ -1,11 +1,15 @@
-// The parts of ClusterConfiguration that kubeadm needs to write certificates, kubeconfigs and manifests.
+// The parts of ClusterConfiguration that kubeadm needs to write certificates, kubeconfigs and
+// manifests.
 
 export interface MachineIdentity {
   readonly name: string;
   readonly address: string;
 }
 
-/** The configuration's additions to a component's manifest. An argument replaces kubeadm's own of the same name. */
+/**
+ * The configuration's additions to a component's manifest. An argument replaces kubeadm's own of
+ * the same name.
+ */
 export interface ComponentExtras {
   readonly extraArgs?: readonly { readonly name?: string; readonly value?: string }[];
   readonly extraVolumes?: readonly {
@@ -33,13 +37,22 @@ export interface ClusterPlan {
   readonly apiServer?: ComponentExtras;
   readonly controllerManager?: ComponentExtras;
   readonly scheduler?: ComponentExtras;
-  /** `https://ip:2379` of members on machines of their own (etcd.external); left out: each master has one. */
+  /**
+   * `https://ip:2379` of members on machines of their own (etcd.external); left out: each master
+   * has one.
+   */
   readonly externalEtcd?: readonly string[];
-  /** Set in a large cluster: Calico sends pod traffic through this address, and the controllers get a higher rate limit. */
+  /**
+   * Set in a large cluster: Calico sends pod traffic through this address, and the controllers get
+   * a higher rate limit.
+   */
   readonly podRouter?: string;
 }
 
-/** Members a new etcd member starts with, itself included, and whether it founds the cluster or joins one. */
+/**
+ * Members a new etcd member starts with, itself included, and whether it founds the cluster or
+ * joins one.
+ */
 export interface EtcdPlan {
   readonly initialCluster: readonly MachineIdentity[];
   readonly state: 'new' | 'existing';

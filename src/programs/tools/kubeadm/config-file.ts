@@ -18,7 +18,11 @@ interface InitConfiguration {
     readonly ignorePreflightErrors?: readonly string[];
     readonly kubeletExtraArgs?: readonly { readonly name?: string; readonly value?: string }[];
     readonly name?: string;
-    readonly taints?: readonly { readonly key?: string; readonly value?: string; readonly effect?: string }[];
+    readonly taints?: readonly {
+      readonly key?: string;
+      readonly value?: string;
+      readonly effect?: string;
+    }[];
   };
   readonly skipPhases?: readonly string[];
 }
@@ -33,18 +37,26 @@ export interface ConfigFile {
 
 export const noConfigFile: ConfigFile = { init: {}, cluster: {}, kubelet: {}, proxyMode: '' };
 
-/** Throws for a malformed file, and for settings that are not simulated. Like upstream, it only warns of unknown keys. */
+/**
+ * Throws for a malformed file, and for settings that are not simulated. Like upstream, it only
+ * warns of unknown keys.
+ */
 export function readConfigFile(host: Host, path: string): ConfigFile {
   const absolute = path.startsWith('/') ? path : `${host.env['PWD'] ?? ''}/${path}`;
   const gaps: string[] = [];
   const read = <Values>(known: KnownFile, text: string): Values => {
     const file = readSettingsFile<Values>(known, text);
-    if (file.strictError !== undefined) host.output.error(`error unmarshaling configuration of kind ${known.kind}: ${file.strictError}\n`);
+    if (file.strictError !== undefined)
+      host.output.error(
+        `error unmarshaling configuration of kind ${known.kind}: ${file.strictError}\n`,
+      );
     gaps.push(...file.gaps);
     return file.values;
   };
   let config = noConfigFile;
-  for (const { text } of splitDocuments(readRequiredFile(host, absolute, `unable to read config from "${path}" : `))) {
+  for (const { text } of splitDocuments(
+    readRequiredFile(host, absolute, `unable to read config from "${path}" : `),
+  )) {
     const document = parseYaml(text);
     if (document === null) continue;
     const { apiVersion, kind, ...keys } = document as Readonly<Record<string, unknown>>;
@@ -59,7 +71,10 @@ export function readConfigFile(host: Host, path: string): ConfigFile {
     else if (kind !== 'JoinConfiguration') config = { ...config, cluster: read(clusterFile, text) };
   }
   if ((config.init.bootstrapTokens?.length ?? 0) > 1) gaps.push('bootstrapTokens[1]');
-  if (gaps.length > 0) throw new PlainError(notSimulated(`these settings of kubeadm: ${gaps.join(', ')}`, 'Leave them out.'));
+  if (gaps.length > 0)
+    throw new PlainError(
+      notSimulated(`these settings of kubeadm: ${gaps.join(', ')}`, 'Leave them out.'),
+    );
   return config;
 }
 

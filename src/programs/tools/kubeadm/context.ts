@@ -26,9 +26,14 @@ export class Failure extends Error {
   }
 }
 
-const short: Readonly<Record<string, string>> = { '-f': '--force', '-y': '--yes', '-o': '--output' };
+const short: Readonly<Record<string, string>> = {
+  '-f': '--force',
+  '-y': '--yes',
+  '-o': '--output',
+};
 /** The flags that may stand beside --config. */
-const mixable = /^--(config|cri-socket|ignore-preflight-errors|kubeconfig|node-name|skip-phases|upload-certs|v)\b/;
+const mixable =
+  /^--(config|cri-socket|ignore-preflight-errors|kubeconfig|node-name|skip-phases|upload-certs|v)\b/;
 
 /** Throws Failure for what the real kubeadm refuses, and for what is not simulated. */
 function readFlags(
@@ -39,11 +44,15 @@ function readFlags(
   try {
     const args = words.map((word) => short[word] ?? word.replace(/^-o=?(?=.)/, '--output='));
     const { flags, gaps } = readCommandLine(known, args);
-    if (gaps.length > 0) throw new Failure(notSimulated(`${gaps.join(', ')} for this command of kubeadm`));
+    if (gaps.length > 0)
+      throw new Failure(notSimulated(`${gaps.join(', ')} for this command of kubeadm`));
     const path = flags.get('config');
     if (path === undefined) return { flags, file: noConfigFile };
-    const mixed = args.filter((arg) => arg.startsWith('--') && !mixable.test(arg)).map((arg) => arg.slice(2).replace(/=.*/, ''));
-    if (mixed.length > 0) throw new Failure(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
+    const mixed = args
+      .filter((arg) => arg.startsWith('--') && !mixable.test(arg))
+      .map((arg) => arg.slice(2).replace(/=.*/, ''));
+    if (mixed.length > 0)
+      throw new Failure(`can not mix '--config' with arguments [${mixed.join(' ')}]`);
     const file = readConfigFile(host, path);
     return { flags: readCommandLine(known, [...flagsOf(file), ...args]).flags, file };
   } catch (error) {
@@ -68,7 +77,11 @@ export class Context {
     ({ flags: this.flags, file: this.file } = readFlags(host, known, words));
     this.args = this.flags.positional.slice(commandWords);
     const address = this.flags.get('apiserver-advertise-address') ?? host.os.addresses[0] ?? '';
-    this.machine = { name: this.flags.get('node-name') ?? (host.disk.readText('/etc/hostname') ?? host.machine).trim(), address };
+    this.machine = {
+      name:
+        this.flags.get('node-name') ?? (host.disk.readText('/etc/hostname') ?? host.machine).trim(),
+      address,
+    };
   }
 
   /** kubeadm's version, from its package. */
@@ -119,11 +132,24 @@ export class Context {
   }
 
   apiAt(server: string, tls: TlsIdentity, token?: string): ApiClient {
-    return createApiClient(this.host, { server, tls, ...(token === undefined ? {} : { token }), userAgent: 'kubeadm' });
+    return createApiClient(this.host, {
+      server,
+      tls,
+      ...(token === undefined ? {} : { token }),
+      userAgent: 'kubeadm',
+    });
   }
 
-  /** Tries `attempt` every `everyMs` until it answers something, for `timeoutMs`; refusals and broken connections count as not yet. */
-  *waitFor<T>(what: string, timeoutMs: number, attempt: () => Task<T | undefined>, everyMs = 500): Task<T> {
+  /**
+   * Tries `attempt` every `everyMs` until it answers something, for `timeoutMs`; refusals and
+   * broken connections count as not yet.
+   */
+  *waitFor<T>(
+    what: string,
+    timeoutMs: number,
+    attempt: () => Task<T | undefined>,
+    everyMs = 500,
+  ): Task<T> {
     const deadlineMs = this.host.clock.nowMs() + timeoutMs;
     let last = '';
     for (;;) {
@@ -135,7 +161,8 @@ export class Context {
         if (isApiError(error) && (error.code === 400 || error.code === 422)) throw error;
         last = `: ${error.message}`;
       }
-      if (this.host.clock.nowMs() >= deadlineMs) throw new Failure(`${what}: timed out waiting for the condition${last}`);
+      if (this.host.clock.nowMs() >= deadlineMs)
+        throw new Failure(`${what}: timed out waiting for the condition${last}`);
       yield* this.host.clock.sleep(everyMs);
     }
   }

@@ -1,5 +1,5 @@
-// Token discovery: a joining machine reads kube-public/cluster-info anonymously and verifies it by the token's signature and the pinned
-// CA.
+// Token discovery: a joining machine reads kube-public/cluster-info anonymously and verifies it by
+// the token's signature and the pinned CA.
 import { decodeBase64 } from '#api/meta/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
@@ -31,7 +31,11 @@ export function* discover(context: Context, endpoint: string, token: string): Ta
     "couldn't validate the identity of the API Server",
     context.flags.durationMs('discovery-timeout', 60_000),
     function* () {
-      const info = yield* anonymous.get<ClusterInfo>(refs.configMaps, 'kube-public', 'cluster-info');
+      const info = yield* anonymous.get<ClusterInfo>(
+        refs.configMaps,
+        'kube-public',
+        'cluster-info',
+      );
       const kubeconfig = info.data?.['kubeconfig'] ?? '';
       const signature = info.data?.[`jws-kubeconfig-${id}`];
       // Wait until the controller manager has signed cluster-info with the new token.
@@ -53,7 +57,11 @@ export function* discover(context: Context, endpoint: string, token: string): Ta
 }
 
 const clusterOf = (kubeconfig: string): Readonly<Record<string, unknown>> =>
-  (parseYaml(kubeconfig) as { readonly clusters?: readonly { readonly cluster?: Readonly<Record<string, unknown>> }[] } | null)
-    ?.clusters?.[0]?.cluster ?? {};
-const authorityText = (kubeconfig: string): string => String(clusterOf(kubeconfig)['certificate-authority-data'] ?? '');
+  (
+    parseYaml(kubeconfig) as {
+      readonly clusters?: readonly { readonly cluster?: Readonly<Record<string, unknown>> }[];
+    } | null
+  )?.clusters?.[0]?.cluster ?? {};
+const authorityText = (kubeconfig: string): string =>
+  String(clusterOf(kubeconfig)['certificate-authority-data'] ?? '');
 const readServer = (kubeconfig: string): string => String(clusterOf(kubeconfig)['server'] ?? '');

@@ -12,26 +12,37 @@ import { Failure } from './context.ts';
 export class EtcdMembers {
   private readonly tls: TlsIdentity;
 
-  /** `endpoints`: `ip:2379` each. Speaks as the healthcheck client whose certificate lies on every control plane machine. */
+  /**
+   * `endpoints`: `ip:2379` each. Speaks as the healthcheck client whose certificate lies on every
+   * control plane machine.
+   */
   constructor(
     private readonly host: Host,
     private readonly endpoints: readonly string[],
   ) {
     this.tls = {
-      own: loadKeyPair(host, `${pkiFolder}/etcd/healthcheck-client.crt`, `${pkiFolder}/etcd/healthcheck-client.key`),
+      own: loadKeyPair(
+        host,
+        `${pkiFolder}/etcd/healthcheck-client.crt`,
+        `${pkiFolder}/etcd/healthcheck-client.key`,
+      ),
       trust: loadCertificates(host, `${pkiFolder}/etcd/ca.crt`),
     };
   }
 
   *list(): Task<readonly EtcdMember[]> {
-    return (yield* this.call<{ readonly members: readonly EtcdMember[] }>('Cluster/MemberList', {})).members;
+    return (yield* this.call<{ readonly members: readonly EtcdMember[] }>('Cluster/MemberList', {}))
+      .members;
   }
 
   *addLearner(peerUrl: string): Task<readonly EtcdMember[]> {
-    return (yield* this.callUntil<{ readonly members: readonly EtcdMember[] }>('Cluster/MemberAdd', {
-      peerUrls: [peerUrl],
-      isLearner: true,
-    })).members;
+    return (yield* this.callUntil<{ readonly members: readonly EtcdMember[] }>(
+      'Cluster/MemberAdd',
+      {
+        peerUrls: [peerUrl],
+        isLearner: true,
+      },
+    )).members;
   }
 
   *promote(id: string): Task<void> {
@@ -42,25 +53,38 @@ export class EtcdMembers {
     yield* this.call('Cluster/MemberRemove', { id });
   }
 
-  /** Retries for up to two minutes, as kubeadm does, because etcd refuses a new member shortly after another has joined. */
+  /**
+   * Retries for up to two minutes, as kubeadm does, because etcd refuses a new member shortly after
+   * another has joined.
+   */
   private *callUntil<T>(method: string, body: unknown): Task<T> {
     const deadlineMs = this.host.clock.nowMs() + 120_000;
     for (;;) {
       try {
         return yield* this.call<T>(method, body);
       } catch (error) {
-        if (!(error instanceof Failure) || !error.message.includes('unhealthy cluster') || this.host.clock.nowMs() >= deadlineMs)
+        if (
+          !(error instanceof Failure) ||
+          !error.message.includes('unhealthy cluster') ||
+          this.host.clock.nowMs() >= deadlineMs
+        )
           throw error;
         yield* this.host.clock.sleep(500);
       }
     }
   }
 
-  /** Tries each endpoint in turn. Throws Failure if one refuses, and NetworkError if none answers. */
+  /**
+   * Tries each endpoint in turn. Throws Failure if one refuses, and NetworkError if none answers.
+   */
   private *call<T>(method: string, body: unknown): Task<T> {
     let broken: NetworkError | undefined;
     for (const endpoint of this.endpoints) {
-      const client = new HttpClient(this.host, endpoint, { tls: this.tls, family: 'etcd', dialTimeoutMs: 2000 });
+      const client = new HttpClient(this.host, endpoint, {
+        tls: this.tls,
+        family: 'etcd',
+        dialTimeoutMs: 2000,
+      });
       try {
         const response = yield* client.call(
           { method: 'POST', path: `/etcdserverpb.${method}`, body },

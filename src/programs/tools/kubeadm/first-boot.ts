@@ -1,5 +1,5 @@
-// The first boot of a preinstalled cluster. The disk already has the files of `kubeadm init`, so only the API phases and Calico's manifest
-// remain. A marker file makes it run once.
+// The first boot of a preinstalled cluster. The disk already has the files of `kubeadm init`, so
+// only the API phases and Calico's manifest remain. A marker file makes it run once.
 import { storage } from '#api/add-ons/storage.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import { refs } from '#client/resources.ts';
@@ -30,7 +30,10 @@ export const firstBoot: Program = {
   name: 'first-boot',
   *main(host, args) {
     if (host.disk.exists(marker)) return 0;
-    const context = new Context(host as PrivilegedHost, args, 0, { simulated: 'masters nodes:int taint:bool', others: '' });
+    const context = new Context(host as PrivilegedHost, args, 0, {
+      simulated: 'masters nodes:int taint:bool',
+      others: '',
+    });
     const { flags } = context;
     const api = context.api(`${kubernetesFolder}/super-admin.conf`);
     yield* waitForControlPlane(context, api);
@@ -46,11 +49,12 @@ export const firstBoot: Program = {
         ]
       : [];
     yield* createObjects(context, api, [clusterAdmins, ...more]);
-    // Real `kubeadm init` leaves both CoreDNS replicas on the first node. For high availability, install CoreDNS after the others have
-    // joined, so that its anti-affinity spreads it.
+    // Real `kubeadm init` leaves both CoreDNS replicas on the first node. For high availability,
+    // install CoreDNS after the others have joined, so that its anti-affinity spreads it.
     const spreads = masters.length > 1;
     if (config.addons && !spreads) yield* createObjects(context, api, coredns(config));
-    for (const master of masters) yield* markControlPlane(context, api, master, flags.get('taint') !== 'false');
+    for (const master of masters)
+      yield* markControlPlane(context, api, master, flags.get('taint') !== 'false');
     if (config.addons && spreads) {
       yield* waitForNodes(context, api, flags.number('nodes', masters.length));
       yield* createObjects(context, api, coredns(config));
@@ -65,13 +69,16 @@ export const firstBoot: Program = {
 
 const timeoutMs = 60_000;
 
-/** Waits until `count` nodes are Ready, but at most a minute, so that a late node does not block DNS. */
+/**
+ * Waits until `count` nodes are Ready, but at most a minute, so that a late node does not block
+ * DNS.
+ */
 function* waitForNodes(context: Context, api: ApiClient, count: number): Task<void> {
   const untilMs = context.host.clock.nowMs() + timeoutMs;
   yield* context.waitFor('nodes', 2 * timeoutMs, function* () {
     const { items } = yield* api.list(refs.nodes, '');
-    return items.filter((node) => isConditionTrue((node as Node).status?.conditions, 'Ready')).length >= count ||
-      context.host.clock.nowMs() >= untilMs
+    return items.filter((node) => isConditionTrue((node as Node).status?.conditions, 'Ready'))
+      .length >= count || context.host.clock.nowMs() >= untilMs
       ? true
       : undefined;
   });

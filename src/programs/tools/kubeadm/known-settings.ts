@@ -1,4 +1,5 @@
-// The names of the real kubeadm's flags and configuration keys. `client/settings/known.ts` explains the notation.
+// The names of the real kubeadm's flags and configuration keys. `client/settings/known.ts` explains
+// the notation.
 import type { KnownFile, KnownNames } from '#client/settings/known.ts';
 
 const command = (simulated: string, others = ''): KnownNames => ({
@@ -44,7 +45,8 @@ export const kubeadmFlags: Readonly<Record<string, KnownNames>> = {
 
 const apiVersion = 'kubeadm.k8s.io/v1beta4';
 const components = ['apiServer', 'controllerManager', 'scheduler'];
-const extras = 'Args[].name Args[].value Volumes[].name Volumes[].hostPath Volumes[].mountPath Volumes[].readOnly:bool Volumes[].pathType';
+const extras =
+  'Args[].name Args[].value Volumes[].name Volumes[].hostPath Volumes[].mountPath Volumes[].readOnly:bool Volumes[].pathType';
 
 export const clusterFile: KnownFile = {
   apiVersion,

@@ -7,7 +7,9 @@ export function kubeconfigFile(options: {
   readonly server: string;
   readonly ca: Certificate;
   readonly user: string;
-  /** inside the file, or the path of a file that holds both parts */ readonly identity: KeyPair | string;
+  /** inside the file, or the path of a file that holds both parts */ readonly identity:
+    | KeyPair
+    | string;
 }): string {
   const { server, ca, user, identity } = options;
   return `apiVersion: v1
@@ -31,7 +33,8 @@ ${credentials(identity)}`;
 }
 
 function credentials(identity: KeyPair | string): string {
-  if (typeof identity === 'string') return `    client-certificate: ${identity}\n    client-key: ${identity}\n`;
+  if (typeof identity === 'string')
+    return `    client-certificate: ${identity}\n    client-key: ${identity}\n`;
   return `    client-certificate-data: ${encodeBase64(encodeCertificate(identity.certificate))}
     client-key-data: ${encodeBase64(encodePrivateKey(identity.privateKey))}
 `;

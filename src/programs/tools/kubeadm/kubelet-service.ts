@@ -10,8 +10,12 @@ export const kubeletKubeconfigPath = `${kubernetesFolder}/kubelet.conf`;
 export const bootstrapKubeconfigPath = `${kubernetesFolder}/bootstrap-kubelet.conf`;
 export const controlPlaneTaint = 'node-role.kubernetes.io/control-plane:NoSchedule';
 
-export function kubeletFlagsText(taints: readonly string[], others: readonly string[] = []): string {
-  const args = taints.length === 0 ? others : [`--register-with-taints=${taints.join(',')}`, ...others];
+export function kubeletFlagsText(
+  taints: readonly string[],
+  others: readonly string[] = [],
+): string {
+  const args =
+    taints.length === 0 ? others : [`--register-with-taints=${taints.join(',')}`, ...others];
   return `KUBELET_KUBEADM_ARGS="${args.join(' ')}"\n`;
 }
 
@@ -27,10 +31,15 @@ export function* startKubelet(
 ): Task<void> {
   context.phase('kubelet-start');
   const { host } = context;
-  context.print(`[kubelet-start] Writing kubelet environment file with flags to file "${kubeletFlagsPath}"`);
+  context.print(
+    `[kubelet-start] Writing kubelet environment file with flags to file "${kubeletFlagsPath}"`,
+  );
   context.print(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`);
   const name = context.flags.get('node-name');
-  host.disk.write(kubeletFlagsPath, kubeletFlagsText(taints, name === undefined ? args : [`--hostname-override=${name}`, ...args]));
+  host.disk.write(
+    kubeletFlagsPath,
+    kubeletFlagsText(taints, name === undefined ? args : [`--hostname-override=${name}`, ...args]),
+  );
   host.disk.write(kubeletConfigPath, withRuntime(configuration, installedRuntime(host.disk)));
   yield* host.disk.sync('/var/lib/kubelet');
   context.print('[kubelet-start] Starting the kubelet');

@@ -5,7 +5,12 @@ import type { ClusterPlan, ComponentExtras, EtcdPlan, MachineIdentity } from './
 import { pkiFolder as pki } from './certificates.ts';
 
 export const manifestFolder = '/etc/kubernetes/manifests';
-export const controlPlaneComponents = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
+export const controlPlaneComponents = [
+  'etcd',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+] as const;
 export type ControlPlaneComponent = (typeof controlPlaneComponents)[number];
 
 interface Component {
@@ -27,10 +32,16 @@ interface Component {
   readonly extraVolumes?: ComponentExtras['extraVolumes'];
 }
 
-export const manifestPath = (component: ControlPlaneComponent): string => `${manifestFolder}/${component}.yaml`;
+export const manifestPath = (component: ControlPlaneComponent): string =>
+  `${manifestFolder}/${component}.yaml`;
 
 /** One manifest's text. */
-export function manifestText(component: ControlPlaneComponent, cluster: ClusterPlan, machine: MachineIdentity, etcdPlan: EtcdPlan): string {
+export function manifestText(
+  component: ControlPlaneComponent,
+  cluster: ClusterPlan,
+  machine: MachineIdentity,
+  etcdPlan: EtcdPlan,
+): string {
   return printYaml(manifest(describe(component, cluster, machine, etcdPlan), machine));
 }
 
@@ -45,12 +56,28 @@ export function componentCommand(
 }
 
 /** Manifest text by path. */
-export function manifestFiles(cluster: ClusterPlan, machine: MachineIdentity, etcdPlan: EtcdPlan): Record<string, string> {
-  const components = controlPlaneComponents.filter((component) => component !== 'etcd' || cluster.externalEtcd === undefined);
-  return Object.fromEntries(components.map((component) => [manifestPath(component), manifestText(component, cluster, machine, etcdPlan)]));
+export function manifestFiles(
+  cluster: ClusterPlan,
+  machine: MachineIdentity,
+  etcdPlan: EtcdPlan,
+): Record<string, string> {
+  const components = controlPlaneComponents.filter(
+    (component) => component !== 'etcd' || cluster.externalEtcd === undefined,
+  );
+  return Object.fromEntries(
+    components.map((component) => [
+      manifestPath(component),
+      manifestText(component, cluster, machine, etcdPlan),
+    ]),
+  );
 }
 
-function describe(component: ControlPlaneComponent, cluster: ClusterPlan, machine: MachineIdentity, etcdPlan: EtcdPlan): Component {
+function describe(
+  component: ControlPlaneComponent,
+  cluster: ClusterPlan,
+  machine: MachineIdentity,
+  etcdPlan: EtcdPlan,
+): Component {
   switch (component) {
     case 'etcd':
       return etcd(cluster, machine, etcdPlan);
@@ -63,9 +90,18 @@ function describe(component: ControlPlaneComponent, cluster: ClusterPlan, machin
   }
 }
 
-function withExtras(component: Component, { extraArgs = [], extraVolumes }: ComponentExtras = {}): Component {
-  const own = component.command.filter((word) => !extraArgs.some(({ name }) => word.startsWith(`--${name}=`)));
-  return { ...component, command: [...own, ...extraArgs.map(({ name, value = '' }) => `--${name}=${value}`)], extraVolumes };
+function withExtras(
+  component: Component,
+  { extraArgs = [], extraVolumes }: ComponentExtras = {},
+): Component {
+  const own = component.command.filter(
+    (word) => !extraArgs.some(({ name }) => word.startsWith(`--${name}=`)),
+  );
+  return {
+    ...component,
+    command: [...own, ...extraArgs.map(({ name, value = '' }) => `--${name}=${value}`)],
+    extraVolumes,
+  };
 }
 
 function etcd(cluster: ClusterPlan, machine: MachineIdentity, plan: EtcdPlan): Component {
@@ -110,7 +146,13 @@ function apiserver(cluster: ClusterPlan, machine: MachineIdentity): Component {
     cpu: '250m',
     mounts: [pki],
     ports: [{ name: 'probe-port', containerPort: 6443 }],
-    probes: { host: machine.address, port: 6443, scheme: 'HTTPS', live: '/livez', ready: '/readyz' },
+    probes: {
+      host: machine.address,
+      port: 6443,
+      scheme: 'HTTPS',
+      live: '/livez',
+      ready: '/readyz',
+    },
     command: [
       'kube-apiserver',
       `--advertise-address=${machine.address}`,
@@ -228,22 +270,43 @@ function manifest(component: Component, machine: MachineIdentity): object {
           command: component.command,
           image: component.image,
           imagePullPolicy: 'IfNotPresent',
-          livenessProbe: probe(probes.live, { failureThreshold: 8, initialDelaySeconds: 10, periodSeconds: 10 }),
+          livenessProbe: probe(probes.live, {
+            failureThreshold: 8,
+            initialDelaySeconds: 10,
+            periodSeconds: 10,
+          }),
           name: component.name,
           ...definedFields({
             ports: component.ports?.map((port) => ({ ...port, protocol: 'TCP' })),
-            readinessProbe: probes.ready === undefined ? undefined : probe(probes.ready, { failureThreshold: 3, periodSeconds: 1 }),
+            readinessProbe:
+              probes.ready === undefined
+                ? undefined
+                : probe(probes.ready, { failureThreshold: 3, periodSeconds: 1 }),
           }),
-          resources: { requests: { cpu: component.cpu, ...(component.memory === undefined ? {} : { memory: component.memory }) } },
-          startupProbe: probe(probes.live, { failureThreshold: 24, initialDelaySeconds: 10, periodSeconds: 10 }),
-          volumeMounts: volumes.map(({ mountPath, name, readOnly }) => definedFields({ mountPath, name, readOnly })),
+          resources: {
+            requests: {
+              cpu: component.cpu,
+              ...(component.memory === undefined ? {} : { memory: component.memory }),
+            },
+          },
+          startupProbe: probe(probes.live, {
+            failureThreshold: 24,
+            initialDelaySeconds: 10,
+            periodSeconds: 10,
+          }),
+          volumeMounts: volumes.map(({ mountPath, name, readOnly }) =>
+            definedFields({ mountPath, name, readOnly }),
+          ),
         },
       ],
       hostNetwork: true,
       priority: 2000001000,
       priorityClassName: 'system-node-critical',
       securityContext: { seccompProfile: { type: 'RuntimeDefault' } },
-      volumes: volumes.map(({ hostPath, pathType, name }) => ({ hostPath: definedFields({ path: hostPath, type: pathType }), name })),
+      volumes: volumes.map(({ hostPath, pathType, name }) => ({
+        hostPath: definedFields({ path: hostPath, type: pathType }),
+        name,
+      })),
     },
     status: {},
   };
@@ -257,8 +320,13 @@ function volumeName(path: string): string {
 
 /** kubeadm finds etcd members and API servers by these annotations of their mirror pods. */
 function advertiseAnnotation(component: Component, machine: MachineIdentity) {
-  if (component.name === 'etcd') return { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': `https://${machine.address}:2379` };
+  if (component.name === 'etcd')
+    return {
+      'kubeadm.kubernetes.io/etcd.advertise-client-urls': `https://${machine.address}:2379`,
+    };
   if (component.name === 'kube-apiserver')
-    return { 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${machine.address}:6443` };
+    return {
+      'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${machine.address}:6443`,
+    };
   return undefined;
 }

@@ -1,4 +1,5 @@
-// Checks before anything is changed. All failures are reported together, by the names that --ignore-preflight-errors takes.
+// Checks before anything is changed. All failures are reported together, by the names that
+// --ignore-preflight-errors takes.
 import { NetworkError } from '#kernel/network/network-error.ts';
 import { Failure, type Context } from './context.ts';
 import { endpointOf, installedRuntime } from '#wire/runtimes.ts';
@@ -20,7 +21,8 @@ export function fileAvailable(path: string): Check {
 export function dirAvailable(path: string): Check {
   return {
     name: `DirAvailable-${path.replace(/\//g, '-')}`,
-    problem: (context) => (context.host.disk.list(path).length > 0 ? `${path} is not empty` : undefined),
+    problem: (context) =>
+      context.host.disk.list(path).length > 0 ? `${path} is not empty` : undefined,
   };
 }
 
@@ -32,7 +34,8 @@ export function portFree(port: number): Check {
         context.host.network.listen(`:${port}`).close();
         return undefined;
       } catch (error) {
-        if (error instanceof NetworkError && error.code === 'EADDRINUSE') return `Port ${port} is in use`;
+        if (error instanceof NetworkError && error.code === 'EADDRINUSE')
+          return `Port ${port} is in use`;
         throw error;
       }
     },
@@ -56,7 +59,9 @@ export const runtimeRuns: Check = {
 export const twoCores: Check = {
   name: 'NumCPU',
   problem: (context) =>
-    context.host.os.cores < 2 ? `the number of available CPUs ${context.host.os.cores} is less than the required 2` : undefined,
+    context.host.os.cores < 2
+      ? `the number of available CPUs ${context.host.os.cores} is less than the required 2`
+      : undefined,
 };
 
 /** Throws Failure with every problem that is not ignored. */
@@ -68,7 +73,8 @@ export function preflight(context: Context, checks: readonly Check[]): void {
   for (const { name, problem } of checks) {
     const text = problem(context);
     if (text === undefined) continue;
-    if (ignored.includes('all') || ignored.includes(name.toLowerCase())) context.warn(`\t[WARNING ${name}]: ${text}`);
+    if (ignored.includes('all') || ignored.includes(name.toLowerCase()))
+      context.warn(`\t[WARNING ${name}]: ${text}`);
     else fatal.push(`\t[ERROR ${name}]: ${text}`);
   }
   if (fatal.length === 0) return;

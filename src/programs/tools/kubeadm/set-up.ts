@@ -1,4 +1,5 @@
-// The phases of `kubeadm init` that talk to the API server: they make a control plane that runs into a cluster that others can join.
+// The phases of `kubeadm init` that talk to the API server: they make a control plane that runs
+// into a cluster that others can join.
 import { isAlreadyExists } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
@@ -9,7 +10,11 @@ import type { KubeadmEvent } from './events.ts';
 
 const maxWaitMs = 300_000;
 
-export function* waitForControlPlane(context: Context, api: ApiClient, timeoutMs = maxWaitMs): Task<void> {
+export function* waitForControlPlane(
+  context: Context,
+  api: ApiClient,
+  timeoutMs = maxWaitMs,
+): Task<void> {
   context.phase('wait-control-plane');
   yield* context.waitFor('wait-control-plane', timeoutMs, function* () {
     return (yield* api.raw('GET', '/readyz')).status === 200 ? true : undefined;
@@ -17,28 +22,54 @@ export function* waitForControlPlane(context: Context, api: ApiClient, timeoutMs
 }
 
 /** Creates the objects that do not exist yet. */
-export function* createObjects(context: Context, api: ApiClient, objects: readonly AddonObject[]): Task<void> {
+export function* createObjects(
+  context: Context,
+  api: ApiClient,
+  objects: readonly AddonObject[],
+): Task<void> {
   for (const each of objects)
-    yield* context.waitFor(`create ${each.object.kind} ${each.object.metadata.name}`, maxWaitMs, function* () {
-      let created = true;
-      try {
-        yield* api.create(each.ref, each.namespace, each.object);
-      } catch (error) {
-        if (!isAlreadyExists(error)) throw error;
-        created = false;
-      }
-      context.host.trace.emit<KubeadmEvent>({ type: 'kubeadm.applied', kind: each.object.kind, name: each.object.metadata.name, created });
-      return true;
-    });
+    yield* context.waitFor(
+      `create ${each.object.kind} ${each.object.metadata.name}`,
+      maxWaitMs,
+      function* () {
+        let created = true;
+        try {
+          yield* api.create(each.ref, each.namespace, each.object);
+        } catch (error) {
+          if (!isAlreadyExists(error)) throw error;
+          created = false;
+        }
+        context.host.trace.emit<KubeadmEvent>({
+          type: 'kubeadm.applied',
+          kind: each.object.kind,
+          name: each.object.metadata.name,
+          created,
+        });
+        return true;
+      },
+    );
 }
 
-const controlPlaneLabels = { 'node-role.kubernetes.io/control-plane': '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' };
+const controlPlaneLabels = {
+  'node-role.kubernetes.io/control-plane': '',
+  'node.kubernetes.io/exclude-from-external-load-balancers': '',
+};
 
-export function* markControlPlane(context: Context, api: ApiClient, name: string, taint: boolean): Task<void> {
+export function* markControlPlane(
+  context: Context,
+  api: ApiClient,
+  name: string,
+  taint: boolean,
+): Task<void> {
   context.phase('mark-control-plane');
-  const spec = taint ? { spec: { taints: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] } } : {};
+  const spec = taint
+    ? { spec: { taints: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] } }
+    : {};
   yield* context.waitFor(`mark node ${name}`, maxWaitMs, function* () {
-    yield* api.patch(refs.nodes, '', name, strategicPatch, { metadata: { labels: controlPlaneLabels }, ...spec });
+    yield* api.patch(refs.nodes, '', name, strategicPatch, {
+      metadata: { labels: controlPlaneLabels },
+      ...spec,
+    });
     return true;
   });
 }

@@ -1,6 +1,11 @@
-// The Secret kubeadm-certs: authorities and keys that control planes share, sealed with a key that the administrator carries to the
-// joining machine.
-import { decodeBase64, decodeBase64Bytes, encodeBase64, encodeBase64Bytes } from '#api/meta/base64.ts';
+// The Secret kubeadm-certs: authorities and keys that control planes share, sealed with a key that
+// the administrator carries to the joining machine.
+import {
+  decodeBase64,
+  decodeBase64Bytes,
+  encodeBase64,
+  encodeBase64Bytes,
+} from '#api/meta/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { ignoring, isNotFound } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
@@ -28,7 +33,10 @@ const sharedCertificateFiles = [
 ] as const;
 const dataKey = (file: string): string => file.replace('/', '-');
 
-/** Simulated encryption: a key stream, and a digest to detect a wrong key. It only keeps the Secret's content from being readable. */
+/**
+ * Simulated encryption: a key stream, and a digest to detect a wrong key. It only keeps the
+ * Secret's content from being readable.
+ */
 function seal(text: string, key: string): string {
   return `${digest(`seal ${key} ${text}`)}.${encodeBase64Bytes(shuffle(textBytes(text), key))}`;
 }
@@ -45,7 +53,8 @@ function unseal(sealed: string, key: string): string | undefined {
 }
 
 /** PEM text is ASCII. */
-const textBytes = (text: string): number[] => [...text].map((letter) => letter.charCodeAt(0) & 0xff);
+const textBytes = (text: string): number[] =>
+  [...text].map((letter) => letter.charCodeAt(0) & 0xff);
 
 function shuffle(bytes: readonly number[], key: string): number[] {
   let stream = '';
@@ -55,7 +64,10 @@ function shuffle(bytes: readonly number[], key: string): number[] {
   });
 }
 
-/** Uploads the certificates to a Secret. A token owns it, so it is deleted with that token after two hours. */
+/**
+ * Uploads the certificates to a Secret. A token owns it, so it is deleted with that token after two
+ * hours.
+ */
 export function* uploadCertificates(context: Context, api: ApiClient, key: string): Task<void> {
   context.phase('upload-certs');
   const data: Record<string, string> = {};
@@ -92,16 +104,29 @@ export function* uploadCertificates(context: Context, api: ApiClient, key: strin
     ],
   };
   yield* ignoring(isNotFound, api.delete(refs.secrets, 'kube-system', secretName));
-  yield* api.create(refs.secrets, 'kube-system', { apiVersion: 'v1', kind: 'Secret', metadata, data } as unknown as ApiObject);
-  yield* createObjects(context, api, readableBy('kubeadm:kubeadm-certs', 'secrets', [secretName], [group(nodeTokenGroup)]));
-  context.print('[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
+  yield* api.create(refs.secrets, 'kube-system', {
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata,
+    data,
+  } as unknown as ApiObject);
+  yield* createObjects(
+    context,
+    api,
+    readableBy('kubeadm:kubeadm-certs', 'secrets', [secretName], [group(nodeTokenGroup)]),
+  );
+  context.print(
+    '[upload-certs] Storing the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace',
+  );
   context.print('[upload-certs] Using certificate key:');
   context.print(key);
 }
 
 export function* downloadCertificates(context: Context, api: ApiClient, key: string): Task<void> {
   context.phase('download-certs');
-  context.print('[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace');
+  context.print(
+    '[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace',
+  );
   let secret: ApiObject & { readonly data?: Readonly<Record<string, string>> };
   try {
     secret = yield* api.get(refs.secrets, 'kube-system', secretName);

@@ -8,7 +8,10 @@ export function loadSigner(context: Context): Signer {
   const { host } = context;
   try {
     const authorities = Object.fromEntries(
-      authoritySpecs.map((spec) => [spec.name, loadKeyPair(host, `${pkiFolder}/${spec.file}.crt`, `${pkiFolder}/${spec.file}.key`)]),
+      authoritySpecs.map((spec) => [
+        spec.name,
+        loadKeyPair(host, `${pkiFolder}/${spec.file}.crt`, `${pkiFolder}/${spec.file}.key`),
+      ]),
     ) as unknown as Authorities;
     return { random: host.random, wallMs: host.clock.wallMs(), authorities };
   } catch (error) {

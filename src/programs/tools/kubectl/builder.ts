@@ -1,4 +1,5 @@
-// Turns resource arguments (`pods`, `deploy/web`) into the objects to act on, as cli-runtime's resource.Builder does.
+// Turns resource arguments (`pods`, `deploy/web`) into the objects to act on, as cli-runtime's
+// resource.Builder does.
 import { ApiError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { type Mapping, typeMetaOf } from './discovery.ts';
@@ -46,7 +47,8 @@ export interface WantedOptions {
 
 export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted> {
   const { args } = options;
-  const selecting = options.all === true || (options.selector ?? '') !== '' || (options.fieldSelector ?? '') !== '';
+  const selecting =
+    options.all === true || (options.selector ?? '') !== '' || (options.fieldSelector ?? '') !== '';
   const slashes = args.filter((arg) => arg.includes('/')).length;
   if (slashes > 0 && slashes !== args.length) {
     throw new CommandError(
@@ -57,13 +59,19 @@ export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted>
     const tuples: { resource: string; name: string }[] = [];
     for (const arg of args) {
       const parts = arg.split('/');
-      if (parts.length !== 2) throw new CommandError('arguments in resource/name form may not have more than one slash');
+      if (parts.length !== 2)
+        throw new CommandError('arguments in resource/name form may not have more than one slash');
       const [resource = '', name = ''] = parts;
       if (resource === '' || name === '' || resource.includes(','))
-        throw new CommandError('arguments in resource/name form must have a single resource and name');
+        throw new CommandError(
+          'arguments in resource/name form must have a single resource and name',
+        );
       tuples.push({ resource, name });
     }
-    if (selecting) throw new CommandError('selectors and the all flag cannot be used when passing resource/name arguments');
+    if (selecting)
+      throw new CommandError(
+        'selectors and the all flag cannot be used when passing resource/name arguments',
+      );
     const items: { mapping: Mapping; name: string }[] = [];
     for (const tuple of tuples) {
       const mapping = yield* k.discovery.find(tuple.resource);
@@ -74,7 +82,8 @@ export function* resolveWanted(k: Kubectl, options: WantedOptions): Task<Wanted>
     return { kind: 'names', items, single: items.length === 1 };
   }
   if (args.length === 0) {
-    if (selecting) throw new CommandError('at least one resource must be specified to use a selector');
+    if (selecting)
+      throw new CommandError('at least one resource must be specified to use a selector');
     throw new CommandError(missingResource);
   }
   const types = yield* expandTypes(k, args[0] as string);
@@ -138,14 +147,19 @@ export interface ListOptions {
 
 /** Rewords the error of a list request as kubectl's builder does. */
 export function explainListError(error: unknown, mapping: Mapping, options: ListOptions): unknown {
-  if (!(error instanceof ApiError) || (error.status.reason !== 'BadRequest' && error.status.reason !== 'NotFound')) return error;
+  if (
+    !(error instanceof ApiError) ||
+    (error.status.reason !== 'BadRequest' && error.status.reason !== 'NotFound')
+  )
+    return error;
   const name = `${mapping.group}/${mapping.version}, Resource=${mapping.resource}`;
   let message = error.message;
   if (message === 'the server could not find the requested resource')
     message += ` (get ${mapping.group === '' ? mapping.resource : `${mapping.resource}.${mapping.group}`})`;
   const selector = options.selector ?? '';
   const fields = options.fieldSelector ?? '';
-  if (selector === '' && fields === '') return withMessage(error, `Unable to list ${quote(name)}: ${message}`);
+  if (selector === '' && fields === '')
+    return withMessage(error, `Unable to list ${quote(name)}: ${message}`);
   return withMessage(
     error,
     `Unable to find ${quote(name)} that match label selector ${quote(selector)}, field selector ${quote(fields)}: ${message}`,
@@ -154,14 +168,22 @@ export function explainListError(error: unknown, mapping: Mapping, options: List
 
 export function listQuery(options: ListOptions): Record<string, string | undefined> {
   return {
-    labelSelector: options.selector === undefined || options.selector === '' ? undefined : options.selector,
-    fieldSelector: options.fieldSelector === undefined || options.fieldSelector === '' ? undefined : options.fieldSelector,
+    labelSelector:
+      options.selector === undefined || options.selector === '' ? undefined : options.selector,
+    fieldSelector:
+      options.fieldSelector === undefined || options.fieldSelector === ''
+        ? undefined
+        : options.fieldSelector,
     limit: options.chunkSize === 0 ? undefined : String(options.chunkSize ?? 500),
   };
 }
 
 /** All objects of a list, page by page. */
-export function* listAll(k: Kubectl, mapping: Mapping, options: ListOptions): Task<ListOf<ApiObject>> {
+export function* listAll(
+  k: Kubectl,
+  mapping: Mapping,
+  options: ListOptions,
+): Task<ListOf<ApiObject>> {
   const path = k.path(mapping, options.allNamespaces === true ? '' : k.namespace);
   let whole: ListOf<ApiObject> | undefined;
   let next = '';
@@ -181,7 +203,9 @@ export function* listAll(k: Kubectl, mapping: Mapping, options: ListOptions): Ta
 
 /** Items of a list carry no kind of their own: give them one. */
 export function itemsOf<T extends ApiObject = ApiObject>(list: ListOf<T>, mapping: Mapping): T[] {
-  return (list.items ?? []).map((item) => (item.kind === undefined ? withKindOf(typeMetaOf(mapping), item) : item));
+  return (list.items ?? []).map((item) =>
+    item.kind === undefined ? withKindOf(typeMetaOf(mapping), item) : item,
+  );
 }
 
 function* getOne(k: Kubectl, mapping: Mapping, name: string, subresource = ''): Task<ApiObject> {

@@ -18,7 +18,9 @@ export interface Command {
   /** If false, flag parsing stops at the first argument (exec). */
   readonly interspersed?: boolean;
   readonly hidden?: boolean;
-  /** A parent command called alone prints its help. By default it prints to stderr and exits with 1. */
+  /**
+   * A parent command called alone prints its help. By default it prints to stderr and exits with 1.
+   */
   readonly helpOnStdout?: 'exit 0' | 'exit 1';
   run?(k: Kubectl, flags: ParsedFlags): Task<ExitCode | void>;
 }
@@ -29,39 +31,76 @@ export const outputFlags: readonly FlagSpec[] = [
     'How to print: json, yaml, kyaml, name, go-template, go-template-file, template, templatefile, jsonpath, jsonpath-as-json or jsonpath-file.',
     { short: 'o' },
   ),
-  flag.string('template', 'The Go template, or its file, for -o go-template and -o go-template-file.'),
-  flag.bool('allow-missing-template-keys', 'A field that a template names may be missing.', { value: 'true' }),
+  flag.string(
+    'template',
+    'The Go template, or its file, for -o go-template and -o go-template-file.',
+  ),
+  flag.bool('allow-missing-template-keys', 'A field that a template names may be missing.', {
+    value: 'true',
+  }),
   flag.bool('show-managed-fields', 'Also print metadata.managedFields.'),
 ];
 
 export const fileFlags: readonly FlagSpec[] = [
-  flag.strings('filename', 'A file, a folder or a URL with objects; - is standard input.', { short: 'f' }),
+  flag.strings('filename', 'A file, a folder or a URL with objects; - is standard input.', {
+    short: 'f',
+  }),
   flag.string('kustomize', 'A folder with a kustomization, instead of -f.', { short: 'k' }),
   flag.bool('recursive', 'With -f, also read the folders inside a folder.', { short: 'R' }),
 ];
 
-export const dryRunFlag = flag.string('dry-run', 'Change nothing. "client" sends nothing; "server" lets the server check it.', {
-  value: 'none',
-  bare: 'unchanged',
-});
-export const selectorFlag = flag.string('selector', 'Only objects with these labels, such as app=web,tier!=db.', {
-  short: 'l',
-});
-export const fieldSelectorFlag = flag.string('field-selector', 'Only objects with these fields, such as status.phase=Running.');
+export const dryRunFlag = flag.string(
+  'dry-run',
+  'Change nothing. "client" sends nothing; "server" lets the server check it.',
+  {
+    value: 'none',
+    bare: 'unchanged',
+  },
+);
+export const selectorFlag = flag.string(
+  'selector',
+  'Only objects with these labels, such as app=web,tier!=db.',
+  {
+    short: 'l',
+  },
+);
+export const fieldSelectorFlag = flag.string(
+  'field-selector',
+  'Only objects with these fields, such as status.phase=Running.',
+);
 export const allNamespacesFlag = flag.bool('all-namespaces', 'Look in every namespace.', {
   short: 'A',
 });
 export const fieldManagerFlag = (value: string): FlagSpec =>
-  flag.string('field-manager', 'The name under which the server notes who set each field.', { value });
-export const validateFlag = flag.string('validate', 'What an unknown field does: strict fails, warn warns, ignore drops it.', {
-  value: 'strict',
-  bare: 'strict',
+  flag.string('field-manager', 'The name under which the server notes who set each field.', {
+    value,
+  });
+export const validateFlag = flag.string(
+  'validate',
+  'What an unknown field does: strict fails, warn warns, ignore drops it.',
+  {
+    value: 'strict',
+    bare: 'strict',
+  },
+);
+export const saveConfigFlag = flag.bool(
+  'save-config',
+  'Note the configuration on the object, so that a later apply can compare with it.',
+);
+export const recordFlag = flag.bool(
+  'record',
+  'Note this command line on the object as the cause of its change.',
+  {
+    deprecated: '--record will be removed in the future',
+  },
+);
+export const containerFlag = flag.string('container', 'Which container of the pod.', {
+  short: 'c',
 });
-export const saveConfigFlag = flag.bool('save-config', 'Note the configuration on the object, so that a later apply can compare with it.');
-export const recordFlag = flag.bool('record', 'Note this command line on the object as the cause of its change.', {
-  deprecated: '--record will be removed in the future',
-});
-export const containerFlag = flag.string('container', 'Which container of the pod.', { short: 'c' });
-export const podTimeoutFlag = flag.duration('pod-running-timeout', 'How long to wait for a running pod.', {
-  value: '1m0s',
-});
+export const podTimeoutFlag = flag.duration(
+  'pod-running-timeout',
+  'How long to wait for a running pod.',
+  {
+    value: '1m0s',
+  },
+);

@@ -48,7 +48,9 @@ function flagOf(spec: FlagSpec): TreeFlag {
 
 function wordOf(command: Command, path: readonly string[]): TreeWord {
   const takes = argumentKindOf(command, path);
-  const words = (command.commands ?? []).filter((each) => each.hidden !== true).map((each) => wordOf(each, [...path, command.name]));
+  const words = (command.commands ?? [])
+    .filter((each) => each.hidden !== true)
+    .map((each) => wordOf(each, [...path, command.name]));
   return {
     word: command.name,
     ...definedFields({ aliases: command.aliases }),
@@ -59,9 +61,14 @@ function wordOf(command: Command, path: readonly string[]): TreeWord {
   };
 }
 
-export function completionTree(): { readonly words: readonly TreeWord[]; readonly flags: readonly TreeFlag[] } {
+export function completionTree(): {
+  readonly words: readonly TreeWord[];
+  readonly flags: readonly TreeFlag[];
+} {
   return {
-    words: (rootCommand.commands ?? []).filter((each) => each.hidden !== true).map((each) => wordOf(each, [])),
+    words: (rootCommand.commands ?? [])
+      .filter((each) => each.hidden !== true)
+      .map((each) => wordOf(each, [])),
     flags: globalFlags.map(flagOf),
   };
 }

@@ -1,6 +1,12 @@
-// Which resources the server has: aggregated discovery, cached on the disk for six hours as kubectl caches it.
+// Which resources the server has: aggregated discovery, cached on the disk for six hours as kubectl
+// caches it.
 import type { APIGroupList, APIResourceList, APIVersions } from '#api/generated/meta-v1.ts';
-import { aggregatedDiscovery, readAggregated, type Mapping, type GroupDiscoveryList } from '#client/discovery.ts';
+import {
+  aggregatedDiscovery,
+  readAggregated,
+  type Mapping,
+  type GroupDiscoveryList,
+} from '#client/discovery.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Host } from '#kernel/host.ts';
 import type { ParsedFlags } from '#client/pflag.ts';
@@ -17,22 +23,33 @@ export function resourceName(mapping: Mapping): string {
 }
 /** `deployment.apps`: how results name an object's kind. */
 export function kindName(mapping: Mapping): string {
-  return mapping.group === '' ? mapping.kind.toLowerCase() : `${mapping.kind.toLowerCase()}.${mapping.group}`;
+  return mapping.group === ''
+    ? mapping.kind.toLowerCase()
+    : `${mapping.kind.toLowerCase()}.${mapping.group}`;
 }
 export function apiVersionOf(mapping: Mapping): string {
   return mapping.group === '' ? mapping.version : `${mapping.group}/${mapping.version}`;
 }
 
-export type OpenApiIndex = { readonly paths?: Readonly<Record<string, { readonly serverRelativeURL?: string }>> };
+export type OpenApiIndex = {
+  readonly paths?: Readonly<Record<string, { readonly serverRelativeURL?: string }>>;
+};
 
-export const typeMetaOf = (mapping: Mapping) => ({ apiVersion: apiVersionOf(mapping), kind: mapping.kind });
+export const typeMetaOf = (mapping: Mapping) => ({
+  apiVersion: apiVersionOf(mapping),
+  kind: mapping.kind,
+});
 
 /** The parts of a run of kubectl that discovery uses. */
 interface Requester {
   readonly host: Host;
   readonly flags: ParsedFlags;
   readonly target: Target;
-  call<T>(method: string, path: string, extras: { query: Record<string, string>; headers?: Record<string, string> }): Task<T>;
+  call<T>(
+    method: string,
+    path: string,
+    extras: { query: Record<string, string>; headers?: Record<string, string> },
+  ): Task<T>;
   warn(text: string): void;
 }
 
@@ -45,7 +62,9 @@ export class Discovery {
   private get cachePath(): string {
     const server = this.k.target.server.replace(/^https?:\/\//, '').replace(/[^A-Za-z0-9.-]/g, '_');
     const folder =
-      this.k.flags.string('cache-dir') || this.k.host.env['KUBECACHEDIR'] || `${this.k.host.env['HOME'] ?? '/root'}/.kube/cache`;
+      this.k.flags.string('cache-dir') ||
+      this.k.host.env['KUBECACHEDIR'] ||
+      `${this.k.host.env['HOME'] ?? '/root'}/.kube/cache`;
     return `${folder}/discovery/${server}/resources.json`;
   }
 
@@ -58,17 +77,24 @@ export class Discovery {
     }
     const found: Mapping[] = [];
     for (const root of ['/api', '/apis']) {
-      const document: GroupDiscoveryList & Partial<APIVersions & APIGroupList> = yield* this.k.call('GET', root, {
-        query: { timeout: '32s' },
-        headers: { accept: aggregatedDiscovery },
-      });
+      const document: GroupDiscoveryList & Partial<APIVersions & APIGroupList> = yield* this.k.call(
+        'GET',
+        root,
+        {
+          query: { timeout: '32s' },
+          headers: { accept: aggregatedDiscovery },
+        },
+      );
       if (document?.kind === 'APIGroupDiscoveryList') found.push(...readAggregated(document));
       else found.push(...(yield* this.legacy(root, document)));
     }
     this.loaded = found;
     this.fresh = true;
     try {
-      this.k.host.disk.write(this.cachePath, { atMs: this.k.host.clock.wallMs(), resources: found });
+      this.k.host.disk.write(this.cachePath, {
+        atMs: this.k.host.clock.wallMs(),
+        resources: found,
+      });
     } catch {
       // A read-only home only costs the cache.
     }
@@ -84,19 +110,33 @@ export class Discovery {
         return undefined;
       }
     }
-    const entry = cached as { readonly atMs: number; readonly resources: readonly Mapping[] } | undefined;
+    const entry = cached as
+      | { readonly atMs: number; readonly resources: readonly Mapping[] }
+      | undefined;
     const age = entry === undefined ? Infinity : this.k.host.clock.wallMs() - entry.atMs;
     return entry !== undefined && age >= 0 && age < cacheMs ? entry.resources : undefined;
   }
 
-  private *legacy(root: string, document: Partial<APIVersions & APIGroupList> | undefined): Task<Mapping[]> {
+  private *legacy(
+    root: string,
+    document: Partial<APIVersions & APIGroupList> | undefined,
+  ): Task<Mapping[]> {
     const versions: { group: string; version: string; path: string }[] = [];
-    if (root === '/api') for (const version of document?.versions ?? []) versions.push({ group: '', version, path: `/api/${version}` });
+    if (root === '/api')
+      for (const version of document?.versions ?? [])
+        versions.push({ group: '', version, path: `/api/${version}` });
     for (const group of document?.groups ?? [])
-      for (const each of group.versions) versions.push({ group: group.name, version: each.version, path: `/apis/${each.groupVersion}` });
+      for (const each of group.versions)
+        versions.push({
+          group: group.name,
+          version: each.version,
+          path: `/apis/${each.groupVersion}`,
+        });
     const found: Mapping[] = [];
     for (const each of versions) {
-      const list: APIResourceList | undefined = yield* this.k.call('GET', each.path, { query: { timeout: '32s' } });
+      const list: APIResourceList | undefined = yield* this.k.call('GET', each.path, {
+        query: { timeout: '32s' },
+      });
       const resources = list?.resources ?? [];
       for (const resource of resources) {
         if (resource.name.includes('/')) continue;
@@ -146,11 +186,16 @@ export class Discovery {
     const others = [
       ...new Set(
         resources
-          .filter((each) => each.shortNames.includes(argument) && (each.group !== found.group || each.resource !== found.resource))
+          .filter(
+            (each) =>
+              each.shortNames.includes(argument) &&
+              (each.group !== found.group || each.resource !== found.resource),
+          )
           .map(resourceName),
       ),
     ];
-    for (const other of others) this.k.warn(`short name "${argument}" could also match lower priority resource ${other}`);
+    for (const other of others)
+      this.k.warn(`short name "${argument}" could also match lower priority resource ${other}`);
   }
 
   /** The mapping of an object's apiVersion and kind. */
@@ -159,19 +204,29 @@ export class Discovery {
     const group = slash < 0 ? '' : apiVersion.slice(0, slash);
     const version = slash < 0 ? apiVersion : apiVersion.slice(slash + 1);
     for (const refresh of [false, true]) {
-      const found = (yield* this.resources(refresh)).find((each) => each.group === group && each.version === version && each.kind === kind);
+      const found = (yield* this.resources(refresh)).find(
+        (each) => each.group === group && each.version === version && each.kind === kind,
+      );
       if (found !== undefined) return found;
     }
     return undefined;
   }
 
-  /** Preferred version of group and resource, for commands that need a known kind: undefined when the server has none. */
+  /**
+   * Preferred version of group and resource, for commands that need a known kind: undefined when
+   * the server has none.
+   */
   *byResource(group: string, resource: string): Task<Mapping | undefined> {
-    return (yield* this.resources()).find((each) => each.group === group && each.resource === resource);
+    return (yield* this.resources()).find(
+      (each) => each.group === group && each.resource === resource,
+    );
   }
 }
 
-export function matchResource(resources: readonly Mapping[], argument: string): Mapping | undefined {
+export function matchResource(
+  resources: readonly Mapping[],
+  argument: string,
+): Mapping | undefined {
   const lower = argument.toLowerCase();
   const parts = lower.split('.');
   const name = parts[0] as string;
@@ -184,7 +239,9 @@ export function matchResource(resources: readonly Mapping[], argument: string): 
     // `pods.v1.` and `deployments.v1.apps` name a version, `deployments.apps` a group.
     const version = parts.length >= 3 ? (parts[1] as string) : '';
     const group = parts.slice(2).join('.');
-    const exact = named(resources.filter((each) => each.version === version && each.group === group));
+    const exact = named(
+      resources.filter((each) => each.version === version && each.group === group),
+    );
     if (exact !== undefined) return exact;
     const rest = parts.slice(1).join('.');
     return (

@@ -61,7 +61,11 @@ export function throwAll(errors: readonly unknown[]): void {
 
 /** A network failure, from any transport: it has a code like ECONNREFUSED. */
 export function isNetworkError(error: unknown): error is Error & { readonly code: string } {
-  return error instanceof Error && !(error instanceof ApiError) && typeof (error as { code?: unknown }).code === 'string';
+  return (
+    error instanceof Error &&
+    !(error instanceof ApiError) &&
+    typeof (error as { code?: unknown }).code === 'string'
+  );
 }
 
 /** The same refusal with another message. */
@@ -72,13 +76,15 @@ export function withMessage(error: ApiError, message: string): ApiError {
 /** `error when creating "STDIN": ...`, keeping the refusal's reason. */
 export function addSource(verb: string, source: string, error: unknown): unknown {
   if (source === '') return error;
-  if (error instanceof ApiError) return withMessage(error, `error when ${verb} "${source}": ${error.message}`);
+  if (error instanceof ApiError)
+    return withMessage(error, `error when ${verb} "${source}": ${error.message}`);
   return new CommandError(`error when ${verb} "${source}": ${messageOf(error)}`);
 }
 
 function standardMessage(error: unknown): string | undefined {
   if (error instanceof ApiError) {
-    if (error.status.reason === 'Unauthorized') return `error: You must be logged in to the server (${error.message})`;
+    if (error.status.reason === 'Unauthorized')
+      return `error: You must be logged in to the server (${error.message})`;
     if (error.status.reason !== undefined && error.status.reason !== '')
       return `Error from server (${error.status.reason}): ${error.message}`;
     return `Error from server: ${error.message}`;
@@ -102,32 +108,53 @@ function messageForError(error: unknown): string {
 
 /** The text for standard error (without a final newline), and the exit code. */
 export function explainError(error: unknown): { readonly text: string; readonly code: number } {
-  if (error instanceof ManyErrors && error.errors.length === 1) return explainError(error.errors[0]);
+  if (error instanceof ManyErrors && error.errors.length === 1)
+    return explainError(error.errors[0]);
   if (error instanceof SilentExit) return { text: '', code: error.exitCode };
-  if (error instanceof ManyErrors) return { text: error.errors.map(messageForError).join('\n'), code: 1 };
-  if (error instanceof ApiError && error.status.reason === 'Invalid') return { text: invalidText(error.status), code: 1 };
-  if (error instanceof ConfigError) return { text: `Error in configuration: ${error.message}`, code: 1 };
+  if (error instanceof ManyErrors)
+    return { text: error.errors.map(messageForError).join('\n'), code: 1 };
+  if (error instanceof ApiError && error.status.reason === 'Invalid')
+    return { text: invalidText(error.status), code: 1 };
+  if (error instanceof ConfigError)
+    return { text: `Error in configuration: ${error.message}`, code: 1 };
   if (error instanceof NoResourceMatch) return { text: `error: ${error.message}`, code: 1 };
   const standard = standardMessage(error);
   if (standard !== undefined) return { text: standard, code: 1 };
   const message = messageOf(error);
   const code = error instanceof CommandError ? error.exitCode : 1;
-  return { text: message.startsWith('error: ') || message === '' || error instanceof BareError ? message : `error: ${message}`, code };
+  return {
+    text:
+      message.startsWith('error: ') || message === '' || error instanceof BareError
+        ? message
+        : `error: ${message}`,
+    code,
+  };
 }
 
 function invalidText(status: Status): string {
   const details = status.details;
   let text = 'The request is invalid';
-  if (details === undefined) return status.message === undefined || status.message === '' ? text : `${text}: ${status.message}`;
-  const causes = [...new Set((details.causes ?? []).map((cause) => `${cause.field ?? ''}: ${cause.message ?? ''}`))];
-  if ((details.kind ?? '') !== '' || (details.name ?? '') !== '') text = `The ${details.kind ?? ''} "${details.name ?? ''}" is invalid`;
+  if (details === undefined)
+    return status.message === undefined || status.message === ''
+      ? text
+      : `${text}: ${status.message}`;
+  const causes = [
+    ...new Set(
+      (details.causes ?? []).map((cause) => `${cause.field ?? ''}: ${cause.message ?? ''}`),
+    ),
+  ];
+  if ((details.kind ?? '') !== '' || (details.name ?? '') !== '')
+    text = `The ${details.kind ?? ''} "${details.name ?? ''}" is invalid`;
   else if ((status.message ?? '') !== '' && causes.length === 0) text += `: ${status.message}`;
   if (causes.length === 0) return text;
   if (causes.length === 1) return `${text}: ${causes[0]}`;
   return `${text}: \n${causes.map((cause) => `* ${cause}`).join('\n')}`;
 }
 
-/** Returns the task's error, or null. A spawned task needs this, because an exception would end the process. */
+/**
+ * Returns the task's error, or null. A spawned task needs this, because an exception would end the
+ * process.
+ */
 export function* catchError(task: Task<void>): Task<unknown> {
   try {
     yield* task;

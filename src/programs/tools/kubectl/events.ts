@@ -16,10 +16,18 @@ export interface KubectlReported {
   readonly operation: string;
 }
 
-/** kubectl has read its manifests, and has sent none of them yet. `unreadable` counts those that it could not use. */
+/**
+ * kubectl has read its manifests, and has sent none of them yet. `unreadable` counts those that it
+ * could not use.
+ */
 export interface KubectlLoaded {
   readonly type: 'kubectl.loaded';
-  readonly objects: readonly { readonly kind: string; readonly resource: string; readonly namespace: string; readonly name: string }[];
+  readonly objects: readonly {
+    readonly kind: string;
+    readonly resource: string;
+    readonly namespace: string;
+    readonly name: string;
+  }[];
   readonly unreadable: number;
 }
 

@@ -7,7 +7,10 @@ export const globalFlags: readonly FlagSpec[] = [
   flag.string('as-uid', 'Act as the user with this uid.'),
   flag.array('as-user-extra', 'Act as a user with this extra key=value.'),
   flag.string('cache-dir', "Where to keep the list of the server's resources."),
-  flag.string('certificate-authority', "The file of the authority that signed the server's certificate."),
+  flag.string(
+    'certificate-authority',
+    "The file of the authority that signed the server's certificate.",
+  ),
   flag.string('client-certificate', 'The file of your certificate.'),
   flag.string('client-key', "The file of your certificate's key."),
   flag.string('cluster', 'Use this cluster of the kubeconfig.'),

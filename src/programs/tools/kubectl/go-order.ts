@@ -1,5 +1,5 @@
-// The order in which Go prints the fields of typed objects with -o json: that of their structs. Lists the fields that kubectl itself fills
-// in.
+// The order in which Go prints the fields of typed objects with -o json: that of their structs.
+// Lists the fields that kubectl itself fills in.
 
 const order = [
   'kind',
@@ -123,8 +123,20 @@ export function inStructOrder(value: unknown, parent = ''): unknown {
   if (value === null || typeof value !== 'object') return value;
   const map = value as Readonly<Record<string, unknown>>;
   const isMap =
-    ['labels', 'annotations', 'matchLabels', 'data', 'stringData', 'limits', 'requests', 'hard', 'nodeSelector'].includes(parent) ||
-    (parent === 'selector' && map['matchLabels'] === undefined && map['matchExpressions'] === undefined);
+    [
+      'labels',
+      'annotations',
+      'matchLabels',
+      'data',
+      'stringData',
+      'limits',
+      'requests',
+      'hard',
+      'nodeSelector',
+    ].includes(parent) ||
+    (parent === 'selector' &&
+      map['matchLabels'] === undefined &&
+      map['matchExpressions'] === undefined);
   const keys = Object.keys(map)
     .filter((key) => map[key] !== undefined)
     .sort();

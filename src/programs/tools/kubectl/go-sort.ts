@@ -1,5 +1,5 @@
-// Go's sort.Sort (pattern-defeating quicksort). It is unstable and kubectl's comparisons are inconsistent, so only the same steps give the
-// same order.
+// Go's sort.Sort (pattern-defeating quicksort). It is unstable and kubectl's comparisons are
+// inconsistent, so only the same steps give the same order.
 
 class GoSort<T> {
   constructor(
@@ -59,8 +59,16 @@ class GoSort<T> {
     }
   }
 
-  /** Partitions around the pivot, which is parked at `low`. Returns the start of the right part, and whether nothing moved. */
-  private partition(low: number, high: number, pivot: number, isLeft: (i: number) => boolean): [number, boolean] {
+  /**
+   * Partitions around the pivot, which is parked at `low`. Returns the start of the right part, and
+   * whether nothing moved.
+   */
+  private partition(
+    low: number,
+    high: number,
+    pivot: number,
+    isLeft: (i: number) => boolean,
+  ): [number, boolean] {
     this.swap(low, pivot);
     for (let [i, j, moved] = [low + 1, high - 1, false]; ; [i, j, moved] = [i + 1, j - 1, true]) {
       while (i <= j && isLeft(i)) i++;
@@ -79,7 +87,8 @@ class GoSort<T> {
       if (high - low < 50) return false;
       this.swap(i, i - 1);
       if (i - low >= 2) this.sink(i - 1, 0);
-      for (let j = i + 1; high - i >= 2 && j < high && this.less(j, j - 1); j++) this.swap(j, j - 1);
+      for (let j = i + 1; high - i >= 2 && j < high && this.less(j, j - 1); j++)
+        this.swap(j, j - 1);
     }
     return false;
   }
@@ -88,7 +97,8 @@ class GoSort<T> {
   private pivot(low: number, length: number): [number, number] {
     let swaps = 0;
     const median = (a: number, b: number, c: number): number => {
-      const ordered = (x: number, y: number): [number, number] => (this.less(y, x) ? (swaps++, [y, x]) : [x, y]);
+      const ordered = (x: number, y: number): [number, number] =>
+        this.less(y, x) ? (swaps++, [y, x]) : [x, y];
       [a, b] = ordered(a, b);
       [b, c] = ordered(b, c);
       return ordered(a, b)[1];

@@ -1,4 +1,5 @@
-// The output of `--help`. Its layout is kubectl's; the descriptions of commands and flags are our own.
+// The output of `--help`. Its layout is kubectl's; the descriptions of commands and flags are our
+// own.
 import { ascending } from '#api/meta/order.ts';
 import { type Command } from './command.ts';
 import { rootGroups } from './command-groups.ts';
@@ -8,14 +9,16 @@ import { globalFlags } from './global-flags.ts';
 export function helpText(command: Command, path: string): string {
   if (path === 'kubectl') return rootHelp(command);
   let text = `${command.long ?? `${command.short}.`}\n`;
-  if (command.aliases !== undefined && command.aliases.length > 0) text += `\nAliases:\n${[command.name, ...command.aliases].join(', ')}\n`;
+  if (command.aliases !== undefined && command.aliases.length > 0)
+    text += `\nAliases:\n${[command.name, ...command.aliases].join(', ')}\n`;
   if (command.examples !== undefined) text += `\nExamples:\n${command.examples}\n`;
   const commands = (command.commands ?? []).filter((each) => each.hidden !== true);
   if (commands.length > 0) text += `\nAvailable Commands:\n${list(commands)}`;
   const flags = (command.flags ?? []).filter((each) => each.hidden !== true);
   if (flags.length > 0) text += `\nOptions:\n${flagsText(flags)}\n`;
   text += `${flags.length > 0 ? '' : '\n'}Usage:\n  kubectl ${command.use}\n`;
-  if (commands.length > 0) text += `\nUse "${path} <command> --help" for more information about a given command.`;
+  if (commands.length > 0)
+    text += `\nUse "${path} <command> --help" for more information about a given command.`;
   return `${text}\nUse "kubectl options" for a list of global command-line options (applies to all commands).\n`;
 }
 
@@ -38,7 +41,9 @@ function rootHelp(root: Command): string {
   let text =
     'kubectl controls the Kubernetes cluster manager.\n\n Find more information at: https://kubernetes.io/docs/reference/kubectl/\n';
   for (const [title, names] of rootGroups) {
-    const commands = names.flatMap((name) => root.commands?.filter((each) => each.name === name) ?? []);
+    const commands = names.flatMap(
+      (name) => root.commands?.filter((each) => each.name === name) ?? [],
+    );
     if (commands.length === 0) continue;
     text += `\n${title}:\n${commands.map((each) => `  ${each.name.padEnd(16)}${each.short}\n`).join('')}`;
   }

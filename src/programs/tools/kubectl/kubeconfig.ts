@@ -1,4 +1,5 @@
-// The kubeconfig file: reading it as client-go's clientcmd does, and writing it back for `kubectl config`.
+// The kubeconfig file: reading it as client-go's clientcmd does, and writing it back for
+// `kubectl config`.
 import { ascending } from '#api/meta/order.ts';
 import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
 import { packageVersion } from '#images/releases.ts';
@@ -55,27 +56,37 @@ export interface Target {
 }
 
 /** With `editing`, a missing file counts as empty. */
-export function readKubeconfig(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFlags, editing = false): KubeconfigFile {
+export function readKubeconfig(
+  host: Pick<Host, 'env' | 'disk'>,
+  flags: ParsedFlags,
+  editing = false,
+): KubeconfigFile {
   const explicit = flags.changed('kubeconfig') && flags.string('kubeconfig') !== '';
   const fromEnv = (host.env['KUBECONFIG'] ?? '').split(':').filter((each) => each !== '');
-  const defaultPaths = fromEnv.length > 0 ? [...new Set(fromEnv)] : [`${host.env['HOME'] ?? '/root'}/.kube/config`];
+  const defaultPaths =
+    fromEnv.length > 0 ? [...new Set(fromEnv)] : [`${host.env['HOME'] ?? '/root'}/.kube/config`];
   const paths = explicit ? [flags.string('kubeconfig')] : defaultPaths;
   const sources: { path: string; document: Fields }[] = [];
   for (const path of paths) {
     const text = host.disk.readText(absolutePath(host, path));
     if (text !== undefined) sources.push({ path, document: parseKubeconfig(path, text) });
-    else if (explicit && !editing) throw new CommandError(`stat ${path}: no such file or directory`);
+    else if (explicit && !editing)
+      throw new CommandError(`stat ${path}: no such file or directory`);
   }
   return {
     path: sources[0]?.path ?? (paths[paths.length - 1] as string),
     explicit,
     exists: sources.length > 0,
-    document: sources.length === 1 ? (sources[0] as { document: Fields }).document : merged(sources.map((each) => each.document)),
+    document:
+      sources.length === 1
+        ? (sources[0] as { document: Fields }).document
+        : merged(sources.map((each) => each.document)),
     sources,
   };
 }
 
-const absolutePath = (host: Pick<Host, 'env'>, path: string): string => (path.startsWith('/') ? path : `${host.env['PWD'] ?? ''}/${path}`);
+const absolutePath = (host: Pick<Host, 'env'>, path: string): string =>
+  path.startsWith('/') ? path : `${host.env['PWD'] ?? ''}/${path}`;
 
 function parseKubeconfig(path: string, text: string): Fields {
   try {
@@ -87,14 +98,18 @@ function parseKubeconfig(path: string, text: string): Fields {
         `error loading config file "${path}": couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonType} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
       );
     }
-    const { apiVersion = 'v1', users } = value as { readonly apiVersion?: unknown; readonly users?: unknown };
+    const { apiVersion = 'v1', users } = value as {
+      readonly apiVersion?: unknown;
+      readonly users?: unknown;
+    };
     if (apiVersion !== 'v1')
       throw new CommandError(
         `error loading config file "${path}": no kind "Config" is registered for version "${String(apiVersion)}" in scheme "k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50"`,
       );
     return Array.isArray(users) ? { ...value, users: users.map(withExecMode) } : value;
   } catch (error) {
-    if (error instanceof YamlError) throw new CommandError(`error loading config file "${path}": ${error.message}`);
+    if (error instanceof YamlError)
+      throw new CommandError(`error loading config file "${path}": ${error.message}`);
     throw error;
   }
 }
@@ -106,9 +121,14 @@ export interface ExecPlugin extends Fields {
 }
 
 /** Old versions of exec plugins may read from the terminal where there is one. */
-function withExecMode(entry: { readonly user?: { readonly exec?: ExecPlugin | null } } | null): unknown {
+function withExecMode(
+  entry: { readonly user?: { readonly exec?: ExecPlugin | null } } | null,
+): unknown {
   const exec = entry?.user?.exec;
-  return exec === undefined || exec === null || (exec.interactiveMode ?? '') !== '' || !/\/v1(alpha1|beta1)$/.test(exec.apiVersion ?? '')
+  return exec === undefined ||
+    exec === null ||
+    (exec.interactiveMode ?? '') !== '' ||
+    !/\/v1(alpha1|beta1)$/.test(exec.apiVersion ?? '')
     ? entry
     : { ...entry, user: { ...entry?.user, exec: { ...exec, interactiveMode: 'IfAvailable' } } };
 }
@@ -120,21 +140,29 @@ function merged(documents: readonly Fields[]): Fields {
   const result: Record<string, unknown> = {};
   for (const document of documents)
     for (const [key, value] of Object.entries(document))
-      if (!Object.hasOwn(result, key) || result[key] === '' || result[key] === null) result[key] = value;
+      if (!Object.hasOwn(result, key) || result[key] === '' || result[key] === null)
+        result[key] = value;
   for (const list of lists) {
     const found = new Map<unknown, Fields>();
     for (const document of documents)
-      for (const entry of entriesOf(document, list)) if (!found.has(entry['name'])) found.set(entry['name'], entry);
+      for (const entry of entriesOf(document, list))
+        if (!found.has(entry['name'])) found.set(entry['name'], entry);
     if (found.size > 0) result[list] = [...found.values()];
   }
   return result;
 }
 
 const originOf = (file: KubeconfigFile, list: List, name: unknown): string =>
-  file.sources.find(({ document }) => entriesOf(document, list).some((entry) => entry['name'] === name))?.path ?? file.path;
+  file.sources.find(({ document }) =>
+    entriesOf(document, list).some((entry) => entry['name'] === name),
+  )?.path ?? file.path;
 
 /** Writes each changed entry to the file that it came from (clientcmd's ModifyConfig). */
-export function writeKubeconfig(host: Pick<Host, 'env' | 'disk'>, file: KubeconfigFile, after: Fields): void {
+export function writeKubeconfig(
+  host: Pick<Host, 'env' | 'disk'>,
+  file: KubeconfigFile,
+  after: Fields,
+): void {
   const texts = new Map(file.sources.map((each) => [each.path, each.document]));
   const touched = new Set<string>();
   const change = (path: string, fields: Fields): void => {
@@ -144,9 +172,14 @@ export function writeKubeconfig(host: Pick<Host, 'env' | 'disk'>, file: Kubeconf
   const differs = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
   const current = (document: Fields | undefined): unknown => document?.['current-context'] ?? '';
   if (current(file.document) !== current(after))
-    change(current(after) === '' ? (file.sources.find(({ document }) => current(document) !== '')?.path ?? file.path) : file.path, {
-      'current-context': current(after),
-    });
+    change(
+      current(after) === ''
+        ? (file.sources.find(({ document }) => current(document) !== '')?.path ?? file.path)
+        : file.path,
+      {
+        'current-context': current(after),
+      },
+    );
   for (const key of ['preferences', 'extensions', 'kind', 'apiVersion'])
     if (differs(file.document[key], after[key])) change(file.path, { [key]: after[key] });
   for (const list of lists) {
@@ -166,10 +199,13 @@ export function writeKubeconfig(host: Pick<Host, 'env' | 'disk'>, file: Kubeconf
     for (const { name } of old as readonly { readonly name?: unknown }[]) {
       if (next.some((each) => each['name'] === name)) continue;
       const path = originOf(file, list, name);
-      change(path, { [list]: entriesOf(texts.get(path) ?? {}, list).filter((each) => each['name'] !== name) });
+      change(path, {
+        [list]: entriesOf(texts.get(path) ?? {}, list).filter((each) => each['name'] !== name),
+      });
     }
   }
-  for (const path of touched) host.disk.write(absolutePath(host, path), printYaml(canonical(texts.get(path) ?? {})));
+  for (const path of touched)
+    host.disk.write(absolutePath(host, path), printYaml(canonical(texts.get(path) ?? {})));
 }
 
 const orders: Readonly<Record<List, readonly string[]>> = {
@@ -203,18 +239,33 @@ const orders: Readonly<Record<List, readonly string[]>> = {
 /** Fields that are written even when empty. */
 const alwaysWritten = new Set(['server', 'cluster', 'user']);
 
-/** The document as Go writes it: entries sorted by name, fields in struct order, and empty optional fields omitted. */
+/**
+ * The document as Go writes it: entries sorted by name, fields in struct order, and empty optional
+ * fields omitted.
+ */
 export function canonical(document: Fields): Fields {
-  const { apiVersion: _a, kind: _k, preferences, clusters: _c, users: _u, contexts: _x, 'current-context': current, ...rest } = document;
+  const {
+    apiVersion: _a,
+    kind: _k,
+    preferences,
+    clusters: _c,
+    users: _u,
+    contexts: _x,
+    'current-context': current,
+    ...rest
+  } = document;
   const written = (list: List): unknown => {
-    const entries = [...entriesOf(document, list)].sort((a, b) => ascending(text(a['name']), text(b['name'])));
+    const entries = [...entriesOf(document, list)].sort((a, b) =>
+      ascending(text(a['name']), text(b['name'])),
+    );
     if (entries.length === 0) return null;
     return entries.map((entry) => {
       const from = (entry[innerOf[list]] ?? {}) as Fields;
       const fields: Record<string, unknown> = {};
       for (const field of [...orders[list], ...Object.keys(from)]) {
         const value = from[field];
-        if (value !== '' && value !== false && value !== null && value !== undefined) fields[field] = value;
+        if (value !== '' && value !== false && value !== null && value !== undefined)
+          fields[field] = value;
         else if (alwaysWritten.has(field) && orders[list].includes(field)) fields[field] = '';
       }
       return { name: entry['name'], [innerOf[list]]: fields };
@@ -239,7 +290,8 @@ export function entryOf(document: Fields, list: List, name: string): Fields | un
   return found === undefined ? undefined : ((found[innerOf[list]] ?? {}) as Fields);
 }
 
-export const namesOf = (document: Fields, list: List): string[] => entriesOf(document, list).map((entry) => String(entry['name'] ?? ''));
+export const namesOf = (document: Fields, list: List): string[] =>
+  entriesOf(document, list).map((entry) => String(entry['name'] ?? ''));
 
 /** The folder against which an entry's relative paths resolve, with a trailing slash. */
 export function folderOf(file: KubeconfigFile, list: List, name: string): string {
@@ -251,11 +303,13 @@ const text = (value: unknown): string => (typeof value === 'string' ? value : ''
 
 export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFlags): Target {
   const file = readKubeconfig(host, flags);
-  const given = (name: string): string => flags.global(globalFlags.find((each) => each.name === name));
+  const given = (name: string): string =>
+    flags.global(globalFlags.find((each) => each.name === name));
   const document = file.document;
   const contextName = given('context') || text(document['current-context']);
   const context = entryOf(document, 'contexts', contextName);
-  if (context === undefined && contextName !== '') throw new ConfigError(`context was not found for specified context: ${contextName}`);
+  if (context === undefined && contextName !== '')
+    throw new ConfigError(`context was not found for specified context: ${contextName}`);
   const clusterName = given('cluster') || text(context?.['cluster']);
   const userName = given('user') || text(context?.['user']);
   const cluster = entryOf(document, 'clusters', clusterName) ?? {};
@@ -273,36 +327,57 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
     const full =
       name.startsWith('/') || fromFlag !== ''
         ? name
-        : (owner === cluster ? folderOf(file, 'clusters', clusterName) : folderOf(file, 'users', userName)) + name;
+        : (owner === cluster
+            ? folderOf(file, 'clusters', clusterName)
+            : folderOf(file, 'users', userName)) + name;
     const content = host.disk.readText(full);
     if (content === undefined)
-      throw new CommandError(`unable to read ${field} ${full} for ${userName} due to open ${full}: no such file or directory`);
+      throw new CommandError(
+        `unable to read ${field} ${full} for ${userName} due to open ${full}: no such file or directory`,
+      );
     return content;
   };
   const authority = pem(cluster, 'certificate-authority', 'certificate-authority');
   const certificate = pem(user, 'client-certificate', 'client-certificate');
   const key = pem(user, 'client-key', 'client-key');
   const pod = inClusterTarget(host);
-  // The pod's token is never sent to a server that a flag or a kubeconfig names. Its namespace is the default even then.
+  // The pod's token is never sent to a server that a flag or a kubeconfig names. Its namespace is
+  // the default even then.
   const namedServer = given('server') || text(cluster['server']);
   const namedNamespace = given('namespace') || text(context?.['namespace']);
   const inPod = namedServer === '' ? pod : undefined;
   const token = given('token') || text(user['token']);
   const asUser = given('as') || text(user['as']);
-  const asGroups = nonEmpty(flags.list('as-group')) ?? (Array.isArray(user['as-groups']) ? (user['as-groups'] as string[]) : []);
+  const asGroups =
+    nonEmpty(flags.list('as-group')) ??
+    (Array.isArray(user['as-groups']) ? (user['as-groups'] as string[]) : []);
   const extra: Record<string, string[]> = {};
-  for (const pair of flags.list('as-user-extra')) (extra[pair.slice(0, pair.indexOf('='))] ??= []).push(pair.slice(pair.indexOf('=') + 1));
-  if (asUser === '' && (asGroups.length > 0 || flags.string('as-uid') !== '' || Object.keys(extra).length > 0))
-    throw new CommandError(`requesting uid, groups or user-extra for ${userName} without impersonating a user`);
+  for (const pair of flags.list('as-user-extra'))
+    (extra[pair.slice(0, pair.indexOf('='))] ??= []).push(pair.slice(pair.indexOf('=') + 1));
+  if (
+    asUser === '' &&
+    (asGroups.length > 0 || flags.string('as-uid') !== '' || Object.keys(extra).length > 0)
+  )
+    throw new CommandError(
+      `requesting uid, groups or user-extra for ${userName} without impersonating a user`,
+    );
   const server = namedServer || inPod?.server || 'http://localhost:8080';
   const authorityText = authority ?? inPod?.authority;
   const podToken = inPod === undefined ? {} : { tokenFile: inPod.tokenFile };
   const username = given('username') || text(user['username']);
-  const basicAuth = username === '' ? {} : { username, password: given('password') || text(user['password']) };
-  const bearer = token === '' ? { ...podToken, ...omitEmpty({ tokenFile: text(user['tokenFile']) }) } : { token };
+  const basicAuth =
+    username === '' ? {} : { username, password: given('password') || text(user['password']) };
+  const bearer =
+    token === ''
+      ? { ...podToken, ...omitEmpty({ tokenFile: text(user['tokenFile']) }) }
+      : { token };
   return {
     server: (/^https?:\/\//.test(server) ? server : `http://${server}`).replace(/\/+$/, ''),
-    ...definedFields({ certificateAuthority: authorityText, clientCertificate: certificate, clientKey: key }),
+    ...definedFields({
+      certificateAuthority: authorityText,
+      clientCertificate: certificate,
+      clientKey: key,
+    }),
     insecure: flags.changed('insecure-skip-tls-verify')
       ? flags.bool('insecure-skip-tls-verify')
       : cluster['insecure-skip-tls-verify'] === true,
@@ -310,25 +385,43 @@ export function resolveTarget(host: Pick<Host, 'env' | 'disk'>, flags: ParsedFla
     ...basicAuth,
     ...omitEmpty({
       tlsServerName: given('tls-server-name') || text(cluster['tls-server-name']),
-      impersonate: asUser !== '' && { user: asUser, groups: asGroups, ...omitEmpty({ uid: flags.string('as-uid') }), extra },
+      impersonate: asUser !== '' && {
+        user: asUser,
+        groups: asGroups,
+        ...omitEmpty({ uid: flags.string('as-uid') }),
+        extra,
+      },
     }),
     namespace: namedNamespace || pod?.namespace || 'default',
-    ...definedFields({ inCluster: pod && { namespace: namedNamespace === '', configuration: inPod !== undefined } }),
+    ...definedFields({
+      inCluster: pod && { namespace: namedNamespace === '', configuration: inPod !== undefined },
+    }),
     namespaceGiven: given('namespace') !== '',
     userAgent: `kubectl/${packageVersion(host.disk, 'kubectl')} (linux/amd64) kubernetes/terrarium`,
   };
 }
 
-function inClusterTarget(
-  host: Pick<Host, 'env' | 'disk'>,
-): { readonly server: string; readonly authority: string; readonly tokenFile: string; readonly namespace: string } | undefined {
+function inClusterTarget(host: Pick<Host, 'env' | 'disk'>):
+  | {
+      readonly server: string;
+      readonly authority: string;
+      readonly tokenFile: string;
+      readonly namespace: string;
+    }
+  | undefined {
   const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
   const address = host.env['KUBERNETES_SERVICE_HOST'];
-  if (!address || !host.env['KUBERNETES_SERVICE_PORT'] || host.disk.readText(`${folder}/token`) === undefined) return undefined;
+  if (
+    !address ||
+    !host.env['KUBERNETES_SERVICE_PORT'] ||
+    host.disk.readText(`${folder}/token`) === undefined
+  )
+    return undefined;
   return {
     server: `https://${address}:${host.env['KUBERNETES_SERVICE_PORT']}`,
     authority: host.disk.readText(`${folder}/ca.crt`) ?? '',
     tokenFile: `${folder}/token`,
-    namespace: host.env['POD_NAMESPACE'] || host.disk.readText(`${folder}/namespace`)?.trim() || 'default',
+    namespace:
+      host.env['POD_NAMESPACE'] || host.disk.readText(`${folder}/namespace`)?.trim() || 'default',
   };
 }

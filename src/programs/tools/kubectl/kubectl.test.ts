@@ -20,7 +20,17 @@ const specs = [
 
 describe('flags', () => {
   it('reads long, short and joined ones, and what stands behind --', () => {
-    const flags = parseFlags(specs, ['a', '-oyaml', '--replicas=3', '-A', '--from', 'x,y', 'b', '--', '-c']);
+    const flags = parseFlags(specs, [
+      'a',
+      '-oyaml',
+      '--replicas=3',
+      '-A',
+      '--from',
+      'x,y',
+      'b',
+      '--',
+      '-c',
+    ]);
     expect([
       flags.string('output'),
       flags.int('replicas'),
@@ -34,8 +44,14 @@ describe('flags', () => {
     [['--foo'], 'unknown flag: --foo'],
     [['-x'], "unknown shorthand flag: 'x' in -x"],
     [['-o'], "flag needs an argument: 'o' in -o"],
-    [['--replicas=abc'], 'invalid argument "abc" for "--replicas" flag: strconv.ParseInt: parsing "abc": invalid syntax'],
-    [['-A=x'], 'invalid argument "x" for "-A, --all" flag: strconv.ParseBool: parsing "x": invalid syntax'],
+    [
+      ['--replicas=abc'],
+      'invalid argument "abc" for "--replicas" flag: strconv.ParseInt: parsing "abc": invalid syntax',
+    ],
+    [
+      ['-A=x'],
+      'invalid argument "x" for "-A, --all" flag: strconv.ParseBool: parsing "x": invalid syntax',
+    ],
   ])('refuses %j', (words, message) => {
     expect(() => parseFlags(specs, words)).toThrow(FlagError);
     expect(() => parseFlags(specs, words)).toThrow(expect.objectContaining({ message }));
@@ -71,7 +87,10 @@ describe('refusals', () => {
       details: { kind: 'Pod', name: 'x', causes: causes as never },
     });
   it.each([
-    [invalid([{ field: 'spec', message: 'Required value' }]), 'The Pod "x" is invalid: spec: Required value'],
+    [
+      invalid([{ field: 'spec', message: 'Required value' }]),
+      'The Pod "x" is invalid: spec: Required value',
+    ],
     [
       invalid([
         { field: 'a', message: '1' },
@@ -92,13 +111,21 @@ describe('refusals', () => {
       'Error from server (NotFound): pods "x" not found',
     ],
     [
-      Object.assign(new Error('Get "https://1.2.3.4:6443/api": dial tcp 1.2.3.4:6443: connect: connection refused'), {
-        code: 'ECONNREFUSED',
-      }),
+      Object.assign(
+        new Error(
+          'Get "https://1.2.3.4:6443/api": dial tcp 1.2.3.4:6443: connect: connection refused',
+        ),
+        {
+          code: 'ECONNREFUSED',
+        },
+      ),
       'The connection to the server 1.2.3.4:6443 was refused - did you specify the right host or port?',
     ],
     [
-      Object.assign(new Error('Get "https://1.2.3.4:6443/api": dial tcp 1.2.3.4:6443: i/o timeout'), { code: 'ETIMEDOUT' }),
+      Object.assign(
+        new Error('Get "https://1.2.3.4:6443/api": dial tcp 1.2.3.4:6443: i/o timeout'),
+        { code: 'ETIMEDOUT' },
+      ),
       'Unable to connect to the server: dial tcp 1.2.3.4:6443: i/o timeout',
     ],
   ])('%#', (error, text) => {
@@ -107,7 +134,12 @@ describe('refusals', () => {
 });
 
 describe('resources', () => {
-  const mapping = (group: string, resource: string, kind: string, shortNames: string[] = []): Mapping => ({
+  const mapping = (
+    group: string,
+    resource: string,
+    kind: string,
+    shortNames: string[] = [],
+  ): Mapping => ({
     group,
     version: 'v1',
     resource,
@@ -148,10 +180,18 @@ describe('diff', () => {
 
 describe('secrets in a diff', () => {
   it('are masked, and changes are still marked', () => {
-    expect(masked({ before: { data: { a: 'MQ==', b: 'Mg==', c: 'Mw==' } }, after: { data: { a: 'MQ==', b: 'NA==' } } })).toEqual({
+    expect(
+      masked({
+        before: { data: { a: 'MQ==', b: 'Mg==', c: 'Mw==' } },
+        after: { data: { a: 'MQ==', b: 'NA==' } },
+      }),
+    ).toEqual({
       before: { data: { a: '***', b: '*** (before)', c: '***' } },
       after: { data: { a: '***', b: '*** (after)' } },
     });
-    expect(masked({ before: undefined, after: { data: { a: 'MQ==' } } })).toEqual({ before: null, after: { data: { a: '***' } } });
+    expect(masked({ before: undefined, after: { data: { a: 'MQ==' } } })).toEqual({
+      before: null,
+      after: { data: { a: '***' } },
+    });
   });
 });

@@ -1,4 +1,5 @@
-// One run of kubectl: its flags, its connection, its discovery, its output. Every command gets one of these and nothing else.
+// One run of kubectl: its flags, its connection, its discovery, its output. Every command gets one
+// of these and nothing else.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { ApiError } from '#client/api-error.ts';
@@ -21,28 +22,51 @@ export type Connect = (host: Host, target: Target) => ApiClient;
 /** A terminal that supports raw mode, in which the remote side echoes and edits the input. */
 export interface Terminal {
   readonly isInput: boolean;
-  /** Enters raw mode until the returned function is called. Calls `resized` now and on each size change. */
+  /**
+   * Enters raw mode until the returned function is called. Calls `resized` now and on each size
+   * change.
+   */
   raw(resized: (width: number, height: number) => void): () => void;
 }
 
 /** Optional capabilities of the host, such as an editor or internet access. */
 export interface HostCapabilities {
   /** Lets the user edit a text. Returns the saved text, or undefined if the editor failed. */
-  readonly edit?: (text: string, about: { readonly command: string; readonly what: string }) => Task<string | undefined>;
+  readonly edit?: (
+    text: string,
+    about: { readonly command: string; readonly what: string },
+  ) => Task<string | undefined>;
   /** The user's terminal. Without one, it is absent or has no input. */
   readonly terminal?: Terminal;
-  /** Serves `kubectl proxy` on real sockets for ever, and passes the address to `listening`. Throws CommandError if it cannot listen. */
-  readonly serveProxy?: (target: Target, plan: ProxyPlan, listening: (where: string) => void) => Task<void>;
+  /**
+   * Serves `kubectl proxy` on real sockets for ever, and passes the address to `listening`. Throws
+   * CommandError if it cannot listen.
+   */
+  readonly serveProxy?: (
+    target: Target,
+    plan: ProxyPlan,
+    listening: (where: string) => void,
+  ) => Task<void>;
   /** Makes a folder and those above it, on a disk that knows folders. */
   readonly makeFolder?: (path: string) => void;
   /** `plugin list` of a PATH. */
   readonly listPlugins?: (
     path: string,
     nameOnly: boolean,
-  ) => { readonly lines: readonly string[]; readonly problems: readonly string[]; readonly failed: boolean };
-  /** Runs the plugin that the arguments name and returns its exit code; undefined if there is no such plugin. */
+  ) => {
+    readonly lines: readonly string[];
+    readonly problems: readonly string[];
+    readonly failed: boolean;
+  };
+  /**
+   * Runs the plugin that the arguments name and returns its exit code; undefined if there is no
+   * such plugin.
+   */
   readonly runPlugin?: (path: string, words: readonly string[]) => Task<number | undefined>;
-  /** Runs a program (`diff -u -N` for '') on two folders with these files: its exit status; undefined when it does not start. */
+  /**
+   * Runs a program (`diff -u -N` for '') on two folders with these files: its exit status;
+   * undefined when it does not start.
+   */
   readonly compare?: (
     files: readonly { readonly name: string; readonly before: string; readonly after: string }[],
     program: string,
@@ -89,18 +113,27 @@ export class Kubectl {
     this.err(`Warning: ${text}`);
   }
 
-  /** A line of the log that Go programs keep on standard error: severity, date, time, process, source. */
+  /**
+   * A line of the log that Go programs keep on standard error: severity, date, time, process,
+   * source.
+   */
   klog(severity: 'I' | 'W', text: string): void {
-    const [date = '', time = ''] = formatMicroTime(this.host.clock.wallMs()).replace('Z', '').split('T');
-    this.err(`${severity}${date.slice(5).replace('-', '')} ${time} ${String(this.host.pid).padStart(7)} ${text}`);
+    const [date = '', time = ''] = formatMicroTime(this.host.clock.wallMs())
+      .replace('Z', '')
+      .split('T');
+    this.err(
+      `${severity}${date.slice(5).replace('-', '')} ${time} ${String(this.host.pid).padStart(7)} ${text}`,
+    );
   }
 
   get target(): Target {
     if (this.found !== undefined) return this.found;
     this.found = resolveTarget(this.host, this.flags);
     const logged = this.flags.int('v') >= 4 ? this.found.inCluster : undefined;
-    if (logged?.namespace) this.klog('I', 'merged_client_builder.go:163] Using in-cluster namespace');
-    if (logged?.configuration) this.klog('I', 'merged_client_builder.go:121] Using in-cluster configuration');
+    if (logged?.namespace)
+      this.klog('I', 'merged_client_builder.go:163] Using in-cluster namespace');
+    if (logged?.configuration)
+      this.klog('I', 'merged_client_builder.go:121] Using in-cluster configuration');
     return this.found;
   }
   get namespace(): string {
@@ -137,7 +170,11 @@ export class Kubectl {
     const timeoutMs = this.timeoutMs;
     const startedMs = this.host.clock.nowMs();
     try {
-      const response = yield* api.raw(method, full, definedFields({ body: extras.body, headers: extras.headers, timeoutMs }));
+      const response = yield* api.raw(
+        method,
+        full,
+        definedFields({ body: extras.body, headers: extras.headers, timeoutMs }),
+      );
       this.logRequest(method, full, response.status, startedMs);
       this.readWarnings(response.headers);
       return response;
@@ -152,7 +189,13 @@ export class Kubectl {
     return (yield* this.request(method, path, extras)).body as T;
   }
 
-  *stream(method: string, path: string, query: Query = {}, body?: unknown, headers?: Readonly<Record<string, string>>): Task<ApiStream> {
+  *stream(
+    method: string,
+    path: string,
+    query: Query = {},
+    body?: unknown,
+    headers?: Readonly<Record<string, string>>,
+  ): Task<ApiStream> {
     const full = withQuery(path, query);
     const api = this.api;
     this.emit(method, full);
@@ -164,19 +207,25 @@ export class Kubectl {
       return stream;
     } catch (error) {
       // client-go wraps a failed upgrade, so kubectl prints it like any other error.
-      if (error instanceof ApiError && error.message.includes('unable to upgrade connection')) throw new CommandError(error.message);
+      if (error instanceof ApiError && error.message.includes('unable to upgrade connection'))
+        throw new CommandError(error.message);
       throw error instanceof ApiError ? asClientGo(error) : error;
     }
   }
 
-  /** With --record: the annotation that has this command line as the change cause (cli-runtime's ChangeCauseRecorder). */
+  /**
+   * With --record: the annotation that has this command line as the change cause (cli-runtime's
+   * ChangeCauseRecorder).
+   */
   get changeCause(): Readonly<Record<string, string>> | undefined {
     if (!this.flags.has('record') || !this.flags.bool('record')) return undefined;
     const secret = ['token', 'password'];
     const line = [
       this.commandPath,
       ...this.flags.args,
-      ...this.flags.given.map(([name, value]) => `--${name}=${secret.includes(name) ? 'CLASSIFIED' : value}`),
+      ...this.flags.given.map(
+        ([name, value]) => `--${name}=${secret.includes(name) ? 'CLASSIFIED' : value}`,
+      ),
     ].join(' ');
     return { 'kubernetes.io/change-cause': line };
   }
@@ -185,7 +234,13 @@ export class Kubectl {
   recorded<T extends ApiObject>(object: T): T {
     const { changeCause } = this;
     if (changeCause === undefined) return object;
-    return { ...object, metadata: { ...object.metadata, annotations: { ...object.metadata?.annotations, ...changeCause } } };
+    return {
+      ...object,
+      metadata: {
+        ...object.metadata,
+        annotations: { ...object.metadata?.annotations, ...changeCause },
+      },
+    };
   }
 
   /** Prints what became of the object `kind/name`. */
@@ -198,21 +253,31 @@ export class Kubectl {
     this.host.trace.emit<KubectlEvent>({ type: 'kubectl.request', verb, path });
   }
 
-  private logRequest(method: string, path: string, status: number | undefined, startedMs: number): void {
+  private logRequest(
+    method: string,
+    path: string,
+    status: number | undefined,
+    startedMs: number,
+  ): void {
     if (this.flags.int('v') < 6) return;
     const tookMs = Math.round(this.host.clock.nowMs() - startedMs);
     const request = `verb="${method}" url="${this.target.server}${path}"`;
     const outcome = `status="${status === undefined ? '' : statusText(status)}" milliseconds=${tookMs}`;
-    if (this.flags.int('v') === 6) return this.klog('I', `round_trippers.go:632] "Response" ${request} ${outcome}`);
+    if (this.flags.int('v') === 6)
+      return this.klog('I', `round_trippers.go:632] "Response" ${request} ${outcome}`);
     this.klog('I', `round_trippers.go:527] "Request" ${request}`);
     this.klog('I', `round_trippers.go:632] "Response" ${outcome}`);
-    if (this.flags.int('v') > 7) this.warnOnce(notSimulated('the headers and bodies in this log', 'kubectl get --raw prints a body.'));
+    if (this.flags.int('v') > 7)
+      this.warnOnce(
+        notSimulated('the headers and bodies in this log', 'kubectl get --raw prints a body.'),
+      );
   }
 
   private readWarnings(headers: Readonly<Record<string, string>>): void {
     const text = headers['warning'];
     if (text === undefined) return;
-    for (const match of text.matchAll(/\d{3} \S+ "((?:\\.|[^"\\])*)"/g)) this.warnOnce((match[1] as string).replace(/\\(.)/g, '$1'));
+    for (const match of text.matchAll(/\d{3} \S+ "((?:\\.|[^"\\])*)"/g))
+      this.warnOnce((match[1] as string).replace(/\\(.)/g, '$1'));
   }
 
   private warnOnce(warning: string): void {
@@ -222,8 +287,12 @@ export class Kubectl {
 
   /** `/api/v1/namespaces/default/pods/web` */
   path(mapping: Mapping, namespace = '', name = '', subresource = ''): string {
-    let path = mapping.group === '' ? `/api/${mapping.version}` : `/apis/${mapping.group}/${mapping.version}`;
-    if (mapping.namespaced && namespace !== '') path += `/namespaces/${encodeURIComponent(namespace)}`;
+    let path =
+      mapping.group === ''
+        ? `/api/${mapping.version}`
+        : `/apis/${mapping.group}/${mapping.version}`;
+    if (mapping.namespaced && namespace !== '')
+      path += `/namespaces/${encodeURIComponent(namespace)}`;
     path += `/${mapping.resource}`;
     if (name !== '') path += `/${encodeURIComponent(name)}`;
     if (subresource !== '') path += `/${subresource}`;
@@ -231,7 +300,13 @@ export class Kubectl {
   }
 
   /** A built-in kind's mapping without asking the server. */
-  static mapping(group: string, version: string, resource: string, kind: string, namespaced = true): Mapping {
+  static mapping(
+    group: string,
+    version: string,
+    resource: string,
+    kind: string,
+    namespaced = true,
+  ): Mapping {
     return {
       group,
       version,
@@ -250,7 +325,11 @@ export class Kubectl {
 /** client-go has its own messages for an error response without a Status body. */
 function asClientGo(error: ApiError): ApiError {
   if (error.code === 404 && /^404 page not found$/.test(error.message)) {
-    return new ApiError({ ...error.status, reason: 'NotFound', message: 'the server could not find the requested resource' });
+    return new ApiError({
+      ...error.status,
+      reason: 'NotFound',
+      message: 'the server could not find the requested resource',
+    });
   }
   return error;
 }

@@ -11,16 +11,31 @@ import { runKubectl } from './run.ts';
 
 /** Over the simulated network. */
 function connectInWorld(host: Host, target: Target): ApiClient {
-  const certificate = target.clientCertificate === undefined ? undefined : decodeCertificates(target.clientCertificate)[0];
-  const privateKey = target.clientKey === undefined ? undefined : decodePrivateKey(target.clientKey);
+  const certificate =
+    target.clientCertificate === undefined
+      ? undefined
+      : decodeCertificates(target.clientCertificate)[0];
+  const privateKey =
+    target.clientKey === undefined ? undefined : decodePrivateKey(target.clientKey);
   if (target.clientCertificate !== undefined && certificate === undefined)
     throw new CommandError('tls: failed to find any PEM data in certificate input');
-  if (target.clientKey !== undefined && privateKey === undefined) throw new CommandError('tls: failed to find any PEM data in key input');
+  if (target.clientKey !== undefined && privateKey === undefined)
+    throw new CommandError('tls: failed to find any PEM data in key input');
   const trust = target.insecure ? undefined : decodeCertificates(target.certificateAuthority ?? '');
   return createApiClient(host, {
     server: target.server,
-    tls: definedFields({ own: certificate === undefined || privateKey === undefined ? undefined : { certificate, privateKey }, trust }),
-    ...definedFields({ token: target.token, tokenFile: target.tokenFile, impersonate: target.impersonate }),
+    tls: definedFields({
+      own:
+        certificate === undefined || privateKey === undefined
+          ? undefined
+          : { certificate, privateKey },
+      trust,
+    }),
+    ...definedFields({
+      token: target.token,
+      tokenFile: target.tokenFile,
+      impersonate: target.impersonate,
+    }),
     userAgent: target.userAgent,
   });
 }
@@ -29,7 +44,8 @@ export const kubectl: Program = {
   name: 'kubectl',
   *main(host, args) {
     return yield* runKubectl(host, args, connectInWorld, {
-      edit: (text, { what, command }) => editText(host, { what, text, keys: command.includes('nano') ? 'nano' : 'vi' }),
+      edit: (text, { what, command }) =>
+        editText(host, { what, text, keys: command.includes('nano') ? 'nano' : 'vi' }),
     });
   },
 };

@@ -23,7 +23,9 @@ export interface FileOptions {
   readonly filenames: readonly string[];
   readonly kustomize?: string;
   readonly recursive?: boolean;
-  /** Checks apiVersion and kind first, as `--validate=strict` does, and reads the server's schema. */
+  /**
+   * Checks apiVersion and kind first, as `--validate=strict` does, and reads the server's schema.
+   */
   readonly validate?: 'strict' | 'warn' | 'ignore';
   /** Without a server (--local): mappings are guessed. */
   readonly local?: boolean;
@@ -40,14 +42,22 @@ export function filesGiven(k: Kubectl): boolean {
   return k.flags.list('filename').length > 0 || k.flags.string('kustomize') !== '';
 }
 
-/** Objects from -f and -k. Problems are collected, so that good objects of the same stream are still acted on. */
-export function* readFiles(k: Kubectl, options: FileOptions): Task<{ readonly infos: Info[]; readonly errors: unknown[] }> {
+/**
+ * Objects from -f and -k. Problems are collected, so that good objects of the same stream are still
+ * acted on.
+ */
+export function* readFiles(
+  k: Kubectl,
+  options: FileOptions,
+): Task<{ readonly infos: Info[]; readonly errors: unknown[] }> {
   const infos: Info[] = [];
   const errors: unknown[] = [];
   const raws: Raw[] = [];
   if (options.kustomize !== undefined && options.kustomize !== '') {
-    if (options.filenames.length > 0) throw new CommandError('only one of -f or -k can be specified');
-    for (const value of kustomizationOf(k, options.kustomize)) raws.push({ source: options.kustomize, value: asJson(value) });
+    if (options.filenames.length > 0)
+      throw new CommandError('only one of -f or -k can be specified');
+    for (const value of kustomizationOf(k, options.kustomize))
+      raws.push({ source: options.kustomize, value: asJson(value) });
   }
   const isUrl = (name: string): boolean => /^https?:\/\//.test(name);
   const paths = new Map<string, { readonly full: string; readonly shown: string }[]>();
@@ -63,7 +73,8 @@ export function* readFiles(k: Kubectl, options: FileOptions): Task<{ readonly in
   for (const name of options.filenames) {
     try {
       if (name === '-') readStream(yield* readStdin(k), 'STDIN', raws);
-      else if (isUrl(name) && k.outside.download !== undefined) readStream(yield* k.outside.download(name), name, raws);
+      else if (isUrl(name) && k.outside.download !== undefined)
+        readStream(yield* k.outside.download(name), name, raws);
       else if (isUrl(name)) readStream(downloaded(k, name), name, raws);
       else
         for (const match of paths.get(name) ?? [])
@@ -75,12 +86,18 @@ export function* readFiles(k: Kubectl, options: FileOptions): Task<{ readonly in
   }
   for (const raw of raws) {
     try {
-      for (const value of flattenList(raw.value)) infos.push(yield* toInfo(k, value, raw.source, options));
+      for (const value of flattenList(raw.value))
+        infos.push(yield* toInfo(k, value, raw.source, options));
     } catch (error) {
       errors.push(error);
     }
   }
-  const objects = infos.map(({ mapping: { kind, resource }, namespace, name }) => ({ kind, resource, namespace, name }));
+  const objects = infos.map(({ mapping: { kind, resource }, namespace, name }) => ({
+    kind,
+    resource,
+    namespace,
+    name,
+  }));
   k.host.trace.emit<KubectlEvent>({ type: 'kubectl.loaded', objects, unreadable: errors.length });
   return { infos, errors };
 }
@@ -90,7 +107,9 @@ function downloaded(k: Kubectl, url: string): string {
   const text = readDownload(k.host.disk, url);
   if (text !== undefined) return text;
   const site = url.replace(/^https?:\/\//, '').replace(/[:/].*$/, '');
-  throw new CommandError(`Get "${url}": dial tcp: lookup ${site}: no such host\n${explainNoInternet(site)}`.trimEnd());
+  throw new CommandError(
+    `Get "${url}": dial tcp: lookup ${site}: no such host\n${explainNoInternet(site)}`.trimEnd(),
+  );
 }
 
 /** The objects of a kustomization's folder on this computer. */
@@ -105,7 +124,9 @@ export function kustomizationOf(k: Kubectl, folder: string): ApiObject[] {
     return buildKustomization(read, full, (text) => k.err(text));
   } catch (error) {
     // The error names the folder as the user gave it.
-    throw error instanceof CommandError ? new CommandError(error.message.replace(`on '${full}'`, `on '${folder}'`)) : error;
+    throw error instanceof CommandError
+      ? new CommandError(error.message.replace(`on '${full}'`, `on '${folder}'`))
+      : error;
   }
 }
 
@@ -133,17 +154,23 @@ export function absolute(k: Kubectl, path: string): string {
 function matchingPaths(k: Kubectl, name: string): { full: string; shown: string }[] {
   const { disk } = k.host;
   const full = absolute(k, name).replace(/(.)\/+$/, '$1');
-  if (disk.readText(full) !== undefined || disk.list(full).length > 0) return [{ full, shown: name }];
+  if (disk.readText(full) !== undefined || disk.list(full).length > 0)
+    return [{ full, shown: name }];
   const wild = full.search(/[*?[]/);
   if (wild < 0) return [];
   const base = full.slice(0, full.lastIndexOf('/', wild));
   const depth = full.split('/').length;
-  const pieces = full.split('*').map((piece) => piece.replace(/[.+^${}()|\\]/g, '\\$&').replaceAll('?', '[^/]'));
+  const pieces = full
+    .split('*')
+    .map((piece) => piece.replace(/[.+^${}()|\\]/g, '\\$&').replaceAll('?', '[^/]'));
   const pattern = new RegExp(`^${joinWildcards(pieces, '[^/]')}$`);
   const found = new Set(disk.list(base).map((path) => path.split('/').slice(0, depth).join('/')));
   return [...found]
     .filter((path) => pattern.test(path))
-    .map((path) => ({ full: path, shown: name.startsWith('/') ? path : path.slice(full.length - name.length) }));
+    .map((path) => ({
+      full: path,
+      shown: name.startsWith('/') ? path : path.slice(full.length - name.length),
+    }));
 }
 
 function filesAt(
@@ -156,13 +183,25 @@ function filesAt(
   const files = k.host.disk
     .list(full)
     .filter(
-      (path) => path.startsWith(prefix) && /\.(json|yaml|yml)$/.test(path) && (recursive || !path.slice(prefix.length).includes('/')),
+      (path) =>
+        path.startsWith(prefix) &&
+        /\.(json|yaml|yml)$/.test(path) &&
+        (recursive || !path.slice(prefix.length).includes('/')),
     );
-  if (files.length === 0) throw new CommandError(`error reading [${shown}]: recognized file extensions are [.json .yaml .yml]`);
-  return files.map((path) => ({ full: path, shown: `${shown.replace(/\/+$/, '')}/${path.slice(prefix.length)}` }));
+  if (files.length === 0)
+    throw new CommandError(
+      `error reading [${shown}]: recognized file extensions are [.json .yaml .yml]`,
+    );
+  return files.map((path) => ({
+    full: path,
+    shown: `${shown.replace(/\/+$/, '')}/${path.slice(prefix.length)}`,
+  }));
 }
 
-/** Parses every document of a stream. Throws on the first that cannot be read, as kubectl's decoder stops there. */
+/**
+ * Parses every document of a stream. Throws on the first that cannot be read, as kubectl's decoder
+ * stops there.
+ */
 function readStream(text: string, source: string, raws: Raw[]): void {
   const trimmed = text.trimStart();
   if (trimmed.startsWith('{')) {
@@ -175,7 +214,8 @@ function readStream(text: string, source: string, raws: Raw[]): void {
         for (const value of values) raws.push({ source, value });
         return;
       }
-      if (jsonProblem(trimmed) === 'unexpected end of JSON input') throw new CommandError(`error parsing ${source}: unexpected EOF`);
+      if (jsonProblem(trimmed) === 'unexpected end of JSON input')
+        throw new CommandError(`error parsing ${source}: unexpected EOF`);
       // Flow YAML, or broken: the YAML reader decides.
     }
   }
@@ -184,7 +224,10 @@ function readStream(text: string, source: string, raws: Raw[]): void {
     try {
       value = parseYaml(part.text);
     } catch (error) {
-      if (error instanceof YamlError) throw new CommandError(`error parsing ${source}: error converting YAML to JSON: ${error.message}`);
+      if (error instanceof YamlError)
+        throw new CommandError(
+          `error parsing ${source}: error converting YAML to JSON: ${error.message}`,
+        );
       throw error;
     }
     if (value === null) continue;
@@ -220,7 +263,9 @@ function flattenList(value: Json): Json[] {
   if (typeof kind !== 'string' || !kind.endsWith('List') || !isList(items)) return [value];
   const itemKind = kind.slice(0, -'List'.length);
   const typed = (item: Json): Json =>
-    isObject(item) && item['kind'] === undefined && itemKind !== '' ? { apiVersion, kind: itemKind, ...item } : item;
+    isObject(item) && item['kind'] === undefined && itemKind !== ''
+      ? { apiVersion, kind: itemKind, ...item }
+      : item;
   return items.map(typed).flatMap(flattenList);
 }
 
@@ -232,34 +277,48 @@ function* toInfo(k: Kubectl, value: Json, source: string, options: FileOptions):
     new CommandError(
       `error validating "${source}": error validating data: ${problem}; if you choose to ignore these errors, turn validation off with --validate=false`,
     );
-  const undecodable = (problem: string) => new CommandError(`unable to decode ${quote(source)}: ${problem}`);
+  const undecodable = (problem: string) =>
+    new CommandError(`unable to decode ${quote(source)}: ${problem}`);
   if (!isObject(value)) {
     if (validates) throw invalid('invalid object to validate');
     throw undecodable(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${value === null ? 'number' : jsonKindOf(value)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
     );
   }
-  const missing = ['apiVersion', 'kind'].filter((field) => textOf(value[field]) === '').map((field) => `${field} not set`);
-  if (validates && missing.length > 0) throw invalid(missing.length === 1 ? missing.join() : `[${missing.join(', ')}]`);
+  const missing = ['apiVersion', 'kind']
+    .filter((field) => textOf(value[field]) === '')
+    .map((field) => `${field} not set`);
+  if (validates && missing.length > 0)
+    throw invalid(missing.length === 1 ? missing.join() : `[${missing.join(', ')}]`);
   const [apiVersion, kind] = [textOf(value['apiVersion']), textOf(value['kind'])];
   if (kind === '') throw undecodable(`Object 'Kind' is missing in '${goJson(value)}'`);
   if (validates) yield* verifySupport(k, apiVersion, source);
   const { metadata = {} } = value;
-  if (!isObject(metadata)) throw undecodable('json: cannot unmarshal into Go struct field ObjectMeta.metadata');
+  if (!isObject(metadata))
+    throw undecodable('json: cannot unmarshal into Go struct field ObjectMeta.metadata');
   for (const field of ['labels', 'annotations']) {
-    const wrong = Object.values(metadata[field] ?? {}).find((each) => typeof each !== 'string' && each !== null);
+    const wrong = Object.values(metadata[field] ?? {}).find(
+      (each) => typeof each !== 'string' && each !== null,
+    );
     if (wrong !== undefined)
-      throw undecodable(`json: cannot unmarshal ${jsonKindOf(wrong)} into Go struct field ObjectMeta.metadata.${field} of type string`);
+      throw undecodable(
+        `json: cannot unmarshal ${jsonKindOf(wrong)} into Go struct field ObjectMeta.metadata.${field} of type string`,
+      );
   }
   const [name, namespace] = [textOf(metadata['name']), textOf(metadata['namespace'])];
-  const mapping = options.local === true ? guessMapping(apiVersion, kind) : yield* k.discovery.forKind(apiVersion, kind);
+  const mapping =
+    options.local === true
+      ? guessMapping(apiVersion, kind)
+      : yield* k.discovery.forKind(apiVersion, kind);
   if (mapping === undefined) {
     throw new CommandError(
       `resource mapping not found for name: ${quote(name)} namespace: ${quote(namespace)} from ${quote(source)}: no matches for kind ${quote(kind)} in version ${quote(apiVersion)}\nensure CRDs are installed first`,
     );
   }
   const info = { mapping, namespace, name, source, object: asObject(value) };
-  return options.local === true || (options.keepsNamespace === true && mapping.namespaced) ? info : withNamespace(k, info);
+  return options.local === true || (options.keepsNamespace === true && mapping.namespaced)
+    ? info
+    : withNamespace(k, info);
 }
 
 function guessMapping(apiVersion: string, kind: string): Mapping {
@@ -274,7 +333,11 @@ function withNamespace(k: Kubectl, info: Info): Info {
     return { ...info, namespace: '', object: { ...info.object, metadata } };
   }
   if (info.namespace === '') {
-    return { ...info, namespace: k.namespace, object: { ...info.object, metadata: { ...info.object.metadata, namespace: k.namespace } } };
+    return {
+      ...info,
+      namespace: k.namespace,
+      object: { ...info.object, metadata: { ...info.object.metadata, namespace: k.namespace } },
+    };
   }
   if (k.target.namespaceGiven && info.namespace !== k.namespace) {
     throw new CommandError(

@@ -4,8 +4,14 @@ import type { JsonObject } from '#api/meta/patch/values.ts';
 
 type TypeMeta = Pick<ApiObject, 'apiVersion' | 'kind'>;
 
-/** The server omits apiVersion and kind in the items of a list and in some answers. The object's own win. */
-export const withKindOf = <T extends object>({ apiVersion, kind }: TypeMeta, object: T): T & TypeMeta => ({ apiVersion, kind, ...object });
+/**
+ * The server omits apiVersion and kind in the items of a list and in some answers. The object's own
+ * win.
+ */
+export const withKindOf = <T extends object>(
+  { apiVersion, kind }: TypeMeta,
+  object: T,
+): T & TypeMeta => ({ apiVersion, kind, ...object });
 
 /** Every API object is JSON, but TypeScript does not see that of an interface. */
 export const asJson = (object: object): JsonObject => object as JsonObject;
@@ -16,5 +22,7 @@ export const asObject = (value: Json): ApiObject => value as unknown as ApiObjec
 /** The items of a List; undefined for any other value. */
 export function itemsOfList(value: unknown): readonly object[] | undefined {
   const { kind, items } = (value ?? {}) as { readonly kind?: unknown; readonly items?: unknown };
-  return typeof kind === 'string' && kind.endsWith('List') && Array.isArray(items) ? items : undefined;
+  return typeof kind === 'string' && kind.endsWith('List') && Array.isArray(items)
+    ? items
+    : undefined;
 }

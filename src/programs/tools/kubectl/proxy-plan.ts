@@ -2,7 +2,9 @@
 import type { HttpResponse } from '#wire/http.ts';
 
 /** Where a request goes: `path` begins with `/`, of the API server or below the folder of files. */
-export type Route = { readonly to: 'api' | 'file' | 'moved'; readonly path: string } | { readonly to: 'forbidden' | 'nowhere' };
+export type Route =
+  | { readonly to: 'api' | 'file' | 'moved'; readonly path: string }
+  | { readonly to: 'forbidden' | 'nowhere' };
 
 /** A proxy's settings and routing, shared by real and simulated sockets. */
 export interface ProxyPlan {

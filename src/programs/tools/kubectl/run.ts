@@ -23,7 +23,11 @@ function specsOf(command: Command): readonly FlagSpec[] {
     ...own,
     ...globalFlags
       .filter((each) => !own.some((mine) => mine.name === each.name))
-      .map((each) => (each.short !== undefined && own.some((mine) => mine.short === each.short) ? { ...each, short: '' } : each)),
+      .map((each) =>
+        each.short !== undefined && own.some((mine) => mine.short === each.short)
+          ? { ...each, short: '' }
+          : each,
+      ),
     helpFlag,
   ];
 }
@@ -50,15 +54,27 @@ export function locate(args: readonly string[]): Located {
       if (!word.startsWith('-')) break;
       if (word.startsWith('--')) {
         const spec = specs.find((each) => each.name === word.slice(2));
-        index += spec !== undefined && spec.type !== 'bool' && spec.bare === undefined && !word.includes('=') ? 2 : 1;
+        index +=
+          spec !== undefined &&
+          spec.type !== 'bool' &&
+          spec.bare === undefined &&
+          !word.includes('=')
+            ? 2
+            : 1;
       } else {
-        const spec = specs.find((each) => each.short !== undefined && each.short !== '' && each.short === word[1]);
+        const spec = specs.find(
+          (each) => each.short !== undefined && each.short !== '' && each.short === word[1],
+        );
         index += spec !== undefined && spec.type !== 'bool' && word.length === 2 ? 2 : 1;
       }
     }
     const word = rest[index];
     const next =
-      word === undefined ? undefined : command.commands?.find((each) => each.name === word || each.aliases?.includes(word) === true);
+      word === undefined
+        ? undefined
+        : command.commands?.find(
+            (each) => each.name === word || each.aliases?.includes(word) === true,
+          );
     if (next === undefined) return { command, path, rest };
     rest = [...rest.slice(0, index), ...rest.slice(index + 1)];
     command = next;
@@ -66,7 +82,12 @@ export function locate(args: readonly string[]): Located {
   }
 }
 
-export function* runKubectl(host: Host, args: readonly string[], connect: Connect, outside: HostCapabilities = {}): Task<ExitCode> {
+export function* runKubectl(
+  host: Host,
+  args: readonly string[],
+  connect: Connect,
+  outside: HostCapabilities = {},
+): Task<ExitCode> {
   const asked = args[0] === 'help' ? args.slice(1) : args;
   const located = locate(asked);
   const { command, path } = located;
@@ -88,23 +109,32 @@ export function* runKubectl(host: Host, args: readonly string[], connect: Connec
         ? yield* outside.runPlugin(host.env['PATH'] ?? '', args)
         : undefined;
     if (pluginExitCode !== undefined) return pluginExitCode;
-    if (command === rootCommand && /^[^-]/.test(args[0] ?? '-')) throw unknownCommand(command, path, args);
+    if (command === rootCommand && /^[^-]/.test(args[0] ?? '-'))
+      throw unknownCommand(command, path, args);
     let flags: ParsedFlags;
     try {
-      flags = parseFlags(specsOf(command), located.rest, command.interspersed === false ? { interspersed: false } : {});
+      flags = parseFlags(
+        specsOf(command),
+        located.rest,
+        command.interspersed === false ? { interspersed: false } : {},
+      );
     } catch (error) {
-      if (error instanceof ScanError && isUnsimulatedFlag(path, error.flag)) throw new CommandError(notSimulated(`${path} ${error.flag}`));
-      if (error instanceof FlagError) throw new CommandError(`${error.message}\nSee '${path} --help' for usage.`);
+      if (error instanceof ScanError && isUnsimulatedFlag(path, error.flag))
+        throw new CommandError(notSimulated(`${path} ${error.flag}`));
+      if (error instanceof FlagError)
+        throw new CommandError(`${error.message}\nSee '${path} --help' for usage.`);
       throw error;
     }
-    for (const spec of flags.deprecated) host.output.error(`Flag --${spec.name} has been deprecated, ${spec.deprecated}\n`);
+    for (const spec of flags.deprecated)
+      host.output.error(`Flag --${spec.name} has been deprecated, ${spec.deprecated}\n`);
     if (flags.bool('help')) {
       host.output.write(helpText(command, path));
       return 0;
     }
     if (command.run === undefined) {
       const word = flags.args[0];
-      if (word !== undefined && command.helpOnStdout !== 'exit 0') throw unknownCommand(command, path, flags.args);
+      if (word !== undefined && command.helpOnStdout !== 'exit 0')
+        throw unknownCommand(command, path, flags.args);
       if (command === rootCommand || command.helpOnStdout === 'exit 0') {
         host.output.write(helpText(command, path));
         return 0;
@@ -116,11 +146,14 @@ export function* runKubectl(host: Host, args: readonly string[], connect: Connec
       .filter((spec) => spec.required === true && !flags.changed(spec.name))
       .map((spec) => `"${spec.name}"`)
       .sort();
-    if (missing.length > 0) throw new CommandError(`required flag(s) ${missing.join(', ')} not set`);
+    if (missing.length > 0)
+      throw new CommandError(`required flag(s) ${missing.join(', ')} not set`);
     k = new Kubectl(host, flags, path, connect, outside);
     const code = yield* command.run(k, flags);
     if (k.warningCount > 0 && flags.bool('warnings-as-errors'))
-      throw new CommandError(k.warningCount === 1 ? '1 warning received' : `${k.warningCount} warnings received`);
+      throw new CommandError(
+        k.warningCount === 1 ? '1 warning received' : `${k.warningCount} warnings received`,
+      );
     return typeof code === 'number' ? code : 0;
   } catch (error) {
     if (isBug(error)) throw error;
@@ -132,15 +165,22 @@ export function* runKubectl(host: Host, args: readonly string[], connect: Connec
 
 /** A bug in Terrarium is not a kubectl error: it ends the process with its message. */
 function isBug(error: unknown): boolean {
-  return error instanceof TypeError || error instanceof ReferenceError || error instanceof RangeError;
+  return (
+    error instanceof TypeError || error instanceof ReferenceError || error instanceof RangeError
+  );
 }
 
 function unknownCommand(command: Command, path: string, words: readonly string[]): CommandError {
   const word = words[0] as string;
   if (command === rootCommand) {
     const suggestions = suggestionsFor(word, rootCommand.commands ?? []);
-    const text = suggestions.length === 0 ? '' : `\n\nDid you mean this?\n${suggestions.map((each) => `\t${each}\n`).join('')}`;
+    const text =
+      suggestions.length === 0
+        ? ''
+        : `\n\nDid you mean this?\n${suggestions.map((each) => `\t${each}\n`).join('')}`;
     return new CommandError(`unknown command "${word}" for "kubectl"${text}`);
   }
-  return new CommandError(`unknown command "${words.join(' ')}"\nSee '${path} -h' for help and examples`);
+  return new CommandError(
+    `unknown command "${words.join(' ')}"\nSee '${path} -h' for help and examples`,
+  );
 }

@@ -5,12 +5,14 @@ import { rootGroups } from './command-groups.ts';
 
 export function suggestionsFor(word: string, commands: readonly Command[]): string[] {
   const helpOrder = rootGroups.flatMap(([, names]) => names);
-  const rank = (name: string): number => (helpOrder.includes(name) ? helpOrder.indexOf(name) : helpOrder.length);
+  const rank = (name: string): number =>
+    helpOrder.includes(name) ? helpOrder.indexOf(name) : helpOrder.length;
   return commands
     .filter(
       (each) =>
         each.hidden !== true &&
-        (distance(word.toLowerCase(), each.name.toLowerCase()) <= 2 || each.name.toLowerCase().startsWith(word.toLowerCase())),
+        (distance(word.toLowerCase(), each.name.toLowerCase()) <= 2 ||
+          each.name.toLowerCase().startsWith(word.toLowerCase())),
     )
     .map((each) => each.name)
     .sort((a, b) => rank(a) - rank(b));

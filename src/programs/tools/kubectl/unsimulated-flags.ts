@@ -1,10 +1,12 @@
-// The flags of the real kubectl that ours lacks. They are not the user's mistake, so they are not called unknown.
+// The flags of the real kubectl that ours lacks. They are not the user's mistake, so they are not
+// called unknown.
 
 const byCommand = new Map(
   Object.entries({
     'api-resources': 'show-managed-fields',
     'apply edit-last-applied': 'validate windows-line-endings',
-    'cluster-info dump': 'allow-missing-template-keys pod-running-timeout show-managed-fields template',
+    'cluster-info dump':
+      'allow-missing-template-keys pod-running-timeout show-managed-fields template',
     create: 'windows-line-endings',
     edit: 'windows-line-endings',
     kustomize: `as-current-user enable-alpha-plugins enable-helm env helm-api-versions helm-command helm-debug helm-kube-version

@@ -7,11 +7,15 @@ import { quote } from '#api/meta/go-text.ts';
 import type { Kubectl } from './kubectl.ts';
 import type { OpenApiIndex } from './discovery.ts';
 
-/** Asks the server's OpenAPI whether the kind knows fieldValidation, as kubectl does before it trusts the server with validation. */
+/**
+ * Asks the server's OpenAPI whether the kind knows fieldValidation, as kubectl does before it
+ * trusts the server with validation.
+ */
 export function* verifySupport(k: Kubectl, apiVersion: string, source: string): Task<void> {
   const group = apiVersion.includes('/') ? `apis/${apiVersion}` : `api/${apiVersion}`;
   try {
-    if (!k.openapiSeen.has('')) k.openapiSeen.set('', yield* k.call('GET', '/openapi/v3', { query: { timeout: '32s' } }));
+    if (!k.openapiSeen.has(''))
+      k.openapiSeen.set('', yield* k.call('GET', '/openapi/v3', { query: { timeout: '32s' } }));
     if (k.openapiSeen.has(group)) return;
     const root = k.openapiSeen.get('') as OpenApiIndex | undefined;
     const url = root?.paths?.[group]?.serverRelativeURL;
@@ -34,7 +38,9 @@ export function validationOf(k: Kubectl): 'strict' | 'warn' | 'ignore' {
   if (text === 'true' || text === 'strict') return 'strict';
   if (text === 'warn') return 'warn';
   if (text === 'false' || text === 'ignore') return 'ignore';
-  throw new CommandError(`invalid - validate option ${quote(text)}; must be one of: strict (or true), warn, ignore (or false)`);
+  throw new CommandError(
+    `invalid - validate option ${quote(text)}; must be one of: strict (or true), warn, ignore (or false)`,
+  );
 }
 
 export function fieldValidation(mode: 'strict' | 'warn' | 'ignore'): string {
@@ -46,13 +52,19 @@ export function dryRunOf(k: Kubectl): 'none' | 'client' | 'server' {
   const text = k.flags.string('dry-run');
   if (text === 'client' || text === 'server' || text === 'none') return text;
   if (text === 'unchanged') {
-    k.klog('W', 'helpers.go:719] --dry-run is deprecated and can be replaced with --dry-run=client.');
+    k.klog(
+      'W',
+      'helpers.go:719] --dry-run is deprecated and can be replaced with --dry-run=client.',
+    );
     return 'client';
   }
   const flag = parseBool(text);
   if (flag !== undefined) {
     const instead = flag ? 'client' : 'none';
-    k.klog('W', `helpers.go:733] --dry-run=${text} is deprecated (boolean value) and can be replaced with --dry-run=${instead}.`);
+    k.klog(
+      'W',
+      `helpers.go:733] --dry-run=${text} is deprecated (boolean value) and can be replaced with --dry-run=${instead}.`,
+    );
     return instead;
   }
   throw new CommandError(`Invalid dry-run value (${text}). Must be "none", "server", or "client".`);

@@ -5,11 +5,17 @@ import { storage } from '#api/add-ons/storage.ts';
 
 const hostPorts = '[{containerPort: 80, hostPort: 80}, {containerPort: 443, hostPort: 443}]';
 
-/** The controller takes ports 80 and 443 of `node`, so that it answers at `minikube ip`. It leaves the usual node ports to the person. */
+/**
+ * The controller takes ports 80 and 443 of `node`, so that it answers at `minikube ip`. It leaves
+ * the usual node ports to the person.
+ */
 const ingressOn = (node: string, ip: string): string =>
   ingress
     .replace(/^( +)serviceAccountName: .*/m, `$&\n$1nodeName: ${node}`)
-    .replace(/^( +)args: (.*)\]/m, `$1ports: ${hostPorts}\n$1args: $2, --publish-status-address=${ip}]`)
+    .replace(
+      /^( +)args: (.*)\]/m,
+      `$1ports: ${hostPorts}\n$1args: $2, --publish-status-address=${ip}]`,
+    )
     .replaceAll(/, nodePort: \d+/g, '');
 
 export interface Addon {

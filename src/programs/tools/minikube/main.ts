@@ -1,4 +1,5 @@
-// minikube, as far as tutorials ask it about the cluster that already runs. It works through kubectl and ssh; its machine is the first node.
+// minikube, as far as tutorials ask it about the cluster that already runs. It works through
+// kubectl and ssh; its machine is the first node.
 import type { Node, Service } from '#api/generated/core-v1.ts';
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { isConditionTrue } from '#api/meta/conditions.ts';
@@ -28,25 +29,44 @@ function* run(host: Host, line: string, stdin = ''): Task<string> {
   return printed.stdout;
 }
 
-const kubectl = (host: Host, line: string, stdin?: string): Task<string> => run(host, `kubectl ${line}`, stdin);
+const kubectl = (host: Host, line: string, stdin?: string): Task<string> =>
+  run(host, `kubectl ${line}`, stdin);
 
-function* findMachine(host: Host): Task<{ readonly name: string; readonly ip: string; readonly isReady: boolean }> {
-  const [node] = (JSON.parse(yield* kubectl(host, 'get nodes -o json')) as { readonly items: readonly Node[] }).items;
+function* findMachine(
+  host: Host,
+): Task<{ readonly name: string; readonly ip: string; readonly isReady: boolean }> {
+  const [node] = (
+    JSON.parse(yield* kubectl(host, 'get nodes -o json')) as { readonly items: readonly Node[] }
+  ).items;
   if (node === undefined) throw new MinikubeError('The cluster has no node.');
   const ip = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
-  return { name: node.metadata.name, ip, isReady: isConditionTrue(node.status?.conditions, 'Ready') };
+  return {
+    name: node.metadata.name,
+    ip,
+    isReady: isConditionTrue(node.status?.conditions, 'Ready'),
+  };
 }
 
-/** Leaves what courses expect afterwards: a cluster and a context named minikube, and the cluster's authority in ~/.minikube. */
+/**
+ * Leaves what courses expect afterwards: a cluster and a context named minikube, and the cluster's
+ * authority in ~/.minikube.
+ */
 function* start(host: Host): Task<string> {
   const { name, ip } = yield* findMachine(host);
   const folder = `${host.env['HOME'] ?? '/root'}/.minikube`;
-  const [server, user] = (yield* kubectl(host, 'config view --minify -o jsonpath={.clusters[0].cluster.server},{.users[0].name}')).split(
-    ',',
-  );
+  const [server, user] = (yield* kubectl(
+    host,
+    'config view --minify -o jsonpath={.clusters[0].cluster.server},{.users[0].name}',
+  )).split(',');
   for (const file of ['ca.crt', 'ca.key'])
-    host.disk.write(`${folder}/${file}`, yield* run(host, `ssh ${ip} cat /etc/kubernetes/pki/${file}`));
-  yield* kubectl(host, `config set-cluster minikube --server=${server} --certificate-authority=${folder}/ca.crt`);
+    host.disk.write(
+      `${folder}/${file}`,
+      yield* run(host, `ssh ${ip} cat /etc/kubernetes/pki/${file}`),
+    );
+  yield* kubectl(
+    host,
+    `config set-cluster minikube --server=${server} --certificate-authority=${folder}/ca.crt`,
+  );
   yield* kubectl(host, `config set-context minikube --cluster=minikube --user=${user}`);
   yield* kubectl(host, 'config use-context minikube');
   return `* Terrarium's cluster is already running, and ${name} plays minikube's machine.\n* Done! kubectl is configured to use "minikube" cluster.`;
@@ -64,9 +84,12 @@ function* service(host: Host, args: readonly string[]): Task<string> {
     operands: [name],
   } = readOptions(args, 'n|namespace= url');
   if (name === undefined) throw new MinikubeError('You must specify a service name');
-  if (name === 'list') throw new MinikubeError(notSimulated('minikube service list', 'Use kubectl get services.'));
+  if (name === 'list')
+    throw new MinikubeError(notSimulated('minikube service list', 'Use kubectl get services.'));
   const namespace = values.get('n') ?? 'default';
-  const { spec } = JSON.parse(yield* kubectl(host, `get service ${name} -n ${namespace} -o json`)) as Service;
+  const { spec } = JSON.parse(
+    yield* kubectl(host, `get service ${name} -n ${namespace} -o json`),
+  ) as Service;
   const ports = spec?.ports?.flatMap(({ nodePort }) => nodePort ?? []) ?? [];
   if (ports.length === 0) throw new MinikubeError(`service ${namespace}/${name} has no node port`);
   const { ip } = yield* findMachine(host);
@@ -88,10 +111,17 @@ function* changeAddons(host: Host, args: readonly string[]): Task<string> {
   const addon = addons.get(name);
   if (addon === undefined || (verb !== 'enable' && verb !== 'disable'))
     throw new MinikubeError(
-      notSimulated(`minikube addons ${args.join(' ')}`, `It can enable and disable ${[...addons.keys()].join(', ')}.`),
+      notSimulated(
+        `minikube addons ${args.join(' ')}`,
+        `It can enable and disable ${[...addons.keys()].join(', ')}.`,
+      ),
     );
   const machine = yield* findMachine(host);
-  yield* kubectl(host, verb === 'enable' ? 'apply -f -' : 'delete -f - --ignore-not-found', addon.manifest(machine.name, machine.ip));
+  yield* kubectl(
+    host,
+    verb === 'enable' ? 'apply -f -' : 'delete -f - --ignore-not-found',
+    addon.manifest(machine.name, machine.ip),
+  );
   return `* The '${name}' addon is ${verb}d`;
 }
 
@@ -99,7 +129,12 @@ function* answer(host: Host, command: string, args: readonly string[]): Task<str
   if (command === 'service') return yield* service(host, args);
   if (command === 'addons') return yield* changeAddons(host, args);
   if (!['ip', 'status', 'start'].includes(command))
-    throw new MinikubeError(notSimulated(`minikube ${command}`.trim(), 'It knows start, status, ip, service, ssh, kubectl and addons.'));
+    throw new MinikubeError(
+      notSimulated(
+        `minikube ${command}`.trim(),
+        'It knows start, status, ip, service, ssh, kubectl and addons.',
+      ),
+    );
   readOptions(args, command === 'start' ? 'driver|vm-driver=' : '');
   if (command === 'status') return yield* status(host);
   return command === 'ip' ? (yield* findMachine(host)).ip : yield* start(host);
@@ -110,8 +145,13 @@ export const minikube: Program = {
   *main(host, [command = '', ...args]) {
     const passed = args[0] === '--' ? args.slice(1) : args;
     try {
-      if (command === 'kubectl') return yield* runAttached(host, { program: 'kubectl', args: passed });
-      if (command === 'ssh') return yield* runAttached(host, { program: 'ssh', args: [(yield* findMachine(host)).ip, ...passed] });
+      if (command === 'kubectl')
+        return yield* runAttached(host, { program: 'kubectl', args: passed });
+      if (command === 'ssh')
+        return yield* runAttached(host, {
+          program: 'ssh',
+          args: [(yield* findMachine(host)).ip, ...passed],
+        });
       host.output.write(`${yield* answer(host, command, args)}\n`);
       return 0;
     } catch (error) {

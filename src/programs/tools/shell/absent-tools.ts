@@ -1,11 +1,13 @@
-// Tools that courses use on a machine and Terrarium does not have. A real machine has them or could get them, so the gap is ours.
+// Tools that courses use on a machine and Terrarium does not have. A real machine has them or could
+// get them, so the gap is ours.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 
 const adviceByTools: Readonly<Record<string, string | undefined>> = {
   'cfssl cfssljson': 'Use openssl.',
   'ctr nerdctl runc': 'Use crictl.',
   'kubectx kubens': 'Use kubectl config.',
-  'kubectl-convert': 'Change the manifest by hand: kubectl explain lists the fields of each version.',
+  'kubectl-convert':
+    'Change the manifest by hand: kubectl explain lists the fields of each version.',
   kustomize: 'Use kubectl kustomize.',
   'yum dnf snap dpkg apt-key': 'Machines have apt-get.',
   lsof: 'Use netstat or ss.',

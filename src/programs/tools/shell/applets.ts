@@ -67,6 +67,8 @@ export const coreutils: readonly Program[] = [
 ];
 
 /** main.ts adds the shells themselves. */
-export const applets: Map<string, Program> = new Map(coreutils.map((program) => [program.name, program]));
+export const applets: Map<string, Program> = new Map(
+  coreutils.map((program) => [program.name, program]),
+);
 
 tables.appletTable = () => applets;

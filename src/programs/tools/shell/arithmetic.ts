@@ -1,8 +1,14 @@
 // $(( ... )): whole numbers, the usual operators, variables by name, assignment.
 
-export function evaluateArithmetic(text: string, read: (name: string) => string, store: (name: string, value: string) => void): number {
+export function evaluateArithmetic(
+  text: string,
+  read: (name: string) => string,
+  store: (name: string, value: string) => void,
+): number {
   const tokens =
-    text.match(/0[xX][\da-fA-F]+|\d+|[A-Za-z_]\w*|\*\*|<<|>>|<=|>=|==|!=|&&|\|\||\+=|-=|\*=|\/=|%=|\+\+|--|[-+*/%()<>!~&|^?:=]/g) ?? [];
+    text.match(
+      /0[xX][\da-fA-F]+|\d+|[A-Za-z_]\w*|\*\*|<<|>>|<=|>=|==|!=|&&|\|\||\+=|-=|\*=|\/=|%=|\+\+|--|[-+*/%()<>!~&|^?:=]/g,
+    ) ?? [];
   let at = 0;
   // The side of &&, || or ?: that does not count is read, but neither assigns nor fails.
   let skipping = false;
@@ -14,7 +20,8 @@ export function evaluateArithmetic(text: string, read: (name: string) => string,
     return value;
   };
   const write = (name: string, value: string): void => (skipping ? undefined : store(name, value));
-  const calculate = (operator: string, a: number, b: number): number => (skipping ? 0 : apply(operator, a, b));
+  const calculate = (operator: string, a: number, b: number): number =>
+    skipping ? 0 : apply(operator, a, b);
   const take = (wanted: string): boolean => {
     if (tokens[at] !== wanted) return false;
     at++;
@@ -49,7 +56,8 @@ export function evaluateArithmetic(text: string, read: (name: string) => string,
     if (take('~')) return -primary() - 1;
     const token = tokens[at++] ?? '0';
     if (/^\d/.test(token)) return Number(token.replace(/^0(?=[0-7]+$)/, '0o'));
-    if (!/^[A-Za-z_]/.test(token)) throw new Error(`arithmetic expression: expecting primary: "${text}"`);
+    if (!/^[A-Za-z_]/.test(token))
+      throw new Error(`arithmetic expression: expecting primary: "${text}"`);
     const now = (): number => Number(read(token)) || 0;
     for (const operator of ['=', '+=', '-=', '*=', '/=', '%=']) {
       if (tokens[at] !== operator) continue;
@@ -78,7 +86,8 @@ export function evaluateArithmetic(text: string, read: (name: string) => string,
     let left = binary(level + 1);
     for (;;) {
       const operator = tokens[at];
-      if (operator === undefined || !(levels[level] as readonly string[]).includes(operator)) return left;
+      if (operator === undefined || !(levels[level] as readonly string[]).includes(operator))
+        return left;
       at++;
       const right = skipIf(operator === (left === 0 ? '&&' : '||'), () => binary(level + 1));
       left = calculate(operator, left, right);
@@ -105,7 +114,8 @@ function apply(operator: string, a: number, b: number): number {
       return a * b;
     case '**':
       if (b < 0) throw new Error('exponent less than 0');
-      // Engines round a floating power differently. Beyond 64, only 0, 1 and -1 have a power that fits.
+      // Engines round a floating power differently. Beyond 64, only 0, 1 and -1 have a power that
+      // fits.
       return Number(BigInt.asIntN(64, BigInt(a) ** BigInt(Math.min(b, 64 + (b % 2)))));
     case '/':
       if (b === 0) throw new Error('divide by zero');

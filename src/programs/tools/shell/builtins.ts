@@ -19,7 +19,9 @@ import type { Job, Shell } from './shell-api.ts';
 export type Builtin = (shell: Shell, args: readonly string[], streams: Streams) => Task<ExitCode>;
 
 /** A builtin that needs no waiting. */
-const plain = (run: (shell: Shell, args: readonly string[], streams: Streams) => ExitCode): Builtin =>
+const plain = (
+  run: (shell: Shell, args: readonly string[], streams: Streams) => ExitCode,
+): Builtin =>
   function* (shell, args, streams) {
     return run(shell, args, streams);
   };
@@ -34,7 +36,9 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   [
     'pwd',
     plain((shell, args, streams) => {
-      streams.out(`${readOptions(args, 'L P').flags.has('P') ? shell.host.disk.realPath(shell.cwd) : shell.cwd}\n`);
+      streams.out(
+        `${readOptions(args, 'L P').flags.has('P') ? shell.host.disk.realPath(shell.cwd) : shell.cwd}\n`,
+      );
       return 0;
     }),
   ],
@@ -55,7 +59,8 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
     'unset',
     plain((shell, args) => {
       for (const name of args.filter((arg) => !arg.startsWith('-'))) {
-        const isVariable = args.includes('-v') || shell.variables.has(name) || shell.arrays.has(name);
+        const isVariable =
+          args.includes('-v') || shell.variables.has(name) || shell.arrays.has(name);
         if (args.includes('-f') || !isVariable) shell.functions.delete(name);
         if (args.includes('-f')) continue;
         shell.variables.delete(name);
@@ -121,7 +126,11 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
       const [action, ...signals] = args;
       if (action === undefined) return 0;
       for (const signal of signals) {
-        const name = signal.replace(/^SIG/, '').replace(/^15$/, 'TERM').replace(/^0$/, 'EXIT').replace(/^2$/, 'INT');
+        const name = signal
+          .replace(/^SIG/, '')
+          .replace(/^15$/, 'TERM')
+          .replace(/^0$/, 'EXIT')
+          .replace(/^2$/, 'INT');
         if (action === '-') shell.traps.delete(name);
         else shell.traps.set(name, action);
       }
@@ -135,7 +144,8 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
     plain((shell, args, streams) => {
       let code = 0;
       for (const name of args) {
-        if (shell.aliases.has(name)) streams.out(`${name} is aliased to \`${shell.aliases.get(name)}'\n`);
+        if (shell.aliases.has(name))
+          streams.out(`${name} is aliased to \`${shell.aliases.get(name)}'\n`);
         else if (shell.functions.has(name)) streams.out(`${name} is a function\n`);
         else if (builtins.has(name)) streams.out(`${name} is a shell builtin\n`);
         else if (isProgram(shell, name)) streams.out(`${name} is /usr/bin/${name}\n`);
@@ -161,7 +171,8 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   [
     'whereis',
     plain((shell, args, streams) => {
-      for (const name of args) streams.out(`${name}:${isProgram(shell, name) ? ` /usr/bin/${name}` : ''}\n`);
+      for (const name of args)
+        streams.out(`${name}:${isProgram(shell, name) ? ` /usr/bin/${name}` : ''}\n`);
       return 0;
     }),
   ],
@@ -178,7 +189,9 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
       const [name, ...rest] = args;
       if (name === undefined) return 0;
       const builtin = builtins.get(name);
-      return builtin === undefined ? yield* runProgram(shell, name, rest, streams) : yield* builtin(shell, rest, streams);
+      return builtin === undefined
+        ? yield* runProgram(shell, name, rest, streams)
+        : yield* builtin(shell, rest, streams);
     },
   ],
   [
@@ -202,7 +215,11 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
     'wait',
     function* (shell, args) {
       const wanted =
-        args.length === 0 ? shell.jobs : shell.jobs.filter((job) => args.includes(String(job.pid)) || args.includes(`%${job.id}`));
+        args.length === 0
+          ? shell.jobs
+          : shell.jobs.filter(
+              (job) => args.includes(String(job.pid)) || args.includes(`%${job.id}`),
+            );
       let code = 0;
       for (const job of [...wanted]) {
         if (!(yield* waitOrInterrupt(shell, job))) return 130;
@@ -214,7 +231,8 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   [
     'jobs',
     plain((shell, _, streams) => {
-      for (const job of shell.jobs) if (!job.done) streams.out(`[${job.id}]+  Running                 ${job.text} &\n`);
+      for (const job of shell.jobs)
+        if (!job.done) streams.out(`[${job.id}]+  Running                 ${job.text} &\n`);
       return 0;
     }),
   ],
@@ -271,11 +289,16 @@ function history(shell: Shell, args: readonly string[], streams: Streams): ExitC
 }
 
 export function isProgram(shell: Shell, name: string): boolean {
-  return shell.os?.hasProgram(name) === true || shell.applets.has(name) || programOfImage(shell, name) !== undefined;
+  return (
+    shell.os?.hasProgram(name) === true ||
+    shell.applets.has(name) ||
+    programOfImage(shell, name) !== undefined
+  );
 }
 
 function changeFolder(shell: Shell, args: readonly string[], streams: Streams): ExitCode {
-  const target = args[0] === '-' ? (shell.get('OLDPWD') ?? shell.cwd) : (args[0] ?? shell.get('HOME') ?? '/');
+  const target =
+    args[0] === '-' ? (shell.get('OLDPWD') ?? shell.cwd) : (args[0] ?? shell.get('HOME') ?? '/');
   const path = absolutePath(shell.host, target, shell.cwd);
   if (!isFolder(shell.host.disk, path)) {
     streams.err(
@@ -308,7 +331,9 @@ function echo(_: Shell, args: readonly string[], streams: Streams): ExitCode {
 }
 
 function alias(shell: Shell, args: readonly string[], streams: Streams): ExitCode {
-  if (args.length === 0) for (const [name, value] of [...shell.aliases].sort()) streams.out(`alias ${name}='${value}'\n`);
+  if (args.length === 0)
+    for (const [name, value] of [...shell.aliases].sort())
+      streams.out(`alias ${name}='${value}'\n`);
   let code = 0;
   for (const arg of args) {
     const equals = arg.indexOf('=');
@@ -328,7 +353,11 @@ function* source(shell: Shell, args: readonly string[], streams: Streams): Task<
   const text = readFileText(disk, path);
   if (text === undefined) {
     // An unknown image holds the scripts that its pod names, unless they should be on a volume.
-    if (programOfImage(shell, path) === standIn && !disk.mountPoints.some((mount) => path.startsWith(`${mount}/`))) return 0;
+    if (
+      programOfImage(shell, path) === standIn &&
+      !disk.mountPoints.some((mount) => path.startsWith(`${mount}/`))
+    )
+      return 0;
     streams.err(`${shell.name}: ${args[0] ?? ''}: ${whyUnreadable(disk, path)}\n`);
     return 1;
   }

@@ -1,5 +1,5 @@
-// Tab: commands, files, and the words of programs whose command line is known. Pure: it sees the shell's state, the disk and the cluster's
-// object names.
+// Tab: commands, files, and the words of programs whose command line is known. Pure: it sees the
+// shell's state, the disk and the cluster's object names.
 import { ascending } from '#api/meta/order.ts';
 import type { Disk } from '#kernel/host.ts';
 import { absolutePath, entriesOf, isFile, isFolder } from './files.ts';
@@ -83,15 +83,25 @@ export function completeLine(context: CompletionContext, line: string, cursor: n
   const words = (commands.at(-1) ?? '').split(/\s+/).filter((word) => word !== '');
   const alias = context.shell.aliases.get(words[0] ?? '');
   if (alias !== undefined) words.splice(0, 1, ...alias.split(/\s+/));
-  const options = optionsFor(context, words, current).filter((each) => each.text.startsWith(current));
+  const options = optionsFor(context, words, current).filter((each) =>
+    each.text.startsWith(current),
+  );
   return { from, options: options.slice(0, maxOptions) };
 }
 
-function optionsFor(context: CompletionContext, words: readonly string[], current: string): readonly Option[] {
+function optionsFor(
+  context: CompletionContext,
+  words: readonly string[],
+  current: string,
+): readonly Option[] {
   const [program] = words;
-  if (program === undefined) return current.includes('/') ? files(context, current) : firstWords(context);
+  if (program === undefined)
+    return current.includes('/') ? files(context, current) : firstWords(context);
   const tree = context.treeOf(program);
-  return (tree === undefined ? undefined : completeTree(context, tree, words.slice(1), current)) ?? files(context, current);
+  return (
+    (tree === undefined ? undefined : completeTree(context, tree, words.slice(1), current)) ??
+    files(context, current)
+  );
 }
 
 function firstWords({ commands: programs, shell }: CompletionContext): readonly Option[] {
@@ -106,7 +116,11 @@ function files({ disk, shell }: CompletionContext, current: string): readonly Op
   const slash = current.lastIndexOf('/');
   const folder = slash < 0 ? '' : current.slice(0, slash + 1);
   const isHome = folder.startsWith('~/');
-  const path = absolutePath({ env: {} }, isHome ? shell.home + folder.slice(1) : folder || '.', shell.cwd);
+  const path = absolutePath(
+    { env: {} },
+    isHome ? shell.home + folder.slice(1) : folder || '.',
+    shell.cwd,
+  );
   if (!isFolder(disk, path) && !isFile(disk, path)) return [];
   return entriesOf(disk, path)
     .filter((name) => !name.startsWith('.') || current.slice(slash + 1).startsWith('.'))
@@ -137,10 +151,13 @@ function walk(tree: CompletionTree, words: readonly string[]): Place {
       const name = word.replace(/^-+/, '').replace(/=.*/, '');
       const flag = flags.find((each) => (word.startsWith('--') ? each.flag : each.short) === name);
       if (flag?.value === true && !word.includes('=')) wanting = flag;
-      if (flag?.flag === 'namespace' && word.includes('=')) namespace = word.slice(word.indexOf('=') + 1);
+      if (flag?.flag === 'namespace' && word.includes('='))
+        namespace = word.slice(word.indexOf('=') + 1);
     } else {
       const next: CompletionWord | undefined =
-        args.length === 0 ? level.words?.find((each) => each.word === word || each.aliases?.includes(word) === true) : undefined;
+        args.length === 0
+          ? level.words?.find((each) => each.word === word || each.aliases?.includes(word) === true)
+          : undefined;
       if (next === undefined) args.push(word);
       else {
         level = next;
@@ -164,9 +181,15 @@ function completeTree(
   const valued = /^--([\w-]+)=/.exec(current);
   if (valued !== null) {
     const flag = flags.find((each) => each.flag === valued[1]);
-    return flag === undefined ? [] : flagValues(context, flag)?.map(({ text }) => ({ text: `--${flag.flag}=${text}` }));
+    return flag === undefined
+      ? []
+      : flagValues(context, flag)?.map(({ text }) => ({ text: `--${flag.flag}=${text}` }));
   }
-  if (current.startsWith('-')) return flags.map((each) => ({ text: `--${each.flag}${each.value ? '=' : ''}`, about: each.about }));
+  if (current.startsWith('-'))
+    return flags.map((each) => ({
+      text: `--${each.flag}${each.value ? '=' : ''}`,
+      about: each.about,
+    }));
   if (args.length === 0 && level.words !== undefined && level.words.length > 0)
     return level.words.map((each) => ({ text: each.word, about: each.about }));
   return takenArguments(context, place, current);
@@ -174,7 +197,10 @@ function completeTree(
 
 const asOptions = (texts: readonly string[]): readonly Option[] => texts.map((text) => ({ text }));
 
-function flagValues(context: CompletionContext, { flag }: CompletionFlag): readonly Option[] | undefined {
+function flagValues(
+  context: CompletionContext,
+  { flag }: CompletionFlag,
+): readonly Option[] | undefined {
   switch (flag) {
     case 'namespace':
       return asOptions(objectsOf(context, 'namespaces', ''));
@@ -193,9 +219,17 @@ function flagValues(context: CompletionContext, { flag }: CompletionFlag): reado
   }
 }
 
-function objectsOf({ cluster }: CompletionContext, type: string, namespace: string): readonly string[] {
-  const resource = cluster?.resources.find((each) => each.plural === type || each.singular === type || each.short.includes(type));
-  return resource === undefined ? [] : (cluster?.objects(resource, resource.namespaced ? namespace : '') ?? []);
+function objectsOf(
+  { cluster }: CompletionContext,
+  type: string,
+  namespace: string,
+): readonly string[] {
+  const resource = cluster?.resources.find(
+    (each) => each.plural === type || each.singular === type || each.short.includes(type),
+  );
+  return resource === undefined
+    ? []
+    : (cluster?.objects(resource, resource.namespaced ? namespace : '') ?? []);
 }
 
 function takenArguments(
@@ -206,7 +240,10 @@ function takenArguments(
   const slash = current.indexOf('/');
   const type = current.slice(0, slash);
   // `deployment/we`
-  const typed = slash < 0 ? [] : objectsOf(context, type, namespace).map((name) => ({ text: `${type}/${name}` }));
+  const typed =
+    slash < 0
+      ? []
+      : objectsOf(context, type, namespace).map((name) => ({ text: `${type}/${name}` }));
   switch (level.takes) {
     case 'file':
       return undefined;
@@ -221,7 +258,8 @@ function takenArguments(
     case 'pod':
       return args.length > 0 ? [] : [...asOptions(objectsOf(context, 'pods', namespace)), ...typed];
     case 'resource':
-      if (args[0] !== undefined && !args[0].includes('/')) return asOptions(objectsOf(context, args[0].toLowerCase(), namespace));
+      if (args[0] !== undefined && !args[0].includes('/'))
+        return asOptions(objectsOf(context, args[0].toLowerCase(), namespace));
       return slash >= 0 ? typed : resourceTypes(context);
     default:
       return [];

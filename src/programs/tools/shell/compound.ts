@@ -1,4 +1,5 @@
-// Runs compound commands: groups, subshells, function definitions, if, for, while, case, `[[ ]]` and `(( ))`.
+// Runs compound commands: groups, subshells, function definitions, if, for, while, case, `[[ ]]`
+// and `(( ))`.
 import type { ExitCode } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { ExitShell, LoopControl, ReturnFrom } from './control.ts';
@@ -9,14 +10,21 @@ import type { Command, List } from './syntax.ts';
 import { holds } from './conditional.ts';
 import type { Shell } from './shell-api.ts';
 
-export function* runCompound(shell: Shell, command: Exclude<Command, { type: 'simple' }>, streams: Streams): Task<ExitCode> {
+export function* runCompound(
+  shell: Shell,
+  command: Exclude<Command, { type: 'simple' }>,
+  streams: Streams,
+): Task<ExitCode> {
   switch (command.type) {
     case 'group':
       return yield* shell.runList(command.body, streams);
     case 'subshell': {
       const child = shell.subshell();
       try {
-        return yield* shell.inForeground(() => child.interrupt(), child.live(child.runList(command.body, streams)));
+        return yield* shell.inForeground(
+          () => child.interrupt(),
+          child.live(child.runList(command.body, streams)),
+        );
       } catch (error) {
         if (error instanceof ExitShell || error instanceof ReturnFrom) return error.code;
         throw error;
@@ -27,7 +35,8 @@ export function* runCompound(shell: Shell, command: Exclude<Command, { type: 'si
       return 0;
     case 'if':
       for (const branch of command.branches)
-        if (yield* shell.condition(branch.condition, streams)) return yield* shell.runList(branch.body, streams);
+        if (yield* shell.condition(branch.condition, streams))
+          return yield* shell.runList(branch.body, streams);
       return command.otherwise === undefined ? 0 : yield* shell.runList(command.otherwise, streams);
     case 'condition':
       return (yield* holds(shell, command.condition, streams)) ? 0 : 1;
@@ -47,8 +56,15 @@ export function* runCompound(shell: Shell, command: Exclude<Command, { type: 'si
 /** 128 + SIGINT. */
 const interruptedCode = 130;
 
-function* runFor(shell: Shell, command: Extract<Command, { type: 'for' }>, streams: Streams): Task<ExitCode> {
-  const values = command.words === undefined ? [...shell.args] : yield* shell.expansion.words(command.words, streams);
+function* runFor(
+  shell: Shell,
+  command: Extract<Command, { type: 'for' }>,
+  streams: Streams,
+): Task<ExitCode> {
+  const values =
+    command.words === undefined
+      ? [...shell.args]
+      : yield* shell.expansion.words(command.words, streams);
   let code = 0;
   for (const value of values) {
     if (shell.interrupted) return interruptedCode;
@@ -60,9 +76,14 @@ function* runFor(shell: Shell, command: Extract<Command, { type: 'for' }>, strea
   return code;
 }
 
-function* runCount(shell: Shell, { expressions, body }: Extract<Command, { type: 'count' }>, streams: Streams): Task<ExitCode> {
+function* runCount(
+  shell: Shell,
+  { expressions, body }: Extract<Command, { type: 'count' }>,
+  streams: Streams,
+): Task<ExitCode> {
   const [start = '', test = '', step = ''] = expressions;
-  const compute = (expression: string) => shell.expansion.arithmetic(expression.trim() || '1', streams);
+  const compute = (expression: string) =>
+    shell.expansion.arithmetic(expression.trim() || '1', streams);
   shell.lastCode = 0;
   for (yield* compute(start); (yield* compute(test)) !== 0; yield* compute(step)) {
     if (shell.interrupted) return interruptedCode;
@@ -72,7 +93,11 @@ function* runCount(shell: Shell, { expressions, body }: Extract<Command, { type:
   return shell.lastCode;
 }
 
-function* runWhile(shell: Shell, command: Extract<Command, { type: 'while' }>, streams: Streams): Task<ExitCode> {
+function* runWhile(
+  shell: Shell,
+  command: Extract<Command, { type: 'while' }>,
+  streams: Streams,
+): Task<ExitCode> {
   let code = 0;
   for (;;) {
     if (shell.interrupted) return interruptedCode;
@@ -87,11 +112,16 @@ function* runWhile(shell: Shell, command: Extract<Command, { type: 'while' }>, s
   return code;
 }
 
-function* runCase(shell: Shell, command: Extract<Command, { type: 'case' }>, streams: Streams): Task<ExitCode> {
+function* runCase(
+  shell: Shell,
+  command: Extract<Command, { type: 'case' }>,
+  streams: Streams,
+): Task<ExitCode> {
   const subject = yield* shell.expansion.text(command.word, streams);
   for (const branch of command.branches) {
     for (const pattern of branch.patterns) {
-      if (matchPattern(yield* shell.expansion.text(pattern, streams), subject)) return yield* shell.runList(branch.body, streams);
+      if (matchPattern(yield* shell.expansion.text(pattern, streams), subject))
+        return yield* shell.runList(branch.body, streams);
     }
   }
   return 0;

@@ -1,4 +1,5 @@
-// `[[ ... ]]`: its evaluation. Operands are not split into words, `==` matches a pattern and `=~` a regular expression.
+// `[[ ... ]]`: its evaluation. Operands are not split into words, `==` matches a pattern and `=~` a
+// regular expression.
 import { compileRegex } from '#api/regex/regex.ts';
 import type { Task } from '#kernel/task.ts';
 import { matchPattern } from './glob.ts';
@@ -12,22 +13,38 @@ export function* holds(shell: Shell, condition: Condition, streams: Streams): Ta
     case 'not':
       return !(yield* holds(shell, condition.inner, streams));
     case '&&':
-      return (yield* holds(shell, condition.left, streams)) && (yield* holds(shell, condition.right, streams));
+      return (
+        (yield* holds(shell, condition.left, streams)) &&
+        (yield* holds(shell, condition.right, streams))
+      );
     case '||':
-      return (yield* holds(shell, condition.left, streams)) || (yield* holds(shell, condition.right, streams));
+      return (
+        (yield* holds(shell, condition.left, streams)) ||
+        (yield* holds(shell, condition.right, streams))
+      );
     case 'unary':
-      return test(shell, [condition.operator, yield* shell.expansion.text(condition.operand, streams)]);
+      return test(shell, [
+        condition.operator,
+        yield* shell.expansion.text(condition.operand, streams),
+      ]);
     case 'binary':
       return yield* compare(shell, condition, streams);
   }
 }
 
-function* compare(shell: Shell, { left, operator, right }: Extract<Condition, { type: 'binary' }>, streams: Streams): Task<boolean> {
+function* compare(
+  shell: Shell,
+  { left, operator, right }: Extract<Condition, { type: 'binary' }>,
+  streams: Streams,
+): Task<boolean> {
   const subject = yield* shell.expansion.text(left, streams);
-  if (!operator.includes('=')) return test(shell, [subject, operator, yield* shell.expansion.text(right, streams)]);
+  if (!operator.includes('='))
+    return test(shell, [subject, operator, yield* shell.expansion.text(right, streams)]);
   // The quoted parts of a pattern match literally.
   const escape = (text: string): string =>
-    operator === '=~' ? text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : text.replace(/[*?[]/g, '[$&]');
+    operator === '=~'
+      ? text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+      : text.replace(/[*?[]/g, '[$&]');
   let pattern = '';
   for (const part of right) {
     const text = yield* shell.expansion.text([part], streams);

@@ -23,7 +23,9 @@ function editor(name: string, keys: EditRequest['keys']): Program {
   return applet(name, function* (host, args) {
     const files = readOptions(args, '').operands.filter((operand) => !operand.startsWith('+'));
     if (files.length === 0) {
-      host.output.error(`${name}: Terrarium's editor needs the name of a file, as in: ${name} pod.yaml\n`);
+      host.output.error(
+        `${name}: Terrarium's editor needs the name of a file, as in: ${name} pod.yaml\n`,
+      );
       return 1;
     }
     // A pod must not open an editor by itself.
@@ -52,4 +54,8 @@ export const git = simple('git', (host) => {
   return 1;
 });
 
-export const editors: readonly Program[] = [editor('vi', 'vi'), editor('vim', 'vi'), editor('nano', 'nano')];
+export const editors: readonly Program[] = [
+  editor('vi', 'vi'),
+  editor('vim', 'vi'),
+  editor('nano', 'nano'),
+];

@@ -1,10 +1,14 @@
-// /dev/zero and /dev/urandom. They never end, so a reader that names no length gets as much as a password or a key needs.
+// /dev/zero and /dev/urandom. They never end, so a reader that names no length gets as much as a
+// password or a key needs.
 import type { Host } from '#kernel/host.ts';
 import { checkSize } from './limits.ts';
 
 export const isEndlessDevice = (path: string): boolean => /^\/dev\/(zero|u?random)$/.test(path);
 
-/** One character for each byte, in the form that `bytesOf` reads. Undefined if the path is no such device. */
+/**
+ * One character for each byte, in the form that `bytesOf` reads. Undefined if the path is no such
+ * device.
+ */
 export function readDevice({ random }: Host, path: string, length = 16_384): string | undefined {
   if (!isEndlessDevice(path)) return undefined;
   checkSize(length);

@@ -1,4 +1,5 @@
-// Trace events of shells. The page's terminal is a `shell-session` process: these events are its prompt and its exit codes.
+// Trace events of shells. The page's terminal is a `shell-session` process: these events are its
+// prompt and its exit codes.
 
 /** A line was handed to an interactive session, before anything of it runs. */
 export interface ShellLine {
@@ -13,7 +14,10 @@ export interface ShellDone {
   readonly prompt: string;
 }
 
-/** A line ended in the middle of a construct (an open quote, `do`, a here-document): more lines are wanted. */
+/**
+ * A line ended in the middle of a construct (an open quote, `do`, a here-document): more lines are
+ * wanted.
+ */
 export interface ShellMore {
   readonly type: 'shell.more';
   /** The line alone, without those before it. */

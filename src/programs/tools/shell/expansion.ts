@@ -59,7 +59,9 @@ export class Expansion {
   }
 
   private tilde(text: string): string {
-    return text === '~' || text.startsWith('~/') ? `${this.shell.get('HOME') ?? '/root'}${text.slice(1)}` : text;
+    return text === '~' || text.startsWith('~/')
+      ? `${this.shell.get('HOME') ?? '/root'}${text.slice(1)}`
+      : text;
   }
 
   private *word(word: Word, streams: Streams): Task<string[]> {
@@ -100,7 +102,11 @@ export class Expansion {
 
   private glob(field: Field): string[] {
     const text = field.reduce((whole, piece) => whole + piece.text, '');
-    if (this.shell.options.has('f') || !field.some((piece) => !piece.quoted && hasPattern(piece.text))) return [text];
+    if (
+      this.shell.options.has('f') ||
+      !field.some((piece) => !piece.quoted && hasPattern(piece.text))
+    )
+      return [text];
     let last = { text: '', literal: new Set<number>() };
     const parts = [last];
     for (const piece of field)
@@ -119,13 +125,22 @@ export class Expansion {
         if (!hasPattern(part.text)) return [`${folder}/${part.text}`];
         return entriesOf(this.shell.host.disk, folder === '' ? '/' : folder)
           .map((name) => name.replace(/\/$/, ''))
-          .filter((name) => (!name.startsWith('.') || part.text.startsWith('.')) && name !== folderMarker && pattern.test(name))
+          .filter(
+            (name) =>
+              (!name.startsWith('.') || part.text.startsWith('.')) &&
+              name !== folderMarker &&
+              pattern.test(name),
+          )
           .map((name) => `${folder}/${name}`);
       });
     }
-    const existing = found.filter((path) => isFile(this.shell.host.disk, path) || isFolder(this.shell.host.disk, path));
+    const existing = found.filter(
+      (path) => isFile(this.shell.host.disk, path) || isFolder(this.shell.host.disk, path),
+    );
     if (existing.length === 0) return [text];
-    return existing.map((path) => (prefix !== '' && path.startsWith(prefix) ? path.slice(prefix.length) : path)).sort();
+    return existing
+      .map((path) => (prefix !== '' && path.startsWith(prefix) ? path.slice(prefix.length) : path))
+      .sort();
   }
 
   private *part(part: Word[number], streams: Streams): Task<string | string[]> {
@@ -143,7 +158,10 @@ export class Expansion {
     }
   }
 
-  /** Unlike in bash, the script has ended before the command starts. The names count down from 63, and are used again after 50. */
+  /**
+   * Unlike in bash, the script has ended before the command starts. The names count down from 63,
+   * and are used again after 50.
+   */
   private keepAsFile(output: string): string {
     const path = `/dev/fd/${63 - (this.substitutions++ % 50)}`;
     this.shell.host.disk.write(path, output === '' ? '' : `${output}\n`);
@@ -163,9 +181,13 @@ export class Expansion {
     }
   }
 
-  private *variable(part: Extract<Word[number], { type: 'variable' }>, streams: Streams): Task<string | string[]> {
+  private *variable(
+    part: Extract<Word[number], { type: 'variable' }>,
+    streams: Streams,
+  ): Task<string | string[]> {
     const { name, operator, index } = part;
-    if ((name === '@' || (name === '*' && !part.quoted)) && operator === '') return [...this.shell.args];
+    if ((name === '@' || (name === '*' && !part.quoted)) && operator === '')
+      return [...this.shell.args];
     let value = this.shell.get(name);
     if (index === '@' || index === '*') {
       const items = this.shell.itemsOf(name);
@@ -173,9 +195,11 @@ export class Expansion {
       if (operator === '#' && part.argument === undefined) return String(items.length);
       if (operator === '' && index === '@' && part.quoted) return [...items];
       value = items.join(' ');
-    } else if (index !== undefined) value = this.shell.itemsOf(name).at(yield* this.arithmetic(index, streams));
+    } else if (index !== undefined)
+      value = this.shell.itemsOf(name).at(yield* this.arithmetic(index, streams));
     const argument = part.argument === undefined ? '' : yield* this.text(part.argument, streams);
-    const unset = value === undefined || (operator.startsWith(':') && operator.length === 2 && value === '');
+    const unset =
+      value === undefined || (operator.startsWith(':') && operator.length === 2 && value === '');
     switch (operator) {
       case '#':
         // `${#x}` has no argument, `${x#pattern}` has one.
@@ -205,12 +229,19 @@ export class Expansion {
         return unset ? '' : argument;
       case ':?':
       case '?':
-        if (unset) throw new ExpansionError(`${name}: ${argument === '' ? 'parameter null or not set' : argument}`);
+        if (unset)
+          throw new ExpansionError(
+            `${name}: ${argument === '' ? 'parameter null or not set' : argument}`,
+          );
         return value as string;
       case ':': {
         const [offset = '0', length] = argument.split(':');
-        const start = Number(offset) < 0 ? Math.max(0, (value ?? '').length + Number(offset)) : Number(offset);
-        return (value ?? '').slice(start, length === undefined ? undefined : start + Number(length));
+        const start =
+          Number(offset) < 0 ? Math.max(0, (value ?? '').length + Number(offset)) : Number(offset);
+        return (value ?? '').slice(
+          start,
+          length === undefined ? undefined : start + Number(length),
+        );
       }
       case '/':
       case '//': {
@@ -225,7 +256,8 @@ export class Expansion {
         });
       }
     }
-    if (value === undefined && this.shell.options.has('u')) throw new ExpansionError(`${name}: parameter not set`);
+    if (value === undefined && this.shell.options.has('u'))
+      throw new ExpansionError(`${name}: parameter not set`);
     return value ?? '';
   }
 }
@@ -239,24 +271,33 @@ function parseInner(expression: string): Word {
 }
 
 function stripPrefix(text: string, pattern: string, longest: boolean): string {
-  const lengths = Array.from({ length: text.length + 1 }, (_, index) => (longest ? text.length - index : index));
+  const lengths = Array.from({ length: text.length + 1 }, (_, index) =>
+    longest ? text.length - index : index,
+  );
   const whole = patternToRegExp(pattern);
   // Comparing the plain end first keeps `${x##*/}` fast on a long text.
   const end = pattern.split(/[*?\]]/).at(-1) ?? '';
-  for (const length of lengths) if (text.endsWith(end, length) && whole.test(text.slice(0, length))) return text.slice(length);
+  for (const length of lengths)
+    if (text.endsWith(end, length) && whole.test(text.slice(0, length))) return text.slice(length);
   return text;
 }
 function stripSuffix(text: string, pattern: string, longest: boolean): string {
-  const lengths = Array.from({ length: text.length + 1 }, (_, index) => (longest ? index : text.length - index));
+  const lengths = Array.from({ length: text.length + 1 }, (_, index) =>
+    longest ? index : text.length - index,
+  );
   const whole = patternToRegExp(pattern);
   for (const start of lengths) if (whole.test(text.slice(start))) return text.slice(0, start);
   return text;
 }
 
-/** Limits how many words one word may expand to. Beyond it, the shell prints bash's out-of-memory error. */
+/**
+ * Limits how many words one word may expand to. Beyond it, the shell prints bash's out-of-memory
+ * error.
+ */
 const maxWords = 50_000;
 function checkWordLimit(count: number): void {
-  if (count > maxWords) throw new ExpansionError(`brace expansion: failed to allocate memory for ${count} elements`);
+  if (count > maxWords)
+    throw new ExpansionError(`brace expansion: failed to allocate memory for ${count} elements`);
 }
 
 /** `{1..3}` and `{a,b}` in unquoted text, as bash does. */
@@ -273,7 +314,8 @@ function expandBraces(word: Word): Word[] {
       const from = Number(range[1]);
       const to = Number(range[2]);
       checkWordLimit(Math.abs(to - from) + 1);
-      for (let n = from; from <= to ? n <= to : n >= to; n += from <= to ? 1 : -1) values.push(String(n));
+      for (let n = from; from <= to ? n <= to : n >= to; n += from <= to ? 1 : -1)
+        values.push(String(n));
     } else if (inner.includes(',')) values = inner.split(',');
     else continue;
     const found: Word[] = [];
@@ -297,8 +339,18 @@ function withFileShortcut(script: List): List {
   const [item] = script;
   const [first] = item?.pipelines ?? [];
   const [command] = first?.pipeline.commands ?? [];
-  if (script.length !== 1 || item === undefined || first === undefined || command?.type !== 'simple') return script;
-  if (command.words.length + command.assignments.length > 0 || command.redirects[0]?.operator !== '<') return script;
+  if (
+    script.length !== 1 ||
+    item === undefined ||
+    first === undefined ||
+    command?.type !== 'simple'
+  )
+    return script;
+  if (
+    command.words.length + command.assignments.length > 0 ||
+    command.redirects[0]?.operator !== '<'
+  )
+    return script;
   const cat = { ...command, words: [[{ type: 'text', text: 'cat', quoted: true } as const]] };
   return [{ ...item, pipelines: [{ ...first, pipeline: { ...first.pipeline, commands: [cat] } }] }];
 }

@@ -1,10 +1,15 @@
-// Paths and folders over the machine's disk, where an empty folder exists by its mode or by a marker file.
+// Paths and folders over the machine's disk, where an empty folder exists by its mode or by a
+// marker file.
 import type { Disk, Host } from '#kernel/host.ts';
 import { formatCriLine, type LogRecord } from '#wire/cri.ts';
 
 export const folderMarker = '.folder';
 
-export function absolutePath(host: Pick<Host, 'env'>, path: string, cwd = host.env['PWD'] ?? '/'): string {
+export function absolutePath(
+  host: Pick<Host, 'env'>,
+  path: string,
+  cwd = host.env['PWD'] ?? '/',
+): string {
   const full = path.startsWith('/') ? path : `${cwd}/${path}`;
   const parts: string[] = [];
   for (const part of full.split('/')) {
@@ -15,16 +20,26 @@ export function absolutePath(host: Pick<Host, 'env'>, path: string, cwd = host.e
   return `/${parts.join('/')}`;
 }
 
-const standardFolders = new Set('/ /bin /dev /etc /home /mnt /opt /proc /root /srv /tmp /usr /usr/local /usr/local/bin /var'.split(' '));
+const standardFolders = new Set(
+  '/ /bin /dev /etc /home /mnt /opt /proc /root /srv /tmp /usr /usr/local /usr/local/bin /var'.split(
+    ' ',
+  ),
+);
 
 export function isFile(disk: Pick<Disk, 'read'>, path: string): boolean {
   return disk.read(path) !== undefined;
 }
-export function isFolder(disk: Pick<Disk, 'read' | 'list' | 'listFolders' | 'attributes'>, path: string): boolean {
+export function isFolder(
+  disk: Pick<Disk, 'read' | 'list' | 'listFolders' | 'attributes'>,
+  path: string,
+): boolean {
   if (standardFolders.has(path)) return true;
   const prefix = `${path}/`;
   if (disk.list(path).some((each) => each.startsWith(prefix))) return true;
-  return !isFile(disk, path) && (disk.attributes(path).mode !== undefined || disk.listFolders(path).length > 0);
+  return (
+    !isFile(disk, path) &&
+    (disk.attributes(path).mode !== undefined || disk.listFolders(path).length > 0)
+  );
 }
 export function exists(disk: Disk, path: string): boolean {
   return isFile(disk, path) || isFolder(disk, path);
@@ -34,7 +49,10 @@ export function exists(disk: Disk, path: string): boolean {
 export function entriesOf(disk: Pick<Disk, 'list' | 'listFolders'>, folder: string): string[] {
   const prefix = folder === '/' ? '/' : `${folder}/`;
   const names = new Set<string>();
-  for (const path of [...disk.list(folder), ...[...disk.listFolders(folder), ...standardFolders].map((each) => `${each}/`)]) {
+  for (const path of [
+    ...disk.list(folder),
+    ...[...disk.listFolders(folder), ...standardFolders].map((each) => `${each}/`),
+  ]) {
     if (!path.startsWith(prefix)) continue;
     const rest = path.slice(prefix.length);
     const slash = rest.indexOf('/');
@@ -48,41 +66,69 @@ export function entriesOf(disk: Pick<Disk, 'list' | 'listFolders'>, folder: stri
 export function treeOf(disk: Pick<Disk, 'list'>, path: string): readonly string[] {
   const found = new Set([path]);
   for (const file of disk.list(path))
-    for (let each = file; each.length > path.length; each = each.slice(0, each.lastIndexOf('/'))) found.add(each);
+    for (let each = file; each.length > path.length; each = each.slice(0, each.lastIndexOf('/')))
+      found.add(each);
   return [...found];
 }
 
 /** Like `disk.list`, but it enters links to folders, except those that lead in a circle. */
-export function listThroughLinks(disk: Disk, folder: string, entered: readonly string[] = []): readonly string[] {
+export function listThroughLinks(
+  disk: Disk,
+  folder: string,
+  entered: readonly string[] = [],
+): readonly string[] {
   const real = disk.realPath(folder);
   if (entered.includes(real)) return [];
-  return disk.list(folder).flatMap((path) => (isFile(disk, path) ? path : listThroughLinks(disk, path, [...entered, real])));
+  return disk
+    .list(folder)
+    .flatMap((path) =>
+      isFile(disk, path) ? path : listThroughLinks(disk, path, [...entered, real]),
+    );
 }
 
-/** A file's content as text; values that programs keep as objects are shown as JSON, logs as their lines. */
+/**
+ * A file's content as text; values that programs keep as objects are shown as JSON, logs as their
+ * lines.
+ */
 export function readFileText(disk: Disk, path: string): string | undefined {
   return disk.mayRead(path) ? contentText(disk, path) : undefined;
 }
 
 /** The size of a file, or of all files below a folder. */
 export function usedBytes(disk: Disk, path: string): number {
-  const files = isFile(disk, path) ? [path] : disk.list(path).filter((file) => disk.readLink(file) === undefined);
-  return files.reduce((sum, file) => sum + (disk.attributes(file).allocatedBytes ?? contentText(disk, file)?.length ?? 0), 0);
+  const files = isFile(disk, path)
+    ? [path]
+    : disk.list(path).filter((file) => disk.readLink(file) === undefined);
+  return files.reduce(
+    (sum, file) =>
+      sum + (disk.attributes(file).allocatedBytes ?? contentText(disk, file)?.length ?? 0),
+    0,
+  );
 }
 
 /** The reason why `readFileText` returned undefined. */
 export function whyUnreadable(disk: Disk, path: string): string {
-  if (!isFile(disk, path)) return isFolder(disk, path) ? 'Is a directory' : 'No such file or directory';
+  if (!isFile(disk, path))
+    return isFolder(disk, path) ? 'Is a directory' : 'No such file or directory';
   return 'Permission denied';
 }
 
 /** The path and libc error text of a failed file operation; undefined for other errors. */
-export function refusalOf(error: unknown): { readonly path: string; readonly why: string } | undefined {
+export function refusalOf(
+  error: unknown,
+): { readonly path: string; readonly why: string } | undefined {
   const match =
     error instanceof Error
-      ? /^open (.*): (read-only file system|permission denied|too many levels of symbolic links)$/.exec(error.message)
+      ? /^open (.*): (read-only file system|permission denied|too many levels of symbolic links)$/.exec(
+          error.message,
+        )
       : null;
-  return match === null ? undefined : { path: match[1] ?? '', why: (match[2] ?? '').replace(/^./, (letter) => letter.toUpperCase()) };
+  return match === null
+    ? undefined
+    : {
+        path: match[1] ?? '',
+        why: (match[2] ?? '').replace(/^./, (letter) => letter.toUpperCase()),
+      };
 }
 
 /** Like `readFileText`, without the permission check. */
@@ -91,7 +137,10 @@ export function contentText(disk: Disk, path: string): string | undefined {
   const value = disk.read(path);
   if (value === undefined) return undefined;
   if (typeof value === 'string') return value;
-  if (Array.isArray(value)) return value.map((record: unknown) => (typeof record === 'string' ? `${record}\n` : logLine(record))).join('');
+  if (Array.isArray(value))
+    return value
+      .map((record: unknown) => (typeof record === 'string' ? `${record}\n` : logLine(record)))
+      .join('');
   return `${JSON.stringify(value, undefined, 2)}\n`;
 }
 

@@ -1,7 +1,10 @@
 // Shell patterns: * ? [a-z].
 import { joinWildcards } from '#api/regex/wildcards.ts';
 
-/** A regular expression for one pattern. The characters at the indexes in `literal` are not wildcards. */
+/**
+ * A regular expression for one pattern. The characters at the indexes in `literal` are not
+ * wildcards.
+ */
 export function globToRegExp(pattern: string, literal: ReadonlySet<number> = new Set()): RegExp {
   const pieces: string[] = [];
   let out = '';
@@ -26,9 +29,11 @@ export function globToRegExp(pattern: string, literal: ReadonlySet<number> = new
 }
 
 /** For `case` and `${x#pattern}`, where * also matches slashes. */
-export const patternToRegExp = (pattern: string): RegExp => new RegExp(globToRegExp(pattern).source.replaceAll('[^/]', '[^]'));
+export const patternToRegExp = (pattern: string): RegExp =>
+  new RegExp(globToRegExp(pattern).source.replaceAll('[^/]', '[^]'));
 
-export const matchPattern = (pattern: string, text: string): boolean => patternToRegExp(pattern).test(text);
+export const matchPattern = (pattern: string, text: string): boolean =>
+  patternToRegExp(pattern).test(text);
 
 function escape(c: string): string {
   return /[\\^$.*+?()[\]{}|/]/.test(c) ? `\\${c}` : c;

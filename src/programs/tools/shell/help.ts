@@ -8,9 +8,15 @@ interface Example {
 
 const onLaptop: readonly Example[] = [
   { command: 'kubectl get nodes', about: 'the machines of the cluster' },
-  { command: 'kubectl create deployment web --image=nginx --replicas=3', about: 'run three copies of a web server' },
+  {
+    command: 'kubectl create deployment web --image=nginx --replicas=3',
+    about: 'run three copies of a web server',
+  },
   { command: 'kubectl get pods -o wide', about: 'the copies, and on which machine each runs' },
-  { command: 'kubectl describe deployment web', about: 'everything about it, and what happened to it' },
+  {
+    command: 'kubectl describe deployment web',
+    about: 'everything about it, and what happened to it',
+  },
   { command: 'kubectl delete deployment web', about: 'remove it again' },
 ];
 
@@ -36,7 +42,9 @@ export function helpText(shell: Shell): string {
     ...examples.map(({ command, about }) => `  ${command.padEnd(widest)}  ${about}`),
     '',
     'Tab completes a word. Up brings the last line back. Ctrl-C stops a command. clear empties the screen.',
-    isNode ? 'exit leaves a shell that ssh opened.' : 'ssh and the name of a node opens a shell there; exit comes back.',
+    isNode
+      ? 'exit leaves a shell that ssh opened.'
+      : 'ssh and the name of a node opens a shell there; exit comes back.',
     '',
   ].join('\n');
 }

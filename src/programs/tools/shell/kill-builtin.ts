@@ -14,13 +14,16 @@ const signals = new Map<string, Signal>([
 ]);
 
 /**
- * Reads `9`, `KILL` or `SIGKILL`. Signal 0 only tests for a process, and servers take HUP, USR1 and USR2 as a request to reload: for these
- * it returns undefined, and nothing is sent. The other signals that end a process act as SIGTERM. Throws FlagError.
+ * Reads `9`, `KILL` or `SIGKILL`. Signal 0 only tests for a process, and servers take HUP, USR1 and
+ * USR2 as a request to reload: for these it returns undefined, and nothing is sent. The other
+ * signals that end a process act as SIGTERM. Throws FlagError.
  */
 export function parseSignal(text: string): Signal | undefined {
   const name = text.toUpperCase().replace(/^SIG/, '');
   if (/^(0|1|10|12|HUP|USR[12])$/.test(name)) return undefined;
-  const signal = /^(2|3|6|11|13|14|15|INT|QUIT|ABRT|SEGV|PIPE|ALRM|TERM)$/.test(name) ? 'SIGTERM' : signals.get(name);
+  const signal = /^(2|3|6|11|13|14|15|INT|QUIT|ABRT|SEGV|PIPE|ALRM|TERM)$/.test(name)
+    ? 'SIGTERM'
+    : signals.get(name);
   if (signal === undefined) throw refuseUse(`the signal -${text}`);
   return signal;
 }
@@ -45,9 +48,14 @@ export function kill(shell: Shell, args: readonly string[], streams: Streams): E
       if (signal !== undefined) job.kill();
       continue;
     }
-    const process = job === undefined ? shell.host.proc.processes().find(({ pid }) => pid === Number(target)) : undefined;
+    const process =
+      job === undefined
+        ? shell.host.proc.processes().find(({ pid }) => pid === Number(target))
+        : undefined;
     if (process !== undefined && (signal === undefined || process.signal(signal))) continue;
-    streams.err(`${shell.name}: kill: (${target}) - ${process === undefined ? 'No such process' : 'Operation not permitted'}\n`);
+    streams.err(
+      `${shell.name}: kill: (${target}) - ${process === undefined ? 'No such process' : 'Operation not permitted'}\n`,
+    );
     code = 1;
   }
   return code;

@@ -1,5 +1,5 @@
-// Programs that a command line names: a process of its own where the shell may start one, else an applet within the shell, else a script
-// on the disk.
+// Programs that a command line names: a process of its own where the shell may start one, else an
+// applet within the shell, else a script on the disk.
 import { readOptions } from '#client/options.ts';
 import type { ExitCode, Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -14,7 +14,10 @@ import type { Shell } from './shell-api.ts';
 /** Set for a process whose input is a terminal. */
 export const terminalVariable = 'TERRARIUM_TTY';
 
-/** `word` is a name or a path; `assigned` are variables for this program alone. `replaces`: the command is `exec`. */
+/**
+ * `word` is a name or a path; `assigned` are variables for this program alone. `replaces`: the
+ * command is `exec`.
+ */
 export function* runProgram(
   shell: Shell,
   word: string,
@@ -29,17 +32,30 @@ export function* runProgram(
   const program = word.slice(slash + 1);
   const env = { ...shell.environment(), ...Object.fromEntries(assigned) };
   // A shell that is started without arguments on this shell's terminal is interactive.
-  if (/^(ba|a)?sh$/.test(program) && args.length === 0 && shell.terminal !== undefined && streams.input === shell.terminal)
+  if (
+    /^(ba|a)?sh$/.test(program) &&
+    args.length === 0 &&
+    shell.terminal !== undefined &&
+    streams.input === shell.terminal
+  )
     env[terminalVariable] = '1';
   if (slash >= 0) {
     const path = absolutePath(shell.host, word, shell.cwd);
     const script = isFile(disk, path) ? readFileText(disk, path) : undefined;
     const copied = script === unknownBinary ? shell.applets.get(program) : undefined;
     if (copied !== undefined) return yield* runApplet(shell, copied, args, env, streams);
-    if (script === unknownBinary) return yield* runProcess(shell, { program: standIn, args, argv0: word, env }, streams, replaces);
+    if (script === unknownBinary)
+      return yield* runProcess(
+        shell,
+        { program: standIn, args, argv0: word, env },
+        streams,
+        replaces,
+      );
     if (script?.startsWith('\x7fELF') === true) {
-      // Machine code does not run here. Go writes the main package into a binary, so the simulated kubectl can play a copied one.
-      if (/path\tk8s\.io\/\w+\/cmd\/kubectl\n/.test(script)) return yield* runProcess(shell, { program: 'kubectl', args, env }, streams);
+      // Machine code does not run here. Go writes the main package into a binary, so the simulated
+      // kubectl can play a copied one.
+      if (/path\tk8s\.io\/\w+\/cmd\/kubectl\n/.test(script))
+        return yield* runProcess(shell, { program: 'kubectl', args, env }, streams);
       streams.err(`${shell.name}: ${word}: cannot execute binary file: Exec format error\n`);
       return 126;
     }
@@ -47,38 +63,68 @@ export function* runProgram(
       const inner = shell.subshell();
       Object.assign(inner, { args, scriptName: word, replacement: shell.replacement });
       for (const [key, value] of assigned) inner.setVariable(key, value, true);
-      return yield* shell.inForeground(() => inner.interrupt(), inner.live(inner.runMain(script, streams)));
+      return yield* shell.inForeground(
+        () => inner.interrupt(),
+        inner.live(inner.runMain(script, streams)),
+      );
     }
     const isInBin = /^\/(usr\/)?(local\/)?s?bin\//.test(path);
     const held = isInBin && shell.applets.has(program) ? undefined : programOfImage(shell, program);
-    if (held !== undefined) return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams, replaces);
+    if (held !== undefined)
+      return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams, replaces);
     // The test image has its binary in the root folder.
-    if (/^\/agnhost(-2)?$/.test(path)) return yield* runProcess(shell, { program, args, env }, streams);
+    if (/^\/agnhost(-2)?$/.test(path))
+      return yield* runProcess(shell, { program, args, env }, streams);
     if (!isInBin) {
       const folder = isFolder(disk, path);
       streams.err(`${shell.name}: ${word}: ${folder ? 'Is a directory' : 'not found'}\n`);
       return folder ? 126 : 127;
     }
   }
-  if (shell.os?.hasProgram(program) === true) return yield* runProcess(shell, { program, args, env }, streams);
+  if (shell.os?.hasProgram(program) === true)
+    return yield* runProcess(shell, { program, args, env }, streams);
   const applet = shell.applets.get(program);
   if (applet !== undefined) return yield* runApplet(shell, applet, args, env, streams);
-  const onPath = (env['PATH'] ?? '').split(':').find((folder) => slash < 0 && isFile(disk, `${folder}/${word}`));
-  if (onPath !== undefined) return yield* runProgram(shell, `${onPath}/${word}`, args, streams, assigned, replaces);
+  const onPath = (env['PATH'] ?? '')
+    .split(':')
+    .find((folder) => slash < 0 && isFile(disk, `${folder}/${word}`));
+  if (onPath !== undefined)
+    return yield* runProgram(shell, `${onPath}/${word}`, args, streams, assigned, replaces);
   const held = programOfImage(shell, program);
-  if (held !== undefined) return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams, replaces);
+  if (held !== undefined)
+    return yield* runProcess(shell, { program: held, args, argv0: word, env }, streams, replaces);
   const gap = shell.os === undefined ? undefined : explainAbsentTool(word);
-  streams.err(`${shell.name}: ${word}: ${gap ?? (shell.name.includes('bash') ? 'command not found' : 'not found')}\n`);
+  streams.err(
+    `${shell.name}: ${word}: ${gap ?? (shell.name.includes('bash') ? 'command not found' : 'not found')}\n`,
+  );
   return 127;
 }
 
-/** On machines everybody is root already, so sudo only runs its command, with the variables that stand before it. */
-function* sudo(shell: Shell, args: readonly string[], streams: Streams, assigned: readonly (readonly [string, string])[]): Task<ExitCode> {
-  const { operands } = readOptions(args, 'i|login s|shell E|preserve-env H|set-home n|non-interactive', { stopsAtOperand: true });
+/**
+ * On machines everybody is root already, so sudo only runs its command, with the variables that
+ * stand before it.
+ */
+function* sudo(
+  shell: Shell,
+  args: readonly string[],
+  streams: Streams,
+  assigned: readonly (readonly [string, string])[],
+): Task<ExitCode> {
+  const { operands } = readOptions(
+    args,
+    'i|login s|shell E|preserve-env H|set-home n|non-interactive',
+    { stopsAtOperand: true },
+  );
   const at = operands.findIndex((word) => !/^\w+=/.test(word));
   const [program, ...rest] = at < 0 ? [] : operands.slice(at);
-  if (program === undefined || (program === 'su' && rest.every((word) => word === '-' || word === 'root'))) return 0;
-  const variables = operands.slice(0, at).map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)] as const);
+  if (
+    program === undefined ||
+    (program === 'su' && rest.every((word) => word === '-' || word === 'root'))
+  )
+    return 0;
+  const variables = operands
+    .slice(0, at)
+    .map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)] as const);
   return yield* runProgram(shell, program, rest, streams, [...assigned, ...variables]);
 }
 
@@ -104,12 +150,16 @@ function isTerminalClient({ program, args, env }: Call): boolean {
   const end = args.indexOf('--');
   const own = args.slice(verb, end < 0 ? args.length : end);
   return (
-    ['kubectl', 'docker', 'podman'].includes(program) && verb >= 0 && own.some((arg) => /^-[a-z]*t[a-z]*$/.test(arg) || arg === '--tty')
+    ['kubectl', 'docker', 'podman'].includes(program) &&
+    verb >= 0 &&
+    own.some((arg) => /^-[a-z]*t[a-z]*$/.test(arg) || arg === '--tty')
   );
 }
 
 function* runProcess(shell: Shell, call: Call, streams: Streams, replaces = false): Task<ExitCode> {
-  const namesakes = shell.host.proc.processes().filter(({ command }) => command === (call.argv0 ?? call.program));
+  const namesakes = shell.host.proc
+    .processes()
+    .filter(({ command }) => command === (call.argv0 ?? call.program));
   yield* checkForks(shell.host, namesakes.length);
   const process = shell.host.spawnChild({
     ...call,
@@ -122,13 +172,23 @@ function* runProcess(shell: Shell, call: Call, streams: Streams, replaces = fals
   let asked = 0;
   const passesKeys = isTerminalClient(call);
   // A second ^C kills the process.
-  const status = yield* shell.inForeground(() => process.signal(asked++ === 0 ? 'SIGTERM' : 'SIGKILL'), process.wait(), passesKeys);
+  const status = yield* shell.inForeground(
+    () => process.signal(asked++ === 0 ? 'SIGTERM' : 'SIGKILL'),
+    process.wait(),
+    passesKeys,
+  );
   shell.isInProgram = false;
   if (shell.replacement.process === process) delete shell.replacement.process;
   return asked > 0 ? 130 : status.code;
 }
 
-function* runApplet(shell: Shell, applet: Program, args: readonly string[], env: Record<string, string>, streams: Streams): Task<ExitCode> {
+function* runApplet(
+  shell: Shell,
+  applet: Program,
+  args: readonly string[],
+  env: Record<string, string>,
+  streams: Streams,
+): Task<ExitCode> {
   const { host } = shell;
   const { input } = streams;
   const inner: Host = {
@@ -154,7 +214,13 @@ function* runApplet(shell: Shell, applet: Program, args: readonly string[], env:
     })(),
   );
   try {
-    return (yield* shell.inForeground(() => handle.cancel(), handle.join(), env[terminalVariable] !== undefined)) ?? 130;
+    return (
+      (yield* shell.inForeground(
+        () => handle.cancel(),
+        handle.join(),
+        env[terminalVariable] !== undefined,
+      )) ?? 130
+    );
   } finally {
     if (!handle.done) handle.cancel();
   }

@@ -2,7 +2,26 @@
 import { type List, ShellSyntaxError, type Word, type WordPart } from './syntax.ts';
 import { unescape } from './escapes.ts';
 
-const operators = ['&&', '||', ';;', '<<<', '<<-', '<<', '>>', '>&', '<&', '&>', ';', '&', '|', '(', ')', '<', '>', '\n'];
+const operators = [
+  '&&',
+  '||',
+  ';;',
+  '<<<',
+  '<<-',
+  '<<',
+  '>>',
+  '>&',
+  '<&',
+  '&>',
+  ';',
+  '&',
+  '|',
+  '(',
+  ')',
+  '<',
+  '>',
+  '\n',
+];
 
 export type Token =
   | { readonly type: 'operator'; readonly text: string; readonly at: number; readonly fd?: number }
@@ -12,15 +31,22 @@ export type Token =
 /** The parser's callbacks for scripts nested in words. */
 export interface NestedScripts {
   whole(text: string): List;
-  /** Parses up to the closing `)`. Returns the text after alias expansion and the position after the `)`. */
-  upToParenthesis(text: string, position: number): { readonly script: List; readonly text: string; readonly position: number };
+  /**
+   * Parses up to the closing `)`. Returns the text after alias expansion and the position after the
+   * `)`.
+   */
+  upToParenthesis(
+    text: string,
+    position: number,
+  ): { readonly script: List; readonly text: string; readonly position: number };
 }
 
 export class Lexer {
   private position: number;
   private peeked: Token | undefined;
   /** Here-documents whose bodies follow after this line. */
-  pending: { delimiter: string; strip: boolean; quoted: boolean; fill: (word: Word) => void }[] = [];
+  pending: { delimiter: string; strip: boolean; quoted: boolean; fill: (word: Word) => void }[] =
+    [];
 
   constructor(
     public text: string,
@@ -51,7 +77,10 @@ export class Lexer {
     return token;
   }
 
-  /** Takes `((...))` if it starts at `at`, and returns its inside. Two nested subshells are left alone. */
+  /**
+   * Takes `((...))` if it starts at `at`, and returns its inside. Two nested subshells are left
+   * alone.
+   */
   doubleParentheses(at: number): string | undefined {
     const { text } = this;
     if (!text.startsWith('((', at)) return undefined;
@@ -76,14 +105,20 @@ export class Lexer {
       const c = text[this.position];
       if (c === ' ' || c === '\t' || c === '\r') this.position++;
       else if (c === '\\' && text[this.position + 1] === '\n') this.position += 2;
-      else if (c === '#') while (this.position < text.length && text[this.position] !== '\n') this.position++;
+      else if (c === '#')
+        while (this.position < text.length && text[this.position] !== '\n') this.position++;
       else break;
     }
     const at = this.position;
     if (at >= text.length) return { type: 'end', at };
     if (text.startsWith('<(', at)) {
       const script = this.scriptInParentheses();
-      return { type: 'word', word: [{ type: 'process', script, quoted: true }], at, end: this.position };
+      return {
+        type: 'word',
+        word: [{ type: 'process', script, quoted: true }],
+        at,
+        end: this.position,
+      };
     }
     const numbered = /^(\d)(>>|>&|>|<&|<)/.exec(text.slice(at, at + 4));
     if (numbered !== null) {
@@ -105,7 +140,10 @@ export class Lexer {
       const lines: string[] = [];
       for (;;) {
         if (this.position >= this.text.length)
-          throw new ShellSyntaxError(`here-document delimited by end-of-file (wanted \`${document.delimiter}')`, true);
+          throw new ShellSyntaxError(
+            `here-document delimited by end-of-file (wanted \`${document.delimiter}')`,
+            true,
+          );
         const end = this.text.indexOf('\n', this.position);
         let line = end < 0 ? this.text.slice(this.position) : this.text.slice(this.position, end);
         this.position = end < 0 ? this.text.length : end + 1;
@@ -114,7 +152,11 @@ export class Lexer {
         lines.push(line);
       }
       const body = lines.map((line) => `${line}\n`).join('');
-      document.fill(document.quoted ? [{ type: 'text', text: body, quoted: true }] : new Lexer(body, this.nested).hereBody());
+      document.fill(
+        document.quoted
+          ? [{ type: 'text', text: body, quoted: true }]
+          : new Lexer(body, this.nested).hereBody(),
+      );
     }
     this.pending = [];
   }
@@ -138,7 +180,8 @@ export class Lexer {
         if (escaped !== '\n') parts.push({ type: 'text', text: escaped, quoted: true });
       } else if (c === "'") {
         const end = this.text.indexOf("'", this.position + 1);
-        if (end < 0) throw new ShellSyntaxError("unexpected EOF while looking for matching `''", true);
+        if (end < 0)
+          throw new ShellSyntaxError("unexpected EOF while looking for matching `''", true);
         parts.push({ type: 'text', text: this.text.slice(this.position + 1, end), quoted: true });
         this.position = end + 1;
       } else if (c === '"') {
@@ -167,7 +210,8 @@ export class Lexer {
       if (c === '\\') {
         const escaped = this.text[this.position + 1] ?? '';
         this.position += 2;
-        if (escaped !== '\n') parts.add('$`\\'.includes(escaped) || escaped === close ? escaped : `\\${escaped}`);
+        if (escaped !== '\n')
+          parts.add('$`\\'.includes(escaped) || escaped === close ? escaped : `\\${escaped}`);
       } else this.expansionOr(c, parts, true);
     }
   }
@@ -187,7 +231,8 @@ export class Lexer {
     const { text } = this;
     if (text[this.position] === '`') {
       const end = text.indexOf('`', this.position + 1);
-      if (end < 0) throw new ShellSyntaxError("unexpected EOF while looking for matching ``'", true);
+      if (end < 0)
+        throw new ShellSyntaxError("unexpected EOF while looking for matching ``'", true);
       const script = text.slice(this.position + 1, end).replace(/\\([`$\\])/g, '$1');
       this.position = end + 1;
       return { type: 'command', script: this.nested.whole(script), quoted };
@@ -197,11 +242,18 @@ export class Lexer {
     const escaped = quoted ? null : /^\$'((?:\\.|[^'\\])*)'/s.exec(text.slice(this.position));
     if (escaped !== null) {
       this.position += escaped[0].length;
-      return { type: 'text', text: unescape((escaped[1] ?? '').replaceAll("\\'", "'")), quoted: true };
+      return {
+        type: 'text',
+        text: unescape((escaped[1] ?? '').replaceAll("\\'", "'")),
+        quoted: true,
+      };
     }
-    if (text.startsWith('$(', this.position)) return { type: 'command', script: this.scriptInParentheses(), quoted };
+    if (text.startsWith('$(', this.position))
+      return { type: 'command', script: this.scriptInParentheses(), quoted };
     if (text.startsWith('${', this.position)) return this.braced(quoted);
-    const name = /^\$([A-Za-z_][A-Za-z0-9_]*|[0-9@*#?$!-])/.exec(text.slice(this.position, this.position + 256));
+    const name = /^\$([A-Za-z_][A-Za-z0-9_]*|[0-9@*#?$!-])/.exec(
+      text.slice(this.position, this.position + 256),
+    );
     if (name === null) return undefined;
     this.position += (name[0] as string).length;
     return { type: 'variable', name: name[1] as string, operator: '', argument: undefined, quoted };
@@ -218,7 +270,9 @@ export class Lexer {
 
   private braced(quoted: boolean): WordPart {
     this.position += 2;
-    const head = /^([#!]?)([A-Za-z_]\w*|[0-9]+|[@*#?$!-])(?:\[([^\]]+)\])?/.exec(this.text.slice(this.position, this.position + 256));
+    const head = /^([#!]?)([A-Za-z_]\w*|[0-9]+|[@*#?$!-])(?:\[([^\]]+)\])?/.exec(
+      this.text.slice(this.position, this.position + 256),
+    );
     if (head === null) throw new ShellSyntaxError('bad substitution');
     this.position += (head[0] as string).length;
     const [, prefix = '', name = '', index] = head;
@@ -227,12 +281,17 @@ export class Lexer {
       return { type: 'variable', name, index, operator: prefix, argument: undefined, quoted };
     }
     const operator =
-      /^(:-|:=|:\?|:\+|-|=|\?|\+|##|#|%%|%|\/\/|\/|:|\^\^|,,)/.exec(this.text.slice(this.position, this.position + 2))?.[0] ?? '';
+      /^(:-|:=|:\?|:\+|-|=|\?|\+|##|#|%%|%|\/\/|\/|:|\^\^|,,)/.exec(
+        this.text.slice(this.position, this.position + 2),
+      )?.[0] ?? '';
     this.position += operator.length;
     let argument: Word | undefined;
     if (operator !== '') argument = this.word((c) => c === '}');
     if (this.text[this.position] !== '}')
-      throw new ShellSyntaxError("unexpected EOF while looking for matching `}'", this.text[this.position] === undefined);
+      throw new ShellSyntaxError(
+        "unexpected EOF while looking for matching `}'",
+        this.text[this.position] === undefined,
+      );
     this.position++;
     return { type: 'variable', name, index, operator, argument, quoted };
   }

@@ -1,11 +1,14 @@
-// Limits that keep a runaway script from freezing the simulation, which runs in one thread and holds all text in memory.
+// Limits that keep a runaway script from freezing the simulation, which runs in one thread and
+// holds all text in memory.
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 
 /** Ends the whole command line. */
 export class LimitError extends Error {}
 
-/** A function, `eval`, `.`, `if` or a loop is one level each. Every engine's stack holds this many. */
+/**
+ * A function, `eval`, `.`, `if` or a loop is one level each. Every engine's stack holds this many.
+ */
 const maxDepth = 256;
 const maxForks = 512;
 const maxHeldMegabytes = 32;
@@ -13,12 +16,21 @@ const maxHeldMegabytes = 32;
 const leastCounted = 64 * 1024;
 const commandsWithoutPause = 50;
 
-/** Throws LimitError if a variable, a command line, a file or a program's output would hold this many characters. */
+/**
+ * Throws LimitError if a variable, a command line, a file or a program's output would hold this
+ * many characters.
+ */
 export function checkSize(length: number, maxMegabytes = 8): void {
-  if (length > maxMegabytes * 1024 * 1024) throw new LimitError(`out of memory (this simulation holds ${maxMegabytes} MB of text at most)`);
+  if (length > maxMegabytes * 1024 * 1024)
+    throw new LimitError(
+      `out of memory (this simulation holds ${maxMegabytes} MB of text at most)`,
+    );
 }
 
-/** The text that a shell's variables or a pipe hold. It counts as memory of the process, and against the world's budget. */
+/**
+ * The text that a shell's variables or a pipe hold. It counts as memory of the process, and against
+ * the world's budget.
+ */
 export class HeldText {
   readonly #host: Host;
   #length = 0;
@@ -37,7 +49,10 @@ export class HeldText {
   }
 }
 
-/** A real pipe makes its writer wait. Here a write cannot wait, so it throws LimitError when the reader is too far behind. */
+/**
+ * A real pipe makes its writer wait. Here a write cannot wait, so it throws LimitError when the
+ * reader is too far behind.
+ */
 export function writerTo(pipe: Mailbox<string>, held: HeldText): (text: string) => void {
   let unread = 0;
   return (text) => {
@@ -53,7 +68,10 @@ export function checkDepth(depth: number): void {
   if (depth >= maxDepth) throw new LimitError(`maximum nesting level exceeded (${maxDepth})`);
 }
 
-/** Throws LimitError. It waits first, as bash does when it retries, so that time passes during a fork bomb. */
+/**
+ * Throws LimitError. It waits first, as bash does when it retries, so that time passes during a
+ * fork bomb.
+ */
 export function* checkForks({ clock }: Host, running: number): Task<void> {
   if (running < maxForks) return;
   yield* clock.sleep(1000);

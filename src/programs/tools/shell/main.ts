@@ -16,25 +16,43 @@ import type { Streams } from './streams.ts';
 import { ShellSyntaxError } from './syntax.ts';
 
 function* shellMain(host: Host, name: string, args: readonly string[]): Task<ExitCode> {
-  const shell = new Interpreter(host, name === 'bash' || host.argv0.endsWith('busybox') ? name : host.argv0, applets);
+  const shell = new Interpreter(
+    host,
+    name === 'bash' || host.argv0.endsWith('busybox') ? name : host.argv0,
+    applets,
+  );
   const terminate = host.signals.catchTerminate();
   const work = runShell(host, shell, args);
-  const ended = yield* host.tasks.race<ExitCode | undefined>(work, onTerminate(host, shell, terminate));
+  const ended = yield* host.tasks.race<ExitCode | undefined>(
+    work,
+    onTerminate(host, shell, terminate),
+  );
   return ended.value ?? 143;
 }
 
 /**
- * SIGTERM ends a shell at once, unless a trap says otherwise. As PID 1 a shell without a trap ignores it. After `exec`, the program gets
- * the signal. Another program of the image in the foreground is taken to be the last command of `-c`, and to handle the signal.
+ * SIGTERM ends a shell at once, unless a trap says otherwise. As PID 1 a shell without a trap
+ * ignores it. After `exec`, the program gets the signal. Another program of the image in the
+ * foreground is taken to be the last command of `-c`, and to handle the signal.
  */
-function* onTerminate(host: Host, shell: Interpreter, terminate: { wait(): Task<void> }): Task<ExitCode | undefined> {
+function* onTerminate(
+  host: Host,
+  shell: Interpreter,
+  terminate: { wait(): Task<void> },
+): Task<ExitCode | undefined> {
   yield* terminate.wait();
   if (shell.replacement.process !== undefined) {
     shell.replacement.process.signal('SIGTERM');
     yield* host.tasks.latch().wait();
   }
-  const trap = shell.traps.get('TERM') ?? (host.signals.isInit === true && !shell.isInProgram ? '' : undefined);
-  const streams: Streams = { input: undefined, out: (text) => host.output.write(text), err: (text) => host.output.error(text) };
+  const trap =
+    shell.traps.get('TERM') ??
+    (host.signals.isInit === true && !shell.isInProgram ? '' : undefined);
+  const streams: Streams = {
+    input: undefined,
+    out: (text) => host.output.write(text),
+    err: (text) => host.output.error(text),
+  };
   if (trap !== undefined) {
     try {
       yield* shell.runText(trap, streams);
@@ -49,9 +67,14 @@ function* onTerminate(host: Host, shell: Interpreter, terminate: { wait(): Task<
 }
 
 function* runShell(host: Host, shell: Interpreter, args: readonly string[]): Task<ExitCode> {
-  const input = host.env[terminalVariable] === undefined ? lazyInput(host) : host.tasks.mailbox<string>();
+  const input =
+    host.env[terminalVariable] === undefined ? lazyInput(host) : host.tasks.mailbox<string>();
   const prompt = promptOf(host, shell);
-  const streams: Streams = { input, out: (text) => host.output.write(text), err: (text) => host.output.error(text) };
+  const streams: Streams = {
+    input,
+    out: (text) => host.output.write(text),
+    err: (text) => host.output.error(text),
+  };
   if (prompt === undefined) return yield* runArguments(host, shell, args, streams);
   shell.terminal = input;
   const reader = host.tasks.spawn('stdin', pump(host, shell, input, prompt));
@@ -63,7 +86,13 @@ function* runShell(host: Host, shell: Interpreter, args: readonly string[]): Tas
   }
 }
 
-function* runArguments(host: Host, shell: Interpreter, args: readonly string[], streams: Streams, prompt?: () => string): Task<ExitCode> {
+function* runArguments(
+  host: Host,
+  shell: Interpreter,
+  args: readonly string[],
+  streams: Streams,
+  prompt?: () => string,
+): Task<ExitCode> {
   const rest = [...args];
   let isInline = false;
   try {
@@ -93,7 +122,9 @@ function* runArguments(host: Host, shell: Interpreter, args: readonly string[], 
   if (first !== undefined) {
     const script = readFileText(host.disk, absolutePath(host, first));
     if (script === undefined) {
-      host.output.error(`${shell.name}: can't open '${first}': ${whyUnreadable(host.disk, absolutePath(host, first))}\n`);
+      host.output.error(
+        `${shell.name}: can't open '${first}': ${whyUnreadable(host.disk, absolutePath(host, first))}\n`,
+      );
       return 2;
     }
     Object.assign(shell, { scriptName: first, args: others });
@@ -102,18 +133,25 @@ function* runArguments(host: Host, shell: Interpreter, args: readonly string[], 
   return yield* fromInput(shell, streams, prompt);
 }
 
-/** A shell prints a prompt only at a terminal. The runtime signals that by a variable, which children must not inherit. */
+/**
+ * A shell prints a prompt only at a terminal. The runtime signals that by a variable, which
+ * children must not inherit.
+ */
 function promptOf(host: Host, shell: Interpreter): (() => string) | undefined {
   if (host.env[terminalVariable] === undefined) return undefined;
   shell.variables.delete(terminalVariable);
   shell.exported.delete(terminalVariable);
   // A shell that ssh opened on a machine is set up like the terminal's own.
-  if (shell.os !== undefined) for (const [name, command] of startAliases) shell.aliases.set(name, command);
+  if (shell.os !== undefined)
+    for (const [name, command] of startAliases) shell.aliases.set(name, command);
   host.trace.expose('state', () => stateOf(shell));
   return () => (shell.name.endsWith('bash') ? bashPrompt(shell) : `${shell.cwd} # `);
 }
 
-/** Standard input that is taken when a command reads it: a script that reads nothing leaves the lines to the shell that started it. */
+/**
+ * Standard input that is taken when a command reads it: a script that reads nothing leaves the
+ * lines to the shell that started it.
+ */
 function lazyInput(host: Host): Mailbox<string> {
   let isClosed = false;
   return {
@@ -128,25 +166,39 @@ function lazyInput(host: Host): Mailbox<string> {
     },
     *take(timeoutMs) {
       if (isClosed) return undefined;
-      return timeoutMs === undefined ? yield* host.input.read() : yield* host.tasks.timeout(timeoutMs, host.input.read());
+      return timeoutMs === undefined
+        ? yield* host.input.read()
+        : yield* host.tasks.timeout(timeoutMs, host.input.read());
     },
   };
 }
 
 const interruptKey = '\u0003';
 
-function* pump(host: Host, shell: Interpreter, input: Mailbox<string>, prompt: () => string): Task<void> {
+function* pump(
+  host: Host,
+  shell: Interpreter,
+  input: Mailbox<string>,
+  prompt: () => string,
+): Task<void> {
   for (;;) {
     const chunk = yield* host.input.read();
     if (chunk === undefined) return input.close();
     // ^C ends the foreground command, but not the shell.
-    if (chunk !== interruptKey || [...shell.foreground].some(({ passesKeys }) => passesKeys === true)) input.put(chunk);
+    if (
+      chunk !== interruptKey ||
+      [...shell.foreground].some(({ passesKeys }) => passesKeys === true)
+    )
+      input.put(chunk);
     else if (shell.foreground.size === 0) host.output.write(prompt());
     else shell.interrupt();
   }
 }
 
-/** Runs lines from standard input, as for `kubectl exec -it web -- sh`. An incomplete line waits for the next. */
+/**
+ * Runs lines from standard input, as for `kubectl exec -it web -- sh`. An incomplete line waits for
+ * the next.
+ */
 function* fromInput(shell: Interpreter, streams: Streams, prompt?: () => string): Task<ExitCode> {
   let text = '';
   for (;;) {
@@ -193,7 +245,16 @@ const busybox: Program = {
 };
 
 /** Builtins that are programs too, for use without a shell (`kubectl exec web -- echo hi`). */
-const standalone: readonly Program[] = ['echo', 'pwd', 'test', 'true', 'false', 'kill', 'which', '['].map((name) => ({
+const standalone: readonly Program[] = [
+  'echo',
+  'pwd',
+  'test',
+  'true',
+  'false',
+  'kill',
+  'which',
+  '[',
+].map((name) => ({
   name,
   *main(host: Host, args: readonly string[]) {
     const quoted = args.map((arg) => `'${arg.replaceAll("'", "'\\''")}'`).join(' ');
@@ -208,4 +269,13 @@ const standalone: readonly Program[] = ['echo', 'pwd', 'test', 'true', 'false', 
 for (const program of [sh, bash, ash, busybox, ...standalone]) applets.set(program.name, program);
 
 /** Every program of this room, for the world's list of programs. */
-export const shellPrograms: readonly Program[] = [sh, bash, ash, busybox, shellSession, ...standalone, ...coreutils, git];
+export const shellPrograms: readonly Program[] = [
+  sh,
+  bash,
+  ash,
+  busybox,
+  shellSession,
+  ...standalone,
+  ...coreutils,
+  git,
+];

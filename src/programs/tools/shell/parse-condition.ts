@@ -6,7 +6,8 @@ import { type Condition, ShellSyntaxError, type Word } from './syntax.ts';
 export function parseCondition(lexer: Lexer): Condition {
   const ahead = (): string => {
     const token = lexer.peek();
-    if (token.type === 'end') throw new ShellSyntaxError("unexpected EOF while looking for `]]'", true);
+    if (token.type === 'end')
+      throw new ShellSyntaxError("unexpected EOF while looking for `]]'", true);
     return token.type === 'word' ? lexer.text.slice(token.at, token.end) : token.text;
   };
   const take = (text: string): boolean => {
@@ -33,12 +34,19 @@ export function parseCondition(lexer: Lexer): Condition {
     if (take('!')) return { type: 'not', inner: primary() };
     if (take('(')) return closedBy(')');
     const unary = ahead();
-    if (/^-[a-zA-Z]$/.test(unary) && take(unary)) return { type: 'unary', operator: unary, operand: operand() };
+    if (/^-[a-zA-Z]$/.test(unary) && take(unary))
+      return { type: 'unary', operator: unary, operand: operand() };
     const left = operand();
     const operator = ahead();
-    if (!/^(==?|!=|=~|<|>|-[a-z]{2})$/.test(operator)) return { type: 'unary', operator: '-n', operand: left };
+    if (!/^(==?|!=|=~|<|>|-[a-z]{2})$/.test(operator))
+      return { type: 'unary', operator: '-n', operand: left };
     lexer.next();
-    return { type: 'binary', operator, left, right: operator === '=~' ? lexer.regularExpression() : operand() };
+    return {
+      type: 'binary',
+      operator,
+      left,
+      right: operator === '=~' ? lexer.regularExpression() : operand(),
+    };
   };
   return closedBy(']]');
 }

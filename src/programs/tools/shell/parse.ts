@@ -1,11 +1,36 @@
 // The grammar of the shell: tokens to the tree of syntax.ts.
 import { Lexer, type NestedScripts, type Token } from './lexer.ts';
-import { type Command, type List, type ListItem, type Pipeline, type Redirect, ShellSyntaxError, type Word } from './syntax.ts';
+import {
+  type Command,
+  type List,
+  type ListItem,
+  type Pipeline,
+  type Redirect,
+  ShellSyntaxError,
+  type Word,
+} from './syntax.ts';
 import type { Assignment } from './syntax.ts';
 import { declares, parseAssignment } from './assignment.ts';
 import { parseCondition } from './parse-condition.ts';
 
-const reserved = new Set(['if', 'then', 'elif', 'else', 'fi', 'for', 'in', 'do', 'done', 'while', 'until', 'case', 'esac', '{', '}', '!']);
+const reserved = new Set([
+  'if',
+  'then',
+  'elif',
+  'else',
+  'fi',
+  'for',
+  'in',
+  'do',
+  'done',
+  'while',
+  'until',
+  'case',
+  'esac',
+  '{',
+  '}',
+  '!',
+]);
 
 /** Throws ShellSyntaxError. */
 export function parseScript(text: string, aliases: ReadonlyMap<string, string> = new Map()): List {
@@ -15,7 +40,9 @@ export function parseScript(text: string, aliases: ReadonlyMap<string, string> =
     parser.expectEnd();
     return list;
   } catch (error) {
-    throw error instanceof RangeError ? new ShellSyntaxError('syntax error: nested too deeply') : error;
+    throw error instanceof RangeError
+      ? new ShellSyntaxError('syntax error: nested too deeply')
+      : error;
   }
 }
 
@@ -47,7 +74,8 @@ class Parser {
 
   expectEnd(): void {
     const token = this.lexer.peek();
-    if (token.type !== 'end') throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
+    if (token.type !== 'end')
+      throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
     if (this.lexer.pending.length > 0) throw new ShellSyntaxError('here-document', true);
   }
 
@@ -83,13 +111,16 @@ class Parser {
       const plain = token.type === 'operator' ? token.text : this.plainWord(token);
       if (plain !== undefined && until.includes(plain)) break;
       const start = token.at;
-      const pipelines: { join: '&&' | '||' | ''; pipeline: Pipeline }[] = [{ join: '', pipeline: this.pipeline() }];
+      const pipelines: { join: '&&' | '||' | ''; pipeline: Pipeline }[] = [
+        { join: '', pipeline: this.pipeline() },
+      ];
       for (;;) {
         const join = (['&&', '||'] as const).find((operator) => this.isOperator(operator));
         if (join === undefined) break;
         this.lexer.next();
         this.skipNewlines();
-        if (this.lexer.peek().type === 'end') throw new ShellSyntaxError('syntax error: unexpected end of file', true);
+        if (this.lexer.peek().type === 'end')
+          throw new ShellSyntaxError('syntax error: unexpected end of file', true);
         pipelines.push({ join, pipeline: this.pipeline() });
       }
       const text = this.lexer.text.slice(start, this.lexer.peek().at).trim();
@@ -110,7 +141,8 @@ class Parser {
     while (this.isOperator('|')) {
       this.lexer.next();
       this.skipNewlines();
-      if (this.lexer.peek().type === 'end') throw new ShellSyntaxError('syntax error: unexpected end of file', true);
+      if (this.lexer.peek().type === 'end')
+        throw new ShellSyntaxError('syntax error: unexpected end of file', true);
       commands.push(this.command());
     }
     return { negated, commands };
@@ -119,7 +151,8 @@ class Parser {
   private expectWord(wanted: string): void {
     const token = this.lexer.next();
     if (this.plainWord(token) === wanted) return;
-    if (token.type === 'end') throw new ShellSyntaxError('syntax error: unexpected end of file', true);
+    if (token.type === 'end')
+      throw new ShellSyntaxError('syntax error: unexpected end of file', true);
     throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
   }
 
@@ -127,7 +160,8 @@ class Parser {
     const list = this.list(until);
     if (list.length === 0) {
       const token = this.lexer.peek();
-      if (token.type === 'end') throw new ShellSyntaxError('syntax error: unexpected end of file', true);
+      if (token.type === 'end')
+        throw new ShellSyntaxError('syntax error: unexpected end of file', true);
       throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
     }
     return list;
@@ -136,19 +170,25 @@ class Parser {
   private command(): Command {
     const token = this.lexer.peek();
     const expression = this.lexer.doubleParentheses(token.at);
-    if (expression !== undefined) return { type: 'arithmetic', expression, redirects: this.redirects() };
+    if (expression !== undefined)
+      return { type: 'arithmetic', expression, redirects: this.redirects() };
     if (token.type === 'operator' && token.text === '(') {
       this.lexer.next();
       const body = this.body(')');
       const close = this.lexer.next();
-      if (close.type !== 'operator' || close.text !== ')') throw new ShellSyntaxError('syntax error: unexpected end of file', true);
+      if (close.type !== 'operator' || close.text !== ')')
+        throw new ShellSyntaxError('syntax error: unexpected end of file', true);
       return { type: 'subshell', body, redirects: this.redirects() };
     }
     const keyword = this.plainWord(token);
     switch (keyword) {
       case '[[':
         this.lexer.next();
-        return { type: 'condition', condition: parseCondition(this.lexer), redirects: this.redirects() };
+        return {
+          type: 'condition',
+          condition: parseCondition(this.lexer),
+          redirects: this.redirects(),
+        };
       case 'function':
         this.lexer.next();
         return this.functionAfter(this.lexer.next());
@@ -163,7 +203,13 @@ class Parser {
         this.expectWord('do');
         const body = this.body('done');
         this.expectWord('done');
-        return { type: 'while', until: keyword === 'until', condition, body, redirects: this.redirects() };
+        return {
+          type: 'while',
+          until: keyword === 'until',
+          condition,
+          body,
+          redirects: this.redirects(),
+        };
       }
       case 'case':
         return this.caseCommand();
@@ -189,7 +235,10 @@ class Parser {
   private functionAfter(name: Token): Command {
     if (this.isOperator('(')) {
       this.lexer.next();
-      if (!this.isOperator(')')) throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(this.lexer.peek())}'`);
+      if (!this.isOperator(')'))
+        throw new ShellSyntaxError(
+          `syntax error near unexpected token \`${this.shown(this.lexer.peek())}'`,
+        );
       this.lexer.next();
     }
     this.skipNewlines();
@@ -209,7 +258,8 @@ class Parser {
       if (word === 'else') {
         otherwise = this.body('fi');
         this.expectWord('fi');
-      } else if (word !== 'fi') throw new ShellSyntaxError('syntax error: unexpected end of file', true);
+      } else if (word !== 'fi')
+        throw new ShellSyntaxError('syntax error: unexpected end of file', true);
       return { type: 'if', branches, otherwise, redirects: this.redirects() };
     }
   }
@@ -217,9 +267,11 @@ class Parser {
   private forCommand(): Command {
     this.lexer.next();
     const expressions = this.lexer.doubleParentheses(this.lexer.peek().at)?.split(';');
-    if (expressions !== undefined) return { type: 'count', expressions, body: this.forBody(), redirects: this.redirects() };
+    if (expressions !== undefined)
+      return { type: 'count', expressions, body: this.forBody(), redirects: this.redirects() };
     const name = this.plainWord(this.lexer.next());
-    if (name === undefined || !/^[A-Za-z_]\w*$/.test(name)) throw new ShellSyntaxError(`\`${name ?? ''}': not a valid identifier`);
+    if (name === undefined || !/^[A-Za-z_]\w*$/.test(name))
+      throw new ShellSyntaxError(`\`${name ?? ''}': not a valid identifier`);
     this.skipNewlines();
     let words: Word[] | undefined;
     if (this.plainWord(this.lexer.peek()) === 'in') {
@@ -247,7 +299,8 @@ class Parser {
   private caseCommand(): Command {
     this.lexer.next();
     const subject = this.lexer.next();
-    if (subject.type !== 'word') throw new ShellSyntaxError('syntax error: unexpected end of file', subject.type === 'end');
+    if (subject.type !== 'word')
+      throw new ShellSyntaxError('syntax error: unexpected end of file', subject.type === 'end');
     this.skipNewlines();
     this.expectWord('in');
     const branches: { patterns: Word[]; body: List }[] = [];
@@ -261,13 +314,18 @@ class Parser {
       const patterns: Word[] = [];
       for (;;) {
         const token = this.lexer.next();
-        if (token.type === 'end') throw new ShellSyntaxError('syntax error: unexpected end of file', true);
-        if (token.type !== 'word') throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
+        if (token.type === 'end')
+          throw new ShellSyntaxError('syntax error: unexpected end of file', true);
+        if (token.type !== 'word')
+          throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
         patterns.push(token.word);
         const after = this.lexer.next();
         if (after.type === 'operator' && after.text === '|') continue;
         if (after.type === 'operator' && after.text === ')') break;
-        throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(after)}'`, after.type === 'end');
+        throw new ShellSyntaxError(
+          `syntax error near unexpected token \`${this.shown(after)}'`,
+          after.type === 'end',
+        );
       }
       const body = this.list([';;', 'esac']);
       if (this.isOperator(';;')) this.lexer.next();
@@ -282,12 +340,16 @@ class Parser {
   }
   private isRedirect(): boolean {
     const token = this.lexer.peek();
-    return token.type === 'operator' && ['<', '>', '>>', '>&', '<&', '<<', '<<-', '<<<', '&>'].includes(token.text);
+    return (
+      token.type === 'operator' &&
+      ['<', '>', '>>', '>&', '<&', '<<', '<<-', '<<<', '&>'].includes(token.text)
+    );
   }
   private redirect(found: Redirect[]): void {
     const operator = this.lexer.next() as Extract<Token, { type: 'operator' }>;
     const target = this.lexer.next();
-    if (target.type !== 'word') throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(target)}'`);
+    if (target.type !== 'word')
+      throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(target)}'`);
     if (operator.text === '<<' || operator.text === '<<-') {
       const quoted = target.word.some((part) => part.type === 'text' && part.quoted);
       const delimiter = target.word.map((part) => (part.type === 'text' ? part.text : '')).join('');
@@ -310,7 +372,11 @@ class Parser {
       return;
     }
     const text = operator.text === '<&' ? '<' : operator.text;
-    found.push({ fd: operator.fd ?? (text.startsWith('<') ? 0 : 1), operator: text as Redirect['operator'], target: target.word });
+    found.push({
+      fd: operator.fd ?? (text.startsWith('<') ? 0 : 1),
+      operator: text as Redirect['operator'],
+      target: target.word,
+    });
   }
 
   private simple(): Command {
@@ -325,7 +391,8 @@ class Parser {
       const token = this.lexer.peek();
       if (token.type !== 'word') break;
       if (words.length === 0 && this.expandAlias(token)) continue;
-      const assignment = words[0] === undefined || declares(words[0]) ? parseAssignment(this.lexer) : undefined;
+      const assignment =
+        words[0] === undefined || declares(words[0]) ? parseAssignment(this.lexer) : undefined;
       if (assignment !== undefined) {
         if (words.length === 0 || assignment.items !== undefined) assignments.push(assignment);
         // The value in `export a=$b` is not split into words.
@@ -334,11 +401,13 @@ class Parser {
       }
       this.lexer.next();
       words.push(token.word);
-      if (words.length === 1 && this.isOperator('(') && this.plainWord(token) !== undefined) return this.functionAfter(token);
+      if (words.length === 1 && this.isOperator('(') && this.plainWord(token) !== undefined)
+        return this.functionAfter(token);
     }
     if (words.length === 0 && assignments.length === 0 && redirects.length === 0) {
       const token = this.lexer.peek();
-      if (token.type === 'end') throw new ShellSyntaxError('syntax error: unexpected end of file', true);
+      if (token.type === 'end')
+        throw new ShellSyntaxError('syntax error: unexpected end of file', true);
       throw new ShellSyntaxError(`syntax error near unexpected token \`${this.shown(token)}'`);
     }
     return { type: 'simple', assignments, words, redirects };

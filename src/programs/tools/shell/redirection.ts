@@ -3,7 +3,15 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { DnsError, resolve } from '#wire/dns-resolver.ts';
 import { readDevice } from './devices.ts';
-import { absolutePath, contentText, isFile, isFolder, readFileText, refusalOf, whyUnreadable } from './files.ts';
+import {
+  absolutePath,
+  contentText,
+  isFile,
+  isFolder,
+  readFileText,
+  refusalOf,
+  whyUnreadable,
+} from './files.ts';
 import { checkSize } from './limits.ts';
 import type { Streams } from './streams.ts';
 import type { Redirect } from './syntax.ts';
@@ -11,8 +19,14 @@ import type { Shell } from './shell-api.ts';
 
 const discard = (): void => undefined;
 
-/** The streams with these redirections; undefined when one cannot be made, after printing the error. */
-export function* redirect(shell: Shell, redirects: readonly Redirect[], streams: Streams): Task<Streams | undefined> {
+/**
+ * The streams with these redirections; undefined when one cannot be made, after printing the error.
+ */
+export function* redirect(
+  shell: Shell,
+  redirects: readonly Redirect[],
+  streams: Streams,
+): Task<Streams | undefined> {
   if (redirects.length === 0) return streams;
   const { host } = shell;
   let { input } = streams;
@@ -51,7 +65,13 @@ export function* redirect(shell: Shell, redirects: readonly Redirect[], streams:
       input.close();
       continue;
     }
-    const write = openForWriting(shell, host.disk.realPath(path), target, operator === '>>', streams);
+    const write = openForWriting(
+      shell,
+      host.disk.realPath(path),
+      target,
+      operator === '>>',
+      streams,
+    );
     if (write === undefined) return undefined;
     if (fd === 2) err = write;
     else out = write;
@@ -69,7 +89,9 @@ function* connects({ host, name }: Shell, target: string, streams: Streams): Tas
   } catch (error) {
     if (error instanceof DnsError) streams.err(`${name}: ${server}: Name or service not known\n`);
     else if (error instanceof NetworkError)
-      streams.err(`${name}: ${target}: Connection ${error.code === 'ECONNREFUSED' ? 'refused' : 'timed out'}\n`);
+      streams.err(
+        `${name}: ${target}: Connection ${error.code === 'ECONNREFUSED' ? 'refused' : 'timed out'}\n`,
+      );
     else throw error;
     return false;
   }
@@ -87,10 +109,12 @@ function openForWriting(
   if (path === '/dev/stderr') return (text) => streams.err(text);
   // busybox's shell names the failed operation; bash prints only the reason.
   const isBash = name.includes('bash');
-  const refuse = (why: string): undefined => void streams.err(`${name}: ${isBash ? '' : "can't create "}${shown}: ${why}\n`);
+  const refuse = (why: string): undefined =>
+    void streams.err(`${name}: ${isBash ? '' : "can't create "}${shown}: ${why}\n`);
   if (!isFile(disk, path) && isFolder(disk, path)) return refuse('Is a directory');
   const folder = path.slice(0, path.lastIndexOf('/')) || '/';
-  if (!isFolder(disk, folder)) return refuse(isBash ? 'No such file or directory' : 'nonexistent directory');
+  if (!isFolder(disk, folder))
+    return refuse(isBash ? 'No such file or directory' : 'nonexistent directory');
   try {
     let content = append ? (contentText(disk, path) ?? '') : '';
     disk.write(path, content);

@@ -1,4 +1,5 @@
-// The interactive shell. It receives a terminal's input (lines, ^D, ^C, ^\) and emits an event when a line is done.
+// The interactive shell. It receives a terminal's input (lines, ^D, ^C, ^\) and emits an event when
+// a line is done.
 import type { Host, Mailbox, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { applets } from './applets.ts';
@@ -22,7 +23,12 @@ export const startAliases: ReadonlyMap<string, string> = new Map([
 ]);
 
 export function stateOf(shell: Interpreter): ShellState {
-  return { cwd: shell.cwd, home: shell.get('HOME') ?? '/root', aliases: shell.aliases, functions: [...shell.functions.keys()] };
+  return {
+    cwd: shell.cwd,
+    home: shell.get('HOME') ?? '/root',
+    aliases: shell.aliases,
+    functions: [...shell.functions.keys()],
+  };
 }
 
 /** `root@laptop:~# ` */
@@ -90,7 +96,11 @@ class Session {
         return error.code;
       }
       host.trace.follow(cause);
-      host.trace.emit<ShellEvent>({ type: 'shell.done', exitCode: shell.lastCode, prompt: bashPrompt(this.shell) });
+      host.trace.emit<ShellEvent>({
+        type: 'shell.done',
+        exitCode: shell.lastCode,
+        prompt: bashPrompt(this.shell),
+      });
     }
   }
 
@@ -105,7 +115,11 @@ class Session {
   }
 
   private streams(input: Mailbox<string> | undefined): Streams {
-    return { input, out: (text) => this.host.output.write(text), err: (text) => this.host.output.error(text) };
+    return {
+      input,
+      out: (text) => this.host.output.write(text),
+      err: (text) => this.host.output.error(text),
+    };
   }
 
   private *runLine(text: string): Task<void> {
@@ -123,7 +137,8 @@ class Session {
       this.busySinceMs = undefined;
       shell.interrupted = false;
     }
-    // Unread lines become the next commands; input that was closed by ^D belonged to this line alone.
+    // Unread lines become the next commands; input that was closed by ^D belonged to this line
+    // alone.
     if (input.closed) return;
     let rest = shell.takeRest(input);
     for (;;) {
@@ -210,8 +225,11 @@ class Session {
 
   private interrupt(): void {
     const nowMs = this.host.clock.nowMs();
-    const isPassedOn = this.foreground?.closed === false && [...this.shell.foreground].some((each) => each.passesKeys === true);
-    // A second ^C within a second interrupts the client itself, because the remote side may be stuck.
+    const isPassedOn =
+      this.foreground?.closed === false &&
+      [...this.shell.foreground].some((each) => each.passesKeys === true);
+    // A second ^C within a second interrupts the client itself, because the remote side may be
+    // stuck.
     const isRepeated = nowMs - this.passedOnMs < 1000;
     if (isPassedOn && !isRepeated) {
       this.passedOnMs = nowMs;
@@ -227,6 +245,10 @@ class Session {
     }
     this.pending = '';
     this.lines.length = 0;
-    this.host.trace.emit<ShellEvent>({ type: 'shell.done', exitCode: 130, prompt: bashPrompt(this.shell) });
+    this.host.trace.emit<ShellEvent>({
+      type: 'shell.done',
+      exitCode: 130,
+      prompt: bashPrompt(this.shell),
+    });
   }
 }

@@ -15,7 +15,10 @@ export interface Job {
   kill(): void;
 }
 
-/** Programs of this room that a shell without the right to spawn runs within itself, as busybox does. */
+/**
+ * Programs of this room that a shell without the right to spawn runs within itself, as busybox
+ * does.
+ */
 export type Applets = ReadonlyMap<string, Program>;
 
 export interface Shell {

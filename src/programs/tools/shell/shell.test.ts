@@ -4,13 +4,25 @@ import { createWorld } from '#kernel/create-world.ts';
 import { writeArchive } from '#wire/tar.ts';
 import { shellPrograms } from './main.ts';
 
-/** A script's output (errors marked), and its exit code; `privileged` shells start processes, others run applets. */
+/**
+ * A script's output (errors marked), and its exit code; `privileged` shells start processes, others
+ * run applets.
+ */
 function run(
   script: string,
-  options: { privileged?: boolean; stdin?: string; files?: Record<string, string>; program?: string } = {},
+  options: {
+    privileged?: boolean;
+    stdin?: string;
+    files?: Record<string, string>;
+    program?: string;
+  } = {},
 ): { text: string; code: number | undefined } {
   const world = createWorld({ seed: 1, programs: shellPrograms });
-  const machine = world.addMachine({ name: 'laptop', address: '192.168.1.5', files: options.files ?? {} });
+  const machine = world.addMachine({
+    name: 'laptop',
+    address: '192.168.1.5',
+    files: options.files ?? {},
+  });
   machine.powerOn();
   let text = '';
   const input = world.mailbox<string>();
@@ -47,14 +59,22 @@ describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
     ["awk 'BEGIN { while (1) n++ }'", /^!awk: Terrarium stops a program/],
     ["echo a | sed ':a; ba'", /^!sed: Terrarium stops a script/],
     ['cat /dev/zero', /^!cat: \/dev\/zero: Terrarium does not simulate/],
-    ["awk 'BEGIN { getline }'; awk '{ print > \"f\" }'; sed 'w f'", /^(!(awk|sed): Terrarium does not simulate .*\n){3}$/],
+    [
+      "awk 'BEGIN { getline }'; awk '{ print > \"f\" }'; sed 'w f'",
+      /^(!(awk|sed): Terrarium does not simulate .*\n){3}$/,
+    ],
     ['echo a | xargs -n 0', /should be >= 1/],
     [`${'( '.repeat(50_000)}`, /nested too deeply/],
-    ['timeout 1 sh -c "for a in {1..9999}; do for b in {1..9999}; do :; done; done"; echo ended', /^ended\n$/],
+    [
+      'timeout 1 sh -c "for a in {1..9999}; do for b in {1..9999}; do :; done; done"; echo ended',
+      /^ended\n$/,
+    ],
     [`echo ${manyAs}. | sed -E 's/^(a+)+$//' | awk '!/^(a+)+$/' | grep -cE '^(a+)+$'`, /^0\n$/],
     [`case ${manyAs} in ${'*a'.repeat(20)}b) echo b;; ${'*a'.repeat(20)}) echo a;; esac`, /^a\n$/],
     ["echo aXb | grep -oP '(?<=X).'; echo aa | grep -E '(a+)+\\1'", /^b\n!grep: bad regex/],
-  ])('ends a runaway script: %#', (script, text) => expect(run(script, { privileged }).text).toMatch(text));
+  ])('ends a runaway script: %#', (script, text) =>
+    expect(run(script, { privileged }).text).toMatch(text),
+  );
 
   it.each([
     ['echo hi', 'hi\n'],
@@ -62,12 +82,18 @@ describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
       `printf 'a 1/1\\nb 0/1\\n' | awk '{ split($2, n, "/"); if (n[1] != n[2]) printf "%-3s|\\n", $1; else ok++ } END { print ok }'`,
       'b  |\n1\n',
     ],
-    [`echo a b c | awk '{ for (i = NF; i > 1; i--) s = s toupper($i); gsub(/B/, "<&>", s); $1 = s } 1'`, 'C<B> b c\n'],
+    [
+      `echo a b c | awk '{ for (i = NF; i > 1; i--) s = s toupper($i); gsub(/B/, "<&>", s); $1 = s } 1'`,
+      'C<B> b c\n',
+    ],
     ["printf 'a\\nb\\na\\nc\\n' | awk '!seen[$0]++ && !/c/'", 'a\nb\n'],
     ["seq 3 | sed ':a;N;$!ba;s/\\n/,/g'; seq 3 | sed '1!G;h;$!d'", '1,2,3\n3\n2\n1\n'],
     ["seq 4 | sed -n '/2/{n;p}'; echo a/b/c | sed 's/[/]/;/2'", '3\na/b;c\n'],
     ['mkdir /d; touch /d/.a; ls -a /d; ls -A /d', '.  ..  .a\n.a\n'],
-    ["head -c 32 /dev/urandom | base64 | wc -c; tr -dc '[:alnum:]' </dev/urandom | head -c 8 | grep -cE '^\\w{8}$'", '45\n1\n'],
+    [
+      "head -c 32 /dev/urandom | base64 | wc -c; tr -dc '[:alnum:]' </dev/urandom | head -c 8 | grep -cE '^\\w{8}$'",
+      '45\n1\n',
+    ],
     ['echo 10.0.0.1 laptop.a.b laptop > /etc/hosts; hostname -f; hostname -d', 'laptop.a.b\na.b\n'],
     ['x=1; y="$x 2"; echo $y "${y}" \'$y\'', '1 2 1 2 $y\n'],
     ['echo ${x:-none} ${#HOME} ${HOME##*/} ${HOME%/*}', 'none 5 root\n'],
@@ -89,8 +115,14 @@ describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
     ['echo ab | sed -e s/a/x/ -e s/b/y/', 'xy\n'],
     ['seq 3 | sed -n s/2/two/p', 'two\n'],
     ['seq 9 | grep -A1 -e 2 -e 7', '2\n3\n--\n7\n8\n'],
-    ['openssl req -x509 -keyout k -out c -subj /CN=a && openssl x509 -in c -noout -subject', 'subject=CN=a\n'],
-    ['echo nameserver 192.168.1.99 > /etc/resolv.conf; curl -m 2 web || true', '!curl: (28) Resolving timed out after 2000 milliseconds\n'],
+    [
+      'openssl req -x509 -keyout k -out c -subj /CN=a && openssl x509 -in c -noout -subject',
+      'subject=CN=a\n',
+    ],
+    [
+      'echo nameserver 192.168.1.99 > /etc/resolv.conf; curl -m 2 web || true',
+      '!curl: (28) Resolving timed out after 2000 milliseconds\n',
+    ],
     ['curl -s -w %{http_code} localhost:81; echo " $?"', '000 7\n'],
     ['wget -q --timeout 2 localhost:81 2>&1 | grep -c refused', '1\n'],
     ['sleep 1 & wait; echo done', 'done\n'],
@@ -123,7 +155,9 @@ describe.each([true, false])('sh (may spawn: %s)', (privileged) => {
   });
 
   it('reads lines of its input', () => {
-    expect(run('while read a b; do echo "$b-$a"; done', { privileged, stdin: '1 2\n3 4 5\n' }).text).toBe('2-1\n4 5-3\n');
+    expect(
+      run('while read a b; do echo "$b-$a"; done', { privileged, stdin: '1 2\n3 4 5\n' }).text,
+    ).toBe('2-1\n4 5-3\n');
   });
 });
 
@@ -163,7 +197,10 @@ describe('shell-session', () => {
       },
       text: () => text,
       complete: (line) =>
-        completeOn(world, 'laptop', 'shell', line, line.length, { resources: [], objects: () => [] }).options.map((each) => each.text),
+        completeOn(world, 'laptop', 'shell', line, line.length, {
+          resources: [],
+          objects: () => [],
+        }).options.map((each) => each.text),
     };
   }
 
@@ -172,7 +209,10 @@ describe('shell-session', () => {
     shell.type('cd /tmp; x=5\n');
     shell.type('pwd; echo $x; false\n');
     expect(shell.text()).toBe('/tmp\n5\n');
-    expect(shell.done).toMatchObject([{ exitCode: 0, prompt: 'root@laptop:/tmp# ' }, { exitCode: 1 }]);
+    expect(shell.done).toMatchObject([
+      { exitCode: 0, prompt: 'root@laptop:/tmp# ' },
+      { exitCode: 1 },
+    ]);
   });
   it('prompts for the rest of an incomplete command', () => {
     const shell = session();
@@ -183,7 +223,11 @@ describe('shell-session', () => {
   it('runs pasted lines one after the other, here-documents and quotes over several lines too', () => {
     const shell = session();
     shell.type('cat <<EOF\na\n\nb\nEOF\necho "c\nd"\nbash -c "sleep 1"\necho e\n');
-    expect([shell.text(), shell.more.length, shell.done.length]).toEqual(['a\n\nb\nc\nd\ne\n', 5, 4]);
+    expect([shell.text(), shell.more.length, shell.done.length]).toEqual([
+      'a\n\nb\nc\nd\ne\n',
+      5,
+      4,
+    ]);
   });
   it('runs lines typed during a command afterwards, unless the command read them', () => {
     const shell = session();
@@ -217,27 +261,51 @@ describe('shell-session', () => {
 // The expected texts are what GNU bash prints.
 it.each([
   ['[[ mysql-12 =~ -([0-9]+)$ ]] || exit 1; n=${BASH_REMATCH[1]}; echo $((100 + $n))', '112\n'],
-  ['x="a b"; [[ $x == a* && ! ( -z $x || $x == "a*" ) ]] && echo yes; [[ $none ]] || echo no', 'yes\nno\n'],
+  [
+    'x="a b"; [[ $x == a* && ! ( -z $x || $x == "a*" ) ]] && echo yes; [[ $none ]] || echo no',
+    'yes\nno\n',
+  ],
   ['[[ a.b =~ ^(x|a)"."b$ ]]; echo $?; [[ axb =~ a\\.b ]]; echo $?', '0\n1\n'],
-  ['a=(1 "2 3"); a+=(4); for x in "${a[@]}"; do echo $x; done; echo ${#a[@]} ${a[-1]} ${!a[@]}', '1\n2 3\n4\n3 4 0 1 2\n'],
-  ['for ((i = 0; i < 3; ++i)); do ((i == 1)) && continue; echo $(( (i + (1)) * 2 )); done', '2\n6\n'],
+  [
+    'a=(1 "2 3"); a+=(4); for x in "${a[@]}"; do echo $x; done; echo ${#a[@]} ${a[-1]} ${!a[@]}',
+    '1\n2 3\n4\n3 4 0 1 2\n',
+  ],
+  [
+    'for ((i = 0; i < 3; ++i)); do ((i == 1)) && continue; echo $(( (i + (1)) * 2 )); done',
+    '2\n6\n',
+  ],
   ['false; rc=$?; a=1 b=$a; b+=2; echo $rc $b', '1 12\n'],
   ['set -o pipefail; false | true; echo $?', '1\n'],
-  ['set -e; f() { false; echo on; }; f || echo no; for i in 1; do false && echo; done; echo end', 'on\nend\n'],
+  [
+    'set -e; f() { false; echo on; }; f || echo no; for i in 1; do false && echo; done; echo end',
+    'on\nend\n',
+  ],
   ['x=1; function f { local x=2; echo $x $y; }; y=3 f; echo $x $y', '2 3\n1\n'],
   ["export x=$(echo a b); n=x; echo ${!n} ${x^^} $'c\\td'", 'a b A B c\td\n'],
   ['IFS=, read -ra p <<< "a,b c"; read u v <<< " 1 2 3"; echo ${p[1]}/$v', 'b c/2 3\n'],
   ['(echo > /dev/tcp/127.0.0.1/1) 2>/dev/null || echo closed', 'closed\n'],
   ["echo 'a 1' | sed 's/[[:space:]]/_/' | grep -oE '_[[:digit:]]+'; echo a1 | tr -dc a-z", '_1\na'],
   ['echo a > /tmp/f; echo "$(< /tmp/f)"', 'a\n'],
-  ["echo 'echo $0 $A' > /tmp/s; A=1 /tmp/s; bash /tmp/s; bash -c 'echo $0 $1' x y", '/tmp/s 1\n/tmp/s\nx y\n'],
-  ["bash -c -e 'false; echo on'; bash -eo pipefail -c 'false | true; echo on'; [ -e '' ]; echo $?", '1\n'],
+  [
+    "echo 'echo $0 $A' > /tmp/s; A=1 /tmp/s; bash /tmp/s; bash -c 'echo $0 $1' x y",
+    '/tmp/s 1\n/tmp/s\nx y\n',
+  ],
+  [
+    "bash -c -e 'false; echo on'; bash -eo pipefail -c 'false | true; echo on'; [ -e '' ]; echo $?",
+    '1\n',
+  ],
   [
     'cd /tmp; mkdir d; ln -s d l; echo a > l/f; ln -s ../l/f d/g; cat d/g; readlink l; realpath l/g; rm -r l; ls d',
     'a\nd\n/tmp/d/f\nf  g\n',
   ],
-  ['cd /tmp; ln -s a a; cat a 2>/dev/null || test -L a && ln -sf /dev/stdout a && echo b > a', 'b\n'],
-  [`echo '{"a":[1,"x"]} {"a":[]}' | jq -rc --arg b y '.a[1] // $b'; echo null | jq -e . > /dev/null; echo $?`, 'x\ny\n1\n'],
+  [
+    'cd /tmp; ln -s a a; cat a 2>/dev/null || test -L a && ln -sf /dev/stdout a && echo b > a',
+    'b\n',
+  ],
+  [
+    `echo '{"a":[1,"x"]} {"a":[]}' | jq -rc --arg b y '.a[1] // $b'; echo null | jq -e . > /dev/null; echo $?`,
+    'x\ny\n1\n',
+  ],
   ["echo 'echo $1' > /tmp/mine; PATH=/tmp:$PATH mine a; cat /etc/hostname", 'a\nlaptop\n'],
   ['f=$(mktemp -d)/f; echo a > $f; cat $f', 'a\n'],
   ['[ 1 = 1 2>/dev/null; echo $?', '2\n'],
@@ -254,12 +322,18 @@ it.each([
   ['set -- a b; shift 3; echo $? $*', '1 a b\n'],
   ["trap 'echo bye' 0; trap - EXIT; trap; echo end", 'end\n'],
   ['umask 022; echo $?', '0\n'],
-  ['type cd sed; type nope 2>/dev/null; echo $?', 'cd is a shell builtin\nsed is /usr/bin/sed\n1\n'],
+  [
+    'type cd sed; type nope 2>/dev/null; echo $?',
+    'cd is a shell builtin\nsed is /usr/bin/sed\n1\n',
+  ],
   ['f() { :; }; type f | head -1', 'f is a function\n'],
   ['which nope; echo $?; which sed', '1\n/usr/bin/sed\n'],
   ['f() { :; }; command -v f; command -v cd; command -v sed', 'f\ncd\n/usr/bin/sed\n'],
   ['command -v nope; echo $?', '1\n'],
-  ['echo() { :; }; seq() { :; }; command echo builtin; command seq 2; command; command echo $?', 'builtin\n1\n2\n0\n'],
+  [
+    'echo() { :; }; seq() { :; }; command echo builtin; command seq 2; command; command echo $?',
+    'builtin\n1\n2\n0\n',
+  ],
   ['exec; echo on; exec echo last; echo never', 'on\nlast\n'],
   ['sleep 0.2 & jobs; wait; jobs', '[1]+  Running                 sleep 0.2 &\n'],
   ['(sleep 0.1; exit 6) & wait $!; echo $?', '6\n'],
@@ -273,26 +347,47 @@ it.each([
   ],
   ["echo -e 'a\\tb'; echo -eE 'a\\tb'; echo -ne 'c\\n'; echo -x", 'a\tb\na\\tb\nc\n-x\n'],
   ["echo 'echo in; return 4; echo never' > /tmp/part; . /tmp/part; echo $?", 'in\n4\n'],
-  ["echo 'exit 5' > /tmp/part; (source /tmp/part; echo never); echo $?; . /nowhere 2>/dev/null; echo $?", '5\n1\n'],
+  [
+    "echo 'exit 5' > /tmp/part; (source /tmp/part; echo never); echo $?; . /nowhere 2>/dev/null; echo $?",
+    '5\n1\n',
+  ],
   ['echo $((!0)) $((!7)) $((-(2 + 3))) $((+4)) $((~5))', '1 0 -5 4 -6\n'],
   ['i=5; echo $((i++)) $i $((i--)) $i $((--i))', '5 6 6 5 4\n'],
   ['echo $((3 > 2 ? 10 : 20)) $((0 ? 1 : 0 ? 2 : 3))', '10 3\n'],
   ['echo $((17 / 5)) $((-17 / 5)) $((17 % 5)) $((-17 % 5))', '3 -3 2 -2\n'],
   ['echo $((3 << 4)) $((-64 >> 2)) $((12 & 10)) $((12 | 10)) $((12 ^ 10))', '48 -16 8 14 6\n'],
-  ['echo $((5 << 30)) $((8589934592 >> 20)) $((4294967296 | 1)) $((~4294967296))', '5368709120 8192 4294967297 -4294967297\n'],
+  [
+    'echo $((5 << 30)) $((8589934592 >> 20)) $((4294967296 | 1)) $((~4294967296))',
+    '5368709120 8192 4294967297 -4294967297\n',
+  ],
   ['echo $((2 <= 2)) $((2 > 2)) $((1 >= 2)) $((1 != 2)) $((2 && 0)) $((0 || 9))', '1 0 0 1 0 1\n'],
   ['echo $((1 + 2 * 3 << 1)) $((1 | 2 & 4)) $((1 || 0 && 0)) $((10 - 3 - 2))', '14 1 1 5\n'],
   ['n=7; echo $((n += 5)) $((n -= 2)) $((n *= 3)) $((n /= 4)) $((n %= 4)) $n', '12 10 30 7 3 3\n'],
-  ["for e in '1 / 0' '1 % 0' '2 * * 3'; do (echo $(($e))) 2>/dev/null || echo refused; done", 'refused\nrefused\nrefused\n'],
-  ["n=1; for e in 'n /= 0' 'n %= 0'; do (echo $(($e))) 2>/dev/null || echo refused; done", 'refused\nrefused\n'],
-  ['n=0; echo $((n && 8 / n)) $((n ? 8 / n : -1)) $((1 || n++)) $((1 ? 2 : n++)) $n', '0 -1 1 2 0\n'],
+  [
+    "for e in '1 / 0' '1 % 0' '2 * * 3'; do (echo $(($e))) 2>/dev/null || echo refused; done",
+    'refused\nrefused\nrefused\n',
+  ],
+  [
+    "n=1; for e in 'n /= 0' 'n %= 0'; do (echo $(($e))) 2>/dev/null || echo refused; done",
+    'refused\nrefused\n',
+  ],
+  [
+    'n=0; echo $((n && 8 / n)) $((n ? 8 / n : -1)) $((1 || n++)) $((1 ? 2 : n++)) $n',
+    '0 -1 1 2 0\n',
+  ],
   ['x=1.5; (echo $((x | 1))) 2>/dev/null || echo refused; echo $((-1 ** 1001))', 'refused\n-1\n'],
   ['echo $((2 ** 10)) $((0x1f)) $((010))', '1024 31 8\n'],
-])('bash: %s', (script, text) => expect(run(script, { program: 'bash', privileged: false }).text).toBe(text));
+])('bash: %s', (script, text) =>
+  expect(run(script, { program: 'bash', privileged: false }).text).toBe(text),
+);
 
 it("runs a container's start script that installs tools it holds, and refuses other packages", () => {
-  const script = "apt-get update && apt-get install -y curl && apk add gettext && echo '$A ${B}' | A=1 B=2 envsubst '$B' && apk add gcc";
-  expect(run(script, { privileged: false })).toEqual({ text: expect.stringMatching(/\$A 2\n[^]*gcc \(no such package\)/), code: 1 });
+  const script =
+    "apt-get update && apt-get install -y curl && apk add gettext && echo '$A ${B}' | A=1 B=2 envsubst '$B' && apk add gcc";
+  expect(run(script, { privileged: false })).toEqual({
+    text: expect.stringMatching(/\$A 2\n[^]*gcc \(no such package\)/),
+    code: 1,
+  });
 });
 
 it('sysctl -w needs privileges', () => {
@@ -303,7 +398,9 @@ it('sysctl -w needs privileges', () => {
 
 it('ls -l shows when a file was written, its owner, and where a link leads', () => {
   const { text } = run('cd /tmp; touch a b; sleep 600; touch b; ln -s a c; chown 5:6 a; ls -l');
-  expect(text.replace(/ +/g, ' ')).toMatch(/^-rw-r--r-- 1 5 6 0 .* 00:00 a\n.* 00:10 b\nlrwxrwxrwx 1 root root 1 .* 00:10 c -> a\n$/);
+  expect(text.replace(/ +/g, ' ')).toMatch(
+    /^-rw-r--r-- 1 5 6 0 .* 00:00 a\n.* 00:10 b\nlrwxrwxrwx 1 root root 1 .* 00:10 c -> a\n$/,
+  );
 });
 
 it.each([
@@ -323,7 +420,9 @@ it.each([
   ['printf a:b > p; htpasswd -b p ann secret; cat p', 'a:b\nann:'],
   ['jq -n "reduce range(50000) as \\$i (0; [.])"', 'too deep'],
 ])('%s says %j and loses nothing', (line, message) => {
-  const { text } = run(`cd /root; mkdir d; echo 1 > f; echo 2 > d/x; ln -s f l; ln -s d dl; ${line}; cat f d/x`);
+  const { text } = run(
+    `cd /root; mkdir d; echo 1 > f; echo 2 > d/x; ln -s f l; ln -s d dl; ${line}; cat f d/x`,
+  );
   expect(text).toContain(message);
   expect(text).toMatch(/\n1\n2\n$/);
 });
@@ -337,7 +436,11 @@ it('a link that a power loss takes is gone completely', () => {
   const count = (script: string): number => {
     let text = '';
     machine.powerOn();
-    const process = world.spawn('laptop', { program: 'sh', args: ['-c', `${script} | wc -l`], onOutput: (_, part) => (text += part) });
+    const process = world.spawn('laptop', {
+      program: 'sh',
+      args: ['-c', `${script} | wc -l`],
+      onOutput: (_, part) => (text += part),
+    });
     world.run(world.nowMs + 60_000, () => process.exit !== undefined);
     machine.powerOff();
     return Number(text);

@@ -1,20 +1,36 @@
-// Runs parsed shell scripts: lists, pipelines, simple commands and jobs. Holds the state that they change.
+// Runs parsed shell scripts: lists, pipelines, simple commands and jobs. Holds the state that they
+// change.
 import type { ExitCode, Host, Mailbox, OperatingSystem } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { runCompound } from './compound.ts';
 import { ExitShell, LoopControl, ReturnFrom } from './control.ts';
 import { Expansion, ExpansionError } from './expansion.ts';
-import { checkDepth, checkForks, checkSize, HeldText, LimitError, loadOf, writerTo } from './limits.ts';
+import {
+  checkDepth,
+  checkForks,
+  checkSize,
+  HeldText,
+  LimitError,
+  loadOf,
+  writerTo,
+} from './limits.ts';
 import { parseScript } from './parse.ts';
 import { redirect } from './redirection.ts';
 import { runSimple } from './simple-command.ts';
 import type { Streams } from './streams.ts';
-import { type Command, type List, type ListItem, type Pipeline, ShellSyntaxError } from './syntax.ts';
+import {
+  type Command,
+  type List,
+  type ListItem,
+  type Pipeline,
+  ShellSyntaxError,
+} from './syntax.ts';
 import type { Applets, Job, Shell } from './shell-api.ts';
 import { osOf } from './os-of.ts';
 
 /** `set -e` has already judged the commands inside these. */
-const checksItself = ({ type }: Command): boolean => ['if', 'for', 'count', 'while', 'case', 'group'].includes(type);
+const checksItself = ({ type }: Command): boolean =>
+  ['if', 'for', 'count', 'while', 'case', 'group'].includes(type);
 
 export class Interpreter implements Shell {
   readonly os: OperatingSystem | undefined;
@@ -64,7 +80,8 @@ export class Interpreter implements Shell {
   // ------------------------------------------------ variables
 
   get(name: string): string | undefined {
-    if (/^\d+$/.test(name)) return name === '0' ? (this.scriptName ?? this.name) : this.args[Number(name) - 1];
+    if (/^\d+$/.test(name))
+      return name === '0' ? (this.scriptName ?? this.name) : this.args[Number(name) - 1];
     switch (name) {
       case '?':
         return String(this.lastCode);
@@ -97,7 +114,10 @@ export class Interpreter implements Shell {
     this.variables.set(name, value);
     if (exported) this.exported.add(name);
   }
-  /** Throws LimitError if there is no room for the new value. Short values that replace short ones are not worth the count. */
+  /**
+   * Throws LimitError if there is no room for the new value. Short values that replace short ones
+   * are not worth the count.
+   */
   private countVariables(name: string, value: string): void {
     if (Math.max(value.length, this.variables.get(name)?.length ?? 0) < 4096) return;
     let length = value.length;
@@ -207,9 +227,11 @@ export class Interpreter implements Shell {
         this.lastCode = 130;
         return;
       }
-      if ((join === '&&' && this.lastCode !== 0) || (join === '||' && this.lastCode === 0)) continue;
+      if ((join === '&&' && this.lastCode !== 0) || (join === '||' && this.lastCode === 0))
+        continue;
       const wasTesting = this.testing;
-      const isTested = wasTesting || pipeline.negated || item.pipelines.at(-1)?.pipeline !== pipeline;
+      const isTested =
+        wasTesting || pipeline.negated || item.pipelines.at(-1)?.pipeline !== pipeline;
       this.testing = isTested;
       try {
         const code = yield* this.runPipeline(pipeline, streams);
@@ -217,7 +239,12 @@ export class Interpreter implements Shell {
       } finally {
         this.testing = wasTesting;
       }
-      if (this.options.has('e') && this.lastCode !== 0 && !isTested && !pipeline.commands.every(checksItself))
+      if (
+        this.options.has('e') &&
+        this.lastCode !== 0 &&
+        !isTested &&
+        !pipeline.commands.every(checksItself)
+      )
         throw new ExitShell(this.lastCode);
     }
   }
@@ -247,14 +274,19 @@ export class Interpreter implements Shell {
       kill: () => undefined,
     };
     const finished = this.host.tasks.latch();
-    const quiet: Streams = { input: undefined, out: (text) => streams.out(text), err: (text) => streams.err(text) };
+    const quiet: Streams = {
+      input: undefined,
+      out: (text) => streams.out(text),
+      err: (text) => streams.err(text),
+    };
     const handle = this.host.tasks.spawn(
       `job ${job.id}`,
       (function* (): Task<void> {
         try {
           yield* loadOf(shell.host).fork(shell.live(shell.runItem(item, quiet)));
         } catch (error) {
-          if (error instanceof ExitShell || error instanceof ReturnFrom) shell.lastCode = error.code;
+          if (error instanceof ExitShell || error instanceof ReturnFrom)
+            shell.lastCode = error.code;
           else if (!(error instanceof LoopControl)) {
             quiet.err(`${shell.name}: ${error instanceof Error ? error.message : String(error)}\n`);
             shell.lastCode = 1;
@@ -278,7 +310,8 @@ export class Interpreter implements Shell {
   }
 
   private *runPipeline(pipeline: Pipeline, streams: Streams): Task<ExitCode> {
-    if (pipeline.commands.length === 1) return yield* this.runCommand(pipeline.commands[0] as Command, streams);
+    if (pipeline.commands.length === 1)
+      return yield* this.runCommand(pipeline.commands[0] as Command, streams);
     yield* checkForks(this.host, loadOf(this.host).forks);
     const handles = [];
     const unread = pipeline.commands.map(() => new HeldText(this.host));
@@ -289,7 +322,10 @@ export class Interpreter implements Shell {
       const shell = this.subshell();
       const own: Streams = {
         input,
-        out: pipe === undefined ? (text) => streams.out(text) : writerTo(pipe, unread[index] as HeldText),
+        out:
+          pipe === undefined
+            ? (text) => streams.out(text)
+            : writerTo(pipe, unread[index] as HeldText),
         err: (text) => streams.err(text),
       };
       const group = this.foreground;
@@ -317,7 +353,8 @@ export class Interpreter implements Shell {
     }
     let code = 0;
     try {
-      for (const handle of handles) code = ((yield* handle.join()) ?? 130) || (this.options.has('p') ? code : 0);
+      for (const handle of handles)
+        code = ((yield* handle.join()) ?? 130) || (this.options.has('p') ? code : 0);
     } finally {
       for (const each of unread) each.resize(0);
     }

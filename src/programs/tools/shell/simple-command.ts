@@ -12,7 +12,11 @@ import type { Streams } from './streams.ts';
 import type { Command } from './syntax.ts';
 import type { Shell } from './shell-api.ts';
 
-export function* runSimple(shell: Shell, command: Extract<Command, { type: 'simple' }>, outer: Streams): Task<ExitCode> {
+export function* runSimple(
+  shell: Shell,
+  command: Extract<Command, { type: 'simple' }>,
+  outer: Streams,
+): Task<ExitCode> {
   const words = yield* shell.expansion.words(command.words, outer);
   const streams = yield* redirect(shell, command.redirects, outer);
   if (streams === undefined) return 1;
@@ -21,11 +25,15 @@ export function* runSimple(shell: Shell, command: Extract<Command, { type: 'simp
   let substituted = 0;
   for (const { name: key, value, appends, items } of command.assignments) {
     if (items !== undefined) {
-      shell.arrays.set(key, [...(appends ? shell.itemsOf(key) : []), ...(yield* shell.expansion.words(items, streams))]);
+      shell.arrays.set(key, [
+        ...(appends ? shell.itemsOf(key) : []),
+        ...(yield* shell.expansion.words(items, streams)),
+      ]);
       checkSize(shell.itemsOf(key).length);
       continue;
     }
-    const text = (appends ? (shell.get(key) ?? '') : '') + (yield* shell.expansion.text(value, streams));
+    const text =
+      (appends ? (shell.get(key) ?? '') : '') + (yield* shell.expansion.text(value, streams));
     checkSize(text.length);
     if (name === undefined) shell.setVariable(key, text);
     else assigned.push([key, text]);
@@ -35,8 +43,10 @@ export function* runSimple(shell: Shell, command: Extract<Command, { type: 'simp
   if (shell.options.has('x')) outer.err(`+ ${words.join(' ')}\n`);
   const body = shell.functions.get(name);
   const builtin = builtins.get(name);
-  const call = body === undefined ? builtin?.(shell, args, streams) : callFunction(shell, body, args, streams);
-  // A program gets the assignments in its environment. A function or a builtin sees them in this shell, while it runs.
+  const call =
+    body === undefined ? builtin?.(shell, args, streams) : callFunction(shell, body, args, streams);
+  // A program gets the assignments in its environment. A function or a builtin sees them in this
+  // shell, while it runs.
   const own = call === undefined ? [] : assigned;
   const before = new Map(own.map(([key]) => [key, shell.variables.get(key)]));
   const unexported = [...before.keys()].filter((key) => !shell.exported.has(key));
@@ -60,7 +70,12 @@ function restore({ variables }: Shell, values: ReadonlyMap<string, string | unde
   }
 }
 
-function* callFunction(shell: Shell, body: Command, args: readonly string[], streams: Streams): Task<ExitCode> {
+function* callFunction(
+  shell: Shell,
+  body: Command,
+  args: readonly string[],
+  streams: Streams,
+): Task<ExitCode> {
   const caller = { args: shell.args, shadowed: shell.shadowed };
   shell.args = args;
   shell.shadowed = new Map();

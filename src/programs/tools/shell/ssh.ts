@@ -1,17 +1,26 @@
-// ssh: `ssh w1-k8s` is a shell there, `ssh w1-k8s COMMAND` runs one command. Messages and exit codes as OpenSSH's.
+// ssh: `ssh w1-k8s` is a shell there, `ssh w1-k8s COMMAND` runs one command. Messages and exit
+// codes as OpenSSH's.
 import { readOptions, refuseUse } from '#client/options.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Connection, Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { DnsError, resolve } from '#wire/dns-resolver.ts';
 import { applet } from './coreutils/applet.ts';
-import { copyFile, type CopyReply, type CopyRequest, type SshReply, type SshRequest, sshPort } from './sshd.ts';
+import {
+  copyFile,
+  type CopyReply,
+  type CopyRequest,
+  type SshReply,
+  type SshRequest,
+  sshPort,
+} from './sshd.ts';
 import { absolutePath } from './files.ts';
 
 const failed = 255;
 
 export const ssh = applet('ssh', function* (host, args) {
-  // Options may stand before and after the machine's name. Everybody logs in as root, without a key.
+  // Options may stand before and after the machine's name. Everybody logs in as root, without a
+  // key.
   const known = '4 A i= l= n o= p= q t T';
   const before = readOptions(args, known, { stopsAtOperand: true });
   const after = readOptions(before.operands.slice(1), known, { stopsAtOperand: true });
@@ -44,7 +53,8 @@ export const scp = applet('scp', function* (host, args) {
   for (const source of operands.slice(0, -1)) {
     const read = yield* copyAt(host, source, {});
     const file = { value: read.value, name: source.replace(/^.*[:/]/, '') };
-    const { problem } = read.problem === undefined ? yield* copyAt(host, operands.at(-1) ?? '', file) : read;
+    const { problem } =
+      read.problem === undefined ? yield* copyAt(host, operands.at(-1) ?? '', file) : read;
     if (problem === undefined) continue;
     host.output.error(`scp: ${problem}\n`);
     return 1;
@@ -54,7 +64,8 @@ export const scp = applet('scp', function* (host, args) {
 
 function* copyAt(host: Host, place: string, file: Omit<CopyRequest, 'path'>): Task<CopyReply> {
   const [, machine, path = ''] = /^(?:[^@/:]*@)?([^/:]+):(.*)$/.exec(place) ?? [];
-  if (machine === undefined) return yield* copyFile(host.disk, { ...file, path: absolutePath(host, place) });
+  if (machine === undefined)
+    return yield* copyFile(host.disk, { ...file, path: absolutePath(host, place) });
   const connection = yield* connect(host, machine);
   connection?.send({ ...file, path: absolutePath(host, path.replace(/^~/, '.'), '/root') }, 'scp');
   const reply = connection && ((yield* connection.receive()) as CopyReply | undefined);
@@ -65,20 +76,34 @@ function* connect(host: Host, name: string): Task<Connection | undefined> {
   try {
     const [address = ''] = yield* resolve(host, name);
     const keepAlive = { idleMs: 5000, timeoutMs: 10_000 };
-    return yield* host.network.dial(`${address}:${sshPort}`, { family: 'control', timeoutMs: 10_000, keepAlive });
+    return yield* host.network.dial(`${address}:${sshPort}`, {
+      family: 'control',
+      timeoutMs: 10_000,
+      keepAlive,
+    });
   } catch (error) {
-    if (error instanceof DnsError) host.output.error(`ssh: Could not resolve hostname ${name}: Name or service not known\n`);
+    if (error instanceof DnsError)
+      host.output.error(`ssh: Could not resolve hostname ${name}: Name or service not known\n`);
     else if (error instanceof NetworkError)
-      host.output.error(`ssh: connect to host ${name} port ${sshPort}: ${reasons[error.code] ?? 'No route to host'}\n`);
+      host.output.error(
+        `ssh: connect to host ${name} port ${sshPort}: ${reasons[error.code] ?? 'No route to host'}\n`,
+      );
     else throw error;
     return undefined;
   }
 }
 
-const reasons: Readonly<Record<string, string>> = { ECONNREFUSED: 'Connection refused', ETIMEDOUT: 'Connection timed out' };
+const reasons: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'Connection refused',
+  ETIMEDOUT: 'Connection timed out',
+};
 
 /** Until the shell there ends; undefined when the connection does so before. */
-function* follow(host: Host, connection: Connection, send: (request: SshRequest) => void): Task<number | undefined> {
+function* follow(
+  host: Host,
+  connection: Connection,
+  send: (request: SshRequest) => void,
+): Task<number | undefined> {
   for (;;) {
     const reply = (yield* connection.receive()) as SshReply | undefined;
     if (reply === undefined) return undefined;

@@ -5,10 +5,21 @@ import { isFolder, whyUnreadable } from './files.ts';
 
 export const sshPort = 22;
 
-/** From ssh: the first message opens the session; then the input, piece by piece, as the shell asks for it. */
-export type SshRequest = { readonly command: string | undefined } | { readonly input: string | undefined };
-/** From scp: reads a file, or writes `value` to `path`. If that is a folder, the file gets `name`. */
-export type CopyRequest = { readonly path: string; readonly name?: string; readonly value?: unknown };
+/**
+ * From ssh: the first message opens the session; then the input, piece by piece, as the shell asks
+ * for it.
+ */
+export type SshRequest =
+  | { readonly command: string | undefined }
+  | { readonly input: string | undefined };
+/**
+ * From scp: reads a file, or writes `value` to `path`. If that is a folder, the file gets `name`.
+ */
+export type CopyRequest = {
+  readonly path: string;
+  readonly name?: string;
+  readonly value?: unknown;
+};
 export type CopyReply = { readonly value?: unknown; readonly problem?: string };
 export type SshReply =
   | { readonly text: string; readonly stream: 'stdout' | 'stderr' }
@@ -31,12 +42,19 @@ export const sshd: Program = {
 
 function* serve({ os, disk, hostname, tasks }: PrivilegedHost, connection: Connection): Task<void> {
   const opened = (yield* connection.receive()) as SshRequest | CopyRequest | undefined;
-  if (opened !== undefined && 'path' in opened) connection.send(yield* copyFile(disk, opened), 'scp');
+  if (opened !== undefined && 'path' in opened)
+    connection.send(yield* copyFile(disk, opened), 'scp');
   if (opened === undefined || !('command' in opened)) return connection.close();
   const { command } = opened;
   const input = tasks.mailbox<string>();
   const reply = (message: SshReply): void => connection.send(message, 'ssh');
-  const env = { HOME: '/root', PWD: '/root', USER: 'root', HOSTNAME: hostname, PATH: '/usr/local/bin:/usr/bin:/bin' };
+  const env = {
+    HOME: '/root',
+    PWD: '/root',
+    USER: 'root',
+    HOSTNAME: hostname,
+    PATH: '/usr/local/bin:/usr/bin:/bin',
+  };
   const shell = os.spawn({
     program: 'bash',
     privileged: true,

@@ -1,4 +1,5 @@
-// The tree of a shell script: words with quotes and substitutions, redirections, pipelines, lists, compound commands.
+// The tree of a shell script: words with quotes and substitutions, redirections, pipelines, lists,
+// compound commands.
 
 export type WordPart =
   | { readonly type: 'text'; readonly text: string; readonly quoted: boolean }
@@ -37,13 +38,31 @@ export type Condition =
   | { readonly type: 'not'; readonly inner: Condition }
   | { readonly type: '&&' | '||'; readonly left: Condition; readonly right: Condition }
   | { readonly type: 'unary'; readonly operator: string; readonly operand: Word }
-  | { readonly type: 'binary'; readonly operator: string; readonly left: Word; readonly right: Word };
+  | {
+      readonly type: 'binary';
+      readonly operator: string;
+      readonly left: Word;
+      readonly right: Word;
+    };
 
 export type Command =
-  | { readonly type: 'condition'; readonly condition: Condition; readonly redirects: readonly Redirect[] }
-  | { readonly type: 'arithmetic'; readonly expression: string; readonly redirects: readonly Redirect[] }
+  | {
+      readonly type: 'condition';
+      readonly condition: Condition;
+      readonly redirects: readonly Redirect[];
+    }
+  | {
+      readonly type: 'arithmetic';
+      readonly expression: string;
+      readonly redirects: readonly Redirect[];
+    }
   /** `for ((start; test; step))` */
-  | { readonly type: 'count'; readonly expressions: readonly string[]; readonly body: List; readonly redirects: readonly Redirect[] }
+  | {
+      readonly type: 'count';
+      readonly expressions: readonly string[];
+      readonly body: List;
+      readonly redirects: readonly Redirect[];
+    }
   | {
       readonly type: 'simple';
       readonly assignments: readonly Assignment[];
@@ -76,8 +95,17 @@ export type Command =
       readonly branches: readonly { readonly patterns: readonly Word[]; readonly body: List }[];
       readonly redirects: readonly Redirect[];
     }
-  | { readonly type: 'group' | 'subshell'; readonly body: List; readonly redirects: readonly Redirect[] }
-  | { readonly type: 'function'; readonly name: string; readonly body: Command; readonly redirects: readonly Redirect[] };
+  | {
+      readonly type: 'group' | 'subshell';
+      readonly body: List;
+      readonly redirects: readonly Redirect[];
+    }
+  | {
+      readonly type: 'function';
+      readonly name: string;
+      readonly body: Command;
+      readonly redirects: readonly Redirect[];
+    };
 
 export interface Pipeline {
   readonly negated: boolean;

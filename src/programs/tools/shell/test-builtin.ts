@@ -4,9 +4,11 @@ import type { Shell } from './shell-api.ts';
 
 export function test(shell: Shell, args: readonly string[]): boolean {
   const or = args.indexOf('-o');
-  if (or > 0 && args.length > 3) return test(shell, args.slice(0, or)) || test(shell, args.slice(or + 1));
+  if (or > 0 && args.length > 3)
+    return test(shell, args.slice(0, or)) || test(shell, args.slice(or + 1));
   const and = args.indexOf('-a');
-  if (and > 0 && args.length > 3) return test(shell, args.slice(0, and)) && test(shell, args.slice(and + 1));
+  if (and > 0 && args.length > 3)
+    return test(shell, args.slice(0, and)) && test(shell, args.slice(and + 1));
   if (args[0] === '!' && args.length > 1) return !test(shell, args.slice(1));
   const [a = '', b = '', c = ''] = args;
   const path = (text: string): string => absolutePath(shell.host, text, shell.cwd);
@@ -27,7 +29,10 @@ export function test(shell: Shell, args: readonly string[]): boolean {
       case '-h':
         return shell.host.disk.readLink(path(b)) !== undefined;
       case '-f':
-        return isFile(shell.host.disk, path(b)) && shell.host.disk.attributes(path(b)).isBlockDevice !== true;
+        return (
+          isFile(shell.host.disk, path(b)) &&
+          shell.host.disk.attributes(path(b)).isBlockDevice !== true
+        );
       case '-b':
         return shell.host.disk.attributes(path(b)).isBlockDevice === true;
       case '-d':

@@ -16,21 +16,29 @@ const defaults = [
 ];
 
 export function ulimit(shell: Shell, args: readonly string[], streams: Streams): ExitCode {
-  const { flags, operands } = readOptions(args, `H S a ${defaults.map(({ letter }) => letter).join(' ')}`);
+  const { flags, operands } = readOptions(
+    args,
+    `H S a ${defaults.map(({ letter }) => letter).join(' ')}`,
+  );
   const wanted = [...flags].find((flag) => !'HS'.includes(flag)) ?? 'f';
   for (const limit of defaults.filter(({ letter }) => wanted === 'a' || wanted === letter)) {
     // Children inherit the limits as hidden variables.
     const variable = (kind: string): string => `TERRARIUM_LIMIT_${limit.letter}_${kind}`;
-    const current = (kind: 'soft' | 'hard'): number => Number(shell.get(variable(kind)) ?? limit[kind]);
+    const current = (kind: 'soft' | 'hard'): number =>
+      Number(shell.get(variable(kind)) ?? limit[kind]);
     const value = operands[0] === 'unlimited' ? Infinity : Number(operands[0]);
     if (operands.length === 0) {
       const label = wanted === 'a' ? `${limit.name.padEnd(32)}(-${limit.letter}) ` : '';
-      streams.out(`${label}${current(flags.has('H') ? 'hard' : 'soft')}\n`.replace('Infinity', 'unlimited'));
+      streams.out(
+        `${label}${current(flags.has('H') ? 'hard' : 'soft')}\n`.replace('Infinity', 'unlimited'),
+      );
     } else if (value <= (shell.os === undefined ? current('hard') : Infinity)) {
       if (flags.has('S') || !flags.has('H')) shell.setVariable(variable('soft'), `${value}`, true);
       if (flags.has('H') || !flags.has('S')) shell.setVariable(variable('hard'), `${value}`, true);
     } else {
-      const why = Number.isNaN(value) ? `${operands[0]}: invalid number` : `${limit.name}: cannot modify limit: Operation not permitted`;
+      const why = Number.isNaN(value)
+        ? `${operands[0]}: invalid number`
+        : `${limit.name}: cannot modify limit: Operation not permitted`;
       streams.err(`${shell.name}: ulimit: ${why}\n`);
       return 1;
     }

@@ -18,12 +18,18 @@ export function declareVariables(shell: Shell, args: readonly string[]): ExitCod
   return 0;
 }
 
-/** Splits at the characters of IFS, into at most `limit` fields. Blanks around a field do not count if IFS holds them. */
+/**
+ * Splits at the characters of IFS, into at most `limit` fields. Blanks around a field do not count
+ * if IFS holds them.
+ */
 function splitFields(line: string, separators: string, limit: number): string[] {
   const trim = (text: string): string => (separators.includes(' ') ? text.trim() : text);
   const fields: string[] = [];
   for (let rest = trim(line); rest !== '';) {
-    const end = fields.length === limit - 1 ? -1 : rest.split('').findIndex((letter) => separators.includes(letter));
+    const end =
+      fields.length === limit - 1
+        ? -1
+        : rest.split('').findIndex((letter) => separators.includes(letter));
     fields.push(end < 0 ? rest : rest.slice(0, end));
     rest = end < 0 ? '' : trim(rest.slice(end + 1));
   }
@@ -36,8 +42,13 @@ export function* read(shell: Shell, args: readonly string[], streams: Streams): 
   if (prompt !== undefined) streams.err(prompt);
   const line = yield* shell.readLine(streams.input);
   const names = operands.length === 0 ? ['REPLY'] : operands;
-  const fields = splitFields(line ?? '', shell.get('IFS') ?? ' \t\r\n', array === undefined ? names.length : Infinity);
-  if (array === undefined) names.forEach((name, index) => shell.setVariable(name, fields[index] ?? ''));
+  const fields = splitFields(
+    line ?? '',
+    shell.get('IFS') ?? ' \t\r\n',
+    array === undefined ? names.length : Infinity,
+  );
+  if (array === undefined)
+    names.forEach((name, index) => shell.setVariable(name, fields[index] ?? ''));
   else shell.arrays.set(array, fields);
   return line === undefined ? 1 : 0;
 }
@@ -47,7 +58,9 @@ export function exportVariables(shell: Shell, args: readonly string[], streams: 
     for (const name of [...shell.exported].sort()) {
       const value = shell.get(name) ?? '';
       streams.out(
-        shell.name.endsWith('bash') ? `declare -x ${name}="${value.replace(/["$`\\]/g, '\\$&')}"\n` : `export ${name}='${value}'\n`,
+        shell.name.endsWith('bash')
+          ? `declare -x ${name}="${value.replace(/["$`\\]/g, '\\$&')}"\n`
+          : `export ${name}='${value}'\n`,
       );
     }
     return 0;

@@ -1,5 +1,5 @@
-// Kubernetes' test image (test/images/agnhost): one binary with many subcommands. Those that the conformance suite needs are here, with
-// the real flags and output.
+// Kubernetes' test image (test/images/agnhost): one binary with many subcommands. Those that the
+// conformance suite needs are here, with the real flags and output.
 import { parseDuration } from '#api/meta/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -14,7 +14,14 @@ import { runMounttest } from './mounttest.ts';
 import { testPortForward } from './port-forward-tester.ts';
 import { serveNetexec } from './netexec.ts';
 import { isRefusal } from './serve.ts';
-import { serveFiles, serveGrpcHealth, serveHostname, serveLiveness, serveNettest, servePorter } from './servers.ts';
+import {
+  serveFiles,
+  serveGrpcHealth,
+  serveHostname,
+  serveLiveness,
+  serveNettest,
+  servePorter,
+} from './servers.ts';
 import { serveWebhook } from './webhook.ts';
 
 type Command = (host: Host, flags: Flags, args: readonly string[]) => Task<number>;
@@ -22,8 +29,10 @@ type Command = (host: Host, flags: Flags, args: readonly string[]) => Task<numbe
 const commands: Readonly<Record<string, Command>> = {
   connect: (host, flags) => connect(host, flags),
   'crd-conversion-webhook': serveConversionWebhook,
-  'dns-server-list': (host) => print(host, parseResolvConf(host.disk.readText('/etc/resolv.conf') ?? '').servers.join(',')),
-  'dns-suffix': (host) => print(host, parseResolvConf(host.disk.readText('/etc/resolv.conf') ?? '').searches.join(',')),
+  'dns-server-list': (host) =>
+    print(host, parseResolvConf(host.disk.readText('/etc/resolv.conf') ?? '').servers.join(',')),
+  'dns-suffix': (host) =>
+    print(host, parseResolvConf(host.disk.readText('/etc/resolv.conf') ?? '').searches.join(',')),
   'etc-hosts': (host) => print(host, host.disk.readText('/etc/hosts') ?? ''),
   'grpc-health-checking': serveGrpcHealth,
   guestbook: serveGuestbook,
@@ -32,7 +41,8 @@ const commands: Readonly<Record<string, Command>> = {
   mounttest: runMounttest,
   netexec: serveNetexec,
   nettest: serveNettest,
-  nonewprivs: (host) => print(host, `Effective uid: ${host.user.noNewPrivileges === true ? host.user.uid : 0}\n`),
+  nonewprivs: (host) =>
+    print(host, `Effective uid: ${host.user.noNewPrivileges === true ? host.user.uid : 0}\n`),
   pause: (host) => pause(host),
   'port-forward-tester': testPortForward,
   porter: servePorter,
@@ -49,17 +59,26 @@ function agnhostNamed(name: string): Program {
     name,
     main(host, args) {
       const [command = '', ...rest] = args;
-      if (command === 'entrypoint-tester') return print(host, `[${[host.argv0 === name ? `/${name}` : host.argv0, ...args].join(' ')}]\n`);
+      if (command === 'entrypoint-tester')
+        return print(
+          host,
+          `[${[host.argv0 === name ? `/${name}` : host.argv0, ...args].join(' ')}]\n`,
+        );
       const run = Object.hasOwn(commands, command) ? commands[command] : undefined;
       // Go's flags may have one dash.
       const words = rest.map((word) => word.replace(/^-(?=[A-Za-z])/, '--'));
-      return run === undefined ? genericServer.main(host, args) : run(host, parseFlags(words, switches), rest);
+      return run === undefined
+        ? genericServer.main(host, args)
+        : run(host, parseFlags(words, switches), rest);
     },
   };
 }
 
 export const agnhost = agnhostNamed('agnhost');
-/** The same binary under another name. Tests use it to check that a pod's command overrides the image's. */
+/**
+ * The same binary under another name. Tests use it to check that a pod's command overrides the
+ * image's.
+ */
 export const agnhost2 = agnhostNamed('agnhost-2');
 
 function* print(host: Host, text: string): Task<number> {
@@ -95,7 +114,11 @@ function* connect(host: Host, flags: Flags): Task<number> {
   } catch (error) {
     if (!isRefusal(error)) throw error;
     const code = error instanceof NetworkError ? error.code : 'DNS';
-    const labels: Record<string, string> = { ECONNREFUSED: 'REFUSED', ETIMEDOUT: 'TIMEOUT', DNS: 'DNS' };
+    const labels: Record<string, string> = {
+      ECONNREFUSED: 'REFUSED',
+      ETIMEDOUT: 'TIMEOUT',
+      DNS: 'DNS',
+    };
     host.output.error(`${labels[code] ?? 'OTHER'}: ${error.message}\n`);
     return 1;
   }
@@ -106,7 +129,11 @@ function* generateLogs(host: Host, flags: Flags): Task<number> {
   const total = flags.number('log-lines-total', flags.number('t', 0));
   const durationMs = parseDuration(flags.get('run-duration') ?? flags.get('d') ?? '') ?? 0;
   if (total <= 0 || durationMs <= 0) {
-    host.output.error(total <= 0 ? `Invalid total number of lines: ${total}\n` : `Invalid duration: ${durationMs}\n`);
+    host.output.error(
+      total <= 0
+        ? `Invalid total number of lines: ${total}\n`
+        : `Invalid duration: ${durationMs}\n`,
+    );
     return 255;
   }
   const { random } = host;
@@ -114,7 +141,9 @@ function* generateLogs(host: Host, flags: Flags): Task<number> {
     const method = ['GET', 'POST', 'PUT'][random.below(3)] as string;
     const namespace = ['kube-system', 'default', 'ns'][random.below(3)] as string;
     const pod = random.letters(3 + random.below(2), 'bcdfghjklmnpqrstvwxz2456789');
-    host.output.error(`I logs_generator.go:76] ${id} ${method} /api/v1/namespaces/${namespace}/pods/${pod} ${200 + random.below(400)}\n`);
+    host.output.error(
+      `I logs_generator.go:76] ${id} ${method} /api/v1/namespaces/${namespace}/pods/${pod} ${200 + random.below(400)}\n`,
+    );
     yield* host.clock.sleep(durationMs / total);
   }
   return 0;

@@ -1,5 +1,5 @@
-// `agnhost crd-conversion-webhook`: custom resources of stable.example.com between v1 (`hostPort`) and v2 (`host`, `port`), as in
-// test/images/agnhost.
+// `agnhost crd-conversion-webhook`: custom resources of stable.example.com between v1 (`hostPort`)
+// and v2 (`host`, `port`), as in test/images/agnhost.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
@@ -10,7 +10,11 @@ type Custom = Readonly<Record<string, unknown>> & { readonly apiVersion?: string
 
 interface Review {
   readonly apiVersion?: string;
-  readonly request?: { readonly uid: string; readonly desiredAPIVersion: string; readonly objects: readonly Custom[] };
+  readonly request?: {
+    readonly uid: string;
+    readonly desiredAPIVersion: string;
+    readonly objects: readonly Custom[];
+  };
 }
 
 export function* serveConversionWebhook(host: Host, flags: Flags): Task<number> {
@@ -19,7 +23,10 @@ export function* serveConversionWebhook(host: Host, flags: Flags): Task<number> 
     [
       {
         port: flags.number('port', 443),
-        tls: { certificate: flags.get('tls-cert-file') ?? '', key: flags.get('tls-private-key-file') ?? '' },
+        tls: {
+          certificate: flags.get('tls-cert-file') ?? '',
+          key: flags.get('tls-private-key-file') ?? '',
+        },
       },
     ],
     (request) => handle(host, request),
@@ -30,7 +37,9 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
   host.usage.cpuMs += 0.3;
   if (request.path === '/readyz') return reply(200, 'ok');
   if (request.path !== '/crdconvert') return reply(404, '404 page not found\n');
-  const review = (typeof request.body === 'string' ? JSON.parse(request.body) : request.body) as Review | undefined;
+  const review = (typeof request.body === 'string' ? JSON.parse(request.body) : request.body) as
+    | Review
+    | undefined;
   if (review?.request === undefined) return reply(400, 'unexpected nil request\n');
   const { uid, desiredAPIVersion, objects } = review.request;
   const convertedObjects: Custom[] = [];
@@ -43,7 +52,9 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
     }
     convertedObjects.push(converted);
   }
-  host.output.write(`conversion of ${objects.length} objects to ${desiredAPIVersion}: ${problem ?? 'done'}\n`);
+  host.output.write(
+    `conversion of ${objects.length} objects to ${desiredAPIVersion}: ${problem ?? 'done'}\n`,
+  );
   const response = {
     uid,
     ...(problem === undefined
@@ -53,14 +64,19 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
   return {
     status: 200,
     headers: { 'content-type': 'application/json' },
-    body: { kind: 'ConversionReview', apiVersion: review.apiVersion ?? 'apiextensions.k8s.io/v1', response },
+    body: {
+      kind: 'ConversionReview',
+      apiVersion: review.apiVersion ?? 'apiextensions.k8s.io/v1',
+      response,
+    },
   };
 }
 
 /** Returns the converted object or an error message. */
 function convert(object: Custom, wanted: string): Custom | string {
   const from = object.apiVersion ?? '';
-  if (from === wanted) return `conversion from a version to itself should not call the webhook: ${wanted}`;
+  if (from === wanted)
+    return `conversion from a version to itself should not call the webhook: ${wanted}`;
   const version = wanted.slice(wanted.indexOf('/') + 1);
   const { hostPort, host, port, ...rest } = object;
   if (from.endsWith('/v1') && version === 'v2') {

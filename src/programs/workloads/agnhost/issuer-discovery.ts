@@ -1,5 +1,6 @@
-// `agnhost test-service-account-issuer-discovery`: verifies the pod's token through OpenID discovery. Unlike in the real one, the keys and
-// the signature check are simulated (see the README of kube-apiserver).
+// `agnhost test-service-account-issuer-discovery`: verifies the pod's token through OpenID
+// discovery. Unlike in the real one, the keys and the signature check are simulated (see the README
+// of kube-apiserver).
 import { decodeBase64Url } from '#api/meta/base64.ts';
 import { isApiError } from '#client/api-error.ts';
 import { createApiClient } from '#client/rest-client.ts';
@@ -47,9 +48,12 @@ function* check(host: Host, tokenPath: string, audience: string): Task<void> {
     token,
     keys.filter(({ kty }) => kty === 'simulated').map(({ key }) => key ?? ''),
   ) as TokenClaims | undefined;
-  if (claims === undefined) throw new Mismatch('failed to verify signature: failed to verify id token signature');
+  if (claims === undefined)
+    throw new Mismatch('failed to verify signature: failed to verify id token signature');
   if (!claims.aud.includes(audience))
-    throw new Mismatch(`oidc: expected audience ${JSON.stringify(audience)} got ${JSON.stringify(claims.aud)}`);
+    throw new Mismatch(
+      `oidc: expected audience ${JSON.stringify(audience)} got ${JSON.stringify(claims.aud)}`,
+    );
   if (claims.exp * 1000 <= host.clock.wallMs()) throw new Mismatch('oidc: token is expired');
   say('OK: validated the signature on the token');
   say(`OK: got valid claims from the token: ${JSON.stringify(claims)}`);
@@ -68,7 +72,13 @@ function* get(host: Host, url: string): Task<unknown> {
   const [, server = '', path = '/'] = /^(https?:\/\/[^/]+)(\/.*)?$/.exec(url) ?? [];
   if (server === '') throw new Mismatch(`Get ${JSON.stringify(url)}: unsupported protocol scheme`);
   const trust = decodeCertificates(host.disk.readText(`${account}/ca.crt`) ?? '');
-  const client = createApiClient(host, { server, tls: { trust }, tokenFile: `${account}/token`, family: 'data', timeoutMs: 10_000 });
+  const client = createApiClient(host, {
+    server,
+    tls: { trust },
+    tokenFile: `${account}/token`,
+    family: 'data',
+    timeoutMs: 10_000,
+  });
   try {
     return (yield* client.raw('GET', path)).body;
   } finally {

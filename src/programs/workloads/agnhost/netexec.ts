@@ -1,5 +1,5 @@
-// `agnhost netexec`: returns its host name, the client's address or an echo over HTTP and UDP. On request it dials other servers, runs
-// commands or exits.
+// `agnhost netexec`: returns its host name, the client's address or an echo over HTTP and UDP. On
+// request it dials other servers, runs commands or exits.
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import type { Host, Latch } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -8,7 +8,17 @@ import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import type { Peer } from '#wire/http-server.ts';
 import { resolve } from '#wire/dns-resolver.ts';
 import { type Flags } from '#client/flags.ts';
-import { ask, get, isRefusal, openDatagrams, servePorts, parseQuery, query, redirect, reply } from './serve.ts';
+import {
+  ask,
+  get,
+  isRefusal,
+  openDatagrams,
+  servePorts,
+  parseQuery,
+  query,
+  redirect,
+  reply,
+} from './serve.ts';
 import { now } from './servers.ts';
 
 export function* serveNetexec(host: Host, flags: Flags): Task<number> {
@@ -23,11 +33,24 @@ export function* serveNetexec(host: Host, flags: Flags): Task<number> {
     host.output.error(`Started HTTP server on port ${port}\n`);
     servePorts(
       host,
-      [{ port, ...(certificate === '' ? {} : { tls: { certificate, key: flags.get('tls-private-key-file') ?? '' } }) }],
+      [
+        {
+          port,
+          ...(certificate === ''
+            ? {}
+            : { tls: { certificate, key: flags.get('tls-private-key-file') ?? '' } }),
+        },
+      ],
       (request, peer) => {
         const [path = '', search = ''] = override.split('?');
-        if ((path || request.path) === '/readyz') return now(terminate.isSet ? reply(503, 'shutting down') : reply(200, 'ok'));
-        return answer(host, override === '' ? request : { ...request, path, query: parseQuery(search) }, peer, (code) => ending.put(code));
+        if ((path || request.path) === '/readyz')
+          return now(terminate.isSet ? reply(503, 'shutting down') : reply(200, 'ok'));
+        return answer(
+          host,
+          override === '' ? request : { ...request, path, query: parseQuery(search) },
+          peer,
+          (code) => ending.put(code),
+        );
       },
       // Keep serving during the shutdown delay.
       delaySeconds > 0 ? host.tasks.latch() : terminate,
@@ -41,7 +64,10 @@ export function* serveNetexec(host: Host, flags: Flags): Task<number> {
     host.output.error(`${error.message}\n`);
     return 1;
   }
-  const ended = yield* host.tasks.race<number | void | undefined>(ending.take(), endLater(host, terminate, delaySeconds));
+  const ended = yield* host.tasks.race<number | void | undefined>(
+    ending.take(),
+    endLater(host, terminate, delaySeconds),
+  );
   return typeof ended.value === 'number' ? ended.value : 0;
 }
 
@@ -52,7 +78,12 @@ function* endLater(host: Host, terminate: Latch, delaySeconds: number): Task<voi
   yield* host.clock.sleep(delaySeconds * 1000);
 }
 
-function answerDatagram(host: Host, text: string, remote: string, port: number): string | undefined {
+function answerDatagram(
+  host: Host,
+  text: string,
+  remote: string,
+  port: number,
+): string | undefined {
   const trimmed = text.trim();
   if (/^host(n|N)ame$/.test(trimmed)) return host.hostname;
   if (trimmed.startsWith('echo ')) return trimmed.slice(5);
@@ -62,7 +93,12 @@ function answerDatagram(host: Host, text: string, remote: string, port: number):
 }
 
 /** Calls `end` with an exit code to stop the process. */
-function* answer(host: Host, request: HttpRequest, peer: Peer, end: (code: number) => void): Task<HttpResponse> {
+function* answer(
+  host: Host,
+  request: HttpRequest,
+  peer: Peer,
+  end: (code: number) => void,
+): Task<HttpResponse> {
   host.usage.cpuMs += 0.2;
   const search = request.query.map(([name, value]) => `${name}=${value}`).join('&');
   host.output.error(`GET ${request.path}${search === '' ? '' : `?${search}`}\n`);
@@ -100,7 +136,8 @@ function* answer(host: Host, request: HttpRequest, peer: Peer, end: (code: numbe
 
 function echo(request: HttpRequest): HttpResponse {
   const code = query(request, 'code');
-  if (code !== '' && !/^\d+$/.test(code)) return reply(200, `argument 'code' must be an integer or empty, got ${JSON.stringify(code)}\n`);
+  if (code !== '' && !/^\d+$/.test(code))
+    return reply(200, `argument 'code' must be an integer or empty, got ${JSON.stringify(code)}\n`);
   const body =
     request.method === 'POST' && typeof request.body === 'string' && query(request, 'msg') === ''
       ? (parseQuery(request.body).find(([name]) => name === 'msg')?.[1] ?? '')
@@ -112,7 +149,10 @@ function* exit(host: Host, request: HttpRequest, end: (code: number) => void): T
   for (const name of ['timeout', 'wait']) {
     const value = query(request, name);
     if (value !== '' && parseDuration(value) === undefined)
-      return reply(200, `argument '${name}' must be a valid golang duration or empty, got ${JSON.stringify(value)}\n`);
+      return reply(
+        200,
+        `argument '${name}' must be a valid golang duration or empty, got ${JSON.stringify(value)}\n`,
+      );
   }
   yield* host.clock.sleep(parseDuration(query(request, 'wait')) ?? 0);
   end(Number(query(request, 'code')) || 0);
@@ -125,9 +165,13 @@ function* dial(host: Host, request: HttpRequest): Task<HttpResponse> {
   const protocol = query(request, 'protocol').toLowerCase();
   const tries = query(request, 'tries') === '' ? 1 : Number(query(request, 'tries'));
   if (!Number.isInteger(tries))
-    return reply(400, `tries parameter is invalid. strconv.Atoi: parsing ${JSON.stringify(query(request, 'tries'))}: invalid syntax\n`);
+    return reply(
+      400,
+      `tries parameter is invalid. strconv.Atoi: parsing ${JSON.stringify(query(request, 'tries'))}: invalid syntax\n`,
+    );
   if (what === '') return reply(400, 'request parameter not specified. <nil>\n');
-  if (!['', 'http', 'udp'].includes(protocol)) return reply(400, `unsupported protocol. ${protocol}\n`);
+  if (!['', 'http', 'udp'].includes(protocol))
+    return reply(400, `unsupported protocol. ${protocol}\n`);
   const responses: string[] = [];
   const errors: string[] = [];
   let target: string;
@@ -141,7 +185,8 @@ function* dial(host: Host, request: HttpRequest): Task<HttpResponse> {
     try {
       if (protocol === 'udp') {
         const trimmed = yield* ask(host, target, what);
-        if (trimmed === undefined) errors.push("reading from udp connection failed. err:'read udp: i/o timeout'");
+        if (trimmed === undefined)
+          errors.push("reading from udp connection failed. err:'read udp: i/o timeout'");
         else responses.push(trimmed);
       } else responses.push((yield* get(host, target, what)).body);
     } catch (error) {
@@ -154,14 +199,30 @@ function* dial(host: Host, request: HttpRequest): Task<HttpResponse> {
 
 function* runShell(host: Host, command: string): Task<HttpResponse> {
   let output = '';
-  const child = host.spawnChild({ program: 'sh', args: ['-c', command], onOutput: (_, text) => (output += text) });
+  const child = host.spawnChild({
+    program: 'sh',
+    args: ['-c', command],
+    onOutput: (_, text) => (output += text),
+  });
   const { code } = yield* child.wait();
-  return reply(200, JSON.stringify(definedFields({ error: code === 0 ? undefined : `exit status ${code}`, output: output || undefined })));
+  return reply(
+    200,
+    JSON.stringify(
+      definedFields({
+        error: code === 0 ? undefined : `exit status ${code}`,
+        output: output || undefined,
+      }),
+    ),
+  );
 }
 
 function upload(host: Host, request: HttpRequest): HttpResponse {
-  if (request.method !== 'POST' || request.body === undefined) return reply(200, JSON.stringify({ error: 'Unable to upload file.' }));
+  if (request.method !== 'POST' || request.body === undefined)
+    return reply(200, JSON.stringify({ error: 'Unable to upload file.' }));
   const name = `upload${host.random.below(1_000_000_000)}`;
-  host.disk.write(`/uploads/${name}`, typeof request.body === 'string' ? request.body : JSON.stringify(request.body));
+  host.disk.write(
+    `/uploads/${name}`,
+    typeof request.body === 'string' ? request.body : JSON.stringify(request.body),
+  );
   return reply(200, JSON.stringify({ output: name }));
 }

@@ -1,4 +1,5 @@
-// `agnhost port-forward-tester`: takes one connection, checks the received data, and sends chunks of text, as its environment says.
+// `agnhost port-forward-tester`: takes one connection, checks the received data, and sends chunks
+// of text, as its environment says.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { isRefusal } from './serve.ts';
@@ -7,7 +8,9 @@ import { isRefusal } from './serve.ts';
 function numberOf(host: Host, name: string): number {
   const text = host.env[name] ?? '';
   if (!/^-?\d+$/.test(text))
-    throw new BadVariable(`Error parsing ${name} ${JSON.stringify(text)}: strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`);
+    throw new BadVariable(
+      `Error parsing ${name} ${JSON.stringify(text)}: strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`,
+    );
   return Number(text);
 }
 
@@ -16,7 +19,10 @@ class BadVariable extends Error {}
 export function* testPortForward(host: Host): Task<number> {
   const say = (line: string): void => host.output.write(`${line}\n`);
   try {
-    const listener = host.network.listen(`${host.env['BIND_ADDRESS'] || 'localhost'}:${host.env['BIND_PORT'] ?? ''}`, { family: 'data' });
+    const listener = host.network.listen(
+      `${host.env['BIND_ADDRESS'] || 'localhost'}:${host.env['BIND_PORT'] ?? ''}`,
+      { family: 'data' },
+    );
     const connection = yield* listener.accept();
     if (connection === undefined) return 1;
     say('Accepted client connection');
@@ -26,11 +32,15 @@ export function* testPortForward(host: Host): Task<number> {
       const text = typeof received === 'string' ? received.slice(0, expected.length) : '';
       if (text.length !== expected.length) {
         const cause = received === undefined ? 'EOF' : '<nil>';
-        say(`Expected to read ${expected.length} bytes from client, but got ${text.length} instead. err=${cause}`);
+        say(
+          `Expected to read ${expected.length} bytes from client, but got ${text.length} instead. err=${cause}`,
+        );
         return 2;
       }
       if (text !== expected) {
-        say(`Expect to read ${JSON.stringify(expected)}, but got ${JSON.stringify(text)}. err=<nil>`);
+        say(
+          `Expect to read ${JSON.stringify(expected)}, but got ${JSON.stringify(text)}. err=<nil>`,
+        );
         return 3;
       }
       say('Received expected client data');
@@ -40,7 +50,9 @@ export function* testPortForward(host: Host): Task<number> {
     const intervalMs = numberOf(host, 'CHUNK_INTERVAL');
     for (let sent = 1; sent <= chunks; sent++) {
       if (!connection.open) {
-        say(`Expected to write ${chunk.length} bytes from client, but wrote 0 instead. err=write: broken pipe`);
+        say(
+          `Expected to write ${chunk.length} bytes from client, but wrote 0 instead. err=write: broken pipe`,
+        );
         return 4;
       }
       connection.send(chunk, `${chunk.length} bytes`);

@@ -1,4 +1,5 @@
-// Shared code of agnhost's servers: listening for HTTP(S) and UDP until SIGTERM, and replies of plain text.
+// Shared code of agnhost's servers: listening for HTTP(S) and UDP until SIGTERM, and replies of
+// plain text.
 import { AssertionFailure } from '#kernel/assert.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -18,7 +19,11 @@ export interface ServedPort {
 
 export type Answerer = (request: HttpRequest, peer: Peer) => Task<HttpResponse>;
 
-export function reply(status: number, body: string, headers: Readonly<Record<string, string>> = {}): HttpResponse {
+export function reply(
+  status: number,
+  body: string,
+  headers: Readonly<Record<string, string>> = {},
+): HttpResponse {
   return { status, headers: { 'content-type': 'text/plain; charset=utf-8', ...headers }, body };
 }
 
@@ -40,19 +45,29 @@ export function servePorts(
   stopping = host.signals.catchTerminate(),
 ): void {
   for (const servedPort of servedPorts) {
-    const own = servedPort.tls === undefined ? undefined : loadKeyPair(host, servedPort.tls.certificate, servedPort.tls.key);
+    const own =
+      servedPort.tls === undefined
+        ? undefined
+        : loadKeyPair(host, servedPort.tls.certificate, servedPort.tls.key);
     const listener = host.network.listen(`:${servedPort.port}`, { family: 'data' });
     const onHandshakeError = (remote: string, problem: string): void =>
       host.output.error(`http: TLS handshake error from ${remote}: ${problem}\n`);
     host.tasks.spawn(
       `port ${servedPort.port}`,
-      serveHttp(host, listener, answer, { stopping, ...(own === undefined ? {} : { tls: { own }, onHandshakeError }) }),
+      serveHttp(host, listener, answer, {
+        stopping,
+        ...(own === undefined ? {} : { tls: { own }, onHandshakeError }),
+      }),
     );
   }
 }
 
 /** Answers until SIGTERM; returns the exit code. */
-export function* serveOn(host: Host, servedPorts: readonly ServedPort[], answer: Answerer): Task<number> {
+export function* serveOn(
+  host: Host,
+  servedPorts: readonly ServedPort[],
+  answer: Answerer,
+): Task<number> {
   return yield* until(host, () => servePorts(host, servedPorts, answer));
 }
 
@@ -71,7 +86,11 @@ export function* until(host: Host, open: () => void): Task<number> {
 }
 
 /** Replies to each datagram, unless `answer` returns undefined. */
-export function openDatagrams(host: Host, port: number, answer: (text: string, remote: string) => string | undefined): void {
+export function openDatagrams(
+  host: Host,
+  port: number,
+  answer: (text: string, remote: string) => string | undefined,
+): void {
   const listener = host.network.listen(`:${port}`, { transport: 'udp', family: 'data' });
   host.tasks.spawn(
     `udp ${port}`,
@@ -85,7 +104,10 @@ export function openDatagrams(host: Host, port: number, answer: (text: string, r
             for (;;) {
               const message = yield* connection.receive();
               if (message === undefined) return;
-              const response = answer(typeof message === 'string' ? message : '', connection.remote);
+              const response = answer(
+                typeof message === 'string' ? message : '',
+                connection.remote,
+              );
               if (response !== undefined) connection.send(response, response);
             }
           })(),
@@ -112,9 +134,17 @@ export function openGreeting(host: Host, port: number, greeting: string): void {
 }
 
 /** The body of `GET http://host:port/path?query`. Throws NetworkError or DnsError. */
-export function* get(host: Host, target: string, whole: string): Task<{ readonly status: number; readonly body: string }> {
+export function* get(
+  host: Host,
+  target: string,
+  whole: string,
+): Task<{ readonly status: number; readonly body: string }> {
   const [path = '', search = ''] = whole.split('?');
-  const client = new HttpClient(host, target, { family: 'data', timeoutMs: 5000, dialTimeoutMs: 5000 });
+  const client = new HttpClient(host, target, {
+    family: 'data',
+    timeoutMs: 5000,
+    dialTimeoutMs: 5000,
+  });
   try {
     const response = yield* client.call({
       method: 'GET',
@@ -124,7 +154,8 @@ export function* get(host: Host, target: string, whole: string): Task<{ readonly
     });
     return {
       status: response.status,
-      body: typeof response.body === 'string' ? response.body : (JSON.stringify(response.body) ?? ''),
+      body:
+        typeof response.body === 'string' ? response.body : (JSON.stringify(response.body) ?? ''),
     };
   } finally {
     client.close();
@@ -137,13 +168,23 @@ export function parseQuery(search: string): readonly (readonly [string, string])
     .filter((part) => part !== '')
     .map((part) => {
       const equals = part.indexOf('=');
-      return [queryDecode(equals < 0 ? part : part.slice(0, equals)), equals < 0 ? '' : queryDecode(part.slice(equals + 1))] as const;
+      return [
+        queryDecode(equals < 0 ? part : part.slice(0, equals)),
+        equals < 0 ? '' : queryDecode(part.slice(equals + 1)),
+      ] as const;
     });
 }
 
-/** Sends a datagram and returns the answer; undefined when none comes within 5 s. Throws NetworkError. */
+/**
+ * Sends a datagram and returns the answer; undefined when none comes within 5 s. Throws
+ * NetworkError.
+ */
 export function* ask(host: Host, target: string, text: string): Task<string | undefined> {
-  const connection = yield* host.network.dial(target, { transport: 'udp', family: 'data', timeoutMs: 5000 });
+  const connection = yield* host.network.dial(target, {
+    transport: 'udp',
+    family: 'data',
+    timeoutMs: 5000,
+  });
   try {
     connection.send(text, text);
     const answer = yield* connection.receive(5000);

@@ -1,22 +1,39 @@
-// agnhost's small servers: porter, serve-hostname, test-webserver, liveness, grpc-health-checking, nettest.
+// agnhost's small servers: porter, serve-hostname, test-webserver, liveness, grpc-health-checking,
+// nettest.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { answerFile } from '#wire/file-server.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import type { Flags } from '#client/flags.ts';
-import { openDatagrams, openGreeting, servePorts, query, redirect, reply, serveOn, until } from './serve.ts';
+import {
+  openDatagrams,
+  openGreeting,
+  servePorts,
+  query,
+  redirect,
+  reply,
+  serveOn,
+  until,
+} from './serve.ts';
 
 export function* now(response: HttpResponse): Task<HttpResponse> {
   return response;
 }
 
 /** The HTML detection of Go's net/http. */
-const looksLikeHtml = /^\s*<(!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[ >]/i;
+const looksLikeHtml =
+  /^\s*<(!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[ >]/i;
 
-/** Serves the values of SERVE_PORT_n, SERVE_TCP_PORT_n, SERVE_UDP_PORT_n and SERVE_TLS_PORT_n on port n. */
+/**
+ * Serves the values of SERVE_PORT_n, SERVE_TCP_PORT_n, SERVE_UDP_PORT_n and SERVE_TLS_PORT_n on
+ * port n.
+ */
 export function servePorter(host: Host, flags: Flags): Task<number> {
   const asJson = flags.bool('json-response', false);
-  const tls = { certificate: host.env['CERT_FILE'] ?? '/localhost.crt', key: host.env['KEY_FILE'] ?? '/localhost.key' };
+  const tls = {
+    certificate: host.env['CERT_FILE'] ?? '/localhost.crt',
+    key: host.env['KEY_FILE'] ?? '/localhost.key',
+  };
   return until(host, () => {
     for (const [name, value] of Object.entries(host.env)) {
       const match = /^SERVE_(?:(TCP|UDP|TLS)_)?PORT_(\d+)$/.exec(name);
@@ -27,8 +44,14 @@ export function servePorter(host: Host, flags: Flags): Task<number> {
         servePorts(host, [{ port, ...(match[1] === 'TLS' ? { tls } : {}) }], ({ method }) =>
           now(
             asJson
-              ? reply(200, JSON.stringify({ Method: method, Body: value }), { 'content-type': 'application/json' })
-              : reply(200, value, looksLikeHtml.test(value) ? { 'content-type': 'text/html; charset=utf-8' } : {}),
+              ? reply(200, JSON.stringify({ Method: method, Body: value }), {
+                  'content-type': 'application/json',
+                })
+              : reply(
+                  200,
+                  value,
+                  looksLikeHtml.test(value) ? { 'content-type': 'text/html; charset=utf-8' } : {},
+                ),
           ),
         );
     }
@@ -40,17 +63,23 @@ export function serveHostname(host: Host, flags: Flags): Task<number> {
   const http = flags.bool('http', true);
   const [tcp, udp] = [flags.bool('tcp', false), flags.bool('udp', false)];
   return until(host, () => {
-    if (http && (tcp || udp)) throw new Error("Can't server TCP/UDP mode and HTTP mode at the same time");
+    if (http && (tcp || udp))
+      throw new Error("Can't server TCP/UDP mode and HTTP mode at the same time");
     if (tcp) openGreeting(host, port, host.hostname);
     if (udp) openDatagrams(host, port, () => host.hostname);
-    if (http) servePorts(host, [{ port }], () => now(reply(200, `${host.hostname}${flags.bool('close', false) ? '\n' : ''}`)));
+    if (http)
+      servePorts(host, [{ port }], () =>
+        now(reply(200, `${host.hostname}${flags.bool('close', false) ? '\n' : ''}`)),
+      );
     host.output.error(`Serving on port ${port}.\n`);
   });
 }
 
 /** The files of the container, as net/http's file server shows them. */
 export function serveFiles(host: Host, flags: Flags): Task<number> {
-  return serveOn(host, [{ port: flags.number('port', 80) }], ({ path }) => now(answerFile(host.disk, '', path)));
+  return serveOn(host, [{ port: flags.number('port', 80) }], ({ path }) =>
+    now(answerFile(host.disk, '', path)),
+  );
 }
 
 /** Healthy for ten seconds, then unhealthy forever. */
@@ -58,7 +87,8 @@ export function serveLiveness(host: Host): Task<number> {
   const startedMs = host.clock.nowMs();
   return serveOn(host, [{ port: 8080 }], (request) => {
     const seconds = (host.clock.nowMs() - startedMs) / 1000;
-    if (request.path === '/healthz') return now(seconds > 10 ? reply(500, `error: ${seconds}`) : reply(200, 'ok'));
+    if (request.path === '/healthz')
+      return now(seconds > 10 ? reply(500, `error: ${seconds}`) : reply(200, 'ok'));
     if (request.path === '/started') return now(reply(200, `${seconds}s`));
     if (request.path === '/redirect') return now(redirect(302, query(request, 'loc')));
     return now(reply(404, '404 page not found\n'));
@@ -73,7 +103,8 @@ export function serveGrpcHealth(host: Host, flags: Flags): Task<number> {
   let forced: boolean | undefined;
   return until(host, () => {
     servePorts(host, [{ port: flags.number('http-port', 8080) }], ({ path }) => {
-      if (path !== '/make-not-serving' && path !== '/make-serving') return now(reply(404, '404 page not found\n'));
+      if (path !== '/make-not-serving' && path !== '/make-serving')
+        return now(reply(404, '404 page not found\n'));
       forced = path === '/make-serving';
       return now(reply(200, `${(host.clock.nowMs() - startedMs) / 1000}s`));
     });
@@ -81,9 +112,17 @@ export function serveGrpcHealth(host: Host, flags: Flags): Task<number> {
       const asked = (request.body as { readonly service?: string } | undefined)?.service ?? '';
       host.output.error('Serving the Check request for health check\n');
       if (asked !== service)
-        return now({ status: 404, headers: { 'content-type': 'application/grpc' }, body: { code: 5, message: 'unknown service' } });
+        return now({
+          status: 404,
+          headers: { 'content-type': 'application/grpc' },
+          body: { code: 5, message: 'unknown service' },
+        });
       const isServing = forced ?? !(delay >= 0 && (host.clock.nowMs() - startedMs) / 1000 >= delay);
-      return now({ status: 200, headers: { 'content-type': 'application/grpc' }, body: { status: isServing ? 'SERVING' : 'NOT_SERVING' } });
+      return now({
+        status: 200,
+        headers: { 'content-type': 'application/grpc' },
+        body: { status: isServing ? 'SERVING' : 'NOT_SERVING' },
+      });
     });
   });
 }
@@ -110,7 +149,8 @@ export function serveNettest(host: Host, flags: Flags): Task<number> {
     if (request.path !== '/write') return now(reply(404, '404 page not found\n'));
     let source: unknown;
     try {
-      const body: unknown = typeof request.body === 'string' ? JSON.parse(request.body) : request.body;
+      const body: unknown =
+        typeof request.body === 'string' ? JSON.parse(request.body) : request.body;
       source = (body as { readonly Source?: unknown } | undefined)?.Source;
     } catch {
       return now(reply(200, 'invalid character in request\n'));

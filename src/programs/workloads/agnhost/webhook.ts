@@ -8,7 +8,10 @@ import type { Flags } from '#client/flags.ts';
 import { reply, serveOn } from './serve.ts';
 
 interface Reviewed {
-  readonly metadata?: { readonly labels?: Readonly<Record<string, string>>; readonly name?: string };
+  readonly metadata?: {
+    readonly labels?: Readonly<Record<string, string>>;
+    readonly name?: string;
+  };
   readonly data?: Readonly<Record<string, string>>;
   readonly spec?: {
     readonly containers?: readonly { readonly name: string; readonly image?: string }[];
@@ -38,14 +41,20 @@ export function* serveWebhook(host: Host, flags: Flags): Task<number> {
     [
       {
         port: flags.number('port', 443),
-        tls: { certificate: flags.get('tls-cert-file') ?? '', key: flags.get('tls-private-key-file') ?? '' },
+        tls: {
+          certificate: flags.get('tls-cert-file') ?? '',
+          key: flags.get('tls-private-key-file') ?? '',
+        },
       },
     ],
     (request) => handle(host, request),
   );
 }
 
-const delaysMs: Readonly<Record<string, number>> = { '/always-allow-delay-5s': 5000, '/always-allow-delay-10s': 10_000 };
+const delaysMs: Readonly<Record<string, number>> = {
+  '/always-allow-delay-5s': 5000,
+  '/always-allow-delay-10s': 10_000,
+};
 
 function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
   host.usage.cpuMs += 0.3;
@@ -75,7 +84,8 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
   const delayMs = delaysMs[request.path];
   if (delayMs !== undefined) yield* host.clock.sleep(delayMs);
   // Never respond, to test the caller's timeout.
-  if (request.path === '/pods' && label(question.object) === 'wait-forever') yield* host.tasks.latch().wait();
+  if (request.path === '/pods' && label(question.object) === 'wait-forever')
+    yield* host.tasks.latch().wait();
   const answer = decide(question);
   const verdict = answer.allowed ? 'allowed' : `denied: ${answer.message ?? answer.reason ?? ''}`;
   host.output.write(
@@ -85,18 +95,25 @@ function* handle(host: Host, request: HttpRequest): Task<HttpResponse> {
     uid: asked.uid,
     allowed: answer.allowed,
     ...omitEmpty({ status: definedFields({ message: answer.message, reason: answer.reason }) }),
-    ...(answer.patch === undefined ? {} : { patchType: 'JSONPatch', patch: encodeBase64(JSON.stringify(answer.patch)) }),
+    ...(answer.patch === undefined
+      ? {}
+      : { patchType: 'JSONPatch', patch: encodeBase64(JSON.stringify(answer.patch)) }),
     ...definedFields({ warnings: answer.warnings }),
   };
   return {
     status: 200,
     headers: { 'content-type': 'application/json' },
-    body: { kind: 'AdmissionReview', apiVersion: review.apiVersion ?? 'admission.k8s.io/v1', response },
+    body: {
+      kind: 'AdmissionReview',
+      apiVersion: review.apiVersion ?? 'admission.k8s.io/v1',
+      response,
+    },
   };
 }
 
 const allowed: Answer = { allowed: true };
-const label = (object: Reviewed | undefined): string | undefined => object?.metadata?.labels?.['webhook-e2e-test'];
+const label = (object: Reviewed | undefined): string | undefined =>
+  object?.metadata?.labels?.['webhook-e2e-test'];
 
 /** Denies writing an object with one marker and deleting an object with another. */
 function denyMarked({ operation, object, old }: Question, what: string, unwanted: string): Answer {
@@ -104,13 +121,19 @@ function denyMarked({ operation, object, old }: Question, what: string, unwanted
   if (mark === 'webhook-disallow' && (operation === 'CREATE' || operation === 'UPDATE'))
     return { allowed: false, reason: `the ${what} contains unwanted ${unwanted}` };
   if (mark === 'webhook-nondeletable' && operation === 'DELETE')
-    return { allowed: false, reason: `the ${what} cannot be deleted because it contains unwanted key and value` };
+    return {
+      allowed: false,
+      reason: `the ${what} cannot be deleted because it contains unwanted key and value`,
+    };
   return allowed;
 }
 
 /** The later of two stages that the data ask for. */
 function mutateData({ object }: Question): Answer {
-  const addStage = (stage: number) => ({ allowed: true, patch: [{ op: 'add', path: `/data/mutation-stage-${stage}`, value: 'yes' }] });
+  const addStage = (stage: number) => ({
+    allowed: true,
+    patch: [{ op: 'add', path: `/data/mutation-stage-${stage}`, value: 'yes' }],
+  });
   if (object?.data?.['mutation-stage-1'] === 'yes') return addStage(2);
   return object?.data?.['mutation-start'] === 'yes' ? addStage(1) : allowed;
 }
@@ -122,11 +145,20 @@ const handlers: Readonly<Record<string, (question: Question) => Answer>> = {
   '/add-label': ({ object }) => {
     const labels = object?.metadata?.labels ?? {};
     if (Object.keys(labels).length === 0)
-      return { allowed: true, patch: [{ op: 'add', path: '/metadata/labels', value: { 'added-label': 'yes' } }] };
+      return {
+        allowed: true,
+        patch: [{ op: 'add', path: '/metadata/labels', value: { 'added-label': 'yes' } }],
+      };
     if (labels['added-label'] === 'yes') return allowed;
     return {
       allowed: true,
-      patch: [{ op: labels['added-label'] === undefined ? 'add' : 'replace', path: '/metadata/labels/added-label', value: 'yes' }],
+      patch: [
+        {
+          op: labels['added-label'] === undefined ? 'add' : 'replace',
+          path: '/metadata/labels/added-label',
+          value: 'yes',
+        },
+      ],
     };
   },
   '/pods': ({ object }) => {
@@ -144,7 +176,8 @@ const handlers: Readonly<Record<string, (question: Question) => Answer>> = {
     // As in the real agnhost, only the pod with this name gets an init container.
     if (
       object?.metadata?.name !== 'webhook-to-be-mutated' ||
-      object.spec?.initContainers?.some(({ name }) => name === 'webhook-added-init-container') === true
+      object.spec?.initContainers?.some(({ name }) => name === 'webhook-added-init-container') ===
+        true
     )
       return allowed;
     return {
@@ -153,7 +186,9 @@ const handlers: Readonly<Record<string, (question: Question) => Answer>> = {
         {
           op: 'add',
           path: '/spec/initContainers',
-          value: [{ image: 'webhook-added-image', name: 'webhook-added-init-container', resources: {} }],
+          value: [
+            { image: 'webhook-added-image', name: 'webhook-added-init-container', resources: {} },
+          ],
         },
       ],
     };
@@ -162,5 +197,8 @@ const handlers: Readonly<Record<string, (question: Question) => Answer>> = {
   '/mutating-configmaps': mutateData,
   '/custom-resource': (question) => denyMarked(question, 'custom resource', 'data'),
   '/mutating-custom-resource': mutateData,
-  '/crd': ({ object }) => (label(object) === 'webhook-disallow' ? { allowed: false, message: 'the crd contains unwanted label' } : allowed),
+  '/crd': ({ object }) =>
+    label(object) === 'webhook-disallow'
+      ? { allowed: false, message: 'the crd contains unwanted label' }
+      : allowed,
 };

@@ -13,10 +13,19 @@ const json = (value: unknown): HttpResponse => ({
 
 function describe({ headers, query, path, method, body }: HttpRequest): object {
   const titled = Object.fromEntries(
-    Object.entries(headers).map(([name, value]) => [name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase()), value]),
+    Object.entries(headers).map(([name, value]) => [
+      name.replace(/(^|-)[a-z]/g, (letter) => letter.toUpperCase()),
+      value,
+    ]),
   );
-  const echoed = { args: Object.fromEntries(query), headers: titled, url: `http://${headers['host'] ?? 'localhost'}${path}` };
-  return method === 'GET' ? echoed : { ...echoed, data: typeof body === 'string' ? body : JSON.stringify(body ?? '') };
+  const echoed = {
+    args: Object.fromEntries(query),
+    headers: titled,
+    url: `http://${headers['host'] ?? 'localhost'}${path}`,
+  };
+  return method === 'GET'
+    ? echoed
+    : { ...echoed, data: typeof body === 'string' ? body : JSON.stringify(body ?? '') };
 }
 
 export const httpbin: Program = {
@@ -28,14 +37,20 @@ export const httpbin: Program = {
       const [, first = '', second = ''] = request.path.split('/');
       switch (first) {
         case 'status':
-          return { status: Number(second) || 400, headers: { 'content-type': 'text/html' }, body: '' };
+          return {
+            status: Number(second) || 400,
+            headers: { 'content-type': 'text/html' },
+            body: '',
+          };
         case 'delay':
           yield* host.clock.sleep(Math.min(10, Number(second)) * 1000);
           return json(describe(request));
         case 'headers':
           return json({ headers: (describe(request) as { readonly headers: object }).headers });
         case 'uuid':
-          return json({ uuid: host.random.hex(32).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-') });
+          return json({
+            uuid: host.random.hex(32).replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
+          });
         case 'ip':
           return json({ origin: host.network.address });
         case 'hostname':
@@ -48,9 +63,17 @@ export const httpbin: Program = {
         case 'anything':
           return json(describe(request));
         case '':
-          return { status: 200, headers: { 'content-type': 'text/html' }, body: '<!DOCTYPE html>\n<title>httpbin.org</title>\n' };
+          return {
+            status: 200,
+            headers: { 'content-type': 'text/html' },
+            body: '<!DOCTYPE html>\n<title>httpbin.org</title>\n',
+          };
         default:
-          return { status: 404, headers: { 'content-type': 'text/html' }, body: '<h1>Not Found</h1>\n' };
+          return {
+            status: 404,
+            headers: { 'content-type': 'text/html' },
+            body: '<h1>Not Found</h1>\n',
+          };
       }
     });
   },

@@ -1,5 +1,5 @@
-// Interpreters and build tools of language images. They know their version and a few one-liners of tutorials; a stand-in replaces any
-// other program.
+// Interpreters and build tools of language images. They know their version and a few one-liners of
+// tutorials; a stand-in replaces any other program.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -18,19 +18,23 @@ const versions: Readonly<Record<string, (version: string) => string>> = {
   pip: () => 'pip 25.3 from /usr/local/lib/python3/site-packages/pip',
   go: (version) => `go version go${version} linux/amd64`,
   ruby: (version) => `ruby ${version} [x86_64-linux]`,
-  perl: (version) => `This is perl 5, version ${version.split('.')[1] ?? ''}, built for x86_64-linux-gnu`,
+  perl: (version) =>
+    `This is perl 5, version ${version.split('.')[1] ?? ''}, built for x86_64-linux-gnu`,
   php: (version) => `PHP ${version} (cli)`,
   java: (version) => `openjdk version "${version}"`,
   mvn: (version) => `Apache Maven ${version}`,
 };
 
 const interpreterNames =
-  'node npm npx yarn python python2 python3 pip pip3 go ruby irb bundle rails perl php java javac jshell cargo rustc mvn'.split(' ');
+  'node npm npx yarn python python2 python3 pip pip3 go ruby irb bundle rails perl php java javac jshell cargo rustc mvn'.split(
+    ' ',
+  );
 
 const interpreterNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
-    const version = host.env[`${name.toUpperCase()}_VERSION`] ?? host.env['TERRARIUM_VERSION'] ?? '1.0.0';
+    const version =
+      host.env[`${name.toUpperCase()}_VERSION`] ?? host.env['TERRARIUM_VERSION'] ?? '1.0.0';
     const first = args[0];
     if (first === undefined) {
       // Without a program it reads standard input until the end.
@@ -59,20 +63,33 @@ const interpreterNamed = (name: string): Program => ({
   },
 });
 
-type Statement = { readonly text: string } | { readonly sleepMs: number } | { readonly exitCode: number } | { readonly bytes: number };
+type Statement =
+  | { readonly text: string }
+  | { readonly sleepMs: number }
+  | { readonly exitCode: number }
+  | { readonly bytes: number };
 
-/** Reads code that only imports, prints, fills memory, sleeps and exits. Returns undefined if it does anything else. */
+/**
+ * Reads code that only imports, prints, fills memory, sleeps and exits. Returns undefined if it
+ * does anything else.
+ */
 function parseStatements(code: string): readonly Statement[] | undefined {
   const parts = code.match(/(?:"[^"]*"|'[^']*'|[^;\n])+/g) ?? [];
-  const statements = parts.filter((part) => !/^\s*((import|from|use|require) |$)/.test(part)).map(parseStatement);
+  const statements = parts
+    .filter((part) => !/^\s*((import|from|use|require) |$)/.test(part))
+    .map(parseStatement);
   return statements.every((statement) => statement !== undefined) ? statements : undefined;
 }
 
 function parseStatement(code: string): Statement | undefined {
-  const [, verb, number = '0'] = /^(?:\w+\.)?(sleep|exit)[ (]*(\d[\d.]*)?\)?$/.exec(code.trim()) ?? [];
+  const [, verb, number = '0'] =
+    /^(?:\w+\.)?(sleep|exit)[ (]*(\d[\d.]*)?\)?$/.exec(code.trim()) ?? [];
   if (verb === 'sleep') return { sleepMs: Number.parseFloat(number) * 1000 };
   if (verb === 'exit') return { exitCode: Number.parseInt(number) % 256 };
-  const [, size, repeats] = /^\w+=(?:bytearray\(([\d*]+)\)|b?["'].["']\*\(?([\d*]+)\)?)$/.exec(code.replace(/\s|(?<=\d)_/g, '')) ?? [];
+  const [, size, repeats] =
+    /^\w+=(?:bytearray\(([\d*]+)\)|b?["'].["']\*\(?([\d*]+)\)?)$/.exec(
+      code.replace(/\s|(?<=\d)_/g, ''),
+    ) ?? [];
   const bytes = multiply(size ?? repeats ?? 'none');
   if (bytes < 1e13) return { bytes };
   const text = evaluateOneLiner(code);
@@ -89,18 +106,34 @@ function multiply(text: string): number {
   return product;
 }
 
-/** Runs a stand-in for the user's own program. A person who waits for its result is told that there is none. */
+/**
+ * Runs a stand-in for the user's own program. A person who waits for its result is told that there
+ * is none.
+ */
 function* playProgram(host: Host, name: string, args: readonly string[]): Task<number> {
   const facts = readImageFacts(host.env);
-  // The stand-in takes the text after the last slash for its name, so the slashes become a similar sign.
+  // The stand-in takes the text after the last slash for its name, so the slashes become a similar
+  // sign.
   const shown = `${name} ${args.join(' ')}`.slice(0, 60).replaceAll('/', '\u2215');
   const isMain = facts?.servers?.includes(name) !== false;
   if (!isMain && (facts.isTyped === true || host.env['TERRARIUM_TTY'] !== undefined)) {
-    host.output.error(`${name}: ${notSimulated('packages, or code that does more than print, sleep and exit')}\n`);
+    host.output.error(
+      `${name}: ${notSimulated('packages, or code that does more than print, sleep and exit')}\n`,
+    );
     return 1;
   }
-  if (!isMain) host.output.error(`stand-in: this simulation cannot run your own code, so Terrarium skips ${shown}\n`);
-  const env = { ...host.env, [imageVariable]: JSON.stringify({ image: 'its program', ...facts, servers: isMain ? [shown] : [] }) };
+  if (!isMain)
+    host.output.error(
+      `stand-in: this simulation cannot run your own code, so Terrarium skips ${shown}\n`,
+    );
+  const env = {
+    ...host.env,
+    [imageVariable]: JSON.stringify({
+      image: 'its program',
+      ...facts,
+      servers: isMain ? [shown] : [],
+    }),
+  };
   return yield* standIn.main({ ...host, env, argv0: shown }, args);
 }
 
@@ -110,7 +143,9 @@ export function evaluateOneLiner(code: string): string | undefined {
   // More digits would freeze the simulation.
   if (pi !== null) return Number(pi[1]) <= 20_000 ? digitsOfPi(Number(pi[1])) : undefined;
   const [, , text, sum] =
-    /^\s*(?:print|console\.log|puts|echo)\s*\(?\s*(?:(["'])(.*)\1|(\d+(?:\s*[-+*]\s*\d+)?))\s*\)?;?\s*$/.exec(code) ?? [];
+    /^\s*(?:print|console\.log|puts|echo)\s*\(?\s*(?:(["'])(.*)\1|(\d+(?:\s*[-+*]\s*\d+)?))\s*\)?;?\s*$/.exec(
+      code,
+    ) ?? [];
   if (text !== undefined) return text;
   if (sum === undefined) return undefined;
   const [left = 0, right] = sum.split(/[-+*]/).map(Number);
@@ -119,7 +154,10 @@ export function evaluateOneLiner(code: string): string | undefined {
   return `${sum.includes('+') ? left + right : left - right}`;
 }
 
-/** By Machin's formula, in whole numbers: `digits` significant ones, as the example of Jobs prints them. */
+/**
+ * By Machin's formula, in whole numbers: `digits` significant ones, as the example of Jobs prints
+ * them.
+ */
 export function digitsOfPi(digits: number): string {
   const unity = 10n ** BigInt(digits + 10);
   const arctangentOfInverse = (x: bigint): bigint => {
@@ -141,12 +179,22 @@ function* serveFolder(host: Host, port: number): Task<number> {
   const answer = ({ path }: HttpRequest): HttpResponse => {
     const file = answerWithFile(host, root, path);
     if (file.status === 200 || !path.endsWith('/')) return file;
-    const names = new Set(host.disk.list(root + path).map((each) => each.slice(root.length + path.length).split('/')[0] ?? ''));
+    const names = new Set(
+      host.disk
+        .list(root + path)
+        .map((each) => each.slice(root.length + path.length).split('/')[0] ?? ''),
+    );
     const items = [...names].map((name) => `<li><a href="${name}">${name}</a></li>\n`).join('');
-    return { ...file, status: 200, body: `<!DOCTYPE HTML>\n<title>Directory listing for ${path}</title>\n<ul>\n${items}</ul>\n` };
+    return {
+      ...file,
+      status: 200,
+      body: `<!DOCTYPE HTML>\n<title>Directory listing for ${path}</title>\n<ul>\n${items}</ul>\n`,
+    };
   };
   return yield* serveApp(host, [port], answer, ({ method, path }, { status }, remote) =>
-    host.output.error(`${remote.slice(0, remote.lastIndexOf(':'))} - - "${method} ${path} HTTP/1.1" ${status} -\n`),
+    host.output.error(
+      `${remote.slice(0, remote.lastIndexOf(':'))} - - "${method} ${path} HTTP/1.1" ${status} -\n`,
+    ),
   );
 }
 

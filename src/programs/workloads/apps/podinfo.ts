@@ -1,4 +1,5 @@
-// podinfo, the small server with which projects show rollouts, probes and scaling, and podcli, its probe.
+// podinfo, the small server with which projects show rollouts, probes and scaling, and podcli, its
+// probe.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -16,7 +17,11 @@ const json = (status: number, value: unknown): HttpResponse => ({
   headers: { 'content-type': 'application/json; charset=utf-8' },
   body: JSON.stringify(value, undefined, 2),
 });
-const plain = (status: number, body: string): HttpResponse => ({ status, headers: { 'content-type': 'text/plain' }, body });
+const plain = (status: number, body: string): HttpResponse => ({
+  status,
+  headers: { 'content-type': 'text/plain' },
+  body,
+});
 
 class Podinfo {
   readonly #host: Host;
@@ -28,7 +33,9 @@ class Podinfo {
   constructor(host: Host, args: readonly string[]) {
     this.#host = host;
     this.#version = host.env['TERRARIUM_VERSION'] ?? '6.14.1';
-    this.#flags = new Map(args.map((arg) => [arg.replace(/^--?|=.*$/g, ''), arg.slice(arg.indexOf('=') + 1)]));
+    this.#flags = new Map(
+      args.map((arg) => [arg.replace(/^--?|=.*$/g, ''), arg.slice(arg.indexOf('=') + 1)]),
+    );
   }
 
   *run(): Task<number> {
@@ -44,7 +51,9 @@ class Podinfo {
         `{"level":"info","ts":${clock.wallMs() / 1000},"caller":"podinfo/main.go:153","msg":"${message}","version":"${this.#version}","port":"${port ?? ''}"}\n`,
       );
     log('Starting podinfo');
-    const ports = [port, metrics, grpc].filter((each) => each !== undefined && each > 0) as number[];
+    const ports = [port, metrics, grpc].filter(
+      (each) => each !== undefined && each > 0,
+    ) as number[];
     return yield* serveTasks(this.#host, ports, (request) => this.#answer(request));
   }
 
@@ -54,7 +63,11 @@ class Podinfo {
     const [, first = '', second = ''] = path.split('/');
     switch (first) {
       case 'grpc.health.v1.Health':
-        return { status: 200, headers: { 'content-type': 'application/grpc' }, body: { status: 'SERVING' } };
+        return {
+          status: 200,
+          headers: { 'content-type': 'application/grpc' },
+          body: { status: 'SERVING' },
+        };
       case 'healthz':
         return json(200, { status: 'OK' });
       case 'readyz':
@@ -73,14 +86,20 @@ class Podinfo {
             .map((pair) => pair.join('=')),
         );
       case 'headers':
-        return json(200, Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, [value]])));
+        return json(
+          200,
+          Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, [value]])),
+        );
       case 'status':
         return json(Number(second) || 200, { status: Number(second) || 200 });
       case 'delay':
         yield* this.#host.clock.sleep(Number(second) * 1000);
         return json(200, { delay: Number(second) });
       case 'metrics':
-        return plain(200, `# TYPE http_requests_total counter\nhttp_requests_total{status="200"} ${this.#requests}\n`);
+        return plain(
+          200,
+          `# TYPE http_requests_total counter\nhttp_requests_total{status="200"} ${this.#requests}\n`,
+        );
       case 'echo':
         return yield* this.#echo(request);
       case 'cache':
@@ -113,12 +132,27 @@ class Podinfo {
   }
 
   *#echo(request: HttpRequest): Task<HttpResponse> {
-    const backend = /^http:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(this.#flags.get('backend-url') ?? '');
-    if (backend === null) return { status: 202, headers: { 'content-type': 'application/json' }, body: request.body ?? '' };
+    const backend = /^http:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(
+      this.#flags.get('backend-url') ?? '',
+    );
+    if (backend === null)
+      return {
+        status: 202,
+        headers: { 'content-type': 'application/json' },
+        body: request.body ?? '',
+      };
     const server = { host: backend[1] ?? '', port: Number(backend[2] ?? 80) };
-    const client = new HttpClient(this.#host, `${server.host}:${server.port}`, { family: 'data', timeoutMs: 5000 });
+    const client = new HttpClient(this.#host, `${server.host}:${server.port}`, {
+      family: 'data',
+      timeoutMs: 5000,
+    });
     try {
-      const call = client.call({ method: 'POST', path: backend[3] ?? '/', headers: {}, body: request.body });
+      const call = client.call({
+        method: 'POST',
+        path: backend[3] ?? '/',
+        headers: {},
+        body: request.body,
+      });
       const response = yield* traceCall(this.#host, server, call, findServerError);
       return json(202, [response.body]);
     } catch (error) {
@@ -130,16 +164,30 @@ class Podinfo {
   }
 
   *#cache({ method, body }: HttpRequest, key: string): Task<HttpResponse> {
-    const [name = '', port = '6379'] = (this.#flags.get('cache-server') ?? '').replace(/^\w+:\/\//, '').split(':');
+    const [name = '', port = '6379'] = (this.#flags.get('cache-server') ?? '')
+      .replace(/^\w+:\/\//, '')
+      .split(':');
     if (name === '') return json(400, { code: 400, message: 'cache server is offline' });
     const text = typeof body === 'string' ? body : JSON.stringify(body ?? '');
-    const words = { GET: ['GET', key], DELETE: ['DEL', key] }[method as 'GET' | 'DELETE'] ?? ['SET', key, text];
+    const words = { GET: ['GET', key], DELETE: ['DEL', key] }[method as 'GET' | 'DELETE'] ?? [
+      'SET',
+      key,
+      text,
+    ];
     try {
       const server = { host: name, port: Number(port) };
-      const call = askOnce<readonly string[], Reply>(this.#host, 'redis', server, words, words.slice(0, 2).join(' '));
+      const call = askOnce<readonly string[], Reply>(
+        this.#host,
+        'redis',
+        server,
+        words,
+        words.slice(0, 2).join(' '),
+      );
       const reply = yield* traceCall(this.#host, server, call);
       if (method !== 'GET') return plain(202, '');
-      return typeof reply === 'string' ? plain(200, reply) : json(404, { code: 404, message: 'key not found in cache' });
+      return typeof reply === 'string'
+        ? plain(200, reply)
+        : json(404, { code: 404, message: 'key not found in cache' });
     } catch (error) {
       if (!isUnreachable(error)) throw error;
       return json(400, { code: 400, message: 'cache server is offline' });
@@ -166,7 +214,8 @@ const podcli: Program = {
       host.output.write(`podcli ${host.env['TERRARIUM_VERSION'] ?? '6.14.1'}\n`);
       return 0;
     }
-    const [, name = '', port = '80', path] = /^(?:\w+:\/\/)?([^/:]+)(?::(\d+))?(\/.*)?$/.exec(target) ?? [];
+    const [, name = '', port = '80', path] =
+      /^(?:\w+:\/\/)?([^/:]+)(?::(\d+))?(\/.*)?$/.exec(target) ?? [];
     const say = (level: string, message: string): void =>
       host.output.error(
         `{"level":"${level}","ts":${host.clock.wallMs() / 1000},"caller":"podcli/check.go:137","msg":"check ${message}","address":"${target}"}\n`,
@@ -174,14 +223,25 @@ const podcli: Program = {
     try {
       const [address = ''] = yield* resolve(host, name);
       if (kind === 'http') {
-        const client = new HttpClient(host, `${address}:${port}`, { family: 'probe', timeoutMs: 5000 });
-        const { status } = yield* client.call({ method: 'GET', path: path ?? '/', headers: { host: name } });
+        const client = new HttpClient(host, `${address}:${port}`, {
+          family: 'probe',
+          timeoutMs: 5000,
+        });
+        const { status } = yield* client.call({
+          method: 'GET',
+          path: path ?? '/',
+          headers: { host: name },
+        });
         client.close();
         if (status >= 400) {
           say('info', `failed","response code":"${status}`);
           return 1;
         }
-      } else (yield* host.network.dial(`${address}:${port}`, { family: 'probe', timeoutMs: 5000 })).close();
+      } else
+        (yield* host.network.dial(`${address}:${port}`, {
+          family: 'probe',
+          timeoutMs: 5000,
+        })).close();
       say('info', 'succeed');
       return 0;
     } catch (error) {

@@ -1,4 +1,5 @@
-// Docker's example voting app: `vote` puts votes into Redis, the worker carries them to Postgres, `result` counts them there.
+// Docker's example voting app: `vote` puts votes into Redis, the worker carries them to Postgres,
+// `result` counts them there.
 import type { Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -34,14 +35,20 @@ function votedFor({ body, query }: HttpRequest): string | undefined {
 const vote: Program = {
   name: imageProgram('voting-app-vote'),
   *main(host) {
-    host.output.write('[INFO] Starting gunicorn 22.0.0\n[INFO] Listening at: http://0.0.0.0:80 (1)\n');
+    host.output.write(
+      '[INFO] Starting gunicorn 22.0.0\n[INFO] Listening at: http://0.0.0.0:80 (1)\n',
+    );
     return yield* serveTasks(host, [80], function* (request) {
       const choice = request.method === 'POST' ? votedFor(request) : undefined;
       if (choice !== undefined) {
         const voter = host.random.hex(16);
         try {
           const words = ['RPUSH', 'votes', JSON.stringify({ voter_id: voter, vote: choice })];
-          yield* traceCall(host, redisServer, askOnce(host, 'redis', redisServer, words, `vote ${choice}`));
+          yield* traceCall(
+            host,
+            redisServer,
+            askOnce(host, 'redis', redisServer, words, `vote ${choice}`),
+          );
         } catch (error) {
           if (!isUnreachable(error)) throw error;
           return failure(error);
@@ -58,8 +65,16 @@ const vote: Program = {
 };
 
 function* openDatabase(host: Host): Task<SessionClient<SqlQuestion, SqlAnswer>> {
-  const database = yield* SessionClient.connect<SqlQuestion, SqlAnswer>(host, 'postgres', databaseServer.host, databaseServer.port);
-  const { error } = yield* database.ask({ login: { user: 'postgres', password: 'postgres', database: 'postgres' } }, 'login');
+  const database = yield* SessionClient.connect<SqlQuestion, SqlAnswer>(
+    host,
+    'postgres',
+    databaseServer.host,
+    databaseServer.port,
+  );
+  const { error } = yield* database.ask(
+    { login: { user: 'postgres', password: 'postgres', database: 'postgres' } },
+    'login',
+  );
   if (error !== undefined) throw new NetworkError('ECONNRESET', error);
   return database;
 }
@@ -71,17 +86,31 @@ const worker: Program = {
       try {
         const database = yield* traceCall(host, databaseServer, openDatabase(host));
         yield* database.ask(
-          { sql: 'CREATE TABLE IF NOT EXISTS votes (id VARCHAR(255) NOT NULL UNIQUE, vote VARCHAR(255) NOT NULL)' },
+          {
+            sql: 'CREATE TABLE IF NOT EXISTS votes (id VARCHAR(255) NOT NULL UNIQUE, vote VARCHAR(255) NOT NULL)',
+          },
           'create table',
         );
         host.output.error('Connected to db\n');
-        const connecting = SessionClient.connect<readonly string[], Reply>(host, 'redis', redisServer.host, redisServer.port);
+        const connecting = SessionClient.connect<readonly string[], Reply>(
+          host,
+          'redis',
+          redisServer.host,
+          redisServer.port,
+        );
         const redis = yield* traceCall(host, redisServer, connecting);
         host.output.error('Connecting to redis\n');
         for (;;) {
-          const next = yield* traceCall(host, redisServer, redis.ask(['LPOP', 'votes'], 'LPOP votes'));
+          const next = yield* traceCall(
+            host,
+            redisServer,
+            redis.ask(['LPOP', 'votes'], 'LPOP votes'),
+          );
           if (typeof next === 'string') {
-            const { voter_id: voter, vote: choice } = JSON.parse(next) as { readonly voter_id: string; readonly vote: string };
+            const { voter_id: voter, vote: choice } = JSON.parse(next) as {
+              readonly voter_id: string;
+              readonly vote: string;
+            };
             host.output.write(`Processing vote for '${choice}' by '${voter}'\n`);
             const sql = `INSERT INTO votes (id, vote) VALUES ('${voter}', '${choice}')`;
             yield* traceCall(host, databaseServer, database.ask({ sql }, 'INSERT vote'));

@@ -11,7 +11,11 @@ import { isUnreachable, traceCall } from '../traced-call.ts';
 import { serveTasks } from '#images/http-app.ts';
 import { imageProgram } from '#images/image-content.ts';
 
-const html = (status: number, body: string, headers: Readonly<Record<string, string>> = {}): HttpResponse => ({
+const html = (
+  status: number,
+  body: string,
+  headers: Readonly<Record<string, string>> = {},
+): HttpResponse => ({
   status,
   headers: { 'content-type': 'text/html; charset=UTF-8', ...headers },
   body,
@@ -27,7 +31,13 @@ function* findDatabaseProblem(host: Host): Task<string | undefined> {
   };
   try {
     const server = { host: name, port: Number(port) };
-    const call = askOnce<SqlQuestion, SqlAnswer>(host, 'mysql', server, { login }, `login ${login.user}`);
+    const call = askOnce<SqlQuestion, SqlAnswer>(
+      host,
+      'mysql',
+      server,
+      { login },
+      `login ${login.user}`,
+    );
     return (yield* traceCall(host, server, call, ({ error }) => error)).error;
   } catch (error) {
     if (isUnreachable(error)) return error.message;
@@ -45,7 +55,10 @@ const wordpress: Program = {
       host.output.error('WordPress not found in /var/www/html - copying now...\n');
       yield* host.clock.sleep(800);
       host.disk.write(marker, `<?php\n$wp_version = '${version}';\n`);
-      host.disk.write('/var/www/html/index.php', "<?php\nrequire __DIR__ . '/wp-blog-header.php';\n");
+      host.disk.write(
+        '/var/www/html/index.php',
+        "<?php\nrequire __DIR__ . '/wp-blog-header.php';\n",
+      );
       host.output.error('Complete! WordPress has been successfully copied to /var/www/html\n');
       host.output.error(
         "No 'wp-config.php' found in /var/www/html, but 'WORDPRESS_...' variables supplied; copying 'wp-config-docker.php'\n",
@@ -96,8 +109,8 @@ function* findExistingName(host: Host, names: readonly string[]): Task<string> {
 }
 
 /**
- * The PHP page of the guestbook: it writes to the leader and reads from the followers, whatever their names are in this version of the
- * example.
+ * The PHP page of the guestbook: it writes to the leader and reads from the followers, whatever
+ * their names are in this version of the example.
  */
 const guestbook: Program = {
   name: imageProgram('guestbook-frontend'),
@@ -106,19 +119,33 @@ const guestbook: Program = {
     host.output.error("AH00094: Command line: 'apache2 -D FOREGROUND'\n");
     return yield* serveTasks(host, [80], function* ({ path, query }) {
       if (!path.startsWith('/guestbook.php'))
-        return html(200, '<html ng-app="redis">\n<head><title>Guestbook</title></head>\n<body><h2>Guestbook</h2></body>\n</html>\n');
+        return html(
+          200,
+          '<html ng-app="redis">\n<head><title>Guestbook</title></head>\n<body><h2>Guestbook</h2></body>\n</html>\n',
+        );
       const value = (name: string): string => query.find(([each]) => each === name)?.[1] ?? '';
       const isWrite = value('cmd') === 'set';
-      const names = isWrite ? ['redis-leader', 'redis-master'] : ['redis-follower', 'redis-replica', 'redis-slave', 'redis-master'];
+      const names = isWrite
+        ? ['redis-leader', 'redis-master']
+        : ['redis-follower', 'redis-replica', 'redis-slave', 'redis-master'];
       const words = isWrite ? ['SET', value('key'), value('value')] : ['GET', value('key')];
       const server = { host: yield* findExistingName(host, names), port: 6379 };
       try {
-        const reply = yield* traceCall(host, server, askOnce<readonly string[], Reply>(host, 'redis', server, words, words.join(' ')));
-        const body = isWrite ? '{"message": "Updated"}' : `{"data": ${JSON.stringify(reply ?? '')}}`;
+        const reply = yield* traceCall(
+          host,
+          server,
+          askOnce<readonly string[], Reply>(host, 'redis', server, words, words.join(' ')),
+        );
+        const body = isWrite
+          ? '{"message": "Updated"}'
+          : `{"data": ${JSON.stringify(reply ?? '')}}`;
         return { status: 200, headers: { 'content-type': 'application/json' }, body };
       } catch (error) {
         if (!isUnreachable(error)) throw error;
-        return html(500, 'Fatal error: Uncaught exception Predis\\Connection\\ConnectionException\n');
+        return html(
+          500,
+          'Fatal error: Uncaught exception Predis\\Connection\\ConnectionException\n',
+        );
       }
     });
   },

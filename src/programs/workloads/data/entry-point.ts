@@ -15,14 +15,23 @@ export function readVariable({ env, disk }: Host, name: string): string | undefi
 }
 
 /**
- * Runs the files of /docker-entrypoint-initdb.d in order. `commands` gives the shell line for each file ending, with the file as `$0`.
- * Unlike in the real images, a failure does not stop the server, because the script may only have used SQL that is not simulated.
+ * Runs the files of /docker-entrypoint-initdb.d in order. `commands` gives the shell line for each
+ * file ending, with the file as `$0`. Unlike in the real images, a failure does not stop the
+ * server, because the script may only have used SQL that is not simulated.
  */
-export function* runInitScripts(host: Host, commands: Readonly<Record<string, string>>, env = host.env): Task<void> {
+export function* runInitScripts(
+  host: Host,
+  commands: Readonly<Record<string, string>>,
+  env = host.env,
+): Task<void> {
   const lines = Object.entries({ '.sh': '. "$0"', ...commands });
-  for (const file of host.disk.list(initFolder).filter((path) => !path.startsWith(`${initFolder}/.`))) {
+  for (const file of host.disk
+    .list(initFolder)
+    .filter((path) => !path.startsWith(`${initFolder}/.`))) {
     const line = lines.find(([ending]) => file.endsWith(ending))?.[1];
-    host.output.write(`/usr/local/bin/docker-entrypoint.sh: ${line === undefined ? 'ignoring' : 'running'} ${file}\n`);
+    host.output.write(
+      `/usr/local/bin/docker-entrypoint.sh: ${line === undefined ? 'ignoring' : 'running'} ${file}\n`,
+    );
     if (line === undefined) continue;
     const onOutput = (_: string, text: string): void => host.output.write(text);
     yield* host.spawnChild({ program: 'bash', args: ['-c', line, file], env, onOutput }).wait();
@@ -36,7 +45,10 @@ export function* askPassword(host: Host, prompt: string): Task<string | undefine
   return (yield* host.input.read())?.replace(/\r?\n$/, '');
 }
 
-/** Makes a program answer `--version`, and print why it refuses an option. `describe` gets the program's name and the image's version. */
+/**
+ * Makes a program answer `--version`, and print why it refuses an option. `describe` gets the
+ * program's name and the image's version.
+ */
 export const asTool =
   (describe: (name: string, version: string) => string) =>
   (program: Program): Program => ({

@@ -15,22 +15,31 @@ type Client = SessionClient<MongoQuestion, MongoAnswer>;
 /** Its message is what the shell prints. */
 class ShellError extends Error {}
 
-const isRefusal = (error: unknown): error is Error => error instanceof ShellError || error instanceof MongoGap;
+const isRefusal = (error: unknown): error is Error =>
+  error instanceof ShellError || error instanceof MongoGap;
 
 /** As Node.js prints values: on one line if that is short. */
 function inspect(value: unknown, indent = ''): string {
-  if (typeof value === 'string') return indent === '' || value.startsWith('ObjectId(') ? value : `'${value}'`;
+  if (typeof value === 'string')
+    return indent === '' || value.startsWith('ObjectId(') ? value : `'${value}'`;
   if (typeof value !== 'object' || value === null) return String(value);
   const [open, close] = Array.isArray(value) ? '[]' : '{}';
   const label = (key: string): string => (/^[a-z_$][\w$]*$/i.test(key) ? `${key}: ` : `'${key}': `);
-  const parts = Object.entries(value).map(([key, each]) => (open === '[' ? '' : label(key)) + inspect(each, `${indent}  `));
+  const parts = Object.entries(value).map(
+    ([key, each]) => (open === '[' ? '' : label(key)) + inspect(each, `${indent}  `),
+  );
   if (parts.length === 0) return `${open}${close}`;
   const line = `${open} ${parts.join(', ')} ${close}`;
-  return line.length <= 72 ? line : `${open}\n${parts.map((part) => `${indent}  ${part}`).join(',\n')}\n${indent}${close}`;
+  return line.length <= 72
+    ? line
+    : `${open}\n${parts.map((part) => `${indent}  ${part}`).join(',\n')}\n${indent}${close}`;
 }
 
 function* ask(client: Client, question: MongoQuestion): Task<unknown> {
-  const answer = yield* client.ask(question, 'user' in question ? 'login' : question.statement.kind);
+  const answer = yield* client.ask(
+    question,
+    'user' in question ? 'login' : question.statement.kind,
+  );
   if ('error' in answer) throw new ShellError(`MongoServerError: ${answer.error}`);
   return answer.value;
 }
@@ -49,7 +58,8 @@ class MongoShell {
   *runScript(script: string): Task<unknown> {
     const { statements, rest } = splitStatements(script);
     let value: unknown;
-    for (const text of rest === '' ? statements : [...statements, rest]) if (this.exitCode === undefined) value = yield* this.#run(text);
+    for (const text of rest === '' ? statements : [...statements, rest])
+      if (this.exitCode === undefined) value = yield* this.#run(text);
     return value;
   }
 
@@ -91,12 +101,18 @@ class MongoShell {
 }
 
 function readTarget(args: readonly string[]) {
-  const known = 'eval= f|file= host= port= u|username= p|password= authenticationDatabase= quiet norc';
+  const known =
+    'eval= f|file= host= port= u|username= p|password= authenticationDatabase= quiet norc';
   const { values, lists, operands } = readOptions(args, known);
   const [address = ''] = operands.filter((each) => !each.endsWith('.js'));
   const uri = /[:/.]/.test(address) ? address : `/${address}`;
-  const [, user, password, server, database] = /^(?:mongodb:\/\/)?(?:([^:@]*):([^@]*)@)?([^/?]+)?(?:\/([^?]+))?/.exec(uri) ?? [];
-  const [name = '', port = values.get('port') ?? '27017'] = (values.get('host') ?? server ?? '127.0.0.1').split(':');
+  const [, user, password, server, database] =
+    /^(?:mongodb:\/\/)?(?:([^:@]*):([^@]*)@)?([^/?]+)?(?:\/([^?]+))?/.exec(uri) ?? [];
+  const [name = '', port = values.get('port') ?? '27017'] = (
+    values.get('host') ??
+    server ??
+    '127.0.0.1'
+  ).split(':');
   return {
     name,
     port: Number(port),
@@ -119,16 +135,21 @@ const shellNamed = (program: string): Program => ({
       const shell = new MongoShell(host, client, database);
       shell.print(yield* shell.runScript(scripts.join('\n')));
       for (const file of files) {
-        const text = host.disk.readText(file.startsWith('/') ? file : `${host.env['PWD'] ?? ''}/${file}`);
-        if (text === undefined) throw new ShellError(`Error: ENOENT: no such file or directory, open '${file}'`);
+        const text = host.disk.readText(
+          file.startsWith('/') ? file : `${host.env['PWD'] ?? ''}/${file}`,
+        );
+        if (text === undefined)
+          throw new ShellError(`Error: ENOENT: no such file or directory, open '${file}'`);
         yield* shell.runScript(text);
       }
       if (scripts.length + files.length === 0) yield* shell.prompt();
       return shell.exitCode ?? 0;
     } catch (error) {
       if (isRefusal(error)) host.output.error(`${error.message}\n`);
-      else if (error instanceof DnsError) host.output.error(`MongoNetworkError: getaddrinfo ENOTFOUND ${name}\n`);
-      else if (error instanceof NetworkError) host.output.error(`MongoNetworkError: connect ${error.code} ${name}:${port}\n`);
+      else if (error instanceof DnsError)
+        host.output.error(`MongoNetworkError: getaddrinfo ENOTFOUND ${name}\n`);
+      else if (error instanceof NetworkError)
+        host.output.error(`MongoNetworkError: connect ${error.code} ${name}:${port}\n`);
       else throw error;
       return 1;
     } finally {
@@ -139,4 +160,6 @@ const shellNamed = (program: string): Program => ({
 
 export const mongoShells: readonly Program[] = ['mongosh', 'mongo']
   .map(shellNamed)
-  .map(asTool((name, version) => (name === 'mongosh' ? '2.5.8' : `MongoDB shell version v${version}`)));
+  .map(
+    asTool((name, version) => (name === 'mongosh' ? '2.5.8' : `MongoDB shell version v${version}`)),
+  );

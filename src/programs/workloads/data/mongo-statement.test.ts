@@ -2,7 +2,10 @@ import { expect, it } from 'vitest';
 import { MongoGap, parseStatement, splitStatements } from './mongo-statement.ts';
 
 it('splits at semicolons and line ends outside of brackets, texts and comments', () =>
-  expect(splitStatements("use a; f({\n b: ';' }) // c; d\ng([")).toEqual({ statements: ['use a', "f({\n b: ';' })"], rest: 'g([\n' }));
+  expect(splitStatements("use a; f({\n b: ';' }) // c; d\ng([")).toEqual({
+    statements: ['use a', "f({\n b: ';' })"],
+    rest: 'g([\n',
+  }));
 
 it.each([
   ["db.adminCommand('ping')", { kind: 'ping', result: { ok: 1 } }],

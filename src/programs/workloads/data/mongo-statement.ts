@@ -1,4 +1,5 @@
-// Reads the statements of mongosh that are simulated: the usual probes, `use`, insert and find. It runs no JavaScript.
+// Reads the statements of mongosh that are simulated: the usual probes, `use`, insert and find. It
+// runs no JavaScript.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 
 export type Document = Readonly<Record<string, unknown>>;
@@ -7,12 +8,17 @@ export type MongoStatement =
   /** Once the server has answered, the shell prints `result` or exits with `exitCode`. */
   | { readonly kind: 'ping'; readonly result?: unknown; readonly exitCode?: number }
   | { readonly kind: 'use'; readonly database: string }
-  | { readonly kind: 'insertOne' | 'insertMany'; readonly collection: string; readonly documents: readonly Document[] }
+  | {
+      readonly kind: 'insertOne' | 'insertMany';
+      readonly collection: string;
+      readonly documents: readonly Document[];
+    }
   | { readonly kind: 'find' | 'findOne'; readonly collection: string; readonly filter: Document };
 
 export class MongoGap extends Error {
   constructor(statement: string) {
-    const known = "It knows db.adminCommand('ping'), use, insertOne, insertMany, and find or findOne with plain values.";
+    const known =
+      "It knows db.adminCommand('ping'), use, insertOne, insertMany, and find or findOne with plain values.";
     super(notSimulated(`the statement "${statement.replace(/\s+/g, ' ').slice(0, 200)}"`, known));
   }
 }
@@ -20,8 +26,14 @@ export class MongoGap extends Error {
 const stringPattern = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/.source;
 const maxDepth = 100;
 
-/** The whole statements of a text, without comments, and the start of one whose brackets are still open. */
-export function splitStatements(text: string): { readonly statements: readonly string[]; readonly rest: string } {
+/**
+ * The whole statements of a text, without comments, and the start of one whose brackets are still
+ * open.
+ */
+export function splitStatements(text: string): {
+  readonly statements: readonly string[];
+  readonly rest: string;
+} {
   const statements: string[] = [];
   let [current, depth] = ['', 0];
   for (const [token] of `${text}\n`.matchAll(new RegExp(`${stringPattern}|//.*|[^]`, 'g'))) {
@@ -38,7 +50,10 @@ export function splitStatements(text: string): { readonly statements: readonly s
 const ping = String.raw`db\.(?:admin|run)Command\((?:"ping"|\{"?ping"?:1\})\)`;
 const isPrimary = String.raw`db\.hello\(\)\.isWritablePrimary(?:\|\|db\.hello\(\)\.secondary)?`;
 
-/** The probes of common charts and manifests, without spaces and with double quotes. A server here is always a lone primary. */
+/**
+ * The probes of common charts and manifests, without spaces and with double quotes. A server here
+ * is always a lone primary.
+ */
 const probes: readonly (readonly [pattern: string, result: unknown])[] = [
   [ping, { ok: 1 }],
   [String.raw`${ping}\.ok`, 1],
@@ -55,28 +70,36 @@ export function parseStatement(text: string): MongoStatement {
   if (probe !== undefined) return { kind: 'ping', result: probe[1] };
   const exitCode = new RegExp(String.raw`^quit\(${ping}\.ok\?(\d{1,2}):\d+\)$`).exec(compact)?.[1];
   if (exitCode !== undefined) return { kind: 'ping', exitCode: Number(exitCode) };
-  const [, collection = '', kind, inner = ''] = /^db\.(\w+)\.(\w+)\(([^]*?)\)(?:\.pretty\(\))?$/.exec(text) ?? [];
+  const [, collection = '', kind, inner = ''] =
+    /^db\.(\w+)\.(\w+)\(([^]*?)\)(?:\.pretty\(\))?$/.exec(text) ?? [];
   const value = parseLiteral(inner.trim() || '{}');
   if (kind === 'insertOne' && isDocument(value)) return { kind, collection, documents: [value] };
   if (kind === 'insertMany' && Array.isArray(value) && value.length > 0 && value.every(isDocument))
     return { kind, collection, documents: value };
-  if ((kind === 'find' || kind === 'findOne') && isPlainFilter(value)) return { kind, collection, filter: value };
+  if ((kind === 'find' || kind === 'findOne') && isPlainFilter(value))
+    return { kind, collection, filter: value };
   throw new MongoGap(text);
 }
 
-const isDocument = (value: unknown): value is Document => typeof value === 'object' && value !== null && !Array.isArray(value);
+const isDocument = (value: unknown): value is Document =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Operators, paths, null and nested values each have rules of their own. */
 const isPlainFilter = (value: unknown): value is Document =>
-  isDocument(value) && Object.entries(value).every(([key, each]) => /^\w+$/.test(key) && typeof each !== 'object');
+  isDocument(value) &&
+  Object.entries(value).every(([key, each]) => /^\w+$/.test(key) && typeof each !== 'object');
 
 /** JSON with bare keys, single quotes and trailing commas. Undefined for anything else. */
 function parseLiteral(text: string): unknown {
-  const json = text.replace(new RegExp(String.raw`${stringPattern}|[\w$]+(\s*:)?|,\s*(?=[\]}])`, 'g'), (token, colon?: string) => {
-    if (token.startsWith("'")) return `"${token.slice(1, -1).replace(/\\.|"/g, (each) => ({ "\\'": "'", '"': '\\"' })[each] ?? each)}"`;
-    if (token.startsWith(',')) return '';
-    return colon === undefined ? token : `"${token.slice(0, -colon.length)}":`;
-  });
+  const json = text.replace(
+    new RegExp(String.raw`${stringPattern}|[\w$]+(\s*:)?|,\s*(?=[\]}])`, 'g'),
+    (token, colon?: string) => {
+      if (token.startsWith("'"))
+        return `"${token.slice(1, -1).replace(/\\.|"/g, (each) => ({ "\\'": "'", '"': '\\"' })[each] ?? each)}"`;
+      if (token.startsWith(',')) return '';
+      return colon === undefined ? token : `"${token.slice(0, -colon.length)}":`;
+    },
+  );
   try {
     return JSON.parse(json);
   } catch {

@@ -10,7 +10,10 @@ export const protocol = 'mongodb';
 
 export type MongoQuestion =
   | { readonly user: string; readonly password: string | undefined }
-  | { readonly database: string; readonly statement: Exclude<MongoStatement, { readonly kind: 'use' }> };
+  | {
+      readonly database: string;
+      readonly statement: Exclude<MongoStatement, { readonly kind: 'use' }>;
+    };
 export type MongoAnswer = { readonly value: unknown } | { readonly error: string };
 
 interface StoredData {
@@ -35,14 +38,20 @@ class MongoServer {
     let isTrusted = !this.#needsLogin;
     return (question) => {
       if ('user' in question) {
-        isTrusted = question.password !== undefined && this.data.accounts[question.user] === question.password;
+        isTrusted =
+          question.password !== undefined &&
+          this.data.accounts[question.user] === question.password;
         return isTrusted ? { value: undefined } : { error: 'Authentication failed.' };
       }
       const { database, statement } = question;
       if (statement.kind === 'ping') return { value: statement.result };
-      if (!isTrusted) return { error: `Command ${statement.kind.replace(/One|Many/, '')} requires authentication` };
+      if (!isTrusted)
+        return {
+          error: `Command ${statement.kind.replace(/One|Many/, '')} requires authentication`,
+        };
       const name = `${database}.${statement.collection}`;
-      if ('documents' in statement) return this.#insert(name, statement.documents, statement.kind === 'insertOne');
+      if ('documents' in statement)
+        return this.#insert(name, statement.documents, statement.kind === 'insertOne');
       const wanted = Object.entries(statement.filter);
       // A value also matches a list that holds it.
       const found = (this.data.collections[name] ?? []).filter((each) =>
@@ -59,19 +68,29 @@ class MongoServer {
       const document = { _id: `ObjectId('${this.host.random.hex(24)}')`, ...given };
       const id = JSON.stringify(document._id);
       if (before.some((each) => JSON.stringify(each['_id']) === id))
-        return { error: `E11000 duplicate key error collection: ${name} index: _id_ dup key: { _id: ${id} }` };
-      this.data = { ...this.data, collections: { ...this.data.collections, [name]: [...before, document] } };
+        return {
+          error: `E11000 duplicate key error collection: ${name} index: _id_ dup key: { _id: ${id} }`,
+        };
+      this.data = {
+        ...this.data,
+        collections: { ...this.data.collections, [name]: [...before, document] },
+      };
       this.host.disk.write(this.path, this.data);
       ids.push(document._id);
     }
-    return { value: isOne ? { acknowledged: true, insertedId: ids[0] } : { acknowledged: true, insertedIds: { ...ids } } };
+    return {
+      value: isOne
+        ? { acknowledged: true, insertedId: ids[0] }
+        : { acknowledged: true, insertedIds: { ...ids } },
+    };
   }
 }
 
 export const mongod: Program = asTool((_, version) => `db version v${version}`)({
   name: imageProgram('mongod'),
   *main(host, args) {
-    const flag = (name: string): string | undefined => new RegExp(`--${name}[= ](\\S+)`).exec(args.join(' '))?.[1];
+    const flag = (name: string): string | undefined =>
+      new RegExp(`--${name}[= ](\\S+)`).exec(args.join(' '))?.[1];
     const version = host.env['TERRARIUM_VERSION'] ?? '8.2.3';
     const port = Number(flag('port') ?? 27017);
     const folder = flag('dbpath') ?? '/data/db';
@@ -94,11 +113,16 @@ export const mongod: Program = asTool((_, version) => `db version v${version}`)(
     const path = `${folder}/collections`;
     let data = host.disk.read(path) as StoredData | undefined;
     if (data === undefined) {
-      const [user, password = ''] = ['USERNAME', 'PASSWORD'].map((name) => readVariable(host, `MONGO_INITDB_ROOT_${name}`));
+      const [user, password = ''] = ['USERNAME', 'PASSWORD'].map((name) =>
+        readVariable(host, `MONGO_INITDB_ROOT_${name}`),
+      );
       data = { collections: {}, accounts: user === undefined ? {} : { [user]: password } };
       if (host.disk.refusesWrite(path) === undefined) host.disk.write(path, data);
       const line = `mongosh --port ${port} \${U:+-u "$U" -p "$P"} "\${MONGO_INITDB_DATABASE:-test}" "$0"`;
-      host.tasks.spawn('init scripts', runInitScripts(host, { '.js': line }, { ...host.env, U: user ?? '', P: password }));
+      host.tasks.spawn(
+        'init scripts',
+        runInitScripts(host, { '.js': line }, { ...host.env, U: user ?? '', P: password }),
+      );
     }
     const server = new MongoServer(host, path, data);
     return yield* serveSessions(host, { protocol, port, open: () => server.open() });

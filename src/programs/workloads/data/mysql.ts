@@ -7,7 +7,13 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { DnsError } from '#wire/dns-resolver.ts';
 import { imageProgram } from '#images/image-content.ts';
-import { askPassword, readVariable, runInitScripts, asTool, unsimulatedTool } from './entry-point.ts';
+import {
+  askPassword,
+  readVariable,
+  runInitScripts,
+  asTool,
+  unsimulatedTool,
+} from './entry-point.ts';
 import { SessionClient } from './session-server.ts';
 import type { SqlError, SqlResult, StoredData } from './sql-engine.ts';
 import { isLoopback, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
@@ -22,14 +28,18 @@ const variable = (host: Host, name: string): string | undefined =>
 
 function initialise(host: Host): StoredData | undefined {
   const root = variable(host, 'ROOT_PASSWORD') ?? '';
-  const mayBeOpen = ['ALLOW_EMPTY_PASSWORD', 'ALLOW_EMPTY_ROOT_PASSWORD', 'RANDOM_ROOT_PASSWORD'].some(
-    (name) => (variable(host, name) ?? '') !== '',
-  );
+  const mayBeOpen = [
+    'ALLOW_EMPTY_PASSWORD',
+    'ALLOW_EMPTY_ROOT_PASSWORD',
+    'RANDOM_ROOT_PASSWORD',
+  ].some((name) => (variable(host, name) ?? '') !== '');
   if (root === '' && !mayBeOpen) return undefined;
   const database = variable(host, 'DATABASE');
   const user = variable(host, 'USER');
   return {
-    databases: Object.fromEntries([...systemDatabases, ...(database === undefined ? [] : [database])].map((name) => [name, {}])),
+    databases: Object.fromEntries(
+      [...systemDatabases, ...(database === undefined ? [] : [database])].map((name) => [name, {}]),
+    ),
     accounts: { root, ...(user === undefined ? {} : { [user]: variable(host, 'PASSWORD') ?? '' }) },
   };
 }
@@ -40,9 +50,13 @@ const serverNamed = (name: string): Program => ({
     const version = host.env['TERRARIUM_VERSION'] ?? '9.5.0';
     const product = name === 'mariadbd' ? 'MariaDB' : 'MySQL';
     const note = (level: string, text: string): void =>
-      host.output.write(`${formatMicroTime(host.clock.wallMs()).slice(0, 19).replace('T', ' ')}+00:00 [${level}] [Entrypoint]: ${text}\n`);
+      host.output.write(
+        `${formatMicroTime(host.clock.wallMs()).slice(0, 19).replace('T', ' ')}+00:00 [${level}] [Entrypoint]: ${text}\n`,
+      );
     const log = (code: string, text: string): void =>
-      host.output.error(`${formatMicroTime(host.clock.wallMs())} 0 [System] [${code}] [Server] ${text}\n`);
+      host.output.error(
+        `${formatMicroTime(host.clock.wallMs())} 0 [System] [${code}] [Server] ${text}\n`,
+      );
     host.usage.memoryBytes = 380_000_000;
     note('Note', `Entrypoint script for ${product} Server ${version} started.`);
     const path = `${/--datadir=(\S+)/.exec(args.join(' '))?.[1] ?? '/var/lib/mysql'}/ibdata1`;
@@ -51,9 +65,13 @@ const serverNamed = (name: string): Program => ({
     if (kept === undefined) {
       kept = initialise(host);
       if (kept === undefined) {
-        const names = ['ROOT_PASSWORD', 'ALLOW_EMPTY_PASSWORD', 'RANDOM_ROOT_PASSWORD'].map((each) => `    - MYSQL_${each}\n`).join('');
+        const names = ['ROOT_PASSWORD', 'ALLOW_EMPTY_PASSWORD', 'RANDOM_ROOT_PASSWORD']
+          .map((each) => `    - MYSQL_${each}\n`)
+          .join('');
         note('ERROR', 'Database is uninitialized and password option is not specified');
-        host.output.error(`    You need to specify one of the following as an environment variable:\n${names}`);
+        host.output.error(
+          `    You need to specify one of the following as an environment variable:\n${names}`,
+        );
         return 1;
       }
       note('Note', 'Initializing database files');
@@ -67,10 +85,20 @@ const serverNamed = (name: string): Program => ({
       'MY-010931',
       `/usr/sbin/mysqld: ready for connections. Version: '${version}'  socket: '/var/run/mysqld/mysqld.sock'  port: 3306  ${product} Server.`,
     );
-    const serverId = /--server-id=(\d+)/.exec(args.join(' '))?.[1] ?? /^\s*server-id\s*=\s*(\d+)/m.exec(configOf(host))?.[1] ?? '1';
+    const serverId =
+      /--server-id=(\d+)/.exec(args.join(' '))?.[1] ??
+      /^\s*server-id\s*=\s*(\d+)/m.exec(configOf(host))?.[1] ??
+      '1';
     if (isNew) {
-      const env = { ...host.env, MYSQL_PWD: kept.accounts['root'] ?? '', MYSQL_DATABASE: variable(host, 'DATABASE') ?? '' };
-      host.tasks.spawn('init scripts', runInitScripts(host, { '.sql': 'mysql -uroot $MYSQL_DATABASE < "$0"' }, env));
+      const env = {
+        ...host.env,
+        MYSQL_PWD: kept.accounts['root'] ?? '',
+        MYSQL_DATABASE: variable(host, 'DATABASE') ?? '',
+      };
+      host.tasks.spawn(
+        'init scripts',
+        runInitScripts(host, { '.sql': 'mysql -uroot $MYSQL_DATABASE < "$0"' }, env),
+      );
     }
     return yield* serveSql(host, {
       protocol,
@@ -93,17 +121,23 @@ const serverNamed = (name: string): Program => ({
         )[asked],
       explain,
       refuse({ user, password, database }, remote, reason) {
-        if (reason === 'database') return `ERROR 1049 (42000): Unknown database '${database ?? ''}'`;
+        if (reason === 'database')
+          return `ERROR 1049 (42000): Unknown database '${database ?? ''}'`;
         const from = isLoopback(remote) ? 'localhost' : remote.slice(0, remote.lastIndexOf(':'));
         return `ERROR 1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${password === undefined ? 'NO' : 'YES'})`;
       },
-      onTerminate: () => log('MY-010910', `/usr/sbin/mysqld: Shutdown complete (mysqld ${version})  ${product} Server.`),
+      onTerminate: () =>
+        log(
+          'MY-010910',
+          `/usr/sbin/mysqld: Shutdown complete (mysqld ${version})  ${product} Server.`,
+        ),
     });
   },
 });
 
 function explain({ code, subject, cell, use }: SqlError): string {
-  if (code === 'no-database' && subject === '') return 'ERROR 1046 (3D000) at line 1: No database selected';
+  if (code === 'no-database' && subject === '')
+    return 'ERROR 1046 (3D000) at line 1: No database selected';
   const key = cell?.column.key === 'primary' ? 'PRIMARY' : cell?.column.name;
   return {
     'no-table': `ERROR 1146 (42S02) at line 1: Table '${subject}' doesn't exist`,
@@ -135,7 +169,8 @@ interface Target {
   readonly operands: readonly string[];
 }
 
-const connectionOptions = 'h|host= P|port= u|user= p|password? s|silent protocol= connect-timeout|connect_timeout=';
+const connectionOptions =
+  'h|host= P|port= u|user= p|password? s|silent protocol= connect-timeout|connect_timeout=';
 
 /** `-h mysql -uroot -psecret database`. `known` lists the tool's own options. */
 function readTarget(args: readonly string[], env: Host['env'], known = ''): Target {
@@ -153,16 +188,29 @@ function readTarget(args: readonly string[], env: Host['env'], known = ''): Targ
   };
 }
 
-function* connect(host: Host, target: Target, database?: string): Task<SessionClient<SqlQuestion, SqlAnswer> | string> {
+function* connect(
+  host: Host,
+  target: Target,
+  database?: string,
+): Task<SessionClient<SqlQuestion, SqlAnswer> | string> {
   const isLocal = target.name === 'localhost';
   try {
-    const client = yield* SessionClient.connect<SqlQuestion, SqlAnswer>(host, protocol, isLocal ? '127.0.0.1' : target.name, target.port);
-    const { error } = yield* client.ask({ login: { user: target.user, password: target.password, database } }, `login ${target.user}`);
+    const client = yield* SessionClient.connect<SqlQuestion, SqlAnswer>(
+      host,
+      protocol,
+      isLocal ? '127.0.0.1' : target.name,
+      target.port,
+    );
+    const { error } = yield* client.ask(
+      { login: { user: target.user, password: target.password, database } },
+      `login ${target.user}`,
+    );
     if (error === undefined) return client;
     client.close();
     return error;
   } catch (error) {
-    if (error instanceof DnsError) return `ERROR 2005 (HY000): Unknown MySQL server host '${target.name}' (-2)`;
+    if (error instanceof DnsError)
+      return `ERROR 2005 (HY000): Unknown MySQL server host '${target.name}' (-2)`;
     if (!(error instanceof NetworkError)) throw error;
     return isLocal
       ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
@@ -173,29 +221,43 @@ function* connect(host: Host, target: Target, database?: string): Task<SessionCl
 const clientNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
-    let target = readTarget(args, host.env, 'e|execute= D|database= t|table N|skip-column-names B|batch A|no-auto-rehash');
+    let target = readTarget(
+      args,
+      host.env,
+      'e|execute= D|database= t|table N|skip-column-names B|batch A|no-auto-rehash',
+    );
     const isTerminal = host.env['TERRARIUM_TTY'] !== undefined;
-    if (target.asksForPassword) target = { ...target, password: yield* askPassword(host, 'Enter password: ') };
+    if (target.asksForPassword)
+      target = { ...target, password: yield* askPassword(host, 'Enter password: ') };
     else if (target.password !== host.env['MYSQL_PWD'] && name === 'mysql')
-      host.output.error('mysql: [Warning] Using a password on the command line interface can be insecure.\n');
+      host.output.error(
+        'mysql: [Warning] Using a password on the command line interface can be insecure.\n',
+      );
     const client = yield* connect(host, target, target.operands[0]);
     if (typeof client === 'string') {
       host.output.error(`${client}\n`);
       return 1;
     }
-    const isBoxed = target.flags.has('t') || (isTerminal && !target.flags.has('B') && !target.flags.has('s'));
+    const isBoxed =
+      target.flags.has('t') || (isTerminal && !target.flags.has('B') && !target.flags.has('s'));
     const hasTitles = !target.flags.has('N');
     const run = function* (sql: string): Task<boolean> {
       const { results, error } = yield* client.ask({ sql }, sql.slice(0, 60));
       for (const result of results) host.output.write(show(result, isBoxed, hasTitles));
-      if (error !== undefined) host.output.error(`${isTerminal ? error.replace(' at line 1', '') : error}\n`);
+      if (error !== undefined)
+        host.output.error(`${isTerminal ? error.replace(' at line 1', '') : error}\n`);
       return error === undefined;
     };
     try {
       if (target.statement !== undefined) return (yield* run(target.statement)) ? 0 : 1;
-      if (isTerminal) host.output.write('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\nmysql> ');
+      if (isTerminal)
+        host.output.write('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\nmysql> ');
       let text = '';
-      for (let chunk = yield* host.input.read(); chunk !== undefined; chunk = yield* host.input.read()) {
+      for (
+        let chunk = yield* host.input.read();
+        chunk !== undefined;
+        chunk = yield* host.input.read()
+      ) {
         text += chunk;
         if (/^\s*(exit|quit|\\q);?\s*$/.test(text)) return 0;
         if (!isTerminal || !/;\s*$/.test(text)) continue;
@@ -210,12 +272,22 @@ const clientNamed = (name: string): Program => ({
   },
 });
 
-function show({ titles, rows = [], affected }: SqlResult, isBoxed: boolean, hasTitles: boolean): string {
-  if (titles === undefined) return isBoxed ? `Query OK, ${affected} row${affected === 1 ? '' : 's'} affected\n\n` : '';
+function show(
+  { titles, rows = [], affected }: SqlResult,
+  isBoxed: boolean,
+  hasTitles: boolean,
+): string {
+  if (titles === undefined)
+    return isBoxed ? `Query OK, ${affected} row${affected === 1 ? '' : 's'} affected\n\n` : '';
   const texts = rows.map((row) => row.map((value) => (value === null ? 'NULL' : `${value}`)));
-  if (!isBoxed) return [...(hasTitles && rows.length > 0 ? [titles] : []), ...texts].map((row) => `${row.join('\t')}\n`).join('');
+  if (!isBoxed)
+    return [...(hasTitles && rows.length > 0 ? [titles] : []), ...texts]
+      .map((row) => `${row.join('\t')}\n`)
+      .join('');
   if (rows.length === 0) return 'Empty set\n\n';
-  const widths = titles.map((title, at) => Math.max(title.length, ...texts.map((row) => (row[at] as string).length)));
+  const widths = titles.map((title, at) =>
+    Math.max(title.length, ...texts.map((row) => (row[at] as string).length)),
+  );
   const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`;
   const line = (row: readonly string[], isHead = false): string => {
     const cells = row
@@ -236,7 +308,9 @@ const adminNamed = (name: string): Program => ({
     const target = readTarget(args, host.env);
     const [command = ''] = target.operands;
     if (command !== 'ping' && command !== 'status') {
-      host.output.error(`${notSimulated(`${name} ${command}`.trim(), 'It knows ping and status.')}\n`);
+      host.output.error(
+        `${notSimulated(`${name} ${command}`.trim(), 'It knows ping and status.')}\n`,
+      );
       return 1;
     }
     const client = yield* connect(host, target);
@@ -244,9 +318,13 @@ const adminNamed = (name: string): Program => ({
     if (typeof client !== 'string') client.close();
     else {
       const reason = client.replace(/^ERROR \d+ \(\w+\): /, '');
-      host.output.error(`${name}: connect to server at '${target.name}' failed\nerror: '${reason}'\n`);
+      host.output.error(
+        `${name}: connect to server at '${target.name}' failed\nerror: '${reason}'\n`,
+      );
       if (!isRefused && target.name === 'localhost')
-        host.output.error("Check that mysqld is running and that the socket: '/var/run/mysqld/mysqld.sock' exists!\n");
+        host.output.error(
+          "Check that mysqld is running and that the socket: '/var/run/mysqld/mysqld.sock' exists!\n",
+        );
       // A server that rejects the password still counts as alive.
       return isRefused && command === 'ping' ? 0 : 1;
     }

@@ -7,11 +7,23 @@ import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
 import { DnsError } from '#wire/dns-resolver.ts';
 import { imageProgram } from '#images/image-content.ts';
-import { askPassword, readVariable, runInitScripts, asTool, unsimulatedTool } from './entry-point.ts';
+import {
+  askPassword,
+  readVariable,
+  runInitScripts,
+  asTool,
+  unsimulatedTool,
+} from './entry-point.ts';
 import { connectProblem } from './redis.ts';
 import { SessionClient } from './session-server.ts';
 import type { SqlError, SqlResult, StoredData } from './sql-engine.ts';
-import { isLoopback, type OnError, serveSql, type SqlAnswer, type SqlQuestion } from './sql-server.ts';
+import {
+  isLoopback,
+  type OnError,
+  serveSql,
+  type SqlAnswer,
+  type SqlQuestion,
+} from './sql-server.ts';
 import type { Value } from './sql-syntax.ts';
 
 const protocol = 'postgres';
@@ -28,20 +40,32 @@ const withoutPassword = `Error: Database is uninitialized and superuser password
 `;
 
 /** `2026-12-22 14:00:00.123 UTC` */
-const stamp = (host: Host): string => `${formatMicroTime(host.clock.wallMs()).slice(0, 23).replace('T', ' ')} UTC`;
+const stamp = (host: Host): string =>
+  `${formatMicroTime(host.clock.wallMs()).slice(0, 23).replace('T', ' ')} UTC`;
 
-/** Initializes an empty data folder from the environment, as the image's entry point does. Returns undefined without a password. */
+/**
+ * Initializes an empty data folder from the environment, as the image's entry point does. Returns
+ * undefined without a password.
+ */
 function initialise(host: Host): StoredData | undefined {
   const { env } = host;
   const password = readVariable(host, 'POSTGRES_PASSWORD') ?? '';
   if (password === '' && env['POSTGRES_HOST_AUTH_METHOD'] !== 'trust') return undefined;
   const user = readVariable(host, 'POSTGRES_USER') ?? 'postgres';
   const databases = Object.fromEntries(
-    ['postgres', 'template0', 'template1', readVariable(host, 'POSTGRES_DB') ?? user].map((name) => [name, {}]),
+    ['postgres', 'template0', 'template1', readVariable(host, 'POSTGRES_DB') ?? user].map(
+      (name) => [name, {}],
+    ),
   );
   // Bitnami's image keeps the user postgres beside the one that it creates.
   const admin = readVariable(host, 'POSTGRES_POSTGRES_PASSWORD');
-  return { databases, accounts: { [user]: password, ...(admin === undefined || admin === '' ? {} : { postgres: admin }) } };
+  return {
+    databases,
+    accounts: {
+      [user]: password,
+      ...(admin === undefined || admin === '' ? {} : { postgres: admin }),
+    },
+  };
 }
 
 /** Since 18 each major version has a folder of its own. */
@@ -54,7 +78,11 @@ function dataFolder(version: string): string {
 function* finishInitialising(host: Host): Task<void> {
   const user = readVariable(host, 'POSTGRES_USER') ?? 'postgres';
   const database = readVariable(host, 'POSTGRES_DB') ?? user;
-  const login = { POSTGRES_USER: user, POSTGRES_DB: database, PGPASSWORD: readVariable(host, 'POSTGRES_PASSWORD') ?? '' };
+  const login = {
+    POSTGRES_USER: user,
+    POSTGRES_DB: database,
+    PGPASSWORD: readVariable(host, 'POSTGRES_PASSWORD') ?? '',
+  };
   yield* runInitScripts(
     host,
     { '.sql': 'psql -v ON_ERROR_STOP=1 -U "$POSTGRES_USER" -d "$POSTGRES_DB" -f "$0"' },
@@ -63,7 +91,10 @@ function* finishInitialising(host: Host): Task<void> {
   host.output.write('\nPostgreSQL init process complete; ready for start up.\n\n');
 }
 
-/** As in the image's pg_hba.conf: the socket and the loopback address are trusted, and the pod's own address is not. */
+/**
+ * As in the image's pg_hba.conf: the socket and the loopback address are trusted, and the pod's own
+ * address is not.
+ */
 function isTrusted({ env }: Host, remote: string): boolean {
   if (env['POSTGRES_HOST_AUTH_METHOD'] === 'trust') return true;
   return isLoopback(remote) && !/--auth=(md5|scram)/.test(env['POSTGRES_INITDB_ARGS'] ?? '');
@@ -83,11 +114,16 @@ const postgres: Program = {
         host.output.error(withoutPassword);
         return 1;
       }
-      host.output.write('The files belonging to this database system will be owned by user "postgres".\n');
+      host.output.write(
+        'The files belonging to this database system will be owned by user "postgres".\n',
+      );
       yield* host.clock.sleep(1500);
       host.disk.write(path, kept);
       host.tasks.spawn('init scripts', finishInitialising(host));
-    } else host.output.write('\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');
+    } else
+      host.output.write(
+        '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n',
+      );
     const portFlag = args.indexOf('-p');
     const port = Number(portFlag < 0 ? (host.env['PGPORT'] ?? 5432) : args[portFlag + 1]);
     log(`starting PostgreSQL ${version} on x86_64-pc-linux-gnu, 64-bit`);
@@ -128,7 +164,8 @@ const postgres: Program = {
 };
 
 function explain({ code, subject, cell, use }: SqlError): string {
-  const constraint = cell?.column.key === 'primary' ? `${subject}_pkey` : `${subject}_${cell?.column.name}_key`;
+  const constraint =
+    cell?.column.key === 'primary' ? `${subject}_pkey` : `${subject}_${cell?.column.name}_key`;
   return {
     'no-table': `relation "${subject}" does not exist`,
     'no-column': `column "${subject}"${typeof use === 'object' ? ` of relation "${use.table}"` : ''} does not exist`,
@@ -151,13 +188,26 @@ interface Target {
 
 const connectionOptions = 'h|host= p|port= U|username= d|dbname=';
 
-/** From the options, from `postgresql://user:password@host:port/database`, or from the variables PGHOST and so on. */
+/**
+ * From the options, from `postgresql://user:password@host:port/database`, or from the variables
+ * PGHOST and so on.
+ */
 function readTarget({ values, operands }: Options, env: Host['env']): Target {
   const uri = [values.get('d'), ...operands]
-    .map((each) => /^postgres(?:ql)?:\/\/(?:([^:@]*)(?::([^@]*))?@)?([^:/]+)(?::(\d+))?(?:\/([^?]*))?/.exec(each ?? ''))
+    .map((each) =>
+      /^postgres(?:ql)?:\/\/(?:([^:@]*)(?::([^@]*))?@)?([^:/]+)(?::(\d+))?(?:\/([^?]*))?/.exec(
+        each ?? '',
+      ),
+    )
     .find((each) => each !== null);
   if (uri !== undefined && uri !== null)
-    return { user: uri[1] ?? 'postgres', password: uri[2], host: uri[3], port: Number(uri[4] ?? 5432), database: uri[5] };
+    return {
+      user: uri[1] ?? 'postgres',
+      password: uri[2],
+      host: uri[3],
+      port: Number(uri[4] ?? 5432),
+      database: uri[5],
+    };
   return {
     host: values.get('h') ?? env['PGHOST'],
     port: Number(values.get('p') ?? env['PGPORT'] ?? 5432),
@@ -175,10 +225,17 @@ const pgIsReady: Program = {
     const options = readOptions(args, `${connectionOptions} q|quiet t|timeout=`);
     const target = readTarget(options, host.env);
     const where = `${isLocal(target.host) ? '/var/run/postgresql' : (target.host as string)}:${target.port}`;
-    const say = (text: string): void => (options.flags.has('q') ? undefined : host.output.write(`${where} - ${text}\n`));
+    const say = (text: string): void =>
+      options.flags.has('q') ? undefined : host.output.write(`${where} - ${text}\n`);
     try {
       const name = isLocal(target.host) ? '127.0.0.1' : (target.host as string);
-      (yield* SessionClient.connect(host, protocol, name, target.port, Number(options.values.get('t')) * 1000 || 3000)).close();
+      (yield* SessionClient.connect(
+        host,
+        protocol,
+        name,
+        target.port,
+        Number(options.values.get('t')) * 1000 || 3000,
+      )).close();
       say('accepting connections');
       return 0;
     } catch (error) {
@@ -190,23 +247,33 @@ const pgIsReady: Program = {
 };
 
 /** Connects and logs in. Returns libpq's error message on failure. */
-function* connect(host: Host, target: Target): Task<SessionClient<SqlQuestion, SqlAnswer> | string> {
+function* connect(
+  host: Host,
+  target: Target,
+): Task<SessionClient<SqlQuestion, SqlAnswer> | string> {
   const name = isLocal(target.host) ? '127.0.0.1' : (target.host as string);
   const where = isLocal(target.host)
     ? `connection to server on socket "/var/run/postgresql/.s.PGSQL.${target.port}"`
     : `connection to server at "${name}", port ${target.port}`;
   try {
-    const client = yield* SessionClient.connect<SqlQuestion, SqlAnswer>(host, protocol, name, target.port);
+    const client = yield* SessionClient.connect<SqlQuestion, SqlAnswer>(
+      host,
+      protocol,
+      name,
+      target.port,
+    );
     const { user, password, database } = target;
     const { error } = yield* client.ask({ login: { user, password, database } }, `login ${user}`);
     if (error === undefined) return client;
     client.close();
-    if (password !== undefined || !error.startsWith('password')) return `${where} failed: FATAL:  ${error}`;
+    if (password !== undefined || !error.startsWith('password'))
+      return `${where} failed: FATAL:  ${error}`;
     const typed = yield* askPassword(host, `Password for user ${user}: `);
     if (typed === undefined) return `${where} failed: fe_sendauth: no password supplied`;
     return yield* connect(host, { ...target, password: typed });
   } catch (error) {
-    if (error instanceof DnsError) return `could not translate host name "${name}" to address: Name or service not known`;
+    if (error instanceof DnsError)
+      return `could not translate host name "${name}" to address: Name or service not known`;
     if (!(error instanceof NetworkError)) throw error;
     const advice = isLocal(target.host)
       ? 'Is the server running locally and accepting connections on that socket?'
@@ -218,13 +285,17 @@ function* connect(host: Host, target: Target): Task<SessionClient<SqlQuestion, S
 const psql: Program = {
   name: imageProgram('psql'),
   *main(host, args) {
-    const known = 'c|command= f|file= v|set= t|tuples-only A|no-align q|quiet w|no-password W|password X|no-psqlrc';
+    const known =
+      'c|command= f|file= v|set= t|tuples-only A|no-align q|quiet w|no-password W|password X|no-psqlrc';
     const options = readOptions(args, `${connectionOptions} ${known}`);
     const { flags, values, lists } = options;
     const variable = lists.get('v')?.find((each) => !/^ON_ERROR_STOP=(1|on)$/.test(each));
     if (variable !== undefined) throw refuseOption(`-v ${variable}`);
     const file = values.get('f') ?? '-';
-    const script = file === '-' ? undefined : host.disk.readText(file.startsWith('/') ? file : `${host.env['PWD'] ?? ''}/${file}`);
+    const script =
+      file === '-'
+        ? undefined
+        : host.disk.readText(file.startsWith('/') ? file : `${host.env['PWD'] ?? ''}/${file}`);
     if (file !== '-' && script === undefined) {
       host.output.error(`psql: error: ${file}: No such file or directory\n`);
       return 1;
@@ -239,10 +310,15 @@ const psql: Program = {
     try {
       let error: string | undefined;
       // The statements of one -c are one transaction.
-      for (const command of lists.get('c') ?? []) error ??= yield* session.run(command, 'roll back');
+      for (const command of lists.get('c') ?? [])
+        error ??= yield* session.run(command, 'roll back');
       if (flags.has('c')) return error === undefined ? 0 : 1;
-      if (script === undefined && host.env['TERRARIUM_TTY'] !== undefined) return yield* session.prompt();
-      error = yield* session.run(script ?? (yield* readInput(host)), flags.has('v') ? 'stop' : 'continue');
+      if (script === undefined && host.env['TERRARIUM_TTY'] !== undefined)
+        return yield* session.prompt();
+      error = yield* session.run(
+        script ?? (yield* readInput(host)),
+        flags.has('v') ? 'stop' : 'continue',
+      );
       return error !== undefined && (flags.has('v') || saysNotSimulated(error)) ? 3 : 0;
     } finally {
       client.close();
@@ -252,7 +328,8 @@ const psql: Program = {
 
 function* readInput({ input }: Host): Task<string> {
   let text = '';
-  for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) text += chunk;
+  for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read())
+    text += chunk;
   return text;
 }
 
@@ -266,7 +343,9 @@ class PsqlSession {
 
   *prompt(): Task<number> {
     const { env, input, output } = this.host;
-    output.write(`psql (${env['TERRARIUM_VERSION'] ?? '18.4'})\nType "help" for help.\n\n${this.database}=# `);
+    output.write(
+      `psql (${env['TERRARIUM_VERSION'] ?? '18.4'})\nType "help" for help.\n\n${this.database}=# `,
+    );
     let text = '';
     for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) {
       text += chunk;
@@ -293,17 +372,32 @@ class PsqlSession {
   }
 }
 
-function show({ titles: names, rows = [], tag }: SqlResult, isBare: boolean, isPlain: boolean): string {
+function show(
+  { titles: names, rows = [], tag }: SqlResult,
+  isBare: boolean,
+  isPlain: boolean,
+): string {
   if (names === undefined) return `${tag}\n`;
   const texts = rows.map((row) => row.map((value) => (value === null ? '' : `${value}`)));
   const footer = `(${rows.length} row${rows.length === 1 ? '' : 's'})\n`;
   if (isPlain)
-    return [...(isBare ? [] : [names.join('|')]), ...texts.map((row) => row.join('|'))].join('\n') + (isBare ? '\n' : `\n${footer}`);
-  const widths = names.map((name, at) => Math.max(isBare ? 0 : name.length, ...texts.map((row) => (row[at] as string).length)));
-  const isNumeric = names.map((_, at) => rows.length > 0 && rows.every((row) => typeof row[at] === 'number' || row[at] === null));
+    return (
+      [...(isBare ? [] : [names.join('|')]), ...texts.map((row) => row.join('|'))].join('\n') +
+      (isBare ? '\n' : `\n${footer}`)
+    );
+  const widths = names.map((name, at) =>
+    Math.max(isBare ? 0 : name.length, ...texts.map((row) => (row[at] as string).length)),
+  );
+  const isNumeric = names.map(
+    (_, at) =>
+      rows.length > 0 && rows.every((row) => typeof row[at] === 'number' || row[at] === null),
+  );
   const line = (row: readonly string[]): string =>
     row
-      .map((text, at) => ` ${isNumeric[at] === true ? text.padStart(widths[at] as number) : text.padEnd(widths[at] as number)} `)
+      .map(
+        (text, at) =>
+          ` ${isNumeric[at] === true ? text.padStart(widths[at] as number) : text.padEnd(widths[at] as number)} `,
+      )
       .join('|')
       .trimEnd();
   const body = texts.map((row) => `${line(row)}\n`).join('');
@@ -321,10 +415,21 @@ const createdb: Program = {
     const options = readOptions(args, 'h|host= p|port= U|username= w|no-password');
     const { user, database = user } = readTarget(options, host.env);
     const connection = [...options.values].map(([letter, value]) => `-${letter}${value}`);
-    return yield* psql.main(host, [...connection, '-q', '-d', 'postgres', '-c', `CREATE DATABASE "${database}"`]);
+    return yield* psql.main(host, [
+      ...connection,
+      '-q',
+      '-d',
+      'postgres',
+      '-c',
+      `CREATE DATABASE "${database}"`,
+    ]);
   },
 };
 
-export const postgresPrograms: readonly Program[] = [postgres, psql, pgIsReady, createdb, unsimulatedTool('pg_dump')].map(
-  asTool((name, version) => `${name} (PostgreSQL) ${version}`),
-);
+export const postgresPrograms: readonly Program[] = [
+  postgres,
+  psql,
+  pgIsReady,
+  createdb,
+  unsimulatedTool('pg_dump'),
+].map(asTool((name, version) => `${name} (PostgreSQL) ${version}`));

@@ -30,9 +30,12 @@ const memcached: Program = {
         }
         if (command === 'get') {
           const found = values.get(key);
-          return found === undefined ? 'END\r\n' : `VALUE ${key} 0 ${found.length}\r\n${found}\r\nEND\r\n`;
+          return found === undefined
+            ? 'END\r\n'
+            : `VALUE ${key} 0 ${found.length}\r\n${found}\r\nEND\r\n`;
         }
-        if (command === 'version') return `VERSION ${host.env['TERRARIUM_VERSION'] ?? '1.6.40'}\r\n`;
+        if (command === 'version')
+          return `VERSION ${host.env['TERRARIUM_VERSION'] ?? '1.6.40'}\r\n`;
         if (command !== 'stats') return command === 'quit' ? undefined : 'ERROR\r\n';
         const seconds = Math.floor((host.clock.nowMs() - startedMs) / 1000);
         return `STAT pid 1\r\nSTAT uptime ${seconds}\r\nSTAT curr_items ${values.size}\r\nEND\r\n`;
@@ -46,7 +49,9 @@ const rabbitServer: Program = {
   *main(host) {
     const version = host.env['TERRARIUM_VERSION'] ?? '4.2.2';
     const log = (text: string): void =>
-      host.output.write(`${formatMicroTime(host.clock.wallMs()).slice(0, 26).replace('T', ' ')}+00:00 [info] <0.9.0> ${text}\n`);
+      host.output.write(
+        `${formatMicroTime(host.clock.wallMs()).slice(0, 26).replace('T', ' ')}+00:00 [info] <0.9.0> ${text}\n`,
+      );
     host.usage.memoryBytes = 120_000_000;
     host.output.write(
       `\n  ##  ##      RabbitMQ ${version}\n  ##  ##\n  ##########  Copyright (c) Broadcom Inc\n` +
@@ -65,29 +70,45 @@ const rabbitServer: Program = {
         () => undefined,
       ),
     );
-    return yield* serveSessions<'queues', Queues>(host, { protocol: 'amqp', port: 5672, open: () => () => [...queues] });
+    return yield* serveSessions<'queues', Queues>(host, {
+      protocol: 'amqp',
+      port: 5672,
+      open: () => () => [...queues],
+    });
   },
 };
 
 /** Each queue's name and number of messages. */
 type Queues = readonly (readonly [string, number])[];
 
-/** The management API declares, lists and deletes queues, and counts what is published to them. Every health check passes. */
-function manage({ method, path, body }: HttpRequest, version: string, queues: Map<string, number>): HttpResponse {
+/**
+ * The management API declares, lists and deletes queues, and counts what is published to them.
+ * Every health check passes.
+ */
+function manage(
+  { method, path, body }: HttpRequest,
+  version: string,
+  queues: Map<string, number>,
+): HttpResponse {
   const json = (value: unknown): HttpResponse => ({
     status: 200,
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(value),
   });
   if (!path.startsWith('/api/'))
-    return { status: 200, headers: { 'content-type': 'text/html' }, body: '<!DOCTYPE html>\n<title>RabbitMQ Management</title>\n' };
+    return {
+      status: 200,
+      headers: { 'content-type': 'text/html' },
+      body: '<!DOCTYPE html>\n<title>RabbitMQ Management</title>\n',
+    };
   if (path.endsWith('/publish')) {
     const key = /"routing_key"\s*:\s*"([^"]*)"/.exec(formatBody(body))?.[1] ?? '';
     if (queues.has(key)) queues.set(key, (queues.get(key) ?? 0) + 1);
     return json({ routed: queues.has(key) });
   }
   if (!path.startsWith('/api/queues')) return json({ rabbitmq_version: version, status: 'ok' });
-  if (method === 'GET') return json([...queues].map(([name, messages]) => ({ name, messages, vhost: '/' })));
+  if (method === 'GET')
+    return json([...queues].map(([name, messages]) => ({ name, messages, vhost: '/' })));
   const name = path.slice(path.lastIndexOf('/') + 1);
   const isNew = !queues.has(name);
   if (method === 'DELETE') queues.delete(name);
@@ -98,7 +119,13 @@ function manage({ method, path, body }: HttpRequest, version: string, queues: Ma
 /** Undefined if the broker in this container is not running. */
 function* fetchQueues(host: Host): Task<Queues | undefined> {
   try {
-    const client = yield* SessionClient.connect<'queues', Queues>(host, 'amqp', '127.0.0.1', 5672, 3000);
+    const client = yield* SessionClient.connect<'queues', Queues>(
+      host,
+      'amqp',
+      '127.0.0.1',
+      5672,
+      3000,
+    );
     const queues = yield* client.ask('queues', 'list_queues');
     client.close();
     return queues;
@@ -130,7 +157,11 @@ function report({ env, hostname }: Host, command: string, queues: Queues): strin
 const rabbitToolNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
-    const command = args.find((arg, at) => !arg.startsWith('-') && !/^(-[npt]|--node|--timeout)$/.test(args[at - 1] ?? '')) ?? 'help';
+    const command =
+      args.find(
+        (arg, at) =>
+          !arg.startsWith('-') && !/^(-[npt]|--node|--timeout)$/.test(args[at - 1] ?? ''),
+      ) ?? 'help';
     const queues = yield* fetchQueues(host);
     if (queues === undefined) {
       const node = `rabbit@${host.hostname}`;
@@ -140,7 +171,10 @@ const rabbitToolNamed = (name: string): Program => ({
       return 69;
     }
     // Hooks call commands such as `stop_app` and `add_user`, and must not fail.
-    host.output.write(report(host, command, queues) ?? `${notSimulated(`${name} ${command}`, 'It has no effect here.')}\n`);
+    host.output.write(
+      report(host, command, queues) ??
+        `${notSimulated(`${name} ${command}`, 'It has no effect here.')}\n`,
+    );
     return 0;
   },
 });

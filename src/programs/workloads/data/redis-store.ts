@@ -1,8 +1,15 @@
-// Redis's keys and the commands on them, as far as people type them: strings, lists, sets, hashes, expiry.
+// Redis's keys and the commands on them, as far as people type them: strings, lists, sets, hashes,
+// expiry.
 import { joinWildcards } from '#api/regex/wildcards.ts';
 
 /** `{ok}` is a status, `null` is nil; a string is a value. */
-export type Reply = string | number | null | { readonly ok: string } | { readonly error: string } | readonly Reply[];
+export type Reply =
+  | string
+  | number
+  | null
+  | { readonly ok: string }
+  | { readonly error: string }
+  | readonly Reply[];
 
 type Value = string | string[] | Set<string> | Map<string, string>;
 interface Entry {
@@ -21,7 +28,8 @@ export class RedisStore {
 
   constructor(nowMs: () => number, saved: readonly SavedKey[] = []) {
     this.#nowMs = nowMs;
-    for (const { key, type, items, expiresMs } of saved) this.put(key, unpack(type, items), expiresMs);
+    for (const { key, type, items, expiresMs } of saved)
+      this.put(key, unpack(type, items), expiresMs);
   }
 
   get(key: string): Entry | undefined {
@@ -45,7 +53,8 @@ export class RedisStore {
     this.#entries.clear();
   }
   expiryMs = (seconds: number): number => this.#nowMs() + seconds * 1000;
-  secondsLeft = (entry: Entry): number => (entry.expiresMs === undefined ? -1 : Math.round((entry.expiresMs - this.#nowMs()) / 1000));
+  secondsLeft = (entry: Entry): number =>
+    entry.expiresMs === undefined ? -1 : Math.round((entry.expiresMs - this.#nowMs()) / 1000);
 
   text(key: string): string | undefined {
     const value = this.get(key)?.value;
@@ -53,7 +62,10 @@ export class RedisStore {
     return value;
   }
   /** The value of a key that holds a list, a set or a hash; an empty one when there is none yet. */
-  collection<V extends string[] | Set<string> | Map<string, string>>(key: string, kind: new () => V): V {
+  collection<V extends string[] | Set<string> | Map<string, string>>(
+    key: string,
+    kind: new () => V,
+  ): V {
     const value = this.get(key)?.value;
     if (value === undefined) return new kind();
     if (!(value instanceof kind)) throw new CommandError(wrongType.error);
@@ -74,7 +86,8 @@ export class RedisStore {
       return { error: `ERR unknown command '${name}', with args beginning with: ${shown}` };
     }
     const [least, most = least] = arities[upper] ?? [0, Infinity];
-    if (args.length < least || args.length > most) return { error: `ERR wrong number of arguments for '${name.toLowerCase()}' command` };
+    if (args.length < least || args.length > most)
+      return { error: `ERR wrong number of arguments for '${name.toLowerCase()}' command` };
     try {
       return command(this, args);
     } catch (error) {
@@ -102,7 +115,9 @@ export interface SavedKey {
 function pack(value: Value): Pick<SavedKey, 'type' | 'items'> {
   if (typeof value === 'string') return { type: 'string', items: [value] };
   if (Array.isArray(value)) return { type: 'list', items: [...value] };
-  return value instanceof Set ? { type: 'set', items: [...value] } : { type: 'hash', items: [...value].flat() };
+  return value instanceof Set
+    ? { type: 'set', items: [...value] }
+    : { type: 'hash', items: [...value].flat() };
 }
 
 function unpack(type: SavedKey['type'], items: readonly string[]): Value {
@@ -112,10 +127,14 @@ function unpack(type: SavedKey['type'], items: readonly string[]): Value {
 }
 
 const pairs = (words: readonly string[]): [string, string][] =>
-  Array.from({ length: words.length >> 1 }, (_, at) => [words[2 * at] as string, words[2 * at + 1] as string]);
+  Array.from({ length: words.length >> 1 }, (_, at) => [
+    words[2 * at] as string,
+    words[2 * at + 1] as string,
+  ]);
 
 function whole(text: string | undefined): number {
-  if (text === undefined || !/^-?\d+$/.test(text)) throw new CommandError('ERR value is not an integer or out of range');
+  if (text === undefined || !/^-?\d+$/.test(text))
+    throw new CommandError('ERR value is not an integer or out of range');
   return Number(text);
 }
 
@@ -138,8 +157,13 @@ function set(store: RedisStore, [key = '', value = '', ...options]: readonly str
   return ok;
 }
 
-function range(items: readonly string[], start: string | undefined, end: string | undefined): readonly string[] {
-  const at = (text: string | undefined): number => (whole(text) < 0 ? items.length + whole(text) : whole(text));
+function range(
+  items: readonly string[],
+  start: string | undefined,
+  end: string | undefined,
+): readonly string[] {
+  const at = (text: string | undefined): number =>
+    whole(text) < 0 ? items.length + whole(text) : whole(text);
   return items.slice(Math.max(0, at(start)), at(end) + 1);
 }
 
@@ -160,9 +184,11 @@ function pop(store: RedisStore, [key = '']: readonly string[], isLeft: boolean):
   return item ?? null;
 }
 
-const listOf = (store: RedisStore, key = ''): string[] => store.collection<string[]>(key, Array as unknown as new () => string[]);
+const listOf = (store: RedisStore, key = ''): string[] =>
+  store.collection<string[]>(key, Array as unknown as new () => string[]);
 const setOf = (store: RedisStore, key = ''): Set<string> => store.collection<Set<string>>(key, Set);
-const hashOf = (store: RedisStore, key = ''): Map<string, string> => store.collection<Map<string, string>>(key, Map);
+const hashOf = (store: RedisStore, key = ''): Map<string, string> =>
+  store.collection<Map<string, string>>(key, Map);
 
 /** A class such as `[a-z]` stays as it is. */
 function translate(sign: string): string {
@@ -171,7 +197,9 @@ function translate(sign: string): string {
 }
 
 function matches(pattern: string): RegExp {
-  const pieces = pattern.split('*').map((piece) => piece.replace(/\[\^?(?:a-z|A-Z|0-9|\w)+\]|[.+^${}()|[\]\\?]/g, translate));
+  const pieces = pattern
+    .split('*')
+    .map((piece) => piece.replace(/\[\^?(?:a-z|A-Z|0-9|\w)+\]|[.+^${}()|[\]\\?]/g, translate));
   return new RegExp(`^${joinWildcards(pieces)}$`);
 }
 

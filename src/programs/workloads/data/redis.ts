@@ -1,4 +1,5 @@
-// redis-server and redis-cli. Keys live in memory and in /data/dump.rdb; a replica follows its master and takes no writes.
+// redis-server and redis-cli. Keys live in memory and in /data/dump.rdb; a replica follows its
+// master and takes no writes.
 import { wholeValue } from '#api/meta/quantity.ts';
 import { civilTime, formatMicroTime, months } from '#api/meta/time.ts';
 import { readOptions } from '#client/options.ts';
@@ -15,7 +16,10 @@ import { serveSessions, type Session, type TextSession, SessionClient } from './
 const protocol = 'redis';
 type Question = readonly string[];
 
-/** From a configuration file (`requirepass x`), flags (`--requirepass x`) and the files that they include; the last value wins. */
+/**
+ * From a configuration file (`requirepass x`), flags (`--requirepass x`) and the files that they
+ * include; the last value wins.
+ */
 function readSettings(host: Host, args: readonly string[]): Map<string, string> {
   const settings = new Map<string, string>();
   const included = new Set<string>();
@@ -25,7 +29,8 @@ function readSettings(host: Host, args: readonly string[]): Map<string, string> 
     if (name !== 'include') return void settings.set(name, value);
     if (included.has(value)) return;
     included.add(value);
-    for (const each of (host.disk.readText(value) ?? '').split('\n')) if (/^\s*\w/.test(each)) apply(each);
+    for (const each of (host.disk.readText(value) ?? '').split('\n'))
+      if (/^\s*\w/.test(each)) apply(each);
   };
   const [file = '', ...flags] = args.join(' ').split(/(?:^|\s)--/);
   if (file !== '') apply(`include ${file}`);
@@ -36,7 +41,14 @@ function readSettings(host: Host, args: readonly string[]): Map<string, string> 
 const noPasswordConfigured =
   'ERR AUTH <password> called without any password configured for the default user. Are you sure your configuration is correct?';
 
-const defaults = new Map(Object.entries({ maxmemory: '0', 'maxmemory-policy': 'noeviction', appendonly: 'no', port: '6379' }));
+const defaults = new Map(
+  Object.entries({
+    maxmemory: '0',
+    'maxmemory-policy': 'noeviction',
+    appendonly: 'no',
+    port: '6379',
+  }),
+);
 
 /** The answer to CONFIG GET, which gives sizes in bytes: `2mb` is 2097152, and `2m` is 2000000. */
 function describeSetting(settings: ReadonlyMap<string, string>, name: string): Reply {
@@ -64,7 +76,10 @@ class RedisServer {
     this.#host = host;
     this.#settings = settings;
     this.#path = `${settings.get('dir') ?? '/data'}/${settings.get('dbfilename') ?? 'dump.rdb'}`;
-    this.#store = new RedisStore(() => host.clock.wallMs(), (host.disk.read(this.#path) as readonly SavedKey[] | undefined) ?? []);
+    this.#store = new RedisStore(
+      () => host.clock.wallMs(),
+      (host.disk.read(this.#path) as readonly SavedKey[] | undefined) ?? [],
+    );
     this.#master = settings.get('replicaof') ?? settings.get('slaveof');
   }
 
@@ -73,14 +88,18 @@ class RedisServer {
   }
 
   log(mark: string, text: string): void {
-    this.#host.output.write(`1:${this.#master === undefined ? 'M' : 'S'} ${logTime(this.#host.clock.wallMs())} ${mark} ${text}\n`);
+    this.#host.output.write(
+      `1:${this.#master === undefined ? 'M' : 'S'} ${logTime(this.#host.clock.wallMs())} ${mark} ${text}\n`,
+    );
   }
 
   *run(): Task<number> {
     const version = this.#host.env['TERRARIUM_VERSION'] ?? '8.8.0';
     const started = logTime(this.#host.clock.wallMs());
     this.#host.output.write(`1:C ${started} * oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n`);
-    this.#host.output.write(`1:C ${started} * Redis version=${version}, bits=64, commit=00000000, modified=0, pid=1, just started\n`);
+    this.#host.output.write(
+      `1:C ${started} * Redis version=${version}, bits=64, commit=00000000, modified=0, pid=1, just started\n`,
+    );
     this.log('*', `Running mode=standalone, port=${this.port}.`);
     this.log('*', 'Server initialized');
     this.log('*', 'Ready to accept connections tcp');
@@ -102,7 +121,8 @@ class RedisServer {
 
   #save(): void {
     const refusal = this.#host.disk.refusesWrite(this.#path);
-    if (refusal !== undefined) return this.log('#', `Failed opening the temp RDB file for saving: ${refusal}`);
+    if (refusal !== undefined)
+      return this.log('#', `Failed opening the temp RDB file for saving: ${refusal}`);
     this.#host.disk.write(this.#path, this.#store.save());
     this.log('*', 'DB saved on disk');
   }
@@ -115,7 +135,9 @@ class RedisServer {
         .push(text)
         .map((words) => encodeReply(answer(words) ?? null))
         .join('');
-      return reader.problem === undefined ? replies : { lastWords: replies + encodeReply({ error: reader.problem }) };
+      return reader.problem === undefined
+        ? replies
+        : { lastWords: replies + encodeReply({ error: reader.problem }) };
     };
   }
 
@@ -127,7 +149,8 @@ class RedisServer {
       if (name === 'QUIT') return { ok: 'OK' };
       if (name === 'AUTH') {
         if (password === '') return { error: noPasswordConfigured };
-        if (words.at(-1) !== password) return { error: 'WRONGPASS invalid username-password pair or user is disabled.' };
+        if (words.at(-1) !== password)
+          return { error: 'WRONGPASS invalid username-password pair or user is disabled.' };
         isTrusted = true;
         return { ok: 'OK' };
       }
@@ -148,13 +171,16 @@ class RedisServer {
       case 'INFO':
         return this.#info(words[1]?.toLowerCase() ?? 'all');
       case 'ROLE':
-        return this.#master === undefined ? ['master', this.#writes.length, []] : ['slave', ...this.#master.split(' ')];
+        return this.#master === undefined
+          ? ['master', this.#writes.length, []]
+          : ['slave', ...this.#master.split(' ')];
       case 'SAVE':
       case 'BGSAVE':
         this.#save();
         return { ok: name === 'SAVE' ? 'OK' : 'Background saving started' };
       case 'CONFIG':
-        if (words[1]?.toUpperCase() !== 'SET') return describeSetting(this.#settings, words[2] ?? '');
+        if (words[1]?.toUpperCase() !== 'SET')
+          return describeSetting(this.#settings, words[2] ?? '');
         this.#settings.set(words[2] ?? '', words[3] ?? '');
         return { ok: 'OK' };
       case 'REPLICAOF':
@@ -162,12 +188,14 @@ class RedisServer {
         return this.#changeMaster(words.slice(1));
     }
     const isWrite = !readingCommands.has(name);
-    if (isWrite && this.#master !== undefined) return { error: "READONLY You can't write against a read only replica." };
+    if (isWrite && this.#master !== undefined)
+      return { error: "READONLY You can't write against a read only replica." };
     const reply = this.#store.run(words);
     if (isWrite && !(typeof reply === 'object' && reply !== null && 'error' in reply)) {
       this.#writes.push(words);
       this.#host.usage.memoryBytes = 8_000_000 + this.#writes.length * 100;
-      if (this.#settings.get('appendonly') === 'yes') this.#host.disk.write(this.#path, this.#store.save());
+      if (this.#settings.get('appendonly') === 'yes')
+        this.#host.disk.write(this.#path, this.#store.save());
     }
     return reply;
   }
@@ -176,7 +204,8 @@ class RedisServer {
     const before = this.#master;
     this.#master = name.toUpperCase() === 'NO' ? undefined : `${name} ${port}`;
     this.#isLinked = false;
-    if (before === undefined && this.#master !== undefined) this.#host.tasks.spawn('replication', this.#follow());
+    if (before === undefined && this.#master !== undefined)
+      this.#host.tasks.spawn('replication', this.#follow());
     return { ok: 'OK' };
   }
 
@@ -185,7 +214,12 @@ class RedisServer {
     const replication =
       this.#master === undefined
         ? [`role:master`, `connected_slaves:${this.#replicas.size}`]
-        : ['role:slave', `master_host:${masterHost}`, `master_port:${masterPort}`, `master_link_status:${this.#isLinked ? 'up' : 'down'}`];
+        : [
+            'role:slave',
+            `master_host:${masterHost}`,
+            `master_port:${masterPort}`,
+            `master_link_status:${this.#isLinked ? 'up' : 'down'}`,
+          ];
     const text = [
       '# Server',
       `redis_version:${this.#host.env['TERRARIUM_VERSION'] ?? '8.8.0'}`,
@@ -200,7 +234,9 @@ class RedisServer {
       '',
     ].join('\r\n');
     if (['all', 'default', 'everything'].includes(section)) return text;
-    return text.split(/\r\n(?=#)/).find((each) => each.toLowerCase().startsWith(`# ${section}`)) ?? '';
+    return (
+      text.split(/\r\n(?=#)/).find((each) => each.toLowerCase().startsWith(`# ${section}`)) ?? ''
+    );
   }
 
   *#follow(): Task<void> {
@@ -209,18 +245,29 @@ class RedisServer {
       const [name = '', port = '6379'] = master.split(' ');
       let client: SessionClient<Question, Reply> | undefined;
       try {
-        client = yield* SessionClient.connect<Question, Reply>(this.#host, protocol, name, Number(port));
+        client = yield* SessionClient.connect<Question, Reply>(
+          this.#host,
+          protocol,
+          name,
+          Number(port),
+        );
         this.log('*', 'MASTER <-> REPLICA sync started');
         const password = this.#settings.get('masterauth');
         if (password !== undefined) yield* client.ask(['AUTH', password], 'AUTH');
         while (this.#master === master) {
-          const reply = (yield* client.ask(['SYNC', `${seen}`], 'SYNC')) as readonly [string, string] | { readonly error: string };
+          const reply = (yield* client.ask(['SYNC', `${seen}`], 'SYNC')) as
+            | readonly [string, string]
+            | { readonly error: string };
           if ('error' in reply) throw new NetworkError('ECONNRESET', reply.error);
           const [position, text] = reply;
           if (seen < 0) {
-            this.#store = new RedisStore(() => this.#host.clock.wallMs(), JSON.parse(text) as readonly SavedKey[]);
+            this.#store = new RedisStore(
+              () => this.#host.clock.wallMs(),
+              JSON.parse(text) as readonly SavedKey[],
+            );
             this.log('*', 'MASTER <-> REPLICA sync: Finished with success');
-          } else for (const words of JSON.parse(text) as readonly Question[]) this.#store.run(words);
+          } else
+            for (const words of JSON.parse(text) as readonly Question[]) this.#store.run(words);
           seen = Number(position);
           this.#isLinked = true;
           yield* this.#host.clock.sleep(1000);
@@ -249,7 +296,9 @@ const redisServerNamed = (name: string): Program => ({
   name: imageProgram(name),
   *main(host, args) {
     if (args[0] === '--version' || args[0] === '-v') {
-      host.output.write(`Redis server v=${host.env['TERRARIUM_VERSION'] ?? '8.8.0'} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`);
+      host.output.write(
+        `Redis server v=${host.env['TERRARIUM_VERSION'] ?? '8.8.0'} sha=00000000:0 malloc=jemalloc-5.3.0 bits=64\n`,
+      );
       return 0;
     }
     host.usage.memoryBytes = 8_000_000;
@@ -257,7 +306,9 @@ const redisServerNamed = (name: string): Program => ({
       return yield* new RedisServer(host, readSettings(host, args)).run();
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
-      host.output.write(`# Warning: Could not create server TCP listening socket *:6379: bind: Address already in use\n`);
+      host.output.write(
+        `# Warning: Could not create server TCP listening socket *:6379: bind: Address already in use\n`,
+      );
       return 1;
     }
   },
@@ -271,8 +322,11 @@ interface CliOptions {
 }
 
 function readCliOptions(args: readonly string[], env: Host['env']): CliOptions {
-  const { values, operands } = readOptions(args, 'h= p= a|pass= u= c raw no-auth-warning', { stopsAtOperand: true });
-  const [, password, host, port] = /^rediss?:\/\/(?:[^:@]*:([^@]*)@)?([^:/]+)(?::(\d+))?/.exec(values.get('u') ?? '') ?? [];
+  const { values, operands } = readOptions(args, 'h= p= a|pass= u= c raw no-auth-warning', {
+    stopsAtOperand: true,
+  });
+  const [, password, host, port] =
+    /^rediss?:\/\/(?:[^:@]*:([^@]*)@)?([^:/]+)(?::(\d+))?/.exec(values.get('u') ?? '') ?? [];
   return {
     host: host ?? values.get('h') ?? '127.0.0.1',
     port: Number(port ?? values.get('p') ?? 6379),
@@ -285,12 +339,15 @@ function readCliOptions(args: readonly string[], env: Host['env']): CliOptions {
 function show(reply: Reply, isTerminal: boolean, indent = ''): string {
   if (reply === null) return isTerminal ? '(nil)' : '';
   if (typeof reply === 'number') return isTerminal ? `(integer) ${reply}` : `${reply}`;
-  if (typeof reply === 'string') return isTerminal && !reply.includes('\r\n') ? JSON.stringify(reply) : reply;
+  if (typeof reply === 'string')
+    return isTerminal && !reply.includes('\r\n') ? JSON.stringify(reply) : reply;
   if ('ok' in reply) return reply.ok;
   if ('error' in reply) return isTerminal ? `(error) ${reply.error}` : reply.error;
   if (reply.length === 0) return isTerminal ? '(empty array)' : '';
   if (!isTerminal) return reply.map((each) => show(each, false)).join('\n');
-  return reply.map((each, at) => `${at === 0 ? '' : indent}${at + 1}) ${show(each, true, `${indent}   `)}`).join('\n');
+  return reply
+    .map((each, at) => `${at === 0 ? '' : indent}${at + 1}) ${show(each, true, `${indent}   `)}`)
+    .join('\n');
 }
 
 const redisCliNamed = (name: string): Program => ({
@@ -300,7 +357,12 @@ const redisCliNamed = (name: string): Program => ({
     const isTerminal = host.env['TERRARIUM_TTY'] !== undefined && !args.includes('--raw');
     let client: SessionClient<Question, Reply>;
     try {
-      client = yield* SessionClient.connect<Question, Reply>(host, protocol, options.host, options.port);
+      client = yield* SessionClient.connect<Question, Reply>(
+        host,
+        protocol,
+        options.host,
+        options.port,
+      );
     } catch (error) {
       if (!(error instanceof NetworkError) && !(error instanceof DnsError)) throw error;
       const why = error instanceof DnsError ? 'Name or service not known' : connectProblem(error);
@@ -310,7 +372,9 @@ const redisCliNamed = (name: string): Program => ({
     try {
       if (options.password !== undefined) {
         if (options.password !== host.env['REDISCLI_AUTH'] && !args.includes('--no-auth-warning'))
-          host.output.error("Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n");
+          host.output.error(
+            "Warning: Using a password with '-a' or '-u' option on the command line interface may not be safe.\n",
+          );
         const answer = show(yield* client.ask(['AUTH', options.password], 'AUTH'), false);
         if (answer !== 'OK') host.output.error(`AUTH failed: ${answer}\n`);
       }
@@ -320,7 +384,11 @@ const redisCliNamed = (name: string): Program => ({
       }
       const prompt = isTerminal ? `${options.host}:${options.port}> ` : '';
       host.output.write(prompt);
-      for (let text = yield* host.input.read(); text !== undefined; text = yield* host.input.read()) {
+      for (
+        let text = yield* host.input.read();
+        text !== undefined;
+        text = yield* host.input.read()
+      ) {
         for (const line of text.split('\n').filter((each) => each.trim() !== '')) {
           const typed = splitWords(line);
           if (['exit', 'quit'].includes(typed[0] ?? '')) return 0;
@@ -352,5 +420,7 @@ export function connectProblem(error: NetworkError): string {
 
 export const redisPrograms: readonly Program[] = [
   ...['redis-server', 'valkey-server', 'redis-sentinel'].map(redisServerNamed),
-  ...['redis-cli', 'valkey-cli'].map(redisCliNamed).map(asTool((name, version) => `${name} ${version}`)),
+  ...['redis-cli', 'valkey-cli']
+    .map(redisCliNamed)
+    .map(asTool((name, version) => `${name} ${version}`)),
 ];

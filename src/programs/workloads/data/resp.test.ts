@@ -10,7 +10,8 @@ it.each([[[sent]], [[...sent]]])('reads commands from %#', (pieces) => {
   expect(pieces.flatMap((piece) => reader.push(piece))).toEqual(commands);
 });
 
-it('counts bytes in replies', () => expect(encodeReply(['값', 1, null])).toBe('*3\r\n$3\r\n값\r\n:1\r\n$-1\r\n'));
+it('counts bytes in replies', () =>
+  expect(encodeReply(['값', 1, null])).toBe('*3\r\n$3\r\n값\r\n:1\r\n$-1\r\n'));
 
 it.each([
   ['*x\r\n', 'invalid multibulk length'],

@@ -1,4 +1,5 @@
-// The request-response protocol between simulated databases and their tools. Other clients are disconnected.
+// The request-response protocol between simulated databases and their tools. Other clients are
+// disconnected.
 import type { Connection, Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -26,7 +27,10 @@ export interface ServerOptions<Q, A> {
 }
 
 /** Serves until SIGTERM; the exit code. */
-export function* serveSessions<Q, A>(host: Host, { protocol, port, open, openText, onTerminate }: ServerOptions<Q, A>): Task<number> {
+export function* serveSessions<Q, A>(
+  host: Host,
+  { protocol, port, open, openText, onTerminate }: ServerOptions<Q, A>,
+): Task<number> {
   const terminate = host.signals.catchTerminate();
   const listener = host.network.listen(`:${port}`, { family: 'data' });
   host.tasks.spawn(
@@ -35,7 +39,16 @@ export function* serveSessions<Q, A>(host: Host, { protocol, port, open, openTex
       for (;;) {
         const connection = yield* listener.accept();
         if (connection === undefined) return;
-        host.tasks.spawn('session', serveSession(host, connection, protocol, open(connection.remote), openText?.(connection.remote)));
+        host.tasks.spawn(
+          'session',
+          serveSession(
+            host,
+            connection,
+            protocol,
+            open(connection.remote),
+            openText?.(connection.remote),
+          ),
+        );
       }
     })(),
   );
@@ -84,16 +97,26 @@ export class SessionClient<Q, A> {
   }
 
   /** Throws NetworkError or DnsError. */
-  static *connect<Q, A>(host: Host, protocol: string, name: string, port: number, timeoutMs = 10_000): Task<SessionClient<Q, A>> {
+  static *connect<Q, A>(
+    host: Host,
+    protocol: string,
+    name: string,
+    port: number,
+    timeoutMs = 10_000,
+  ): Task<SessionClient<Q, A>> {
     const [address = ''] = yield* resolve(host, name);
-    return new SessionClient(yield* host.network.dial(`${address}:${port}`, { family: 'data', timeoutMs }), protocol);
+    return new SessionClient(
+      yield* host.network.dial(`${address}:${port}`, { family: 'data', timeoutMs }),
+      protocol,
+    );
   }
 
   /** Throws NetworkError when the server hangs up. `note` is for the picture. */
   *ask(question: Q, note: string): Task<A> {
     this.#connection.send({ protocol: this.#protocol, question } satisfies Question, note);
     const answer = yield* this.#connection.receive(30_000);
-    if (answer === undefined) throw new NetworkError('ECONNRESET', 'server closed the connection unexpectedly');
+    if (answer === undefined)
+      throw new NetworkError('ECONNRESET', 'server closed the connection unexpectedly');
     return answer as A;
   }
 

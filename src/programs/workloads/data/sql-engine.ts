@@ -1,5 +1,14 @@
-// The tables of postgres and mysqld, and one session's statements on them. Whatever it cannot answer exactly, it refuses.
-import { type Column, type Dialect, type Insert, type Select, SqlGap, type Statement, type Value } from './sql-syntax.ts';
+// The tables of postgres and mysqld, and one session's statements on them. Whatever it cannot
+// answer exactly, it refuses.
+import {
+  type Column,
+  type Dialect,
+  type Insert,
+  type Select,
+  SqlGap,
+  type Statement,
+  type Value,
+} from './sql-syntax.ts';
 
 interface Table {
   readonly columns: readonly Column[];
@@ -26,7 +35,11 @@ export interface SqlResult {
 /** An error that the real server has too. Each server has its own words for it. */
 export class SqlError extends Error {
   constructor(
-    readonly code: `no-${'table' | 'column' | 'database'}` | `${'table' | 'database' | 'user'}-exists` | 'duplicate' | 'null',
+    readonly code:
+      | `no-${'table' | 'column' | 'database'}`
+      | `${'table' | 'database' | 'user'}-exists`
+      | 'duplicate'
+      | 'null',
     readonly subject: string,
     /** Of `duplicate` and `null`, whose subject is the table. */
     readonly cell?: { readonly column: Column; readonly value: Value },
@@ -40,12 +53,24 @@ export class SqlError extends Error {
 /** Server-specific functions and variables such as version() or @@hostname. */
 export type Functions = (name: string) => Value | undefined;
 
-const own = <T>(record: Readonly<Record<string, T>>, key: string): T | undefined => (Object.hasOwn(record, key) ? record[key] : undefined);
+const own = <T>(record: Readonly<Record<string, T>>, key: string): T | undefined =>
+  Object.hasOwn(record, key) ? record[key] : undefined;
 const done = (tag: string, affected = 0): SqlResult => ({ tag, affected });
-const listing = (titles: readonly string[], rows: Table['rows']): SqlResult => ({ titles, rows, ...done('SELECT', rows.length) });
+const listing = (titles: readonly string[], rows: Table['rows']): SqlResult => ({
+  titles,
+  rows,
+  ...done('SELECT', rows.length),
+});
 
 function nameTable(name: string, entries: object): Table {
-  const column: Column = { name, type: 'text', maxLength: undefined, isCounted: false, isRequired: true, key: undefined };
+  const column: Column = {
+    name,
+    type: 'text',
+    maxLength: undefined,
+    isCounted: false,
+    isRequired: true,
+    key: undefined,
+  };
   const names = Object.keys(entries).sort();
   return { columns: [column], rows: names.map((each) => [each]), nextNumber: 1 };
 }
@@ -53,8 +78,12 @@ function nameTable(name: string, entries: object): Table {
 /** The servers convert, cut or refuse a value of another type or size, each by its own rules. */
 function requireFit({ name, type, maxLength = Infinity }: Column, value: Value): void {
   const isInteger = typeof value === 'number' && Math.abs(value) < 2 ** 31;
-  const fits = type === 'integer' ? isInteger : typeof value === 'string' && value.length <= maxLength;
-  if (value !== null && !fits) throw new SqlGap(`the conversion of ${JSON.stringify(value).slice(0, 60)} for the column ${name}`);
+  const fits =
+    type === 'integer' ? isInteger : typeof value === 'string' && value.length <= maxLength;
+  if (value !== null && !fits)
+    throw new SqlGap(
+      `the conversion of ${JSON.stringify(value).slice(0, 60)} for the column ${name}`,
+    );
 }
 
 export class SqlEngine {
@@ -88,11 +117,13 @@ export class SqlEngine {
         return done('CREATE TABLE');
       }
       case 'create-database':
-        if (own(databases, statement.name) === undefined) this.data = { accounts, databases: { ...databases, [statement.name]: {} } };
+        if (own(databases, statement.name) === undefined)
+          this.data = { accounts, databases: { ...databases, [statement.name]: {} } };
         else if (!statement.ifNotExists) throw new SqlError('database-exists', statement.name);
         return done('CREATE DATABASE', 1);
       case 'create-user':
-        if (own(accounts, statement.name) !== undefined) throw new SqlError('user-exists', statement.name);
+        if (own(accounts, statement.name) !== undefined)
+          throw new SqlError('user-exists', statement.name);
         this.data = { databases, accounts: { ...accounts, [statement.name]: statement.password } };
         return done('CREATE ROLE');
       case 'use':
@@ -101,34 +132,58 @@ export class SqlEngine {
         return done('USE');
       case 'show': {
         const title = statement.what === 'databases' ? 'Database' : `Tables_in_${this.current}`;
-        const { rows } = nameTable(title, statement.what === 'databases' ? databases : this.#database(this.current));
+        const { rows } = nameTable(
+          title,
+          statement.what === 'databases' ? databases : this.#database(this.current),
+        );
         return listing([this.#isMysql ? title : 'Name'], rows);
       }
     }
   }
 
   #select({ what, table: name, where }: Select): SqlResult {
-    const table: Table = name === undefined ? { columns: [], rows: [[]], nextNumber: 1 } : this.#table(name);
+    const table: Table =
+      name === undefined ? { columns: [], rows: [[]], nextNumber: 1 } : this.#table(name);
     let { rows } = table;
     if (where !== undefined) {
       const { at, column } = this.#findColumn(table, where.column, 'where');
       requireFit({ ...column, maxLength: undefined }, where.value);
       rows = rows.filter((row) => this.#equals(row[at] ?? null, where.value));
     }
-    const fields = what.flatMap((each): { readonly title: string; readonly read: (row: readonly Value[]) => Value | undefined }[] => {
-      if ('value' in each) return [{ title: each.alias ?? (this.#isMysql ? `${each.value}` : '?column?'), read: () => each.value }];
-      if (each.name === '*' && name !== undefined)
-        return table.columns.map((column, at) => ({ title: column.name, read: (row) => row[at] }));
-      const title = each.alias ?? (this.#isMysql ? each.name : each.name.replace(/\(.*/, ''));
-      if (each.name === 'count(*)' && what.length === 1) return [{ title, read: () => rows.length }];
-      const value = this.#functions(each.name.toLowerCase());
-      if (value !== undefined) return [{ title, read: () => value }];
-      if (name === undefined || /[(@]|^(true|false|null|current_\w+)$/i.test(each.name)) throw new SqlGap(`${each.name} in this SELECT`);
-      const { at } = this.#findColumn(table, each.name);
-      return [{ title, read: (row) => row[at] }];
-    });
+    const fields = what.flatMap(
+      (
+        each,
+      ): {
+        readonly title: string;
+        readonly read: (row: readonly Value[]) => Value | undefined;
+      }[] => {
+        if ('value' in each)
+          return [
+            {
+              title: each.alias ?? (this.#isMysql ? `${each.value}` : '?column?'),
+              read: () => each.value,
+            },
+          ];
+        if (each.name === '*' && name !== undefined)
+          return table.columns.map((column, at) => ({
+            title: column.name,
+            read: (row) => row[at],
+          }));
+        const title = each.alias ?? (this.#isMysql ? each.name : each.name.replace(/\(.*/, ''));
+        if (each.name === 'count(*)' && what.length === 1)
+          return [{ title, read: () => rows.length }];
+        const value = this.#functions(each.name.toLowerCase());
+        if (value !== undefined) return [{ title, read: () => value }];
+        if (name === undefined || /[(@]|^(true|false|null|current_\w+)$/i.test(each.name))
+          throw new SqlGap(`${each.name} in this SELECT`);
+        const { at } = this.#findColumn(table, each.name);
+        return [{ title, read: (row) => row[at] }];
+      },
+    );
     const isCount = what.some((each) => 'name' in each && each.name === 'count(*)');
-    const result = (isCount ? [[]] : rows).map((row) => fields.map(({ read }) => read(row) ?? null));
+    const result = (isCount ? [[]] : rows).map((row) =>
+      fields.map(({ read }) => read(row) ?? null),
+    );
     return listing(
       fields.map(({ title }) => title),
       result,
@@ -138,20 +193,28 @@ export class SqlEngine {
   #insert({ table: full, columns: names, rows: given }: Insert): SqlResult {
     const table = this.#table(full);
     const { name } = this.#locate(full);
-    const places = names?.map((each) => this.#findColumn(table, each, { table: name }).at) ?? [...table.columns.keys()];
+    const places = names?.map((each) => this.#findColumn(table, each, { table: name }).at) ?? [
+      ...table.columns.keys(),
+    ];
     const rows = [...table.rows];
     let { nextNumber } = table;
     for (const values of given) {
-      if (values.length !== places.length) throw new SqlGap(`an INSERT of ${values.length} values into ${places.length} columns`);
+      if (values.length !== places.length)
+        throw new SqlGap(`an INSERT of ${values.length} values into ${places.length} columns`);
       const row = table.columns.map((column, at) => {
         let value = values[places.indexOf(at)];
         requireFit(column, value ?? null);
         // MySQL also counts for NULL and 0, and goes on after the highest number given.
-        if (column.isCounted && (value === undefined || (this.#isMysql && !value))) value = nextNumber++;
-        else if (column.isCounted && this.#isMysql) nextNumber = Math.max(nextNumber, Number(value) + 1);
+        if (column.isCounted && (value === undefined || (this.#isMysql && !value)))
+          value = nextNumber++;
+        else if (column.isCounted && this.#isMysql)
+          nextNumber = Math.max(nextNumber, Number(value) + 1);
         const cell = { column, value: value ?? null };
         if (cell.value === null && column.isRequired) throw new SqlError('null', name, cell);
-        if (column.key !== undefined && rows.some((other) => this.#equals(other[at] ?? null, cell.value)))
+        if (
+          column.key !== undefined &&
+          rows.some((other) => this.#equals(other[at] ?? null, cell.value))
+        )
           throw new SqlError('duplicate', name, cell);
         return cell.value;
       });
@@ -163,11 +226,16 @@ export class SqlEngine {
 
   /** MySQL ignores case, in texts and in the names of columns. NULL equals nothing. */
   #equals(one: Value, other: Value): boolean {
-    if (this.#isMysql && typeof one === 'string' && typeof other === 'string') return one.toLowerCase() === other.toLowerCase();
+    if (this.#isMysql && typeof one === 'string' && typeof other === 'string')
+      return one.toLowerCase() === other.toLowerCase();
     return one !== null && one === other;
   }
 
-  #findColumn({ columns }: Table, name: string, use?: SqlError['use']): { readonly at: number; readonly column: Column } {
+  #findColumn(
+    { columns }: Table,
+    name: string,
+    use?: SqlError['use'],
+  ): { readonly at: number; readonly column: Column } {
     const column = columns.find((each) => this.#equals(each.name, name));
     if (column === undefined) throw new SqlError('no-column', name, undefined, use);
     return { at: columns.indexOf(column), column };
@@ -188,15 +256,23 @@ export class SqlEngine {
     // Start scripts ask these two whether they have to create something.
     if (!this.#isMysql && full === 'pg_database') return nameTable('datname', this.data.databases);
     if (!this.#isMysql && full === 'pg_roles') return nameTable('rolname', this.data.accounts);
-    if (/^(pg_|(information_schema|performance_schema|mysql|sys)\.)/.test(full)) throw new SqlGap(`the system table ${full}`);
+    if (/^(pg_|(information_schema|performance_schema|mysql|sys)\.)/.test(full))
+      throw new SqlGap(`the system table ${full}`);
     const { database, name } = this.#locate(full);
     const table = own(this.#database(database), name);
-    if (table === undefined) throw new SqlError('no-table', this.#isMysql ? `${database}.${name}` : name);
+    if (table === undefined)
+      throw new SqlError('no-table', this.#isMysql ? `${database}.${name}` : name);
     return table;
   }
 
   #put(full: string, table: Table): void {
     const { database, name } = this.#locate(full);
-    this.data = { ...this.data, databases: { ...this.data.databases, [database]: { ...this.#database(database), [name]: table } } };
+    this.data = {
+      ...this.data,
+      databases: {
+        ...this.data.databases,
+        [database]: { ...this.#database(database), [name]: table },
+      },
+    };
   }
 }

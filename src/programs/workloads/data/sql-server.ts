@@ -1,7 +1,14 @@
-// Shared code of postgres and mysqld: accounts, sessions on one engine, and files that outlive the process.
+// Shared code of postgres and mysqld: accounts, sessions on one engine, and files that outlive the
+// process.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { type Functions, SqlEngine, SqlError, type SqlResult, type StoredData } from './sql-engine.ts';
+import {
+  type Functions,
+  SqlEngine,
+  SqlError,
+  type SqlResult,
+  type StoredData,
+} from './sql-engine.ts';
 import { parseSql, SqlGap } from './sql-syntax.ts';
 import { serveSessions, type Session } from './session-server.ts';
 
@@ -10,9 +17,14 @@ export interface Login {
   readonly password: string | undefined;
   readonly database: string | undefined;
 }
-/** After an error a script stops, or goes on, or stops and takes back what it did. It always stops at what is not simulated. */
+/**
+ * After an error a script stops, or goes on, or stops and takes back what it did. It always stops
+ * at what is not simulated.
+ */
 export type OnError = 'stop' | 'continue' | 'roll back';
-export type SqlQuestion = { readonly login: Login } | { readonly sql: string; readonly onError?: OnError };
+export type SqlQuestion =
+  | { readonly login: Login }
+  | { readonly sql: string; readonly onError?: OnError };
 export interface SqlAnswer {
   readonly results: readonly SqlResult[];
   /** The server's error messages, a line for each. */
@@ -31,7 +43,11 @@ export interface SqlServerOptions {
   readonly defaultDatabase: (login: Login) => string;
   readonly functions: (login: Login, current: () => string) => Functions;
   readonly explain: (error: SqlError) => string;
-  readonly refuse: (login: Login, remote: string, reason: 'user' | 'password' | 'database') => string;
+  readonly refuse: (
+    login: Login,
+    remote: string,
+    reason: 'user' | 'password' | 'database',
+  ) => string;
   readonly onTerminate: () => void;
 }
 
@@ -54,7 +70,10 @@ export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
           const isTrusted = options.isTrusted?.(remote) === true;
           const expected = Object.hasOwn(accounts, login.user) ? accounts[login.user] : undefined;
           if (expected === undefined || (expected !== (login.password ?? '') && !isTrusted))
-            return { results: [], error: options.refuse(login, remote, isTrusted ? 'user' : 'password') };
+            return {
+              results: [],
+              error: options.refuse(login, remote, isTrusted ? 'user' : 'password'),
+            };
           const database = login.database ?? options.defaultDatabase(login);
           if (database !== '' && databases[database] === undefined)
             return { results: [], error: options.refuse(login, remote, 'database') };
@@ -66,7 +85,11 @@ export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
         // Sessions see each other's work.
         engine.data = data;
         const answer = runScript(engine, question.sql, question.onError ?? 'stop', options);
-        if (engine.data !== data && (answer.error === undefined || question.onError !== 'roll back')) keep(engine.data);
+        if (
+          engine.data !== data &&
+          (answer.error === undefined || question.onError !== 'roll back')
+        )
+          keep(engine.data);
         return answer;
       };
     },
@@ -75,7 +98,12 @@ export function* serveSql(host: Host, options: SqlServerOptions): Task<number> {
 
 export const isLoopback = (remote: string): boolean => remote.startsWith('127.');
 
-function runScript(engine: SqlEngine, sql: string, onError: OnError, { explain, protocol }: SqlServerOptions): SqlAnswer {
+function runScript(
+  engine: SqlEngine,
+  sql: string,
+  onError: OnError,
+  { explain, protocol }: SqlServerOptions,
+): SqlAnswer {
   const results: SqlResult[] = [];
   const errors: string[] = [];
   try {
@@ -92,5 +120,7 @@ function runScript(engine: SqlEngine, sql: string, onError: OnError, { explain, 
     if (!(error instanceof SqlGap)) throw error;
     errors.push(error.message);
   }
-  return errors.length === 0 ? { results, database: engine.current } : { results, database: engine.current, error: errors.join('\n') };
+  return errors.length === 0
+    ? { results, database: engine.current }
+    : { results, database: engine.current, error: errors.join('\n') };
 }

@@ -1,4 +1,5 @@
-// Reads the SQL that is simulated: CREATE, INSERT and a plain SELECT. Anything else is refused, and never called a syntax error.
+// Reads the SQL that is simulated: CREATE, INSERT and a plain SELECT. Anything else is refused, and
+// never called a syntax error.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 
 export type Value = string | number | null;
@@ -15,8 +16,12 @@ export interface Column {
   readonly key: 'primary' | 'unique' | undefined;
 }
 
-/** A `name` is `*`, `count(*)`, a column, or something that the server knows, such as `version()`. */
-export type Selected = ({ readonly value: Value } | { readonly name: string }) & { readonly alias: string | undefined };
+/**
+ * A `name` is `*`, `count(*)`, a column, or something that the server knows, such as `version()`.
+ */
+export type Selected = ({ readonly value: Value } | { readonly name: string }) & {
+  readonly alias: string | undefined;
+};
 
 export interface Select {
   readonly kind: 'select';
@@ -35,7 +40,12 @@ export interface Insert {
 export type Statement =
   | Select
   | Insert
-  | { readonly kind: 'create-table'; readonly table: string; readonly ifNotExists: boolean; readonly columns: readonly Column[] }
+  | {
+      readonly kind: 'create-table';
+      readonly table: string;
+      readonly ifNotExists: boolean;
+      readonly columns: readonly Column[];
+    }
   | { readonly kind: 'create-database'; readonly name: string; readonly ifNotExists: boolean }
   | { readonly kind: 'create-user'; readonly name: string; readonly password: string }
   | { readonly kind: 'use'; readonly name: string }
@@ -44,7 +54,12 @@ export type Statement =
 /** Nothing after such a statement runs. */
 export class SqlGap extends Error {
   constructor(what: string) {
-    super(notSimulated(what, 'It knows CREATE, INSERT, and SELECT from one table with at most WHERE column = value.'));
+    super(
+      notSimulated(
+        what,
+        'It knows CREATE, INSERT, and SELECT from one table with at most WHERE column = value.',
+      ),
+    );
   }
 }
 
@@ -54,12 +69,16 @@ interface Token {
   readonly offset: number;
 }
 
-/** MySQL also puts strings in double quotes. Its backslash escapes and its `/*!` comments, which hold code, end up as unknown signs. */
+/**
+ * MySQL also puts strings in double quotes. Its backslash escapes and its `/*!` comments, which
+ * hold code, end up as unknown signs.
+ */
 const dialectPatterns: Readonly<Record<Dialect, RegExp>> = {
   postgres: /(?<text>'(?:[^']|'')*')|(?<quoted>"[^"]*")/,
   mysql: /#.*|(?<text>'(?:[^'\\]|'')*'|"(?:[^"\\]|"")*")|(?<quoted>`[^`]*`)/,
 };
-const commonPattern = /\s+|--.*|\/\*(?!!)[^]*?\*\/|(?<number>-?\d{1,15}(?![\w.]))|(?<word>(?:@@|\\)?[\p{L}_][\p{L}\d_$]*)|(?<sign>\S)/u;
+const commonPattern =
+  /\s+|--.*|\/\*(?!!)[^]*?\*\/|(?<number>-?\d{1,15}(?![\w.]))|(?<word>(?:@@|\\)?[\p{L}_][\p{L}\d_$]*)|(?<sign>\S)/u;
 const tokenKinds = ['word', 'quoted', 'text', 'number', 'sign'] as const;
 
 function tokenize(sql: string, dialect: Dialect): readonly Token[] {
@@ -67,15 +86,22 @@ function tokenize(sql: string, dialect: Dialect): readonly Token[] {
   return [...sql.matchAll(pattern)].flatMap(({ 0: whole, groups, index }) => {
     const kind = tokenKinds.find((each) => groups?.[each] !== undefined);
     const quote = whole.charAt(0);
-    const text = kind === 'text' || kind === 'quoted' ? whole.slice(1, -1).replaceAll(quote + quote, quote) : whole;
+    const text =
+      kind === 'text' || kind === 'quoted'
+        ? whole.slice(1, -1).replaceAll(quote + quote, quote)
+        : whole;
     return kind === undefined ? [] : { kind, text, offset: index };
   });
 }
 
-/** Statements of a text, in order. Throws SqlGap on reaching one that is not simulated, so that those before it can run. */
+/**
+ * Statements of a text, in order. Throws SqlGap on reaching one that is not simulated, so that
+ * those before it can run.
+ */
 export function* parseSql(sql: string, dialect: Dialect): Generator<Statement> {
   const parser = new Parser(sql, dialect);
-  for (let statement = parser.next(); statement !== undefined; statement = parser.next()) yield statement;
+  for (let statement = parser.next(); statement !== undefined; statement = parser.next())
+    yield statement;
 }
 
 class Parser {
@@ -103,9 +129,12 @@ class Parser {
   }
 
   #refuse(): never {
-    const [statement = ''] = this.#sql.slice(this.#statementOffset, this.#statementOffset + 200).split(';');
+    const [statement = ''] = this.#sql
+      .slice(this.#statementOffset, this.#statementOffset + 200)
+      .split(';');
     const near = this.#tokens[this.#at];
-    const where = near === undefined || near.offset === this.#statementOffset ? '' : `, at "${near.text}"`;
+    const where =
+      near === undefined || near.offset === this.#statementOffset ? '' : `, at "${near.text}"`;
     throw new SqlGap(`the statement "${statement.replace(/\s+/g, ' ').trim()}"${where}`);
   }
 
@@ -114,7 +143,9 @@ class Parser {
     const wanted = words.split(' ');
     const isNext = wanted.every((word, at) => {
       const token = this.#tokens[this.#at + at];
-      return (token?.kind === 'word' || token?.kind === 'sign') && token.text.toUpperCase() === word;
+      return (
+        (token?.kind === 'word' || token?.kind === 'sign') && token.text.toUpperCase() === word
+      );
     });
     if (isNext) this.#at += wanted.length;
     return isNext;
@@ -164,7 +195,8 @@ class Parser {
   }
 
   #psqlCommand(): Statement {
-    if (this.#take('\\C') || this.#take('\\CONNECT')) return { kind: 'use', name: this.#token('word', 'quoted').text };
+    if (this.#take('\\C') || this.#take('\\CONNECT'))
+      return { kind: 'use', name: this.#token('word', 'quoted').text };
     if (this.#take('\\L')) return { kind: 'show', what: 'databases' };
     this.#need('\\DT');
     return { kind: 'show', what: 'tables' };
@@ -176,16 +208,26 @@ class Parser {
     if (this.#take('CREATE TABLE')) return this.#createTable();
     if (this.#take('CREATE USER')) return this.#createUser();
     if (this.#take('CREATE DATABASE'))
-      return { kind: 'create-database', ifNotExists: this.#isMysql && this.#take('IF NOT EXISTS'), name: this.#name() };
+      return {
+        kind: 'create-database',
+        ifNotExists: this.#isMysql && this.#take('IF NOT EXISTS'),
+        name: this.#name(),
+      };
     if (this.#isMysql && this.#take('USE')) return { kind: 'use', name: this.#name() };
     if (this.#isMysql && this.#take('SHOW DATABASES')) return { kind: 'show', what: 'databases' };
-    return this.#isMysql && this.#take('SHOW TABLES') ? { kind: 'show', what: 'tables' } : this.#refuse();
+    return this.#isMysql && this.#take('SHOW TABLES')
+      ? { kind: 'show', what: 'tables' }
+      : this.#refuse();
   }
 
   #select(): Select {
-    const what = this.#list(() => ({ ...this.#selected(), alias: this.#take('AS') ? this.#name() : undefined }));
+    const what = this.#list(() => ({
+      ...this.#selected(),
+      alias: this.#take('AS') ? this.#name() : undefined,
+    }));
     const table = this.#take('FROM') ? this.#table() : undefined;
-    if (table === undefined || !this.#take('WHERE')) return { kind: 'select', what, table, where: undefined };
+    if (table === undefined || !this.#take('WHERE'))
+      return { kind: 'select', what, table, where: undefined };
     const column = this.#name();
     this.#need('=');
     return { kind: 'select', what, table, where: { column, value: this.#value() } };
@@ -201,9 +243,15 @@ class Parser {
 
   #insert(): Insert {
     const table = this.#table();
-    const columns = this.#tokens[this.#at]?.text === '(' ? this.#inParentheses(() => this.#name()) : undefined;
+    const columns =
+      this.#tokens[this.#at]?.text === '(' ? this.#inParentheses(() => this.#name()) : undefined;
     this.#need('VALUES');
-    return { kind: 'insert', table, columns, rows: this.#list(() => this.#inParentheses(() => this.#value())) };
+    return {
+      kind: 'insert',
+      table,
+      columns,
+      rows: this.#list(() => this.#inParentheses(() => this.#value())),
+    };
   }
 
   #createUser(): Statement {
@@ -217,7 +265,12 @@ class Parser {
 
   #createTable(): Statement {
     const ifNotExists = this.#take('IF NOT EXISTS');
-    return { kind: 'create-table', ifNotExists, table: this.#table(), columns: this.#inParentheses(() => this.#column()) };
+    return {
+      kind: 'create-table',
+      ifNotExists,
+      table: this.#table(),
+      columns: this.#inParentheses(() => this.#column()),
+    };
   }
 
   #column(): Column {

@@ -1,5 +1,5 @@
-// ZooKeeper: a tree of nodes that every server of the ensemble keeps. A write goes to all others that can be reached; there is no vote
-// about it.
+// ZooKeeper: a tree of nodes that every server of the ensemble keeps. A write goes to all others
+// that can be reached; there is no vote about it.
 import { formatMicroTime } from '#api/meta/time.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
@@ -24,8 +24,12 @@ class Ensemble {
     this.#nodes = (host.disk.read(this.#path) as Tree | undefined) ?? { '/zookeeper': '' };
     // Derive the peers' names from this StatefulSet pod's name and its domain in /etc/hosts.
     const [, base = '', own = ''] = /^(.*)-(\d+)$/.exec(host.hostname) ?? [];
-    const domain = new RegExp(`\\s${host.hostname}\\.(\\S+)`).exec(host.disk.readText('/etc/hosts') ?? '')?.[1];
-    const others = Array.from({ length: servers }, (_, at) => at).filter((at) => at !== Number(own));
+    const domain = new RegExp(`\\s${host.hostname}\\.(\\S+)`).exec(
+      host.disk.readText('/etc/hosts') ?? '',
+    )?.[1];
+    const others = Array.from({ length: servers }, (_, at) => at).filter(
+      (at) => at !== Number(own),
+    );
     this.#peers = domain === undefined ? [] : others.map((at) => `${base}-${at}.${domain}`);
   }
 
@@ -47,13 +51,18 @@ class Ensemble {
       return '';
     }
     const known = this.#nodes[path];
-    if (command === 'ls') return `[${[...new Set(Object.keys(this.#nodes).map((each) => each.split('/')[1]))].join(', ')}]`;
+    if (command === 'ls')
+      return `[${[...new Set(Object.keys(this.#nodes).map((each) => each.split('/')[1]))].join(', ')}]`;
     if (command === 'create' && known !== undefined) return `Node already exists: ${path}`;
     if (command !== 'create' && known === undefined) return `Node does not exist: ${path}`;
     if (command === 'get') return known ?? '';
     const { [path]: _, ...others } = this.#nodes;
     this.#keep(command === 'delete' ? others : { ...others, [path]: value });
-    for (const peer of this.#peers) this.#host.tasks.spawn(`tell ${peer}`, this.#ask(peer, ['follow', JSON.stringify(this.#nodes)]));
+    for (const peer of this.#peers)
+      this.#host.tasks.spawn(
+        `tell ${peer}`,
+        this.#ask(peer, ['follow', JSON.stringify(this.#nodes)]),
+      );
     return command === 'create' ? `Created ${path}` : '';
   }
 
@@ -68,7 +77,13 @@ class Ensemble {
 
   *#ask(peer: string, question: Question): Task<string | undefined> {
     try {
-      const client = yield* SessionClient.connect<Question, string>(this.#host, protocol, peer, 2181, 3000);
+      const client = yield* SessionClient.connect<Question, string>(
+        this.#host,
+        protocol,
+        peer,
+        2181,
+        3000,
+      );
       const response = yield* client.ask(question, question[0] ?? '');
       client.close();
       return response;
@@ -82,18 +97,25 @@ class Ensemble {
 const server: Program = {
   name: imageProgram('start-zookeeper'),
   *main(host, args) {
-    const flag = (name: string): string | undefined => new RegExp(`--${name}=(\\S+)`).exec(args.join(' '))?.[1];
+    const flag = (name: string): string | undefined =>
+      new RegExp(`--${name}=(\\S+)`).exec(args.join(' '))?.[1];
     const port = Number(flag('client_port') ?? 2181);
     const servers = Number(flag('servers') ?? 1);
     const folder = flag('data_dir') ?? '/data';
     const myId = Number(/-(\d+)$/.exec(host.hostname)?.[1] ?? 0) + 1;
     const version = host.env['TERRARIUM_VERSION'] ?? '3.9.4';
     const log = (text: string): void =>
-      host.output.write(`${formatMicroTime(host.clock.wallMs()).slice(0, 23).replace('T', ' ')} [myid:${myId}] - INFO  ${text}\n`);
+      host.output.write(
+        `${formatMicroTime(host.clock.wallMs()).slice(0, 23).replace('T', ' ')} [myid:${myId}] - INFO  ${text}\n`,
+      );
     host.usage.memoryBytes = 90_000_000;
     host.disk.write(`${folder}/myid`, `${myId}\n`);
     log('[main:QuorumPeerConfig@134] - Reading configuration from: /opt/zookeeper/conf/zoo.cfg');
-    log(servers > 1 ? '[main:QuorumPeerMain@127] - Starting quorum peer' : '[main:ZooKeeperServerMain@122] - Starting server');
+    log(
+      servers > 1
+        ? '[main:QuorumPeerMain@127] - Starting quorum peer'
+        : '[main:ZooKeeperServerMain@122] - Starting server',
+    );
     const ensemble = new Ensemble(host, folder, servers);
     yield* ensemble.join();
     log(`[main:NIOServerCnxnFactory@89] - binding to port 0.0.0.0/0.0.0.0:${port}`);
@@ -139,9 +161,16 @@ const client: Program = {
   name: imageProgram('zkCli.sh'),
   *main(host, args) {
     const words = args[0] === '-server' ? args.slice(2) : args;
-    const session = yield* SessionClient.connect<Question, string>(host, protocol, '127.0.0.1', 2181);
+    const session = yield* SessionClient.connect<Question, string>(
+      host,
+      protocol,
+      '127.0.0.1',
+      2181,
+    );
     const answer = yield* session.ask(words, words.join(' '));
-    host.output.write(`Connecting to localhost:2181\n\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n${answer}\n`);
+    host.output.write(
+      `Connecting to localhost:2181\n\nWATCHER::\n\nWatchedEvent state:SyncConnected type:None path:null\n${answer}\n`,
+    );
     session.close();
     return 0;
   },

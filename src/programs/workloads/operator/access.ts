@@ -1,4 +1,5 @@
-// A stand-in's access to the API server. The rights of its service account tell what the real program would do.
+// A stand-in's access to the API server. The rights of its service account tell what the real
+// program would do.
 import type { ResourceRule, SelfSubjectRulesReview } from '#api/generated/authorization-v1.ts';
 import { decodeBase64Url } from '#api/meta/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -13,7 +14,8 @@ import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 
 type Resource = Pick<ResourceRef, 'group' | 'resource'>;
-const has = (list: readonly string[] | undefined, value: string): boolean => list?.some((each) => each === value || each === '*') === true;
+const has = (list: readonly string[] | undefined, value: string): boolean =>
+  list?.some((each) => each === value || each === '*') === true;
 const retryMs = 5000;
 const pollMs = 30_000;
 
@@ -23,12 +25,20 @@ export class Access {
   rules: readonly ResourceRule[] = [];
   #recorder: EventRecorder | undefined;
 
-  /** Undefined for a pod without a token or with the default service account: ordinary applications leave the API server alone. */
+  /**
+   * Undefined for a pod without a token or with the default service account: ordinary applications
+   * leave the API server alone.
+   */
   static open(host: Host): Access | undefined {
     const file = '/var/run/secrets/kubernetes.io/serviceaccount/token';
-    const claims = decodeBase64Url((host.disk.mayRead(file) ? host.disk.readText(file) : '')?.split('.')[1] ?? '') ?? '';
+    const claims =
+      decodeBase64Url(
+        (host.disk.mayRead(file) ? host.disk.readText(file) : '')?.split('.')[1] ?? '',
+      ) ?? '';
     const account = /"system:serviceaccount:[^:]+:([^"]+)"/.exec(claims)?.[1] ?? 'default';
-    return account === 'default' || host.env['KUBERNETES_SERVICE_HOST'] === undefined || host.env['KUBERNETES_SERVICE_PORT'] === undefined
+    return account === 'default' ||
+      host.env['KUBERNETES_SERVICE_HOST'] === undefined ||
+      host.env['KUBERNETES_SERVICE_PORT'] === undefined
       ? undefined
       : new Access(host);
   }
@@ -41,29 +51,40 @@ export class Access {
 
   /** Asks for the rights in its namespace. Returns whether the API server answered. */
   *review(): Task<boolean> {
-    const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectRulesReview', spec: { namespace: this.namespace } };
+    const body = {
+      apiVersion: 'authorization.k8s.io/v1',
+      kind: 'SelfSubjectRulesReview',
+      spec: { namespace: this.namespace },
+    };
     const answer = yield* ignoring(
       isRequestError,
       this.client.raw('POST', '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews', { body }),
     );
-    this.rules = (answer?.body as SelfSubjectRulesReview | undefined)?.status?.resourceRules ?? this.rules;
+    this.rules =
+      (answer?.body as SelfSubjectRulesReview | undefined)?.status?.resourceRules ?? this.rules;
     return answer !== undefined;
   }
 
   #rulesFor(verb: string, { group, resource }: Resource): readonly ResourceRule[] {
-    return this.rules.filter((rule) => has(rule.verbs, verb) && has(rule.apiGroups, group) && has(rule.resources, resource));
+    return this.rules.filter(
+      (rule) =>
+        has(rule.verbs, verb) && has(rule.apiGroups, group) && has(rule.resources, resource),
+    );
   }
 
   /** Without `name`: whether it may do so to every object. */
   may(verb: string, resource: Resource, name?: string): boolean {
-    return this.#rulesFor(verb, resource).some(({ resourceNames: names = [] }) => names.length === 0 || names.includes(name ?? ''));
+    return this.#rulesFor(verb, resource).some(
+      ({ resourceNames: names = [] }) => names.length === 0 || names.includes(name ?? ''),
+    );
   }
 
   /** Whether it may create or change anything but the reviews that everybody may ask for. */
   mayWrite(): boolean {
     return this.rules.some(
       ({ verbs, resources = [] }) =>
-        ['create', 'update', 'patch'].some((verb) => has(verbs, verb)) && resources.some((name) => !name.endsWith('reviews')),
+        ['create', 'update', 'patch'].some((verb) => has(verbs, verb)) &&
+        resources.some((name) => !name.endsWith('reviews')),
     );
   }
 
@@ -77,10 +98,15 @@ export class Access {
 
   /** The single objects that its rules let it change. */
   namesOf(resource: Resource): readonly string[] {
-    return ['update', 'patch'].flatMap((verb) => this.#rulesFor(verb, resource)).flatMap(({ resourceNames = [] }) => resourceNames);
+    return ['update', 'patch']
+      .flatMap((verb) => this.#rulesFor(verb, resource))
+      .flatMap(({ resourceNames = [] }) => resourceNames);
   }
 
-  /** Calls `reconcile` for each new or changed object, and again if a request may pass later. `widest`: all namespaces, or else its own. */
+  /**
+   * Calls `reconcile` for each new or changed object, and again if a request may pass later.
+   * `widest`: all namespaces, or else its own.
+   */
   *watch<T extends ApiObject>(
     ref: ResourceRef<T>,
     reconcile: (object: T) => Task<void>,
@@ -89,7 +115,12 @@ export class Access {
     const { host, client } = this;
     const isEverywhere = scope !== 'namespace' && (yield* this.#mayListAll(ref));
     if (!isEverywhere && scope === 'cluster') return;
-    const informer = startInformer(host, client, ref, isEverywhere ? {} : { namespace: this.namespace });
+    const informer = startInformer(
+      host,
+      client,
+      ref,
+      isEverywhere ? {} : { namespace: this.namespace },
+    );
     const keys = host.tasks.mailbox<string>();
     informer.onChange(({ object }) => keys.put(keyOf(object)));
     const retry = function* (key: string): Task<void> {
@@ -102,7 +133,8 @@ export class Access {
         if (object !== undefined) yield* reconcile(object);
       } catch (error) {
         if (!isRequestError(error)) throw error;
-        if (isApiError(error) && [400, 422].includes(error.code)) this.log(`gave up on ${ref.resource} ${key}: ${error.message}`);
+        if (isApiError(error) && [400, 422].includes(error.code))
+          this.log(`gave up on ${ref.resource} ${key}: ${error.message}`);
         else if (!isForbidden(error)) host.tasks.spawn('retry', retry(key));
       }
     }
@@ -120,7 +152,11 @@ export class Access {
   }
 
   /** As `watch`, for objects without a namespace that it may only get by their names. */
-  *poll<T extends ApiObject>(ref: ResourceRef, names: readonly string[], reconcile: (object: T) => Task<void>): Task<void> {
+  *poll<T extends ApiObject>(
+    ref: ResourceRef,
+    names: readonly string[],
+    reconcile: (object: T) => Task<void>,
+  ): Task<void> {
     for (let pauseMs = 1000; ; pauseMs = Math.min(pauseMs * 2, pollMs)) {
       for (const name of names) {
         const object = yield* ignoring(isRequestError, this.client.get<T>(ref, '', name));

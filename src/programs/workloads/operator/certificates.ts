@@ -1,25 +1,48 @@
-// The certificates of stand-ins. All share one authority, so one pod can serve a webhook while another writes its caBundle.
+// The certificates of stand-ins. All share one authority, so one pod can serve a webhook while
+// another writes its caBundle.
 import type { Host } from '#kernel/host.ts';
-import { coversName, decodeCertificates, decodePrivateKey, digest, issueCertificate, publicKeyOf } from '#wire/tls-handshake.ts';
+import {
+  coversName,
+  decodeCertificates,
+  decodePrivateKey,
+  digest,
+  issueCertificate,
+  publicKeyOf,
+} from '#wire/tls-handshake.ts';
 import type { KeyPair, TlsIdentity } from '#wire/tls.ts';
 
 /** From 1970 until 2100. */
 const validity = { notBeforeMs: 0, notAfterMs: 4_102_444_800_000 };
-const keysFrom = (text: string) => ({ hex: (length: number) => digest(`${length} ${text}`).slice(0, length) });
+const keysFrom = (text: string) => ({
+  hex: (length: number) => digest(`${length} ${text}`).slice(0, length),
+});
 
-export const authority = issueCertificate(keysFrom('stand-in'), { commonName: 'terrarium-stand-in-ca', isCa: true, ...validity });
+export const authority = issueCertificate(keysFrom('stand-in'), {
+  commonName: 'terrarium-stand-in-ca',
+  isCa: true,
+  ...validity,
+});
 
 export function issueFor(dnsNames: readonly string[]): KeyPair {
-  return issueCertificate(keysFrom(dnsNames.join()), { commonName: dnsNames[0] ?? 'stand-in', dnsNames, ...validity }, authority);
+  return issueCertificate(
+    keysFrom(dnsNames.join()),
+    { commonName: dnsNames[0] ?? 'stand-in', dnsNames, ...validity },
+    authority,
+  );
 }
 
 /** The certificates on the container's volumes whose keys lie on the same volume. */
 export function findMountedKeyPairs({ disk }: Pick<Host, 'disk'>): readonly KeyPair[] {
-  const folders = disk.mountPoints.filter((path) => !/^\/($|(host|rootfs|proc|sys|dev|var\/lib|var\/log)\b)/.test(path));
+  const folders = disk.mountPoints.filter(
+    (path) => !/^\/($|(host|rootfs|proc|sys|dev|var\/lib|var\/log)\b)/.test(path),
+  );
   return folders.flatMap((folder) => {
     const texts = disk
       .list(folder)
-      .filter((path) => /^\/[^/]*(crt|cert|key|pem)[^/]*$/i.test(path.slice(folder.length)) && disk.mayRead(path))
+      .filter(
+        (path) =>
+          /^\/[^/]*(crt|cert|key|pem)[^/]*$/i.test(path.slice(folder.length)) && disk.mayRead(path),
+      )
       .map((path) => disk.readText(path) ?? '');
     const certificates = texts.flatMap(decodeCertificates);
     return texts.flatMap((text) => {
@@ -32,10 +55,14 @@ export function findMountedKeyPairs({ disk }: Pick<Host, 'disk'>): readonly KeyP
   });
 }
 
-/** A stand-in shows the mounted certificate for the name that a client asks for. Without one, it issues its own. */
+/**
+ * A stand-in shows the mounted certificate for the name that a client asks for. Without one, it
+ * issues its own.
+ */
 export function standInIdentity(host: Pick<Host, 'disk' | 'hostname'>): TlsIdentity {
   return {
     ownFor: (name) =>
-      findMountedKeyPairs(host).find(({ certificate }) => coversName(certificate, name)) ?? issueFor([name || host.hostname]),
+      findMountedKeyPairs(host).find(({ certificate }) => coversName(certificate, name)) ??
+      issueFor([name || host.hostname]),
   };
 }

@@ -1,4 +1,5 @@
-// Facts about famous operators that their manifests do not state. Stand-ins play these images, and read here what the others rely on.
+// Facts about famous operators that their manifests do not state. Stand-ins play these images, and
+// read here what the others rely on.
 import type { Placeholder } from './placeholders.ts';
 
 export interface KnownOperator {
@@ -6,20 +7,37 @@ export interface KnownOperator {
   readonly creates?: readonly Placeholder[];
   /** Objects that it creates in every namespace. */
   readonly spreads?: readonly Placeholder[];
-  /** Its webhook gives containers with the image `placeholder` the image `name`, from its own repository and with its own tag. */
+  /**
+   * Its webhook gives containers with the image `placeholder` the image `name`, from its own
+   * repository and with its own tag.
+   */
   readonly fillsImage?: { readonly placeholder: string; readonly name: string };
-  /** It writes the caBundle of objects with one of these annotations, whichever namespace their Service is in. */
+  /**
+   * It writes the caBundle of objects with one of these annotations, whichever namespace their
+   * Service is in.
+   */
   readonly injectsFor?: readonly string[];
   /** Its webhook configurations by resource, where it may not list them. */
   readonly configurations?: Readonly<Record<string, readonly string[]>>;
-  /** The resource whose objects ask it for a certificate, by `spec.secretName` and `spec.dnsNames`. */
+  /**
+   * The resource whose objects ask it for a certificate, by `spec.secretName` and `spec.dnsNames`.
+   */
   readonly issues?: string;
 }
 
-/** Each pattern is matched with the image's last name and the arguments, e.g. `argocd admin redis-initial-password`. */
+/**
+ * Each pattern is matched with the image's last name and the arguments, e.g.
+ * `argocd admin redis-initial-password`.
+ */
 const operators: readonly (readonly [RegExp, KnownOperator])[] = [
-  [/^argocd .*redis-initial-password/, { creates: [{ kind: 'Secret', name: 'argocd-redis', keys: ['auth'] }] }],
-  [/^cert-manager-cainjector /, { injectsFor: ['cert-manager.io/inject-ca-from', 'cert-manager.io/inject-ca-from-secret'] }],
+  [
+    /^argocd .*redis-initial-password/,
+    { creates: [{ kind: 'Secret', name: 'argocd-redis', keys: ['auth'] }] },
+  ],
+  [
+    /^cert-manager-cainjector /,
+    { injectsFor: ['cert-manager.io/inject-ca-from', 'cert-manager.io/inject-ca-from-secret'] },
+  ],
   [/^cert-manager-controller /, { issues: 'certificates.cert-manager.io' }],
   [
     /^cloudnative-pg /,

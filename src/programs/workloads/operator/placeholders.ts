@@ -1,4 +1,5 @@
-// Creates the Secrets and ConfigMaps that an operator would create at its start, with made-up contents, so that its other pods can start.
+// Creates the Secrets and ConfigMaps that an operator would create at its start, with made-up
+// contents, so that its other pods can start.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -31,23 +32,38 @@ export function* createPlaceholder(
   if (!access.may('create', ref)) return false;
   const own = issueFor(dnsNames ?? [`*.${namespace}.svc`]);
   const valueOf = (key: string): string => {
-    if (/^(ca|root)\b.*(crt|cert|pem)|^ca$/i.test(key)) return encodeCertificate(authority.certificate);
+    if (/^(ca|root)\b.*(crt|cert|pem)|^ca$/i.test(key))
+      return encodeCertificate(authority.certificate);
     if (/\.key$|key\.pem$/.test(key)) return encodePrivateKey(own.privateKey);
-    return /\.(crt|pem)$/.test(key) ? encodeCertificate(own.certificate) : access.host.random.hex(16);
+    return /\.(crt|pem)$/.test(key)
+      ? encodeCertificate(own.certificate)
+      : access.host.random.hex(16);
   };
-  const data = Object.fromEntries(keys.map((key) => [key, kind === 'Secret' ? encodeBase64(valueOf(key)) : valueOf(key)]));
-  const annotations = { 'kubernetes.io/description': `A placeholder. The stand-in in pod ${access.host.hostname} made up its contents.` };
+  const data = Object.fromEntries(
+    keys.map((key) => [key, kind === 'Secret' ? encodeBase64(valueOf(key)) : valueOf(key)]),
+  );
+  const annotations = {
+    'kubernetes.io/description': `A placeholder. The stand-in in pod ${access.host.hostname} made up its contents.`,
+  };
   const object = { apiVersion: 'v1', kind, metadata: { name, namespace, annotations }, data };
   const typed = keys === tlsKeys ? { ...object, type: 'kubernetes.io/tls' } : object;
-  const created = yield* ignoring(isAlreadyExists, access.client.create<ApiObject>(ref, namespace, typed));
-  if (created !== undefined) access.log(`created ${kind} ${namespace}/${name} with made-up contents`);
+  const created = yield* ignoring(
+    isAlreadyExists,
+    access.client.create<ApiObject>(ref, namespace, typed),
+  );
+  if (created !== undefined)
+    access.log(`created ${kind} ${namespace}/${name} with made-up contents`);
   return created !== undefined;
 }
 
 /** Creates the objects in every namespace, also in later ones. */
-export function spreadPlaceholders(access: Access, placeholders: readonly Placeholder[]): Task<void> {
+export function spreadPlaceholders(
+  access: Access,
+  placeholders: readonly Placeholder[],
+): Task<void> {
   function* supply({ metadata }: ApiObject): Task<void> {
-    if (metadata.deletionTimestamp === undefined) for (const each of placeholders) yield* createPlaceholder(access, metadata.name, each);
+    if (metadata.deletionTimestamp === undefined)
+      for (const each of placeholders) yield* createPlaceholder(access, metadata.name, each);
   }
   return access.watch(refs.namespaces, supply, 'cluster');
 }
@@ -55,29 +71,43 @@ export function spreadPlaceholders(access: Access, placeholders: readonly Placeh
 /** `--secret x`, `--cert-secret-name=x`: the Secrets for certificates that flags name. */
 export function findSecretsInFlags(args: readonly string[]): readonly Placeholder[] {
   return args.flatMap((arg, at) => {
-    const match = /^--?(?:[\w-]*(?:cert|tls|webhook|ca)s?[-_]?)?secret(?:[-_]?name)?(?:=(.*))?$/i.exec(arg);
+    const match =
+      /^--?(?:[\w-]*(?:cert|tls|webhook|ca)s?[-_]?)?secret(?:[-_]?name)?(?:=(.*))?$/i.exec(arg);
     const name = match === null ? '' : (match[1] ?? args[at + 1] ?? '');
     return /^[a-z0-9][a-z0-9.-]*$/.test(name) ? [{ kind: 'Secret', name } as const] : [];
   });
 }
 
-/** The Secrets that a pod must mount and that hold certificates, judging by their names. Passwords are for the user to supply. */
+/**
+ * The Secrets that a pod must mount and that hold certificates, judging by their names. Passwords
+ * are for the user to supply.
+ */
 function findCertificateSecrets({ spec }: Pod): readonly Placeholder[] {
   return (spec.volumes ?? []).flatMap(({ name: volume, secret }) => {
     const name = secret?.secretName;
-    if (name === undefined || secret?.optional === true || !/cert|tls|webhook/.test(`${volume} ${name}`)) return [];
+    if (
+      name === undefined ||
+      secret?.optional === true ||
+      !/cert|tls|webhook/.test(`${volume} ${name}`)
+    )
+      return [];
     const keys = secret?.items?.map(({ key }) => key);
     return [keys === undefined ? { kind: 'Secret', name } : { kind: 'Secret', name, keys }];
   });
 }
 
-/** An operator that keeps its webhooks' bundles also supplies the certificates that pods of its namespace wait for. */
+/**
+ * An operator that keeps its webhooks' bundles also supplies the certificates that pods of its
+ * namespace wait for.
+ */
 export function supplyWaitingPods(access: Access): Task<void> {
   const { host, client, namespace } = access;
   const seen = new Set<string>();
   function* supply(name: string): Task<void> {
     yield* host.clock.sleep(patienceMs);
-    const { items } = yield* client.list<Pod>(refs.pods, namespace, { query: { fieldSelector: 'status.phase=Pending' } });
+    const { items } = yield* client.list<Pod>(refs.pods, namespace, {
+      query: { fieldSelector: 'status.phase=Pending' },
+    });
     const pod = items.find(({ metadata }) => metadata.name === name);
     if (pod === undefined) return;
     for (const secret of findCertificateSecrets(pod))
@@ -90,7 +120,9 @@ export function supplyWaitingPods(access: Access): Task<void> {
   function* notice(pod: Pod): Task<void> {
     const { name, uid = '' } = pod.metadata;
     const isWaiting =
-      pod.status?.phase === 'Pending' && pod.spec.serviceAccountName !== 'default' && findCertificateSecrets(pod).length > 0;
+      pod.status?.phase === 'Pending' &&
+      pod.spec.serviceAccountName !== 'default' &&
+      findCertificateSecrets(pod).length > 0;
     if (!isWaiting) return void seen.delete(uid);
     if (!seen.has(uid)) host.tasks.spawn('supply', ignoring(isRequestError, supply(name)));
     seen.add(uid);

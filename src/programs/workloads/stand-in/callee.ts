@@ -1,4 +1,5 @@
-// A server that a stand-in calls. It is asked for a page; if it speaks no HTTP, like a database, a connection is enough.
+// A server that a stand-in calls. It is asked for a page; if it speaks no HTTP, like a database, a
+// connection is enough.
 import type { Host } from '#kernel/host.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Task } from '#kernel/task.ts';
@@ -7,7 +8,10 @@ import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { HttpClient } from '#wire/http-client.ts';
 
 const timeoutMs = 3000;
-/** Calls share an address and a connection for this long. Then a new connection finds other replicas, and obeys new policies. */
+/**
+ * Calls share an address and a connection for this long. Then a new connection finds other
+ * replicas, and obeys new policies.
+ */
 const reuseMs = 1000;
 const connected: HttpResponse = { status: 200, headers: {} };
 
@@ -50,16 +54,24 @@ export class Callee {
   }
 
   *#ask(client: HttpClient, headers: HttpRequest['headers']): Task<HttpResponse> {
-    const request = client.call({ method: 'GET', path: '/', query: [], headers: { ...headers, host: this.host } });
+    const request = client.call({
+      method: 'GET',
+      path: '/',
+      query: [],
+      headers: { ...headers, host: this.host },
+    });
     if (client.connected) return yield* request;
     // A client dials for one request at a time, so the others need a deadline of their own.
     const response = yield* this.#process.tasks.timeout(timeoutMs + 1, request);
-    if (response === undefined) throw new NetworkError('ETIMEDOUT', `dial tcp ${this.host}:${this.port}: i/o timeout`);
+    if (response === undefined)
+      throw new NetworkError('ETIMEDOUT', `dial tcp ${this.host}:${this.port}: i/o timeout`);
     return response;
   }
 
   #freshLink(): Link | undefined {
-    return this.#link !== undefined && this.#link.untilMs > this.#process.clock.nowMs() ? this.#link : undefined;
+    return this.#link !== undefined && this.#link.untilMs > this.#process.clock.nowMs()
+      ? this.#link
+      : undefined;
   }
 
   *#renewLink(): Task<Link> {
@@ -68,7 +80,11 @@ export class Callee {
     const renewed = this.#freshLink();
     if (renewed !== undefined) return renewed;
     const address = `${addresses[random.below(addresses.length)]}:${this.port}`;
-    const client = new HttpClient(this.#process, address, { family: 'data', timeoutMs, dialTimeoutMs: timeoutMs });
+    const client = new HttpClient(this.#process, address, {
+      family: 'data',
+      timeoutMs,
+      dialTimeoutMs: timeoutMs,
+    });
     this.#link = { address, client, untilMs: clock.nowMs() + reuseMs };
     tasks.spawn('close link', this.#closeAfterLastCall(client));
     return this.#link;

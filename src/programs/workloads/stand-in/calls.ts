@@ -8,9 +8,17 @@ import type { Task } from '#kernel/task.ts';
 import { type ExpectedProgram, servicesFile } from '#wire/cri.ts';
 import { findServerError, isUnreachable, traceCall } from '../traced-call.ts';
 import { Callee } from './callee.ts';
-import { decideDeclaredTargets, decideGuessedTargets, findOwnServices, type Target } from './targets.ts';
+import {
+  decideDeclaredTargets,
+  decideGuessedTargets,
+  findOwnServices,
+  type Target,
+} from './targets.ts';
 
-/** Requests and responses between stand-ins list here the Services (`name.namespace`) and pods (`@address`) that a visit has reached. */
+/**
+ * Requests and responses between stand-ins list here the Services (`name.namespace`) and pods
+ * (`@address`) that a visit has reached.
+ */
 export const reachedHeader = 'terrarium-reached';
 
 const noServices: readonly Service[] = [];
@@ -29,13 +37,27 @@ export class Calls {
   readonly #expected: ExpectedProgram | undefined;
   readonly #declared: readonly DeclaredCall[] | undefined;
   readonly #callees = new Map<string, Callee>();
-  #plan: { readonly services: readonly Service[]; readonly own: readonly string[]; readonly targets: readonly Target[] } | undefined;
+  #plan:
+    | {
+        readonly services: readonly Service[];
+        readonly own: readonly string[];
+        readonly targets: readonly Target[];
+      }
+    | undefined;
 
-  constructor(host: Host, args: readonly string[], expected: ExpectedProgram | undefined, declared: readonly DeclaredCall[] | undefined) {
+  constructor(
+    host: Host,
+    args: readonly string[],
+    expected: ExpectedProgram | undefined,
+    declared: readonly DeclaredCall[] | undefined,
+  ) {
     this.#host = host;
     this.#expected = expected;
     this.#declared = declared;
-    this.named = declared === undefined ? findNamedHosts(readSettings(host, args, expected?.configMapPaths ?? [])) : [];
+    this.named =
+      declared === undefined
+        ? findNamedHosts(readSettings(host, args, expected?.configMapPaths ?? []))
+        : [];
   }
 
   /** Makes the calls, one after another. `reachedBefore` is the request's `reachedHeader`. */
@@ -46,7 +68,8 @@ export class Calls {
     if (reached.has(self)) return { reached: reachedBefore, failures: [] };
     const { own, targets } = this.#currentPlan();
     for (const each of [self, ...own]) reached.add(each);
-    // All are claimed before the first call, so the caller nearest to the visitor gets each Service.
+    // All are claimed before the first call, so the caller nearest to the visitor gets each
+    // Service.
     const claimed = targets.filter(({ service }) => {
       const isDue = this.#declared !== undefined || !reached.has(service);
       reached.add(service);
@@ -60,7 +83,12 @@ export class Calls {
       trace.follow(request);
       let problem: string | undefined;
       try {
-        const response = yield* traceCall(this.#host, target, this.#calleeOf(target).call({ [reachedHeader]: header }), findServerError);
+        const response = yield* traceCall(
+          this.#host,
+          target,
+          this.#calleeOf(target).call({ [reachedHeader]: header }),
+          findServerError,
+        );
         header = response.headers[reachedHeader] ?? header;
         problem = findServerError(response);
       } catch (error) {
@@ -76,11 +104,18 @@ export class Calls {
   }
 
   #currentPlan() {
-    const services = (this.#host.disk.read(servicesFile) as readonly Service[] | undefined) ?? noServices;
+    const services =
+      (this.#host.disk.read(servicesFile) as readonly Service[] | undefined) ?? noServices;
     if (this.#plan?.services === services) return this.#plan;
-    const surroundings = { namespace: this.#expected?.namespace ?? 'default', labels: this.#expected?.labels, services };
+    const surroundings = {
+      namespace: this.#expected?.namespace ?? 'default',
+      labels: this.#expected?.labels,
+      services,
+    };
     const targets =
-      this.#declared === undefined ? decideGuessedTargets(this.named, surroundings) : decideDeclaredTargets(this.#declared, surroundings);
+      this.#declared === undefined
+        ? decideGuessedTargets(this.named, surroundings)
+        : decideDeclaredTargets(this.#declared, surroundings);
     this.#plan = { services, own: findOwnServices(surroundings), targets };
     return this.#plan;
   }
@@ -93,9 +128,17 @@ export class Calls {
   }
 }
 
-function readSettings({ env, disk }: Host, args: readonly string[], configMapPaths: readonly string[]): readonly Setting[] {
-  const variables = Object.entries(env).filter(([key]) => key !== 'HOSTNAME' && !key.startsWith(ownPrefix));
-  const files = configMapPaths.flatMap((path) => [path, ...disk.list(path)]).filter((path) => disk.mayRead(path));
+function readSettings(
+  { env, disk }: Host,
+  args: readonly string[],
+  configMapPaths: readonly string[],
+): readonly Setting[] {
+  const variables = Object.entries(env).filter(
+    ([key]) => key !== 'HOSTNAME' && !key.startsWith(ownPrefix),
+  );
+  const files = configMapPaths
+    .flatMap((path) => [path, ...disk.list(path)])
+    .filter((path) => disk.mayRead(path));
   return [
     ...variables.map(([key, value]) => ({ key, value })),
     { key: '', value: args.join(' ') },

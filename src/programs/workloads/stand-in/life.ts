@@ -13,7 +13,10 @@ export function* sleep({ clock, tasks }: Host, durationMs: number): Task<void> {
   else if (durationMs > 0) yield* clock.sleep(durationMs);
 }
 
-export function useResources(host: Host, { cpu = 0, memory = defaultMemoryBytes }: StandInBehaviour): void {
+export function useResources(
+  host: Host,
+  { cpu = 0, memory = defaultMemoryBytes }: StandInBehaviour,
+): void {
   host.usage.memoryBytes = memory;
   if (cpu > 0) host.tasks.spawn('idle', burn(host, cpu));
 }
@@ -44,15 +47,24 @@ export class Processor {
     const [quota, period] = (disk.readText('/sys/fs/cgroup/cpu.max') ?? 'max').split(' ');
     const waitMs = Math.max(0, this.#busyUntilMs - clock.nowMs());
     if (waitMs > longestQueueMs) return false;
-    if (quota !== 'max') this.#busyUntilMs = clock.nowMs() + waitMs + (workMs * Number(period)) / Number(quota);
+    if (quota !== 'max')
+      this.#busyUntilMs = clock.nowMs() + waitMs + (workMs * Number(period)) / Number(quota);
     usage.cpuMs += workMs;
     yield* clock.sleep(waitMs + workMs);
     return true;
   }
 }
 
-/** Waits for SIGTERM and for as long afterwards as the pod says. Then sets `stopping`, and returns when the process should exit. */
-export function* awaitStop(host: Host, terminate: Latch, behaviour: StandInBehaviour, stopping?: Latch): Task<void> {
+/**
+ * Waits for SIGTERM and for as long afterwards as the pod says. Then sets `stopping`, and returns
+ * when the process should exit.
+ */
+export function* awaitStop(
+  host: Host,
+  terminate: Latch,
+  behaviour: StandInBehaviour,
+  stopping?: Latch,
+): Task<void> {
   yield* terminate.wait();
   yield* sleep(host, behaviour['stops-after-sigterm'] ?? 0);
   stopping?.set();

@@ -1,6 +1,11 @@
-// Replaces a program of an unknown image. It does what the pod's annotations say, and otherwise follows the pod's spec: a server on the
-// declared ports, or a task that ends. See docs/stand-ins.md.
-import { parseStandInAnnotations, type StandInBehaviour, standInPrefix } from '#api/core/stand-in-annotations.ts';
+// Replaces a program of an unknown image. It does what the pod's annotations say, and otherwise
+// follows the pod's spec: a server on the declared ports, or a task that ends. See
+// docs/stand-ins.md.
+import {
+  parseStandInAnnotations,
+  type StandInBehaviour,
+  standInPrefix,
+} from '#api/core/stand-in-annotations.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { resolve } from '#wire/dns-resolver.ts';
@@ -48,7 +53,10 @@ export const standIn: Program = {
     const what = name === standInName ? 'its program' : host.argv0;
     if (facts.servers?.includes(name) !== true) return yield* work(host, args, facts, what, {});
     const told = facts.expected?.told;
-    const { behaviour, problems } = parseStandInAnnotations(told?.annotations, told?.container ?? { name: '' });
+    const { behaviour, problems } = parseStandInAnnotations(
+      told?.annotations,
+      told?.container ?? { name: '' },
+    );
     for (const problem of problems) host.output.error(`stand-in: ${problem}\n`);
     if (problems.length > 0) return 2;
     useResources(host, behaviour);
@@ -61,24 +69,47 @@ export const standIn: Program = {
 /** How long a program runs that is known to end, but not when. */
 const drawWorkMs = ({ random }: Host): number => 1000 + random.below(2000);
 
-function* serve(host: Host, args: readonly string[], facts: ImageFacts, what: string, behaviour: StandInBehaviour): Task<number> {
+function* serve(
+  host: Host,
+  args: readonly string[],
+  facts: ImageFacts,
+  what: string,
+  behaviour: StandInBehaviour,
+): Task<number> {
   const tls = standInIdentity(host);
   const ports = findPorts(host, args, facts).map((each) => ({ ...each, tls }));
   const calls = new Calls(host, args, facts.expected, behaviour.calls);
   const processor = new Processor(host);
-  const where = ports.length === 0 ? 'it listens nowhere' : `it listens on ${ports.map(({ port }) => port).join(', ')}`;
-  host.output.write(`${introduce(facts, what)}: ${where}\n${describeAssumptions(behaviour, calls)}`);
+  const where =
+    ports.length === 0
+      ? 'it listens nowhere'
+      : `it listens on ${ports.map(({ port }) => port).join(', ')}`;
+  host.output.write(
+    `${introduce(facts, what)}: ${where}\n${describeAssumptions(behaviour, calls)}`,
+  );
   if (facts.isStandIn === true) host.tasks.spawn('operator', playOperator(host, facts.image, args));
   const terminate = host.signals.catchTerminate();
   const stopping = host.tasks.latch();
 
   function answer(request: HttpRequest): HttpResponse | Task<HttpResponse> {
     if (behaviour['deep-checks']?.includes(request.path) === true) return answerDeepCheck(calls);
-    return answerCluster(facts.image, args, request) ?? answerVisitor(host, facts.image, behaviour, { calls, processor }, request);
+    return (
+      answerCluster(facts.image, args, request) ??
+      answerVisitor(host, facts.image, behaviour, { calls, processor }, request)
+    );
   }
-  function log({ method, path, headers, body }: HttpRequest, { status, body: answered }: HttpResponse): void {
-    const change = (answered as Review | undefined)?.response?.patch === undefined ? ' or a change' : ', with its image filled in';
-    const note = (body as Review | undefined)?.kind === 'AdmissionReview' ? `: allowed without a check${change}` : '';
+  function log(
+    { method, path, headers, body }: HttpRequest,
+    { status, body: answered }: HttpResponse,
+  ): void {
+    const change =
+      (answered as Review | undefined)?.response?.patch === undefined
+        ? ' or a change'
+        : ', with its image filled in';
+    const note =
+      (body as Review | undefined)?.kind === 'AdmissionReview'
+        ? `: allowed without a check${change}`
+        : '';
     if (path !== grpcHealth && !isProbe(headers) && !isAggregator(headers))
       host.output.write(`stand-in: ${method} ${path} ${status}${note}\n`);
   }
@@ -96,23 +127,33 @@ function* serve(host: Host, args: readonly string[], facts: ImageFacts, what: st
     host.output.write(`stand-in: it exits with ${code}, as its annotations say\n`);
     return code;
   }
-  const endsAfterMs = behaviour['ends-after'] ?? (behaviour['exit-code'] === undefined ? Infinity : drawWorkMs(host));
+  const endsAfterMs =
+    behaviour['ends-after'] ?? (behaviour['exit-code'] === undefined ? Infinity : drawWorkMs(host));
   return (yield* host.tasks.race(listenUntilStopped(), end(endsAfterMs))).value;
 }
 
 function describeAssumptions(behaviour: StandInBehaviour, { named }: Calls): string {
-  const hosts = named.map(({ name, namespace }) => (namespace === undefined ? name : `${name}.${namespace}`));
+  const hosts = named.map(({ name, namespace }) =>
+    namespace === undefined ? name : `${name}.${namespace}`,
+  );
   const assumed = [
     behaviour['listens-after'] === undefined && 'it starts at once',
-    behaviour['ends-after'] === undefined && behaviour['exit-code'] === undefined && 'it runs until it is stopped',
+    behaviour['ends-after'] === undefined &&
+      behaviour['exit-code'] === undefined &&
+      'it runs until it is stopped',
     hosts.length > 0 && `each request calls those of these that are Services: ${hosts.join(', ')}`,
-    (behaviour.calls ?? hosts).length > 0 && behaviour['on-failed-call'] === undefined && 'a failed call fails the request',
+    (behaviour.calls ?? hosts).length > 0 &&
+      behaviour['on-failed-call'] === undefined &&
+      'a failed call fails the request',
   ].filter((each) => each !== false);
-  return assumed.length === 0 ? '' : `stand-in: assumed, unless annotations ${standInPrefix}* say otherwise: ${assumed.join('; ')}\n`;
+  return assumed.length === 0
+    ? ''
+    : `stand-in: assumed, unless annotations ${standInPrefix}* say otherwise: ${assumed.join('; ')}\n`;
 }
 
 function introduce({ image, isStandIn }: ImageFacts, what: string): string {
-  const why = isStandIn === true ? `nobody knows ${image} here` : 'this simulation cannot run your own code';
+  const why =
+    isStandIn === true ? `nobody knows ${image} here` : 'this simulation cannot run your own code';
   return `stand-in: ${why}, so Terrarium plays ${what}`;
 }
 
@@ -121,49 +162,96 @@ function findPorts(host: Host, args: readonly string[], facts: ImageFacts): read
   for (const each of facts.expected?.ports ?? []) ports.set(each.port, each);
   for (const each of findAddressesInFlags(args, host.env))
     ports.set(each.port, { ...each, ...(ports.get(each.port) ?? { isOptional: true }) });
-  const usualPorts = facts.exposedPorts ?? portsByName.get(facts.image.replace(/^.*\/|[:@][^/]*$/g, '')) ?? webPorts;
-  if (ports.size === 0 && facts.expected?.isAlone === true) for (const port of usualPorts) ports.set(port, { port, isOptional: true });
-  for (const port of facts.expected?.servicePorts ?? []) if (!ports.has(port)) ports.set(port, { port, isOptional: true });
+  const usualPorts =
+    facts.exposedPorts ?? portsByName.get(facts.image.replace(/^.*\/|[:@][^/]*$/g, '')) ?? webPorts;
+  if (ports.size === 0 && facts.expected?.isAlone === true)
+    for (const port of usualPorts) ports.set(port, { port, isOptional: true });
+  for (const port of facts.expected?.servicePorts ?? [])
+    if (!ports.has(port)) ports.set(port, { port, isOptional: true });
   return [...ports.values()];
 }
 
-const isProbe = (headers: HttpRequest['headers']): boolean => headers['user-agent']?.startsWith('kube-probe/') === true;
-const isAggregator = (headers: HttpRequest['headers']): boolean => /^system:(kube-)?aggregator$/.test(headers['x-remote-user'] ?? '');
+const isProbe = (headers: HttpRequest['headers']): boolean =>
+  headers['user-agent']?.startsWith('kube-probe/') === true;
+const isAggregator = (headers: HttpRequest['headers']): boolean =>
+  /^system:(kube-)?aggregator$/.test(headers['x-remote-user'] ?? '');
 
-/** An aggregated API without resources: it is available, so discovery and the deletion of namespaces go on. */
+/**
+ * An aggregated API without resources: it is available, so discovery and the deletion of namespaces
+ * go on.
+ */
 function answerAsApiServer(path: string): HttpResponse {
   const groupVersion = /^\/apis\/([^/]+\/[^/]+)\/?$/.exec(path)?.[1];
   const headers = { 'content-type': 'application/json' };
   if (groupVersion !== undefined)
-    return { status: 200, headers, body: { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources: [] } };
+    return {
+      status: 200,
+      headers,
+      body: { kind: 'APIResourceList', apiVersion: 'v1', groupVersion, resources: [] },
+    };
   const message = 'the server could not find the requested resource: a stand-in serves this API';
   return {
     status: 404,
     headers,
-    body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason: 'NotFound', code: 404 },
+    body: {
+      kind: 'Status',
+      apiVersion: 'v1',
+      metadata: {},
+      status: 'Failure',
+      message,
+      reason: 'NotFound',
+      code: 404,
+    },
   };
 }
 
-const json = (body: unknown): HttpResponse => ({ status: 200, headers: { 'content-type': 'application/json' }, body });
-const text = (status: number, body: string): HttpResponse => ({ status, headers: { 'content-type': 'text/plain' }, body });
+const json = (body: unknown): HttpResponse => ({
+  status: 200,
+  headers: { 'content-type': 'application/json' },
+  body,
+});
+const text = (status: number, body: string): HttpResponse => ({
+  status,
+  headers: { 'content-type': 'text/plain' },
+  body,
+});
 
 /** Health checks pass, and webhooks allow and convert. Undefined for a visitor's request. */
-function answerCluster(image: string, args: readonly string[], { path, headers, body }: HttpRequest): HttpResponse | undefined {
-  if (path === grpcHealth) return { status: 200, headers: { 'content-type': 'application/grpc' }, body: { status: 'SERVING' } };
+function answerCluster(
+  image: string,
+  args: readonly string[],
+  { path, headers, body }: HttpRequest,
+): HttpResponse | undefined {
+  if (path === grpcHealth)
+    return {
+      status: 200,
+      headers: { 'content-type': 'application/grpc' },
+      body: { status: 'SERVING' },
+    };
   const review = body as Review | undefined;
   if (review?.kind === 'AdmissionReview')
     return json({
       ...review,
       request: undefined,
-      response: { uid: review.request?.uid, allowed: true, ...decidePatch(image, args, review.request?.object) },
+      response: {
+        uid: review.request?.uid,
+        allowed: true,
+        ...decidePatch(image, args, review.request?.object),
+      },
     });
   if (review?.kind === 'ConversionReview') {
     const { uid, desiredAPIVersion: apiVersion, objects = [] } = review.request ?? {};
     const convertedObjects = objects.map((object) => ({ ...object, apiVersion }));
-    return json({ ...review, request: undefined, response: { uid, convertedObjects, result: { status: 'Success' } } });
+    return json({
+      ...review,
+      request: undefined,
+      response: { uid, convertedObjects, result: { status: 'Success' } },
+    });
   }
   if (headers['x-remote-user'] !== undefined) return answerAsApiServer(path);
-  const isHealthCheck = isProbe(headers) || /^\/(-\/)?_?(health|healthz|livez|readyz|ready|live|ping|status)\b/.test(path);
+  const isHealthCheck =
+    isProbe(headers) ||
+    /^\/(-\/)?_?(health|healthz|livez|readyz|ready|live|ping|status)\b/.test(path);
   return isHealthCheck ? text(200, 'ok\n') : undefined;
 }
 
@@ -184,15 +272,23 @@ function* answerVisitor(
   const { method, path, headers } = request;
   const { fails = 0, 'cpu-per-request': workMs = 0 } = behaviour;
   host.usage.memoryBytes += behaviour['memory-per-request'] ?? 0;
-  if (!(yield* processor.compute(workMs))) return text(503, `${host.hostname}\ntoo many requests wait for the CPU that its limit allows\n`);
-  if (fails > 0 && host.random.next() < fails) return text(500, `${host.hostname}\nthis request fails, as the annotations say\n`);
+  if (!(yield* processor.compute(workMs)))
+    return text(
+      503,
+      `${host.hostname}\ntoo many requests wait for the CPU that its limit allows\n`,
+    );
+  if (fails > 0 && host.random.next() < fails)
+    return text(500, `${host.hostname}\nthis request fails, as the annotations say\n`);
   const { reached, failures } = yield* calls.make(headers[reachedHeader]);
   for (const failure of failures) host.output.error(`stand-in: ${failure}\n`);
   let response = text(200, `${host.hostname}\na stand-in for ${image}\n`);
-  if (failures.length > 0 && behaviour['on-failed-call'] !== 'ignore') response = text(500, `${host.hostname}\n${failures.join('\n')}\n`);
+  if (failures.length > 0 && behaviour['on-failed-call'] !== 'ignore')
+    response = text(500, `${host.hostname}\n${failures.join('\n')}\n`);
   else if (headers['accept']?.startsWith('application/json'))
     response = json({ hostname: host.hostname, image, method, path, standIn: true });
-  return headers[reachedHeader] === undefined ? response : { ...response, headers: { ...response.headers, [reachedHeader]: reached } };
+  return headers[reachedHeader] === undefined
+    ? response
+    : { ...response, headers: { ...response.headers, [reachedHeader]: reached } };
 }
 
 interface Review {
@@ -207,11 +303,22 @@ interface Review {
   };
 }
 
-/** An unknown task succeeds unless its arguments name an unreachable address, which is what most such tasks check. */
-function* work(host: Host, args: readonly string[], facts: ImageFacts, what: string, behaviour: StandInBehaviour): Task<number> {
+/**
+ * An unknown task succeeds unless its arguments name an unreachable address, which is what most
+ * such tasks check.
+ */
+function* work(
+  host: Host,
+  args: readonly string[],
+  facts: ImageFacts,
+  what: string,
+  behaviour: StandInBehaviour,
+): Task<number> {
   const isMain = facts.expected?.ends === true && facts.servers?.length !== 0;
   // A probe checks a local port. A Job that names one serves its own metrics there.
-  const target = args.map(findAddress).find((each) => each !== undefined && !(isMain && /^(localhost|0\.0\.0\.0)$/.test(each.name)));
+  const target = args
+    .map(findAddress)
+    .find((each) => each !== undefined && !(isMain && /^(localhost|0\.0\.0\.0)$/.test(each.name)));
   if (target !== undefined) {
     const problem = yield* tryToReach(host, target);
     if (problem !== undefined) {
@@ -219,27 +326,42 @@ function* work(host: Host, args: readonly string[], facts: ImageFacts, what: str
       return 1;
     }
   }
-  if (facts.isTyped === true) host.output.error(`stand-in: Terrarium does not have the real ${what}, so it did nothing\n`);
+  if (facts.isTyped === true)
+    host.output.error(`stand-in: Terrarium does not have the real ${what}, so it did nothing\n`);
   if (!isMain) return 0;
   host.output.write(`${introduce(facts, what)}: it works a little\n`);
   const working = sleep(host, behaviour['ends-after'] ?? drawWorkMs(host));
   if (behaviour['stops-after-sigterm'] === undefined) yield* working;
-  else if ((yield* host.tasks.race(working, awaitStop(host, host.signals.catchTerminate(), behaviour))).index === 1) return sigtermExitCode;
+  else if (
+    (yield* host.tasks.race(working, awaitStop(host, host.signals.catchTerminate(), behaviour)))
+      .index === 1
+  )
+    return sigtermExitCode;
   if (facts.isStandIn === true) yield* createNamedSecrets(host, facts.image, args);
   const code = behaviour['exit-code'] ?? 0;
-  host.output.write(code === 0 ? 'stand-in: done\n' : `stand-in: it exits with ${code}, as its annotations say\n`);
+  host.output.write(
+    code === 0 ? 'stand-in: done\n' : `stand-in: it exits with ${code}, as its annotations say\n`,
+  );
   return code;
 }
 
 /** `localhost:9898/healthz`, `http://db:5432`, `-addr=:8080`, `--port=3306` -> where that is. */
-export function findAddress(arg: string): { readonly name: string; readonly port: number } | undefined {
+export function findAddress(
+  arg: string,
+): { readonly name: string; readonly port: number } | undefined {
   const flag = /^--?[\w-]*port=(\d{2,5})$/.exec(arg);
   if (flag !== null) return { name: 'localhost', port: Number(flag[1]) };
-  const match = /^(?:--?[\w-]+=)?(?:[a-z][a-z0-9+]*:\/\/)?(?:[^@/\s]*@)?([a-z][\w.-]*|\d+(?:\.\d+){3})?:(\d{2,5})(?:\/\S*)?$/i.exec(arg);
+  const match =
+    /^(?:--?[\w-]+=)?(?:[a-z][a-z0-9+]*:\/\/)?(?:[^@/\s]*@)?([a-z][\w.-]*|\d+(?:\.\d+){3})?:(\d{2,5})(?:\/\S*)?$/i.exec(
+      arg,
+    );
   return match === null ? undefined : { name: match[1] ?? 'localhost', port: Number(match[2]) };
 }
 
-function* tryToReach(host: Host, { name, port }: { readonly name: string; readonly port: number }): Task<string | undefined> {
+function* tryToReach(
+  host: Host,
+  { name, port }: { readonly name: string; readonly port: number },
+): Task<string | undefined> {
   try {
     const [address = ''] = yield* resolve(host, name);
     (yield* host.network.dial(`${address}:${port}`, { family: 'data', timeoutMs: 5000 })).close();

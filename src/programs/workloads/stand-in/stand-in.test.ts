@@ -1,6 +1,11 @@
-// How a stand-in reads a pod spec: listening ports, addresses to contact, and long-running programs.
+// How a stand-in reads a pod spec: listening ports, addresses to contact, and long-running
+// programs.
 import { describe, expect, it } from 'vitest';
-import { findCopiedFiles, findNamedPrograms, findServers } from '../../node/containerd/image-contents.ts';
+import {
+  findCopiedFiles,
+  findNamedPrograms,
+  findServers,
+} from '../../node/containerd/image-contents.ts';
 import { digitsOfPi, evaluateOneLiner } from '../apps/interpreters.ts';
 import { findPortsInFlags } from '#images/listening-ports.ts';
 import { findAddress } from './main.ts';
@@ -22,7 +27,11 @@ describe('a stand-in', () => {
     [['bash', '/scripts/run.sh'], ['daemon']],
   ])('%j: goes on %j', (words, expected) =>
     expect(
-      findServers(words, (path) => (path === '/scripts/run.sh' ? '#!/bin/sh\n# a comment\nprepare\nDEBUG=1 daemon -v\n' : undefined)),
+      findServers(words, (path) =>
+        path === '/scripts/run.sh'
+          ? '#!/bin/sh\n# a comment\nprepare\nDEBUG=1 daemon -v\n'
+          : undefined,
+      ),
     ).toEqual(expected),
   );
 
@@ -36,7 +45,9 @@ describe('a stand-in', () => {
       ['bash', '-c', 'state=$(nodetool status | grep UN)'],
       ['nodetool', 'grep'],
     ],
-  ])('%j names the programs %j', (words, expected) => expect(findNamedPrograms(words, () => undefined)).toEqual(expected));
+  ])('%j names the programs %j', (words, expected) =>
+    expect(findNamedPrograms(words, () => undefined)).toEqual(expected),
+  );
 
   it.each([
     [['cp', '-f', '/flannel', '/opt/cni/bin/flannel'], ['/flannel']],
@@ -50,7 +61,16 @@ describe('a stand-in', () => {
       ['-listen', ':9090', '--web.listen-address=0.0.0.0:9091'],
       [9090, 9091],
     ],
-    [['--backend-url=http://x:80', '--cache-server=tcp://cache:6379', '--redis-address=redis:6379', '-v', '2'], []],
+    [
+      [
+        '--backend-url=http://x:80',
+        '--cache-server=tcp://cache:6379',
+        '--redis-address=redis:6379',
+        '-v',
+        '2',
+      ],
+      [],
+    ],
   ])('%j listens on %j', (args, expected) => expect(findPortsInFlags(args)).toEqual(expected));
 
   it.each([
@@ -69,5 +89,6 @@ describe('interpreters', () => {
     ['print(6 * 7)', '42'],
     ['import os', undefined],
   ])('%s', (code, expected) => expect(evaluateOneLiner(code)).toBe(expected));
-  it('compute pi', () => expect(digitsOfPi(50)).toBe('3.1415926535897932384626433832795028841971693993751'));
+  it('compute pi', () =>
+    expect(digitsOfPi(50)).toBe('3.1415926535897932384626433832795028841971693993751'));
 });

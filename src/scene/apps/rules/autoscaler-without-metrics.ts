@@ -6,9 +6,18 @@ export const autoscalerWithoutMetrics: Rule = {
   level: 'broken',
   lesson: 'more-pods',
   *find(app) {
-    if (!app.catalog.knows('APIService') || app.catalog.get('APIService', '', 'v1beta1.metrics.k8s.io') !== undefined) return;
+    if (
+      !app.catalog.knows('APIService') ||
+      app.catalog.get('APIService', '', 'v1beta1.metrics.k8s.io') !== undefined
+    )
+      return;
     for (const autoscaler of app.catalog.list('HorizontalPodAutoscaler'))
       if (autoscaler.object.spec?.metrics?.some(({ type }) => type.endsWith('Resource')))
-        yield { about: autoscaler, level: 'warning', install: 'metrics', commands: [describe(autoscaler), 'kubectl top nodes'] };
+        yield {
+          about: autoscaler,
+          level: 'warning',
+          install: 'metrics',
+          commands: [describe(autoscaler), 'kubectl top nodes'],
+        };
   },
 };

@@ -13,7 +13,9 @@ export const autoscalerWithoutRequests: Rule = {
           if (resource?.target.type !== 'Utilization') continue;
           // A LimitRange or a limit gives the pod a request that its template lacks.
           const containers = livePods(workload)[0]?.object.spec?.containers ?? [];
-          const at = containers.findIndex(({ resources }) => resources?.requests?.[resource.name] === undefined);
+          const at = containers.findIndex(
+            ({ resources }) => resources?.requests?.[resource.name] === undefined,
+          );
           if (at < 0) continue;
           yield {
             about: workload,

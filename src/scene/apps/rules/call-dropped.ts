@@ -8,13 +8,23 @@ export const callDropped: Rule = {
   *find(app) {
     const told = new Set<string>();
     for (const { source, target, from, transport, direction, policies } of app.observed.drops) {
-      const [caller, callee] = [source, target].map((address) => app.workloadOf(app.podAt(address)));
+      const [caller, callee] = [source, target].map((address) =>
+        app.workloadOf(app.podAt(address)),
+      );
       const isWanted =
         caller === undefined
           ? from.process.startsWith('traffic/')
-          : app.callsOf(caller).some(({ service }) => service && callee && app.selectedBy(service).includes(callee));
+          : app
+              .callsOf(caller)
+              .some(({ service }) => service && callee && app.selectedBy(service).includes(callee));
       const policy = app.catalog.find(`NetworkPolicy/${policies[0]}`);
-      if (transport !== 'tcp' || callee === undefined || policy === undefined || !isWanted || told.has(`${caller?.ref} ${callee.ref}`))
+      if (
+        transport !== 'tcp' ||
+        callee === undefined ||
+        policy === undefined ||
+        !isWanted ||
+        told.has(`${caller?.ref} ${callee.ref}`)
+      )
         continue;
       told.add(`${caller?.ref} ${callee.ref}`);
       yield {

@@ -12,13 +12,24 @@ export const cannotStart: Rule = {
       [status.state?.waiting, recentEnd(app, status)].find((state) =>
         /^(CreateContainer|RunContainer|Start)\w*Error$/.test(state?.reason ?? ''),
       );
-    for (const { workload, pod, container, field, status } of containersWhere(app, (each) => failureOf(each) !== undefined)) {
+    for (const { workload, pod, container, field, status } of containersWhere(
+      app,
+      (each) => failureOf(each) !== undefined,
+    )) {
       const message =
         failureOf(status)
           ?.message?.replace(/^.*(?=exec: )/, '')
           .replace(/ \(pod: .*/, '') ?? '';
-      const part = (message.startsWith('exec: ') && 'command') || (message.includes('root') && 'securityContext') || 'name';
-      yield { about: workload, field: [...field, part], params: { container: container.name, message }, commands: [describe(pod)] };
+      const part =
+        (message.startsWith('exec: ') && 'command') ||
+        (message.includes('root') && 'securityContext') ||
+        'name';
+      yield {
+        about: workload,
+        field: [...field, part],
+        params: { container: container.name, message },
+        commands: [describe(pod)],
+      };
     }
   },
 };

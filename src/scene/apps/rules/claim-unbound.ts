@@ -14,8 +14,14 @@ export const claimUnbound: Rule = {
     const classes = stored.map(({ metadata }) => metadata.name);
     for (const { claim, users } of catalog.knows('StorageClass') ? waitingClaims(app) : []) {
       if (defaultClassFor(claim.object, stored) !== undefined) continue;
-      const { storageClassName: className = '', resources, accessModes = [] } = claim.object.spec ?? {};
-      const failure = catalog.warningsOf(claim).find(({ reason }) => reason === 'ProvisioningFailed')?.message;
+      const {
+        storageClassName: className = '',
+        resources,
+        accessModes = [],
+      } = claim.object.spec ?? {};
+      const failure = catalog
+        .warningsOf(claim)
+        .find(({ reason }) => reason === 'ProvisioningFailed')?.message;
       const base = {
         about: claim,
         affects: users,
@@ -24,12 +30,17 @@ export const claimUnbound: Rule = {
       };
       if (className !== '' && !classes.includes(className) && classes.length > 0)
         yield { ...base, params: { context: 'class', className, classes: classes.join(', ') } };
-      else if (classes.includes(className) && failure !== undefined) yield { ...base, params: { context: 'failed', message: failure } };
+      else if (classes.includes(className) && failure !== undefined)
+        yield { ...base, params: { context: 'failed', message: failure } };
       else if (!classes.includes(className))
         yield {
           ...base,
           field: ['spec'],
-          params: { size: resources?.requests?.['storage'] ?? '', modes: accessModes.join(', '), className: className || '""' },
+          params: {
+            size: resources?.requests?.['storage'] ?? '',
+            modes: accessModes.join(', '),
+            className: className || '""',
+          },
         };
     }
   },

@@ -23,14 +23,21 @@ export const dnsBlocked: Rule = {
     if (!enforcesPolicies(app)) return;
     const affected = new Map<Entry<NetworkPolicy>, Workload[]>();
     for (const workload of app.workloads) {
-      const limiting = policiesOf(app, workload).filter(({ object }) => object.spec?.policyTypes?.includes('Egress'));
+      const limiting = policiesOf(app, workload).filter(({ object }) =>
+        object.spec?.policyTypes?.includes('Egress'),
+      );
       const [first] = limiting;
-      if (first !== undefined && !limiting.some(({ object }) => object.spec?.egress?.some(mayReachDns)))
+      if (
+        first !== undefined &&
+        !limiting.some(({ object }) => object.spec?.egress?.some(mayReachDns))
+      )
         affected.set(first, [...(affected.get(first) ?? []), workload]);
     }
     for (const [policy, workloads] of affected) {
       // A workload that calls nobody may be meant to be cut off.
-      const callers = workloads.filter((workload) => app.callsOf(workload).some(({ service }) => service !== undefined));
+      const callers = workloads.filter((workload) =>
+        app.callsOf(workload).some(({ service }) => service !== undefined),
+      );
       yield {
         about: policy,
         level: callers.length > 0 ? 'broken' : 'warning',

@@ -8,7 +8,9 @@ export const evicted: Rule = {
   *find(app) {
     for (const workload of app.workloads) {
       const evicted = workload.pods.filter(({ object }) => object.status?.reason === 'Evicted');
-      const pod = evicted.find((each) => app.catalog.warningsOf(each).some(({ atMs }) => app.nowMs - atMs < 600_000));
+      const pod = evicted.find((each) =>
+        app.catalog.warningsOf(each).some(({ atMs }) => app.nowMs - atMs < 600_000),
+      );
       if (pod === undefined) continue;
       const message = pod.object.status?.message?.split('. ')[0]?.replace(/\.?\s*$/, '') ?? '';
       yield {

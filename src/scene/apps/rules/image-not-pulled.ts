@@ -20,12 +20,20 @@ export const imageNotPulled: Rule = {
       /Image/.test(state?.waiting?.reason ?? ''),
     )) {
       const { image = '' } = container;
-      const failure = app.catalog.warningsOf(pod).find(({ message }) => message.startsWith(`Failed to pull image "${image}"`));
+      const failure = app.catalog
+        .warningsOf(pod)
+        .find(({ message }) => message.startsWith(`Failed to pull image "${image}"`));
       const message = `${status.state?.waiting?.reason} ${failure?.message ?? status.state?.waiting?.message}`;
       const meant = findMissingImage(image)?.meant;
       const cause = causes.find(([, pattern]) => pattern.test(message))?.[0] ?? '';
-      const context = meant !== undefined && (cause === 'missing' || cause === 'denied') ? 'meant' : cause;
-      yield { about: workload, field: [...field, 'image'], params: { context, image, meant: meant ?? '' }, commands: [describe(pod)] };
+      const context =
+        meant !== undefined && (cause === 'missing' || cause === 'denied') ? 'meant' : cause;
+      yield {
+        about: workload,
+        field: [...field, 'image'],
+        params: { context, image, meant: meant ?? '' },
+        commands: [describe(pod)],
+      };
     }
   },
 };

@@ -10,15 +10,20 @@ export const ingressWithoutController: Rule = {
   *find(app) {
     const classes = app.catalog.list('IngressClass');
     const hasDefault = classes.some(
-      ({ object }) => object.metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true',
+      ({ object }) =>
+        object.metadata.annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true',
     );
     const takesAll = app.workloads.some(({ spec }) =>
-      spec.containers.some(({ args }) => args?.some((arg) => /^--watch-ingress-without-class(=true)?$/.test(arg))),
+      spec.containers.some(({ args }) =>
+        args?.some((arg) => /^--watch-ingress-without-class(=true)?$/.test(arg)),
+      ),
     );
     for (const ingress of app.catalog.knows('IngressClass') ? app.catalog.list('Ingress') : []) {
       const { metadata, spec, status } = ingress.object;
-      const isTaken = (status?.loadBalancer?.ingress ?? []).length > 0 || servesIngresses(app) || takesAll;
-      const hasClass = spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'];
+      const isTaken =
+        (status?.loadBalancer?.ingress ?? []).length > 0 || servesIngresses(app) || takesAll;
+      const hasClass =
+        spec?.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'];
       const commands = ['kubectl get ingressclass', describe(ingress)];
       if (isTaken) continue;
       if (!app.workloads.some(isRouter)) yield { about: ingress, install: 'ingress', commands };
@@ -26,7 +31,10 @@ export const ingressWithoutController: Rule = {
         yield {
           about: ingress,
           field: ['spec'],
-          params: { context: hasDefault ? 'early' : 'classless', classes: classes.map(({ name }) => name).join(', ') },
+          params: {
+            context: hasDefault ? 'early' : 'classless',
+            classes: classes.map(({ name }) => name).join(', '),
+          },
           commands,
         };
     }

@@ -9,7 +9,8 @@ export const initWaits: Rule = {
   *find(app) {
     for (const { workload, pod, container, field } of containersWhere(
       app,
-      ({ state }, { object }) => object.status?.phase === 'Pending' && app.since(state?.running?.startedAt) > 90_000,
+      ({ state }, { object }) =>
+        object.status?.phase === 'Pending' && app.since(state?.running?.startedAt) > 90_000,
     ))
       if (container.restartPolicy !== 'Always')
         yield {

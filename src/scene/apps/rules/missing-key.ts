@@ -10,9 +10,18 @@ export const missingKey: Rule = {
     for (const workload of app.workloads)
       for (const { field, target, beside } of referencesOf(workload.object)) {
         const source = app.catalog.find(target);
-        if (source === undefined || beside.optional === true || !['ConfigMap', 'Secret'].includes(source.kind)) continue;
-        const keys = ['data', 'binaryData'].flatMap((list) => Object.keys(valueAt(source.object, [list]) ?? {}));
-        const key = [beside, ...(beside.items ?? [])].find((each) => each.key !== undefined && !keys.includes(each.key))?.key;
+        if (
+          source === undefined ||
+          beside.optional === true ||
+          !['ConfigMap', 'Secret'].includes(source.kind)
+        )
+          continue;
+        const keys = ['data', 'binaryData'].flatMap((list) =>
+          Object.keys(valueAt(source.object, [list]) ?? {}),
+        );
+        const key = [beside, ...(beside.items ?? [])].find(
+          (each) => each.key !== undefined && !keys.includes(each.key),
+        )?.key;
         if (key === undefined) continue;
         yield {
           about: workload,

@@ -7,7 +7,8 @@ import { kubectl, type Rule } from '../problem.ts';
 import { namingKinds, referencesOf } from '../relations.ts';
 
 /** Pods run and are served without these. */
-const isHarmless = (path: string): boolean => /imagePullSecrets|^spec\.serviceName|^subjects|^spec\.tls/.test(path);
+const isHarmless = (path: string): boolean =>
+  /imagePullSecrets|^spec\.serviceName|^subjects|^spec\.tls/.test(path);
 
 export const missingReference: Rule = {
   name: 'missing-reference',
@@ -20,7 +21,13 @@ export const missingReference: Rule = {
       const told = new Set<string>();
       for (const { field, target, beside } of referencesOf(entry.object)) {
         const { kind, namespace, name } = parseRef(target);
-        if (beside.optional === true || told.has(target) || isGiven(target) || !catalog.knows(kind) || catalog.find(target) !== undefined)
+        if (
+          beside.optional === true ||
+          told.has(target) ||
+          isGiven(target) ||
+          !catalog.knows(kind) ||
+          catalog.find(target) !== undefined
+        )
           continue;
         // The rule for an Ingress without a controller offers to install one.
         if (kind === 'IngressClass' && catalog.list(kind).length === 0) continue;
@@ -33,7 +40,9 @@ export const missingReference: Rule = {
         // Installers make their certificates with a Job.
         if (
           kind === 'Secret' &&
-          catalog.list('Job', namespace).some(({ object }) => (object.status?.active ?? 0) > 0 && object !== entry.object)
+          catalog
+            .list('Job', namespace)
+            .some(({ object }) => (object.status?.active ?? 0) > 0 && object !== entry.object)
         )
           continue;
         told.add(target);
@@ -47,7 +56,13 @@ export const missingReference: Rule = {
           about: entry,
           field,
           level: isHarmless(field.join('.')) ? 'note' : 'broken',
-          params: { context, targetKind: kind, target: name, meant: meant ?? '', elsewhere: elsewhere ?? '' },
+          params: {
+            context,
+            targetKind: kind,
+            target: name,
+            meant: meant ?? '',
+            elsewhere: elsewhere ?? '',
+          },
           commands: [kubectl(`get ${kind.toLowerCase()}`, { namespace })],
         };
       }

@@ -15,9 +15,16 @@ export const neverReady: Rule = {
       const { initialDelaySeconds = 0, periodSeconds = 10 } = container.readinessProbe ?? {};
       const failure = findProbeFailure(app, pod, container, 'readiness');
       // A port that is still closed may open: programs take time to start.
-      const patienceMs = 1000 * (initialDelaySeconds + periodSeconds) + (failure?.params.context === 'silent' ? 45_000 : 5000);
+      const patienceMs =
+        1000 * (initialDelaySeconds + periodSeconds) +
+        (failure?.params.context === 'silent' ? 45_000 : 5000);
       if (failure !== undefined && app.since(status.state?.running?.startedAt) > patienceMs)
-        yield { about: workload, field: [...field, 'readinessProbe'], params: failure.params, commands: [describe(pod)] };
+        yield {
+          about: workload,
+          field: [...field, 'readinessProbe'],
+          params: failure.params,
+          commands: [describe(pod)],
+        };
     }
   },
 };

@@ -9,7 +9,15 @@ export const noNodeFits: Rule = {
   *find(app) {
     for (const { workload, pod, message } of unschedulable(app))
       // A new claim is bound a moment after its pod was created.
-      if (!message.includes('unbound immediate') || app.since(pod.object.metadata.creationTimestamp) > 30_000)
-        yield { about: workload, field: [...workload.template, 'spec'], params: { message }, commands: [describe(pod)] };
+      if (
+        !message.includes('unbound immediate') ||
+        app.since(pod.object.metadata.creationTimestamp) > 30_000
+      )
+        yield {
+          about: workload,
+          field: [...workload.template, 'spec'],
+          params: { message },
+          commands: [describe(pod)],
+        };
   },
 };

@@ -10,8 +10,12 @@ export const nodeLost: Rule = {
   *find(app) {
     for (const node of app.catalog.list('Node')) {
       if (findCondition(node.object.status?.conditions, 'Ready')?.status !== 'Unknown') continue;
-      const stranded = app.workloads.filter(({ pods }) => pods.some(({ object }) => object.spec?.nodeName === node.name));
-      const count = stranded.filter(({ namespace, kind }) => !isSystemNamespace(namespace) && kind !== 'DaemonSet').length;
+      const stranded = app.workloads.filter(({ pods }) =>
+        pods.some(({ object }) => object.spec?.nodeName === node.name),
+      );
+      const count = stranded.filter(
+        ({ namespace, kind }) => !isSystemNamespace(namespace) && kind !== 'DaemonSet',
+      ).length;
       yield {
         about: node,
         level: count > 0 ? 'broken' : 'warning',

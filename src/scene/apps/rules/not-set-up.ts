@@ -10,10 +10,20 @@ export const notSetUp: Rule = {
   *find(app) {
     for (const workload of app.workloads) {
       const pod = livePods(workload).find(
-        ({ object }) => findCondition(object.status?.conditions, 'PodReadyToStartContainers')?.status === 'False',
+        ({ object }) =>
+          findCondition(object.status?.conditions, 'PodReadyToStartContainers')?.status === 'False',
       );
-      const warning = pod && app.catalog.warningsOf(pod).find(({ reason }) => /^Failed(Mount|AttachVolume|CreatePodSandBox)$/.test(reason));
-      if (pod === undefined || warning === undefined || app.since(pod.object.metadata.creationTimestamp) < 40_000) continue;
+      const warning =
+        pod &&
+        app.catalog
+          .warningsOf(pod)
+          .find(({ reason }) => /^Failed(Mount|AttachVolume|CreatePodSandBox)$/.test(reason));
+      if (
+        pod === undefined ||
+        warning === undefined ||
+        app.since(pod.object.metadata.creationTimestamp) < 40_000
+      )
+        continue;
       const field = [...workload.template, 'spec', 'volumes'];
       yield {
         about: workload,

@@ -12,13 +12,19 @@ export const notSimulated: Rule = {
   level: 'note',
   *find(app) {
     for (const entry of app.catalog.all()) {
-      if (entry.object.metadata.ownerReferences === undefined && !isSystemNamespace(entry.namespace))
+      if (
+        entry.object.metadata.ownerReferences === undefined &&
+        !isSystemNamespace(entry.namespace)
+      )
         for (const { path, message } of fieldsOf(entry.object)) {
-          const field = path.split(/[.[\]]+/).map((step) => (/^\d+$/.test(step) ? Number(step) : step));
+          const field = path
+            .split(/[.[\]]+/)
+            .map((step) => (/^\d+$/.test(step) ? Number(step) : step));
           yield { about: entry, field, params: { message }, commands: [] };
         }
       for (const { reason, message } of app.catalog.warningsOf(entry))
-        if (reason === notSimulatedReason) yield { about: entry, params: { message }, commands: [] };
+        if (reason === notSimulatedReason)
+          yield { about: entry, params: { message }, commands: [] };
     }
   },
 };

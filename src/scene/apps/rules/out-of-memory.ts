@@ -14,11 +14,18 @@ export const outOfMemory: Rule = {
       const limit = container.resources?.limits?.['memory'];
       const count = status.restartCount + Number(status.state?.running === undefined);
       const bytes = app.observed.killedAtBytes(pod.uid, container.name) ?? 0;
-      const context = (limit === undefined && 'unlimited') || (bytes > wholeValue(limit) ? 'used' : '');
+      const context =
+        (limit === undefined && 'unlimited') || (bytes > wholeValue(limit) ? 'used' : '');
       yield {
         about: workload,
         field: [...field, 'resources', 'limits', 'memory'],
-        params: { context, container: container.name, limit: limit ?? '', used: `${Math.ceil(bytes / 2 ** 20)}Mi`, count },
+        params: {
+          context,
+          container: container.name,
+          limit: limit ?? '',
+          used: `${Math.ceil(bytes / 2 ** 20)}Mi`,
+          count,
+        },
         commands: [describe(pod)],
       };
     }

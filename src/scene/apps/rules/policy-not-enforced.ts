@@ -8,6 +8,7 @@ export const policyNotEnforced: Rule = {
   lesson: 'network-policies',
   *find(app) {
     const policies = app.catalog.list('NetworkPolicy');
-    if (policies[0] !== undefined && !enforcesPolicies(app)) yield { about: policies[0], params: { count: policies.length } };
+    if (policies[0] !== undefined && !enforcesPolicies(app))
+      yield { about: policies[0], params: { count: policies.length } };
   },
 };

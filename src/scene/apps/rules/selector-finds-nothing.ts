@@ -11,9 +11,17 @@ export const selectorFindsNothing: Rule = {
   *find(app) {
     for (const service of app.catalog.list('Service')) {
       const { selector = {}, type } = service.object.spec ?? {};
-      if (Object.keys(selector).length === 0 || type === 'ExternalName' || app.selectedBy(service).length > 0) continue;
+      if (
+        Object.keys(selector).length === 0 ||
+        type === 'ExternalName' ||
+        app.selectedBy(service).length > 0
+      )
+        continue;
       // The refusal of its workload is the cause.
-      if (app.observed.refusals.some(({ object }) => parseRef(object).namespace === service.namespace)) continue;
+      if (
+        app.observed.refusals.some(({ object }) => parseRef(object).namespace === service.namespace)
+      )
+        continue;
       const meant = findNearMiss(selector, app.workloadsIn(service.namespace));
       const elsewhere = app.workloads.find(({ labels }) => matchesMap(selector, labels))?.namespace;
       const context = (elsewhere && 'elsewhere') ?? (meant && 'meant') ?? '';

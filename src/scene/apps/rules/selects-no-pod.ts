@@ -7,15 +7,21 @@ export const selectsNoPod: Rule = {
   level: 'note',
   lesson: 'network-policies',
   *find(app) {
-    const policies = app.catalog
-      .list('NetworkPolicy')
-      .map((about) => ({ about, key: 'podSelector', selector: about.object.spec?.podSelector ?? {} }));
+    const policies = app.catalog.list('NetworkPolicy').map((about) => ({
+      about,
+      key: 'podSelector',
+      selector: about.object.spec?.podSelector ?? {},
+    }));
     const budgets = app.catalog
       .list('PodDisruptionBudget')
       .map((about) => ({ about, key: 'selector', selector: about.object.spec?.selector }));
     for (const { about, key, selector } of [...policies, ...budgets]) {
       const workloads = app.workloadsIn(about.namespace);
-      if (workloads.length === 0 || workloads.some(({ labels }) => matchesLabelSelector(selector, labels))) continue;
+      if (
+        workloads.length === 0 ||
+        workloads.some(({ labels }) => matchesLabelSelector(selector, labels))
+      )
+        continue;
       yield {
         about,
         field: ['spec', key],

@@ -20,18 +20,22 @@ export const tooBigForNodes: Rule = {
         const free = new Map<string | undefined, number>();
         for (const { name, object } of app.catalog.list('Node')) {
           const isBarred = object.spec?.taints?.some(
-            ({ key, effect }) => effect !== 'PreferNoSchedule' && !pod.object.spec?.tolerations?.some((each) => each.key === key),
+            ({ key, effect }) =>
+              effect !== 'PreferNoSchedule' &&
+              !pod.object.spec?.tolerations?.some((each) => each.key === key),
           );
           if (isBarred !== true) free.set(name, resourcesOf(object.status?.allocatable)[amount]);
         }
         for (const other of app.catalog.list('Pod')) {
           const left = hasEnded(other) ? undefined : free.get(other.object.spec?.nodeName);
-          if (left !== undefined) free.set(other.object.spec?.nodeName, left - requestsOf(other.object)[amount]);
+          if (left !== undefined)
+            free.set(other.object.spec?.nodeName, left - requestsOf(other.object)[amount]);
         }
         const most = Math.max(0, ...free.values());
         if (most >= asked) continue;
         const at = containersOf(workload).find(
-          ({ container }) => container.resources?.requests?.[resource] ?? container.resources?.limits?.[resource],
+          ({ container }) =>
+            container.resources?.requests?.[resource] ?? container.resources?.limits?.[resource],
         );
         yield {
           about: workload,

@@ -8,22 +8,32 @@ export const wrongServicePort: Rule = {
   level: 'broken',
   lesson: 'expose',
   *find(app) {
-    const routes = [...app.catalog.list('Ingress'), ...app.catalog.list('custom')].flatMap((about) =>
-      referencesOf(about.object).flatMap(({ field, target, beside: { port } }) => {
-        const { kind, namespace, name } = parseRef(target);
-        const service = kind === 'Service' ? app.catalog.get('Service', namespace, name) : undefined;
-        return {
-          about,
-          service,
-          field: [...field.slice(0, -1), 'port'],
-          port: typeof port === 'object' ? (port.number ?? port.name) : port,
-        };
-      }),
+    const routes = [...app.catalog.list('Ingress'), ...app.catalog.list('custom')].flatMap(
+      (about) =>
+        referencesOf(about.object).flatMap(({ field, target, beside: { port } }) => {
+          const { kind, namespace, name } = parseRef(target);
+          const service =
+            kind === 'Service' ? app.catalog.get('Service', namespace, name) : undefined;
+          return {
+            about,
+            service,
+            field: [...field.slice(0, -1), 'port'],
+            port: typeof port === 'object' ? (port.number ?? port.name) : port,
+          };
+        }),
     );
-    const calls = app.workloads.flatMap((about) => app.callsOf(about).map((call) => ({ about, ...call })));
+    const calls = app.workloads.flatMap((about) =>
+      app.callsOf(about).map((call) => ({ about, ...call })),
+    );
     for (const { about, service, field, port } of [...routes, ...calls]) {
       const { ports = [], clusterIP, type } = service?.object.spec ?? {};
-      if (service === undefined || port === undefined || clusterIP === 'None' || type === 'ExternalName') continue;
+      if (
+        service === undefined ||
+        port === undefined ||
+        clusterIP === 'None' ||
+        type === 'ExternalName'
+      )
+        continue;
       if (ports.some((each) => each.port === port || each.name === port)) continue;
       yield {
         about,

@@ -12,18 +12,25 @@ export const wrongTargetPort: Rule = {
       for (const workload of app.selectedBy(service)) {
         const declared = containersOf(workload).flatMap(({ container }) => container.ports ?? []);
         const targets = ports.map(
-          ({ port, targetPort = port }) => declared.find(({ name }) => name === targetPort)?.containerPort ?? targetPort,
+          ({ port, targetPort = port }) =>
+            declared.find(({ name }) => name === targetPort)?.containerPort ?? targetPort,
         );
         const unnamed = targets.findIndex((target) => typeof target === 'string');
         if (unnamed >= 0) {
           const names = declared.flatMap(({ name }) => name ?? []).join(', ');
-          const params = { context: names === '' ? 'unnamed' : 'named', port: targets[unnamed] ?? '', workload: workload.name, names };
+          const params = {
+            context: names === '' ? 'unnamed' : 'named',
+            port: targets[unnamed] ?? '',
+            workload: workload.name,
+            names,
+          };
           yield { about: service, field: ['spec', 'ports', unnamed, 'targetPort'], params };
           continue;
         }
         const pod = workload.pods.findLast(isReady);
         const open = pod === undefined || clusterIP === 'None' ? [] : (openPorts(app, pod) ?? []);
-        // Our servers open only their main ports. So a declared port counts as open if the Service reaches the pod at all.
+        // Our servers open only their main ports. So a declared port counts as open if the Service
+        // reaches the pod at all.
         const isReached = targets.some((target) => open.includes(Number(target)));
         const isClosed = (target: string | number, at: number) =>
           ports[at]?.protocol === 'TCP' &&
@@ -36,7 +43,10 @@ export const wrongTargetPort: Rule = {
           level: isReached ? 'warning' : 'broken',
           field: ['spec', 'ports', at, 'targetPort'],
           params: { port: targets[at] ?? '', workload: workload.name, open: open.join(', ') },
-          commands: [describe(service), kubectl(`get endpointslices -l kubernetes.io/service-name=${service.name}`, service)],
+          commands: [
+            describe(service),
+            kubectl(`get endpointslices -l kubernetes.io/service-name=${service.name}`, service),
+          ],
         };
       }
     }

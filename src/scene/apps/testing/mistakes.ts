@@ -1,5 +1,5 @@
-// A small application that is right, and the mistakes that people make in it. Each names the rule that must find it, and the values that
-// the rule's sentence must show.
+// A small application that is right, and the mistakes that people make in it. Each names the rule
+// that must find it, and the values that the rule's sentence must show.
 
 /** A Deployment with a ConfigMap and a Service. `NAME` stands for its name. */
 const healthy = `apiVersion: v1
@@ -39,14 +39,20 @@ const replace = (right: string, wrong: string) => (text: string) => {
   if (!text.includes(right)) throw new Error(`the application has no ${right}`);
   return text.replace(right, wrong);
 };
-const inContainer = (line: string) => replace('image: nginx:1.27', `image: nginx:1.27\n          ${line}`);
+const inContainer = (line: string) =>
+  replace('image: nginx:1.27', `image: nginx:1.27\n          ${line}`);
 const inPod = (line: string) => replace('      containers:', `      ${line}\n      containers:`);
 const object = (apiVersion: string, kind: string, spec: string) =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata: {name: NAME}\nspec: ${spec}\n`;
 const before = (other: string) => (text: string) => `${other}---\n${text}`;
-const both = (first: Mistake['edit'], second: Mistake['edit']) => (text: string) => second(first(text));
+const both = (first: Mistake['edit'], second: Mistake['edit']) => (text: string) =>
+  second(first(text));
 const ingress = (port: number) =>
-  object('networking.k8s.io/v1', 'Ingress', `{defaultBackend: {service: {name: NAME, port: {number: ${port}}}}}`);
+  object(
+    'networking.k8s.io/v1',
+    'Ingress',
+    `{defaultBackend: {service: {name: NAME, port: {number: ${port}}}}}`,
+  );
 
 export const mistakes: readonly Mistake[] = [
   {
@@ -54,8 +60,16 @@ export const mistakes: readonly Mistake[] = [
     shows: ['app=NAMEx', '`app=NAME`'],
     edit: replace('spec: {selector: {app: NAME}', 'spec: {selector: {app: NAMEx}'),
   },
-  { rule: 'wrong-target-port', shows: ['`8080`', '`80`'], edit: replace('targetPort: 80', 'targetPort: 8080') },
-  { rule: 'missing-key', shows: ['`color`', 'colour, size'], edit: replace('key: colour', 'key: color') },
+  {
+    rule: 'wrong-target-port',
+    shows: ['`8080`', '`80`'],
+    edit: replace('targetPort: 80', 'targetPort: 8080'),
+  },
+  {
+    rule: 'missing-key',
+    shows: ['`color`', 'colour, size'],
+    edit: replace('key: colour', 'key: color'),
+  },
   {
     rule: 'missing-reference',
     shows: ['NAME-setings', 'NAME-settings'],
@@ -64,23 +78,53 @@ export const mistakes: readonly Mistake[] = [
   { rule: 'too-big-for-nodes', shows: ['`16`', '`3.'], edit: replace('cpu: 50m', 'cpu: 16') },
   { rule: 'no-node-has-label', shows: ['disk=fast'], edit: inPod('nodeSelector: {disk: fast}') },
   { rule: 'never-ready', shows: ['/health', '404'], edit: replace('path: /,', 'path: /health,') },
-  { rule: 'probe-kills', shows: ['8080', '`80`'], edit: inContainer('livenessProbe: {tcpSocket: {port: 8080}, periodSeconds: 5}') },
+  {
+    rule: 'probe-kills',
+    shows: ['8080', '`80`'],
+    edit: inContainer('livenessProbe: {tcpSocket: {port: 8080}, periodSeconds: 5}'),
+  },
   { rule: 'image-not-pulled', shows: ['ngnix', 'nginx'], edit: replace('nginx:1.27', 'ngnix') },
-  { rule: 'refused', shows: ['selector'], edit: replace('matchLabels: {app: NAME}', 'matchLabels: {app: other}') },
-  { rule: 'refused', shows: ['always', 'IfNotPresent'], edit: inContainer('imagePullPolicy: always') },
-  { rule: 'out-of-memory', shows: ['wanted `', 'limit is `2Mi`'], edit: replace('{requests: {cpu: 50m}}', '{limits: {memory: 2Mi}}') },
+  {
+    rule: 'refused',
+    shows: ['selector'],
+    edit: replace('matchLabels: {app: NAME}', 'matchLabels: {app: other}'),
+  },
+  {
+    rule: 'refused',
+    shows: ['always', 'IfNotPresent'],
+    edit: inContainer('imagePullPolicy: always'),
+  },
+  {
+    rule: 'out-of-memory',
+    shows: ['wanted `', 'limit is `2Mi`'],
+    edit: replace('{requests: {cpu: 50m}}', '{limits: {memory: 2Mi}}'),
+  },
   { rule: 'crash-loop', shows: ['`3`'], edit: inContainer("command: [sh, -c, 'exit 3']") },
   { rule: 'cannot-start', shows: ['ngnix'], edit: inContainer('command: [ngnix]') },
-  { rule: 'init-waits', shows: ['`wait`'], edit: inPod("initContainers: [{name: wait, image: busybox, command: [sleep, '9999']}]") },
+  {
+    rule: 'init-waits',
+    shows: ['`wait`'],
+    edit: inPod("initContainers: [{name: wait, image: busybox, command: [sleep, '9999']}]"),
+  },
   {
     rule: 'claim-without-class',
     shows: ['StorageClass'],
     edit: both(
       inPod('volumes: [{name: data, persistentVolumeClaim: {claimName: NAME}}]'),
-      before(object('v1', 'PersistentVolumeClaim', '{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}')),
+      before(
+        object(
+          'v1',
+          'PersistentVolumeClaim',
+          '{accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}',
+        ),
+      ),
     ),
   },
-  { rule: 'ingress-without-controller', shows: ['no ingress controller'], edit: before(ingress(80)) },
+  {
+    rule: 'ingress-without-controller',
+    shows: ['no ingress controller'],
+    edit: before(ingress(80)),
+  },
   { rule: 'wrong-service-port', shows: ['`8080`', '`80`'], edit: before(ingress(8080)) },
   {
     rule: 'autoscaler-without-metrics',
@@ -96,17 +140,32 @@ export const mistakes: readonly Mistake[] = [
   {
     rule: 'dns-blocked',
     shows: ['`NAME`', '`53`'],
-    edit: before(object('networking.k8s.io/v1', 'NetworkPolicy', '{podSelector: {matchLabels: {app: NAME}}, policyTypes: [Egress]}')),
+    edit: before(
+      object(
+        'networking.k8s.io/v1',
+        'NetworkPolicy',
+        '{podSelector: {matchLabels: {app: NAME}}, policyTypes: [Egress]}',
+      ),
+    ),
   },
   {
     rule: 'quota-exceeded',
     shows: ['pods=2'],
-    edit: both(replace('replicas: 2', 'replicas: 3'), before(object('v1', 'ResourceQuota', '{hard: {pods: 2}}'))),
+    edit: both(
+      replace('replicas: 2', 'replicas: 3'),
+      before(object('v1', 'ResourceQuota', '{hard: {pods: 2}}')),
+    ),
   },
   {
     rule: 'budget-allows-nothing',
     shows: ['2 of 2'],
-    edit: before(object('policy/v1', 'PodDisruptionBudget', '{minAvailable: 2, selector: {matchLabels: {app: NAME}}}')),
+    edit: before(
+      object(
+        'policy/v1',
+        'PodDisruptionBudget',
+        '{minAvailable: 2, selector: {matchLabels: {app: NAME}}}',
+      ),
+    ),
   },
   {
     rule: 'no-node-fits',
@@ -126,9 +185,16 @@ export const mistakes: readonly Mistake[] = [
   {
     rule: 'balancer-without-address',
     shows: ['external address'],
-    edit: replace('spec: {selector: {app: NAME}', 'spec: {type: LoadBalancer, selector: {app: NAME}'),
+    edit: replace(
+      'spec: {selector: {app: NAME}',
+      'spec: {type: LoadBalancer, selector: {app: NAME}',
+    ),
   },
-  { rule: 'rollout-paused', shows: ['paused'], edit: replace('replicas: 2', 'replicas: 2\n  paused: true') },
+  {
+    rule: 'rollout-paused',
+    shows: ['paused'],
+    edit: replace('replicas: 2', 'replicas: 2\n  paused: true'),
+  },
   {
     rule: 'job-failed',
     shows: ['deadline'],
@@ -138,4 +204,5 @@ export const mistakes: readonly Mistake[] = [
 ];
 
 /** The application's manifest under a name, right or with one mistake. */
-export const application = (name: string, mistake?: Mistake): string => (mistake?.edit(healthy) ?? healthy).replaceAll('NAME', name);
+export const application = (name: string, mistake?: Mistake): string =>
+  (mistake?.edit(healthy) ?? healthy).replaceAll('NAME', name);

@@ -1,4 +1,5 @@
-// A running cluster into which tests apply files, and of which they read the picture, the problems and the stories.
+// A running cluster into which tests apply files, and of which they read the picture, the problems
+// and the stories.
 import { readFileSync } from 'node:fs';
 import { addOns, type AddOn } from '#api/add-ons/add-ons.ts';
 import type { Command } from '#actions/command.ts';
@@ -13,8 +14,10 @@ import { sentenceOf } from '../../story/verdict.ts';
 import type { Apps, AppsQuestion } from '../apps.ts';
 import type { Problem } from '../problem.ts';
 
-export const example = (name: string): string => readFileSync(`src/ui/panels/editor/examples/${name}.yaml`, 'utf8');
-export const wordsOf = (problem: Problem, language: 'en' | 'ko' = 'en'): string => say(language, sentenceOf(problem));
+export const example = (name: string): string =>
+  readFileSync(`src/ui/panels/editor/examples/${name}.yaml`, 'utf8');
+export const wordsOf = (problem: Problem, language: 'en' | 'ko' = 'en'): string =>
+  say(language, sentenceOf(problem));
 
 export class Workbench {
   readonly live: LiveRun;
@@ -49,7 +52,8 @@ export class Workbench {
 
   /** Lets time pass until the story is over. */
   story(root: number): Story | undefined {
-    for (let seconds = 0; this.live.scene.story(root)?.isOver === false && seconds < 900; seconds++) this.wait(1);
+    for (let seconds = 0; this.live.scene.story(root)?.isOver === false && seconds < 900; seconds++)
+      this.wait(1);
     return this.live.scene.story(root);
   }
 

@@ -1,5 +1,5 @@
-// The story of any fault or repair that has no teller of its own: what was done, what that stops, and the marks that follow on the
-// timeline.
+// The story of any fault or repair that has no teller of its own: what was done, what that stops,
+// and the marks that follow on the timeline.
 import type { TraceEvent } from '#kernel/world.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { forecastOutside } from '../../impact.ts';
@@ -10,9 +10,15 @@ import { machineThing, partThing, podThing, type Offer, type Thing } from '../st
 import { Teller, type StoryContext } from '../teller.ts';
 import { etcdAfter } from './etcd-group.ts';
 
-/** The story ends after this long without news. It is longer than the 50 s in which a silent node is noticed. */
+/**
+ * The story ends after this long without news. It is longer than the 50 s in which a silent node is
+ * noticed.
+ */
 const quietMs = 65_000;
-/** Nodes that fall silent together turn NotReady within one heartbeat period and one check of the controller. */
+/**
+ * Nodes that fall silent together turn NotReady within one heartbeat period and one check of the
+ * controller.
+ */
 const togetherMs = 15_000;
 /** Programs whose absence `story.json` explains, under `without.<name>`. */
 const explained = ['etcd', 'kube-apiserver', 'kubelet', 'containerd', 'kube-proxy', 'calico-node'];
@@ -27,7 +33,12 @@ export class Aftermath extends Teller {
   /** The nodes that turned NotReady after the first one. They share one step. */
   private readonly moreNotReady: Thing[] = [];
 
-  constructor(root: TraceEvent, context: StoryContext, { sentence, level }: Moment, remedy: Offer | undefined) {
+  constructor(
+    root: TraceEvent,
+    context: StoryContext,
+    { sentence, level }: Moment,
+    remedy: Offer | undefined,
+  ) {
     super(root, context);
     this.title = sentence;
     this.remedy = remedy;
@@ -37,9 +48,18 @@ export class Aftermath extends Teller {
     this.tell(root, 'action', sentence.key, sentence.params, this.subject);
     const [program = ''] = this.process.split('/');
     if (!this.isRepair && explained.includes(program))
-      this.tell(root, 'action', `without.${program}`, { node: shortMachine(root.machine) }, this.subject);
+      this.tell(
+        root,
+        'action',
+        `without.${program}`,
+        { node: shortMachine(root.machine) },
+        this.subject,
+      );
     const machine = context.store.get(`machine:${root.machine}`);
-    const loss = root.data.type === 'machine.off' && machine?.table === 'machine' ? forecastOutside(machine) : undefined;
+    const loss =
+      root.data.type === 'machine.off' && machine?.table === 'machine'
+        ? forecastOutside(machine)
+        : undefined;
     if (loss !== undefined) this.tell(root, 'action', loss.key, loss.params, this.subject);
   }
 
@@ -51,26 +71,54 @@ export class Aftermath extends Teller {
 
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
-    if (data.type === 'process.started' && event.machine === this.root.machine && data.name === this.process && this.once('restarted')) {
+    if (
+      data.type === 'process.started' &&
+      event.machine === this.root.machine &&
+      data.name === this.process &&
+      this.once('restarted')
+    ) {
       const [program = ''] = data.name.split('/');
-      const key = program === 'kubelet' || program === 'containerd' ? 'restarted.systemd' : 'restarted.kubelet';
+      const key =
+        program === 'kubelet' || program === 'containerd'
+          ? 'restarted.systemd'
+          : 'restarted.kubelet';
       this.remedy = undefined;
-      this.tell(event, 'effects', key, { program, node: shortMachine(event.machine) }, this.subject);
+      this.tell(
+        event,
+        'effects',
+        key,
+        { program, node: shortMachine(event.machine) },
+        this.subject,
+      );
     }
     if (this.moreNotReady.length > 0 && event.atMs > this.latestMs + togetherMs)
-      this.tell(event, 'effects', 'effects.more-not-ready', { count: this.moreNotReady.length }, this.moreNotReady.splice(0));
+      this.tell(
+        event,
+        'effects',
+        'effects.more-not-ready',
+        { count: this.moreNotReady.length },
+        this.moreNotReady.splice(0),
+      );
     if (event.atMs > this.latestMs + quietMs) this.finish(this.outcome, {}, this.remedy);
   }
 
   override moment(event: TraceEvent, { lane, level, sentence }: Moment): void {
-    if (sentence.key === 'moment.node-not-ready' && !this.once('not-ready')) this.moreNotReady.push(...this.thingsOf(event, sentence));
-    if (lane === 'input' || lane === 'fault' || !this.once(`${sentence.key} ${sentence.params['lease'] ?? ''}`)) return;
+    if (sentence.key === 'moment.node-not-ready' && !this.once('not-ready'))
+      this.moreNotReady.push(...this.thingsOf(event, sentence));
+    if (
+      lane === 'input' ||
+      lane === 'fault' ||
+      !this.once(`${sentence.key} ${sentence.params['lease'] ?? ''}`)
+    )
+      return;
     if (level === 'bad') this.once('harm');
     const { key, params } = sentence;
     const { pod, lease } = params;
     const lit =
       lane === 'quorum'
-        ? etcdAfter(this.context.store.records(), {}).members.map((member) => partThing(member, 'etcd'))
+        ? etcdAfter(this.context.store.records(), {}).members.map((member) =>
+            partThing(member, 'etcd'),
+          )
         : this.thingsOf(event, sentence);
     if (lease !== undefined)
       this.tell(
@@ -80,7 +128,14 @@ export class Aftermath extends Teller {
         { program: event.process, node: shortMachine(event.machine) },
         lit,
       );
-    else this.tell(event, 'effects', key, pod === undefined ? params : { ...params, pod: shortPod(String(pod)) }, lit);
+    else
+      this.tell(
+        event,
+        'effects',
+        key,
+        pod === undefined ? params : { ...params, pod: shortPod(String(pod)) },
+        lit,
+      );
   }
 
   private get outcome(): string {
@@ -93,7 +148,9 @@ export class Aftermath extends Teller {
   private thingsOf(event: TraceEvent, { params }: Sentence): readonly Thing[] {
     if (params['pod'] !== undefined) return [podThing(String(params['pod']))];
     const { store } = this.context;
-    const process = store.get(`process:${event.machine}/${String(params['process'] ?? event.process)}`);
+    const process = store.get(
+      `process:${event.machine}/${String(params['process'] ?? event.process)}`,
+    );
     const part = partThing(event.machine, process?.table === 'process' ? process.program : '');
     if (params['process'] !== undefined) {
       const pod = process?.table === 'process' ? store.get(process.pod ?? '') : undefined;

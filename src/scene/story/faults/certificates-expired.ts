@@ -17,7 +17,10 @@ export class CertificatesExpired extends Teller {
   constructor(root: TraceEvent, context: StoryContext, skewMs: number) {
     super(root, context);
     this.days = Math.round(skewMs / dayMs);
-    this.remedy = { label: text('offer.clock', this.names), command: { do: 'skew', machine: root.machine, ms: 0 } };
+    this.remedy = {
+      label: text('offer.clock', this.names),
+      command: { do: 'skew', machine: root.machine, ms: 0 },
+    };
     this.tell(root, 'time-passes', 'certificate.clock', this.names, [machineThing(root.machine)]);
   }
 
@@ -30,10 +33,17 @@ export class CertificatesExpired extends Teller {
 
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
-    if (data.type === 'apiserver.refused' && data.code === 401 && event.machine === this.root.machine) this.refused(event);
+    if (
+      data.type === 'apiserver.refused' &&
+      data.code === 401 &&
+      event.machine === this.root.machine
+    )
+      this.refused(event);
     else if (data.type === 'lease.lost' && this.once('lease')) {
       const program = data.lease.slice(data.lease.indexOf('/') + 1);
-      this.tell(event, 'nobody-known', 'certificate.lease', { program }, [partThing(event.machine, program)]);
+      this.tell(event, 'nobody-known', 'certificate.lease', { program }, [
+        partThing(event.machine, program),
+      ]);
     } else if (data.type === 'machine.clock' && data.name === this.root.machine) {
       this.remedy = undefined;
       this.finish('certificate-back');
@@ -42,12 +52,17 @@ export class CertificatesExpired extends Teller {
 
   /** Adds a step for the first rejected program and for the first rejected kubelet. */
   private refused(event: TraceEvent): void {
-    const message = this.context.trace.event(this.context.trace.ancestor(event.id, 'net.message', 6))?.data as MessageEvent | undefined;
+    const message = this.context.trace.event(
+      this.context.trace.ancestor(event.id, 'net.message', 6),
+    )?.data as MessageEvent | undefined;
     if (message === undefined || message.to.process !== 'kube-apiserver') return;
     const { machine, process } = message.from;
     const isKubelet = process === 'kubelet';
     if (!this.once(isKubelet ? 'kubelet' : 'first')) return;
-    const [client, server]: readonly Thing[] = [partThing(machine, process), partThing(event.machine, 'kube-apiserver')];
+    const [client, server]: readonly Thing[] = [
+      partThing(machine, process),
+      partThing(event.machine, 'kube-apiserver'),
+    ];
     if (client === undefined || server === undefined) return;
     const params = { program: process, node: shortMachine(machine) };
     this.tell(

@@ -20,16 +20,23 @@ export interface Loss {
 }
 
 /** `*` means every machine that the other side does not name. */
-const isOnSide = (side: readonly string[], otherSide: readonly string[], machine: string): boolean =>
-  side.includes(machine) || (side.includes('*') && !otherSide.includes(machine));
+const isOnSide = (
+  side: readonly string[],
+  otherSide: readonly string[],
+  machine: string,
+): boolean => side.includes(machine) || (side.includes('*') && !otherSide.includes(machine));
 
 export function separates({ kind, from, to }: FaultRule, a: string, b: string): boolean {
-  const crosses = (one: string, other: string) => isOnSide(from, to, one) && isOnSide(to, from, other);
+  const crosses = (one: string, other: string) =>
+    isOnSide(from, to, one) && isOnSide(to, from, other);
   return kind === 'cut' && (crosses(a, b) || crosses(b, a));
 }
 
 /** `records` as they were before the loss. */
-export function etcdAfter(records: Iterable<SceneRecord>, { machine: gone, rule }: Loss): EtcdGroup {
+export function etcdAfter(
+  records: Iterable<SceneRecord>,
+  { machine: gone, rule }: Loss,
+): EtcdGroup {
   const members: string[] = [];
   const alive: string[] = [];
   const cuts: FaultRule[] = rule === undefined ? [] : [rule];
@@ -45,12 +52,24 @@ export function etcdAfter(records: Iterable<SceneRecord>, { machine: gone, rule 
   let together: readonly string[] = [];
   for (const one of alive) {
     const group = alive.filter((other) => !cuts.some((cut) => separates(cut, one, other)));
-    if (group.length > together.length || (group.length === together.length && group.includes(leader))) together = group;
+    if (
+      group.length > together.length ||
+      (group.length === together.length && group.includes(leader))
+    )
+      together = group;
   }
-  return { members: members.sort(), together: [...together].sort(), leader, needed: Math.floor(members.length / 2) + 1 };
+  return {
+    members: members.sort(),
+    together: [...together].sort(),
+    leader,
+    needed: Math.floor(members.length / 2) + 1,
+  };
 }
 
-/** Whether the rule parts the cluster in two. A cut between just two machines does not: both still reach all others. */
+/**
+ * Whether the rule parts the cluster in two. A cut between just two machines does not: both still
+ * reach all others.
+ */
 export function isolates({ kind, from, to }: FaultRule): boolean {
   return kind === 'cut' && (from.length + to.length > 2 || from.includes('*') || to.includes('*'));
 }

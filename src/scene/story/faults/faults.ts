@@ -21,7 +21,8 @@ import { WorkerLost } from './worker-lost.ts';
 /** Further ahead than that, certificates may have expired. */
 const longAheadMs = 30 * 86_400_000;
 
-const isElected = (name: string): name is Elected => name === 'kube-scheduler' || name === 'kube-controller-manager';
+const isElected = (name: string): name is Elected =>
+  name === 'kube-scheduler' || name === 'kube-controller-manager';
 
 export function faultTeller(root: TraceEvent, context: StoryContext): Teller | undefined {
   const data = root.data as TracedEvent;
@@ -36,7 +37,10 @@ export function faultTeller(root: TraceEvent, context: StoryContext): Teller | u
       const name = data.fault;
       // Whichever side is named alone against all others is the one that was cut off.
       const lost = from.includes('*') ? to : from;
-      const remedy = { label: text('offer.heal', { nodes: listOf(lost.map(shortMachine)) }), command: { do: 'heal', name } as Command };
+      const remedy = {
+        label: text('offer.heal', { nodes: listOf(lost.map(shortMachine)) }),
+        command: { do: 'heal', name } as Command,
+      };
       return machineLost(root, context, lost, 'cut', remedy);
     }
     case 'machine.on':
@@ -44,7 +48,9 @@ export function faultTeller(root: TraceEvent, context: StoryContext): Teller | u
     case 'fault.removed': {
       const { from, to } = data.rule;
       const machine = (from.includes('*') ? to : from).find((name) => isNode(context, name));
-      return isolates(data.rule) && machine !== undefined ? new Returned(root, context, machine, 'healed') : undefined;
+      return isolates(data.rule) && machine !== undefined
+        ? new Returned(root, context, machine, 'healed')
+        : undefined;
     }
     case 'process.frozen':
       return processLost(root, context, data.name, 'freeze');
@@ -57,7 +63,9 @@ export function faultTeller(root: TraceEvent, context: StoryContext): Teller | u
     case 'machine.clock': {
       const machine = context.store.get(`machine:${data.name}`);
       const onControlPlane = machine?.table === 'machine' && machine.role === 'master';
-      return onControlPlane && data.skewMs > longAheadMs ? new CertificatesExpired(root, context, data.skewMs) : undefined;
+      return onControlPlane && data.skewMs > longAheadMs
+        ? new CertificatesExpired(root, context, data.skewMs)
+        : undefined;
     }
     default:
       return undefined;
@@ -86,7 +94,9 @@ function machineLost(
   how: 'off' | 'cut',
   remedy: Offer,
 ): Teller | undefined {
-  const machines = [...context.store.records()].filter((record): record is MachineRecord => record.table === 'machine');
+  const machines = [...context.store.records()].filter(
+    (record): record is MachineRecord => record.table === 'machine',
+  );
   const lost = machines.filter((machine) => names.includes(machine.name));
   const masters = machines.filter((machine) => machine.role === 'master');
   const mastersLeft = masters.filter((machine) => machine.on && !names.includes(machine.name));
@@ -97,28 +107,52 @@ function machineLost(
     return new MastersLost(root, context, all, how === 'off' ? powerOn(all) : remedy);
   }
   if (lost.some((machine) => machine.role === 'master' || machine.role === 'etcd')) {
-    const rule = root.data.type === 'fault.added' ? (root.data as TracedEvent & { readonly type: 'fault.added' }).rule : undefined;
-    const group = etcdAfter(context.store.records(), rule === undefined ? { machine: names[0] ?? '' } : { rule });
+    const rule =
+      root.data.type === 'fault.added'
+        ? (root.data as TracedEvent & { readonly type: 'fault.added' }).rule
+        : undefined;
+    const group = etcdAfter(
+      context.store.records(),
+      rule === undefined ? { machine: names[0] ?? '' } : { rule },
+    );
     return etcdLost(root, context, how, group, remedy);
   }
   const registry = lost.find((machine) => machine.role === 'registry');
-  if (registry !== undefined) return how === 'off' ? new RegistryLost(root, context, registry.name, remedy) : undefined;
+  if (registry !== undefined)
+    return how === 'off' ? new RegistryLost(root, context, registry.name, remedy) : undefined;
   const worker = lost.find((machine) => machine.role === 'worker');
   return worker === undefined ? undefined : new WorkerLost(root, context, worker.name, how, remedy);
 }
 
-function etcdLost(root: TraceEvent, context: StoryContext, how: Loss, group: EtcdGroup, remedy: Offer | undefined): Teller {
+function etcdLost(
+  root: TraceEvent,
+  context: StoryContext,
+  how: Loss,
+  group: EtcdGroup,
+  remedy: Offer | undefined,
+): Teller {
   const lost = group.members.filter((each) => !group.together.includes(each));
-  if (group.together.length >= group.needed) return new MemberLost(root, context, how, lost, group, remedy);
+  if (group.together.length >= group.needed)
+    return new MemberLost(root, context, how, lost, group, remedy);
   // A member may also be lost by an earlier cut, which power does not mend.
   const isDark = (name: string) => {
     const machine = context.store.get(`machine:${name}`);
     return name === root.machine || (machine?.table === 'machine' && !machine.on);
   };
-  return new QuorumLost(root, context, group, how === 'off' ? powerOn(group.members.filter(isDark)) : remedy);
+  return new QuorumLost(
+    root,
+    context,
+    group,
+    how === 'off' ? powerOn(group.members.filter(isDark)) : remedy,
+  );
 }
 
-function processLost(root: TraceEvent, context: StoryContext, name: string, how: 'freeze' | 'kill'): Teller | undefined {
+function processLost(
+  root: TraceEvent,
+  context: StoryContext,
+  name: string,
+  how: 'freeze' | 'kill',
+): Teller | undefined {
   const { machine } = root;
   const thaw = repairOf(root);
   if (isElected(name)) {

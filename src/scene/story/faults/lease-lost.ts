@@ -1,4 +1,5 @@
-// The leading scheduler or controller manager is frozen or killed: its lease runs out, and another takes over.
+// The leading scheduler or controller manager is frozen or killed: its lease runs out, and another
+// takes over.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Sentence } from '../../sentences.ts';
@@ -21,16 +22,28 @@ export class LeaseLost extends Teller {
   private readonly standbys: readonly string[];
   private readonly node: string;
 
-  constructor(root: TraceEvent, context: StoryContext, program: Elected, how: 'freeze' | 'kill', remedy: Offer | undefined) {
+  constructor(
+    root: TraceEvent,
+    context: StoryContext,
+    program: Elected,
+    how: 'freeze' | 'kill',
+    remedy: Offer | undefined,
+  ) {
     super(root, context);
     this.program = program;
     this.how = how;
     this.node = root.machine;
     this.remedy = remedy;
-    this.standbys = followersOf(context.store.records(), program).filter((machine) => machine !== root.machine);
+    this.standbys = followersOf(context.store.records(), program).filter(
+      (machine) => machine !== root.machine,
+    );
     this.tell(root, 'leader-stops', `lease.${how}`, this.names, [this.part(this.node)]);
     if (this.standbys.length === 0) return;
-    const params = { ...this.names, count: this.standbys.length, nodes: listOf(this.standbys.map(shortMachine)) };
+    const params = {
+      ...this.names,
+      count: this.standbys.length,
+      nodes: listOf(this.standbys.map(shortMachine)),
+    };
     this.tell(
       root,
       'leader-stops',
@@ -50,7 +63,9 @@ export class LeaseLost extends Teller {
     return text(`title.lease-${this.how}`, this.names);
   }
   protected get beats(): readonly string[] {
-    return this.standbys.length === 0 && this.how === 'freeze' ? ['leader-stops', 'nobody'] : ['leader-stops', 'lease-out', 'successor'];
+    return this.standbys.length === 0 && this.how === 'freeze'
+      ? ['leader-stops', 'nobody']
+      : ['leader-stops', 'lease-out', 'successor'];
   }
 
   override see(event: TraceEvent): void {
@@ -64,7 +79,10 @@ export class LeaseLost extends Teller {
         return;
       case 'process.started':
         if (event.machine === this.node && data.name === this.program && this.once('restarted'))
-          this.tell(event, 'leader-stops', 'lease.restarted', this.names, [partThing(this.node, 'kubelet'), this.part(this.node)]);
+          this.tell(event, 'leader-stops', 'lease.restarted', this.names, [
+            partThing(this.node, 'kubelet'),
+            this.part(this.node),
+          ]);
         return;
       case 'process.thawed':
         if (event.machine === this.node && data.name === this.program) {
@@ -88,11 +106,19 @@ export class LeaseLost extends Teller {
   }
 
   override changed(event: TraceEvent, { parts, after, before }: ObjectChange): void {
-    if (parts.resource !== 'pods' || before !== null || after === null || this.program !== 'kube-scheduler' || this.has('successor'))
+    if (
+      parts.resource !== 'pods' ||
+      before !== null ||
+      after === null ||
+      this.program !== 'kube-scheduler' ||
+      this.has('successor')
+    )
       return;
     if ((after as Pod).spec?.nodeName !== undefined || !this.once('waiting')) return;
     const pod = `${parts.namespace}/${parts.name}`;
-    this.tell(event, this.beats[0] ?? '', 'lease.pod-waits', { pod: shortPod(pod) }, [podThing(pod)]);
+    this.tell(event, this.beats[0] ?? '', 'lease.pod-waits', { pod: shortPod(pod) }, [
+      podThing(pod),
+    ]);
   }
 
   private acquired(event: TraceEvent): void {
@@ -110,17 +136,26 @@ export class LeaseLost extends Teller {
       server === undefined ? [] : [letter(next, server, 'lease', params)],
     );
     this.once('successor');
-    if (this.standbys.length < 2) this.finish(`lease-${this.how}`, params, this.how === 'freeze' ? this.remedy : undefined);
+    if (this.standbys.length < 2)
+      this.finish(`lease-${this.how}`, params, this.how === 'freeze' ? this.remedy : undefined);
   }
 
   private stoodBy(event: TraceEvent): void {
     if (!this.has('successor')) return;
-    this.tell(event, 'successor', 'lease.others-wait', { node: shortMachine(event.machine) }, [this.part(event.machine)]);
+    this.tell(event, 'successor', 'lease.others-wait', { node: shortMachine(event.machine) }, [
+      this.part(event.machine),
+    ]);
     this.finish(`lease-${this.how}`, this.names, this.how === 'freeze' ? this.remedy : undefined);
   }
 
   private judgeAlone(event: TraceEvent): void {
-    if (this.standbys.length > 0 || this.how === 'kill' || event.atMs < this.root.atMs + patienceMs || !this.once('alone')) return;
+    if (
+      this.standbys.length > 0 ||
+      this.how === 'kill' ||
+      event.atMs < this.root.atMs + patienceMs ||
+      !this.once('alone')
+    )
+      return;
     this.tell(event, 'nobody', `lease.alone-${this.program}`, this.names, [this.part(this.node)]);
     this.finish('lease-alone', this.names, this.remedy);
   }

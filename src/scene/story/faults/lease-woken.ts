@@ -17,14 +17,24 @@ export class LeaseWoken extends Teller {
     super(root, context);
     this.program = program;
     this.leader = leaderOf(context.store.records(), program) ?? root.machine;
-    this.tell(root, 'wakes', this.leader === root.machine ? 'woken.alone' : 'woken.thinks', this.names, [this.part]);
+    this.tell(
+      root,
+      'wakes',
+      this.leader === root.machine ? 'woken.alone' : 'woken.thinks',
+      this.names,
+      [this.part],
+    );
   }
 
   private get part(): Thing {
     return partThing(this.root.machine, this.program);
   }
   private get names() {
-    return { node: shortMachine(this.root.machine), next: shortMachine(this.leader), program: this.program };
+    return {
+      node: shortMachine(this.root.machine),
+      next: shortMachine(this.leader),
+      program: this.program,
+    };
   }
   protected get title(): Sentence {
     return text('title.lease-woken', this.names);
@@ -35,13 +45,26 @@ export class LeaseWoken extends Teller {
     const isOwn = event.machine === this.root.machine;
     const isLease = isOwn && 'lease' in data && data.lease.endsWith(`/${this.program}`);
     if (data.type === 'lease.standby' && isLease && !this.has('restarted'))
-      this.tell(event, 'wakes', 'woken.reads', this.names, [this.part, partThing(this.leader, this.program)]);
-    else if (data.type === 'lease.lost' && isLease) this.tell(event, 'steps-down', 'woken.lost', this.names, [this.part]);
-    else if (data.type === 'process.started' && isOwn && data.name === this.program && this.once('restarted'))
-      this.tell(event, 'steps-down', 'woken.restarted', this.names, [partThing(this.root.machine, 'kubelet'), this.part]);
+      this.tell(event, 'wakes', 'woken.reads', this.names, [
+        this.part,
+        partThing(this.leader, this.program),
+      ]);
+    else if (data.type === 'lease.lost' && isLease)
+      this.tell(event, 'steps-down', 'woken.lost', this.names, [this.part]);
+    else if (
+      data.type === 'process.started' &&
+      isOwn &&
+      data.name === this.program &&
+      this.once('restarted')
+    )
+      this.tell(event, 'steps-down', 'woken.restarted', this.names, [
+        partThing(this.root.machine, 'kubelet'),
+        this.part,
+      ]);
     else if (data.type === 'lease.standby' && isLease) {
       this.tell(event, 'steps-down', 'woken.waits', this.names, [this.part]);
       this.finish('lease-woken', this.names);
-    } else if (this.leader === this.root.machine && event.atMs > this.root.atMs + 5000) this.finish('lease-woken-alone', this.names);
+    } else if (this.leader === this.root.machine && event.atMs > this.root.atMs + 5000)
+      this.finish('lease-woken-alone', this.names);
   }
 }

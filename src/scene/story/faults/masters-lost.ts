@@ -1,4 +1,5 @@
-// All control plane machines are down or unreachable. Nothing is scheduled or repaired, but the nodes keep serving.
+// All control plane machines are down or unreachable. Nothing is scheduled or repaired, but the
+// nodes keep serving.
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Sentence } from '../../sentences.ts';
 import type { TracedEvent } from '../../describe-event.ts';
@@ -12,11 +13,22 @@ export class MastersLost extends Teller {
   protected readonly beats = ['nobody-decides', 'nodes-serve', 'frozen-wish'];
   private readonly masters: readonly string[];
 
-  constructor(root: TraceEvent, context: StoryContext, masters: readonly string[], remedy: Offer | undefined) {
+  constructor(
+    root: TraceEvent,
+    context: StoryContext,
+    masters: readonly string[],
+    remedy: Offer | undefined,
+  ) {
     super(root, context);
     this.masters = masters;
     this.remedy = remedy;
-    this.tell(root, 'nobody-decides', this.isCut ? 'masters.cut' : 'masters.dark', this.names, masters.map(machineThing));
+    this.tell(
+      root,
+      'nobody-decides',
+      this.isCut ? 'masters.cut' : 'masters.dark',
+      this.names,
+      masters.map(machineThing),
+    );
   }
 
   /** The masters still run, but no worker reaches them. */
@@ -41,8 +53,12 @@ export class MastersLost extends Teller {
     if (event.atMs < (this.steps.at(-1)?.atMs ?? 0) + gapMs) return;
     const isTraffic = data.type === 'traffic.second';
     if (isTraffic && data.failed === 0 && data.ok > 0 && this.once('traffic'))
-      this.tell(event, 'nodes-serve', 'masters.traffic', { ok: data.ok }, [machineThing(event.machine), ...this.pods.slice(0, 12)]);
-    else if (this.has('traffic') && this.once('proxy')) this.tell(event, 'nodes-serve', 'masters.proxy', {}, this.agents('kube-proxy'));
+      this.tell(event, 'nodes-serve', 'masters.traffic', { ok: data.ok }, [
+        machineThing(event.machine),
+        ...this.pods.slice(0, 12),
+      ]);
+    else if (this.has('traffic') && this.once('proxy'))
+      this.tell(event, 'nodes-serve', 'masters.proxy', {}, this.agents('kube-proxy'));
     else if ((this.has('proxy') || event.atMs > this.root.atMs + 5000) && this.once('kubelet'))
       this.tell(event, 'nodes-serve', 'masters.kubelet', { count: this.pods.length }, [
         ...this.agents('kubelet'),
@@ -61,7 +77,8 @@ export class MastersLost extends Teller {
   private agents(program: string): readonly string[] {
     const agents: string[] = [];
     for (const record of this.context.store.records())
-      if (record.table === 'machine' && record.role === 'worker' && record.on) agents.push(partThing(record.name, program));
+      if (record.table === 'machine' && record.role === 'worker' && record.on)
+        agents.push(partThing(record.name, program));
     return agents;
   }
 }

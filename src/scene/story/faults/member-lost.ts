@@ -1,4 +1,5 @@
-// A minority of etcd is gone, or cut off: the others elect a leader if they must, and go on. Told from the real messages of Raft.
+// A minority of etcd is gone, or cut off: the others elect a leader if they must, and go on. Told
+// from the real messages of Raft.
 import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { Sentence } from '../../sentences.ts';
 import type { TracedEvent } from '../../describe-event.ts';
@@ -20,12 +21,22 @@ export class MemberLost extends Teller {
   /** The machine that was lost; of several the one that led. */
   private readonly lost: string;
   private readonly hasLed: boolean;
-  /** Other roles that must move: the scheduler and controller manager that led there, and the load balancer's backend. */
+  /**
+   * Other roles that must move: the scheduler and controller manager that led there, and the load
+   * balancer's backend.
+   */
   private readonly deputies = new Set<string>();
   private readonly voters = new Set<string>();
   private leader = '';
 
-  constructor(root: TraceEvent, context: StoryContext, how: Loss, lost: readonly string[], group: EtcdGroup, remedy: Offer | undefined) {
+  constructor(
+    root: TraceEvent,
+    context: StoryContext,
+    how: Loss,
+    lost: readonly string[],
+    group: EtcdGroup,
+    remedy: Offer | undefined,
+  ) {
     super(root, context);
     this.how = how;
     this.group = group;
@@ -34,20 +45,30 @@ export class MemberLost extends Teller {
     this.lost = this.hasLed ? group.leader : (lost[0] ?? '');
     this.leader = this.hasLed ? '' : group.leader;
     if (how === 'off' || how === 'cut') {
-      for (const program of elected) if (leaderOf(context.store.records(), program) === this.lost) this.deputies.add(program);
+      for (const program of elected)
+        if (leaderOf(context.store.records(), program) === this.lost) this.deputies.add(program);
       if (
         context.store.get('machine:load-balancer') !== undefined &&
         context.store.get(`process:${this.lost}/kube-apiserver`) !== undefined
       )
         this.deputies.add('load-balancer');
     }
-    this.tell(root, 'silence', `member.${this.hasLed ? 'led' : 'followed'}-${how}`, this.names, [machineThing(this.lost), etcd(this.lost)]);
+    this.tell(root, 'silence', `member.${this.hasLed ? 'led' : 'followed'}-${how}`, this.names, [
+      machineThing(this.lost),
+      etcd(this.lost),
+    ]);
     tellSameSide(this, this.lost);
   }
 
   private get names() {
     const { members, together, needed } = this.group;
-    return { node: shortMachine(this.lost), leader: shortMachine(this.leader), count: together.length, members: members.length, needed };
+    return {
+      node: shortMachine(this.lost),
+      leader: shortMachine(this.leader),
+      count: together.length,
+      members: members.length,
+      needed,
+    };
   }
   protected get title(): Sentence {
     return text(`title.member-${this.how}`, this.names);
@@ -72,7 +93,13 @@ export class MemberLost extends Teller {
         others.slice(0, 3).map((each) => letter(etcd(this.lost), etcd(each), 'i-lead', {}, true)),
       );
     }
-    if (lost && to.machine === this.lost && /^(heartbeat|append)/.test(note) && !this.hasLed && this.once('unheard'))
+    if (
+      lost &&
+      to.machine === this.lost &&
+      /^(heartbeat|append)/.test(note) &&
+      !this.hasLed &&
+      this.once('unheard')
+    )
       this.tell(
         event,
         'silence',
@@ -112,13 +139,19 @@ export class MemberLost extends Teller {
         'member.in-vain',
         this.names,
         [etcd(this.lost)],
-        others.slice(0, 3).map((each) => letter(etcd(this.lost), etcd(each), 'vote-for-me', {}, true)),
+        others
+          .slice(0, 3)
+          .map((each) => letter(etcd(this.lost), etcd(each), 'vote-for-me', {}, true)),
       );
   }
 
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
-    if (this.has('in-vain') && event.atMs > (this.steps.at(-1)?.atMs ?? 0) + 100 && this.once('no-truth')) {
+    if (
+      this.has('in-vain') &&
+      event.atMs > (this.steps.at(-1)?.atMs ?? 0) + 100 &&
+      this.once('no-truth')
+    ) {
       this.tell(event, 'no-split', 'member.no-truth', this.names, [etcd(this.lost)]);
       this.judgeEnd();
     }
@@ -126,7 +159,8 @@ export class MemberLost extends Teller {
       case 'etcd.role':
         // Its connections may be closed already, so it campaigns without sending a message.
         if (event.machine === this.lost && /candidate/.test(data.role)) this.asksInVain(event);
-        if (data.role === 'leader' && event.machine !== this.lost && this.leader === '') this.chosen(event);
+        if (data.role === 'leader' && event.machine !== this.lost && this.leader === '')
+          this.chosen(event);
         else if (
           event.machine === this.lost &&
           data.role === 'follower' &&
@@ -138,10 +172,12 @@ export class MemberLost extends Teller {
           this.tell(event, 'no-split', 'member.gives-up', this.names, [etcd(this.lost)]);
         return;
       case 'etcd.committed':
-        if (event.machine === this.leader && event.machine !== this.lost && this.once('writes')) this.wrote(event);
+        if (event.machine === this.leader && event.machine !== this.lost && this.once('writes'))
+          this.wrote(event);
         return;
       case 'lb.backend-down':
-        if (this.has('writes') && this.deputies.delete('load-balancer')) this.deputy(event, 'member.balancer', machineThing(event.machine));
+        if (this.has('writes') && this.deputies.delete('load-balancer'))
+          this.deputy(event, 'member.balancer', machineThing(event.machine));
         return;
       case 'lease.acquired':
         for (const program of elected)
@@ -161,7 +197,11 @@ export class MemberLost extends Teller {
   private chosen(event: TraceEvent): void {
     this.leader = event.machine;
     const voters = [...this.voters].filter((each) => each !== this.leader);
-    const params = { ...this.names, voters: listOf(voters.map(shortMachine)), next: shortMachine(this.leader) };
+    const params = {
+      ...this.names,
+      voters: listOf(voters.map(shortMachine)),
+      next: shortMachine(this.leader),
+    };
     this.tell(
       event,
       'election',
@@ -188,12 +228,19 @@ export class MemberLost extends Teller {
 
   private deputy(event: TraceEvent, key: string, thing: Thing): void {
     this.once('deputies');
-    this.tell(event, 'deputies', key, { ...this.names, next: shortMachine(event.machine) }, [thing]);
+    this.tell(event, 'deputies', key, { ...this.names, next: shortMachine(event.machine) }, [
+      thing,
+    ]);
     this.judgeEnd();
   }
 
   private judgeEnd(): void {
-    if (!this.has('writes') || this.deputies.size > 0 || (this.how === 'cut' && !this.has('no-truth'))) return;
+    if (
+      !this.has('writes') ||
+      this.deputies.size > 0 ||
+      (this.how === 'cut' && !this.has('no-truth'))
+    )
+      return;
     this.finish(this.how === 'cut' ? 'member-cut' : 'member-lost', this.names, this.remedy);
   }
 
@@ -201,7 +248,8 @@ export class MemberLost extends Teller {
     const isBack =
       data.type === 'fault.removed'
         ? this.how === 'cut'
-        : event.machine === this.lost && (data.type === 'machine.on' || ('name' in data && data.name === 'etcd'));
+        : event.machine === this.lost &&
+          (data.type === 'machine.on' || ('name' in data && data.name === 'etcd'));
     if (!isBack) return;
     this.remedy = undefined;
     if (this.how === 'kill') return this.renew();

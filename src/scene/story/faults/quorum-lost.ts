@@ -16,11 +16,18 @@ export class QuorumLost extends Teller {
   private readonly group: EtcdGroup;
   private readonly survivor: string;
 
-  constructor(root: TraceEvent, context: StoryContext, group: EtcdGroup, remedy: Offer | undefined) {
+  constructor(
+    root: TraceEvent,
+    context: StoryContext,
+    group: EtcdGroup,
+    remedy: Offer | undefined,
+  ) {
     super(root, context);
     this.group = group;
     this.remedy = remedy;
-    this.survivor = group.together.includes(group.leader) ? group.leader : (group.together[0] ?? '');
+    this.survivor = group.together.includes(group.leader)
+      ? group.leader
+      : (group.together[0] ?? '');
     this.tell(
       root,
       'majority-gone',
@@ -32,7 +39,12 @@ export class QuorumLost extends Teller {
 
   private get names() {
     const { members, together, needed } = this.group;
-    return { node: shortMachine(this.survivor), count: together.length, members: members.length, needed };
+    return {
+      node: shortMachine(this.survivor),
+      count: together.length,
+      members: members.length,
+      needed,
+    };
   }
   protected get title(): Sentence {
     return text('title.quorum', this.names);
@@ -42,9 +54,12 @@ export class QuorumLost extends Teller {
   }
 
   override raft(event: TraceEvent, { from, note }: MessageEvent): void {
-    if (from.machine !== this.survivor || !/^(pre-)?vote for term/.test(note) || !this.once('asks')) return;
+    if (from.machine !== this.survivor || !/^(pre-)?vote for term/.test(note) || !this.once('asks'))
+      return;
     const others = this.group.members.filter((each) => !this.group.together.includes(each));
-    const letters = others.slice(0, 3).map((each) => letter(this.etcd, partThing(each, 'etcd'), 'vote-for-me', {}, true));
+    const letters = others
+      .slice(0, 3)
+      .map((each) => letter(this.etcd, partThing(each, 'etcd'), 'vote-for-me', {}, true));
     this.tell(event, 'majority-gone', 'quorum.asks', this.names, [this.etcd], letters);
   }
 
@@ -64,40 +79,72 @@ export class QuorumLost extends Teller {
         return;
       case 'apiserver.ready':
         if (!data.ready && this.once('unready'))
-          this.tell(event, 'refuses', 'quorum.unready', this.names, [partThing(event.machine, 'kube-apiserver'), this.etcd]);
+          this.tell(event, 'refuses', 'quorum.unready', this.names, [
+            partThing(event.machine, 'kube-apiserver'),
+            this.etcd,
+          ]);
         return;
       case 'apiserver.refused':
         if (data.stage === 'store' && data.code >= 500 && this.once('refused'))
-          this.tell(event, 'refuses', 'quorum.refused', this.names, [partThing(event.machine, 'kube-apiserver')]);
+          this.tell(event, 'refuses', 'quorum.refused', this.names, [
+            partThing(event.machine, 'kube-apiserver'),
+          ]);
         return;
       case 'lease.lost': {
         const program = data.lease.slice(data.lease.indexOf('/') + 1);
         if (this.once('lease'))
-          this.tell(event, 'refuses', 'quorum.lease', { program, node: shortMachine(event.machine) }, [partThing(event.machine, program)]);
+          this.tell(
+            event,
+            'refuses',
+            'quorum.lease',
+            { program, node: shortMachine(event.machine) },
+            [partThing(event.machine, program)],
+          );
         return;
       }
       case 'traffic.second':
-        if (this.has('refused') && event.atMs > this.root.atMs + runsOnMs && data.failed === 0 && this.once('runs'))
+        if (
+          this.has('refused') &&
+          event.atMs > this.root.atMs + runsOnMs &&
+          data.failed === 0 &&
+          this.once('runs')
+        )
           this.runsOn(event, 'quorum.traffic', { ok: data.ok }, machineThing(event.machine));
         return;
       default:
         // Without traffic, show the running pods instead.
-        if (this.has('refused') && event.atMs > this.root.atMs + runsOnMs + 2000 && this.once('runs'))
+        if (
+          this.has('refused') &&
+          event.atMs > this.root.atMs + runsOnMs + 2000 &&
+          this.once('runs')
+        )
           this.runsOn(event, 'quorum.pods', {}, undefined);
     }
   }
 
-  private runsOn(event: TraceEvent, key: string, params: Readonly<Record<string, number>>, client: Thing | undefined): void {
+  private runsOn(
+    event: TraceEvent,
+    key: string,
+    params: Readonly<Record<string, number>>,
+    client: Thing | undefined,
+  ): void {
     const pods = runningPods(this.context.store.records());
-    this.tell(event, 'runs-on', key, { ...params, count: pods.length }, [...(client === undefined ? [] : [client]), ...pods.slice(0, 12)]);
+    this.tell(event, 'runs-on', key, { ...params, count: pods.length }, [
+      ...(client === undefined ? [] : [client]),
+      ...pods.slice(0, 12),
+    ]);
     this.finish('quorum', this.names, this.remedy);
   }
 
   private regained(event: TraceEvent): void {
     this.remedy = undefined;
-    this.tell(event, this.steps.at(-1)?.beat ?? '', 'quorum.regained', { node: shortMachine(event.machine) }, [
-      partThing(event.machine, 'etcd'),
-    ]);
+    this.tell(
+      event,
+      this.steps.at(-1)?.beat ?? '',
+      'quorum.regained',
+      { node: shortMachine(event.machine) },
+      [partThing(event.machine, 'etcd')],
+    );
     this.finish('quorum-regained', this.names);
   }
 }

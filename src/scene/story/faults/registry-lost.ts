@@ -23,7 +23,13 @@ export class RegistryLost extends Teller {
     this.remedy = remedy;
     const pods = runningPods(context.store.records());
     this.tell(root, 'no-matter', 'registry.off', this.names, [machineThing(registry)]);
-    this.tell(root, 'no-matter', 'registry.no-matter', { ...this.names, count: pods.length }, pods.slice(0, 12));
+    this.tell(
+      root,
+      'no-matter',
+      'registry.no-matter',
+      { ...this.names, count: pods.length },
+      pods.slice(0, 12),
+    );
   }
 
   private get names() {
@@ -41,12 +47,15 @@ export class RegistryLost extends Teller {
       return;
     }
     this.pods.see(event);
-    if (this.pods.stuck !== undefined) this.fail('registry', { ...this.names, pod: this.pods.followedName }, this.remedy);
-    else if (this.pods.pods.size === 0 && event.atMs > this.root.atMs + patienceMs) this.finish('registry-quiet', this.names);
+    if (this.pods.stuck !== undefined)
+      this.fail('registry', { ...this.names, pod: this.pods.followedName }, this.remedy);
+    else if (this.pods.pods.size === 0 && event.atMs > this.root.atMs + patienceMs)
+      this.finish('registry-quiet', this.names);
   }
 
   override changed(event: TraceEvent, { parts, before, after }: ObjectChange): void {
-    if (parts.resource !== 'pods' || before !== null || after === null || this.pods.pods.size > 0) return;
+    if (parts.resource !== 'pods' || before !== null || after === null || this.pods.pods.size > 0)
+      return;
     const pod = `${parts.namespace}/${parts.name}`;
     this.pods.add(pod);
     this.tell(event, 'no-matter', 'registry.new-pod', { pod: shortPod(pod) }, [podThing(pod)]);

@@ -1,4 +1,5 @@
-// A machine is powered on or reconnected, or its etcd wakes. It catches up and removes its obsolete pods.
+// A machine is powered on or reconnected, or its etcd wakes. It catches up and removes its obsolete
+// pods.
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Moment } from '../../moments.ts';
 import type { Sentence } from '../../sentences.ts';
@@ -21,7 +22,12 @@ export class Returned extends Teller {
   /** The leader that this member has heard from. */
   private leader = '';
 
-  constructor(root: TraceEvent, context: StoryContext, node: string, how: 'on' | 'healed' | 'thawed') {
+  constructor(
+    root: TraceEvent,
+    context: StoryContext,
+    node: string,
+    how: 'on' | 'healed' | 'thawed',
+  ) {
     super(root, context);
     this.node = node;
     this.nodes = [node];
@@ -40,7 +46,10 @@ export class Returned extends Teller {
     return record?.table === 'node' && record.ready === 'True';
   }
   protected get title(): Sentence {
-    return text('title.back', { count: this.nodes.length, nodes: listOf(this.nodes.map(shortMachine)) });
+    return text('title.back', {
+      count: this.nodes.length,
+      nodes: listOf(this.nodes.map(shortMachine)),
+    });
   }
 
   override see(event: TraceEvent): void {
@@ -48,21 +57,33 @@ export class Returned extends Teller {
     if (event.machine === this.node) this.seeOwn(event, data);
     else if (data.type === 'machine.on') {
       this.nodes.push(data.name);
-      this.tellNow(event, 'back.on-too', { node: shortMachine(data.name) }, [machineThing(data.name)]);
+      this.tellNow(event, 'back.on-too', { node: shortMachine(data.name) }, [
+        machineThing(data.name),
+      ]);
     }
     this.tellLeader(event);
     if (!this.wasReady && this.isReady && this.once('ready'))
-      this.tell(event, 'catches-up', 'back.ready', this.names, [this.machine, partThing(this.node, 'kubelet')]);
+      this.tell(event, 'catches-up', 'back.ready', this.names, [
+        this.machine,
+        partThing(this.node, 'kubelet'),
+      ]);
     const isSettled = this.wasReady || this.has('ready');
-    if ((isSettled && event.atMs > this.latestMs + quietMs) || event.atMs > this.root.atMs + longestMs)
+    if (
+      (isSettled && event.atMs > this.latestMs + quietMs) ||
+      event.atMs > this.root.atMs + longestMs
+    )
       this.finish(this.outcome, this.names);
   }
 
   override moment(event: TraceEvent, { lane, level }: Moment): void {
     const names = { node: shortMachine(event.machine) };
     if (level !== 'good' || !this.once(lane)) return;
-    if (lane === 'quorum') this.tellNow(event, 'quorum.regained', names, [partThing(event.machine, 'etcd')]);
-    if (lane === 'api') this.tell(event, 'catches-up', 'back.api', names, [partThing(event.machine, 'kube-apiserver')]);
+    if (lane === 'quorum')
+      this.tellNow(event, 'quorum.regained', names, [partThing(event.machine, 'etcd')]);
+    if (lane === 'api')
+      this.tell(event, 'catches-up', 'back.api', names, [
+        partThing(event.machine, 'kube-apiserver'),
+      ]);
   }
 
   private get outcome(): string {
@@ -96,7 +117,10 @@ export class Returned extends Teller {
         return;
       case 'kubelet.pod-removed':
         if (this.once('cleared'))
-          this.tell(event, 'catches-up', 'back.clears', this.names, [partThing(this.node, 'kubelet'), podThing(data.pod)]);
+          this.tell(event, 'catches-up', 'back.clears', this.names, [
+            partThing(this.node, 'kubelet'),
+            podThing(data.pod),
+          ]);
         return;
       default:
     }

@@ -6,9 +6,14 @@ import { podThing, type Thing } from '../story.ts';
 /** A pod on a machine without power does not run, whatever its status still says. */
 export function runningPods(records: Iterable<SceneRecord>): readonly Thing[] {
   const all = [...records];
-  const off = new Set(all.flatMap((record) => (record.table === 'machine' && !record.on ? record.name : [])));
+  const off = new Set(
+    all.flatMap((record) => (record.table === 'machine' && !record.on ? record.name : [])),
+  );
   return all.flatMap((record) =>
-    record.table === 'pod' && !isSystemNamespace(record.namespace) && record.mark === 'ready' && !off.has(record.node)
+    record.table === 'pod' &&
+    !isSystemNamespace(record.namespace) &&
+    record.mark === 'ready' &&
+    !off.has(record.node)
       ? podThing(`${record.namespace}/${record.name}`)
       : [],
   );

@@ -4,14 +4,29 @@ import { listOf, shortMachine } from '../names.ts';
 import { machineThing } from '../story.ts';
 import type { Teller } from '../teller.ts';
 
-/** Adds a step that names the other nodes, and the laptop, on the side of `machine`. Does nothing if there are none. */
+/**
+ * Adds a step that names the other nodes, and the laptop, on the side of `machine`. Does nothing if
+ * there are none.
+ */
 export function tellSameSide(teller: Teller, machine: string): void {
   const data = teller.root.data as TracedEvent;
-  const side = data.type === 'fault.added' ? [data.rule.from, data.rule.to].find((names) => names.includes(machine)) : undefined;
+  const side =
+    data.type === 'fault.added'
+      ? [data.rule.from, data.rule.to].find((names) => names.includes(machine))
+      : undefined;
   const others = (side ?? []).filter((name) => {
     const record = teller.context.store.get(machineThing(name));
-    return name !== machine && record?.table === 'machine' && ['master', 'worker', 'client'].includes(record.role);
+    return (
+      name !== machine &&
+      record?.table === 'machine' &&
+      ['master', 'worker', 'client'].includes(record.role)
+    );
   });
-  const params = { node: shortMachine(machine), count: others.length, nodes: listOf(others.map(shortMachine)) };
-  if (others.length > 0) teller.tellNow(teller.root, 'cut.same-side', params, others.map(machineThing));
+  const params = {
+    node: shortMachine(machine),
+    count: others.length,
+    nodes: listOf(others.map(shortMachine)),
+  };
+  if (others.length > 0)
+    teller.tellNow(teller.root, 'cut.same-side', params, others.map(machineThing));
 }

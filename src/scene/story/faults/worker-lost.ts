@@ -1,4 +1,5 @@
-// A worker is off or unreachable. Its pods are replaced after two timers: the node grace period and the toleration.
+// A worker is off or unreachable. Its pods are replaced after two timers: the node grace period and
+// the toleration.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Sentence } from '../../sentences.ts';
@@ -11,17 +12,27 @@ import { machineThing, partThing, podThing, type Offer, type Thing } from '../st
 import { letter, Teller, text, type StoryContext } from '../teller.ts';
 import { tellSameSide } from './same-side.ts';
 
-/** The first seconds of a failure count timeouts twice, so the failure rate is measured after this delay. */
+/**
+ * The first seconds of a failure count timeouts twice, so the failure rate is measured after this
+ * delay.
+ */
 const settleMs = 2000;
 const measureMs = 8000;
 /** By then a working control plane has noticed, also if it first had to elect a leader. */
 const noticedMs = 120_000;
 
 interface Slices {
-  readonly endpoints?: readonly { readonly nodeName?: string; readonly conditions?: { readonly ready?: boolean } }[] | null;
+  readonly endpoints?:
+    | readonly { readonly nodeName?: string; readonly conditions?: { readonly ready?: boolean } }[]
+    | null;
 }
 interface Tolerations {
-  readonly spec?: { readonly tolerations?: readonly { readonly key?: string; readonly tolerationSeconds?: number }[] };
+  readonly spec?: {
+    readonly tolerations?: readonly {
+      readonly key?: string;
+      readonly tolerationSeconds?: number;
+    }[];
+  };
 }
 
 export class WorkerLost extends Teller {
@@ -43,16 +54,28 @@ export class WorkerLost extends Teller {
   private outOfService = false;
   private waitSeconds = 300;
 
-  constructor(root: TraceEvent, context: StoryContext, node: string, how: 'off' | 'cut', remedy: Offer) {
+  constructor(
+    root: TraceEvent,
+    context: StoryContext,
+    node: string,
+    how: 'off' | 'cut',
+    remedy: Offer,
+  ) {
     super(root, context);
     this.node = node;
     this.how = how;
     this.remedy = remedy;
     this.doomed = [...context.store.records()].filter(
       (record): record is PodRecord =>
-        record.table === 'pod' && record.node === node && !record.isStatic && record.owner?.kind !== 'DaemonSet' && record.mark !== 'done',
+        record.table === 'pod' &&
+        record.node === node &&
+        !record.isStatic &&
+        record.owner?.kind !== 'DaemonSet' &&
+        record.mark !== 'done',
     );
-    this.replaceable = this.doomed.filter(({ owner }) => owner !== null && owner.kind !== 'StatefulSet');
+    this.replaceable = this.doomed.filter(
+      ({ owner }) => owner !== null && owner.kind !== 'StatefulSet',
+    );
     this.tell(root, 'unnoticed', `worker.${how}`, this.names, [this.machine]);
     tellSameSide(this, node);
   }
@@ -67,7 +90,9 @@ export class WorkerLost extends Teller {
     return text(`title.worker-${this.how}`, this.names);
   }
   protected get beats(): readonly string[] {
-    return this.doomed.length === 0 ? ['unnoticed', 'first-clock'] : ['unnoticed', 'first-clock', 'second-clock', 'replaced'];
+    return this.doomed.length === 0
+      ? ['unnoticed', 'first-clock']
+      : ['unnoticed', 'first-clock', 'second-clock', 'replaced'];
   }
 
   override see(event: TraceEvent): void {
@@ -83,11 +108,19 @@ export class WorkerLost extends Teller {
         if (data.name === this.node) this.returned(event);
         break;
       case 'fault.removed':
-        if (this.root.data.type === 'fault.added' && (this.root.data as { readonly fault?: string }).fault === data.fault)
+        if (
+          this.root.data.type === 'fault.added' &&
+          (this.root.data as { readonly fault?: string }).fault === data.fault
+        )
           this.returned(event);
         break;
       case 'controller.decided':
-        if (data.decision.says === 'too-few' && this.has('given-up') && this.once('replaced.create')) this.recreated(event, data.decision);
+        if (
+          data.decision.says === 'too-few' &&
+          this.has('given-up') &&
+          this.once('replaced.create')
+        )
+          this.recreated(event, data.decision);
         break;
       case 'scheduler.bound':
         if (this.replacements.has(data.pod)) this.placed(event, data.pod, data.node);
@@ -95,12 +128,19 @@ export class WorkerLost extends Teller {
       default:
     }
     this.judgeWait(event);
-    const isOverdue = this.silentMs === 0 && event.atMs > this.root.atMs + noticedMs && this.once('overdue');
-    if (isOverdue && leaderOf(this.context.store.records(), 'kube-controller-manager') === undefined)
+    const isOverdue =
+      this.silentMs === 0 && event.atMs > this.root.atMs + noticedMs && this.once('overdue');
+    if (
+      isOverdue &&
+      leaderOf(this.context.store.records(), 'kube-controller-manager') === undefined
+    )
       this.finish('worker-unnoticed', this.names, this.remedy);
   }
 
-  private second(event: TraceEvent, data: { readonly ok: number; readonly failed: number; readonly target: string }): void {
+  private second(
+    event: TraceEvent,
+    data: { readonly ok: number; readonly failed: number; readonly target: string },
+  ): void {
     if (data.failed > 0) {
       if (this.failingSinceMs === 0) this.failingSinceMs = event.atMs;
       this.hurtMs = event.atMs - this.failingSinceMs + 1000;
@@ -120,12 +160,26 @@ export class WorkerLost extends Teller {
         one < 2 ? 'worker.all-fail' : 'worker.some-fail',
         { ...this.names, count: one },
         [client, this.machine],
-        [letter(client, this.machine, 'request', { service: data.target.split('.')[0] ?? '' }, true)],
+        [
+          letter(
+            client,
+            this.machine,
+            'request',
+            { service: data.target.split('.')[0] ?? '' },
+            true,
+          ),
+        ],
       );
     }
-    // The picture shows the success rate of the last three seconds, and must agree with the sentence.
+    // The picture shows the success rate of the last three seconds, and must agree with the
+    // sentence.
     this.cleanSeconds = data.failed === 0 ? this.cleanSeconds + 1 : 0;
-    if (this.cleanSeconds >= 3 && this.silentMs > 0 && this.has('measured') && this.once('recovered'))
+    if (
+      this.cleanSeconds >= 3 &&
+      this.silentMs > 0 &&
+      this.has('measured') &&
+      this.once('recovered')
+    )
       this.tell(event, 'first-clock', 'worker.recovered', this.names, [
         machineThing(event.machine),
         partThing(event.machine, 'kube-proxy'),
@@ -138,8 +192,16 @@ export class WorkerLost extends Teller {
     const controllers = partThing(this.noticedOn, 'kube-controller-manager');
     const server = this.serverOf(this.noticedOn, 'kube-controller-manager');
     const seconds = Math.round((event.atMs - this.root.atMs) / 1000);
-    const letters = server === undefined ? [] : [letter(controllers, server, 'not-ready', this.names)];
-    this.tell(event, 'first-clock', 'worker.not-ready', { ...this.names, seconds }, [controllers, this.machine], letters);
+    const letters =
+      server === undefined ? [] : [letter(controllers, server, 'not-ready', this.names)];
+    this.tell(
+      event,
+      'first-clock',
+      'worker.not-ready',
+      { ...this.names, seconds },
+      [controllers, this.machine],
+      letters,
+    );
     if (this.doomed.length === 0) this.finish(`worker-empty`, this.names);
   }
 
@@ -159,11 +221,20 @@ export class WorkerLost extends Teller {
 
   override changed(event: TraceEvent, { parts, after }: ObjectChange): void {
     if (after === null) return;
-    if (parts.resource === 'nodes' && parts.name === this.node && this.noticedOn !== '' && this.once('not-ready')) this.silent(event);
+    if (
+      parts.resource === 'nodes' &&
+      parts.name === this.node &&
+      this.noticedOn !== '' &&
+      this.once('not-ready')
+    )
+      this.silent(event);
     if (parts.resource === 'endpointslices' && this.silentMs > 0)
       this.outOfService ||=
-        (after as Slices).endpoints?.some((each) => each.nodeName === this.node && each.conditions?.ready === false) === true;
-    if (parts.resource === 'nodes' && parts.name === this.node && this.has('returned')) this.judgeReady(event);
+        (after as Slices).endpoints?.some(
+          (each) => each.nodeName === this.node && each.conditions?.ready === false,
+        ) === true;
+    if (parts.resource === 'nodes' && parts.name === this.node && this.has('returned'))
+      this.judgeReady(event);
     if (parts.resource !== 'pods') return;
     const pod = after as Pod;
     const name = `${parts.namespace}/${parts.name}`;
@@ -173,18 +244,28 @@ export class WorkerLost extends Teller {
       )?.tolerationSeconds;
       if (seconds !== undefined) this.waitSeconds = seconds;
       const isDoomed = this.doomed.some((each) => `${each.namespace}/${each.name}` === name);
-      if (isDoomed && pod.metadata?.deletionTimestamp !== undefined && this.silentMs > 0 && this.once('given-up')) this.givenUp(event);
+      if (
+        isDoomed &&
+        pod.metadata?.deletionTimestamp !== undefined &&
+        this.silentMs > 0 &&
+        this.once('given-up')
+      )
+        this.givenUp(event);
       return;
     }
     if (!this.has('given-up')) return;
     const owners = new Set(this.replaceable.map((each) => each.owner?.uid));
     if (pod.metadata?.ownerReferences?.some((owner) => owners.has(owner.uid)) !== true) return;
     const known = this.replacements.get(name);
-    if (known === undefined && pod.spec?.nodeName === undefined) this.replacements.set(name, { node: '', isReady: false });
+    if (known === undefined && pod.spec?.nodeName === undefined)
+      this.replacements.set(name, { node: '', isReady: false });
     if (known === undefined) return;
-    known.isReady = pod.status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true;
+    known.isReady =
+      pod.status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') ===
+      true;
     const all = [...this.replacements.values()];
-    if (all.length >= this.replaceable.length && all.every((each) => each.isReady)) this.whole(event);
+    if (all.length >= this.replaceable.length && all.every((each) => each.isReady))
+      this.whole(event);
   }
 
   private givenUp(event: TraceEvent): void {
@@ -193,21 +274,40 @@ export class WorkerLost extends Teller {
       ...this.doomed.slice(0, 8).map(thingOf),
     ]);
     if (this.replaceable.length > 0) return;
-    this.finish(this.doomed.some(({ owner }) => owner !== null) ? 'worker-stateful' : 'deleted-alone', this.names, this.remedy);
+    this.finish(
+      this.doomed.some(({ owner }) => owner !== null) ? 'worker-stateful' : 'deleted-alone',
+      this.names,
+      this.remedy,
+    );
   }
 
-  private recreated(event: TraceEvent, { count, wanted }: { readonly count: number; readonly wanted: number }): void {
+  private recreated(
+    event: TraceEvent,
+    { count, wanted }: { readonly count: number; readonly wanted: number },
+  ): void {
     const controllers = partThing(event.machine, 'kube-controller-manager');
     const server = this.serverOf(event.machine, 'kube-controller-manager');
     const letters = server === undefined ? [] : [letter(controllers, server, 'pods', { count })];
-    this.tell(event, 'replaced', 'create.missing', { count, wanted, there: wanted - count }, [controllers], letters);
+    this.tell(
+      event,
+      'replaced',
+      'create.missing',
+      { count, wanted, there: wanted - count },
+      [controllers],
+      letters,
+    );
   }
 
   private placed(event: TraceEvent, pod: string, node: string): void {
     const place = this.replacements.get(pod);
     if (place !== undefined) place.node = node;
     const all = [...this.replacements.values()];
-    if (all.length < this.replaceable.length || all.some((each) => each.node === '') || !this.once('placed')) return;
+    if (
+      all.length < this.replaceable.length ||
+      all.some((each) => each.node === '') ||
+      !this.once('placed')
+    )
+      return;
     const scheduler = partThing(event.machine, 'kube-scheduler');
     const nodes = listOf(all.map((each) => shortMachine(each.node)));
     this.tell(
@@ -216,13 +316,23 @@ export class WorkerLost extends Teller {
       'worker.placed',
       { count: all.length, nodes },
       [scheduler, ...[...this.replacements.keys()].slice(0, 8).map(podThing)],
-      [letter(scheduler, this.serverOf(event.machine, 'kube-scheduler') ?? scheduler, 'to-nodes', { nodes })],
+      [
+        letter(scheduler, this.serverOf(event.machine, 'kube-scheduler') ?? scheduler, 'to-nodes', {
+          nodes,
+        }),
+      ],
     );
   }
 
   private whole(event: TraceEvent): void {
     const pods = [...this.replacements.keys()];
-    this.tell(event, 'replaced', 'worker.whole', { count: pods.length, pods: shortPod(pods[0] ?? '') }, pods.slice(0, 8).map(podThing));
+    this.tell(
+      event,
+      'replaced',
+      'worker.whole',
+      { count: pods.length, pods: shortPod(pods[0] ?? '') },
+      pods.slice(0, 8).map(podThing),
+    );
     const minutes = Math.round((event.atMs - this.root.atMs) / 60_000);
     const params = { ...this.names, seconds: Math.round(this.hurtMs / 1000), minutes };
     this.finish(this.hurtMs > 0 ? 'worker-lost-traffic' : 'worker-lost', params, this.remedy);

@@ -39,13 +39,17 @@ export abstract class Awaited<T> extends Sequel {
     if (event.atMs < this.nextLookMs || this.stored === undefined) return;
     this.nextLookMs = event.atMs + lookEveryMs;
     // The verdict tells the problem.
-    if (this.teller.context.judgeAt(event).problems.some((problem) => isAbout(problem, this.ref))) this.teller.finish('stored-plain');
+    if (this.teller.context.judgeAt(event).problems.some((problem) => isAbout(problem, this.ref)))
+      this.teller.finish('stored-plain');
     else if (event.atMs > this.teller.latestMs + patienceMs) this.teller.fail('unanswered');
     else this.waited(event, this.stored);
   }
 
   /** The instance of a control-plane program that holds its lease. */
   protected leading(program: 'kube-controller-manager' | 'kube-scheduler'): Thing {
-    return partThing(leaderOf(this.teller.context.store.records(), program) ?? this.request.server, program);
+    return partThing(
+      leaderOf(this.teller.context.store.records(), program) ?? this.request.server,
+      program,
+    );
   }
 }

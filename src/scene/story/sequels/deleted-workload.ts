@@ -1,4 +1,5 @@
-// The user deletes a workload: the garbage collector deletes its dependents, and the kubelets stop the pods.
+// The user deletes a workload: the garbage collector deletes its dependents, and the kubelets stop
+// the pods.
 import type { TraceEvent } from '#kernel/world.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
 import type { TracedEvent } from '../../describe-event.ts';
@@ -21,11 +22,22 @@ export class DeletedWorkload extends Sequel {
 
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
-    if (data.type === 'controller.decided' && data.decision.says === 'no-owner' && this.teller.once('orphan')) {
+    if (
+      data.type === 'controller.decided' &&
+      data.decision.says === 'no-owner' &&
+      this.teller.once('orphan')
+    ) {
       const controllers = partThing(event.machine, 'kube-controller-manager');
-      this.teller.tell(event, 'orphans', 'leave.no-owner', { kind: data.decision.kind }, [controllers]);
+      this.teller.tell(event, 'orphans', 'leave.no-owner', { kind: data.decision.kind }, [
+        controllers,
+      ]);
     }
-    if (data.type !== 'kubelet.container-killing' || !this.owned.oldPods.has(data.pod) || !this.teller.once('killing')) return;
+    if (
+      data.type !== 'kubelet.container-killing' ||
+      !this.owned.oldPods.has(data.pod) ||
+      !this.teller.once('killing')
+    )
+      return;
     const [kubelet, pod] = [partThing(event.machine, 'kubelet'), podThing(data.pod)];
     this.teller.tell(
       event,
@@ -38,7 +50,12 @@ export class DeletedWorkload extends Sequel {
   }
 
   override changed(event: TraceEvent, { parts, after }: ObjectChange): void {
-    if (after !== null || !this.left.delete(`${parts.namespace}/${parts.name}`) || this.left.size > 0) return;
+    if (
+      after !== null ||
+      !this.left.delete(`${parts.namespace}/${parts.name}`) ||
+      this.left.size > 0
+    )
+      return;
     this.teller.tell(event, 'leave', 'leave.all-gone', { count: this.owned.oldPods.size }, [
       partThing(this.request.server, 'kube-apiserver'),
     ]);
@@ -47,8 +64,12 @@ export class DeletedWorkload extends Sequel {
 
   override answered(): void {
     const { kind, body } = this.request;
-    if ((body as { readonly propagationPolicy?: string } | undefined)?.propagationPolicy === 'Orphan') this.teller.finish('deleted-owner');
-    else if (['Namespace', 'Node', 'Service'].includes(kind)) this.teller.finish(`deleted-${kind.toLowerCase()}`);
+    if (
+      (body as { readonly propagationPolicy?: string } | undefined)?.propagationPolicy === 'Orphan'
+    )
+      this.teller.finish('deleted-owner');
+    else if (['Namespace', 'Node', 'Service'].includes(kind))
+      this.teller.finish(`deleted-${kind.toLowerCase()}`);
     else if (this.owned.oldPods.size === 0) this.teller.finish('deleted-plain');
   }
 }

@@ -22,7 +22,13 @@ export class NewIngress extends Awaited<Ingress> {
   protected updated(event: TraceEvent, { spec, status }: Ingress): void {
     this.spec = spec;
     const [entrance] = status?.loadBalancer?.ingress ?? [];
-    if (entrance !== undefined) this.take(event, 'ingress.address', { address: shortAddress(entrance.ip ?? entrance.hostname ?? '') }, []);
+    if (entrance !== undefined)
+      this.take(
+        event,
+        'ingress.address',
+        { address: shortAddress(entrance.ip ?? entrance.hostname ?? '') },
+        [],
+      );
   }
 
   override see(event: TraceEvent): void {
@@ -32,10 +38,18 @@ export class NewIngress extends Awaited<Ingress> {
     if (data.type === 'ingress.taken' && data.ingress === `${namespace}/${name}`) {
       const judged = this.teller.context.judgeAt(event);
       const pod = event.process.slice(event.process.indexOf('/') + 1);
-      const routers = judged.app.workloads.flatMap(({ ref, pods }) => (pods.some((each) => each.name === pod) ? ref : []));
-      this.take(event, 'ingress.taken', { node: shortMachine(event.machine) }, thingsOf(judged, routers));
+      const routers = judged.app.workloads.flatMap(({ ref, pods }) =>
+        pods.some((each) => each.name === pod) ? ref : [],
+      );
+      this.take(
+        event,
+        'ingress.taken',
+        { node: shortMachine(event.machine) },
+        thingsOf(judged, routers),
+      );
     }
-    if (event.atMs > this.takenMs + restOfFileMs && this.teller.once('routes')) this.tellRules(event);
+    if (event.atMs > this.takenMs + restOfFileMs && this.teller.once('routes'))
+      this.tellRules(event);
   }
 
   private take(event: TraceEvent, key: string, params: Params, lit: readonly Thing[]): void {
@@ -54,12 +68,20 @@ export class NewIngress extends Awaited<Ingress> {
       ...(spec?.defaultBackend === undefined ? [] : [{ where: '', backend: spec.defaultBackend }]),
     ];
     for (const { where, backend } of rules.slice(0, mostRules)) {
-      const service = judged.app.catalog.get('Service', this.request.namespace, backend.service?.name ?? '');
+      const service = judged.app.catalog.get(
+        'Service',
+        this.request.namespace,
+        backend.service?.name ?? '',
+      );
       if (service === undefined) continue;
       const params = { where, name: service.name, count: judged.app.endpointsOf(service).length };
-      teller.tell(event, 'routes', where === '' ? 'ingress.default' : 'ingress.rule', params, [thing, objectThing(service.ref)]);
+      teller.tell(event, 'routes', where === '' ? 'ingress.default' : 'ingress.rule', params, [
+        thing,
+        objectThing(service.ref),
+      ]);
     }
-    if (rules.length > mostRules) teller.tell(event, 'routes', 'ingress.more', { count: rules.length - mostRules }, [thing]);
+    if (rules.length > mostRules)
+      teller.tell(event, 'routes', 'ingress.more', { count: rules.length - mostRules }, [thing]);
     teller.finish('ingress');
   }
 }

@@ -1,4 +1,5 @@
-// A new Deployment, StatefulSet, DaemonSet or Job comes to life: controllers create pods, the scheduler places them, kubelets start them.
+// A new Deployment, StatefulSet, DaemonSet or Job comes to life: controllers create pods, the
+// scheduler places them, kubelets start them.
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
 import { text } from '../teller.ts';
@@ -12,7 +13,8 @@ export class NewWorkload extends WorkloadSequel {
     const { name, kind } = this.request;
     switch (decision.says) {
       case 'new-set':
-        if (this.teller.once('create.set')) this.control(event, 'create', 'create.set', {}, 'object', { kind: 'ReplicaSet', name });
+        if (this.teller.once('create.set'))
+          this.control(event, 'create', 'create.set', {}, 'object', { kind: 'ReplicaSet', name });
         return;
       case 'too-few':
         if (this.teller.once('create.pods'))
@@ -20,7 +22,11 @@ export class NewWorkload extends WorkloadSequel {
             event,
             'create',
             'create.pods',
-            { kind: kind === 'Deployment' ? 'ReplicaSet' : kind, count: decision.count, wanted: decision.wanted },
+            {
+              kind: kind === 'Deployment' ? 'ReplicaSet' : kind,
+              count: decision.count,
+              wanted: decision.wanted,
+            },
             'pods',
           );
         return;
@@ -45,21 +51,35 @@ export class NewWorkload extends WorkloadSequel {
 
   protected judge(event: TraceEvent, workload: Workload): void {
     const { status } = workload;
-    this.pods.wanted = this.request.kind === 'StatefulSet' ? 1 : (status?.desiredNumberScheduled ?? this.wanted);
+    this.pods.wanted =
+      this.request.kind === 'StatefulSet' ? 1 : (status?.desiredNumberScheduled ?? this.wanted);
     if (this.request.kind === 'Job') {
       if ((status?.failed ?? 0) > 0) return this.teller.fail('job-failed');
       if ((status?.succeeded ?? 0) === 0) return;
-      this.teller.tell(event, 'report', 'report.job', { pod: this.pods.followedName }, [this.controllers, ...this.podThings]);
+      this.teller.tell(event, 'report', 'report.job', { pod: this.pods.followedName }, [
+        this.controllers,
+        ...this.podThings,
+      ]);
       this.teller.finish('job', {});
       return;
     }
-    if (this.wanted === 0 && status?.observedGeneration !== undefined) return this.teller.finish('no-pods');
+    if (this.wanted === 0 && status?.observedGeneration !== undefined)
+      return this.teller.finish('no-pods');
     const count = status?.desiredNumberScheduled ?? this.wanted;
     const isDone =
-      status?.desiredNumberScheduled === undefined ? isWhole(workload, this.wanted) : count > 0 && status.numberReady === count;
+      status?.desiredNumberScheduled === undefined
+        ? isWhole(workload, this.wanted)
+        : count > 0 && status.numberReady === count;
     if (!isDone || !this.teller.has('report.ready')) return;
-    this.teller.tell(event, 'report', 'report.all', { count }, [this.controllers, ...this.podThings]);
+    this.teller.tell(event, 'report', 'report.all', { count }, [
+      this.controllers,
+      ...this.podThings,
+    ]);
     const name = this.pods.followed.slice(this.pods.followed.indexOf('/') + 1);
-    this.teller.finish('new-workload', {}, this.offer('delete-pod', { pod: this.pods.followedName }, `kubectl delete pod ${name}`));
+    this.teller.finish(
+      'new-workload',
+      {},
+      this.offer('delete-pod', { pod: this.pods.followedName }, `kubectl delete pod ${name}`),
+    );
   }
 }

@@ -12,7 +12,11 @@ export class PlainObject extends Sequel {
   override answered(): void {
     const { kind } = this.request;
     if (kind === 'NetworkPolicy')
-      return this.teller.finish(this.teller.context.store.get(policyAgent) === undefined ? 'stored-idle-policy' : 'stored-policy');
+      return this.teller.finish(
+        this.teller.context.store.get(policyAgent) === undefined
+          ? 'stored-idle-policy'
+          : 'stored-policy',
+      );
     this.teller.finish('stored-plain', { context: kind.replace(/^Cluster(?=Role)/, '') });
   }
 }

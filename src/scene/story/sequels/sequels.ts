@@ -21,12 +21,18 @@ import type { Sequel } from './sequel.ts';
 import { storedSpec } from './workload.ts';
 
 interface Spec {
-  readonly spec?: { readonly template?: unknown; readonly replicas?: number; readonly nodeName?: string };
+  readonly spec?: {
+    readonly template?: unknown;
+    readonly replicas?: number;
+    readonly nodeName?: string;
+  };
 }
 
 const workloads = new Set(['deployments', 'statefulsets', 'daemonsets', 'jobs', 'replicasets']);
 
-export const awaitedKinds: Readonly<Record<string, new (teller: Teller, request: Request) => Sequel>> = {
+export const awaitedKinds: Readonly<
+  Record<string, new (teller: Teller, request: Request) => Sequel>
+> = {
   HorizontalPodAutoscaler: NewAutoscaler,
   Ingress: NewIngress,
   PersistentVolumeClaim: NewClaim,
@@ -38,17 +44,24 @@ export function sequelOf(teller: Teller, request: Request, line: string): Sequel
     if (resource === 'pods') return new DeletedPod(teller, request);
     return new DeletedWorkload(teller, request);
   }
-  if ((resource === 'nodes' || request.subresource === 'eviction') && /\bdrain\b/.test(line)) return new Drained(teller, request);
+  if ((resource === 'nodes' || request.subresource === 'eviction') && /\bdrain\b/.test(line))
+    return new Drained(teller, request);
   if (verb === 'create') {
     if (workloads.has(resource)) return new NewWorkload(teller, request);
     if (resource === 'cronjobs') return new NewCronJob(teller, request);
     const Awaited = awaitedKinds[request.kind];
     if (Awaited !== undefined) return new Awaited(teller, request);
     if (resource === 'pods' && needsScheduler(request)) return new NewPod(teller, request);
-    return resource === 'services' && leadsToPods(request) ? new NewService(teller, request) : new PlainObject(teller, request);
+    return resource === 'services' && leadsToPods(request)
+      ? new NewService(teller, request)
+      : new PlainObject(teller, request);
   }
-  if (resource === 'deployments') return new (changeOf(teller, request) ?? PlainObject)(teller, request);
-  const change = resource === 'statefulsets' || resource === 'daemonsets' ? changeOf(teller, request) : undefined;
+  if (resource === 'deployments')
+    return new (changeOf(teller, request) ?? PlainObject)(teller, request);
+  const change =
+    resource === 'statefulsets' || resource === 'daemonsets'
+      ? changeOf(teller, request)
+      : undefined;
   return new (change === Rollout ? ReplacedPods : (change ?? PlainObject))(teller, request);
 }
 
@@ -60,16 +73,23 @@ function changeOf(teller: Teller, request: Request): typeof Scaled | typeof Roll
   const { body, verb, subresource } = request;
   if (subresource === 'scale') return Scaled;
   // `kubectl rollout undo` sends a JSON patch.
-  const paths = Array.isArray(body) ? body.map(({ path }: { readonly path?: unknown }) => String(path)) : [];
+  const paths = Array.isArray(body)
+    ? body.map(({ path }: { readonly path?: unknown }) => String(path))
+    : [];
   if (paths.some((path) => path.startsWith('/spec/template'))) return Rollout;
   const wanted = (body as Spec | undefined)?.spec;
   if (wanted === undefined) return undefined;
   const stored = verb === 'update' ? storedSpec(teller, request) : undefined;
   // Only a replacement says every field. An apply leaves out the defaults.
   const isSame = body?.metadata?.uid === undefined ? contains : sameData;
-  if (wanted.template !== undefined && (stored === undefined || !isSame(stored.template, wanted.template))) return Rollout;
+  if (
+    wanted.template !== undefined &&
+    (stored === undefined || !isSame(stored.template, wanted.template))
+  )
+    return Rollout;
   return wanted.replicas !== undefined && wanted.replicas !== stored?.replicas ? Scaled : undefined;
 }
 
 /** Whether more follows from it than that it is stored. */
-export const isBusy = (sequel: Sequel): boolean => !(sequel instanceof PlainObject || sequel instanceof NewService);
+export const isBusy = (sequel: Sequel): boolean =>
+  !(sequel instanceof PlainObject || sequel instanceof NewService);

@@ -1,4 +1,5 @@
-// Shared by all workload stories: controllers compare desired and actual state, pods come and go, and the status shows completion.
+// Shared by all workload stories: controllers compare desired and actual state, pods come and go,
+// and the status shows completion.
 import type { Deployment } from '#api/generated/apps-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
@@ -65,10 +66,13 @@ export abstract class WorkloadSequel extends Sequel {
     if (this.owned.isOwn(change) && after !== null) {
       const workload = after as Workload;
       this.wanted = workload.spec?.replicas ?? 1;
-      const generation = (after.metadata as { readonly generation?: number } | undefined)?.generation ?? 0;
+      const generation =
+        (after.metadata as { readonly generation?: number } | undefined)?.generation ?? 0;
       // Jobs do not say which generation their status is about.
-      if ((workload.status?.observedGeneration ?? generation) >= generation) this.judge(event, workload);
-    } else if (parts.resource === 'pods' && before === null) this.pods.add(`${parts.namespace}/${parts.name}`);
+      if ((workload.status?.observedGeneration ?? generation) >= generation)
+        this.judge(event, workload);
+    } else if (parts.resource === 'pods' && before === null)
+      this.pods.add(`${parts.namespace}/${parts.name}`);
   }
 
   /** A controller says something to the API server. `pods` are lit, too. */
@@ -81,8 +85,17 @@ export abstract class WorkloadSequel extends Sequel {
     wordParams = params,
     pods: readonly Thing[] = [],
   ): void {
-    const server = this.teller.serverOf(event.machine, 'kube-controller-manager') ?? partThing(this.request.server, 'kube-apiserver');
-    this.teller.tell(event, beat, key, params, [this.controllers, server, ...pods], [letter(this.controllers, server, word, wordParams)]);
+    const server =
+      this.teller.serverOf(event.machine, 'kube-controller-manager') ??
+      partThing(this.request.server, 'kube-apiserver');
+    this.teller.tell(
+      event,
+      beat,
+      key,
+      params,
+      [this.controllers, server, ...pods],
+      [letter(this.controllers, server, word, wordParams)],
+    );
   }
 
   protected get podThings(): readonly Thing[] {
@@ -91,18 +104,32 @@ export abstract class WorkloadSequel extends Sequel {
 
   protected get undo(): Offer {
     const { name, resource } = this.request;
-    return this.offer('undo', { name }, `kubectl rollout undo ${resource.replace(/s$/, '')}/${name}`);
+    return this.offer(
+      'undo',
+      { name },
+      `kubectl rollout undo ${resource.replace(/s$/, '')}/${name}`,
+    );
   }
 
   protected offer(key: string, params: Params, line: string): Offer {
     const space = this.owned.namespace === 'default' ? '' : ` -n ${this.owned.namespace}`;
-    return { label: text(`offer.${key}`, params), command: { do: 'run', machine: 'laptop', line: `${line}${space}` } };
+    return {
+      label: text(`offer.${key}`, params),
+      command: { do: 'run', machine: 'laptop', line: `${line}${space}` },
+    };
   }
 }
 
 /** The spec of the workload that a request is about, as etcd has it now. */
-export function storedSpec({ context }: Teller, { resource, namespace, name }: Request): Deployment['spec'] | undefined {
-  return (context.keys.at(`/registry/${resource}/${namespace}/${name}`, Infinity) as Deployment | undefined)?.spec;
+export function storedSpec(
+  { context }: Teller,
+  { resource, namespace, name }: Request,
+): Deployment['spec'] | undefined {
+  return (
+    context.keys.at(`/registry/${resource}/${namespace}/${name}`, Infinity) as
+      | Deployment
+      | undefined
+  )?.spec;
 }
 
 export const isWhole = ({ status }: Workload, wanted: number): boolean =>

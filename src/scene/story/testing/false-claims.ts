@@ -1,5 +1,5 @@
-// A seed draws applications, mistakes and faults. Every name, number and claim of success in the stories is then held against what etcd
-// stored, and against what was planted.
+// A seed draws applications, mistakes and faults. Every name, number and claim of success in the
+// stories is then held against what etcd stored, and against what was planted.
 import type { Command } from '#actions/command.ts';
 import { createRandom } from '#kernel/random.ts';
 import { newRun } from '#session/opening.ts';
@@ -32,11 +32,18 @@ class Witness {
 
   *findFalse(story: Story): Iterable<string> {
     const { title, steps, end } = story;
-    for (const sentence of [title, ...steps.map((step) => step.sentence), ...(end === undefined ? [] : [end.sentence])])
-      yield* [say('en', sentence), say('ko', sentence)].filter((words) => /^!|\{\{|undefined|NaN|``/.test(words));
+    for (const sentence of [
+      title,
+      ...steps.map((step) => step.sentence),
+      ...(end === undefined ? [] : [end.sentence]),
+    ])
+      yield* [say('en', sentence), say('ko', sentence)].filter((words) =>
+        /^!|\{\{|undefined|NaN|``/.test(words),
+      );
     for (const step of steps) {
       const counted = this.count(step, story);
-      if (counted !== undefined && counted !== step.sentence.params['count']) yield `${say('en', step.sentence)} (it is ${counted})`;
+      if (counted !== undefined && counted !== step.sentence.params['count'])
+        yield `${say('en', step.sentence)} (it is ${counted})`;
       if (!this.namesRightly(step)) yield say('en', step.sentence);
     }
   }
@@ -51,7 +58,9 @@ class Witness {
     // A step may speak of a write that etcd has yet to commit.
     const pods = [atMs, atMs + 1000].flatMap((ms) => this.catalogAt(ms).list('Pod'));
     const spec = pods.findLast(({ name }) => shortPod(name) === pod)?.object.spec;
-    const images = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].map((each) => shortImage(each.image ?? ''));
+    const images = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].map((each) =>
+      shortImage(each.image ?? ''),
+    );
     return (
       spec !== undefined &&
       (node === '' || shortMachine(spec.nodeName ?? '') === node) &&
@@ -62,7 +71,8 @@ class Witness {
   /** The number that a step must say. Undefined if it says none that is known here. */
   private count({ atMs, sentence }: StoryStep, { subjects = [] }: Story): number | undefined {
     const faults = this.faults.filter((fault) => fault.atMs <= atMs);
-    const isOff = (name: string | undefined) => faults.some(({ machine, isOff }) => isOff && machine === name);
+    const isOff = (name: string | undefined) =>
+      faults.some(({ machine, isOff }) => isOff && machine === name);
     const ownPods = () =>
       this.catalogAt(atMs)
         .list('Pod')
@@ -106,24 +116,42 @@ export function* findFalseClaims(seed: number): Iterable<string> {
   const names = ['web', 'api', 'search'].slice(0, 1 + random.below(3));
   // A quota would also refuse the pods of the other applications.
   const local = mistakes.filter(({ rule }) => rule !== 'quota-exceeded');
-  const planted = names.map(() => (random.next() < 0.4 ? local[random.below(local.length)] : undefined));
-  const story = bench.story(bench.apply(names.map((name, at) => application(name, planted[at])).join('---\n')));
+  const planted = names.map(() =>
+    random.next() < 0.4 ? local[random.below(local.length)] : undefined,
+  );
+  const story = bench.story(
+    bench.apply(names.map((name, at) => application(name, planted[at])).join('---\n')),
+  );
   if (story === undefined) return yield 'the apply has no story';
   yield* witness.findFalse(story);
   const rules = planted.flatMap((each) => each?.rule ?? []);
-  if (story.hasFailed !== rules.length > 0) yield `${story.hasFailed ? 'fails' : 'succeeds'} with the mistakes [${rules.join()}]`;
+  if (story.hasFailed !== rules.length > 0)
+    yield `${story.hasFailed ? 'fails' : 'succeeds'} with the mistakes [${rules.join()}]`;
   const { catalog } = live.scene.applicationAt(live.nowMs);
   for (const { object, state } of story.rows ?? []) {
-    const stored = catalog.find(object)?.object as { readonly status?: { readonly readyReplicas?: number } } | undefined;
-    const isUnready = object.startsWith('Deployment/') && state === 'ready' && stored?.status?.readyReplicas !== 2;
-    if (isUnready || (stored === undefined) !== (state === 'refused')) yield `${object} is ${state}`;
+    const stored = catalog.find(object)?.object as
+      | { readonly status?: { readonly readyReplicas?: number } }
+      | undefined;
+    const isUnready =
+      object.startsWith('Deployment/') && state === 'ready' && stored?.status?.readyReplicas !== 2;
+    if (isUnready || (stored === undefined) !== (state === 'refused'))
+      yield `${object} is ${state}`;
   }
 
   const machines = [...masters, 'w1-k8s', 'w2-k8s'];
-  const hit = new Set(Array.from({ length: 1 + random.below(3) }, () => machines[random.below(machines.length)] ?? ''));
+  const hit = new Set(
+    Array.from(
+      { length: 1 + random.below(3) },
+      () => machines[random.below(machines.length)] ?? '',
+    ),
+  );
   const roots = [...hit].map((machine) => {
     const isOff = random.next() < 0.5;
-    const cut: Command = { do: 'fault', name: `cut-${machine}`, rule: { kind: 'cut', from: [machine], to: ['*'] } };
+    const cut: Command = {
+      do: 'fault',
+      name: `cut-${machine}`,
+      rule: { kind: 'cut', from: [machine], to: ['*'] },
+    };
     witness.faults.push({ machine, isOff, atMs: live.nowMs });
     const { event } = live.perform(isOff ? { do: 'power', machine, on: false } : cut);
     bench.wait(1 + random.below(20));
@@ -132,8 +160,13 @@ export function* findFalseClaims(seed: number): Iterable<string> {
   bench.wait(70);
   for (const told of roots.flatMap((root) => live.scene.story(root) ?? [])) {
     yield* witness.findFalse(told);
-    for (const command of told.remedy === undefined ? [] : [told.remedy.command, ...(told.remedy.then ?? [])])
-      if (command.do === 'power' && !witness.faults.some(({ machine, isOff }) => isOff && machine === command.machine))
+    for (const command of told.remedy === undefined
+      ? []
+      : [told.remedy.command, ...(told.remedy.then ?? [])])
+      if (
+        command.do === 'power' &&
+        !witness.faults.some(({ machine, isOff }) => isOff && machine === command.machine)
+      )
         yield `offers power to ${command.machine}, which has it`;
   }
 }

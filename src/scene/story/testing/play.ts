@@ -1,4 +1,5 @@
-// Plays a script (what is done to a cluster, and when) and writes down the story of its last line, in both languages.
+// Plays a script (what is done to a cluster, and when) and writes down the story of its last line,
+// in both languages.
 import { activityOf } from '../activity.ts';
 import { readFileSync } from 'node:fs';
 import { LiveRun } from '#session/live-run.ts';
@@ -13,7 +14,10 @@ import { say } from './words.ts';
 const longestMs = 1_200_000;
 const folder = 'src/scene/story/testdata';
 
-/** `cut m3-k8s`, `off w2-k8s`, `freeze m1-k8s/kube-scheduler`, `traffic web.default 10`; anything else is a line for the laptop's shell. */
+/**
+ * `cut m3-k8s`, `off w2-k8s`, `freeze m1-k8s/kube-scheduler`, `traffic web.default 10`; anything
+ * else is a line for the laptop's shell.
+ */
 export function parseAction(text: string): Command {
   const [verb, what = '', more = ''] = text.split(' ');
   const [machine = '', process = ''] = what.split('/');
@@ -22,7 +26,11 @@ export function parseAction(text: string): Command {
     case 'on':
       return { do: 'power', machine, on: verb === 'on' };
     case 'cut':
-      return { do: 'fault', name: `cut ${what}`, rule: { kind: 'cut', from: what.split(','), to: more === '' ? ['*'] : more.split(',') } };
+      return {
+        do: 'fault',
+        name: `cut ${what}`,
+        rule: { kind: 'cut', from: what.split(','), to: more === '' ? ['*'] : more.split(',') },
+      };
     case 'heal':
       return { do: 'heal-all' };
     case 'freeze':
@@ -42,7 +50,12 @@ export function parseAction(text: string): Command {
     default: {
       const file = /^(.*) < (\S+)$/.exec(text);
       if (file === null) return { do: 'run', machine: 'laptop', line: text };
-      return { do: 'run', machine: 'laptop', line: file[1] as string, stdin: readFileSync(`${folder}/${file[2] as string}`, 'utf8') };
+      return {
+        do: 'run',
+        machine: 'laptop',
+        line: file[1] as string,
+        stdin: readFileSync(`${folder}/${file[2] as string}`, 'utf8'),
+      };
     }
   }
 }
@@ -51,16 +64,22 @@ export function parseAction(text: string): Command {
 export function fillIn(live: LiveRun, action: string): string {
   return action.replace(/\{(-?)([a-z-]+)\}/g, (_, minus: string, program: string) => {
     const records = () => live.scene.store.records();
-    return (minus === '' ? leaderOf(records(), program as Led) : followersOf(records(), program as Led)[0]) ?? 'nobody';
+    return (
+      (minus === ''
+        ? leaderOf(records(), program as Led)
+        : followersOf(records(), program as Led)[0]) ?? 'nobody'
+    );
   });
 }
 
 /**
- * The first line says the cluster (`ha seed 3`, perhaps followed by `equipped`), the others what is done (`60s kubectl ...`); `#` begins a remark. Told is the last line,
- * or the one marked `60s!`.
+ * The first line says the cluster (`ha seed 3`, perhaps followed by `equipped`), the others what is
+ * done (`60s kubectl ...`); `#` begins a remark. Told is the last line, or the one marked `60s!`.
  */
 export function playStory(script: string): string {
-  const [cluster = '', ...actions] = script.split('\n').filter((line) => line !== '' && !line.startsWith('#'));
+  const [cluster = '', ...actions] = script
+    .split('\n')
+    .filter((line) => line !== '' && !line.startsWith('#'));
   const [preset = '', , seed = '1', more] = cluster.split(' ');
   const live = new LiveRun(openCluster, {
     version: 1,
@@ -90,7 +109,10 @@ export function playStory(script: string): string {
     const steps = scene.story(root)?.steps ?? [];
     // Like the player, expect each new step to be about the current moment.
     for (const step of steps.slice(told))
-      if (step.atMs !== live.nowMs) throw new Error(`told at ${live.nowMs} what happened at ${step.atMs}: ${step.sentence.key}`);
+      if (step.atMs !== live.nowMs)
+        throw new Error(
+          `told at ${live.nowMs} what happened at ${step.atMs}: ${step.sentence.key}`,
+        );
     told = steps.length;
   }
   const story = scene.story(root);
@@ -105,11 +127,13 @@ function takeOffer(live: LiveRun, { command, then = [] }: Offer): void {
   const codes: number[] = [];
   live.world.onTrace((event) => {
     live.scene.see(event);
-    if (event.data.type === 'shell.done') codes.push((event.data as unknown as { readonly exitCode: number }).exitCode);
+    if (event.data.type === 'shell.done')
+      codes.push((event.data as unknown as { readonly exitCode: number }).exitCode);
   });
   for (const each of [command, ...then]) live.perform(each);
   live.advance(live.nowMs + 5000);
-  if (command.do === 'run' && codes[0] !== 0) throw new Error(`offered, and fails with ${String(codes[0])}: ${command.line}`);
+  if (command.do === 'run' && codes[0] !== 0)
+    throw new Error(`offered, and fails with ${String(codes[0])}: ${command.line}`);
 }
 
 function write(story: Story, startMs: number): string {
@@ -121,14 +145,22 @@ function write(story: Story, startMs: number): string {
     for (const step of story.steps.filter((each) => each.beat === beat)) {
       const { atMs, sentence, letters } = step;
       const lit = step.lit.map((thing) => [thing, activityOf(step, thing) ?? []].flat().join('='));
-      lines.push(`${clock(atMs - startMs)}  ${say('en', sentence)}`, `          ${say('ko', sentence)}`);
-      lines.push(`          * ${lit.join('  ')}`, ...letters.map((each) => `          > ${letterText(each)}`));
+      lines.push(
+        `${clock(atMs - startMs)}  ${say('en', sentence)}`,
+        `          ${say('ko', sentence)}`,
+      );
+      lines.push(
+        `          * ${lit.join('  ')}`,
+        ...letters.map((each) => `          > ${letterText(each)}`),
+      );
     }
   }
-  if (story.end !== undefined) lines.push('', '## ...', say('en', story.end.sentence), say('ko', story.end.sentence));
+  if (story.end !== undefined)
+    lines.push('', '## ...', say('en', story.end.sentence), say('ko', story.end.sentence));
   else lines.push('', story.isOver ? '(over)' : '(goes on)');
   if (story.hasFailed) lines.push('[failed]');
-  for (const { object, state } of (story.rows?.length ?? 0) > 1 ? (story.rows ?? []) : []) lines.push(`[${state}] ${object}`);
+  for (const { object, state } of (story.rows?.length ?? 0) > 1 ? (story.rows ?? []) : [])
+    lines.push(`[${state}] ${object}`);
   if (story.end?.next !== undefined) lines.push(`[next] ${offerText(story.end.next)}`);
   if (story.remedy !== undefined) lines.push(`[remedy] ${offerText(story.remedy)}`);
   return lines.join('\n') + '\n';

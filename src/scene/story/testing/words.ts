@@ -6,13 +6,29 @@ import { addFormats } from '#ui/i18n/particles.ts';
 import { actionTexts } from '#actions/actions.ts';
 
 export const textsOf = (language: string, file = 'story'): Readonly<Record<string, string>> =>
-  JSON.parse(readFileSync(`src/ui/i18n/${language}/${file}.json`, 'utf8')) as Readonly<Record<string, string>>;
+  JSON.parse(readFileSync(`src/ui/i18n/${language}/${file}.json`, 'utf8')) as Readonly<
+    Record<string, string>
+  >;
 
 const page = createInstance();
 await page.init({
   resources: {
-    en: { story: { ...textsOf('en'), ...textsOf('en', 'hops'), ...textsOf('en', 'problems'), ...actionTexts('en') } },
-    ko: { story: { ...textsOf('ko'), ...textsOf('ko', 'hops'), ...textsOf('ko', 'problems'), ...actionTexts('ko') } },
+    en: {
+      story: {
+        ...textsOf('en'),
+        ...textsOf('en', 'hops'),
+        ...textsOf('en', 'problems'),
+        ...actionTexts('en'),
+      },
+    },
+    ko: {
+      story: {
+        ...textsOf('ko'),
+        ...textsOf('ko', 'hops'),
+        ...textsOf('ko', 'problems'),
+        ...actionTexts('ko'),
+      },
+    },
   },
   lng: 'en',
   defaultNS: 'story',
@@ -24,6 +40,9 @@ addFormats(page);
 
 /** `!key` when there is no text. */
 export function say(language: 'en' | 'ko', { key, params }: Sentence): string {
-  const look = page.t.bind(page) as unknown as (key: string, options: Record<string, unknown>) => string;
+  const look = page.t.bind(page) as unknown as (
+    key: string,
+    options: Record<string, unknown>,
+  ) => string;
   return look(key, { ...params, lng: language, defaultValue: `!${key}` });
 }

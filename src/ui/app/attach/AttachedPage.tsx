@@ -1,4 +1,5 @@
-// The page on a real cluster: the usual picture, story card and subtitle, without time controls, faults, terminal and lessons.
+// The page on a real cluster: the usual picture, story card and subtitle, without time controls,
+// faults, terminal and lessons.
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { maxWholePods } from '#attach/cache.ts';
@@ -44,7 +45,9 @@ export function AttachedPage() {
       </aside>
       <main className={css.main}>
         <Connections />
-        <div className={css.picture}>{isWide ? <Picture clear={wideEdges} explains /> : <Picture />}</div>
+        <div className={css.picture}>
+          {isWide ? <Picture clear={wideEdges} explains /> : <Picture />}
+        </div>
       </main>
       <div className={css.subtitle}>
         <Subtitle />
@@ -60,7 +63,8 @@ export function AttachedPage() {
 function Connections() {
   const { t } = useTranslation('attach');
   useCluster();
-  const having = (state: Connection['state']) => [...cache.connections].filter(([, connection]) => connection.state === state);
+  const having = (state: Connection['state']) =>
+    [...cache.connections].filter(([, connection]) => connection.state === state);
   const isApps = useApps(({ picture }) => picture === 'apps');
   const [lost] = having('lost');
   const forbidden = having('forbidden').map(([kind]) => kind);
@@ -74,8 +78,12 @@ function Connections() {
           </small>
         </p>
       )}
-      {lost === undefined && having('loading').length > 0 && <p data-connection="loading">{t('connection.loading')}</p>}
-      {isApps && !cache.hasWholePods && <p data-connection="forbidden">{t('connection.tooManyPods', { count: maxWholePods })}</p>}
+      {lost === undefined && having('loading').length > 0 && (
+        <p data-connection="loading">{t('connection.loading')}</p>
+      )}
+      {isApps && !cache.hasWholePods && (
+        <p data-connection="forbidden">{t('connection.tooManyPods', { count: maxWholePods })}</p>
+      )}
       {forbidden.length > 0 && (
         <p data-connection="forbidden">
           {t('connection.forbidden', { kinds: forbidden.join(', ') })}{' '}

@@ -1,4 +1,5 @@
-// Every change of a real cluster passes through here: its kubectl line, a server-side dry run, and then the user's click.
+// Every change of a real cluster passes through here: its kubectl line, a server-side dry run, and
+// then the user's click.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { apply, kubectlLine, type Change } from '#attach/changes.ts';
@@ -38,7 +39,12 @@ export function ApplyDialog() {
       {change === undefined ? (
         <div className={css.form}>
           <Field label="YAML">
-            <textarea rows={14} spellCheck={false} value={yaml} onChange={({ target }) => setYaml(target.value)} />
+            <textarea
+              rows={14}
+              spellCheck={false}
+              value={yaml}
+              onChange={({ target }) => setYaml(target.value)}
+            />
           </Field>
           {problem !== '' && <p role="alert">{problem}</p>}
           <Button kind="primary" onClick={review}>
@@ -88,7 +94,10 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
         progress.result.diffs.map(({ title, lines }, index) => (
           <pre key={index} className={`${panels.code} ${css.diff}`} data-diff>
             <b>{title}</b>
-            {(lines.length === 0 ? [t(change.writes[index]?.verb === 'delete' ? 'deleted' : 'same')] : lines).map((line, at) => (
+            {(lines.length === 0
+              ? [t(change.writes[index]?.verb === 'delete' ? 'deleted' : 'same')]
+              : lines
+            ).map((line, at) => (
               <span key={at} data-sign={line[0]}>
                 {line}
               </span>
@@ -99,7 +108,11 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
         {progress.state !== 'waiting' && <Button onClick={cancel}>{t('cancel')}</Button>}
         {progress.state === 'passed' && (
           // The second half of a double click on the previous button must not confirm.
-          <Button kind="danger" onClick={({ detail }) => detail < 2 && void commit(progress.result)} data-commit>
+          <Button
+            kind="danger"
+            onClick={({ detail }) => detail < 2 && void commit(progress.result)}
+            data-commit
+          >
             {t('commit', { cluster: settings.context })}
           </Button>
         )}

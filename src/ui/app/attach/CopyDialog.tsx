@@ -1,4 +1,5 @@
-// "Take it into the glass": the user chooses namespaces, can read what is copied, and opens the copy in the simulator.
+// "Take it into the glass": the user chooses namespaces, can read what is copied, and opens the
+// copy in the simulator.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { metrics } from '#api/add-ons/metrics.ts';
@@ -14,8 +15,11 @@ import css from './attach.module.css';
 export function CopyDialog() {
   const { t, i18n } = useTranslation('attach');
   const [namespaces] = useState(() => copyableNamespaces(cache));
-  const countPods = (names: readonly string[]) => names.reduce((sum, name) => sum + (namespaces.get(name) ?? 0), 0);
-  const [chosen, setChosen] = useState(() => (countPods([...namespaces.keys()]) > copyLimits.pods ? [] : [...namespaces.keys()]));
+  const countPods = (names: readonly string[]) =>
+    names.reduce((sum, name) => sum + (namespaces.get(name) ?? 0), 0);
+  const [chosen, setChosen] = useState(() =>
+    countPods([...namespaces.keys()]) > copyLimits.pods ? [] : [...namespaces.keys()],
+  );
   const [isReading, setReading] = useState(false);
   const [problem, setProblem] = useState('');
   const [copy, setCopy] = useState<Copy & { readonly url: string }>();
@@ -48,27 +52,41 @@ export function CopyDialog() {
           <legend>{t('copy.chosen', { pods, max: copyLimits.pods })}</legend>
           {[...namespaces].map(([name, count]) => (
             <label key={name}>
-              <input type="checkbox" checked={chosen.includes(name)} onChange={() => toggle(name)} /> {name} ({count})
+              <input
+                type="checkbox"
+                checked={chosen.includes(name)}
+                onChange={() => toggle(name)}
+              />{' '}
+              {name} ({count})
             </label>
           ))}
         </fieldset>
         {problem !== '' && <p role="alert">{problem}</p>}
         {copy === undefined ? (
-          <Button kind="primary" disabled={isReading || chosen.length === 0 || pods > copyLimits.pods} onClick={() => void prepare()}>
+          <Button
+            kind="primary"
+            disabled={isReading || chosen.length === 0 || pods > copyLimits.pods}
+            onClick={() => void prepare()}
+          >
             {t(isReading ? 'connection.loading' : 'copy.prepare')}
           </Button>
         ) : (
           <>
             <p role="status">
               {t('copy.ready', { objects: copy.objects, workers: copy.workers })}{' '}
-              {copy.realWorkers > copy.workers && t('copy.fewer', { realWorkers: copy.realWorkers })}{' '}
-              {copy.forbidden.length > 0 && t('connection.forbidden', { kinds: copy.forbidden.join(', ') })}
+              {copy.realWorkers > copy.workers &&
+                t('copy.fewer', { realWorkers: copy.realWorkers })}{' '}
+              {copy.forbidden.length > 0 &&
+                t('connection.forbidden', { kinds: copy.forbidden.join(', ') })}
             </p>
             <details>
               <summary>YAML</summary>
               <pre className={panels.code}>{copy.manifest}</pre>
             </details>
-            <Button kind="primary" onClick={() => window.open(copy.url, '_blank', 'noopener,noreferrer')}>
+            <Button
+              kind="primary"
+              onClick={() => window.open(copy.url, '_blank', 'noopener,noreferrer')}
+            >
               {t('copy.open')}
             </Button>
           </>

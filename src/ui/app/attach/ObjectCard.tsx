@@ -1,4 +1,5 @@
-// The selected object of a real cluster: its state, the changes on offer, its owner, pods, events and YAML.
+// The selected object of a real cluster: its state, the changes on offer, its owner, pods, events
+// and YAML.
 import { useState } from 'react';
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
@@ -28,14 +29,26 @@ interface Subject extends Target {
 /** `key` is a node's name, or the uid of any other object. */
 function findSubject(key: string): Subject | undefined {
   const pod = cache.pods.items.get(key)?.record;
-  if (pod !== undefined) return { ...pod, kind: 'Pod', facts: [pod.status, pod.ip, ...pod.containers.map(({ image }) => image)] };
+  if (pod !== undefined)
+    return {
+      ...pod,
+      kind: 'Pod',
+      facts: [pod.status, pod.ip, ...pod.containers.map(({ image }) => image)],
+    };
   const object = cache.objects.items.get(key)?.record;
-  if (object !== undefined) return { ...object, kind: object.kind as Kind, facts: [object.summary] };
+  if (object !== undefined)
+    return { ...object, kind: object.kind as Kind, facts: [object.summary] };
   const [node] = cache.nodes.group(key);
   if (node === undefined) return undefined;
-  const conditions = (node.status?.conditions ?? []).filter(({ type, status }) => type === 'Ready' || status === 'True');
+  const conditions = (node.status?.conditions ?? []).filter(
+    ({ type, status }) => type === 'Ready' || status === 'True',
+  );
   const taints = (node.spec?.taints ?? []).map((taint) => `${taint.key}:${taint.effect}`);
-  const facts = [node.status?.nodeInfo?.kubeletVersion ?? '', ...conditions.map(({ type, status }) => `${type}=${status}`), ...taints];
+  const facts = [
+    node.status?.nodeInfo?.kubeletVersion ?? '',
+    ...conditions.map(({ type, status }) => `${type}=${status}`),
+    ...taints,
+  ];
   return { kind: 'Node', namespace: '', name: key, uid: node.metadata?.uid ?? '', facts };
 }
 
@@ -57,7 +70,8 @@ export function ObjectCard({ thing }: { readonly thing: string }) {
   );
 }
 
-const byName = (a: { record: { name: string } }, b: typeof a) => compareNames(a.record.name, b.record.name);
+const byName = (a: { record: { name: string } }, b: typeof a) =>
+  compareNames(a.record.name, b.record.name);
 
 function Details({ subject }: { readonly subject: Subject }) {
   const { t } = useTranslation('attach');
@@ -74,13 +88,23 @@ function Details({ subject }: { readonly subject: Subject }) {
     <>
       <p>{[kind, namespace, ...facts].filter(Boolean).join(' · ')}</p>
       {settings.canWrite ? <Actions subject={subject} /> : <p>{t('change.hint')}</p>}
-      {kind === 'Pod' && <Button onClick={() => lookInside(refOf(kind, namespace, name))}>{t('inside.open', { ns: 'apps' })}</Button>}
+      {kind === 'Pod' && (
+        <Button onClick={() => lookInside(refOf(kind, namespace, name))}>
+          {t('inside.open', { ns: 'apps' })}
+        </Button>
+      )}
       <List title={t('owner')} items={owner === undefined ? [] : [owner]} row={objectRow} />
       <List title={t('node')} items={node ? [node] : []} row={nodeRow} />
-      <List title={t('owned')} items={cache.objects.group(uid).sort((a, b) => b.record.createdMs - a.record.createdMs)} row={objectRow} />
+      <List
+        title={t('owned')}
+        items={cache.objects.group(uid).sort((a, b) => b.record.createdMs - a.record.createdMs)}
+        row={objectRow}
+      />
       <List title={t('pods')} items={pods.sort(byName)} row={podRow} />
       {/* A kubelet puts its node's name in the place of the uid. */}
-      <Events events={[...cache.events.group(uid), ...(kind === 'Node' ? cache.events.group(name) : [])]} />
+      <Events
+        events={[...cache.events.group(uid), ...(kind === 'Node' ? cache.events.group(name) : [])]}
+      />
       <details onToggle={({ currentTarget }) => currentTarget.open && void loadYaml()}>
         <summary>YAML</summary>
         <pre className={panels.code}>{yaml}</pre>
@@ -92,7 +116,9 @@ function Details({ subject }: { readonly subject: Subject }) {
 function Actions({ subject }: { readonly subject: Subject }) {
   const { t } = useTranslation('attach', { keyPrefix: 'change' });
   const { kind, uid } = subject;
-  const [replicas, setReplicas] = useState(String(cache.objects.items.get(uid)?.object.spec?.replicas ?? 1));
+  const [replicas, setReplicas] = useState(
+    String(cache.objects.items.get(uid)?.object.spec?.replicas ?? 1),
+  );
   const isCordoned = cache.nodes.items.get(uid)?.spec?.unschedulable === true;
   const canScale = kind === 'Deployment' || kind === 'StatefulSet';
   return (
@@ -100,16 +126,32 @@ function Actions({ subject }: { readonly subject: Subject }) {
       {canScale && (
         <>
           <Field label={t('replicas')}>
-            <input inputMode="numeric" size={3} value={replicas} onChange={({ target }) => setReplicas(target.value)} />
+            <input
+              inputMode="numeric"
+              size={3}
+              value={replicas}
+              onChange={({ target }) => setReplicas(target.value)}
+            />
           </Field>
-          <Button disabled={!/^\d{1,9}$/.test(replicas)} onClick={() => openDialog(scale(subject, Number(replicas)))}>
+          <Button
+            disabled={!/^\d{1,9}$/.test(replicas)}
+            onClick={() => openDialog(scale(subject, Number(replicas)))}
+          >
             {t('scale')}
           </Button>
         </>
       )}
-      {(canScale || kind === 'DaemonSet') && <Button onClick={() => openDialog(restart(subject, new Date()))}>{t('restart')}</Button>}
-      {kind === 'Pod' && <Button onClick={() => openDialog(deletePod(subject, uid))}>{t('delete')}</Button>}
-      {kind === 'Node' && <Button onClick={() => openDialog(cordon(subject, !isCordoned))}>{t(isCordoned ? 'uncordon' : 'cordon')}</Button>}
+      {(canScale || kind === 'DaemonSet') && (
+        <Button onClick={() => openDialog(restart(subject, new Date()))}>{t('restart')}</Button>
+      )}
+      {kind === 'Pod' && (
+        <Button onClick={() => openDialog(deletePod(subject, uid))}>{t('delete')}</Button>
+      )}
+      {kind === 'Node' && (
+        <Button onClick={() => openDialog(cordon(subject, !isCordoned))}>
+          {t(isCordoned ? 'uncordon' : 'cordon')}
+        </Button>
+      )}
     </Fields>
   );
 }

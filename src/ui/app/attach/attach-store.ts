@@ -13,10 +13,12 @@ export const cache = new ClusterCache(() => performance.now());
 export const attached = new AttachedSession(cache);
 
 type Dialog = 'copy' | 'apply' | Change | undefined;
-export const attachStore = createStore<{ readonly version: number; readonly dialog: Dialog }>(() => ({
-  version: 0,
-  dialog: undefined,
-}));
+export const attachStore = createStore<{ readonly version: number; readonly dialog: Dialog }>(
+  () => ({
+    version: 0,
+    dialog: undefined,
+  }),
+);
 export const openDialog = (dialog: Dialog): void => attachStore.setState({ dialog });
 export const closeDialog = (): void => openDialog(undefined);
 

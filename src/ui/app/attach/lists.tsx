@@ -1,7 +1,13 @@
-// The lists of the attached page's cards. A list renders only its first rows, however large the cluster is.
+// The lists of the attached page's cards. A list renders only its first rows, however large the
+// cluster is.
 import { useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { workloadKinds, type CachedEvent, type CachedObject, type CachedPod } from '#attach/cache.ts';
+import {
+  workloadKinds,
+  type CachedEvent,
+  type CachedObject,
+  type CachedPod,
+} from '#attach/cache.ts';
 import { rolloutOf } from '#attach/rollout.ts';
 import { select } from '../../store/view-store.ts';
 import css from './attach.module.css';
@@ -56,15 +62,26 @@ function ObjectRow({ record, object }: CachedObject) {
   const onClick = () => select(record.id);
   if (kind === 'Lease') return <Row name={name} note={summary || t('none')} onClick={onClick} />;
   const { state, ...counts } = rolloutOf(object);
-  const hasNews = workloadKinds.some((each) => each === kind) && (kind !== 'Job' || state === 'failed');
+  const hasNews =
+    workloadKinds.some((each) => each === kind) && (kind !== 'Job' || state === 'failed');
   const progress = hasNews && state !== 'done' ? ` · ${t(`rollout.${state}`, counts)}` : '';
-  return <Row name={name} state={summary} note={`${kind} · ${namespace}${progress}`} onClick={onClick} />;
+  return (
+    <Row name={name} state={summary} note={`${kind} · ${namespace}${progress}`} onClick={onClick} />
+  );
 }
 
 export const objectRow = (cached: CachedObject) => <ObjectRow key={cached.record.id} {...cached} />;
-export const nodeRow = (name: string) => <Row key={name} name={name} note="Node" onClick={() => select(`machine:${name}`)} />;
+export const nodeRow = (name: string) => (
+  <Row key={name} name={name} note="Node" onClick={() => select(`machine:${name}`)} />
+);
 export const podRow = ({ record: { id, name, namespace, node, status } }: CachedPod) => (
-  <Row key={id} name={name} state={status} note={[namespace, node].filter(Boolean).join(' · ')} onClick={() => select(id)} />
+  <Row
+    key={id}
+    name={name}
+    state={status}
+    note={[namespace, node].filter(Boolean).join(' · ')}
+    onClick={() => select(id)}
+  />
 );
 
 export function Events({ events }: { readonly events: readonly CachedEvent[] }) {

@@ -1,4 +1,5 @@
-// Starts the page on a real cluster: its texts, its watches, and the session that feeds the picture.
+// Starts the page on a real cluster: its texts, its watches, and the session that feeds the
+// picture.
 import i18next from 'i18next';
 import type { ReactNode } from 'react';
 import { watchedKinds } from '#attach/cache.ts';
@@ -15,17 +16,23 @@ import ko from './ko.json';
 
 const refreshMs = 400;
 
-/** Some of these texts replace the page's own: a program that a real cluster does not show is "not visible", not "not started". */
+/**
+ * Some of these texts replace the page's own: a program that a real cluster does not show is "not
+ * visible", not "not started".
+ */
 function addTexts(language: string): void {
   const texts: typeof en = language === 'ko' ? ko : en;
-  for (const [namespace, bundle] of Object.entries(texts)) i18next.addResourceBundle(language, namespace, bundle, true, true);
+  for (const [namespace, bundle] of Object.entries(texts))
+    i18next.addResourceBundle(language, namespace, bundle, true, true);
 }
 
 /** Offers the story of each new change, except the routine ones of autoscalers and CronJobs. */
 function offerStories(): void {
   let lastRoot = 0;
   attachStore.subscribe(() => {
-    const fresh = attached.stories.filter(({ story, manager }) => story.root > lastRoot && manager !== 'kube-controller-manager');
+    const fresh = attached.stories.filter(
+      ({ story, manager }) => story.root > lastRoot && manager !== 'kube-controller-manager',
+    );
     // Of the objects of one manifest, the workload has the most to tell.
     const [story] = fresh.map((each) => each.story).sort((a, b) => b.beats.length - a.beats.length);
     lastRoot = attached.stories[0]?.story.root ?? 0;
@@ -51,7 +58,8 @@ export function startAttached(): ReactNode {
   if (window.top !== window) return <p role="alert">{i18next.t('framed', { ns: 'attach' })}</p>;
   document.title = `${settings.context} · Terrarium`;
   connect(attached);
-  for (const kind of watchedKinds) void reflect(kind, cache.sink(kind), { base: apiBase, namespace: settings.namespace });
+  for (const kind of watchedKinds)
+    void reflect(kind, cache.sink(kind), { base: apiBase, namespace: settings.namespace });
   setInterval(refresh, refreshMs);
   offerStories();
   followSelection();

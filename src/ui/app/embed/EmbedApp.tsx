@@ -1,4 +1,5 @@
-// The page inside an article: a title, the picture and the subtitle. A lesson needs all the tools, so it gets the whole page.
+// The page inside an article: a title, the picture and the subtitle. A lesson needs all the tools,
+// so it gets the whole page.
 import { useEffect, type ReactNode } from 'react';
 import { ExternalLink, Play, RotateCcw } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
@@ -24,7 +25,13 @@ import css from './embed.module.css';
 
 const disaster = disasters.find(({ id }) => id === address.story);
 
-export function EmbedApp({ options, page }: { readonly options: EmbedOptions; readonly page: ReactNode }) {
+export function EmbedApp({
+  options,
+  page,
+}: {
+  readonly options: EmbedOptions;
+  readonly page: ReactNode;
+}) {
   const { t } = useTranslation();
   const say = useSay();
   const { phase, problem } = useStore(embedStore);
@@ -34,7 +41,8 @@ export function EmbedApp({ options, page }: { readonly options: EmbedOptions; re
     confineFocusAndScroll();
     connectToHost();
     followVisibility();
-    // The poster is the scene's own cluster before anything was done to it, if the build has recorded that.
+    // The poster is the scene's own cluster before anything was done to it, if the build has
+    // recorded that.
     void (disaster === undefined ? openingRun() : Promise.resolve(disaster)).then(
       ({ run }) => showFirstScene({ ...run, inputs: [] }),
       () => undefined,
@@ -42,20 +50,32 @@ export function EmbedApp({ options, page }: { readonly options: EmbedOptions; re
     if (options.start === 'now') void startScene();
   }, [options]);
 
-  if (address.lesson !== undefined && phase === 'running') return <div className={css.lesson}>{page}</div>;
+  if (address.lesson !== undefined && phase === 'running')
+    return <div className={css.lesson}>{page}</div>;
   const tools = options.controls.filter((name) => name === 'terminal' || name === 'yaml');
   return (
     <div className={css.embed} data-embed-phase={phase}>
       <header className={css.head}>
         <h1>{options.heading ?? (title === undefined ? t('embed.poster') : say(title))}</h1>
-        <a href={wholePage()} target="_blank" rel="noopener" aria-label={t('embed.open')} title={t('embed.open')}>
+        <a
+          href={wholePage()}
+          target="_blank"
+          rel="noopener"
+          aria-label={t('embed.open')}
+          title={t('embed.open')}
+        >
           Terrarium <ExternalLink size={14} aria-hidden="true" />
         </a>
       </header>
       <main className={css.stage}>
         {failure === undefined ? <Picture quiet /> : <p role="alert">{failure}</p>}
         {phase !== 'running' && failure === undefined && (
-          <button type="button" className={css.poster} disabled={phase === 'starting'} onClick={() => void startScene()}>
+          <button
+            type="button"
+            className={css.poster}
+            disabled={phase === 'starting'}
+            onClick={() => void startScene()}
+          >
             <span>
               {phase === 'poster' && <Play size={18} fill="currentColor" aria-hidden="true" />}
               {t(phase === 'poster' ? 'embed.start' : 'embed.starting')}
@@ -82,7 +102,9 @@ function Foot({ controls }: Pick<EmbedOptions, 'controls'>) {
   const { t } = useTranslation();
   const say = useSay();
   const told = useStory((state) => state.told);
-  const hasSubtitle = useStory((state) => state.told !== undefined || state.isComing || state.offered !== undefined);
+  const hasSubtitle = useStory(
+    (state) => state.told !== undefined || state.isComing || state.offered !== undefined,
+  );
   const again = (
     <Button onClick={() => void restartScene()} data-again>
       <RotateCcw size={15} aria-hidden="true" /> {t('embed.again')}
@@ -121,6 +143,7 @@ function Foot({ controls }: Pick<EmbedOptions, 'controls'>) {
 /** The address of the same scene outside the frame. */
 function wholePage(): string {
   const url = new URL(location.href);
-  for (const name of ['embed', 'controls', 'start', 'autoplay', 'heading']) url.searchParams.delete(name);
+  for (const name of ['embed', 'controls', 'start', 'autoplay', 'heading'])
+    url.searchParams.delete(name);
   return url.href;
 }

@@ -1,5 +1,6 @@
-// Keeps focus and scrolling inside the frame. `focus()` and `scrollIntoView()` reach through an iframe and move the article around it.
-// Libraries (Monaco, Radix) call them too, so they are replaced once here instead of at every call.
+// Keeps focus and scrolling inside the frame. `focus()` and `scrollIntoView()` reach through an
+// iframe and move the article around it. Libraries (Monaco, Radix) call them too, so they are
+// replaced once here instead of at every call.
 export function confineFocusAndScroll(): void {
   const { focus } = HTMLElement.prototype;
   HTMLElement.prototype.focus = function (options) {
@@ -7,7 +8,8 @@ export function confineFocusAndScroll(): void {
   };
   Element.prototype.scrollIntoView = function () {
     let scroller = this.parentElement;
-    while (scroller !== null && !/auto|scroll/.test(getComputedStyle(scroller).overflowY)) scroller = scroller.parentElement;
+    while (scroller !== null && !/auto|scroll/.test(getComputedStyle(scroller).overflowY))
+      scroller = scroller.parentElement;
     if (scroller === null) return;
     const [inner, outer] = [this.getBoundingClientRect(), scroller.getBoundingClientRect()];
     scroller.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));

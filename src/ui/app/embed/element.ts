@@ -1,9 +1,14 @@
-// `<terrarium-scene>`: built into `embed.js`, the only code that runs in the article. It wraps an iframe (docs/embedding.md).
+// `<terrarium-scene>`: built into `embed.js`, the only code that runs in the article. It wraps an
+// iframe (docs/embedding.md).
 import type { SceneCommand, SceneEvent } from '../../store/embed-messages.ts';
 
-/** A module has no `currentScript` and a classic script has no `import.meta`; a stack trace names the file in both. */
+/**
+ * A module has no `currentScript` and a classic script has no `import.meta`; a stack trace names
+ * the file in both.
+ */
 const scriptUrl =
-  (document.currentScript as HTMLScriptElement | null)?.src ?? /https?:\/\/\S+?\.js\b(?![./])/.exec(new Error().stack ?? '')?.[0];
+  (document.currentScript as HTMLScriptElement | null)?.src ??
+  /https?:\/\/\S+?\.js\b(?![./])/.exec(new Error().stack ?? '')?.[0];
 const pageUrl = new URL('./', scriptUrl);
 const parameters = [
   'story',
@@ -48,7 +53,8 @@ export class TerrariumScene extends HTMLElement {
     this.#root.adoptedStyleSheets = [styles];
     addEventListener('message', this.#receive);
     // While the document is being parsed, the child that holds the manifest may be missing.
-    if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', () => this.#load(), { once: true });
+    if (document.readyState === 'loading')
+      document.addEventListener('DOMContentLoaded', () => this.#load(), { once: true });
     else this.#load();
   }
   disconnectedCallback(): void {
@@ -92,11 +98,13 @@ export class TerrariumScene extends HTMLElement {
 
   #address(): string {
     const url = new URL('?embed=v1', pageUrl);
-    for (const name of parameters) if (this.hasAttribute(name)) url.searchParams.set(name, this.getAttribute(name) ?? '');
+    for (const name of parameters)
+      if (this.hasAttribute(name)) url.searchParams.set(name, this.getAttribute(name) ?? '');
     const language = this.closest('[lang]')?.getAttribute('lang');
     if (language) url.searchParams.set('lang', language.slice(0, 2).toLowerCase());
     const moment = this.getAttribute('moment');
-    const yaml = this.getAttribute('yaml') ?? this.querySelector('script[type="text/yaml"]')?.textContent;
+    const yaml =
+      this.getAttribute('yaml') ?? this.querySelector('script[type="text/yaml"]')?.textContent;
     if (moment) url.hash = `run=${moment.replace(/^.*#run=/, '')}`;
     else if (yaml) url.hash = `yaml=${encodeURIComponent(dedent(yaml))}`;
     return url.href;
@@ -114,13 +122,19 @@ export class TerrariumScene extends HTMLElement {
   }
 
   #send(command: SceneCommand): void {
-    if (this.#pending === undefined) return this.#frame?.contentWindow?.postMessage({ terrarium: 1, ...command }, pageUrl.origin);
+    if (this.#pending === undefined)
+      return this.#frame?.contentWindow?.postMessage({ terrarium: 1, ...command }, pageUrl.origin);
     this.#pending.push(command);
     if (this.#frame !== undefined) this.#frame.loading = 'eager';
   }
 
-  readonly #receive = ({ source, origin, data }: MessageEvent<(SceneEvent & { readonly terrarium: unknown }) | null>): void => {
-    if (source !== this.#frame?.contentWindow || origin !== pageUrl.origin || data?.terrarium !== 1) return;
+  readonly #receive = ({
+    source,
+    origin,
+    data,
+  }: MessageEvent<(SceneEvent & { readonly terrarium: unknown }) | null>): void => {
+    if (source !== this.#frame?.contentWindow || origin !== pageUrl.origin || data?.terrarium !== 1)
+      return;
     if (data.event === 'ready') {
       const pending = this.#pending ?? [];
       this.#pending = undefined;
@@ -130,4 +144,5 @@ export class TerrariumScene extends HTMLElement {
   };
 }
 
-if (customElements.get('terrarium-scene') === undefined) customElements.define('terrarium-scene', TerrariumScene);
+if (customElements.get('terrarium-scene') === undefined)
+  customElements.define('terrarium-scene', TerrariumScene);

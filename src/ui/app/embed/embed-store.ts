@@ -1,4 +1,5 @@
-// The life of an embedded scene: it starts once, can start over, and pauses while it is not visible.
+// The life of an embedded scene: it starts once, can start over, and pauses while it is not
+// visible.
 import { createStore } from 'zustand/vanilla';
 import { openAddress } from '../open-address.ts';
 import { openingRun } from '../../store/opening.ts';
@@ -19,7 +20,10 @@ export const embedStore = createStore<EmbedState>(() => ({ phase: 'poster', prob
 
 let started: Promise<void> | undefined;
 
-/** Starts the scene unless it has been started. Never rejects: a failure becomes the store's `problem`. */
+/**
+ * Starts the scene unless it has been started. Never rejects: a failure becomes the store's
+ * `problem`.
+ */
 export function startScene(): Promise<void> {
   return (started ??= restartScene());
 }
@@ -40,7 +44,10 @@ export async function restartScene(): Promise<void> {
 
 const isInStory = (): boolean => storyStore.getState().told?.isAtEnd === false;
 
-/** In a story: whether its steps advance by themselves. Otherwise: whether the cluster's time passes. */
+/**
+ * In a story: whether its steps advance by themselves. Otherwise: whether the cluster's time
+ * passes.
+ */
 export function isPlaying(): boolean {
   return isInStory() ? storyStore.getState().playsOn : runStore.getState().playing;
 }
@@ -53,13 +60,22 @@ export function setPlaying(playing: boolean): void {
   else session.control({ control: playing ? 'play' : 'pause' });
 }
 
-/** Starts the scene when it scrolls into view, and pauses it while it is off-screen or its tab is hidden. */
+/**
+ * Starts the scene when it scrolls into view, and pauses it while it is off-screen or its tab is
+ * hidden.
+ */
 export function followVisibility(): void {
   let isOnScreen = false;
   const update = (): void => {
     const isSeen = isOnScreen && !document.hidden;
     if (isSeen && resumesInView) setPlaying(true);
-    if (isSeen || embedStore.getState().phase !== 'running' || storyStore.getState().isComing || !isPlaying()) return;
+    if (
+      isSeen ||
+      embedStore.getState().phase !== 'running' ||
+      storyStore.getState().isComing ||
+      !isPlaying()
+    )
+      return;
     setPlaying(false);
     resumesInView = true;
   };

@@ -10,7 +10,10 @@ import { nextStep, pauseAt, previousStep, settledStory } from '../../store/telli
 import { embedStore, isPlaying, restartScene, setPlaying, startScene } from './embed-store.ts';
 import { parseCommand, type SceneCommand, type SceneEvent } from '../../store/embed-messages.ts';
 
-/** Any site may embed the page and hear its events: an embed reads nothing from the reader's storage. */
+/**
+ * Any site may embed the page and hear its events: an embed reads nothing from the reader's
+ * storage.
+ */
 function post(event: SceneEvent): void {
   parent.postMessage({ terrarium: 1, ...event }, '*');
 }
@@ -18,8 +21,15 @@ function post(event: SceneEvent): void {
 function currentState(): Extract<SceneEvent, { event: 'state' }> {
   const started = embedStore.getState().phase === 'running';
   const { lesson, stepIndex } = lessonStore.getState();
-  const step = lesson === undefined ? (storyStore.getState().told?.story.steps.length ?? 0) : stepIndex + 1;
-  return { event: 'state', started, playing: started && isPlaying(), step, atMs: runStore.getState().nowMs };
+  const step =
+    lesson === undefined ? (storyStore.getState().told?.story.steps.length ?? 0) : stepIndex + 1;
+  return {
+    event: 'state',
+    started,
+    playing: started && isPlaying(),
+    step,
+    atMs: runStore.getState().nowMs,
+  };
 }
 
 /** The last step of the current story or lesson, or its end. */
@@ -28,13 +38,21 @@ function currentProgress(): Extract<SceneEvent, { event: 'step' | 'done' }> | un
   if (lesson !== undefined) {
     const text = lesson.prose[settingsStore.getState().language]?.title ?? '';
     if (phase === 'finished') return { event: 'done', text };
-    return phase === 'running' ? { event: 'step', step: stepIndex + 1, text, atMs: runStore.getState().nowMs } : undefined;
+    return phase === 'running'
+      ? { event: 'step', step: stepIndex + 1, text, atMs: runStore.getState().nowMs }
+      : undefined;
   }
   const { told } = storyStore.getState();
   const last = told?.story.steps.at(-1);
   if (told === undefined || last === undefined) return undefined;
-  if (told.isAtEnd) return { event: 'done', text: say(told.story.end?.sentence ?? told.story.title) };
-  return { event: 'step', step: told.story.steps.length, text: say(last.sentence), atMs: last.atMs };
+  if (told.isAtEnd)
+    return { event: 'done', text: say(told.story.end?.sentence ?? told.story.title) };
+  return {
+    event: 'step',
+    step: told.story.steps.length,
+    text: say(last.sentence),
+    atMs: last.atMs,
+  };
 }
 
 async function execute(message: SceneCommand): Promise<void> {
@@ -43,7 +61,8 @@ async function execute(message: SceneCommand): Promise<void> {
   const { problem } = embedStore.getState();
   if (problem !== undefined) throw new Error(problem);
   const told = await settledStory();
-  if (told === undefined && ['next', 'back', 'goto'].includes(message.command)) throw new Error(`${message.command}: no story is open`);
+  if (told === undefined && ['next', 'back', 'goto'].includes(message.command))
+    throw new Error(`${message.command}: no story is open`);
   switch (message.command) {
     case 'play':
     case 'pause':
@@ -59,7 +78,8 @@ async function execute(message: SceneCommand): Promise<void> {
     case 'restart':
       return restartScene();
     case 'run':
-      if ((await runAndTell(message.line)) === undefined) throw new Error('run: the cluster refused the line');
+      if ((await runAndTell(message.line)) === undefined)
+        throw new Error('run: the cluster refused the line');
   }
 }
 
@@ -88,7 +108,9 @@ export function connectToHost(): void {
   let queue = Promise.resolve();
   addEventListener('message', ({ source, data }) => {
     if (source !== parent) return;
-    queue = queue.then(() => receive(data)).catch((error: Error) => post({ event: 'error', message: error.message }));
+    queue = queue
+      .then(() => receive(data))
+      .catch((error: Error) => post({ event: 'error', message: error.message }));
   });
   postChanges(currentProgress);
   postChanges(currentState);

@@ -1,11 +1,14 @@
-// Shows in the header that this page is connected to the API proxy, and opens the instructions for kubectl.
+// Shows in the header that this page is connected to the API proxy, and opens the instructions for
+// kubectl.
 import { lazy, Suspense, useEffect, useState } from 'react';
 import { Plug } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../design/Button.tsx';
 import { setProxyLabel, useApiProxy } from '../../store/api-proxy.ts';
 
-const ApiProxyDialog = lazy(() => import('./ApiProxyDialog.tsx').then((module) => ({ default: module.ApiProxyDialog })));
+const ApiProxyDialog = lazy(() =>
+  import('./ApiProxyDialog.tsx').then((module) => ({ default: module.ApiProxyDialog })),
+);
 
 export function ApiProxyButton() {
   const { t } = useTranslation();
@@ -15,7 +18,11 @@ export function ApiProxyButton() {
   if (link === 'absent') return null;
   return (
     <>
-      <IconButton label={`${t('apiProxy.title')}: ${t(`apiProxy.${link}`)}`} onClick={() => setOpen(true)} data-api-proxy={link}>
+      <IconButton
+        label={`${t('apiProxy.title')}: ${t(`apiProxy.${link}`)}`}
+        onClick={() => setOpen(true)}
+        data-api-proxy={link}
+      >
         <Plug size={16} style={link === 'joined' ? { color: 'var(--good)' } : {}} />
       </IconButton>
       {open && (

@@ -9,10 +9,16 @@ export function ApiProxyDialog({ close }: { readonly close: () => void }) {
   const { link, kubeconfig, url, requests } = useApiProxy((proxy) => proxy);
   const lines = `export KUBECONFIG=${kubeconfig}\nkubectl get nodes\nkubectl create deployment hello --image=nginx --replicas=3`;
   return (
-    <DialogFrame title={t('apiProxy.title')} closeLabel={t('apiProxy.close')} close={close} focusAfter="[data-api-proxy]">
+    <DialogFrame
+      title={t('apiProxy.title')}
+      closeLabel={t('apiProxy.close')}
+      close={close}
+      focusAfter="[data-api-proxy]"
+    >
       <section className={css.part}>
         <p role="status">
-          {t(`apiProxy.${link}`)} {link === 'joined' ? t('apiProxy.count', { count: requests }) : ''}
+          {t(`apiProxy.${link}`)}{' '}
+          {link === 'joined' ? t('apiProxy.count', { count: requests }) : ''}
         </p>
         {kubeconfig !== '' && (
           <>

@@ -1,4 +1,5 @@
-// A browser on the laptop: it opens what the cluster serves, and starts the visitors who ask all the time.
+// A browser on the laptop: it opens what the cluster serves, and starts the visitors who ask all
+// the time.
 import { useState } from 'react';
 import { RotateCw } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
@@ -18,8 +19,14 @@ export function BrowserPanel() {
   const visit = lastVisit(useTerminal((state) => state.entries[browserTerminal]) ?? []);
   const isLoading = useTerminal((state) => state.busy[browserTerminal] === true);
   // The typed address stays in the bar until the next request.
-  const [typed, setTyped] = useState<{ readonly text: string; readonly after: number | undefined }>();
-  const address = typed !== undefined && typed.after === visit?.id ? typed.text : (visit?.address ?? sites[0]?.address ?? '');
+  const [typed, setTyped] = useState<{
+    readonly text: string;
+    readonly after: number | undefined;
+  }>();
+  const address =
+    typed !== undefined && typed.after === visit?.id
+      ? typed.text
+      : (visit?.address ?? sites[0]?.address ?? '');
   const isEmpty = address.trim() === '';
   return (
     <form
@@ -44,7 +51,11 @@ export function BrowserPanel() {
         <IconButton type="submit" label={t('browser.open')} disabled={isEmpty || isLoading}>
           <RotateCw size={15} />
         </IconButton>
-        <Button disabled={isEmpty} title={t('browser.followLong')} onClick={() => void followSite(address.trim())}>
+        <Button
+          disabled={isEmpty}
+          title={t('browser.followLong')}
+          onClick={() => void followSite(address.trim())}
+        >
           {t('browser.follow')}
         </Button>
       </ToolHead>
@@ -56,7 +67,11 @@ export function BrowserPanel() {
         ))}
       </datalist>
       <div className={css.page} aria-busy={isLoading} data-browser-page>
-        {visit === undefined || isEmpty ? <Sites sites={sites} /> : <Page visit={visit} isLoading={isLoading} />}
+        {visit === undefined || isEmpty ? (
+          <Sites sites={sites} />
+        ) : (
+          <Page visit={visit} isLoading={isLoading} />
+        )}
       </div>
       <Visitors />
     </form>
@@ -88,14 +103,23 @@ function Sites({ sites }: { readonly sites: readonly Site[] }) {
       ) : (
         <>
           <p>{t('browser.inside')}</p>
-          <LineToRun machine="laptop" line={`kubectl port-forward -n ${namespace} service/${name} 8080:${port}`} />
+          <LineToRun
+            machine="laptop"
+            line={`kubectl port-forward -n ${namespace} service/${name} 8080:${port}`}
+          />
         </>
       )}
     </div>
   );
 }
 
-function Page({ visit: { status, isHtml, body, error }, isLoading }: { readonly visit: Visit; readonly isLoading: boolean }) {
+function Page({
+  visit: { status, isHtml, body, error },
+  isLoading,
+}: {
+  readonly visit: Visit;
+  readonly isLoading: boolean;
+}) {
   const { t } = useTranslation('desk');
   if (status === undefined)
     return (
@@ -107,17 +131,27 @@ function Page({ visit: { status, isHtml, body, error }, isLoading }: { readonly 
   return (
     <>
       {(!status.startsWith('2') || body === '') && <p className={css.status}>{status}</p>}
-      {isHtml ? <iframe title={t('browser.page')} sandbox="" srcDoc={harmless(body)} /> : <pre className={css.text}>{body}</pre>}
+      {isHtml ? (
+        <iframe title={t('browser.page')} sandbox="" srcDoc={harmless(body)} />
+      ) : (
+        <pre className={css.text}>{body}</pre>
+      )}
     </>
   );
 }
 
-/** The sandbox stops scripts and forms, and the policy stops loads. Neither stops a link or a hint to connect, so those are removed. */
+/**
+ * The sandbox stops scripts and forms, and the policy stops loads. Neither stops a link or a hint
+ * to connect, so those are removed.
+ */
 function harmless(html: string): string {
   const page = new DOMParser().parseFromString(html, 'text/html');
-  for (const element of page.querySelectorAll('script, noscript, template, link, meta, base, iframe, frame, object, embed, animate, set'))
+  for (const element of page.querySelectorAll(
+    'script, noscript, template, link, meta, base, iframe, frame, object, embed, animate, set',
+  ))
     element.remove();
-  for (const link of page.querySelectorAll('a, area')) for (const name of ['href', 'xlink:href']) link.removeAttribute(name);
+  for (const link of page.querySelectorAll('a, area'))
+    for (const name of ['href', 'xlink:href']) link.removeAttribute(name);
   const policy = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
   return `<!doctype html><meta http-equiv="Content-Security-Policy" content="${policy}">${page.documentElement.outerHTML}`;
 }

@@ -19,7 +19,9 @@ const rates = [1, 10, 40, 100, 200];
 
 export function Visitors() {
   const { t } = useTranslation();
-  const running = [...useScene((scene) => scene.traffic).values()].filter(({ ratePerSecond }) => ratePerSecond > 0);
+  const running = [...useScene((scene) => scene.traffic).values()].filter(
+    ({ ratePerSecond }) => ratePerSecond > 0,
+  );
   const targets = useTargets();
   const [chosen, setChosen] = useState('');
   const [rate, setRate] = useState(10);
@@ -70,7 +72,11 @@ function outcomeOf(ok: number, failed: number) {
   return ok === 0 ? 'allFail' : 'someFail';
 }
 
-function Outcome({ traffic: { target, ratePerSecond, seconds } }: { readonly traffic: TrafficRecord }) {
+function Outcome({
+  traffic: { target, ratePerSecond, seconds },
+}: {
+  readonly traffic: TrafficRecord;
+}) {
   const { t } = useTranslation();
   const lately = seconds.slice(-recent);
   const ok = lately.reduce((sum, second) => sum + second.ok, 0);
@@ -80,7 +86,9 @@ function Outcome({ traffic: { target, ratePerSecond, seconds } }: { readonly tra
   return (
     <p>
       {t('traffic.running', { target, rate: ratePerSecond })}{' '}
-      <b data-traffic-outcome={outcome}>{t(`traffic.${outcome}`, { ms, failed, all: ok + failed })}</b>
+      <b data-traffic-outcome={outcome}>
+        {t(`traffic.${outcome}`, { ms, failed, all: ok + failed })}
+      </b>
     </p>
   );
 }
@@ -89,13 +97,19 @@ function Outcome({ traffic: { target, ratePerSecond, seconds } }: { readonly tra
 export function MakeService() {
   const { t } = useTranslation();
   const name = useScene(
-    ({ objects }) => [...objects.values()].find((one) => one.kind === 'Deployment' && one.namespace === 'default')?.name,
+    ({ objects }) =>
+      [...objects.values()].find((one) => one.kind === 'Deployment' && one.namespace === 'default')
+        ?.name,
   );
-  const create = name === undefined ? 'kubectl create deployment web --image=nginx --replicas=3 && ' : '';
+  const create =
+    name === undefined ? 'kubectl create deployment web --image=nginx --replicas=3 && ' : '';
   return (
     <>
       <p>{t('traffic.needsService')}</p>
-      <LineToRun machine="laptop" line={`${create}kubectl expose deployment ${name ?? 'web'} --port=80 --type=NodePort`} />
+      <LineToRun
+        machine="laptop"
+        line={`${create}kubectl expose deployment ${name ?? 'web'} --port=80 --type=NodePort`}
+      />
     </>
   );
 }

@@ -12,18 +12,26 @@ export const siteQuery = { query: 'objects', kinds: siteKinds } as const;
 /** The address of a machine that serves node ports, a worker if there is one. */
 export function nodeAddress(): string | undefined {
   const on = [...scene.store.getState().machines.values()].filter((machine) => machine.on);
-  return (on.find(({ role }) => role === 'worker') ?? on.find(({ role }) => role === 'master'))?.address;
+  return (on.find(({ role }) => role === 'worker') ?? on.find(({ role }) => role === 'master'))
+    ?.address;
 }
 
 const lineFor = async (address: string): Promise<string> =>
-  curlLine(address, sitesOf((await session.query(siteQuery)) ?? [], nodeAddress()), ['-isSkL', '-m', '10']);
+  curlLine(address, sitesOf((await session.query(siteQuery)) ?? [], nodeAddress()), [
+    '-isSkL',
+    '-m',
+    '10',
+  ]);
 
 export async function openSite(address: string): Promise<void> {
   showPanel('browser');
   await runLine(await lineFor(address), browserTerminal);
 }
 
-/** Sends the same request, and tells its story. A command that runs in the person's terminal cannot swallow it. */
+/**
+ * Sends the same request, and tells its story. A command that runs in the person's terminal cannot
+ * swallow it.
+ */
 export async function followSite(address: string): Promise<void> {
   await runAndTell(await lineFor(address), undefined, browserTerminal);
   showPanel('story');
@@ -50,10 +58,21 @@ export function lastVisit(entries: readonly TerminalEntry[]): Visit | undefined 
       .slice(at)
       .map(({ kind, text }) => (kind === stream ? text : ''))
       .join('');
-  const [, status, head = '', body = ''] = /^HTTP\/\S+ (.*)\n([^]*?)^\n([^]*)/m.exec(printed('stdout')) ?? [];
+  const [, status, head = '', body = ''] =
+    /^HTTP\/\S+ (.*)\n([^]*?)^\n([^]*)/m.exec(printed('stdout')) ?? [];
   const url = /(https?:\/\/[^']*)'?$/.exec(line.text)?.[1] ?? '';
   const host = /'Host: (.*?)'/.exec(line.text)?.[1];
-  const address = (host === undefined ? url : url.replace(/(?<=\/\/)[^:/]+/, host)).replace('http://', '');
+  const address = (host === undefined ? url : url.replace(/(?<=\/\/)[^:/]+/, host)).replace(
+    'http://',
+    '',
+  );
   const type = /^content-type: (.*)/im.exec(head)?.[1];
-  return { id: line.id, address, status, isHtml: type?.includes('html') ?? /^\s*</.test(body), body, error: printed('stderr') };
+  return {
+    id: line.id,
+    address,
+    status,
+    isHtml: type?.includes('html') ?? /^\s*</.test(body),
+    body,
+    error: printed('stderr'),
+  };
 }

@@ -9,7 +9,9 @@ const object = (kind: string, name: string, spec: object, balancer?: object) => 
   spec,
   status: { loadBalancer: { ingress: balancer && [balancer] } },
 });
-const rules = [{ host: 'shop.example.com', http: { paths: [{ path: '/' }, { path: '/api(/|$)(.*)' }] } }];
+const rules = [
+  { host: 'shop.example.com', http: { paths: [{ path: '/' }, { path: '/api(/|$)(.*)' }] } },
+];
 const ports = [{ port: 80, nodePort: 30080 }];
 
 test('a Service is reached by its load balancer, else by a node port, else not at all', () => {
@@ -18,21 +20,35 @@ test('a Service is reached by its load balancer, else by a node port, else not a
     object('Service', 'b', { ports }),
     object('Service', 'c', { ports: [{ port: 80 }] }),
   ];
-  expect(sitesOf(services, '10.0.0.1').map(({ address }) => address)).toEqual(['1.2.3.4', '10.0.0.1:30080']);
+  expect(sitesOf(services, '10.0.0.1').map(({ address }) => address)).toEqual([
+    '1.2.3.4',
+    '10.0.0.1:30080',
+  ]);
 });
 
 test("an Ingress is reached by its controller's node port", () => {
   const sites = sitesOf(
-    [object('Ingress', 'shop', { rules }, { ip: '10.0.0.2' }), object('Service', 'ingress-nginx-controller', { ports })],
+    [
+      object('Ingress', 'shop', { rules }, { ip: '10.0.0.2' }),
+      object('Service', 'ingress-nginx-controller', { ports }),
+    ],
     '10.0.0.1',
   );
-  expect(sites.map(({ address }) => address)).toEqual(['shop.example.com:30080', 'shop.example.com:30080/api']);
+  expect(sites.map(({ address }) => address)).toEqual([
+    'shop.example.com:30080',
+    'shop.example.com:30080/api',
+  ]);
   expect(curlLine('shop.example.com:30080/a?b&c', sites)).toBe(
     `curl --resolve shop.example.com:30080:10.0.0.1 'http://shop.example.com:30080/a?b&c'`,
   );
 });
 
 test("an Ingress is reached by the name of a cloud's load balancer", () => {
-  const sites = sitesOf([object('Ingress', 'shop', { rules }, { hostname: 'lb.cloud' })], undefined);
-  expect(curlLine('shop.example.com/api', sites)).toBe(`curl -H 'Host: shop.example.com' http://lb.cloud/api`);
+  const sites = sitesOf(
+    [object('Ingress', 'shop', { rules }, { hostname: 'lb.cloud' })],
+    undefined,
+  );
+  expect(curlLine('shop.example.com/api', sites)).toBe(
+    `curl -H 'Host: shop.example.com' http://lb.cloud/api`,
+  );
 });

@@ -1,4 +1,5 @@
-// The addresses at which the laptop can reach what the cluster serves, and the `curl` line that asks one of them. Pure.
+// The addresses at which the laptop can reach what the cluster serves, and the `curl` line that
+// asks one of them. Pure.
 import type { Service } from '#api/generated/core-v1.ts';
 import type { Ingress } from '#api/generated/networking-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -15,7 +16,10 @@ export interface Site {
 
 /** The fields of Gateway API that matter here. */
 interface GatewayObject extends ApiObject {
-  readonly spec?: { readonly hostnames?: readonly string[]; readonly parentRefs?: readonly { readonly name: string }[] };
+  readonly spec?: {
+    readonly hostnames?: readonly string[];
+    readonly parentRefs?: readonly { readonly name: string }[];
+  };
   readonly status?: { readonly addresses?: readonly { readonly value: string }[] };
 }
 
@@ -44,7 +48,12 @@ function entrancesOf(service: Service, node: string | undefined): readonly Entra
     });
 }
 
-function behind({ host: via, port }: Entrance, host: string | undefined, path: string, object: string): Site {
+function behind(
+  { host: via, port }: Entrance,
+  host: string | undefined,
+  path: string,
+  object: string,
+): Site {
   if (host === undefined) return { address: addressOf(via, port) + path, object };
   return { address: addressOf(host.replace('*', 'www'), port) + path, object, via };
 }
@@ -54,45 +63,72 @@ export function sitesOf(objects: readonly ApiObject[], node: string | undefined)
   const all = <T extends { readonly kind?: string }>(kind: string) =>
     objects.filter((object): object is ApiObject & T => object.kind === kind);
   const services = all<Service>('Service');
-  const isController = ({ metadata }: Service): boolean => /^(ingress-nginx(-controller)?|traefik)$/.test(metadata?.name ?? '');
-  // A controller without a load balancer publishes a node's address, although it listens only on a node port there.
-  const [controller] = services.filter(isController).flatMap((service) => entrancesOf(service, node));
-  const entranceAt = (host: string | undefined) => controller ?? (host === undefined ? undefined : { host, port: 80 });
+  const isController = ({ metadata }: Service): boolean =>
+    /^(ingress-nginx(-controller)?|traefik)$/.test(metadata?.name ?? '');
+  // A controller without a load balancer publishes a node's address, although it listens only on a
+  // node port there.
+  const [controller] = services
+    .filter(isController)
+    .flatMap((service) => entrancesOf(service, node));
+  const entranceAt = (host: string | undefined) =>
+    controller ?? (host === undefined ? undefined : { host, port: 80 });
   const ofIngresses = all<Ingress>('Ingress').flatMap((ingress) => {
     const entrance = entranceAt(balancerOf(ingress));
     const object = `Ingress ${ingress.metadata?.name}`;
     return (ingress.spec?.rules ?? [{}]).flatMap(({ host, http }) =>
-      entrance === undefined ? [] : (http?.paths ?? [{ path: '' }]).map(({ path = '' }) => behind(entrance, host, plainPath(path), object)),
+      entrance === undefined
+        ? []
+        : (http?.paths ?? [{ path: '' }]).map(({ path = '' }) =>
+            behind(entrance, host, plainPath(path), object),
+          ),
     );
   });
   const ofRoutes = all<GatewayObject>('HTTPRoute').flatMap(({ metadata, spec }) => {
-    const gateway = all<GatewayObject>('Gateway').find((each) => each.metadata.name === spec?.parentRefs?.[0]?.name);
+    const gateway = all<GatewayObject>('Gateway').find(
+      (each) => each.metadata.name === spec?.parentRefs?.[0]?.name,
+    );
     const entrance = entranceAt(gateway?.status?.addresses?.[0]?.value);
     return entrance === undefined
       ? []
-      : (spec?.hostnames ?? [undefined]).map((host) => behind(entrance, host, '', `HTTPRoute ${metadata.name}`));
+      : (spec?.hostnames ?? [undefined]).map((host) =>
+          behind(entrance, host, '', `HTTPRoute ${metadata.name}`),
+        );
   });
   const ofServices = services
     .filter((service) => !isController(service) && service.metadata?.namespace !== 'kube-system')
     .flatMap((service) =>
-      entrancesOf(service, node).map((entrance) => behind(entrance, undefined, '', `Service ${service.metadata?.name}`)),
+      entrancesOf(service, node).map((entrance) =>
+        behind(entrance, undefined, '', `Service ${service.metadata?.name}`),
+      ),
     );
-  return [...new Map([...ofIngresses, ...ofRoutes, ...ofServices].map((site) => [site.address, site])).values()];
+  return [
+    ...new Map(
+      [...ofIngresses, ...ofRoutes, ...ofServices].map((site) => [site.address, site]),
+    ).values(),
+  ];
 }
 
 /** A path up to its first pattern. */
 const plainPath = (path: string): string => path.replace(/[(*].*$/, '').replace(/^\/$/, '');
 
-const hostOf = (address: string): string => address.replace(/^\w+:\/\//, '').replace(/[:/?#].*$/, '');
+const hostOf = (address: string): string =>
+  address.replace(/^\w+:\/\//, '').replace(/[:/?#].*$/, '');
 
 /** `flags` stand before those that lead to the site. */
-export function curlLine(address: string, sites: readonly Site[], flags: readonly string[] = []): string {
+export function curlLine(
+  address: string,
+  sites: readonly Site[],
+  flags: readonly string[] = [],
+): string {
   const url = /^https?:\/\//.test(address) ? address : `http://${address}`;
   const host = hostOf(url);
   const via = sites.find((site) => hostOf(site.address) === host)?.via;
   const port = /^\w+:\/\/[^:/]+:(\d+)/.exec(url)?.[1] ?? (url.startsWith('https') ? '443' : '80');
-  const line = (...words: readonly string[]): string => ['curl', ...flags, ...words].map(shellWord).join(' ');
+  const line = (...words: readonly string[]): string =>
+    ['curl', ...flags, ...words].map(shellWord).join(' ');
   if (via === undefined) return line(url);
   // `--resolve` takes only an IP address, and a cloud's load balancer may have only a name.
-  return /^[\d.]+$/.test(via) ? line('--resolve', `${host}:${port}:${via}`, url) : line('-H', `Host: ${host}`, url.replace(host, via));
+  return /^[\d.]+$/.test(via)
+    ? line('--resolve', `${host}:${port}:${via}`, url)
+    : line('-H', `Host: ${host}`, url.replace(host, via));
 }

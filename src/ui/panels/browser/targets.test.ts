@@ -7,7 +7,11 @@ function service(name: string, namespace: string, spec: object) {
     kind: 'Service',
     name,
     namespace,
-    summary: summaryOf({ kind: 'Service', metadata: { name, namespace }, spec } as unknown as Parameters<typeof summaryOf>[0]),
+    summary: summaryOf({
+      kind: 'Service',
+      metadata: { name, namespace },
+      spec,
+    } as unknown as Parameters<typeof summaryOf>[0]),
   };
 }
 
@@ -22,9 +26,15 @@ describe('targetsOf', () => {
         }),
       ),
     ).toEqual(['frontend.default']);
-    expect(targetsOf(service('redis', 'shop', { type: 'ClusterIP', clusterIP: '10.1.2.3', ports: [{ port: 6379 }] }))).toEqual([
-      'redis.shop:6379',
-    ]);
+    expect(
+      targetsOf(
+        service('redis', 'shop', {
+          type: 'ClusterIP',
+          clusterIP: '10.1.2.3',
+          ports: [{ port: 6379 }],
+        }),
+      ),
+    ).toEqual(['redis.shop:6379']);
   });
 
   it('has one for each TCP port, and none for what no page is asked of', () => {
@@ -41,8 +51,24 @@ describe('targetsOf', () => {
         }),
       ),
     ).toEqual(['mixed.a:8080', 'mixed.a']);
-    expect(targetsOf(service('kube-dns', 'kube-system', { clusterIP: '10.96.0.10', ports: [{ port: 53, protocol: 'TCP' }] }))).toEqual([]);
-    expect(targetsOf(service('kubernetes', 'default', { clusterIP: '10.96.0.1', ports: [{ port: 443, protocol: 'TCP' }] }))).toEqual([]);
-    expect(targetsOf(service('elsewhere', 'a', { type: 'ExternalName', externalName: 'example.org' }))).toEqual([]);
+    expect(
+      targetsOf(
+        service('kube-dns', 'kube-system', {
+          clusterIP: '10.96.0.10',
+          ports: [{ port: 53, protocol: 'TCP' }],
+        }),
+      ),
+    ).toEqual([]);
+    expect(
+      targetsOf(
+        service('kubernetes', 'default', {
+          clusterIP: '10.96.0.1',
+          ports: [{ port: 443, protocol: 'TCP' }],
+        }),
+      ),
+    ).toEqual([]);
+    expect(
+      targetsOf(service('elsewhere', 'a', { type: 'ExternalName', externalName: 'example.org' })),
+    ).toEqual([]);
   });
 });

@@ -1,4 +1,5 @@
-// A class without a server: the teacher makes one link, learners hand in links, and the teacher's page lists them.
+// A class without a server: the teacher makes one link, learners hand in links, and the teacher's
+// page lists them.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -24,10 +25,17 @@ export function ClassDialog() {
   const library = useLesson((state) => state.library);
   const { isReady } = useStore(offlineStore);
   useEffect(() => void loadLibrary(), []);
-  const lessons = library === undefined ? [] : lessonIds(library).flatMap((id) => library.lessons[id] ?? []);
+  const lessons =
+    library === undefined ? [] : lessonIds(library).flatMap((id) => library.lessons[id] ?? []);
   const usualTab = address.lesson === undefined ? 0 : 1;
   return (
-    <DialogFrame title={t('class.title')} closeLabel={t('share.close')} close={() => closeDialog()} focusAfter="[data-more]" wide>
+    <DialogFrame
+      title={t('class.title')}
+      closeLabel={t('share.close')}
+      close={() => closeDialog()}
+      focusAfter="[data-more]"
+      wide
+    >
       <DialogTabs
         first={location.hash.startsWith('#report=') ? 2 : usualTab}
         tabs={[
@@ -76,7 +84,10 @@ function Assign({ lessons }: { readonly lessons: readonly Lesson[] }) {
             <Choice
               label={t('class.lesson')}
               value={lesson.id}
-              options={lessons.map(({ id, prose }, at) => [id, `${at + 1}. ${prose[own]?.title ?? id}`])}
+              options={lessons.map(({ id, prose }, at) => [
+                id,
+                `${at + 1}. ${prose[own]?.title ?? id}`,
+              ])}
               onChange={(id) => setPlace({ id, step: 1 })}
             />
             <Choice
@@ -104,20 +115,35 @@ function Assign({ lessons }: { readonly lessons: readonly Lesson[] }) {
             <input
               type="checkbox"
               checked={hidden.includes(name)}
-              onChange={({ target }) => setHidden(target.checked ? [...hidden, name] : hidden.filter((each) => each !== name))}
+              onChange={({ target }) =>
+                setHidden(
+                  target.checked ? [...hidden, name] : hidden.filter((each) => each !== name),
+                )
+              }
             />
             {t(`class.hide.${name}`)}
           </label>
         ))}
       </Fields>
       {(what === 'lesson' || chosen.length > 0) && (
-        <Copyable id="class" name={t('share.link')} about={t(what === 'lesson' ? 'class.assignAbout' : 'class.tasksAbout')} text={link} />
+        <Copyable
+          id="class"
+          name={t('share.link')}
+          about={t(what === 'lesson' ? 'class.assignAbout' : 'class.tasksAbout')}
+          text={link}
+        />
       )}
     </>
   );
 }
 
-function TaskChoice({ chosen, setChosen }: { readonly chosen: readonly string[]; readonly setChosen: (ids: readonly string[]) => void }) {
+function TaskChoice({
+  chosen,
+  setChosen,
+}: {
+  readonly chosen: readonly string[];
+  readonly setChosen: (ids: readonly string[]) => void;
+}) {
   const { t } = useTranslation('practice');
   const language = useSettings((settings) => settings.language);
   const library = useLesson((state) => state.library);
@@ -126,7 +152,9 @@ function TaskChoice({ chosen, setChosen }: { readonly chosen: readonly string[];
     id: examName(exam),
     title: t(`exam.${exam.size}`, { name: exam.curriculum.toUpperCase() }),
   }));
-  const tasks = library.tracks.flatMap((track) => tasksOf(library, track)).map(({ id, title }) => ({ id, title: title[language] }));
+  const tasks = library.tracks
+    .flatMap((track) => tasksOf(library, track))
+    .map(({ id, title }) => ({ id, title: title[language] }));
   return (
     <div className={css.tasks}>
       {[...exams, ...tasks].map(({ id, title }) => (
@@ -134,7 +162,9 @@ function TaskChoice({ chosen, setChosen }: { readonly chosen: readonly string[];
           <input
             type="checkbox"
             checked={chosen.includes(id)}
-            onChange={({ target }) => setChosen(target.checked ? [...chosen, id] : chosen.filter((each) => each !== id))}
+            onChange={({ target }) =>
+              setChosen(target.checked ? [...chosen, id] : chosen.filter((each) => each !== id))
+            }
           />
           {title}
         </label>
@@ -147,8 +177,11 @@ function HandIn() {
   const { t } = useTranslation('panels');
   const { done, alone, scores, left } = useLesson((state) => state.progress);
   const [name, setName] = useState('');
-  const started = Object.fromEntries(Object.entries(left).map(([id, { place }]) => [id, place.step + 1]));
-  const link = pageUrl + encodeReport({ name, done: [...done], started, alone: [...alone], scores });
+  const started = Object.fromEntries(
+    Object.entries(left).map(([id, { place }]) => [id, place.step + 1]),
+  );
+  const link =
+    pageUrl + encodeReport({ name, done: [...done], started, alone: [...alone], scores });
   return (
     <>
       <Field label={t('class.name')}>
@@ -158,7 +191,11 @@ function HandIn() {
         <>
           <Copyable id="report" name={t('share.link')} about={t('class.handInAbout')} text={link} />
           <Fields>
-            <Button onClick={() => download(new File([`${link}\n`], `terrarium-${name.trim()}.txt`))}>{t('class.save')}</Button>
+            <Button
+              onClick={() => download(new File([`${link}\n`], `terrarium-${name.trim()}.txt`))}
+            >
+              {t('class.save')}
+            </Button>
           </Fields>
         </>
       )}
@@ -171,11 +208,17 @@ const maxFileBytes = 4 * 1024 * 1024;
 function Collect({ lessons }: { readonly lessons: readonly Lesson[] }) {
   const { t } = useTranslation('panels');
   const language = useSettings((settings) => settings.language);
-  const [text, setText] = useState(location.hash.startsWith('#report=') ? `${location.href}\n` : '');
+  const [text, setText] = useState(
+    location.hash.startsWith('#report=') ? `${location.href}\n` : '',
+  );
   const { reports, damaged } = findReports(text);
   const tasks = useLesson((state) => state.library?.tasks) ?? [];
   const columns = [
-    ...lessons.map(({ id, prose, steps }) => ({ id, title: prose[language]?.title, steps: steps.length })),
+    ...lessons.map(({ id, prose, steps }) => ({
+      id,
+      title: prose[language]?.title,
+      steps: steps.length,
+    })),
     ...tasks.map(({ id, title }) => ({ id, title: title[language], steps: 0 })),
   ].filter(({ id }) => reports.some(({ done, started }) => done.includes(id) || id in started));
   const exams = [...new Set(reports.flatMap(({ scores }) => Object.keys(scores ?? {})))];
@@ -184,7 +227,8 @@ function Collect({ lessons }: { readonly lessons: readonly Lesson[] }) {
     return `${t(size === 'full' ? 'exam.full' : 'exam.short', { ns: 'practice', name: name.toUpperCase() })} #${seed}`;
   };
   const cellOf = ({ done, alone, started }: Report, id: string, steps: number): string => {
-    if (done.includes(id)) return t(alone?.includes(id) === true ? 'class.doneAlone' : 'class.done');
+    if (done.includes(id))
+      return t(alone?.includes(id) === true ? 'class.doneAlone' : 'class.done');
     if (steps > 0) return `${started[id] ?? 0} / ${steps}`;
     return id in started ? t('class.begun') : '–';
   };
@@ -200,7 +244,11 @@ function Collect({ lessons }: { readonly lessons: readonly Lesson[] }) {
         <textarea rows={3} value={text} onChange={({ target }) => setText(target.value)} />
       </Field>
       <Field label={t('class.open')}>
-        <input type="file" multiple onChange={({ target }) => void addFiles([...(target.files ?? [])])} />
+        <input
+          type="file"
+          multiple
+          onChange={({ target }) => void addFiles([...(target.files ?? [])])}
+        />
       </Field>
       {damaged > 0 && <p role="status">{t('class.damaged', { links: damaged })}</p>}
       {reports.length > 0 && (

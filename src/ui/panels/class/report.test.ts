@@ -6,6 +6,7 @@ it('finds reports in a chat log, keeps the latest of each name, and counts damag
   const late = { name: '김민지', done: ['declare'], started: {} };
   const nameless = encodeReport({ ...late, name: ' ' });
   const log =
-    `10:01 https://host/${encodeReport(early)}\n` + `(https://host/${encodeReport(late)}). ${encodeReport(early).slice(0, 30)} ${nameless}`;
+    `10:01 https://host/${encodeReport(early)}\n` +
+    `(https://host/${encodeReport(late)}). ${encodeReport(early).slice(0, 30)} ${nameless}`;
   expect(findReports(log)).toEqual({ reports: [late], damaged: 2 });
 });

@@ -1,4 +1,5 @@
-// A learner's progress as a link that a teacher can read. Nothing signs it: it is the learner's own statement.
+// A learner's progress as a link that a teacher can read. Nothing signs it: it is the learner's own
+// statement.
 import * as v from 'valibot';
 
 const lessonId = v.pipe(v.string(), v.regex(/^[\w-]{1,80}$/));
@@ -10,7 +11,10 @@ const reportSchema = v.object({
   alone: v.optional(v.pipe(v.array(lessonId), v.maxLength(500))),
   /** The percent reached in each exam: `cka-short:7`. */
   scores: v.optional(
-    v.record(v.pipe(v.string(), v.regex(/^\w{1,20}-(short|full):\d{1,9}$/)), v.pipe(v.number(), v.minValue(0), v.maxValue(100))),
+    v.record(
+      v.pipe(v.string(), v.regex(/^\w{1,20}-(short|full):\d{1,9}$/)),
+      v.pipe(v.number(), v.minValue(0), v.maxValue(100)),
+    ),
   ),
 });
 export type Report = v.InferOutput<typeof reportSchema>;
@@ -21,13 +25,22 @@ export function encodeReport(report: Report): string {
   return `#report=${base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}`;
 }
 
-/** Finds the reports in any text, such as a chat log, sorted by name. Of two with one name the later counts. */
-export function findReports(text: string): { readonly reports: readonly Report[]; readonly damaged: number } {
+/**
+ * Finds the reports in any text, such as a chat log, sorted by name. Of two with one name the later
+ * counts.
+ */
+export function findReports(text: string): {
+  readonly reports: readonly Report[];
+  readonly damaged: number;
+} {
   const byName = new Map<string, Report>();
   let damaged = 0;
   for (const [, packed = ''] of text.matchAll(/#report=([\w-]*)/g)) {
     try {
-      const bytes = Uint8Array.from(atob(packed.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
+      const bytes = Uint8Array.from(
+        atob(packed.replaceAll('-', '+').replaceAll('_', '/')),
+        (letter) => letter.charCodeAt(0),
+      );
       const report = v.parse(reportSchema, JSON.parse(new TextDecoder().decode(bytes)));
       byName.set(report.name, report);
     } catch {

@@ -28,9 +28,15 @@ export function ClusterRow({ listed: { id, cluster, stored, snapshot }, follow }
   const [mode, setMode] = useState<'rename' | 'delete'>();
   const isShown = useKept((kept) => kept.held === id);
   const preset = cluster && t(`preset.${cluster.run.preset}`, { ns: 'ui' });
-  const name = cluster === undefined ? t('unreadable') : cluster.name || snapshot?.workloads.join(', ') || preset;
+  const name =
+    cluster === undefined
+      ? t('unreadable')
+      : cluster.name || snapshot?.workloads.join(', ') || preset;
   const facts = cluster && [
-    new Date(cluster.savedAt).toLocaleString(i18n.language, { dateStyle: 'medium', timeStyle: 'short' }),
+    new Date(cluster.savedAt).toLocaleString(i18n.language, {
+      dateStyle: 'medium',
+      timeStyle: 'short',
+    }),
     t('actions', { count: cluster.run.inputs.length }),
     isShown && t('shown'),
   ];
@@ -55,7 +61,12 @@ export function ClusterRow({ listed: { id, cluster, stored, snapshot }, follow }
       {mode === 'rename' ? (
         <form className={css.rename} action={rename}>
           <Field label={t('name')}>
-            <input name="name" defaultValue={name} maxLength={100} ref={(input) => input?.focus()} />
+            <input
+              name="name"
+              defaultValue={name}
+              maxLength={100}
+              ref={(input) => input?.focus()}
+            />
           </Field>
           <Button type="submit">{t('save')}</Button>
         </form>
@@ -81,7 +92,10 @@ export function ClusterRow({ listed: { id, cluster, stored, snapshot }, follow }
               <Pencil size={16} />
             </IconButton>
           )}
-          <IconButton label={t('export')} onClick={() => exportCluster(stored, cluster?.name, snapshot)}>
+          <IconButton
+            label={t('export')}
+            onClick={() => exportCluster(stored, cluster?.name, snapshot)}
+          >
             <Download size={16} />
           </IconButton>
           <IconButton label={t('delete')} onClick={() => setMode('delete')}>

@@ -12,7 +12,12 @@ import css from './clusters.module.css';
 
 async function list(): Promise<readonly Listed[]> {
   await takeSnapshot();
-  return Promise.all((await shelf.list()).map(async (each) => ({ ...each, snapshot: await shelf.readSnapshot(each.id) })));
+  return Promise.all(
+    (await shelf.list()).map(async (each) => ({
+      ...each,
+      snapshot: await shelf.readSnapshot(each.id),
+    })),
+  );
 }
 
 export function ClustersDialog() {
@@ -22,7 +27,10 @@ export function ClustersDialog() {
   const chooser = useRef<HTMLInputElement>(null);
   useEffect(() => void list().then(setClusters, () => setProblem('noStorage')), []);
 
-  async function follow(change: Promise<boolean>, refusal: 'busy' | 'notACluster' = 'busy'): Promise<void> {
+  async function follow(
+    change: Promise<boolean>,
+    refusal: 'busy' | 'notACluster' = 'busy',
+  ): Promise<void> {
     try {
       setProblem((await change) ? undefined : refusal);
       setClusters(await list());
@@ -32,7 +40,13 @@ export function ClustersDialog() {
   }
 
   return (
-    <DialogFrame title={t('title')} closeLabel={t('close')} close={closeDialog} focusAfter="[data-more]" wide>
+    <DialogFrame
+      title={t('title')}
+      closeLabel={t('close')}
+      close={closeDialog}
+      focusAfter="[data-more]"
+      wide
+    >
       <div className={css.head}>
         <p>{t(clusters?.length === 0 ? 'none' : 'text')}</p>
         <Button onClick={() => chooser.current?.click()}>{t('import')}</Button>

@@ -17,6 +17,7 @@ export async function importCluster(file: File): Promise<boolean> {
     .text()
     .then((text) => readFile(JSON.parse(text)))
     .catch(() => undefined);
-  if (found !== undefined) await keeper.add({ ...found.cluster, savedAt: Date.now() }, found.snapshot);
+  if (found !== undefined)
+    await keeper.add({ ...found.cluster, savedAt: Date.now() }, found.snapshot);
   return found !== undefined;
 }

@@ -1,4 +1,5 @@
-// What the drills assume about the reader's programs. Each assumption can be changed for the next run.
+// What the drills assume about the reader's programs. Each assumption can be changed for the next
+// run.
 import { standInAnnotations } from '#api/core/stand-in-annotations.ts';
 import type { Assumptions } from '#drill/assumptions.ts';
 import type { Report } from '#drill/campaign.ts';
@@ -8,7 +9,13 @@ import { useSay } from '../../i18n/say.ts';
 import { changeAssumptions } from './drills-store.ts';
 import css from './drills.module.css';
 
-export function Assumed({ assumptions, report }: { readonly assumptions: Assumptions; readonly report: Report | undefined }) {
+export function Assumed({
+  assumptions,
+  report,
+}: {
+  readonly assumptions: Assumptions;
+  readonly report: Report | undefined;
+}) {
   const say = useSay();
   const seconds = (values: readonly number[]) =>
     values.map((value) => [value * 1000, say(sentence('assumed.seconds', { value }))] as const);
@@ -39,12 +46,18 @@ export function Assumed({ assumptions, report }: { readonly assumptions: Assumpt
       {choice(
         'cpuPerRequestMs',
         'cpu',
-        [0, 1, 5, 20, 100].map((value) => [value, say(sentence('assumed.milliseconds', { value }))]),
+        [0, 1, 5, 20, 100].map((value) => [
+          value,
+          say(sentence('assumed.milliseconds', { value })),
+        ]),
       )}
       {choice(
         'onFailedCall',
         'failed',
-        (['fail', 'ignore'] as const).map((value) => [value, say(sentence(`assumed.failed.${value}`))]),
+        (['fail', 'ignore'] as const).map((value) => [
+          value,
+          say(sentence(`assumed.failed.${value}`)),
+        ]),
       )}
       {choice(
         'ratePerSecond',

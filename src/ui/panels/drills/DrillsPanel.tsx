@@ -1,4 +1,5 @@
-// "What breaks my app?": the assumptions on a card, and beside it a row for each drill. It lies over the picture.
+// "What breaks my app?": the assumptions on a card, and beside it a row for each drill. It lies
+// over the picture.
 import { useEffect } from 'react';
 import i18next from 'i18next';
 import { X } from 'lucide-react';
@@ -27,7 +28,8 @@ function describeState({ phase, report, error, assumptions }: Drills): Sentence 
   if (report === undefined) return sentence('page.preparing');
   const { plan, survey, results } = report;
   if (survey.refusal !== undefined) return sentence('page.refused', { message: survey.refusal });
-  if (phase === 'done') return sameData(plan.assumptions, assumptions) ? sumUp(report) : sentence('page.changed');
+  if (phase === 'done')
+    return sameData(plan.assumptions, assumptions) ? sumUp(report) : sentence('page.changed');
   const [drills, run] = [results.length, results.filter(({ shown }) => shown !== undefined).length];
   if (run < drills) return sentence('page.progress', { done: run, drills });
   return sentence('page.more', { done: results.filter(({ isDone }) => isDone).length, drills });
@@ -36,7 +38,10 @@ function describeState({ phase, report, error, assumptions }: Drills): Sentence 
 function saveReport(report: Report, { sources }: Drills, sayMarked: Say): void {
   const say: Say = (each) => sayMarked(each).replaceAll('`', '');
   const page = new URL('./', pageUrl).href;
-  const html = printHtml(wordReport(report, { say, sources, page, notes: [] }), say, { page, language: i18next.language });
+  const html = printHtml(wordReport(report, { say, sources, page, notes: [] }), say, {
+    page,
+    language: i18next.language,
+  });
   download(new File([html], 'drills.html', { type: 'text/html' }));
 }
 
@@ -47,7 +52,8 @@ export function DrillsPanel() {
   useEffect(() => void drillIfChanged(), []);
   const name = nameApplication(subject?.workloads ?? []) ?? say(sentence('report.yours'));
   const rows = report === undefined ? [] : rowsOf(report);
-  const waiting = phase === 'running' ? (report?.results.filter(({ shown }) => shown === undefined) ?? []) : [];
+  const waiting =
+    phase === 'running' ? (report?.results.filter(({ shown }) => shown === undefined) ?? []) : [];
   return (
     <Dialog.Root open modal={false} onOpenChange={closeDialog}>
       <Dialog.Content
@@ -68,10 +74,16 @@ export function DrillsPanel() {
             {say(describeState(drills))}
           </p>
           <div className={css.pair}>
-            <Button kind={phase === 'running' ? 'plain' : 'primary'} onClick={phase === 'running' ? cancelDrills : () => void drillAgain()}>
+            <Button
+              kind={phase === 'running' ? 'plain' : 'primary'}
+              onClick={phase === 'running' ? cancelDrills : () => void drillAgain()}
+            >
               {say(sentence(phase === 'running' ? 'page.cancel' : 'page.run'))}
             </Button>
-            <Button disabled={rows.length === 0} onClick={() => report && saveReport(report, drills, say)}>
+            <Button
+              disabled={rows.length === 0}
+              onClick={() => report && saveReport(report, drills, say)}
+            >
               {say(sentence('page.save'))}
             </Button>
           </div>
@@ -81,7 +93,14 @@ export function DrillsPanel() {
         </section>
         <ul className={css.rows} aria-label={say(sentence('page.results'))}>
           {report !== undefined &&
-            rows.map((row) => <ResultRow key={JSON.stringify(row.title)} row={row} plan={report.plan} sources={sources} />)}
+            rows.map((row) => (
+              <ResultRow
+                key={JSON.stringify(row.title)}
+                row={row}
+                plan={report.plan}
+                sources={sources}
+              />
+            ))}
           {waiting.map((result) => (
             <li key={JSON.stringify(titleOf(result))} className={css.waiting}>
               {say(titleOf(result))}

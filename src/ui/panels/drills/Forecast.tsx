@@ -1,4 +1,5 @@
-// What applying the open file would do, tried on a copy of the cluster in another worker. It stands in the subtitle's place.
+// What applying the open file would do, tried on a copy of the cluster in another worker. It stands
+// in the subtitle's place.
 import { useEffect, useState } from 'react';
 import type { ApiObject } from '#api/meta/object.ts';
 import { causesOf, lostOf, wordCause, type Outcome } from '#drill/outcome.ts';
@@ -15,10 +16,16 @@ import { currentAssumptions } from './drills-store.ts';
 const pauseMs = 1000;
 
 /** Undefined if the cluster has no copy that works. */
-async function forecast(objects: readonly ApiObject[], signal: AbortSignal): Promise<Outcome | undefined> {
+async function forecast(
+  objects: readonly ApiObject[],
+  signal: AbortSignal,
+): Promise<Outcome | undefined> {
   const subject = await readSubject();
   if (subject === undefined) return undefined;
-  const edit = objects.map((object) => ({ ...object, metadata: { namespace: 'default', ...object.metadata } }));
+  const edit = objects.map((object) => ({
+    ...object,
+    metadata: { namespace: 'default', ...object.metadata },
+  }));
   const setup = { subject, assumptions: currentAssumptions(), seed: subject.settings.seed };
   const { survey, outcome } = await startLane(signal)({ job: 'forecast', setup, edit });
   return survey.refusal === undefined ? outcome : undefined;
@@ -39,7 +46,10 @@ function wordTrial(outcome: Outcome): readonly Sentence[] {
 
 export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
   const say = useSay();
-  const [tried, setTried] = useState<{ readonly edit: UnappliedEdit; readonly outcome: Outcome | undefined }>();
+  const [tried, setTried] = useState<{
+    readonly edit: UnappliedEdit;
+    readonly outcome: Outcome | undefined;
+  }>();
   useEffect(() => {
     const controller = new AbortController();
     const run = async () => {
@@ -66,7 +76,13 @@ export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
   return (
     <section className={story.film} data-forecast>
       <div className={story.say} role="status">
-        <p>{say(outcome.obstacle === undefined ? outcome.remark : sentence('forecast.stuck', outcome.obstacle.params))}</p>
+        <p>
+          {say(
+            outcome.obstacle === undefined
+              ? outcome.remark
+              : sentence('forecast.stuck', outcome.obstacle.params),
+          )}
+        </p>
         <small>
           <Marked text={wordTrial(outcome).map(say).join(' ')} />
         </small>

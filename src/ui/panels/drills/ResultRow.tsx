@@ -1,4 +1,5 @@
-// One drill's result: its cause, when requests were lost, and below it the numbers and the repair as a diff.
+// One drill's result: its cause, when requests were lost, and below it the numbers and the repair
+// as a diff.
 import { useMemo, useState } from 'react';
 import type { Offer, Plan } from '#drill/campaign.ts';
 import type { Outcome } from '#drill/outcome.ts';
@@ -48,7 +49,9 @@ export function ResultRow({ row, ...props }: Props & { readonly row: Row }) {
             {say(sentence(labelOf(row)))}
           </Button>
         )}
-        {result !== undefined && <Button onClick={() => watch(result.shown)}>{say(sentence('report.watch'))}</Button>}
+        {result !== undefined && (
+          <Button onClick={() => watch(result.shown)}>{say(sentence('report.watch'))}</Button>
+        )}
       </div>
       {isOpen && (
         <div className={css.more}>
@@ -56,7 +59,9 @@ export function ResultRow({ row, ...props }: Props & { readonly row: Row }) {
             <Marked text={facts.map(say).join(' ')} />
           </p>
           {advice !== undefined && <p>{say(advice)}</p>}
-          {result?.offer !== undefined && <Repair offer={result.offer} before={result.shown} {...props} />}
+          {result?.offer !== undefined && (
+            <Repair offer={result.offer} before={result.shown} {...props} />
+          )}
         </div>
       )}
     </li>
@@ -72,13 +77,22 @@ function openInFiles({ name, text, patch }: Change): void {
   showPanel('files');
 }
 
-function Repair({ offer, before, plan, sources }: Props & { readonly offer: Offer; readonly before: Outcome }) {
+function Repair({
+  offer,
+  before,
+  plan,
+  sources,
+}: Props & { readonly offer: Offer; readonly before: Outcome }) {
   const say = useSay();
-  const changes = useMemo(() => writeEdits(offer.edits, sources, plan.subject.objects), [offer, sources, plan]);
+  const changes = useMemo(
+    () => writeEdits(offer.edits, sources, plan.subject.objects),
+    [offer, sources, plan],
+  );
   return (
     <>
       <p>
-        <b>{wordSteps(offer, say).join('. ')}.</b> {wordProof(offer, before, plan.maxLost).map(say).join(' ')}
+        <b>{wordSteps(offer, say).join('. ')}.</b>{' '}
+        {wordProof(offer, before, plan.maxLost).map(say).join(' ')}
       </p>
       {changes.map((change) => (
         <div key={change.name}>

@@ -1,4 +1,5 @@
-// What drills and forecasts share: the reader's cluster as a subject, workers that run copies of it, and watching such a run.
+// What drills and forecasts share: the reader's cluster as a subject, workers that run copies of
+// it, and watching such a run.
 import i18next from 'i18next';
 import type { Run } from '#actions/run.ts';
 import type { Lane } from '#drill/campaign.ts';
@@ -30,19 +31,34 @@ i18next.addResourceBundle('en', 'drills', en).addResourceBundle('ko', 'drills', 
 export async function readSubject(): Promise<Subject | undefined> {
   if (lessonStore.getState().phase !== 'list') return undefined;
   await waitFor(runStore, ({ isRecorded, replayed }) => !isRecorded && replayed === undefined);
-  const [copy, run] = await Promise.all([session.query({ query: 'copy' }), session.query({ query: 'run' })]);
+  const [copy, run] = await Promise.all([
+    session.query({ query: 'copy' }),
+    session.query({ query: 'run' }),
+  ]);
   if (copy === undefined || run === undefined) return undefined;
-  const objects = [copy.definitions ?? '', copy.manifest].flatMap(objectsIn).map(({ value }) => value);
-  const own = objects.filter((object) => isWorkload(object) && !isSystemNamespace(object.metadata.namespace ?? ''));
+  const objects = [copy.definitions ?? '', copy.manifest]
+    .flatMap(objectsIn)
+    .map(({ value }) => value);
+  const own = objects.filter(
+    (object) => isWorkload(object) && !isSystemNamespace(object.metadata.namespace ?? ''),
+  );
   const { laptop: _home, ...volumes } = copy.files ?? {};
   const entrances = [...findRouted(objects), ...findVisited(run)];
-  return { settings: copy.settings, objects, workloads: own.map(refOfObject), entrances, isCopy: true, volumes };
+  return {
+    settings: copy.settings,
+    objects,
+    workloads: own.map(refOfObject),
+    entrances,
+    isCopy: true,
+    volumes,
+  };
 }
 
 /** The Services to which the reader has sent visitors by name. */
 const findVisited = ({ inputs }: Run): readonly Ref[] =>
   inputs.flatMap(({ command }) => {
-    const [name, namespace = 'default'] = command.do === 'traffic' ? command.target.replace(/:\d+$/, '').split('.') : [];
+    const [name, namespace = 'default'] =
+      command.do === 'traffic' ? command.target.replace(/:\d+$/, '').split('.') : [];
     return name === undefined ? [] : refOf('Service', namespace, name);
   });
 
@@ -66,7 +82,8 @@ export function startLane(signal: AbortSignal): Lane {
 
 let watched: Run | undefined;
 
-export const isWatching = (): boolean => watched !== undefined && sameData(watched.inputs, runStore.getState().run?.inputs);
+export const isWatching = (): boolean =>
+  watched !== undefined && sameData(watched.inputs, runStore.getState().run?.inputs);
 
 /** Replays the run in the reader's place, and tells its story. The reader's own cluster waits. */
 export function watch(outcome: Outcome): void {

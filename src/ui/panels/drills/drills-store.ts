@@ -1,4 +1,5 @@
-// The drills of the reader's application. They go on while their panel is closed, so that a result can be watched meanwhile.
+// The drills of the reader's application. They go on while their panel is closed, so that a result
+// can be watched meanwhile.
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { usualAssumptions, type Assumptions } from '#drill/assumptions.ts';
@@ -20,7 +21,12 @@ interface DrillsState {
   readonly error: string;
 }
 
-const store = createStore<DrillsState>(() => ({ phase: 'running', assumptions: usualAssumptions, sources: [], error: '' }));
+const store = createStore<DrillsState>(() => ({
+  phase: 'running',
+  assumptions: usualAssumptions,
+  sources: [],
+  error: '',
+}));
 let running: AbortController | undefined;
 
 export const useDrills = (): DrillsState => useStore(store);
@@ -36,8 +42,12 @@ async function refresh(): Promise<boolean> {
   if (isWatching() && store.getState().subject !== undefined) return false;
   const [subject] = await Promise.all([readSubject(), files.refresh()]);
   const manifests = Object.entries(files.texts()).filter(([path]) => /\.(ya?ml|json)$/.test(path));
-  const isNew = subject === undefined || !sameData(subject.objects, store.getState().subject?.objects);
-  store.setState({ subject, sources: manifests.map(([path, text]) => ({ name: nameOf(path), text })) });
+  const isNew =
+    subject === undefined || !sameData(subject.objects, store.getState().subject?.objects);
+  store.setState({
+    subject,
+    sources: manifests.map(([path, text]) => ({ name: nameOf(path), text })),
+  });
   return isNew;
 }
 
@@ -58,18 +68,27 @@ export function cancelDrills(): void {
 async function drill(): Promise<void> {
   running?.abort();
   const { subject, assumptions } = store.getState();
-  if (subject === undefined || subject.workloads.length === 0) return store.setState({ phase: 'nothing', report: undefined });
+  if (subject === undefined || subject.workloads.length === 0)
+    return store.setState({ phase: 'nothing', report: undefined });
   const controller = (running = new AbortController());
   store.setState({ phase: 'running', report: undefined });
   // One core is left to the page and its own cluster.
   const count = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 1));
   const lanes = Array.from({ length: count }, () => startLane(controller.signal));
   try {
-    const plan = { subject, assumptions, only: drillNames, seeds: 3, maxLost: 0, triesRepairs: true };
+    const plan = {
+      subject,
+      assumptions,
+      only: drillNames,
+      seeds: 3,
+      maxLost: 0,
+      triesRepairs: true,
+    };
     await runDrills(plan, lanes, (report) => store.setState({ report }));
     store.setState({ phase: 'done' });
   } catch (error) {
-    if (!controller.signal.aborted) store.setState({ phase: 'failed', error: (error as Error).message });
+    if (!controller.signal.aborted)
+      store.setState({ phase: 'failed', error: (error as Error).message });
   } finally {
     controller.abort();
   }

@@ -1,4 +1,5 @@
-// The open file: its text, what is wrong with it, and the buttons that save and apply it. Monaco needs room and a fine pointer.
+// The open file: its text, what is wrong with it, and the buttons that save and apply it. Monaco
+// needs room and a fine pointer.
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Boundary } from '../../design/Boundary.tsx';
@@ -30,13 +31,22 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
   const { t } = useTranslation('desk');
   const { t: panels } = useTranslation('panels');
   const text = texts[path] ?? '';
-  const file: OpenFile = { path, text, project: projectOf(nameOf(path), Object.keys(texts).map(nameOf)) };
+  const file: OpenFile = {
+    path,
+    text,
+    project: projectOf(nameOf(path), Object.keys(texts).map(nameOf)),
+  };
   const marks = useMarks(file);
   const { notes, differing } = marks;
   usePlan(marks.objects, file.project?.kind === 'manifest');
   useForecast(file, marks);
   const save = () => void files.save([path]);
-  const editor = { file, label: panels('editor.label'), save, apply: () => void sendFile(file, 'apply') };
+  const editor = {
+    file,
+    label: panels('editor.label'),
+    save,
+    apply: () => void sendFile(file, 'apply'),
+  };
   const isRich = matchMedia('(pointer: fine) and (min-width: 900px)').matches;
   const plain = <PlainEditor {...editor} />;
   const listed = notes.filter(({ column }) => !isRich || column !== undefined);
@@ -58,7 +68,11 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
         <ul className={css.problems} aria-label={panels('editor.problems')}>
           {listed.map(({ line, column, severity, message }, index) => (
             <li key={index}>
-              <button type="button" onClick={() => files.goTo(line, column)} data-severity={severity}>
+              <button
+                type="button"
+                onClick={() => files.goTo(line, column)}
+                data-severity={severity}
+              >
                 <span className={css.place}>{t('files.line', { line })}</span>
                 {message}
               </button>
@@ -68,12 +82,22 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
       )}
       <div className={css.foot}>
         {notes.length > listed.length && (
-          <button type="button" className={css.badge} data-kind="problems" onClick={() => files.goTo(notes[0]?.line ?? 1)}>
+          <button
+            type="button"
+            className={css.badge}
+            data-kind="problems"
+            onClick={() => files.goTo(notes[0]?.line ?? 1)}
+          >
             {t('files.problems', { count: notes.length })}
           </button>
         )}
         {notes.length === 0 && differing.length > 0 && (
-          <button type="button" className={css.badge} title={t('files.differLong')} onClick={() => files.goTo(differing[0] ?? 1)}>
+          <button
+            type="button"
+            className={css.badge}
+            title={t('files.differLong')}
+            onClick={() => files.goTo(differing[0] ?? 1)}
+          >
             {t('files.differ', { count: differing.length })}
           </button>
         )}

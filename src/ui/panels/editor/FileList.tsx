@@ -26,7 +26,12 @@ export function FileList({ paths, pick }: Props) {
         <Button onClick={() => pick('folder')}>{t('files.openFolder')}</Button>
         <MenuButton
           label={panels('editor.examples')}
-          items={() => exampleNames.map((example) => ({ label: panels(`editor.example.${example}`), run: () => openExample(example) }))}
+          items={() =>
+            exampleNames.map((example) => ({
+              label: panels(`editor.example.${example}`),
+              run: () => openExample(example),
+            }))
+          }
         >
           {panels('editor.examples')}
         </MenuButton>
@@ -57,7 +62,12 @@ export function FileList({ paths, pick }: Props) {
           {paths
             .filter((path) => folderOf(path) === folder)
             .map((path) => (
-              <button key={path} type="button" title={nameOf(path)} onClick={() => files.open(path)}>
+              <button
+                key={path}
+                type="button"
+                title={nameOf(path)}
+                onClick={() => files.open(path)}
+              >
                 {nameOf(path).slice(folder.length)}
               </button>
             ))}

@@ -21,8 +21,11 @@ import css from './editor.module.css';
 async function openSomething(): Promise<void> {
   await files.refresh();
   if (files.tabs().length > 0) return;
-  const stored = new Set([...scene.store.getState().objects.values()].map(({ kind, name }) => `${kind} ${name}`));
-  const isApplied = (text: string): boolean => objectsIn(text).some(({ kind, name }) => stored.has(`${kind} ${name}`));
+  const stored = new Set(
+    [...scene.store.getState().objects.values()].map(({ kind, name }) => `${kind} ${name}`),
+  );
+  const isApplied = (text: string): boolean =>
+    objectsIn(text).some(({ kind, name }) => stored.has(`${kind} ${name}`));
   const [manifest] = Object.entries(files.texts()).find(([, text]) => isApplied(text)) ?? [];
   if (manifest === undefined) openExample('nginx');
   else files.open(manifest);
@@ -34,7 +37,9 @@ function onChosen({ target }: ChangeEvent<HTMLInputElement>): void {
   target.value = '';
 }
 
-/** Files of the same name, as the kustomizations of two overlays, are told apart by their folders. */
+/**
+ * Files of the same name, as the kustomizations of two overlays, are told apart by their folders.
+ */
 function titleOf(path: string, tabs: readonly string[]): string {
   const end = (of: string, parts: number): string => nameOf(of).split('/').slice(-parts).join('/');
   return end(path, tabs.some((other) => other !== path && end(other, 1) === end(path, 1)) ? 2 : 1);
@@ -42,7 +47,9 @@ function titleOf(path: string, tabs: readonly string[]): string {
 
 /** All unsaved text, except what vi or nano shows now. */
 function useUnsaved(): Drafts {
-  const edited = Object.values(useTerminal((state) => state.edits)).map((edit) => edit && draftPathOf(edit));
+  const edited = Object.values(useTerminal((state) => state.edits)).map(
+    (edit) => edit && draftPathOf(edit),
+  );
   return Object.fromEntries(Object.entries(useDrafts()).filter(([path]) => !edited.includes(path)));
 }
 
@@ -59,7 +66,8 @@ export function FilesPanel() {
   const tabs = tabsOf(state, unsaved);
   const path = tabs.find((each) => each === state.chosen) ?? tabs.at(-1);
   const close = (closed: string) => {
-    if (!(closed in unsaved) || confirm(t('files.discard', { name: nameOf(closed) }))) files.close(closed);
+    if (!(closed in unsaved) || confirm(t('files.discard', { name: nameOf(closed) })))
+      files.close(closed);
   };
   const downloads = () => [
     path !== undefined && { label: nameOf(path), run: () => downloadFile(path) },
@@ -70,13 +78,21 @@ export function FilesPanel() {
     <div className={css.panel} data-files>
       <TabStrip
         label={t('files.tabs')}
-        tabs={tabs.map((id) => ({ id, title: titleOf(id, tabs), mark: texts[id] === state.saved[id] ? undefined : t('files.unsaved') }))}
+        tabs={tabs.map((id) => ({
+          id,
+          title: titleOf(id, tabs),
+          mark: texts[id] === state.saved[id] ? undefined : t('files.unsaved'),
+        }))}
         shown={isListed ? [] : [path]}
         choose={(id) => files.open(id)}
         close={close}
         closeLabel={(title) => t('closeTab', { title })}
       >
-        <IconButton label={t('files.open')} aria-pressed={isListed || path === undefined} onClick={() => setListed(!isListed)}>
+        <IconButton
+          label={t('files.open')}
+          aria-pressed={isListed || path === undefined}
+          onClick={() => setListed(!isListed)}
+        >
           <FolderOpen size={16} />
         </IconButton>
         <MenuButton label={t('files.download')} items={downloads}>
@@ -84,11 +100,28 @@ export function FilesPanel() {
         </MenuButton>
       </TabStrip>
       <input ref={filePicker} type="file" multiple hidden onChange={onChosen} data-open />
-      <input ref={folderPicker} type="file" hidden onChange={onChosen} {...{ webkitdirectory: '' }} data-open-folder />
+      <input
+        ref={folderPicker}
+        type="file"
+        hidden
+        onChange={onChosen}
+        {...{ webkitdirectory: '' }}
+        data-open-folder
+      />
       {(isListed || path === undefined) && (
-        <FileList paths={Object.keys(texts).toSorted()} pick={(what) => (what === 'files' ? filePicker : folderPicker).current?.click()} />
+        <FileList
+          paths={Object.keys(texts).toSorted()}
+          pick={(what) => (what === 'files' ? filePicker : folderPicker).current?.click()}
+        />
       )}
-      {path !== undefined && <FileEditor path={path} texts={texts} isSaved={texts[path] === state.saved[path]} isHidden={isListed} />}
+      {path !== undefined && (
+        <FileEditor
+          path={path}
+          texts={texts}
+          isSaved={texts[path] === state.saved[path]}
+          isHidden={isListed}
+        />
+      )}
     </div>
   );
 }

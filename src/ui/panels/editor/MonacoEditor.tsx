@@ -1,4 +1,5 @@
-// One Monaco with a model for each file, kept in step with the files' store. A file keeps its undo history and its scroll position.
+// One Monaco with a model for each file, kept in step with the files' store. A file keeps its undo
+// history and its scroll position.
 import { useEffect, useEffectEvent, useRef } from 'react';
 import { files, useFiles } from '../../store/files-store.ts';
 import { useSettings } from '../../store/settings.ts';
@@ -18,7 +19,10 @@ const views = new WeakMap<monaco.editor.ITextModel, monaco.editor.ICodeEditorVie
 function modelOf(path: string): monaco.editor.ITextModel {
   const uri = monaco.Uri.file(path);
   const language = /\.(ya?ml|json|tpl)$/.test(path) ? 'yaml' : 'plaintext';
-  return monaco.editor.getModel(uri) ?? monaco.editor.createModel(files.texts()[path] ?? '', language, uri);
+  return (
+    monaco.editor.getModel(uri) ??
+    monaco.editor.createModel(files.texts()[path] ?? '', language, uri)
+  );
 }
 
 function create(element: HTMLElement): Editor {
@@ -53,16 +57,39 @@ function create(element: HTMLElement): Editor {
 /** Gives whole lines a colour. Returns the function that removes it. */
 function markLines(editor: Editor, lines: readonly number[], className = ''): () => void {
   const marks = editor.createDecorationsCollection(
-    lines.map((line) => ({ range: new monaco.Range(line, 1, line, 1), options: { isWholeLine: true, className } })),
+    lines.map((line) => ({
+      range: new monaco.Range(line, 1, line, 1),
+      options: { isWholeLine: true, className },
+    })),
   );
   return () => marks.clear();
 }
 
-/** Underlines the mistakes, and writes the notes on whole lines below them. Returns the function that removes all of it. */
-function showNotes(editor: Editor, model: monaco.editor.ITextModel, notes: readonly Note[]): () => void {
+/**
+ * Underlines the mistakes, and writes the notes on whole lines below them. Returns the function
+ * that removes all of it.
+ */
+function showNotes(
+  editor: Editor,
+  model: monaco.editor.ITextModel,
+  notes: readonly Note[],
+): () => void {
   const markers = notes.flatMap(({ line, column, endColumn = 0, severity, message }) => {
-    const place = { startLineNumber: line, endLineNumber: line, startColumn: column ?? 1, endColumn };
-    return column === undefined ? [] : [{ ...place, message, severity: monaco.MarkerSeverity[severity === 'error' ? 'Error' : 'Warning'] }];
+    const place = {
+      startLineNumber: line,
+      endLineNumber: line,
+      startColumn: column ?? 1,
+      endColumn,
+    };
+    return column === undefined
+      ? []
+      : [
+          {
+            ...place,
+            message,
+            severity: monaco.MarkerSeverity[severity === 'error' ? 'Error' : 'Warning'],
+          },
+        ];
   });
   monaco.editor.setModelMarkers(model, 'cluster', markers);
   const onLines = notes.filter(({ column }) => column === undefined);
@@ -75,7 +102,9 @@ function showNotes(editor: Editor, model: monaco.editor.ITextModel, notes: reado
   editor.changeViewZones((accessor) => {
     zones = onLines.map(({ line, message }) => {
       const domNode = document.createElement('div');
-      const text = domNode.appendChild(Object.assign(document.createElement('p'), { className: css.note, textContent: message }));
+      const text = domNode.appendChild(
+        Object.assign(document.createElement('p'), { className: css.note, textContent: message }),
+      );
       text.style.width = `${editor.getLayoutInfo().contentWidth}px`;
       // Only text that is in the page can be measured.
       editor.getContainerDomNode().append(domNode);
@@ -88,7 +117,13 @@ function showNotes(editor: Editor, model: monaco.editor.ITextModel, notes: reado
   };
 }
 
-export default function MonacoEditor({ file, label, marks, save, apply }: EditorProps & { readonly marks: Marks }) {
+export default function MonacoEditor({
+  file,
+  label,
+  marks,
+  save,
+  apply,
+}: EditorProps & { readonly marks: Marks }) {
   const element = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor>(undefined);
   const theme = useSettings((settings) => settings.theme);
@@ -123,11 +158,17 @@ export default function MonacoEditor({ file, label, marks, save, apply }: Editor
     return () => void views.set(model, made?.saveViewState() ?? null);
   }, [path]);
 
-  // The text may also change from outside, by `>` in the terminal. The store is read again, because typing may be ahead of this render.
+  // The text may also change from outside, by `>` in the terminal. The store is read again, because
+  // typing may be ahead of this render.
   useEffect(() => {
     const model = modelOf(path);
     const stored = files.texts()[path] ?? text;
-    if (model.getValue() !== stored) model.pushEditOperations([], [{ range: model.getFullModelRange(), text: stored }], () => null);
+    if (model.getValue() !== stored)
+      model.pushEditOperations(
+        [],
+        [{ range: model.getFullModelRange(), text: stored }],
+        () => null,
+      );
     const typed = model.onDidChangeContent(() => files.edit(path, model.getValue()));
     return () => typed.dispose();
   }, [path, text]);
@@ -145,8 +186,16 @@ export default function MonacoEditor({ file, label, marks, save, apply }: Editor
 
   useEffect(() => {
     const made = editor.current;
-    const point = () => pointAtLine(objects, made?.hasTextFocus() === true ? made.getPosition()?.lineNumber : undefined);
-    const listeners = [made?.onDidChangeCursorPosition(point), made?.onDidFocusEditorText(point), made?.onDidBlurEditorText(point)];
+    const point = () =>
+      pointAtLine(
+        objects,
+        made?.hasTextFocus() === true ? made.getPosition()?.lineNumber : undefined,
+      );
+    const listeners = [
+      made?.onDidChangeCursorPosition(point),
+      made?.onDidFocusEditorText(point),
+      made?.onDidBlurEditorText(point),
+    ];
     point();
     return () => {
       for (const listener of listeners) listener?.dispose();

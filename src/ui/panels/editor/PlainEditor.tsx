@@ -1,4 +1,5 @@
-// A textarea, for phones and narrow embeds. Everything else (checks, saving, applying) is the same as with Monaco.
+// A textarea, for phones and narrow embeds. Everything else (checks, saving, applying) is the same
+// as with Monaco.
 import { useEffect, useRef } from 'react';
 import { files, useFiles } from '../../store/files-store.ts';
 import type { OpenFile } from './notes.ts';
@@ -11,7 +12,10 @@ export interface EditorProps {
   readonly apply: () => void;
 }
 
-/** After Enter, the new line begins where the one above does. A touch keyboard reports no keys, so this reads the input. */
+/**
+ * After Enter, the new line begins where the one above does. A touch keyboard reports no keys, so
+ * this reads the input.
+ */
 function keepIndent(area: HTMLTextAreaElement, input: Event): void {
   if (!(input instanceof InputEvent) || input.inputType !== 'insertLineBreak') return;
   const above = area.value.slice(0, area.selectionStart).split('\n').at(-2) ?? '';
@@ -26,7 +30,10 @@ export function PlainEditor({ file, label, save, apply }: EditorProps) {
     const element = area.current;
     if (reveal === undefined || element === null) return;
     const lines = element.value.split('\n');
-    const at = lines.slice(0, reveal.line - 1).reduce((sum, line) => sum + line.length + 1, 0) + reveal.column - 1;
+    const at =
+      lines.slice(0, reveal.line - 1).reduce((sum, line) => sum + line.length + 1, 0) +
+      reveal.column -
+      1;
     element.focus();
     element.setSelectionRange(at, at);
     element.scrollTop = Math.max(0, (reveal.line - 4) * 20);
@@ -47,7 +54,9 @@ export function PlainEditor({ file, label, save, apply }: EditorProps) {
         autoCapitalize="off"
         autoCorrect="off"
         wrap="off"
-        onScroll={({ currentTarget }) => numbers.current?.scrollTo({ top: currentTarget.scrollTop })}
+        onScroll={({ currentTarget }) =>
+          numbers.current?.scrollTo({ top: currentTarget.scrollTop })
+        }
         onChange={({ target, nativeEvent }) => {
           keepIndent(target, nativeEvent);
           files.edit(file.path, target.value);

@@ -1,10 +1,18 @@
-// Saves files, folders and zip files from the person's computer in the laptop's home folder, and opens one of them.
+// Saves files, folders and zip files from the person's computer in the laptop's home folder, and
+// opens one of them.
 import { t } from 'i18next';
 import { saveFiles } from '../../store/actions.ts';
 import { files, pathOf } from '../../store/files-store.ts';
 import { showNews, showProblem } from '../../store/notices.ts';
 import { showPanel } from '../../store/show-panel.ts';
-import { isUnwanted, limits, readIncoming, TooMuch, type Incoming, type LeftOut } from './incoming.ts';
+import {
+  isUnwanted,
+  limits,
+  readIncoming,
+  TooMuch,
+  type Incoming,
+  type LeftOut,
+} from './incoming.ts';
 
 const incoming = (file: File, name = file.webkitRelativePath || file.name): Incoming => ({
   name,
@@ -13,18 +21,29 @@ const incoming = (file: File, name = file.webkitRelativePath || file.name): Inco
 });
 
 /** Files that were chosen in the browser's dialog, or dropped without their folders. */
-export const bringFiles = (chosen: readonly File[]): Promise<void> => bring(async () => chosen.map((file) => incoming(file)));
+export const bringFiles = (chosen: readonly File[]): Promise<void> =>
+  bring(async () => chosen.map((file) => incoming(file)));
 
 /** Files and folders that were dropped on the page. */
-export const bringEntries = (entries: readonly FileSystemEntry[]): Promise<void> => bring(() => walk(entries, []));
+export const bringEntries = (entries: readonly FileSystemEntry[]): Promise<void> =>
+  bring(() => walk(entries, []));
 
 const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory;
 
-async function walk(entries: readonly FileSystemEntry[], found: Incoming[]): Promise<readonly Incoming[]> {
+async function walk(
+  entries: readonly FileSystemEntry[],
+  found: Incoming[],
+): Promise<readonly Incoming[]> {
   for (const entry of entries.filter(({ name }) => !isUnwanted(name))) {
     if (found.length > limits.files) throw new TooMuch();
     if (isFolder(entry)) await walk(await entriesOf(entry), found);
-    else found.push(incoming(await new Promise((...ends) => (entry as FileSystemFileEntry).file(...ends)), entry.fullPath.slice(1)));
+    else
+      found.push(
+        incoming(
+          await new Promise((...ends) => (entry as FileSystemFileEntry).file(...ends)),
+          entry.fullPath.slice(1),
+        ),
+      );
   }
   return found;
 }
@@ -56,13 +75,25 @@ async function bring(list: () => Promise<readonly Incoming[]>): Promise<void> {
     showNews(t('bring.done', { ns: 'desk', count: taken.length }));
   } catch (error) {
     const megabytes = limits.allBytes / 2 ** 20;
-    showProblem(t(error instanceof TooMuch ? 'bring.tooMuch' : 'bring.failed', { ns: 'desk', files: limits.files, megabytes }));
+    showProblem(
+      t(error instanceof TooMuch ? 'bring.tooMuch' : 'bring.failed', {
+        ns: 'desk',
+        files: limits.files,
+        megabytes,
+      }),
+    );
   }
 }
 
 const maxNamed = 3;
 
 function describe(leftOut: readonly LeftOut[]): string {
-  const named = leftOut.slice(0, maxNamed).map(({ name, why }) => `${name} (${t(`bring.why.${why}`, { ns: 'desk' })})`);
-  return t('bring.leftOut', { ns: 'desk', count: leftOut.length, names: named.join(', ') + (leftOut.length > maxNamed ? ', …' : '') });
+  const named = leftOut
+    .slice(0, maxNamed)
+    .map(({ name, why }) => `${name} (${t(`bring.why.${why}`, { ns: 'desk' })})`);
+  return t('bring.leftOut', {
+    ns: 'desk',
+    count: leftOut.length,
+    names: named.join(', ') + (leftOut.length > maxNamed ? ', …' : ''),
+  });
 }

@@ -10,7 +10,8 @@ const creators = /^(helm|kubectl(-(create|client-side-apply|run|expose|autoscale
 const firstKinds = ['Namespace', 'CustomResourceDefinition'];
 
 export const isMadeByHand = ({ metadata }: ApiObject): boolean =>
-  metadata.ownerReferences === undefined && metadata.managedFields?.some(({ manager }) => creators.test(manager ?? '')) === true;
+  metadata.ownerReferences === undefined &&
+  metadata.managedFields?.some(({ manager }) => creators.test(manager ?? '')) === true;
 
 type Fields = Readonly<Record<string, unknown>>;
 const without = (fields: object, ...names: readonly string[]): Fields =>
@@ -18,21 +19,30 @@ const without = (fields: object, ...names: readonly string[]): Fields =>
 
 /** The fields that this cluster has chosen, and another must choose for itself. */
 function cleanSpec(kind: string, spec: Fields): Fields {
-  if (kind === 'Service') return spec['clusterIP'] === 'None' ? spec : without(spec, 'clusterIP', 'clusterIPs');
+  if (kind === 'Service')
+    return spec['clusterIP'] === 'None' ? spec : without(spec, 'clusterIP', 'clusterIPs');
   if (kind === 'Pod') return without(spec, 'nodeName');
   if (kind === 'PersistentVolumeClaim') return without(spec, 'volumeName');
   if (kind === 'PersistentVolume') return without(spec, 'claimRef');
   if (kind !== 'Job' || spec['manualSelector'] === true) return spec;
   // A Job's selector and the labels of its pods hold its uid.
   const template = spec['template'] as { readonly metadata?: { readonly labels?: Fields } };
-  const labels = without(template.metadata?.labels ?? {}, 'controller-uid', 'batch.kubernetes.io/controller-uid');
-  return { ...without(spec, 'selector'), template: { ...template, metadata: { ...template.metadata, labels } } };
+  const labels = without(
+    template.metadata?.labels ?? {},
+    'controller-uid',
+    'batch.kubernetes.io/controller-uid',
+  );
+  return {
+    ...without(spec, 'selector'),
+    template: { ...template, metadata: { ...template.metadata, labels } },
+  };
 }
 
 function clean(object: ApiObject & { readonly spec?: Fields }): Fields {
   const { name, namespace, labels, annotations = {} } = object.metadata;
   const own = Object.entries(annotations).filter(
-    ([key]) => key !== lastApplied && !/^(deployment|pv|volume(\.beta)?)\.kubernetes\.io\//.test(key),
+    ([key]) =>
+      key !== lastApplied && !/^(deployment|pv|volume(\.beta)?)\.kubernetes\.io\//.test(key),
   );
   return {
     ...without(object, 'status'),

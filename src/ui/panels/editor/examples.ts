@@ -30,7 +30,8 @@ const examples = {
 export type Example = keyof typeof examples;
 export const exampleNames = Object.keys(examples) as readonly Example[];
 
-export const openExample = (name: Example): void => files.open(pathOf(`${name}.yaml`), examples[name]);
+export const openExample = (name: Example): void =>
+  files.open(pathOf(`${name}.yaml`), examples[name]);
 
 export function applyExample(name: Example): Promise<unknown> {
   openExample(name);

@@ -1,11 +1,22 @@
-// The pure parts of Files: what may come in, which command applies a file, and which line a field belongs to.
+// The pure parts of Files: what may come in, which command applies a file, and which line a field
+// belongs to.
 import { strToU8, zipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { differingLines, findObject, lineOf, objectAt, objectsIn } from '#scene/apps/manifest-lines.ts';
+import {
+  differingLines,
+  findObject,
+  lineOf,
+  objectAt,
+  objectsIn,
+} from '#scene/apps/manifest-lines.ts';
 import { limits, readIncoming, TooMuch, type Incoming } from './incoming.ts';
 import { commandOf, projectOf } from './project.ts';
 
-const file = (name: string, bytes: Uint8Array): Incoming => ({ name, size: bytes.length, bytes: async () => bytes });
+const file = (name: string, bytes: Uint8Array): Incoming => ({
+  name,
+  size: bytes.length,
+  bytes: async () => bytes,
+});
 
 test('a zip file is unpacked, and what cannot come in is named', async () => {
   const text = strToU8('a: 한\n');
@@ -18,7 +29,10 @@ test('a zip file is unpacked, and what cannot come in is named', async () => {
     'a/large': large,
     'a/d.png': Uint8Array.of(0x89),
   });
-  const { files, leftOut } = await readIncoming([file('a.zip', zip), file('torn.zip', zip.slice(0, 50))]);
+  const { files, leftOut } = await readIncoming([
+    file('a.zip', zip),
+    file('torn.zip', zip.slice(0, 50)),
+  ]);
   expect(files).toEqual([{ name: 'a/b.yaml', text: 'a: 한\n' }]);
   expect(leftOut.map(({ name, why }) => `${name} ${why}`)).toEqual([
     'a/.env private',
@@ -35,7 +49,9 @@ test('the archive of a chart comes in, although it is no text', async () => {
 });
 
 test('too many files are refused as a whole', async () => {
-  const many = Array.from({ length: limits.files + 1 }, (_, at) => file(`${at}.yaml`, strToU8('a')));
+  const many = Array.from({ length: limits.files + 1 }, (_, at) =>
+    file(`${at}.yaml`, strToU8('a')),
+  );
   await expect(readIncoming(many)).rejects.toBeInstanceOf(TooMuch);
 });
 
@@ -47,7 +63,11 @@ test.each([
   ['Blog/templates/web.yaml', true, 'helm upgrade --install blog ./Blog'],
   ['notes.txt', true, undefined],
 ])('%s is applied by its own command', (name, isAtHome, line) => {
-  const project = projectOf(name, ['kustomization.yaml', 'shop/prod/kustomization.yaml', 'Blog/Chart.yaml']);
+  const project = projectOf(name, [
+    'kustomization.yaml',
+    'shop/prod/kustomization.yaml',
+    'Blog/Chart.yaml',
+  ]);
   expect(project && commandOf(project, 'apply', isAtHome)).toBe(line);
 });
 
@@ -79,6 +99,11 @@ test('only the lines that the stored object contradicts differ from it', () => {
     { name: 'a', image: 'default' },
     { name: 'b', ports: [{ protocol: 'TCP' }] },
   ];
-  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web', namespace: 'default' }, spec: { containers } };
+  const pod = {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'web', namespace: 'default' },
+    spec: { containers },
+  };
   expect(objects.map((object) => differingLines(object, [pod]))).toEqual([[], [10]]);
 });

@@ -17,7 +17,12 @@ export interface LeftOut {
 }
 
 /** Every file becomes a part of the run, and so of each link to it. */
-export const limits = { fileBytes: 2 ** 20, allBytes: 3 * 2 ** 20, files: 1000, zipBytes: 50 * 2 ** 20 };
+export const limits = {
+  fileBytes: 2 ** 20,
+  allBytes: 3 * 2 ** 20,
+  files: 1000,
+  zipBytes: 50 * 2 ** 20,
+};
 
 export class TooMuch extends Error {}
 
@@ -35,7 +40,10 @@ class Intake {
   private count = 0;
   private bytes = 0;
 
-  /** Whether to read the file, judged by its name and size. `isPacked`: it came in a folder or a zip file. */
+  /**
+   * Whether to read the file, judged by its name and size. `isPacked`: it came in a folder or a zip
+   * file.
+   */
   admits(name: string, size: number, isPacked: boolean): boolean {
     if (isUnwanted(name)) return false;
     if (!isHomeName(name)) return this.leaveOut(name, 'unreadable');
@@ -61,7 +69,8 @@ class Intake {
   async take({ name, size, bytes }: Incoming): Promise<void> {
     if (/^[^/]+\.zip$/i.test(name) && size <= limits.zipBytes) {
       const entries = unzipSync(await bytes(), {
-        filter: (entry) => !entry.name.endsWith('/') && this.admits(entry.name, entry.originalSize, true),
+        filter: (entry) =>
+          !entry.name.endsWith('/') && this.admits(entry.name, entry.originalSize, true),
       });
       for (const [inner, content] of Object.entries(entries)) this.add(inner, content);
     } else if (this.admits(name, size, name.includes('/'))) this.add(name, await bytes());
@@ -69,7 +78,9 @@ class Intake {
 }
 
 /** @throws TooMuch if the files together pass the limits. */
-export async function readIncoming(brought: readonly Incoming[]): Promise<Pick<Intake, 'files' | 'leftOut'>> {
+export async function readIncoming(
+  brought: readonly Incoming[],
+): Promise<Pick<Intake, 'files' | 'leftOut'>> {
   const intake = new Intake();
   for (const file of brought) {
     try {

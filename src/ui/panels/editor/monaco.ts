@@ -1,5 +1,5 @@
-// Monaco, in one lazy chunk of its own: only what a YAML file needs. Its own language services are not used; problems come from the
-// cluster's rules.
+// Monaco, in one lazy chunk of its own: only what a YAML file needs. Its own language services are
+// not used; problems come from the cluster's rules.
 import * as monaco from 'monaco-editor/editor';
 import 'monaco-editor/languages/definitions/yaml/register';
 import 'monaco-editor/editor/contrib/suggest/browser/suggestController';
@@ -9,7 +9,9 @@ import 'monaco-editor/features/linesOperations/register';
 import 'monaco-editor/features/wordOperations/register';
 import EditorWorker from 'monaco-editor/editor/editor.worker?worker';
 
-(self as unknown as { MonacoEnvironment: unknown }).MonacoEnvironment = { getWorker: () => new EditorWorker() };
+(self as unknown as { MonacoEnvironment: unknown }).MonacoEnvironment = {
+  getWorker: () => new EditorWorker(),
+};
 
 monaco.languages.setLanguageConfiguration('yaml', {
   comments: { lineComment: '#' },
@@ -25,7 +27,10 @@ monaco.languages.setLanguageConfiguration('yaml', {
   ],
   onEnterRules: [
     { beforeText: /:\s*$/, action: { indentAction: monaco.languages.IndentAction.Indent } },
-    { beforeText: /^\s*-\s+\S.*$/, action: { indentAction: monaco.languages.IndentAction.None, appendText: '  ' } },
+    {
+      beforeText: /^\s*-\s+\S.*$/,
+      action: { indentAction: monaco.languages.IndentAction.None, appendText: '  ' },
+    },
   ],
 });
 

@@ -1,15 +1,25 @@
-// The notes at the lines of the open file: mistakes in its YAML, the cluster's problems, and what differs from the cluster.
+// The notes at the lines of the open file: mistakes in its YAML, the cluster's problems, and what
+// differs from the cluster.
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Answers } from '#session/answers.ts';
 import { say } from '../../i18n/say.ts';
-import { differingLines, findObject, lineOf, objectsIn, type WrittenObject } from '#scene/apps/manifest-lines.ts';
+import {
+  differingLines,
+  findObject,
+  lineOf,
+  objectsIn,
+  type WrittenObject,
+} from '#scene/apps/manifest-lines.ts';
 import { session } from '../../store/session-client.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
 import { useAnswer } from '../../store/use-answer.ts';
 import type { Project } from './project.ts';
 
-/** Lines and columns count from 1. A note without a column speaks of the whole line, and is written below it. */
+/**
+ * Lines and columns count from 1. A note without a column speaks of the whole line, and is written
+ * below it.
+ */
 export interface Note {
   readonly line: number;
   readonly column?: number;
@@ -48,17 +58,27 @@ const isUnreadable = (key: string): boolean => key === 'yaml.syntax' || key === 
 function appliesTo(path: string, kind: Project['kind'] | undefined, { key }: Mistake): boolean {
   if (!/\.(ya?ml|json)$/.test(path)) return false;
   if (kind === 'chart') return isUnreadable(key) && !path.includes('/templates/');
-  return kind === 'manifest' || !['yaml.missing-field', 'yaml.unknown-kind', 'yaml.not-an-object'].includes(key);
+  return (
+    kind === 'manifest' ||
+    !['yaml.missing-field', 'yaml.unknown-kind', 'yaml.not-an-object'].includes(key)
+  );
 }
 
-/** Reads the text after a pause in the typing. While it is no YAML, its last objects stay, so that the marks do not flicker. */
+/**
+ * Reads the text after a pause in the typing. While it is no YAML, its last objects stay, so that
+ * the marks do not flicker.
+ */
 function useReading({ path, text }: OpenFile): Reading {
   const [reading, setReading] = useState(unread);
   useEffect(() => {
     const read = async () => {
       const mistakes = (await session.query({ query: 'check-yaml', text }))?.problems ?? [];
       const isYaml = !mistakes.some(({ key }) => isUnreadable(key));
-      setReading((last) => ({ path, mistakes, objects: !isYaml && last.path === path ? last.objects : objectsIn(text) }));
+      setReading((last) => ({
+        path,
+        mistakes,
+        objects: !isYaml && last.path === path ? last.objects : objectsIn(text),
+      }));
     };
     const timer = setTimeout(() => void read(), pauseMs);
     return () => clearTimeout(timer);
@@ -73,23 +93,34 @@ export function useMarks(file: OpenFile): Marks {
   const problems = useShownProblems();
   // Kustomize and Helm change what a file says, so only a plain manifest can be compared.
   const stored = useAnswer(
-    kind === 'manifest' ? { query: 'objects', kinds: [...new Set(objects.map((object) => object.kind))] } : undefined,
+    kind === 'manifest'
+      ? { query: 'objects', kinds: [...new Set(objects.map((object) => object.kind))] }
+      : undefined,
   );
-  const differing = useMemo(() => objects.flatMap((object) => differingLines(object, stored ?? [])), [objects, stored]);
+  const differing = useMemo(
+    () => objects.flatMap((object) => differingLines(object, stored ?? [])),
+    [objects, stored],
+  );
   const placed = useMemo(() => {
     const notes: Note[] = [];
     const related: number[] = [];
-    for (const { rule, params, level, places } of problems.filter((problem) => problem.level !== 'note')) {
+    for (const { rule, params, level, places } of problems.filter(
+      (problem) => problem.level !== 'note',
+    )) {
       const [line, ...others] = places.flatMap(({ object, field }) => {
         const written = findObject(objects, object);
         return written === undefined ? [] : lineOf(written, field);
       });
       const message = say({ key: `problem.${rule}`, params }).replaceAll('`', '');
-      if (line !== undefined) notes.push({ line, message, severity: level === 'broken' ? 'error' : 'warning' });
+      if (line !== undefined)
+        notes.push({ line, message, severity: level === 'broken' ? 'error' : 'warning' });
       related.push(...others);
     }
     for (const mistake of mistakes.filter((each) => appliesTo(path, kind, each)))
-      notes.push({ ...mistake, message: t(`problem.${mistake.key}`, { ...mistake.params, defaultValue: mistake.message }) });
+      notes.push({
+        ...mistake,
+        message: t(`problem.${mistake.key}`, { ...mistake.params, defaultValue: mistake.message }),
+      });
     return { notes, related };
   }, [problems, objects, mistakes, path, kind, t]);
   return { objects, differing, ...placed };

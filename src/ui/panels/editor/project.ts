@@ -1,4 +1,5 @@
-// Finds a file's project, and so the command that applies it: kubectl for a manifest or a kustomization, Helm for a chart. Pure.
+// Finds a file's project, and so the command that applies it: kubectl for a manifest or a
+// kustomization, Helm for a chart. Pure.
 import { shellWord } from '#api/meta/shell-word.ts';
 
 /** `name` is the file of a manifest, else the folder; both below the home folder, which is ''. */
@@ -21,13 +22,18 @@ export function projectOf(name: string, names: readonly string[]): Project | und
     const folder = parts.slice(0, depth);
     const mark = marks.find(([, file]) => names.includes([...folder, file].join('/')));
     // A kustomization in the home folder does not make every other file there a part of it.
-    if (mark !== undefined && (depth > 0 || name === mark[1])) return { kind: mark[0], name: folder.join('/') };
+    if (mark !== undefined && (depth > 0 || name === mark[1]))
+      return { kind: mark[0], name: folder.join('/') };
   }
   return /\.(ya?ml|json)$/.test(name) ? { kind: 'manifest', name } : undefined;
 }
 
 /** `isAtHome`: the terminal's shell stands in the home folder. */
-export function commandOf({ kind, name }: Project, verb: 'apply' | 'diff', isAtHome: boolean): string {
+export function commandOf(
+  { kind, name }: Project,
+  verb: 'apply' | 'diff',
+  isAtHome: boolean,
+): string {
   const path = `${isAtHome ? '' : '~/'}${shellWord(name.replace(/^(?=-)/, './') || '.')}`;
   if (kind !== 'chart') return `kubectl ${verb} ${kind === 'manifest' ? '-f' : '-k'} ${path}`;
   const release = shellWord(name.split('/').at(-1)?.toLowerCase() || 'release');

@@ -8,12 +8,16 @@ import { session } from '../../store/session-client.ts';
 import { download } from '../download.ts';
 import { cleanManifest } from './clean-objects.ts';
 
-const save = (name: string, bytes: Uint8Array): void => download(new File([new Uint8Array(bytes)], name));
+const save = (name: string, bytes: Uint8Array): void =>
+  download(new File([new Uint8Array(bytes)], name));
 
-export const downloadFile = (path: string): void => save(path.slice(path.lastIndexOf('/') + 1), bytesOfText(files.texts()[path] ?? ''));
+export const downloadFile = (path: string): void =>
+  save(path.slice(path.lastIndexOf('/') + 1), bytesOfText(files.texts()[path] ?? ''));
 
 export function downloadFolder(): void {
-  const entries = Object.entries(files.texts()).map(([path, text]) => [nameOf(path), bytesOfText(text)] as const);
+  const entries = Object.entries(files.texts()).map(
+    ([path, text]) => [nameOf(path), bytesOfText(text)] as const,
+  );
   save('terrarium-files.zip', zipSync(Object.fromEntries(entries)));
 }
 

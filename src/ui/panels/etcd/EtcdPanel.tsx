@@ -1,5 +1,6 @@
-// etcd at a glance: who leads and how many may still fail, the members' logs side by side, their messages one by one, every key at every
-// revision, and the drill for the day on which all of it is lost.
+// etcd at a glance: who leads and how many may still fail, the members' logs side by side, their
+// messages one by one, every key at every revision, and the drill for the day on which all of it is
+// lost.
 import { useTranslation } from 'react-i18next';
 import { KeyExplorer } from './KeyExplorer.tsx';
 import { Members } from './Members.tsx';
@@ -8,14 +9,22 @@ import { Recovery } from './Recovery.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import css from './etcd.module.css';
 
-const pages = { members: <Members />, messages: <Messages />, keys: <KeyExplorer />, recovery: <Recovery /> };
+const pages = {
+  members: <Members />,
+  messages: <Messages />,
+  keys: <KeyExplorer />,
+  recovery: <Recovery />,
+};
 const names = Object.keys(pages) as readonly (keyof typeof pages)[];
 
 export function EtcdPanel() {
   const { t } = useTranslation('etcd');
   return (
     <div className={css.page} data-etcd-panel>
-      <DialogTabs isCompact tabs={names.map((name) => ({ title: t(`page.${name}`), body: pages[name] }))} />
+      <DialogTabs
+        isCompact
+        tabs={names.map((name) => ({ title: t(`page.${name}`), body: pages[name] }))}
+      />
     </div>
   );
 }

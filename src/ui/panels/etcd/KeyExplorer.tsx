@@ -1,4 +1,5 @@
-// Every key below /registry at every revision, and what changed from one revision of a key to the next.
+// Every key below /registry at every revision, and what changed from one revision of a key to the
+// next.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { diffLines } from 'diff';
@@ -34,7 +35,10 @@ function KeyHistory({ name }: { readonly name: string }) {
   const { t } = useTranslation('etcd');
   const versions = useAnswer({ query: 'key-history', key: name }) ?? [];
   const [chosen, setChosen] = useState<number>();
-  const at = chosen === undefined ? versions.length - 1 : versions.findIndex((each) => each.revision === chosen);
+  const at =
+    chosen === undefined
+      ? versions.length - 1
+      : versions.findIndex((each) => each.revision === chosen);
   const version = versions[at];
   const before = versions[at - 1];
   return (
@@ -66,9 +70,16 @@ function KeyHistory({ name }: { readonly name: string }) {
   );
 }
 
-const text = (version: KeyVersion | undefined): string => (version === undefined || version.value === null ? '' : printYaml(version.value));
+const text = (version: KeyVersion | undefined): string =>
+  version === undefined || version.value === null ? '' : printYaml(version.value);
 
-function Difference({ before, after }: { readonly before: KeyVersion | undefined; readonly after: KeyVersion }) {
+function Difference({
+  before,
+  after,
+}: {
+  readonly before: KeyVersion | undefined;
+  readonly after: KeyVersion;
+}) {
   const { t } = useTranslation('etcd');
   const parts = diffLines(text(before), text(after));
   return (
@@ -82,7 +93,10 @@ function Difference({ before, after }: { readonly before: KeyVersion | undefined
       }
     >
       {parts.map((part, n) => (
-        <pre key={n} data-change={(['added', 'removed'] as const).find((change) => part[change]) ?? 'same'}>
+        <pre
+          key={n}
+          data-change={(['added', 'removed'] as const).find((change) => part[change]) ?? 'same'}
+        >
           {folded(part.value, part.added || part.removed, n === 0, n === parts.length - 1)}
         </pre>
       ))}

@@ -1,4 +1,5 @@
-// The members: a meter of the majority, and each one's role, term and log. Logs stand under each other by index, so that a gap is a gap.
+// The members: a meter of the majority, and each one's role, term and log. Logs stand under each
+// other by index, so that a gap is a gap.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Flag } from 'lucide-react';
@@ -20,7 +21,10 @@ export function Members() {
   const { processes, machines, faults } = useScene((scene) => scene);
   const isOn = (machine: string): boolean => machines.get(machine)?.on === true;
   const membership = useMembership(
-    [...processes.values()].find((process) => process.program === 'etcd' && process.state === 'running' && isOn(process.machine)),
+    [...processes.values()].find(
+      (process) =>
+        process.program === 'etcd' && process.state === 'running' && isOn(process.machine),
+    ),
   );
   const quorum = rankQuorum(processes.values(), isOn, membership, faults.values());
   if (quorum.members.length === 0) return <p className={panels.soft}>{t('none')}</p>;
@@ -30,7 +34,12 @@ export function Members() {
       <MajorityMeter quorum={quorum} />
       <ul className={css.members}>
         {quorum.members.map((member) => (
-          <Member key={member.machine} member={member} leads={member.machine === quorum.leader} last={last} />
+          <Member
+            key={member.machine}
+            member={member}
+            leads={member.machine === quorum.leader}
+            last={last}
+          />
         ))}
       </ul>
       <p className={panels.soft}>{t('cells')}</p>
@@ -39,17 +48,31 @@ export function Members() {
 }
 
 interface Membership {
-  readonly members?: readonly { readonly name: string; readonly id: string; readonly isLearner: boolean }[];
+  readonly members?: readonly {
+    readonly name: string;
+    readonly id: string;
+    readonly isLearner: boolean;
+  }[];
 }
 
-/** The membership from a running member, or the last known one if none runs. It is not known for the past. */
-function useMembership(process: ProcessRecord | undefined): readonly { readonly name: string; readonly isLearner: boolean }[] | undefined {
+/**
+ * The membership from a running member, or the last known one if none runs. It is not known for the
+ * past.
+ */
+function useMembership(
+  process: ProcessRecord | undefined,
+): readonly { readonly name: string; readonly isLearner: boolean }[] | undefined {
   const view = useProcessView<Membership>(
-    process === undefined ? undefined : { query: 'view', machine: process.machine, process: process.name, view: 'raft' },
+    process === undefined
+      ? undefined
+      : { query: 'view', machine: process.machine, process: process.name, view: 'raft' },
   );
   const isPast = useRun((run) => run.past);
   const [last, setLast] = useState<Membership['members']>();
-  const now = view?.members?.every((each) => each.name !== '') === true && view.members.length > 0 ? view.members : undefined;
+  const now =
+    view?.members?.every((each) => each.name !== '') === true && view.members.length > 0
+      ? view.members
+      : undefined;
   // Derived state, set during rendering as React recommends.
   if (now !== undefined && now !== last) setLast(now);
   return isPast ? undefined : (now ?? last);
@@ -71,7 +94,10 @@ function MajorityMeter({ quorum }: { readonly quorum: Quorum }) {
           ))}
       </div>
       <p>
-        <strong>{leader === '' ? t('meter.noLeader', { term }) : t('meter.leader', { leader, term })}</strong> {text}
+        <strong>
+          {leader === '' ? t('meter.noLeader', { term }) : t('meter.leader', { leader, term })}
+        </strong>{' '}
+        {text}
       </p>
     </section>
   );
@@ -89,7 +115,15 @@ interface RaftView {
   }[];
 }
 
-function Member({ member, leads, last }: { readonly member: MemberState; readonly leads: boolean; readonly last: number }) {
+function Member({
+  member,
+  leads,
+  last,
+}: {
+  readonly member: MemberState;
+  readonly leads: boolean;
+  readonly last: number;
+}) {
   const { t } = useTranslation('etcd');
   const { t: ui } = useTranslation();
   const { process, running, on, machine } = member;
@@ -103,11 +137,18 @@ function Member({ member, leads, last }: { readonly member: MemberState; readonl
   const raft = process?.raft ?? noRaft;
   // The member itself knows of a commit before the first event tells of it.
   const commitIndex = Math.max(raft.commitIndex, view?.commitIndex ?? 0);
-  const state = running ? ui(`raft.${raft.role}`) : ui(`state.${processLook(process, on)}`, { code: process?.exitCode ?? 0 });
+  const state = running
+    ? ui(`raft.${raft.role}`)
+    : ui(`state.${processLook(process, on)}`, { code: process?.exitCode ?? 0 });
   const cells = new Map((view?.log ?? []).map((cell) => [cell.index, cell]));
   const first = Math.max(1, last - shownCells + 1);
   return (
-    <li className={css.member} data-leads={leads} data-member={machine} data-role={running ? raft.role : 'away'}>
+    <li
+      className={css.member}
+      data-leads={leads}
+      data-member={machine}
+      data-role={running ? raft.role : 'away'}
+    >
       <button type="button" onClick={() => select(process?.id ?? `machine:${machine}`)}>
         <strong>{machine}</strong>
         <span data-leads={leads}>
@@ -121,7 +162,11 @@ function Member({ member, leads, last }: { readonly member: MemberState; readonl
           </small>
         )}
       </button>
-      <div className={css.cells} role="img" aria-label={t('log', { last: raft.lastIndex, commit: commitIndex })}>
+      <div
+        className={css.cells}
+        role="img"
+        aria-label={t('log', { last: raft.lastIndex, commit: commitIndex })}
+      >
         {Array.from({ length: last - first + 1 }, (_, at) => {
           const index = first + at;
           const cell = cells.get(index);
@@ -131,7 +176,11 @@ function Member({ member, leads, last }: { readonly member: MemberState; readonl
             <i
               key={index}
               data-state={!has || !running ? 'none' : stored}
-              title={cell === undefined ? String(index) : `${index}, ${ui('raft.term', { term: cell.term })}: ${cell.key ?? cell.type}`}
+              title={
+                cell === undefined
+                  ? String(index)
+                  : `${index}, ${ui('raft.term', { term: cell.term })}: ${cell.key ?? cell.type}`
+              }
             >
               {has && running ? index : ''}
             </i>

@@ -1,4 +1,5 @@
-// Raft's messages one by one: the run stops as the next one leaves; it can be read, held or dropped before it arrives.
+// Raft's messages one by one: the run stops as the next one leaves; it can be read, held or dropped
+// before it arrives.
 import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { InFlightMessage } from '#session/protocol.ts';
@@ -18,7 +19,13 @@ export function Messages() {
   const nowMs = useRun((run) => (run.playing ? 0 : run.nowMs));
   const past = useRun((run) => run.past);
   const [messages, setMessages] = useState<readonly InFlightMessage[]>([]);
-  const look = useCallback(() => void session.query({ query: 'in-flight', family: 'raft' }).then((found) => setMessages(found ?? [])), []);
+  const look = useCallback(
+    () =>
+      void session
+        .query({ query: 'in-flight', family: 'raft' })
+        .then((found) => setMessages(found ?? [])),
+    [],
+  );
   useEffect(() => {
     if (!playing) look();
   }, [playing, nowMs, look]);
@@ -31,7 +38,9 @@ export function Messages() {
         <Button kind="primary" onClick={next}>
           {t('messages.next')}
         </Button>
-        {!playing && messages.length > 0 && <Button onClick={() => doTo(dropAll(messages))}>{t('messages.dropAll')}</Button>}
+        {!playing && messages.length > 0 && (
+          <Button onClick={() => doTo(dropAll(messages))}>{t('messages.dropAll')}</Button>
+        )}
       </div>
       {playing || past ? (
         <p className={panels.soft}>{t(past ? 'messages.past' : 'messages.playing')}</p>
@@ -74,7 +83,9 @@ function Message({
     body === undefined
       ? void session
           .query({ query: 'message', id: message.id })
-          .then((answer) => setBody(JSON.stringify(answer?.body ?? null, undefined, 2).slice(0, 4000)))
+          .then((answer) =>
+            setBody(JSON.stringify(answer?.body ?? null, undefined, 2).slice(0, 4000)),
+          )
       : setBody(undefined);
   return (
     <li data-message={message.id}>
@@ -83,7 +94,9 @@ function Message({
         {message.from.machine} → {message.to.machine}
       </span>
       <small title={clock(message.arriveMs)}>
-        {t('messages.arrives', { ms: Math.max(0, Math.round((message.arriveMs - nowMs) * 100) / 100) })}
+        {t('messages.arrives', {
+          ms: Math.max(0, Math.round((message.arriveMs - nowMs) * 100) / 100),
+        })}
       </small>
       <div className={css.row}>
         <Button aria-expanded={body !== undefined} onClick={read}>

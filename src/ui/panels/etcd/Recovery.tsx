@@ -16,7 +16,9 @@ export function Recovery() {
   const machines = useScene((scene) => scene.machines);
   const lines = drillLines(machines.values());
   if (lines === undefined) return <p className={panels.soft}>{t('recovery.stackedOnly')}</p>;
-  const masters = [...machines.values()].filter((machine) => machine.role === 'master').map((machine) => machine.name);
+  const masters = [...machines.values()]
+    .filter((machine) => machine.role === 'master')
+    .map((machine) => machine.name);
   return (
     <>
       <p className={panels.soft}>{t('recovery.about', { machine: lines[0]?.machine ?? '' })}</p>
@@ -46,16 +48,22 @@ function Lost({ machine }: { readonly machine: string }) {
   const { t } = useTranslation('etcd');
   const [answer, setAnswer] = useState<LostWrites | 'none'>();
   const look = () =>
-    void session.query({ query: 'lost-writes', machine, snapshot: snapshotFile }).then((found) => setAnswer(found ?? 'none'));
+    void session
+      .query({ query: 'lost-writes', machine, snapshot: snapshotFile })
+      .then((found) => setAnswer(found ?? 'none'));
   const isLease = (key: string): boolean => key.startsWith('/registry/leases/');
   const writes =
-    answer === undefined || answer === 'none' ? [] : [...answer.writes].sort((a, b) => Number(isLease(a.key)) - Number(isLease(b.key)));
+    answer === undefined || answer === 'none'
+      ? []
+      : [...answer.writes].sort((a, b) => Number(isLease(a.key)) - Number(isLease(b.key)));
   return (
     <section aria-label={t('recovery.lostTitle')}>
       <Button onClick={look}>{t('recovery.what')}</Button>
       {answer === 'none' ? <p className={panels.soft}>{t('recovery.noSnapshot')}</p> : null}
       {answer === undefined || answer === 'none' ? null : (
-        <p className={panels.soft}>{t('recovery.lostCount', { count: writes.length, revision: answer.revision })}</p>
+        <p className={panels.soft}>
+          {t('recovery.lostCount', { count: writes.length, revision: answer.revision })}
+        </p>
       )}
       <ul data-lost className={css.lost}>
         {writes.slice(0, maxShown).map(({ key, what }) => (
@@ -64,7 +72,9 @@ function Lost({ machine }: { readonly machine: string }) {
           </li>
         ))}
       </ul>
-      {writes.length > maxShown ? <p className={panels.soft}>{t('recovery.more', { count: writes.length - maxShown })}</p> : null}
+      {writes.length > maxShown ? (
+        <p className={panels.soft}>{t('recovery.more', { count: writes.length - maxShown })}</p>
+      ) : null}
     </section>
   );
 }

@@ -1,13 +1,23 @@
-// The drill that the page offers really brings a cluster back: its very lines, run in a cluster of three masters.
+// The drill that the page offers really brings a cluster back: its very lines, run in a cluster of
+// three masters.
 import { describe, expect, it } from 'vitest';
 import { createCluster } from '#cluster/create-cluster.ts';
 import type { World } from '#kernel/world.ts';
 import type { MachineRecord } from '#scene/records.ts';
 import { drillLines } from './drill.ts';
 
-function sh(world: World, machine: string, line: string): { readonly code: number | undefined; readonly text: string } {
+function sh(
+  world: World,
+  machine: string,
+  line: string,
+): { readonly code: number | undefined; readonly text: string } {
   let text = '';
-  const process = world.spawn(machine, { program: 'sh', args: ['-c', line], privileged: true, onOutput: (_, part) => (text += part) });
+  const process = world.spawn(machine, {
+    program: 'sh',
+    args: ['-c', line],
+    privileged: true,
+    onOutput: (_, part) => (text += part),
+  });
   world.run(world.nowMs + 240_000, () => process.exit !== undefined);
   return { code: process.exit?.code, text };
 }
@@ -21,7 +31,9 @@ describe('the recovery drill', () => {
       'laptop',
       'kubectl create deployment web --image=nginx --replicas=2 && kubectl wait deployment/web --for=condition=Available --timeout=60s',
     );
-    const masters = topology.machines.filter((machine) => machine.role === 'master').map(({ name }) => world.machine(name));
+    const masters = topology.machines
+      .filter((machine) => machine.role === 'master')
+      .map(({ name }) => world.machine(name));
     const records = topology.machines.map((plan): MachineRecord => ({
       table: 'machine',
       id: `machine:${plan.name}`,
@@ -46,7 +58,8 @@ describe('the recovery drill', () => {
       if (line === undefined)
         for (const master of masters) {
           master.wipeDisk('/var/lib/etcd');
-          for (const process of master.processes()) if (process.program === 'etcd') master.kill(process.pid);
+          for (const process of master.processes())
+            if (process.program === 'etcd') master.kill(process.pid);
         }
       else {
         const done = sh(world, machine, line);
@@ -58,7 +71,9 @@ describe('the recovery drill', () => {
     const nodes = sh(world, 'laptop', 'kubectl get nodes --no-headers').text.trim().split('\n');
     expect(nodes).toHaveLength(6);
     for (const node of nodes) expect(node).toMatch(/ Ready /);
-    expect(sh(world, 'laptop', 'kubectl get configmap written-later').text).toContain('configmaps "written-later" not found');
+    expect(sh(world, 'laptop', 'kubectl get configmap written-later').text).toContain(
+      'configmaps "written-later" not found',
+    );
     expect(pods()).toEqual(before);
     const members = sh(
       world,

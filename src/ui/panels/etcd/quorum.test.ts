@@ -2,7 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { ProcessRecord, RaftRecord } from '#scene/records.ts';
 import { rankQuorum } from './quorum.ts';
 
-function member(machine: string, raft: Partial<RaftRecord>, state: ProcessRecord['state'] = 'running'): ProcessRecord {
+function member(
+  machine: string,
+  raft: Partial<RaftRecord>,
+  state: ProcessRecord['state'] = 'running',
+): ProcessRecord {
   return {
     table: 'process',
     id: `process:${machine}/etcd`,
@@ -26,7 +30,12 @@ const rows: readonly {
   readonly members: readonly ProcessRecord[];
   readonly off?: readonly string[];
   readonly cut?: string;
-  readonly expected: { readonly leader: string; readonly needed: number; readonly inTouch: number; readonly spare: number };
+  readonly expected: {
+    readonly leader: string;
+    readonly needed: number;
+    readonly inTouch: number;
+    readonly spare: number;
+  };
 }[] = [
   {
     name: 'three of three',
@@ -35,7 +44,12 @@ const rows: readonly {
   },
   {
     name: 'four of four may lose no more than three',
-    members: [member('m1', { role: 'leader' }), member('m2', {}), member('m3', {}), member('m4', {})],
+    members: [
+      member('m1', { role: 'leader' }),
+      member('m2', {}),
+      member('m3', {}),
+      member('m4', {}),
+    ],
     expected: { leader: 'm1', needed: 3, inTouch: 4, spare: 1 },
   },
   {
@@ -46,7 +60,11 @@ const rows: readonly {
   },
   {
     name: 'a leader alone has no majority',
-    members: [member('m1', { role: 'leader' }), member('m2', {}, 'frozen'), member('m3', {}, 'exited')],
+    members: [
+      member('m1', { role: 'leader' }),
+      member('m2', {}, 'frozen'),
+      member('m3', {}, 'exited'),
+    ],
     expected: { leader: '', needed: 2, inTouch: 1, spare: -1 },
   },
   {
@@ -68,12 +86,21 @@ const rows: readonly {
   {
     name: 'a new leader counts before its voter has heard from it',
     cut: 'm1',
-    members: [member('m1', { role: 'leader' }), member('m2', { role: 'leader', term: 3 }), member('m3', { term: 3, leader: '' })],
+    members: [
+      member('m1', { role: 'leader' }),
+      member('m2', { role: 'leader', term: 3 }),
+      member('m3', { term: 3, leader: '' }),
+    ],
     expected: { leader: 'm2', needed: 2, inTouch: 2, spare: 0 },
   },
   {
     name: 'a learner is no voter',
-    members: [member('m1', { role: 'leader' }), member('m2', {}), member('m3', {}), member('m4', { role: 'learner' })],
+    members: [
+      member('m1', { role: 'leader' }),
+      member('m2', {}),
+      member('m3', {}),
+      member('m4', { role: 'learner' }),
+    ],
     expected: { leader: 'm1', needed: 2, inTouch: 3, spare: 1 },
   },
 ];
@@ -81,7 +108,13 @@ const rows: readonly {
 describe('the quorum', () => {
   it('counts members that belong, also those that nothing is heard of', () => {
     const belonging = ['m1', 'm2', 'm3', 'm4'].map((name) => ({ name, isLearner: false }));
-    expect(rankQuorum([member('m1', { role: 'leader' }), member('m2', {}), member('m3', {})], on, belonging)).toMatchObject({
+    expect(
+      rankQuorum(
+        [member('m1', { role: 'leader' }), member('m2', {}), member('m3', {})],
+        on,
+        belonging,
+      ),
+    ).toMatchObject({
       leader: 'm1',
       voters: 4,
       needed: 3,
@@ -91,7 +124,15 @@ describe('the quorum', () => {
   });
   for (const { name, members, off = [], cut = '', expected } of rows)
     it(name, () => {
-      const fault = { table: 'fault', id: 'fault:cut', name: 'cut', sinceMs: 0, rule: { kind: 'cut', from: [cut], to: ['*'] } } as const;
-      expect(rankQuorum(members, (machine) => !off.includes(machine), undefined, [fault])).toMatchObject(expected);
+      const fault = {
+        table: 'fault',
+        id: 'fault:cut',
+        name: 'cut',
+        sinceMs: 0,
+        rule: { kind: 'cut', from: [cut], to: ['*'] },
+      } as const;
+      expect(
+        rankQuorum(members, (machine) => !off.includes(machine), undefined, [fault]),
+      ).toMatchObject(expected);
     });
 });

@@ -35,14 +35,20 @@ export function rankQuorum(
   const etcds = [...processes]
     .filter((process) => process.program === 'etcd' && process.raft !== null)
     .sort((a, b) => (a.machine < b.machine ? -1 : 1));
-  const alive = (process: ProcessRecord): boolean => process.state === 'running' && isOn(process.machine);
+  const alive = (process: ProcessRecord): boolean =>
+    process.state === 'running' && isOn(process.machine);
   const { together } = etcdAfter([...etcds.filter(alive), ...faults], {});
   // A partitioned old leader may still claim leadership. The higher term wins.
   const leading = etcds
     .filter((process) => together.includes(process.machine) && process.raft?.role === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0))[0];
   const term = Math.max(0, ...etcds.map((process) => process.raft?.term ?? 0));
-  const belonging = membership ?? etcds.map((process) => ({ name: process.machine, isLearner: process.raft?.role === 'learner' }));
+  const belonging =
+    membership ??
+    etcds.map((process) => ({
+      name: process.machine,
+      isLearner: process.raft?.role === 'learner',
+    }));
   const members = belonging.map(({ name, isLearner }): MemberState => {
     const process = etcds.find((each) => each.machine === name);
     return {
@@ -59,5 +65,13 @@ export function rankQuorum(
   const needed = Math.floor(voters / 2) + 1;
   const inTouch = members.filter((each) => each.isVoter && each.inTouch).length;
   const spare = inTouch - needed;
-  return { members, leader: leading !== undefined && spare >= 0 ? leading.machine : '', term, voters, needed, inTouch, spare };
+  return {
+    members,
+    leader: leading !== undefined && spare >= 0 ? leading.machine : '',
+    term,
+    voters,
+    needed,
+    inTouch,
+    spare,
+  };
 }

@@ -23,45 +23,69 @@ export function About({ thing }: { readonly thing: string }) {
       const pod = scene.pods.get(thing);
       if (pod === undefined) return '';
       const state = say(`pod.${pod.mark}`, { node: pod.node, status: pod.status });
-      return [pod.name, say('podIs'), state, hasStandIn(scene, pod) ? say('standIn') : ''].join('\n');
+      return [pod.name, say('podIs'), state, hasStandIn(scene, pod) ? say('standIn') : ''].join(
+        '\n',
+      );
     }
     if (table === 'process') {
-      const process = scene.processes.get(thing) ?? chipProcess(scene.processesByMachine.get(machine), rest.slice(machine.length + 1));
+      const process =
+        scene.processes.get(thing) ??
+        chipProcess(scene.processesByMachine.get(machine), rest.slice(machine.length + 1));
       const program = process?.program ?? rest.slice(machine.length + 1);
       const name = say(`process.${program}`, { ns: 'ui', defaultValue: process?.name ?? program });
       const about = say(`program.${program}`, { defaultValue: say('program.other', { machine }) });
-      return [`${name} · ${machine}`, about, say(`now.${processLook(process, record?.on ?? true)}`)].join('\n');
+      return [
+        `${name} · ${machine}`,
+        about,
+        say(`now.${processLook(process, record?.on ?? true)}`),
+      ].join('\n');
     }
     if (table === 'machine' && record !== undefined) {
       const node = scene.nodes.get(record.name);
-      const state = record.on && node !== undefined ? say(`node.${node.ready}`) : say(`power.${record.on ? 'on' : 'off'}`);
+      const state =
+        record.on && node !== undefined
+          ? say(`node.${node.ready}`)
+          : say(`power.${record.on ? 'on' : 'off'}`);
       const cut = sideOf(scene.faults.values(), record.name) === 'small' ? say('cutOff') : '';
       const job = jobOf(record);
       // The title is the name that the picture shows.
-      const name = isNodeRole(record.role) || job === 'registry' ? record.name : say(`role.${job}`, { ns: 'ui' });
+      const name =
+        isNodeRole(record.role) || job === 'registry'
+          ? record.name
+          : say(`role.${job}`, { ns: 'ui' });
       return [name, say(`machine.${job}`, { context: preset }), cut, state].join('\n');
     }
     if (table === 'wire') {
       const { from, to } = scene.wires.get(thing) ?? {};
       return from && to
-        ? [`${from.machine} – ${to.machine}`, say('wire', { from: from.process, to: to.process })].join('\n')
+        ? [
+            `${from.machine} – ${to.machine}`,
+            say('wire', { from: from.process, to: to.process }),
+          ].join('\n')
         : say('wireClosed');
     }
     const object = scene.objects.get(thing);
     if (object === undefined) return rest;
-    const hasLine = object.kind === 'Service' && [...scene.pods.values()].some((pod) => pod.mark === 'ready' && selects(object, pod));
+    const hasLine =
+      object.kind === 'Service' &&
+      [...scene.pods.values()].some((pod) => pod.mark === 'ready' && selects(object, pod));
     const keys: Record<string, string> = {
       Service: hasLine ? 'service.line' : 'service.is',
       NetworkPolicy: scene.objects.has(policyAgent) ? 'policy' : 'idlePolicy',
     };
-    return [`${object.kind} ${object.name}`, say(keys[object.kind] ?? `kind.${object.kind}`, { defaultValue: say('object') })].join('\n');
+    return [
+      `${object.kind} ${object.name}`,
+      say(keys[object.kind] ?? `kind.${object.kind}`, { defaultValue: say('object') }),
+    ].join('\n');
   });
   const chosen = useScene((scene) => scene.objects.get(thing));
   const [title = '', ...sentences] = text.split('\n');
   return (
     <>
       <h2 className={css.chosen}>{title}</h2>
-      {(chosen?.kind === 'Service' || chosen?.kind === 'NetworkPolicy') && <NetworkSummary object={chosen} />}
+      {(chosen?.kind === 'Service' || chosen?.kind === 'NetworkPolicy') && (
+        <NetworkSummary object={chosen} />
+      )}
       <p className={css.about}>{sentences.filter((sentence) => sentence !== '').join(' ')}</p>
     </>
   );

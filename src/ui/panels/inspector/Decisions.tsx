@@ -12,7 +12,9 @@ interface Decision {
   readonly atMs: number;
   readonly pod: string;
   readonly node: string;
-  readonly filters: Readonly<Record<string, { readonly plugin: string; readonly reasons: readonly string[] }>>;
+  readonly filters: Readonly<
+    Record<string, { readonly plugin: string; readonly reasons: readonly string[] }>
+  >;
   readonly scores: Readonly<Record<string, Readonly<Record<string, number>>>>;
   readonly totals: Readonly<Record<string, number>>;
   readonly message: string;
@@ -24,21 +26,35 @@ export function Decisions({ pod }: { readonly pod?: string }) {
   const holder = useScene(
     (scene) =>
       [...scene.processes.values()].find(
-        (process) => process.program === 'kube-scheduler' && process.state === 'running' && process.lease !== '',
+        (process) =>
+          process.program === 'kube-scheduler' &&
+          process.state === 'running' &&
+          process.lease !== '',
       )?.machine ??
-      [...scene.processes.values()].find((process) => process.program === 'kube-scheduler')?.machine ??
+      [...scene.processes.values()].find((process) => process.program === 'kube-scheduler')
+        ?.machine ??
       '',
   );
-  const all = useProcessView<readonly Decision[]>({ query: 'view', machine: holder, process: 'kube-scheduler', view: 'decisions' });
+  const all = useProcessView<readonly Decision[]>({
+    query: 'view',
+    machine: holder,
+    process: 'kube-scheduler',
+    view: 'decisions',
+  });
   const [chosen, setChosen] = useState<string>();
   const list = Array.isArray(all) ? (all as readonly Decision[]) : [];
   const pods = [...new Set(list.map((each) => each.pod))].reverse();
   const wanted = pod ?? chosen ?? pods[0];
   const decision = list.findLast((each) => each.pod === wanted);
   if (decision === undefined) return <p className={panels.soft}>{t('inspector.noDecision')}</p>;
-  const rank = (node: string) => (node === decision.node ? Number.MAX_SAFE_INTEGER : (decision.totals[node] ?? -1));
+  const rank = (node: string) =>
+    node === decision.node ? Number.MAX_SAFE_INTEGER : (decision.totals[node] ?? -1);
   const nodes = [
-    ...new Set([...Object.keys(decision.totals), ...Object.keys(decision.filters), ...(decision.node === '' ? [] : [decision.node])]),
+    ...new Set([
+      ...Object.keys(decision.totals),
+      ...Object.keys(decision.filters),
+      ...(decision.node === '' ? [] : [decision.node]),
+    ]),
   ].sort((a, b) => rank(b) - rank(a) || a.localeCompare(b));
   return (
     <>
@@ -63,7 +79,9 @@ export function Decisions({ pod }: { readonly pod?: string }) {
               <summary>
                 <strong>{node}</strong>{' '}
                 {decision.filters[node] === undefined
-                  ? t(decision.totals[node] === undefined ? 'inspector.fits' : 'inspector.points', { points: decision.totals[node] })
+                  ? t(decision.totals[node] === undefined ? 'inspector.fits' : 'inspector.points', {
+                      points: decision.totals[node],
+                    })
                   : t('inspector.unfit')}
                 {node === decision.node && ' ✓'}
               </summary>

@@ -36,7 +36,16 @@ const balancerPrograms = new Map([
   [cloudBalancer, 'cloud-load-balancer'],
 ]);
 
-const withoutHistory: readonly DetailTab[] = ['way', 'decisions', 'raft', 'rules', 'logs', 'missing', 'health', 'standIn'];
+const withoutHistory: readonly DetailTab[] = [
+  'way',
+  'decisions',
+  'raft',
+  'rules',
+  'logs',
+  'missing',
+  'health',
+  'standIn',
+];
 
 export function Details({ thing }: { readonly thing: string }) {
   const { t } = useTranslation('panels');
@@ -55,55 +64,105 @@ interface TabContent {
 function useTabs(thing: string): readonly TabContent[] {
   const { table, rest, machine, process: name } = parseThing(thing);
   const pod = useScene((scene) => (table === 'pod' ? scene.pods.get(thing) : undefined));
-  const process = useScene((scene) => (table === 'process' ? scene.processes.get(thing) : undefined));
+  const process = useScene((scene) =>
+    table === 'process' ? scene.processes.get(thing) : undefined,
+  );
   const node = useScene((scene) => (table === 'machine' ? scene.nodes.get(rest) : undefined));
   const object = useScene((scene) => (table === 'object' ? scene.objects.get(thing) : undefined));
-  const isRegistry = useScene((scene) => table === 'machine' && scene.machines.get(machine)?.role === 'registry');
+  const isRegistry = useScene(
+    (scene) => table === 'machine' && scene.machines.get(machine)?.role === 'registry',
+  );
   const isStandIn = useScene((scene) => pod !== undefined && hasStandIn(scene, pod));
-  const way = { id: 'way' as const, content: <PacketWay from={machine} start={{ machine, process: '' }} /> };
+  const way = {
+    id: 'way' as const,
+    content: <PacketWay from={machine} start={{ machine, process: '' }} />,
+  };
   const why = { id: 'why' as const, content: <Why of={thing} /> };
   if (pod !== undefined) {
     const tabs: TabContent[] = [
       why,
-      { id: 'yaml', content: <ObjectYaml apiVersion="v1" resource="pods" namespace={pod.namespace} name={pod.name} /> },
+      {
+        id: 'yaml',
+        content: (
+          <ObjectYaml apiVersion="v1" resource="pods" namespace={pod.namespace} name={pod.name} />
+        ),
+      },
       { id: 'events', content: <Events kind="Pod" namespace={pod.namespace} name={pod.name} /> },
       { id: 'logs', content: <PodLogs pod={pod} /> },
     ];
     if (isStandIn) tabs.push({ id: 'standIn', content: <StandIn pod={pod} /> });
     tabs.push({ id: 'decisions', content: <Decisions pod={`${pod.namespace}/${pod.name}`} /> });
-    if (pod.ip !== '') tabs.push({ id: 'way', content: <PacketWay from={pod.id} start={{ machine: pod.node, process: pod.name }} /> });
+    if (pod.ip !== '')
+      tabs.push({
+        id: 'way',
+        content: <PacketWay from={pod.id} start={{ machine: pod.node, process: pod.name }} />,
+      });
     return tabs;
   }
   if (process !== undefined) {
     const tabs: TabContent[] = [why];
-    if (process.program === 'kube-controller-manager') tabs.unshift({ id: 'gaps', content: <Gaps /> });
+    if (process.program === 'kube-controller-manager')
+      tabs.unshift({ id: 'gaps', content: <Gaps /> });
     if (process.program === 'etcd')
-      tabs.push({ id: 'raft', content: <RaftLog machine={machine} process={name} /> }, { id: 'keys', content: <EtcdKeys /> });
-    if (process.program === 'kube-scheduler') tabs.push({ id: 'decisions', content: <Decisions /> });
-    if (process.program === 'kube-proxy') tabs.push({ id: 'rules', content: <TextView machine={machine} process={name} view="rules" /> });
+      tabs.push(
+        { id: 'raft', content: <RaftLog machine={machine} process={name} /> },
+        { id: 'keys', content: <EtcdKeys /> },
+      );
+    if (process.program === 'kube-scheduler')
+      tabs.push({ id: 'decisions', content: <Decisions /> });
+    if (process.program === 'kube-proxy')
+      tabs.push({
+        id: 'rules',
+        content: <TextView machine={machine} process={name} view="rules" />,
+      });
     tabs.push({ id: 'logs', content: <Logs machine={machine} process={name} /> });
     return tabs;
   }
   if (node !== undefined)
     return [
       why,
-      { id: 'yaml', content: <ObjectYaml apiVersion="v1" resource="nodes" namespace="" name={node.name} /> },
+      {
+        id: 'yaml',
+        content: <ObjectYaml apiVersion="v1" resource="nodes" namespace="" name={node.name} />,
+      },
       { id: 'events', content: <Events kind="Node" namespace="" name={node.name} /> },
       way,
     ];
   if (object !== undefined)
     return [
-      ...(object.wantedPods === undefined ? [] : [{ id: 'gaps' as const, content: <Gaps uid={object.uid} /> }]),
+      ...(object.wantedPods === undefined
+        ? []
+        : [{ id: 'gaps' as const, content: <Gaps uid={object.uid} /> }]),
       {
         id: 'yaml',
-        content: <ObjectYaml apiVersion={object.apiVersion} resource={object.resource} namespace={object.namespace} name={object.name} />,
+        content: (
+          <ObjectYaml
+            apiVersion={object.apiVersion}
+            resource={object.resource}
+            namespace={object.namespace}
+            name={object.name}
+          />
+        ),
       },
-      { id: 'events', content: <Events kind={object.kind} namespace={object.namespace} name={object.name} /> },
+      {
+        id: 'events',
+        content: <Events kind={object.kind} namespace={object.namespace} name={object.name} />,
+      },
       why,
     ];
-  if (isRegistry) return [why, { id: 'missing', content: <TextView machine={machine} process="registry" view="missing" /> }, way];
+  if (isRegistry)
+    return [
+      why,
+      { id: 'missing', content: <TextView machine={machine} process="registry" view="missing" /> },
+      way,
+    ];
   const balancer = table === 'machine' ? balancerPrograms.get(machine) : undefined;
-  if (balancer !== undefined) return [{ id: 'health', content: <HealthChecks machine={machine} process={balancer} /> }, why, way];
+  if (balancer !== undefined)
+    return [
+      { id: 'health', content: <HealthChecks machine={machine} process={balancer} /> },
+      why,
+      way,
+    ];
   return table === 'machine' ? [why, way] : [];
 }
 
@@ -114,7 +173,14 @@ function PodLogs({ pod }: { readonly pod: PodRecord }) {
   const options = pod.containers.map(({ name }) => [name, name] as const);
   return (
     <>
-      {options.length > 1 && <Choice label={t('inspector.containers')} value={container} options={options} onChange={setContainer} />}
+      {options.length > 1 && (
+        <Choice
+          label={t('inspector.containers')}
+          value={container}
+          options={options}
+          onChange={setContainer}
+        />
+      )}
       <Logs machine={pod.node} process={process?.name ?? `${container}/${pod.name}`} />
     </>
   );

@@ -28,7 +28,10 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
     folders.set(folder, (folders.get(folder) ?? 0) + 1);
     return false;
   });
-  const up = prefix === '/registry/' ? undefined : prefix.slice(0, prefix.lastIndexOf('/', prefix.length - 2) + 1);
+  const up =
+    prefix === '/registry/'
+      ? undefined
+      : prefix.slice(0, prefix.lastIndexOf('/', prefix.length - 2) + 1);
   return (
     <div data-etcd-keys>
       <label className={css.revision}>
@@ -38,7 +41,9 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
           min={1}
           max={Math.max(1, last)}
           value={revision ?? last}
-          onChange={(event) => setRevision(Number(event.target.value) >= last ? undefined : Number(event.target.value))}
+          onChange={(event) =>
+            setRevision(Number(event.target.value) >= last ? undefined : Number(event.target.value))
+          }
         />
       </label>
       <ul className={css.keys}>
@@ -61,9 +66,16 @@ export function EtcdKeys({ onOpen }: { readonly onOpen?: (key: string) => void }
             <button
               type="button"
               aria-expanded={open === each.key}
-              onClick={() => (onOpen === undefined ? setOpen(open === each.key ? undefined : each.key) : onOpen(each.key))}
+              onClick={() =>
+                onOpen === undefined
+                  ? setOpen(open === each.key ? undefined : each.key)
+                  : onOpen(each.key)
+              }
             >
-              {each.key} <small>{t('inspector.version', { version: each.version, revision: each.modRevision ?? 0 })}</small>
+              {each.key}{' '}
+              <small>
+                {t('inspector.version', { version: each.version, revision: each.modRevision ?? 0 })}
+              </small>
             </button>
             {open === each.key && (
               <pre className={panels.code} tabIndex={0}>

@@ -1,7 +1,13 @@
 // The plain facts of the selected thing, as rows of a name and its values.
 import { Fragment, type ReactNode } from 'react';
 import { t } from 'i18next';
-import type { MachineRecord, PodRecord, ProcessRecord, SceneRecord, WireRecord } from '#scene/records.ts';
+import type {
+  MachineRecord,
+  PodRecord,
+  ProcessRecord,
+  SceneRecord,
+  WireRecord,
+} from '#scene/records.ts';
 import { processLook } from '../../pictures/machines/looks.ts';
 import { wiresBeside } from '../../pictures/machines/WireLayer.tsx';
 import { bytes, cpu } from '../../i18n/format.ts';
@@ -13,7 +19,13 @@ import css from '../panels.module.css';
 type Row = readonly [name: string, ...values: ReactNode[]];
 const maxValues = 60;
 
-export function Facts({ record, state }: { readonly record: SceneRecord; readonly state: SceneState }) {
+export function Facts({
+  record,
+  state,
+}: {
+  readonly record: SceneRecord;
+  readonly state: SceneState;
+}) {
   const rows = rowsOf(record, state).filter(([, first]) => first);
   return (
     <details className={css.facts}>
@@ -37,10 +49,16 @@ const link = (id: string, text: string) => (
     {text}
   </button>
 );
-const ownerRow = ({ owner }: Pick<PodRecord, 'owner'>): Row => [t('inspector.owner'), owner && `${owner.kind} ${owner.name}`];
-const wireName = ({ from, to }: WireRecord) => `${from.process} · ${from.machine} → ${to.process} · ${to.machine}`;
-const identityOf = ({ identity }: WireRecord) => (identity === '' ? t('wire.anonymous') : t('wire.identity', { identity }));
-const statusOf = (process: ProcessRecord, on = true) => t(`state.${processLook(process, on)}`, { code: process.exitCode ?? 0 });
+const ownerRow = ({ owner }: Pick<PodRecord, 'owner'>): Row => [
+  t('inspector.owner'),
+  owner && `${owner.kind} ${owner.name}`,
+];
+const wireName = ({ from, to }: WireRecord) =>
+  `${from.process} · ${from.machine} → ${to.process} · ${to.machine}`;
+const identityOf = ({ identity }: WireRecord) =>
+  identity === '' ? t('wire.anonymous') : t('wire.identity', { identity });
+const statusOf = (process: ProcessRecord, on = true) =>
+  t(`state.${processLook(process, on)}`, { code: process.exitCode ?? 0 });
 
 function rowsOf(record: SceneRecord, state: SceneState): readonly Row[] {
   switch (record.table) {
@@ -58,27 +76,44 @@ function rowsOf(record: SceneRecord, state: SceneState): readonly Row[] {
         identityOf(wire),
       ]);
     case 'object':
-      return [[t('inspector.namespace'), record.namespace], [t('inspector.status'), record.summary], ownerRow(record)];
+      return [
+        [t('inspector.namespace'), record.namespace],
+        [t('inspector.status'), record.summary],
+        ownerRow(record),
+      ];
     default:
       return [];
   }
 }
 
-function machineRows({ name, address, on, images }: MachineRecord, state: SceneState): readonly Row[] {
+function machineRows(
+  { name, address, on, images }: MachineRecord,
+  state: SceneState,
+): readonly Row[] {
   const node = state.nodes.get(name);
   const processes = state.processesByMachine.get(name) ?? [];
   const pods = [...(state.podsByNode.get(name) ?? []), ...(state.foldedByNode.get(name) ?? [])];
   const usage = (field: 'cpuMilli' | 'memoryBytes', format: (value: number) => string) =>
     node &&
-    t('bars.use', { used: format(node.used[field]), requested: format(node.requested[field]), capacity: format(node.capacity[field]) });
+    t('bars.use', {
+      used: format(node.used[field]),
+      requested: format(node.requested[field]),
+      capacity: format(node.capacity[field]),
+    });
   return [
     [t('inspector.address'), address],
     [t('inspector.status'), t(on ? 'machine.on' : 'machine.off')],
     [t('bars.cpu'), usage('cpuMilli', cpu)],
     [t('bars.memory'), usage('memoryBytes', bytes)],
-    [t('inspector.conditions'), ...(node?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status} ${reason}`)],
+    [
+      t('inspector.conditions'),
+      ...(node?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status} ${reason}`),
+    ],
     [t('machine.cached'), ...images.map((image) => `${image.name} (${bytes(image.sizeBytes)})`)],
-    [t('inspector.processes'), ...processes.map((process) => link(process.id, `${process.name} (${statusOf(process, on)})`))],
+    [
+      t('inspector.processes'),
+      ...processes.map((process) => link(process.id, `${process.name} (${statusOf(process, on)})`)),
+    ],
     [t('inspector.pods'), ...pods.map((pod) => link(pod.id, `${pod.name} (${pod.status})`))],
   ];
 }
@@ -98,7 +133,12 @@ function processRows(process: ProcessRecord, state: SceneState): readonly Row[] 
       raft && `${t(`raft.${raft.role}`)}, ${t('raft.term', { term: raft.term })}`,
       raft && t('raft.log', { last: raft.lastIndex, commit: raft.commitIndex }),
     ],
-    [t('inspector.wires'), ...wires.slice(0, maxValues).map((wire) => link(wire.id, `${wireName(wire)} (${identityOf(wire)})`))],
+    [
+      t('inspector.wires'),
+      ...wires
+        .slice(0, maxValues)
+        .map((wire) => link(wire.id, `${wireName(wire)} (${identityOf(wire)})`)),
+    ],
   ];
 }
 
@@ -110,6 +150,11 @@ function podRows(pod: PodRecord): readonly Row[] {
     ['IP', pod.ip],
     ownerRow(pod),
     [t('inspector.restarts'), String(pod.restarts)],
-    [t('inspector.containers'), ...pod.containers.map(({ name, image, state, reason }) => `${name} (${image}): ${state} ${reason}`)],
+    [
+      t('inspector.containers'),
+      ...pod.containers.map(
+        ({ name, image, state, reason }) => `${name} (${image}): ${state} ${reason}`,
+      ),
+    ],
   ];
 }

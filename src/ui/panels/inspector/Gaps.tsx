@@ -1,4 +1,5 @@
-// Shows the work of the workload controllers: how many pods each object wants, how many it has, and the difference.
+// Shows the work of the workload controllers: how many pods each object wants, how many it has, and
+// the difference.
 import { useTranslation } from 'react-i18next';
 import { computeGaps, type Gap } from '#scene/gaps.ts';
 import { useScene } from '../../store/scene-store.ts';
@@ -14,10 +15,16 @@ export function Gaps({ uid }: { readonly uid?: string }) {
   const { objects, pods } = useScene((scene) => scene);
   const all = computeGaps([...objects.values()], pods.values());
   const gaps =
-    uid === undefined ? all : [...all.filter(({ object }) => object.uid === uid), ...all.filter(({ object }) => object.owner?.uid === uid)];
+    uid === undefined
+      ? all
+      : [
+          ...all.filter(({ object }) => object.uid === uid),
+          ...all.filter(({ object }) => object.owner?.uid === uid),
+        ];
   const work = ({ wanted, present, unready, isRolling }: Gap): string => {
     if (isRolling) return t('roll');
-    if (wanted !== present) return t(wanted > present ? 'add' : 'remove', { pods: Math.abs(wanted - present) });
+    if (wanted !== present)
+      return t(wanted > present ? 'add' : 'remove', { pods: Math.abs(wanted - present) });
     return unready > 0 ? t('wait', { pods: unready }) : t('none');
   };
   return (
@@ -34,7 +41,10 @@ export function Gaps({ uid }: { readonly uid?: string }) {
       </thead>
       <tbody>
         {gaps.slice(0, maxRows).map((gap) => (
-          <tr key={gap.object.id} data-open={gap.wanted !== gap.present || gap.isRolling || gap.unready > 0}>
+          <tr
+            key={gap.object.id}
+            data-open={gap.wanted !== gap.present || gap.isRolling || gap.unready > 0}
+          >
             <td>
               <button type="button" className={panels.link} onClick={() => select(gap.object.id)}>
                 {gap.object.kind} {gap.object.name}

@@ -12,13 +12,27 @@ interface Backend {
   readonly front?: string;
 }
 
-export function HealthChecks({ machine, process }: { readonly machine: string; readonly process: string }) {
+export function HealthChecks({
+  machine,
+  process,
+}: {
+  readonly machine: string;
+  readonly process: string;
+}) {
   const { t } = useTranslation('about', { keyPrefix: 'health' });
-  const backends = useProcessView<readonly Backend[] | null>({ query: 'view', machine, process, view: 'backends' }) ?? [];
+  const backends =
+    useProcessView<readonly Backend[] | null>({
+      query: 'view',
+      machine,
+      process,
+      view: 'backends',
+    }) ?? [];
   if (backends.length === 0) return <p className={panels.soft}>{t('none')}</p>;
   return [...new Set(backends.map(({ front }) => front))].map((front) => (
     <table key={front ?? ''} className={css.gaps} data-health>
-      <caption className={panels.soft}>{front === undefined ? t('about') : t('aboutAddress', { front: shortAddress(front) })}</caption>
+      <caption className={panels.soft}>
+        {front === undefined ? t('about') : t('aboutAddress', { front: shortAddress(front) })}
+      </caption>
       <tbody>
         {backends
           .filter((each) => each.front === front)

@@ -1,4 +1,5 @@
-// The inspector of the selected thing: a description, its actions, the causes of its state, and its facts.
+// The inspector of the selected thing: a description, its actions, the causes of its state, and its
+// facts.
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
@@ -22,8 +23,11 @@ import css from '../panels.module.css';
 const ownerOfPod = (spaces: readonly Space[], id: string): string =>
   spaces
     .flatMap(({ nodes }) => nodes)
-    .find((node) => node.shape === 'card' && node.sets.some(({ pods }) => pods.some((pod) => pod.id === id && pod.mark !== 'ready')))
-    ?.ref ?? '';
+    .find(
+      (node) =>
+        node.shape === 'card' &&
+        node.sets.some(({ pods }) => pods.some((pod) => pod.id === id && pod.mark !== 'ready')),
+    )?.ref ?? '';
 
 export function InspectorPanel() {
   const { t } = useTranslation('about');
@@ -33,17 +37,28 @@ export function InspectorPanel() {
   const spaces = useApps((apps) => apps.spaces);
   if (selected === undefined) return null;
   const record = recordOf(state, selected);
-  const ref = record?.table === 'object' ? refOf(record.kind, record.namespace, record.name) : ownerOfPod(spaces, selected);
+  const ref =
+    record?.table === 'object'
+      ? refOf(record.kind, record.namespace, record.name)
+      : ownerOfPod(spaces, selected);
   const problems = all.filter(({ object, affects }) => object === ref || affects.includes(ref));
   const { main = [], more, forecast = [] } = actionsFor(selected) ?? {};
   const buttons = main.filter((item) => item !== false);
   return (
-    <div key={selected} className={css.inspector} data-inspector tabIndex={0} role="group" aria-label={t('tab.inspector', { ns: 'ui' })}>
+    <div
+      key={selected}
+      className={css.inspector}
+      data-inspector
+      tabIndex={0}
+      role="group"
+      aria-label={t('tab.inspector', { ns: 'ui' })}
+    >
       <About thing={selected} />
       {problems.map((problem, index) => (
         <ProblemNote key={index} problem={problem} isOpen={false} />
       ))}
-      {record?.table === 'object' && /^(ServiceAccount|(Cluster)?Role(Binding)?)$/.test(record.kind) && <Access of={ref} />}
+      {record?.table === 'object' &&
+        /^(ServiceAccount|(Cluster)?Role(Binding)?)$/.test(record.kind) && <Access of={ref} />}
       {record?.table === 'object' && <Links of={ref} />}
       {record?.table === 'process' && <Software process={record} />}
       <div className={css.act}>

@@ -8,16 +8,28 @@ import { useAnswer } from '../../store/use-answer.ts';
 import { describePolicy, describeService } from './network-texts.ts';
 import css from './inspector.module.css';
 
-export function NetworkSummary({ object: { apiVersion, kind, resource, namespace, name } }: { readonly object: ObjectRecord }) {
+export function NetworkSummary({
+  object: { apiVersion, kind, resource, namespace, name },
+}: {
+  readonly object: ObjectRecord;
+}) {
   const { t } = useTranslation('about');
   const stored = useAnswer({ query: 'object', apiVersion, resource, namespace, name });
   // The summary of an EndpointSlice begins with its number of ready endpoints.
   const ready = useScene(({ objects }) =>
     [...objects.values()]
-      .filter((each) => each.kind === 'EndpointSlice' && each.namespace === namespace && each.labels['kubernetes.io/service-name'] === name)
+      .filter(
+        (each) =>
+          each.kind === 'EndpointSlice' &&
+          each.namespace === namespace &&
+          each.labels['kubernetes.io/service-name'] === name,
+      )
       .reduce((sum, { summary }) => sum + Number.parseInt(summary), 0),
   );
   if (!stored) return null;
-  const sentences = kind === 'Service' ? describeService(t, stored as Service, ready) : describePolicy(t, stored as NetworkPolicy);
+  const sentences =
+    kind === 'Service'
+      ? describeService(t, stored as Service, ready)
+      : describePolicy(t, stored as NetworkPolicy);
   return <p className={css.summary}>{sentences.join(' ')}</p>;
 }

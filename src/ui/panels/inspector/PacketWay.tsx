@@ -1,5 +1,5 @@
-// How a packet goes from here to a Service or an address: DNS, the rules of kube-proxy, routes, wires; in words here, as a line on the
-// picture.
+// How a packet goes from here to a Service or an address: DNS, the rules of kube-proxy, routes,
+// wires; in words here, as a line on the picture.
 import { useEffect, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { scene, useScene } from '../../store/scene-store.ts';
@@ -12,7 +12,18 @@ import css from './inspector.module.css';
 
 interface WayHop {
   readonly machine: string;
-  readonly kind: 'dns' | 'local' | 'veth' | 'nat' | 'route' | 'link' | 'listen' | 'refused' | 'lost' | 'dropped' | 'closed';
+  readonly kind:
+    | 'dns'
+    | 'local'
+    | 'veth'
+    | 'nat'
+    | 'route'
+    | 'link'
+    | 'listen'
+    | 'refused'
+    | 'lost'
+    | 'dropped'
+    | 'closed';
   readonly what: string;
 }
 interface Way {
@@ -29,13 +40,20 @@ const always = ['kubernetes.default:443', 'kube-dns.kube-system:53'];
 export function PacketWay({ from, start }: { readonly from: string; readonly start: Place }) {
   const { t } = useTranslation('panels');
   const listId = useId();
-  const services = useScene((scene) => [...scene.objects.values()].flatMap(targetsOf).sort().join(' '));
-  const targets = useMemo(() => [...(services === '' ? [] : services.split(' ')), ...always], [services]);
+  const services = useScene((scene) =>
+    [...scene.objects.values()].flatMap(targetsOf).sort().join(' '),
+  );
+  const targets = useMemo(
+    () => [...(services === '' ? [] : services.split(' ')), ...always],
+    [services],
+  );
   const [typed, setTyped] = useState<string>();
   const to = typed ?? targets[0] ?? '';
   const way = useAnswer(to.trim() === '' ? undefined : { query: 'path', from, to: to.trim() });
   useEffect(() => {
-    showWay(way === undefined ? [] : placesOf({ machine: start.machine, process: start.process }, way));
+    showWay(
+      way === undefined ? [] : placesOf({ machine: start.machine, process: start.process }, way),
+    );
   }, [way, start.machine, start.process]);
   useEffect(() => () => showWay([]), []);
   return (
@@ -85,8 +103,8 @@ function placesOf(start: Place, { hops, process: taker = '' }: Way): readonly Pl
   const { podsByNode } = scene.store.getState();
   const places: Place[] = [start];
   for (const { machine, kind, what } of hops) {
-    // Names are looked up where the packet starts, a wire is what lies between two places, and a closed port is where the packet is
-    // already.
+    // Names are looked up where the packet starts, a wire is what lies between two places, and a
+    // closed port is where the packet is already.
     if (kind === 'dns' || kind === 'link' || kind === 'local' || kind === 'closed') continue;
     const ip = /\d+\.\d+\.\d+\.\d+$/.exec(what)?.[0] ?? '';
     const processes: Readonly<Record<string, string | undefined>> = {

@@ -1,4 +1,5 @@
-// On the cards of kube-proxy and the container runtime: which one runs, and a menu that starts a cluster with another.
+// On the cards of kube-proxy and the container runtime: which one runs, and a menu that starts a
+// cluster with another.
 import { useTranslation } from 'react-i18next';
 import type { ProcessRecord } from '#scene/records.ts';
 import { chipProgram } from '../../pictures/machines/layout.ts';
@@ -12,13 +13,17 @@ export function Software({ process }: { readonly process: ProcessRecord }) {
   const isProxy = chipProgram(process) === 'kube-proxy';
   // The process knows best: the reader may have changed its ConfigMap.
   const rules = useProcessView<{ readonly mode: string } | null>(
-    isProxy ? { query: 'view', machine: process.machine, process: process.name, view: 'rules' } : undefined,
+    isProxy
+      ? { query: 'view', machine: process.machine, process: process.name, view: 'rules' }
+      : undefined,
   );
   if (!isProxy && chipProgram(process) !== 'containerd') return null;
   const menu = softwareMenu(isProxy ? 'proxyMode' : 'runtime');
   return (
     <>
-      <p className={css.about}>{isProxy ? rules && t('proxyMode', { mode: rules.mode }) : t('runtimeIs')}</p>
+      <p className={css.about}>
+        {isProxy ? rules && t('proxyMode', { mode: rules.mode }) : t('runtimeIs')}
+      </p>
       {menu !== false && (
         <div className={css.act}>
           <MenuButton label={menu.label} items={() => menu.items}>

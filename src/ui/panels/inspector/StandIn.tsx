@@ -1,4 +1,5 @@
-// Tells a pod's stand-in what to do: a form for the annotations of docs/stand-ins.md, which kubectl then puts on the pod's workload.
+// Tells a pod's stand-in what to do: a form for the annotations of docs/stand-ins.md, which kubectl
+// then puts on the pod's workload.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { standInAnnotations, standInPrefix } from '#api/core/stand-in-annotations.ts';
@@ -30,14 +31,25 @@ const examples: Readonly<Record<string, string>> = {
 export function StandIn({ pod }: { readonly pod: PodRecord }) {
   const { t } = useTranslation('about', { keyPrefix: 'tell' });
   const objects = useScene((scene) => scene.objects);
-  const stored = useAnswer({ query: 'object', apiVersion: 'v1', resource: 'pods', namespace: pod.namespace, name: pod.name });
+  const stored = useAnswer({
+    query: 'object',
+    apiVersion: 'v1',
+    resource: 'pods',
+    namespace: pod.namespace,
+    name: pod.name,
+  });
   const [typed, setTyped] = useState<Readonly<Record<string, string>>>({});
   const owner = findTemplateOwner(pod, [...objects.values()]);
   const line = tellingLine(owner, pod.namespace, typed);
   if (line === undefined) return <p className={panels.soft}>{t('fixed', owner)}</p>;
   const fields = Object.entries(standInAnnotations).map(([name, format]) => {
     const value = typed[name] ?? stored?.metadata?.annotations?.[standInPrefix + name] ?? '';
-    return { name, value, example: examples[name] ?? '', isInvalid: value.trim() !== '' && format.read(value.trim()) === undefined };
+    return {
+      name,
+      value,
+      example: examples[name] ?? '',
+      isInvalid: value.trim() !== '' && format.read(value.trim()) === undefined,
+    };
   });
   return (
     <form
@@ -63,7 +75,10 @@ export function StandIn({ pod }: { readonly pod: PodRecord }) {
           {isInvalid && <small role="alert">{t('invalid', { example })}</small>}
         </Field>
       ))}
-      <Button type="submit" disabled={Object.keys(typed).length === 0 || fields.some(({ isInvalid }) => isInvalid)}>
+      <Button
+        type="submit"
+        disabled={Object.keys(typed).length === 0 || fields.some(({ isInvalid }) => isInvalid)}
+      >
         {t('apply')}
       </Button>
     </form>

@@ -7,10 +7,16 @@ import about from '../../i18n/en/about.json' with { type: 'json' };
 import { describePolicy, describeService } from './network-texts.ts';
 
 const texts = createInstance();
-await texts.init({ lng: 'en', resources: { en: { about } }, interpolation: { escapeValue: false } });
+await texts.init({
+  lng: 'en',
+  resources: { en: { about } },
+  interpolation: { escapeValue: false },
+});
 const t = texts.getFixedT('en', 'about');
-const policy = (spec: NetworkPolicy['spec']) => describePolicy(t, { metadata: { namespace: 'shop' }, spec } as NetworkPolicy);
-const service = (spec: Service['spec'], ready: number) => describeService(t, { spec } as Service, ready).join(' ');
+const policy = (spec: NetworkPolicy['spec']) =>
+  describePolicy(t, { metadata: { namespace: 'shop' }, spec } as NetworkPolicy);
+const service = (spec: Service['spec'], ready: number) =>
+  describeService(t, { spec } as Service, ready).join(' ');
 
 test('a policy without rules allows nothing, and an empty rule allows everything', () => {
   expect(policy({ policyTypes: ['Ingress', 'Egress'], egress: [{}] })).toEqual([
@@ -21,13 +27,25 @@ test('a policy without rules allows nothing, and an empty rule allows everything
 });
 
 test('two selectors in one peer both apply, and two peers are alternatives', () => {
-  const from = [{ podSelector: { matchLabels: { app: 'web' } }, namespaceSelector: {} }, { ipBlock: { cidr: '10.0.0.0/8' } }];
-  expect(policy({ policyTypes: ['Ingress'], ingress: [{ from, ports: [{ port: 80, endPort: 90 }] }] })[1]).toBe(
+  const from = [
+    { podSelector: { matchLabels: { app: 'web' } }, namespaceSelector: {} },
+    { ipBlock: { cidr: '10.0.0.0/8' } },
+  ];
+  expect(
+    policy({
+      policyTypes: ['Ingress'],
+      ingress: [{ from, ports: [{ port: 80, endPort: 90 }] }],
+    })[1],
+  ).toBe(
     'It allows connections from pods with app=web in any namespace, or 10.0.0.0/8 (80-90/TCP).',
   );
 });
 
 test('a headless Service has no address, and an alias has no endpoints to miss', () => {
-  expect(service({ clusterIP: 'None' }, 1)).toBe('It has no address of its own: DNS returns those of its pods. 1 endpoint is ready.');
-  expect(service({ type: 'ExternalName', externalName: 'db.example' }, 0)).toBe('It is a DNS alias for db.example.');
+  expect(service({ clusterIP: 'None' }, 1)).toBe(
+    'It has no address of its own: DNS returns those of its pods. 1 endpoint is ready.',
+  );
+  expect(service({ type: 'ExternalName', externalName: 'db.example' }, 0)).toBe(
+    'It is a DNS alias for db.example.',
+  );
 });

@@ -5,18 +5,32 @@ import type { ObjectRecord, PodRecord } from '#scene/records.ts';
 type Named = { readonly kind: string; readonly name: string };
 
 /** The topmost owner, whose template the pod comes from; the pod itself if it has none. */
-export function findTemplateOwner(pod: Pick<PodRecord, 'name' | 'owner'>, objects: readonly Pick<ObjectRecord, 'uid' | 'owner'>[]): Named {
+export function findTemplateOwner(
+  pod: Pick<PodRecord, 'name' | 'owner'>,
+  objects: readonly Pick<ObjectRecord, 'uid' | 'owner'>[],
+): Named {
   if (pod.owner === null) return { kind: 'Pod', name: pod.name };
   const above = objects.find(({ uid }) => uid === pod.owner?.uid)?.owner;
-  const { kind, name } = above?.kind === 'Deployment' || above?.kind === 'CronJob' ? above : pod.owner;
+  const { kind, name } =
+    above?.kind === 'Deployment' || above?.kind === 'CronJob' ? above : pod.owner;
   return { kind, name };
 }
 
-/** An empty value removes its annotation. Undefined if a changed template would not replace the owner's pods, as with a Job. */
-export function tellingLine({ kind, name }: Named, namespace: string, values: Readonly<Record<string, string>>): string | undefined {
-  const annotations = Object.fromEntries(Object.entries(values).map(([key, value]) => [standInPrefix + key, value.trim() || null]));
+/**
+ * An empty value removes its annotation. Undefined if a changed template would not replace the
+ * owner's pods, as with a Job.
+ */
+export function tellingLine(
+  { kind, name }: Named,
+  namespace: string,
+  values: Readonly<Record<string, string>>,
+): string | undefined {
+  const annotations = Object.fromEntries(
+    Object.entries(values).map(([key, value]) => [standInPrefix + key, value.trim() || null]),
+  );
   const target = `${kind.toLowerCase()} ${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
-  const patch = (body: object): string => `kubectl patch ${target} -p '${JSON.stringify(body).replaceAll("'", `'\\''`)}'`;
+  const patch = (body: object): string =>
+    `kubectl patch ${target} -p '${JSON.stringify(body).replaceAll("'", `'\\''`)}'`;
   const template = { metadata: { annotations } };
   switch (kind) {
     case 'Pod':

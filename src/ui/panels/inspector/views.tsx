@@ -1,4 +1,5 @@
-// The readable views of a thing: its YAML, events, logs, the chain of causes, Raft's log, the rules of a proxy.
+// The readable views of a thing: its YAML, events, logs, the chain of causes, Raft's log, the rules
+// of a proxy.
 import { useTranslation } from 'react-i18next';
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import { clock } from '../../i18n/format.ts';
@@ -73,11 +74,15 @@ interface EventTarget {
 }
 
 interface EventsProps extends Required<EventTarget> {
-  /** Shows only the last few warnings and what the cluster autoscaler says, and nothing if there are none. */
+  /**
+   * Shows only the last few warnings and what the cluster autoscaler says, and nothing if there are
+   * none.
+   */
   readonly troublesOnly?: boolean;
 }
 
-const isTrouble = ({ type, reason = '' }: EventObject): boolean => type === 'Warning' || reason.endsWith('ScaleUp');
+const isTrouble = ({ type, reason = '' }: EventObject): boolean =>
+  type === 'Warning' || reason.endsWith('ScaleUp');
 
 /** Kubernetes' own Events about an object, as the API server keeps them. */
 export function Events({ kind, namespace, name, troublesOnly = false }: EventsProps) {
@@ -143,13 +148,19 @@ export function Why({ of }: { readonly of: string }) {
       <p className={css.reason} data-reason>
         {reason}
       </p>
-      {pod !== undefined && pod.mark !== 'ready' && <Events kind="Pod" namespace={pod.namespace} name={pod.name} troublesOnly />}
+      {pod !== undefined && pod.mark !== 'ready' && (
+        <Events kind="Pod" namespace={pod.namespace} name={pod.name} troublesOnly />
+      )}
       <details hidden={!steps?.length}>
         <summary className={panels.soft}>{t('inspector.chain')}</summary>
         <ol className={css.why} data-why>
           {steps?.map((step) => (
             <li key={step.event}>
-              <button type="button" onClick={() => session.control({ control: 'seek', toMs: step.atMs })} title={t('inspector.goto')}>
+              <button
+                type="button"
+                onClick={() => session.control({ control: 'seek', toMs: step.atMs })}
+                title={t('inspector.goto')}
+              >
                 <time>{clock(step.atMs)}</time>
                 <span>{say(step.sentence)}</span>
               </button>
@@ -181,7 +192,13 @@ interface RaftView {
   }[];
 }
 
-export function RaftLog({ machine, process }: { readonly machine: string; readonly process: string }) {
+export function RaftLog({
+  machine,
+  process,
+}: {
+  readonly machine: string;
+  readonly process: string;
+}) {
   const { t } = useTranslation('panels');
   const raft = useProcessView<RaftView>({ query: 'view', machine, process, view: 'raft' });
   if (raft === undefined || raft === null) return <Nothing />;
@@ -190,9 +207,14 @@ export function RaftLog({ machine, process }: { readonly machine: string; readon
       <ul className={css.list}>
         {raft.members?.map((member) => (
           <li key={member.name}>
-            <strong>{member.name}</strong> {member.name === raft.leader ? t('inspector.leader') : ''}{' '}
-            {member.match === undefined || member.match === 0 ? '' : t('inspector.has', { index: member.match })}
-            {!member.connected && member.name !== machine && <small>{t('inspector.disconnected')}</small>}
+            <strong>{member.name}</strong>{' '}
+            {member.name === raft.leader ? t('inspector.leader') : ''}{' '}
+            {member.match === undefined || member.match === 0
+              ? ''
+              : t('inspector.has', { index: member.match })}
+            {!member.connected && member.name !== machine && (
+              <small>{t('inspector.disconnected')}</small>
+            )}
           </li>
         ))}
       </ul>
@@ -210,8 +232,21 @@ export function RaftLog({ machine, process }: { readonly machine: string; readon
 }
 
 /** A view that a process offers as plain text. */
-export function TextView({ machine, process, view }: { readonly machine: string; readonly process: string; readonly view: string }) {
-  const answer = useProcessView<{ readonly text: string }>({ query: 'view', machine, process, view });
+export function TextView({
+  machine,
+  process,
+  view,
+}: {
+  readonly machine: string;
+  readonly process: string;
+  readonly view: string;
+}) {
+  const answer = useProcessView<{ readonly text: string }>({
+    query: 'view',
+    machine,
+    process,
+    view,
+  });
   if (answer === undefined || answer === null) return <Nothing />;
   return (
     <pre className={`${panels.code} ${css.unwrapped}`} tabIndex={0}>

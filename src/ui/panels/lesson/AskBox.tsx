@@ -1,4 +1,5 @@
-// A question of a lesson: choose one answer, or put them in order with buttons (which work by touch and keyboard alike).
+// A question of a lesson: choose one answer, or put them in order with buttons (which work by touch
+// and keyboard alike).
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Ask, StepProse } from '#lesson/lesson.ts';
@@ -26,7 +27,12 @@ function Choose({ ask, texts, answered }: AskProps) {
     <ul className={css.options}>
       {options.map((option) => (
         <li key={option}>
-          <button type="button" aria-pressed={answered?.[0] === option} onClick={() => answer([option])} data-option={option}>
+          <button
+            type="button"
+            aria-pressed={answered?.[0] === option}
+            onClick={() => answer([option])}
+            data-option={option}
+          >
             <Inlines inlines={texts[option]} />
           </button>
         </li>
@@ -61,7 +67,11 @@ function Order({ ask, texts, answered }: AskProps) {
     >
       <ol className={css.order}>
         {list.map((option, index) => (
-          <li key={option} data-option={option} data-right={answered === undefined ? undefined : ask.answer[index] === option}>
+          <li
+            key={option}
+            data-option={option}
+            data-right={answered === undefined ? undefined : ask.answer[index] === option}
+          >
             <span className={css.number}>{index + 1}</span>
             <span className={css.card}>
               <Inlines inlines={texts[option]} />

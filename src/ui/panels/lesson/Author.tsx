@@ -1,4 +1,5 @@
-// For teachers: record a lesson by doing it, edit its files beside a preview, try it, and share it as a link or a folder.
+// For teachers: record a lesson by doing it, edit its files beside a preview, try it, and share it
+// as a link or a folder.
 import { strToU8, zipSync } from 'fflate';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -40,13 +41,20 @@ const useDraft = create<Draft>()(
 
 // An undo, or another cluster, discards the steps whose actions are gone.
 session.onRestart(({ inputs }) =>
-  useDraft.setState(({ marks }) => ({ marks: marks.filter((mark) => mark.inputs <= inputs.length && mark.atMs <= view.nowMs) })),
+  useDraft.setState(({ marks }) => ({
+    marks: marks.filter((mark) => mark.inputs <= inputs.length && mark.atMs <= view.nowMs),
+  })),
 );
 
 function addMark(): void {
   const { marks, printedBefore } = useDraft.getState();
   const { nowMs, inputs } = runStore.getState();
-  const mark = { atMs: nowMs, inputs, records: [...view.records()], printed: lastOutput(printedBefore) ?? '' };
+  const mark = {
+    atMs: nowMs,
+    inputs,
+    records: [...view.records()],
+    printed: lastOutput(printedBefore) ?? '',
+  };
   useDraft.setState({ marks: [...marks, mark], printedBefore: lastEntryId() });
 }
 
@@ -63,18 +71,31 @@ export function Author() {
     const [start, ...ends] = useDraft.getState().marks;
     useDraft.setState({ marks: [] });
     if (start === undefined || ends.length === 0) return;
-    const words = { ...t('write.draft', { returnObjects: true }), language: settingsStore.getState().language };
+    const words = {
+      ...t('write.draft', { returnObjects: true }),
+      language: settingsStore.getState().language,
+    };
     useDraft.setState({ files: draft(await session.run(), [start, ...ends], words) });
     setEditing(true);
   };
   return (
     <>
-      <p role="status">{isRecording ? t('write.recording', { step: marks.length }) : t('write.about')}</p>
+      <p role="status">
+        {isRecording ? t('write.recording', { step: marks.length }) : t('write.about')}
+      </p>
       <Button kind="primary" onClick={addMark}>
         {t(isRecording ? 'write.endStep' : 'write.record')}
       </Button>
-      {isRecording && <Button onClick={() => void finish(draftLesson)}>{t(hasDraft ? 'write.replace' : 'write.finish')}</Button>}
-      {isRecording && <Button onClick={() => void finish(draftTask)}>{t(hasDraft ? 'write.replaceByTask' : 'write.finishTask')}</Button>}
+      {isRecording && (
+        <Button onClick={() => void finish(draftLesson)}>
+          {t(hasDraft ? 'write.replace' : 'write.finish')}
+        </Button>
+      )}
+      {isRecording && (
+        <Button onClick={() => void finish(draftTask)}>
+          {t(hasDraft ? 'write.replaceByTask' : 'write.finishTask')}
+        </Button>
+      )}
       {hasDraft && <Button onClick={() => setEditing(true)}>{t('write.edit')}</Button>}
       {isEditing && <Editor files={files} close={() => setEditing(false)} />}
     </>
@@ -89,7 +110,12 @@ function Editor({ files, close }: { readonly files: LessonFiles; readonly close:
     <DialogFrame title={t('write.edit')} closeLabel={t('write.close')} close={close} wide>
       <div className={css.tabs}>
         {Object.keys(files).map((each) => (
-          <button key={each} type="button" aria-pressed={each === name} onClick={() => setName(each)}>
+          <button
+            key={each}
+            type="button"
+            aria-pressed={each === name}
+            onClick={() => setName(each)}
+          >
             {each}
           </button>
         ))}
@@ -99,7 +125,9 @@ function Editor({ files, close }: { readonly files: LessonFiles; readonly close:
           aria-label={name}
           spellCheck={false}
           value={files[name]}
-          onChange={(event) => useDraft.setState({ files: { ...files, [name]: event.target.value } })}
+          onChange={(event) =>
+            useDraft.setState({ files: { ...files, [name]: event.target.value } })
+          }
         />
         <div tabIndex={0} data-preview>
           {problems.map(({ file, line, message }, index) => (
@@ -114,7 +142,11 @@ function Editor({ files, close }: { readonly files: LessonFiles; readonly close:
             {t('write.try')}
           </Button>
           <Button onClick={() => download(lesson.id, files)}>{t('write.download')}</Button>
-          <CopyButton key={files[name]} label={t('write.copy')} makeText={() => linkTo('lesson-files', packLesson(files))} />
+          <CopyButton
+            key={files[name]}
+            label={t('write.copy')}
+            makeText={() => linkTo('lesson-files', packLesson(files))}
+          />
         </div>
       )}
     </DialogFrame>
@@ -136,7 +168,9 @@ function Preview({ prose }: { readonly prose: LessonProse }) {
 }
 
 function download(id: string, files: LessonFiles): void {
-  const zip = zipSync({ [id]: Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])) });
+  const zip = zipSync({
+    [id]: Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])),
+  });
   const href = URL.createObjectURL(new Blob([Uint8Array.from(zip)], { type: 'application/zip' }));
   Object.assign(document.createElement('a'), { href, download: `${id}.zip` }).click();
   URL.revokeObjectURL(href);

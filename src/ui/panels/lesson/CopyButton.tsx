@@ -13,7 +13,10 @@ interface Props {
 
 export function CopyButton({ label, makeText, isQuiet = false }: Props) {
   const { t } = useTranslation('lesson');
-  const [made, setMade] = useState<{ readonly text: string; readonly state: 'copied' | 'copyByHand' }>();
+  const [made, setMade] = useState<{
+    readonly text: string;
+    readonly state: 'copied' | 'copyByHand';
+  }>();
   const copy = async (): Promise<void> => {
     const text = await makeText();
     try {
@@ -31,7 +34,13 @@ export function CopyButton({ label, makeText, isQuiet = false }: Props) {
       </Press>
       {made !== undefined && (
         <>
-          <textarea readOnly rows={3} aria-label={label} value={made.text} onFocus={(event) => event.currentTarget.select()} />
+          <textarea
+            readOnly
+            rows={3}
+            aria-label={label}
+            value={made.text}
+            onFocus={(event) => event.currentTarget.select()}
+          />
           <small role="status">{t(made.state)}</small>
         </>
       )}

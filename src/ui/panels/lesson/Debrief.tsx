@@ -13,7 +13,15 @@ import { Replay } from './Replay.tsx';
 import { packReplay } from './replay-link.ts';
 import shelf from './shelf.module.css';
 
-export function Debrief({ id, incident, prose }: { readonly id: string; readonly incident: Incident; readonly prose: LessonProse }) {
+export function Debrief({
+  id,
+  incident,
+  prose,
+}: {
+  readonly id: string;
+  readonly incident: Incident;
+  readonly prose: LessonProse;
+}) {
   const { t, i18n } = useTranslation('lesson');
   const attempt = useLesson((state) => state.attempt);
   const isForeign = useLesson((state) => state.isForeign);
@@ -22,8 +30,14 @@ export function Debrief({ id, incident, prose }: { readonly id: string; readonly
   if (first === undefined || last === undefined) return null;
   const time = span(Math.max(1, Math.round((last.atMs - first.atMs) / 1000)) * 1000);
   const blindly = sawPicture === true || isShared === true ? '' : t('onCall.blind');
-  const result = t('onCall.result', { time, count: last.lost }) + (wasShown === true ? t('onCall.shown') : blindly);
-  const dates = new Intl.DateTimeFormat(i18n.language, { day: 'numeric', month: 'short', timeZone: 'UTC' });
+  const result =
+    t('onCall.result', { time, count: last.lost }) +
+    (wasShown === true ? t('onCall.shown') : blindly);
+  const dates = new Intl.DateTimeFormat(i18n.language, {
+    day: 'numeric',
+    month: 'short',
+    timeZone: 'UTC',
+  });
   const name = day === undefined ? `“${prose.title}”` : dates.format(day * dayMs);
   return (
     <>
@@ -43,8 +57,14 @@ export function Debrief({ id, incident, prose }: { readonly id: string; readonly
       </section>
       {isShared !== true && !isForeign && (
         <>
-          <CopyButton label={t('onCall.copyResult')} makeText={() => `Terrarium ${name}: ${result}\n${linkTo('lesson', id)}`} />
-          <CopyButton label={t('onCall.copyReplay')} makeText={async () => linkTo('replay', await packReplay(id, attempt))} />
+          <CopyButton
+            label={t('onCall.copyResult')}
+            makeText={() => `Terrarium ${name}: ${result}\n${linkTo('lesson', id)}`}
+          />
+          <CopyButton
+            label={t('onCall.copyReplay')}
+            makeText={async () => linkTo('replay', await packReplay(id, attempt))}
+          />
         </>
       )}
     </>
@@ -60,7 +80,9 @@ function Timeline({ milestones }: { readonly milestones: readonly Milestone[] })
     id: kind,
     atMs,
     title: t(`onCall.milestone.${kind}`),
-    actions: actions.filter((action) => milestones.findIndex((each, at) => at > 0 && each.atMs >= action.atMs) === index),
+    actions: actions.filter(
+      (action) => milestones.findIndex((each, at) => at > 0 && each.atMs >= action.atMs) === index,
+    ),
     note: lost > 0 ? t('onCall.lost', { lost }) : undefined,
   }));
   return <Replay stops={stops} label={t('onCall.replay')} />;

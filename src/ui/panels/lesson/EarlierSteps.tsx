@@ -5,7 +5,15 @@ import css from './lesson.module.css';
 import { Prose, scrollTo } from './Prose.tsx';
 
 /** `count` steps are done. */
-export function EarlierSteps({ lesson, prose, count }: { readonly lesson: Lesson; readonly prose: LessonProse; readonly count: number }) {
+export function EarlierSteps({
+  lesson,
+  prose,
+  count,
+}: {
+  readonly lesson: Lesson;
+  readonly prose: LessonProse;
+  readonly count: number;
+}) {
   const { t } = useTranslation('lesson');
   const done = lesson.steps.slice(0, count);
   if (done.length === 0) return null;
@@ -13,18 +21,28 @@ export function EarlierSteps({ lesson, prose, count }: { readonly lesson: Lesson
     const { blocks = [], texts = {} } = prose.steps[id] ?? {};
     // The reason for a guess waits for the step that shows the answer.
     const isTold = ask !== undefined && done.some((step) => step.id === (ask.shownBy || id));
-    const results = [texts['seen'], isTold ? texts['why'] : undefined].filter((inlines) => inlines !== undefined);
+    const results = [texts['seen'], isTold ? texts['why'] : undefined].filter(
+      (inlines) => inlines !== undefined,
+    );
     return (
       <section key={id}>
         <h3>{t('progress', { step: index + 1, count: lesson.steps.length })}</h3>
         <Prose
-          blocks={[...(index === 0 ? prose.intro : []), ...blocks, ...results.map((inlines): Block => ({ kind: 'paragraph', inlines }))]}
+          blocks={[
+            ...(index === 0 ? prose.intro : []),
+            ...blocks,
+            ...results.map((inlines): Block => ({ kind: 'paragraph', inlines })),
+          ]}
         />
       </section>
     );
   });
   return (
-    <details className={css.terms} onToggle={({ currentTarget }) => scrollTo(currentTarget)} data-earlier>
+    <details
+      className={css.terms}
+      onToggle={({ currentTarget }) => scrollTo(currentTarget)}
+      data-earlier
+    >
       <summary>{t('earlierSteps')}</summary>
       {sections.toReversed()}
     </details>

@@ -13,7 +13,13 @@ import { Printed } from './Printed.tsx';
 import { Inlines, Prose } from './Prose.tsx';
 import { Terms } from './Terms.tsx';
 
-export function EndCard({ lesson, prose }: { readonly lesson: Lesson; readonly prose: LessonProse }) {
+export function EndCard({
+  lesson,
+  prose,
+}: {
+  readonly lesson: Lesson;
+  readonly prose: LessonProse;
+}) {
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
   const library = useLesson((state) => state.library);
@@ -33,8 +39,12 @@ export function EndCard({ lesson, prose }: { readonly lesson: Lesson; readonly p
         <div className={css.idea}>
           <Prose blocks={prose.end.blocks} />
         </div>
-        {endedTrack !== undefined && <p className={css.seen}>{t('trackEnds', { title: endedTrack.title[language] })}</p>}
-        {lesson.incident !== undefined && <Debrief id={lesson.id} incident={lesson.incident} prose={prose} />}
+        {endedTrack !== undefined && (
+          <p className={css.seen}>{t('trackEnds', { title: endedTrack.title[language] })}</p>
+        )}
+        {lesson.incident !== undefined && (
+          <Debrief id={lesson.id} incident={lesson.incident} prose={prose} />
+        )}
         {prose.end.texts['try'] !== undefined && (
           <div className={css.next}>
             <strong>{t('try')}</strong>
@@ -45,11 +55,21 @@ export function EndCard({ lesson, prose }: { readonly lesson: Lesson; readonly p
         )}
         <Printed />
         {lesson.docs !== '' && (
-          <a className={css.link} href={`https://kubernetes.io/docs/${lesson.docs}`} target="_blank" rel="noreferrer" data-docs>
+          <a
+            className={css.link}
+            href={`https://kubernetes.io/docs/${lesson.docs}`}
+            target="_blank"
+            rel="noreferrer"
+            data-docs
+          >
             {t('docs')}
           </a>
         )}
-        <EarlierSteps lesson={lesson} prose={prose} count={lesson.incident === undefined ? lesson.steps.length : 0} />
+        <EarlierSteps
+          lesson={lesson}
+          prose={prose}
+          count={lesson.incident === undefined ? lesson.steps.length : 0}
+        />
         <Terms blocks={prose.end.blocks} texts={Object.values(prose.end.texts)} />
       </div>
       <footer className={css.footer}>
@@ -57,7 +77,11 @@ export function EndCard({ lesson, prose }: { readonly lesson: Lesson; readonly p
           {t('all')}
         </Button>
         {next !== undefined && (
-          <Button kind="primary" onClick={() => void startLesson(next.id)} data-next-lesson={next.id}>
+          <Button
+            kind="primary"
+            onClick={() => void startLesson(next.id)}
+            data-next-lesson={next.id}
+          >
             {isShared ? t('onCall.tryIt') : t('nextLesson', { title: next.prose[language]?.title })}
           </Button>
         )}

@@ -16,7 +16,11 @@ import task from './task.module.css';
 import { Preparing } from './TaskCard.tsx';
 import { Situation, TaskGoals, type TaskProps } from './TaskParts.tsx';
 
-export function ExamCard({ exam, at, ...props }: TaskProps & { readonly exam: Exam; readonly at: number }) {
+export function ExamCard({
+  exam,
+  at,
+  ...props
+}: TaskProps & { readonly exam: Exam; readonly at: number }) {
   const { t } = useTranslation(['practice', 'lesson']);
   const isRunning = useLesson((state) => state.phase === 'running');
   const isPaused = useRun((run) => !run.playing);
@@ -29,7 +33,13 @@ export function ExamCard({ exam, at, ...props }: TaskProps & { readonly exam: Ex
     <>
       <div className={css.body} key={at} data-step={isRunning ? 'question' : undefined}>
         <p className={task.head}>
-          <span>{t('exam.place', { name: exam.curriculum.toUpperCase(), at: at + 1, all: questions.length })}</span>
+          <span>
+            {t('exam.place', {
+              name: exam.curriculum.toUpperCase(),
+              at: at + 1,
+              all: questions.length,
+            })}
+          </span>
           <TimeLeft endsAtMs={exam.endsAtMs} />
         </p>
         <nav className={task.questions} aria-label={t('exam.questions')}>
@@ -50,7 +60,9 @@ export function ExamCard({ exam, at, ...props }: TaskProps & { readonly exam: Ex
         <Situation {...props} />
         <TaskGoals {...props} verdict={{}} />
         <Obstacles />
-        {isRunning && isPaused && <Button onClick={() => session.control({ control: 'play' })}>{t('lesson:play')}</Button>}
+        {isRunning && isPaused && (
+          <Button onClick={() => session.control({ control: 'play' })}>{t('lesson:play')}</Button>
+        )}
         {isAsking && (
           <div className={task.ask} role="alert" ref={scrollTo}>
             <p>
@@ -77,12 +89,20 @@ export function ExamCard({ exam, at, ...props }: TaskProps & { readonly exam: Ex
         </p>
       </div>
       <footer className={css.footer}>
-        <Button aria-pressed={isFlagged} onClick={() => changeQuestion(at, { isFlagged: !isFlagged })} data-flag>
+        <Button
+          aria-pressed={isFlagged}
+          onClick={() => changeQuestion(at, { isFlagged: !isFlagged })}
+          data-flag
+        >
           {t('exam.flag')}
         </Button>
         {!isRunning && <Preparing />}
         {isRunning && (
-          <Button kind="primary" onClick={() => (isLast ? setAsking(true) : void openQuestion(at + 1))} data-next>
+          <Button
+            kind="primary"
+            onClick={() => (isLast ? setAsking(true) : void openQuestion(at + 1))}
+            data-next
+          >
             {t(isLast ? 'exam.handIn' : 'exam.next')}
           </Button>
         )}
@@ -96,7 +116,10 @@ export function TimeLeft({ endsAtMs }: { readonly endsAtMs: number }) {
   const { t } = useTranslation('practice');
   const [nowMs, setNowMs] = useState(() => Date.now());
   useEffect(() => {
-    const timer = setInterval(() => (Date.now() < endsAtMs ? setNowMs(Date.now()) : void handIn()), 1000);
+    const timer = setInterval(
+      () => (Date.now() < endsAtMs ? setNowMs(Date.now()) : void handIn()),
+      1000,
+    );
     return () => clearInterval(timer);
   }, [endsAtMs]);
   return <time role="timer">{t('exam.left', { time: clock(endsAtMs - nowMs).slice(0, -4) })}</time>;

@@ -1,7 +1,16 @@
 // The exams on offer, the one that is running, or the result of the last one.
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { allExams, countPoints, examName, examSizes, isSolved, passPercent, type Exam, type ExamPlan } from '#lesson/exam.ts';
+import {
+  allExams,
+  countPoints,
+  examName,
+  examSizes,
+  isSolved,
+  passPercent,
+  type Exam,
+  type ExamPlan,
+} from '#lesson/exam.ts';
 import { Button } from '../../design/Button.tsx';
 import { randomSeed, type Library } from '../../store/lesson-library.ts';
 import { isExamRunning, useLesson } from '../../store/lesson-state.ts';
@@ -85,13 +94,21 @@ function Result({ exam, library }: { readonly exam: Exam; readonly library: Libr
   const domains = library.curricula.find(({ id }) => id === exam.curriculum)?.domains ?? [];
   return (
     <>
-      <section className={task.score} data-score={total.percent} data-passed={total.percent >= passPercent}>
+      <section
+        className={task.score}
+        data-score={total.percent}
+        data-passed={total.percent >= passPercent}
+      >
         <small>{t(`exam.${exam.size}`, { name: exam.curriculum.toUpperCase() })}</small>
         <strong>{total.percent} %</strong>
-        <p>{t(total.percent >= passPercent ? 'exam.passed' : 'exam.failed', { mark: passPercent })}</p>
+        <p>
+          {t(total.percent >= passPercent ? 'exam.passed' : 'exam.failed', { mark: passPercent })}
+        </p>
         <dl style={{ '--mark': `${passPercent}%` } as React.CSSProperties}>
           {domains.map(({ id, title }) => {
-            const { points, of, percent } = countPoints(exam.questions.filter(({ domain }) => domain === id));
+            const { points, of, percent } = countPoints(
+              exam.questions.filter(({ domain }) => domain === id),
+            );
             return (
               of > 0 && (
                 <div key={id}>

@@ -36,13 +36,21 @@ export function GoalPicture(goal: Goal) {
   );
 }
 
-function usePresentAndGoal({ body, now }: Goal): readonly [now: ReactNode, wanted: ReactNode] | undefined {
+function usePresentAndGoal({
+  body,
+  now,
+}: Goal): readonly [now: ReactNode, wanted: ReactNode] | undefined {
   const { t } = useTranslation('lesson');
-  const process = (state: string) => tile(t(`now.state.${state as ProcessRecord['state']}`), state === 'running' ? 'there' : 'down');
-  const node = (ready: unknown) => (ready === 'True' ? tile('Ready', 'there') : tile('NotReady', 'down'));
+  const process = (state: string) =>
+    tile(t(`now.state.${state as ProcessRecord['state']}`), state === 'running' ? 'there' : 'down');
+  const node = (ready: unknown) =>
+    ready === 'True' ? tile('Ready', 'there') : tile('NotReady', 'down');
   const object = (summary: unknown, name: string) =>
-    summary === undefined ? tile(t('now.none'), 'missing') : tile(`${name} ${summary || t('now.exists')}`, 'there');
-  const wantsOneMachineOff = body.word === 'machines' && !body.on && body.count.value === 1 && now?.value === 0;
+    summary === undefined
+      ? tile(t('now.none'), 'missing')
+      : tile(`${name} ${summary || t('now.exists')}`, 'there');
+  const wantsOneMachineOff =
+    body.word === 'machines' && !body.on && body.count.value === 1 && now?.value === 0;
   if (wantsOneMachineOff) return [tile(t('now.on'), 'there'), tile(t('now.off'), 'down')];
   switch (body.word) {
     case 'process':
@@ -50,9 +58,13 @@ function usePresentAndGoal({ body, now }: Goal): readonly [now: ReactNode, wante
     case 'node':
       return [node(now?.value), node(body.ready)];
     case 'object':
-      return [object(now?.value, body.name), object(body.exists ? body.summary : undefined, body.name)];
+      return [
+        object(now?.value, body.name),
+        object(body.exists ? body.summary : undefined, body.name),
+      ];
     case 'http': {
-      const success = (value: number, sign = '') => percentBar(value, sign + t('now.percent', { value }));
+      const success = (value: number, sign = '') =>
+        percentBar(value, sign + t('now.percent', { value }));
       return [
         now?.kind === 'percent' && !now.isEarly
           ? success(now.value)
@@ -73,7 +85,8 @@ function countedSides(
   const { op, value: wanted } = comparison;
   const isDown =
     (body.word === 'machines' && !body.on) ||
-    (body.word === 'pods' && (body.mark === 'failing' || body.status !== '' || body.node === 'none'));
+    (body.word === 'pods' &&
+      (body.mark === 'failing' || body.status !== '' || body.node === 'none'));
   const filledKind = isDown ? 'down' : 'there';
   const kindOf = (at: number) => {
     if (at >= wanted && !op.startsWith('>')) return 'surplus';
@@ -91,7 +104,10 @@ function dots(length: number, kindOf: (at: number) => string, text: string): Rea
   return (
     <>
       {text}
-      <span className={css.pips}>{length <= maxDots && Array.from({ length }, (_, at) => <i key={at} data-kind={kindOf(at)} />)}</span>
+      <span className={css.pips}>
+        {length <= maxDots &&
+          Array.from({ length }, (_, at) => <i key={at} data-kind={kindOf(at)} />)}
+      </span>
     </>
   );
 }

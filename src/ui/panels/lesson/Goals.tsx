@@ -11,16 +11,28 @@ import css from './lesson.module.css';
 import { Inlines, scrollTo } from './Prose.tsx';
 import { Saw } from './Saw.tsx';
 
-export function Goals({ state: { step, checks, verdict }, texts }: { readonly state: StepState; readonly texts: StepProse['texts'] }) {
+export function Goals({
+  state: { step, checks, verdict },
+  texts,
+}: {
+  readonly state: StepState;
+  readonly texts: StepProse['texts'];
+}) {
   const { t } = useTranslation('lesson');
   const current = checks.find((check) => check.state !== 'green')?.id;
   // A goal that must hold throughout gets its tick only at the end.
-  const isMet = (index: number) => checks[index]?.state === 'green' && (current === undefined || step.checks[index]?.never === false);
+  const isMet = (index: number) =>
+    checks[index]?.state === 'green' &&
+    (current === undefined || step.checks[index]?.never === false);
   const hasActed = useLesson((state) => state.hasActed);
   return (
     <div
       className={css.goals}
-      ref={hasActed && current !== undefined && step.checks.every(({ body }) => !('texts' in body)) ? scrollTo : null}
+      ref={
+        hasActed && current !== undefined && step.checks.every(({ body }) => !('texts' in body))
+          ? scrollTo
+          : null
+      }
     >
       <small>
         {t(current === undefined ? 'goalMet' : 'goalOpen')}
@@ -39,14 +51,22 @@ export function Goals({ state: { step, checks, verdict }, texts }: { readonly st
             </span>
             <span className={css.goal}>
               <Inlines inlines={texts[check.id]} />{' '}
-              <span className={check.state === 'red' || check.state === 'untried' ? css.notYet : 'visually-hidden'}>
+              <span
+                className={
+                  check.state === 'red' || check.state === 'untried'
+                    ? css.notYet
+                    : 'visually-hidden'
+                }
+              >
                 {t(`state.${check.state}`)}
               </span>
               {check.id === current && step.checks[index]?.never === false && (
                 <GoalPicture body={(step.checks[index] as LessonCheck).body} now={check.now} />
               )}
               <Saw found={verdict?.[check.id]} />
-              {check.state === 'amber' && <small aria-hidden="true">{t('now.hold', { seconds: check.secondsLeft })}</small>}
+              {check.state === 'amber' && (
+                <small aria-hidden="true">{t('now.hold', { seconds: check.secondsLeft })}</small>
+              )}
             </span>
           </li>
         ))}
@@ -56,15 +76,17 @@ export function Goals({ state: { step, checks, verdict }, texts }: { readonly st
 }
 
 /**
- * The cluster's time since the pager rang or the learner first acted, in steps with a long wait. A phone shows no other clock during a
- * lesson.
+ * The cluster's time since the pager rang or the learner first acted, in steps with a long wait. A
+ * phone shows no other clock during a lesson.
  */
 function Elapsed() {
   const { t } = useTranslation('lesson');
   const startedMs = useLesson((state) => state.stepStartedMs);
   const isShown = useLesson((state) => state.canSkip || state.lesson?.incident !== undefined);
   const isOutage = useLesson((state) => state.lesson?.incident !== undefined);
-  const actedMs = useRun((run) => (isOutage ? undefined : actionsBetween(run.moments, startedMs, Infinity)[0]?.atMs));
+  const actedMs = useRun((run) =>
+    isOutage ? undefined : actionsBetween(run.moments, startedMs, Infinity)[0]?.atMs,
+  );
   const seconds = useRun((run) => Math.floor((run.nowMs - (actedMs ?? startedMs)) / 1000));
   return isShown && seconds > 0 ? ` · ${t('elapsed', { time: span(seconds * 1000) })}` : null;
 }

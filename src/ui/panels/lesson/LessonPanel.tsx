@@ -1,4 +1,5 @@
-// The card of the course: its map, or the lesson that is being taken. It fills the height it is given; its buttons are always in view.
+// The card of the course: its map, or the lesson that is being taken. It fills the height it is
+// given; its buttons are always in view.
 import { useEffect } from 'react';
 import { useSettings } from '../../store/settings.ts';
 import { EndCard } from './EndCard.tsx';
@@ -30,7 +31,12 @@ function Taken(props: TaskProps) {
   const isFinished = useLesson((state) => state.phase === 'finished');
   const { question, verdict } = useLesson((state) => state.attempt);
   const exam = useLesson((state) => (question === undefined ? undefined : state.progress.exam));
-  if (props.lesson.task === undefined) return isFinished ? <EndCard {...props} /> : <StepCard {...props} />;
+  if (props.lesson.task === undefined)
+    return isFinished ? <EndCard {...props} /> : <StepCard {...props} />;
   if (verdict !== undefined) return <TaskEnd {...props} />;
-  return exam === undefined || question === undefined ? <TaskCard {...props} /> : <ExamCard {...props} exam={exam} at={question} />;
+  return exam === undefined || question === undefined ? (
+    <TaskCard {...props} />
+  ) : (
+    <ExamCard {...props} exam={exam} at={question} />
+  );
 }

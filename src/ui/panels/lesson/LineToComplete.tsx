@@ -30,7 +30,9 @@ export function LineToComplete({ line }: { readonly line: string }) {
                 spellCheck={false}
                 enterKeyHint="go"
                 onChange={({ target }) => setTyped(typed.with(at, target.value))}
-                onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && run()}
+                onKeyDown={({ key, nativeEvent }) =>
+                  key === 'Enter' && !nativeEvent.isComposing && run()
+                }
               />
             )}
           </span>

@@ -1,4 +1,5 @@
-// The lines of a step's manifest that matter, as the laptop has them now. The file's name opens it in Files.
+// The lines of a step's manifest that matter, as the laptop has them now. The file's name opens it
+// in Files.
 import { useEffect } from 'react';
 import { excerpt } from '#lesson/staging.ts';
 import type { Staging } from '#lesson/lesson.ts';
@@ -23,7 +24,11 @@ export function Manifest({ manifest: { file, marks }, original }: Props) {
       </figcaption>
       <pre>
         {lines.map(({ number, text, isMarked }) => (
-          <span key={number} data-line={number} style={{ '--indent': `${text.search(/\S|$/) + 6}ch` } as React.CSSProperties}>
+          <span
+            key={number}
+            data-line={number}
+            style={{ '--indent': `${text.search(/\S|$/) + 6}ch` } as React.CSSProperties}
+          >
             {isMarked ? <mark>{text}</mark> : text}
           </span>
         ))}

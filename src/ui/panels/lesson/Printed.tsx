@@ -1,4 +1,5 @@
-// The last command of this step while no terminal is in view. The card shows a short output whole, and leads to the terminal for a long one.
+// The last command of this step while no terminal is in view. The card shows a short output whole,
+// and leads to the terminal for a long one.
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useIsWide } from '../../design/wide.ts';

@@ -1,4 +1,5 @@
-// A lesson's text: plain blocks, commands that run when pressed. Nothing foreign becomes more than text.
+// A lesson's text: plain blocks, commands that run when pressed. Nothing foreign becomes more than
+// text.
 import i18next from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { Block, Inline } from '#lesson/lesson.ts';
@@ -60,7 +61,13 @@ export function Inlines({ inlines }: { readonly inlines: readonly Inline[] | und
         return <Code key={index} text={inline.text} />;
       case 'run':
         return (
-          <button key={index} type="button" className={css.run} title={t('run')} onClick={() => void runLine(inline.line)}>
+          <button
+            key={index}
+            type="button"
+            className={css.run}
+            title={t('run')}
+            onClick={() => void runLine(inline.line)}
+          >
             <CommandText line={inline.line} />
           </button>
         );
@@ -84,12 +91,16 @@ export function CommandText({ line }: { readonly line: string }) {
 
 /** A name such as kube-proxy does not break at its hyphen. */
 function Text({ text }: { readonly text: string }) {
-  return text.split(/\b(\w+(?:-\w+)+)/).map((part, at) => (at % 2 === 0 ? part : <Words key={at} text={part} />));
+  return text
+    .split(/\b(\w+(?:-\w+)+)/)
+    .map((part, at) => (at % 2 === 0 ? part : <Words key={at} text={part} />));
 }
 
 /** The name of one of the lesson's manifests opens it in the editor. */
 function Code({ text }: { readonly text: string }) {
-  const manifest = useLesson(({ lesson }) => (text.endsWith('.yaml') ? lesson?.files[text] : undefined));
+  const manifest = useLesson(({ lesson }) =>
+    text.endsWith('.yaml') ? lesson?.files[text] : undefined,
+  );
   if (manifest === undefined) return <CommandText line={text} />;
   const open = (): void => {
     files.open(pathOf(text), manifest);
@@ -105,7 +116,9 @@ function Code({ text }: { readonly text: string }) {
 /** The name of a tool opens that tool. */
 function Label({ textKey }: { readonly textKey: string }) {
   const name = <strong>{i18next.t(textKey as 'ui:menu.powerOff')}</strong>;
-  const panel = (['files', 'terminal', 'browser', 'etcd'] as const).find((each) => textKey === `page:dock.${each}`);
+  const panel = (['files', 'terminal', 'browser', 'etcd'] as const).find(
+    (each) => textKey === `page:dock.${each}`,
+  );
   if (panel === undefined) return name;
   return (
     <button type="button" className={css.link} onClick={() => showPanel(panel)}>

@@ -1,4 +1,5 @@
-// On a phone a tool covers the lesson's card. This strip above the tool keeps in view what is asked, and says when the step is done.
+// On a phone a tool covers the lesson's card. This strip above the tool keeps in view what is
+// asked, and says when the step is done.
 import { useTranslation } from 'react-i18next';
 import type { Block, Inline } from '#lesson/lesson.ts';
 import { proseOf } from '../../store/lesson-library.ts';
@@ -15,12 +16,19 @@ export function Reminder() {
   const lesson = useLesson((state) => (state.phase === 'running' ? state.lesson : undefined));
   const stepId = useLesson((state) => state.step?.step.id);
   const isDone = useLesson((state) => state.step?.done === true);
-  const endsAtMs = useLesson((state) => (isInExam(state) ? state.progress.exam?.endsAtMs : undefined));
+  const endsAtMs = useLesson((state) =>
+    isInExam(state) ? state.progress.exam?.endsAtMs : undefined,
+  );
   const prose = lesson && proseOf(lesson, language);
   if (prose === undefined || stepId === undefined) return null;
   if (isDone)
     return (
-      <button type="button" className={css.reminderDone} onClick={() => showPanel('lesson')} data-reminder="done">
+      <button
+        type="button"
+        className={css.reminderDone}
+        onClick={() => showPanel('lesson')}
+        data-reminder="done"
+      >
         <span role="status">✓ {t('reminder.done')}</span>
       </button>
     );
@@ -38,8 +46,11 @@ export function Reminder() {
 
 function withoutControls(block: Block): readonly Block[] {
   const toText = (inline: Inline): Inline =>
-    'text' in inline ? inline : { kind: inline.kind === 'label' ? 'strong' : 'code', text: plainText([inline]) };
+    'text' in inline
+      ? inline
+      : { kind: inline.kind === 'label' ? 'strong' : 'code', text: plainText([inline]) };
   if (block.kind === 'paragraph') return [{ ...block, inlines: block.inlines.map(toText) }];
-  if (block.kind === 'list') return [{ ...block, items: block.items.map((item) => item.map(toText)) }];
+  if (block.kind === 'list')
+    return [{ ...block, items: block.items.map((item) => item.map(toText)) }];
   return block.kind === 'code' ? [block] : [];
 }

@@ -1,4 +1,5 @@
-// A list of moments of the run. Each takes the picture back to its time, and a replay visits them in turn.
+// A list of moments of the run. Each takes the picture back to its time, and a replay visits them
+// in turn.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Moment } from '#scene/moments.ts';
@@ -20,7 +21,13 @@ export interface Stop {
 /** How long a replay stays at each stop, in real milliseconds. */
 const readingMs = 3500;
 
-export function Replay({ stops, label }: { readonly stops: readonly Stop[]; readonly label: string }) {
+export function Replay({
+  stops,
+  label,
+}: {
+  readonly stops: readonly Stop[];
+  readonly label: string;
+}) {
   const { t } = useTranslation('lesson');
   const say = useSay();
   const [shown, setShown] = useState<{ readonly index: number; readonly playsOn: boolean }>();
@@ -38,7 +45,10 @@ export function Replay({ stops, label }: { readonly stops: readonly Stop[]; read
   const isPlaying = shown?.playsOn === true;
   return (
     <>
-      <Button onClick={() => setShown({ index: isPlaying ? count : 0, playsOn: !isPlaying })} data-replay>
+      <Button
+        onClick={() => setShown({ index: isPlaying ? count : 0, playsOn: !isPlaying })}
+        data-replay
+      >
         {isPlaying ? t('onCall.stopReplay') : label}
       </Button>
       <ol className={shelf.timeline}>
@@ -56,7 +66,9 @@ export function Replay({ stops, label }: { readonly stops: readonly Stop[]; read
                 <span>
                   {title !== undefined && <strong>{title}</strong>}
                   {actions.map((action) => (
-                    <code key={action.id}>{action.sentence.params['line'] ?? say(action.sentence)}</code>
+                    <code key={action.id}>
+                      {action.sentence.params['line'] ?? say(action.sentence)}
+                    </code>
                   ))}
                   {note !== undefined && <small>{note}</small>}
                 </span>

@@ -7,7 +7,8 @@ export function Saw({ found }: { readonly found: Verdict[string] | undefined }) 
   const { t } = useTranslation('practice');
   const now = found?.now;
   if (now === undefined) return null;
-  // An experiment that went well may print a refusal, or a value that the learner never wrote. That looks like a mistake.
+  // An experiment that went well may print a refusal, or a value that the learner never wrote. That
+  // looks like a mistake.
   if (found?.met === true && now.kind === 'output')
     return now.value === '' ? null : (
       <details className={css.saw} data-saw>
@@ -24,7 +25,10 @@ export function Saw({ found }: { readonly found: Verdict[string] | undefined }) 
         return now.wasStopped ? t('saw.stopped') : t('saw.lost', { lost: now.value, all: now.of });
       case 'changed':
         if (now.field === '') return t('saw.gone', { name: now.value });
-        return t(now.field === 'metadata.uid' ? 'saw.replaced' : 'saw.changed', { name: now.value, field: now.field });
+        return t(now.field === 'metadata.uid' ? 'saw.replaced' : 'saw.changed', {
+          name: now.value,
+          field: now.field,
+        });
       default:
         return now.value === '' ? t('saw.there') : t('saw.value', { value: now.value });
     }

@@ -1,4 +1,5 @@
-// A small live cluster in a lesson's text: a poster, and after a press the embedded page with a worker of its own.
+// A small live cluster in a lesson's text: a poster, and after a press the embedded page with a
+// worker of its own.
 import { useState } from 'react';
 import { Play, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
@@ -13,9 +14,14 @@ export function Scene({ story, caption }: { readonly story: string; readonly cap
   const theme = useSettings((settings) => settings.theme);
   const [isOpen, setOpen] = useState(false);
   const query = new URLSearchParams({ embed: 'v1', start: 'now', story, lang, theme });
-  const masters = disasters.find(({ id }) => id === story)?.run.preset === 'ha' ? [1, 25, 49] : [25];
+  const masters =
+    disasters.find(({ id }) => id === story)?.run.preset === 'ha' ? [1, 25, 49] : [25];
   return (
-    <figure className={css.scene} ref={isOpen ? scrollToTop : null} data-scene={isOpen ? 'live' : 'poster'}>
+    <figure
+      className={css.scene}
+      ref={isOpen ? scrollToTop : null}
+      data-scene={isOpen ? 'live' : 'poster'}
+    >
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {!isOpen && (
           <svg className={css.poster} viewBox="0 0 70 48" aria-hidden="true">
@@ -31,7 +37,11 @@ export function Scene({ story, caption }: { readonly story: string; readonly cap
           {t(isOpen ? 'scene.close' : 'scene.open')}
           {!isOpen && <small>{caption}</small>}
         </span>
-        {isOpen ? <X size={16} aria-hidden="true" /> : <Play size={16} fill="currentColor" aria-hidden="true" />}
+        {isOpen ? (
+          <X size={16} aria-hidden="true" />
+        ) : (
+          <Play size={16} fill="currentColor" aria-hidden="true" />
+        )}
       </button>
       {isOpen && <iframe title={caption} src={`${pageUrl}?${query}`} />}
     </figure>

@@ -1,4 +1,5 @@
-// The map of the course: its sections, how long each lesson takes, what is done, and where one stopped.
+// The map of the course: its sections, how long each lesson takes, what is done, and where one
+// stopped.
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findDue } from '#lesson/marks.ts';
@@ -28,7 +29,13 @@ export function Shelf() {
       <h2 className="visually-hidden">{t(`${shown}.title`)}</h2>
       <div className={shelf.tabs}>
         {shelves.map((name) => (
-          <button key={name} type="button" aria-pressed={name === shown} onClick={() => chooseShelf(name)} data-shelf={name}>
+          <button
+            key={name}
+            type="button"
+            aria-pressed={name === shown}
+            onClick={() => chooseShelf(name)}
+            data-shelf={name}
+          >
             {t(`${name}.title`)}
           </button>
         ))}
@@ -51,7 +58,10 @@ function Course({ library }: { readonly library: Library }) {
   const hasDue = useLesson((state) => findDue(state.progress, today()).length > 0);
   const ids = lessonIds(library);
   const open = ids.filter((id) => !done.includes(id));
-  const next = last in left && ids.includes(last) ? last : (open.find((id) => ids.indexOf(id) >= ids.indexOf(last)) ?? open[0]);
+  const next =
+    last in left && ids.includes(last)
+      ? last
+      : (open.find((id) => ids.indexOf(id) >= ids.indexOf(last)) ?? open[0]);
   const minutes = open.reduce((sum, id) => sum + (library.lessons[id]?.minutes ?? 0), 0);
   return (
     <>
@@ -74,12 +84,19 @@ function Course({ library }: { readonly library: Library }) {
           </summary>
           <ul className={css.shelf}>
             {lessons.map((id) => (
-              <ShelfEntry key={id} id={id} number={ids.indexOf(id) + 1} isNext={id === next && !hasDue} />
+              <ShelfEntry
+                key={id}
+                id={id}
+                number={ids.indexOf(id) + 1}
+                isNext={id === next && !hasDue}
+              />
             ))}
           </ul>
         </details>
       ))}
-      {done.length + Object.keys(left).length > 0 && <CopyButton label={t('course.carry')} makeText={progressLink} />}
+      {done.length + Object.keys(left).length > 0 && (
+        <CopyButton label={t('course.carry')} makeText={progressLink} />
+      )}
     </>
   );
 }

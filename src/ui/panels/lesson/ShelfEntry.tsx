@@ -18,10 +18,27 @@ interface RowProps {
   readonly open: () => void;
 }
 
-export function Row({ id, mark, title, facts, action = false, isDone = false, isAlone = false, isNext = false, open }: RowProps) {
+export function Row({
+  id,
+  mark,
+  title,
+  facts,
+  action = false,
+  isDone = false,
+  isAlone = false,
+  isNext = false,
+  open,
+}: RowProps) {
   return (
     <li ref={isNext ? scrollTo : null}>
-      <button type="button" onClick={open} data-lesson={id} aria-current={isNext} data-done={isDone} data-alone={isAlone}>
+      <button
+        type="button"
+        onClick={open}
+        data-lesson={id}
+        aria-current={isNext}
+        data-done={isDone}
+        data-alone={isAlone}
+      >
         <span className={css.mark} aria-hidden="true">
           {isAlone ? '★' : (isDone && '✓') || mark}
         </span>
@@ -57,10 +74,19 @@ export function ShelfEntry({ id, number, isNext = false, seed }: EntryProps) {
     task !== undefined && t(`practice:kind.${task.kind}`),
     t('minutes', { count: (lesson ?? task)?.minutes ?? 0 }),
     lesson?.incident !== undefined && t('onCall.level', { level: lesson.incident.level }),
-    step > 0 ? t('left', { step: step + 1, count: lesson?.steps.length ?? 0 }) : isDone && t(isAlone ? 'practice:doneAlone' : 'done'),
+    step > 0
+      ? t('left', { step: step + 1, count: lesson?.steps.length ?? 0 })
+      : isDone && t(isAlone ? 'practice:doneAlone' : 'done'),
   ];
-  const open = () => void (seed === undefined ? (isBegun ? continueLesson : startLesson)(id) : startTask(id, seed));
+  const open = () =>
+    void (seed === undefined ? (isBegun ? continueLesson : startLesson)(id) : startTask(id, seed));
   const title = lesson?.prose[language]?.title ?? task?.title[language];
   if (title === undefined) return null;
-  return <Row {...{ id, title, facts, isDone, isAlone, isNext, open }} mark={number} action={isBegun && t('continue')} />;
+  return (
+    <Row
+      {...{ id, title, facts, isDone, isAlone, isNext, open }}
+      mark={number}
+      action={isBegun && t('continue')}
+    />
+  );
 }

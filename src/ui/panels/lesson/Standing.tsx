@@ -1,4 +1,5 @@
-// Where the learner stands: what is done and done alone in each track, what is due again, and the last exam.
+// Where the learner stands: what is done and done alone in each track, what is due again, and the
+// last exam.
 import { useTranslation } from 'react-i18next';
 import { findDue } from '#lesson/marks.ts';
 import { incidentsOf, tasksOf, type Library } from '../../store/lesson-library.ts';

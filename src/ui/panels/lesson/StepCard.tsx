@@ -17,7 +17,17 @@ import { EarlierSteps } from './EarlierSteps.tsx';
 import { Goals } from './Goals.tsx';
 import { lastEntryId } from './lesson-cluster.ts';
 import css from './lesson.module.css';
-import { check, leaveLesson, nextStep, restartStep, showHint, showMe, skipWait, turnPictureOn, useLesson } from './lesson-store.ts';
+import {
+  check,
+  leaveLesson,
+  nextStep,
+  restartStep,
+  showHint,
+  showMe,
+  skipWait,
+  turnPictureOn,
+  useLesson,
+} from './lesson-store.ts';
 import { Manifest } from './Manifest.tsx';
 import { Printed } from './Printed.tsx';
 import { Inlines, plainText, Prose, scrollTo } from './Prose.tsx';
@@ -25,21 +35,30 @@ import { Needs } from './TaskParts.tsx';
 import { Terms } from './Terms.tsx';
 import { useStaging } from './use-staging.ts';
 
-export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly prose: LessonProse }) {
+export function StepCard({
+  lesson,
+  prose,
+}: {
+  readonly lesson: Lesson;
+  readonly prose: LessonProse;
+}) {
   const { t } = useTranslation('lesson');
   const step = useLesson((state) => (state.rebuildsTo === undefined ? state.step : undefined));
   const index = useLesson((state) => state.rebuildsTo ?? state.stepIndex);
   const guess = useLesson((state) => state.guess);
   const hints = useLesson((state) => state.hintsShown);
   const hasActed = useLesson((state) => state.hasActed);
-  const isBlocked = useLesson((state) => state.isElsewhere || state.isStuck || state.obstacles.length > 0);
+  const isBlocked = useLesson(
+    (state) => state.isElsewhere || state.isStuck || state.obstacles.length > 0,
+  );
   const isForeign = useLesson((state) => state.isForeign);
   const canSkip = useLesson((state) => state.canSkip);
   const isOverdue = useLesson((state) => state.isOverdue && !state.isShowing);
   const isBlind = useLesson(isWithoutPicture);
   const outcome = useRef<HTMLDivElement>(null);
   const isDone = step?.done === true;
-  // The outcome appears below the goals, which is off screen on a small display. Late output pushes it down again.
+  // The outcome appears below the goals, which is off screen on a small display. Late output pushes
+  // it down again.
   const lastEntry = useTerminal(lastEntryId);
   useEffect(() => {
     if (isDone) scrollTo(outcome.current);
@@ -50,7 +69,10 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
   const section = step === undefined ? undefined : prose.steps[step.step.id];
   // Until the learner acts, the goals would give away the answer to the guess.
   const isSecret =
-    guess?.step.ask?.shownBy === step?.step.id && !hasActed && !isDone && step?.step.solution.some((action) => action.do !== 'wait');
+    guess?.step.ask?.shownBy === step?.step.id &&
+    !hasActed &&
+    !isDone &&
+    step?.step.solution.some((action) => action.do !== 'wait');
   return (
     <>
       <div className={css.body} key={index} data-step={step?.step.id}>
@@ -70,15 +92,28 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
         {step !== undefined && section !== undefined && (
           <>
             {isOwnTask && <strong className={css.nowYou}>{t('nowYou')}</strong>}
-            <Task blocks={section.blocks} solution={isDone || isOwnTask || lesson.incident !== undefined ? [] : step.step.solution}>
-              {manifest !== undefined && <Manifest manifest={manifest} original={lesson.files[manifest.file] ?? ''} />}
+            <Task
+              blocks={section.blocks}
+              solution={
+                isDone || isOwnTask || lesson.incident !== undefined ? [] : step.step.solution
+              }
+            >
+              {manifest !== undefined && (
+                <Manifest manifest={manifest} original={lesson.files[manifest.file] ?? ''} />
+              )}
             </Task>
             {step.step.ask !== undefined && (
-              <AskBox key={step.step.id} ask={step.step.ask} texts={section.texts} answered={step.answered} />
+              <AskBox
+                key={step.step.id}
+                ask={step.step.ask}
+                texts={section.texts}
+                answered={step.answered}
+              />
             )}
             {index === 0 && lesson.incident !== undefined && !hasActed && (
               <p className={css.soft}>
-                {t('onCall.begin')} <Inlines inlines={[{ kind: 'run', line: 'kubectl get pods' }]} />
+                {t('onCall.begin')}{' '}
+                <Inlines inlines={[{ kind: 'run', line: 'kubectl get pods' }]} />
               </p>
             )}
             {isBlind && (
@@ -90,11 +125,17 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
               .slice(0, mayNeedHint(step) ? hints : 0)
               .map((hint) => (
                 <p key={hint.id} className={css.hint} ref={scrollTo} data-hint-text>
-                  {hint.id === '' ? t(canSkip && !isOverdue ? 'hintWait' : 'hintAct') : <Inlines inlines={section.texts[hint.id]} />}
+                  {hint.id === '' ? (
+                    t(canSkip && !isOverdue ? 'hintWait' : 'hintAct')
+                  ) : (
+                    <Inlines inlines={section.texts[hint.id]} />
+                  )}
                 </p>
               ))}
             <Printed />
-            {step.checks.length > 0 && isSecret !== true && <Goals state={step} texts={section.texts} />}
+            {step.checks.length > 0 && isSecret !== true && (
+              <Goals state={step} texts={section.texts} />
+            )}
             {isOverdue && (
               <p className={css.hint} role="status" data-overdue>
                 {t('overdue')}
@@ -115,7 +156,9 @@ export function StepCard({ lesson, prose }: { readonly lesson: Lesson; readonly 
               texts={
                 isDone && step.step.ask === undefined
                   ? Object.values(section.texts)
-                  : (step.step.ask?.options ?? step.step.hints.slice(0, hints).map(({ id }) => id)).map((id) => section.texts[id])
+                  : (
+                      step.step.ask?.options ?? step.step.hints.slice(0, hints).map(({ id }) => id)
+                    ).map((id) => section.texts[id])
               }
             />
           </>
@@ -160,7 +203,11 @@ function GuessBox({ guess, prose }: { readonly guess: Guess; readonly prose: Les
       {guess.isShown && (
         <p>
           {guess.step.ask?.kind === 'choose' && (
-            <strong>{t(guess.isRight ? 'guessRight' : 'guessWrong', { answer: plainText(texts[guess.step.ask.answer[0] ?? '']) })} </strong>
+            <strong>
+              {t(guess.isRight ? 'guessRight' : 'guessWrong', {
+                answer: plainText(texts[guess.step.ask.answer[0] ?? '']),
+              })}{' '}
+            </strong>
           )}
           <Inlines inlines={texts['why']} />
         </p>
@@ -204,7 +251,8 @@ function Footer() {
   const hints = useLesson((state) => state.hintsShown);
   const canShow = useLesson((state) => !state.isShowing && !state.isElsewhere);
   // An open question needs the room for its options.
-  if (step === undefined || (step.step.ask?.kind === 'choose' && step.answered === undefined)) return null;
+  if (step === undefined || (step.step.ask?.kind === 'choose' && step.answered === undefined))
+    return null;
   const isOpen = !step.done && step.step.ask === undefined;
   return (
     <footer className={css.footer}>
@@ -243,16 +291,24 @@ interface MainButtonProps {
   readonly isLast: boolean;
 }
 
-/** Next replaces "Skip the wait". A press that was meant for the old button must not skip the explanation. */
+/**
+ * Next replaces "Skip the wait". A press that was meant for the old button must not skip the
+ * explanation.
+ */
 const guardMs = 500;
 
 function MainButton({ isDone, isLast }: MainButtonProps) {
   const { t } = useTranslation('lesson');
   const canSkip = useLesson((state) => state.canSkip);
-  const canCheck = useLesson(({ step }) => step !== undefined && step.trial !== 'none' && step.trial !== 'early');
+  const canCheck = useLesson(
+    ({ step }) => step !== undefined && step.trial !== 'none' && step.trial !== 'early',
+  );
   const isSkipping = useLesson((state) => state.isSkipping || state.isShowing);
   // Waiting does not end an outage, so the button must not look like the way forward.
-  const isOutage = useLesson(({ lesson, step }) => lesson?.incident !== undefined && step?.checks.some(({ state }) => state === 'red'));
+  const isOutage = useLesson(
+    ({ lesson, step }) =>
+      lesson?.incident !== undefined && step?.checks.some(({ state }) => state === 'red'),
+  );
   const isOverdue = useLesson((state) => state.isOverdue);
   const skipText = t(isOutage === true ? 'onCall.wait' : 'skip');
   const offersSkip = canSkip && !isSkipping;
@@ -273,7 +329,12 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
     );
   if (!isDone && canSkip)
     return (
-      <Button kind={isOutage === true || isOverdue ? 'plain' : 'primary'} onClick={skipWait} disabled={isSkipping} data-skip-wait>
+      <Button
+        kind={isOutage === true || isOverdue ? 'plain' : 'primary'}
+        onClick={skipWait}
+        disabled={isSkipping}
+        data-skip-wait
+      >
         {isSkipping ? t('skipping') : skipText}
       </Button>
     );

@@ -1,4 +1,5 @@
-// A step's text, with buttons for the actions of its solution that the text cannot offer as a command.
+// A step's text, with buttons for the actions of its solution that the text cannot offer as a
+// command.
 import { useTranslation } from 'react-i18next';
 import type { Action, Block } from '#lesson/lesson.ts';
 import { perform } from './lesson-store.ts';
@@ -18,8 +19,12 @@ export function Task({ blocks, solution, children }: TaskProps) {
   const inlines = first?.kind === 'paragraph' ? first.inlines : [];
   const found = inlines.findIndex((inline) => 'line' in inline);
   const at = found < 0 ? inlines.length : found;
-  const words: readonly Block[] = first?.kind === 'paragraph' ? [{ kind: 'paragraph', inlines: inlines.slice(0, at) }] : blocks.slice(0, 1);
-  const commands: readonly Block[] = found < 0 ? rest : [{ kind: 'paragraph', inlines: inlines.slice(at) }, ...rest];
+  const words: readonly Block[] =
+    first?.kind === 'paragraph'
+      ? [{ kind: 'paragraph', inlines: inlines.slice(0, at) }]
+      : blocks.slice(0, 1);
+  const commands: readonly Block[] =
+    found < 0 ? rest : [{ kind: 'paragraph', inlines: inlines.slice(at) }, ...rest];
   const buttons = <ActionButtons solution={solution} />;
   const beginsWithCommand = ['run', 'apply', 'one-of'].includes(solution[0]?.do ?? '');
   return (
@@ -35,7 +40,9 @@ export function Task({ blocks, solution, children }: TaskProps) {
 
 function ActionButtons({ solution }: { readonly solution: readonly Action[] }) {
   const { t } = useTranslation('lesson');
-  const isInPicture = solution.some((action) => 'machine' in action && action.do !== 'run' && action.machine.startsWith('@'));
+  const isInPicture = solution.some(
+    (action) => 'machine' in action && action.do !== 'run' && action.machine.startsWith('@'),
+  );
   return (
     <div className={css.actions}>
       {solution.map((action, index) => (
@@ -53,12 +60,15 @@ function ActionButton({ action }: { readonly action: Action }) {
       {label}
     </button>
   );
-  if (action.do === 'traffic') return button(t(action.rate > 0 ? 'traffic.send' : 'traffic.stop', { ...action }));
+  if (action.do === 'traffic')
+    return button(t(action.rate > 0 ? 'traffic.send' : 'traffic.stop', { ...action }));
   if (action.do === 'heal-all') return button(t('ui:menu.plugIn'));
-  if (action.do === 'run') return action.machine === 'laptop' ? null : button(<CommandText line={action.line} />);
+  if (action.do === 'run')
+    return action.machine === 'laptop' ? null : button(<CommandText line={action.line} />);
   // Finding a machine by its role remains the learner's task.
   if (!('machine' in action) || action.machine.startsWith('@')) return null;
-  if (action.do === 'power') return button(`${action.machine}: ${t(action.on ? 'ui:menu.powerOn' : 'ui:menu.powerOff')}`);
+  if (action.do === 'power')
+    return button(`${action.machine}: ${t(action.on ? 'ui:menu.powerOn' : 'ui:menu.powerOff')}`);
   if (!('process' in action)) return null;
   const name = t(`picture:part.${action.process}`, { defaultValue: action.process });
   return button(`${name}: ${t(`ui:menu.${action.do}`)}`);

@@ -1,4 +1,5 @@
-// A task that is being practised: its situation, its goals with what the judge saw, and hints on request.
+// A task that is being practised: its situation, its goals with what the judge saw, and hints on
+// request.
 import { useTranslation } from 'react-i18next';
 import type { Lesson } from '#lesson/lesson.ts';
 import { Button } from '../../design/Button.tsx';
@@ -36,7 +37,13 @@ export function TaskCard(props: TaskProps) {
         {isForeign && <small className={css.soft}>{t('lesson:link.foreign')}</small>}
         <TaskGoals {...props} verdict={verdict ?? {}} />
         {verdict !== undefined && (
-          <small key={String(isStale)} className={task.note} role="status" ref={isStale ? null : scrollTo} data-verdict>
+          <small
+            key={String(isStale)}
+            className={task.note}
+            role="status"
+            ref={isStale ? null : scrollTo}
+            data-verdict
+          >
             {t(isStale ? 'stale' : 'notYet')}
           </small>
         )}
@@ -64,7 +71,13 @@ export function TaskCard(props: TaskProps) {
               {t('another')}
             </button>
           )}
-          {!isForeign && <CopyButton label={t('copy')} makeText={() => linkTo('task', `${lesson.id}:${lesson.setup.seed}`)} isQuiet />}
+          {!isForeign && (
+            <CopyButton
+              label={t('copy')}
+              makeText={() => linkTo('task', `${lesson.id}:${lesson.setup.seed}`)}
+              isQuiet
+            />
+          )}
         </div>
       </div>
       <footer className={css.footer}>

@@ -1,4 +1,5 @@
-// After a task: the verdict, the learner's own attempt to replay, the worked solution, and the lessons behind it.
+// After a task: the verdict, the learner's own attempt to replay, the worked solution, and the
+// lessons behind it.
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isSolved } from '#lesson/exam.ts';
@@ -69,7 +70,10 @@ function OwnAttempt() {
     const actions = actionsBetween(runStore.getState().moments, startedMs, Infinity);
     const after = actions.map((action, at) => ({
       id: `action-${at}`,
-      atMs: Math.max(action.atMs, Math.min(action.atMs + effectMs, (actions[at + 1]?.atMs ?? Infinity) - 1)),
+      atMs: Math.max(
+        action.atMs,
+        Math.min(action.atMs + effectMs, (actions[at + 1]?.atMs ?? Infinity) - 1),
+      ),
       actions: [action],
     }));
     return [{ id: 'start', atMs: startedMs, title: t('attempt.start'), actions: [] }, ...after];
@@ -77,7 +81,11 @@ function OwnAttempt() {
   return (
     <section className={task.attempt}>
       <h3>{t('attempt.title')}</h3>
-      {stops.length > 1 ? <Replay stops={stops} label={t('attempt.replay')} /> : <p className={css.soft}>{t('attempt.none')}</p>}
+      {stops.length > 1 ? (
+        <Replay stops={stops} label={t('attempt.replay')} />
+      ) : (
+        <p className={css.soft}>{t('attempt.none')}</p>
+      )}
     </section>
   );
 }

@@ -1,4 +1,5 @@
-// The parts that a task's cards share: its heading, its goals with the judge's verdict, its worked solution, and the lessons behind it.
+// The parts that a task's cards share: its heading, its goals with the judge's verdict, its worked
+// solution, and the lessons behind it.
 import { useTranslation } from 'react-i18next';
 import { isHidden } from '#lesson/actions.ts';
 import type { Action, Lesson, LessonProse, LessonStep, StepProse } from '#lesson/lesson.ts';
@@ -16,7 +17,10 @@ export interface TaskProps {
 }
 
 /** A task has exactly one step. */
-export function partsOf({ lesson, prose }: TaskProps): { readonly step: LessonStep; readonly section: StepProse } {
+export function partsOf({ lesson, prose }: TaskProps): {
+  readonly step: LessonStep;
+  readonly section: StepProse;
+} {
   const step = lesson.steps[0] as LessonStep;
   return { step, section: prose.steps[step.id] as StepProse };
 }
@@ -78,7 +82,9 @@ export function Solution({ lesson }: { readonly lesson: Lesson }) {
   return (
     <section className={task.solution} data-solution>
       <h3>{t('solution')}</h3>
-      <pre tabIndex={0}>{lesson.steps[0]?.solution.flatMap((action) => textOf(action) ?? []).join('\n\n')}</pre>
+      <pre tabIndex={0}>
+        {lesson.steps[0]?.solution.flatMap((action) => textOf(action) ?? []).join('\n\n')}
+      </pre>
     </section>
   );
 }
@@ -93,7 +99,12 @@ export function Needs({ lesson }: { readonly lesson: Lesson }) {
   if (needed.length === 0) return null;
   return (
     <details className={css.terms} data-needs>
-      <summary>{t('needs', { done: needed.filter(({ id }) => done.includes(id)).length, all: needed.length })}</summary>
+      <summary>
+        {t('needs', {
+          done: needed.filter(({ id }) => done.includes(id)).length,
+          all: needed.length,
+        })}
+      </summary>
       {needed.map(({ id, prose }) => (
         <p key={id}>
           <button type="button" className={css.link} onClick={() => void startLesson(id)}>

@@ -22,8 +22,15 @@ export function TaskShelf({ library }: { readonly library: Library }) {
           <ul className={css.shelf}>
             {assigned.map(({ id, seed }, at) => {
               const exam = allExams(library.curricula).find((each) => examName(each) === id);
-              if (exam === undefined) return <ShelfEntry key={id} id={id} number={at + 1} seed={seed} />;
-              return <ExamEntry key={id} plan={{ ...exam, seed }} score={scores[scoreKey({ ...exam, seed })]} />;
+              if (exam === undefined)
+                return <ShelfEntry key={id} id={id} number={at + 1} seed={seed} />;
+              return (
+                <ExamEntry
+                  key={id}
+                  plan={{ ...exam, seed }}
+                  score={scores[scoreKey({ ...exam, seed })]}
+                />
+              );
             })}
           </ul>
         </section>

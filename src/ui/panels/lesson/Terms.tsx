@@ -1,4 +1,5 @@
-// Explains the terms that a screen uses, for readers who skipped the lesson that taught them, or took it a week ago.
+// Explains the terms that a screen uses, for readers who skipped the lesson that taught them, or
+// took it a week ago.
 import { useTranslation } from 'react-i18next';
 import type { Block, Inline } from '#lesson/lesson.ts';
 import { useSettings } from '../../store/settings.ts';
@@ -19,12 +20,23 @@ export function Terms({
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
   const terms = useLesson((state) => state.library?.terms) ?? [];
-  const text = [...blocks.map((block) => (block.kind === 'paragraph' ? block.inlines : [])), ...texts].map(plainText).join(' ');
+  const text = [
+    ...blocks.map((block) => (block.kind === 'paragraph' ? block.inlines : [])),
+    ...texts,
+  ]
+    .map(plainText)
+    .join(' ');
   // The glossary begins with the basic terms, and the rarer ones matter more here.
-  const used = terms.filter((term) => new RegExp(`(?<![a-z가-힣])${term[language]}s?${wordEnd}`, 'i').test(text)).toReversed();
+  const used = terms
+    .filter((term) => new RegExp(`(?<![a-z가-힣])${term[language]}s?${wordEnd}`, 'i').test(text))
+    .toReversed();
   if (used.length === 0) return null;
   return (
-    <details className={css.terms} onToggle={({ currentTarget }) => scrollTo(currentTarget)} data-terms>
+    <details
+      className={css.terms}
+      onToggle={({ currentTarget }) => scrollTo(currentTarget)}
+      data-terms
+    >
       <summary>{t('terms', { names: used.map((term) => term[language]).join(', ') })}</summary>
       {used.map((term) => (
         <p key={term.en}>

@@ -1,11 +1,27 @@
-// Runs a practice exam. Each question is a task on its own cluster, and the saved progress holds all of it, so a reload loses nothing.
+// Runs a practice exam. Each question is a task on its own cluster, and the saved progress holds
+// all of it, so a reload loses nothing.
 import { runOf } from '#lesson/attempt.ts';
-import { countPoints, drawQuestions, examSizes, isSolved, type ExamPlan, type Question } from '#lesson/exam.ts';
+import {
+  countPoints,
+  drawQuestions,
+  examSizes,
+  isSolved,
+  type ExamPlan,
+  type Question,
+} from '#lesson/exam.ts';
 import { mark } from '#lesson/marks.ts';
 import { trialOf, verdictOf, type Verdict } from '#lesson/trial.ts';
 import { findLesson } from '../../store/lesson-library.ts';
 import { scoreKey } from '../../store/lesson-progress.ts';
-import { changeQuestion, chooseShelf, isExamRunning, lessonStore, loadLibrary, setProgress, today } from '../../store/lesson-state.ts';
+import {
+  changeQuestion,
+  chooseShelf,
+  isExamRunning,
+  lessonStore,
+  loadLibrary,
+  setProgress,
+  today,
+} from '../../store/lesson-state.ts';
 import { session } from '../../store/session-client.ts';
 import { leaveLesson, openReview, resumeLesson } from './lesson-store.ts';
 
@@ -19,7 +35,9 @@ export async function startExam(plan: ExamPlan): Promise<void> {
   const curriculum = curricula.find(({ id }) => id === plan.curriculum);
   if (curriculum === undefined) return;
   const endsAtMs = Date.now() + examSizes[plan.size].minutes * 60_000;
-  setProgress({ exam: { ...plan, endsAtMs, questions: drawQuestions(plan, curriculum, tasks), at: 0 } });
+  setProgress({
+    exam: { ...plan, endsAtMs, questions: drawQuestions(plan, curriculum, tasks), at: 0 },
+  });
   await openQuestion(0);
 }
 
@@ -54,7 +72,8 @@ export async function gradeQuestion(at: number): Promise<void> {
   const question = present()?.questions[at];
   const verdict = await judge(question);
   // Another call, or another exam, may have come between.
-  if (question === undefined || verdict === undefined || present()?.questions[at] !== question) return;
+  if (question === undefined || verdict === undefined || present()?.questions[at] !== question)
+    return;
   changeQuestion(at, { verdict });
   const { exam, scores, ...marks } = lessonStore.getState().progress;
   setProgress(mark(marks, question.id, isSolved(verdict) ? 'alone' : 'missed', today()));
@@ -66,8 +85,12 @@ async function judge(question: Question | undefined): Promise<Verdict | undefine
   const task = await taskOf(question);
   const [step, saved] = [task?.steps[0], question?.saved];
   const left = saved && runOf(saved);
-  if (task === undefined || step === undefined || left === undefined || !saved?.work?.inputs.length) return {};
-  const outcome = await session.query({ query: 'trial', trial: trialOf(step, left.run, saved.atMs ?? 0, left.atMs + afterwardsMs) });
+  if (task === undefined || step === undefined || left === undefined || !saved?.work?.inputs.length)
+    return {};
+  const outcome = await session.query({
+    query: 'trial',
+    trial: trialOf(step, left.run, saved.atMs ?? 0, left.atMs + afterwardsMs),
+  });
   return outcome && verdictOf(task, step, outcome);
 }
 

@@ -19,18 +19,23 @@ export const view: LessonView = {
   },
   *records() {
     const { machines, processes, nodes, pods, objects, faults, traffic } = scene.store.getState();
-    for (const table of [machines, processes, nodes, pods, objects, faults, traffic]) yield* table.values();
+    for (const table of [machines, processes, nodes, pods, objects, faults, traffic])
+      yield* table.values();
   },
   get moments() {
     return runStore.getState().moments;
   },
   get printed() {
     const { entries } = terminalStore.getState();
-    const shown = Object.values(entries).flatMap((list) => list.filter((entry) => entry.kind === 'stdout' || entry.kind === 'stderr'));
+    const shown = Object.values(entries).flatMap((list) =>
+      list.filter((entry) => entry.kind === 'stdout' || entry.kind === 'stderr'),
+    );
     return shown.sort((a, b) => a.id - b.id);
   },
   get inspected() {
-    return [...document.querySelectorAll<HTMLElement>('[data-inspector], [data-etcd-panel]')].map((tool) => tool.innerText).join('\n');
+    return [...document.querySelectorAll<HTMLElement>('[data-inspector], [data-etcd-panel]')]
+      .map((tool) => tool.innerText)
+      .join('\n');
   },
 };
 
@@ -53,7 +58,10 @@ lessonStore.subscribe(({ phase }) => {
 
 /** The entries of the terminal that changed last. */
 function newestEntries(): readonly TerminalEntry[] {
-  return Object.values(terminalStore.getState().entries).reduce((a, b) => ((a.at(-1)?.id ?? 0) > (b.at(-1)?.id ?? 0) ? a : b), []);
+  return Object.values(terminalStore.getState().entries).reduce(
+    (a, b) => ((a.at(-1)?.id ?? 0) > (b.at(-1)?.id ?? 0) ? a : b),
+    [],
+  );
 }
 
 /** The id of the newest terminal entry; 0 when there is none. */
@@ -66,6 +74,8 @@ export function lastOutput(afterId: number): string | undefined {
   const entries = newestEntries();
   const at = entries.findLastIndex(({ id, kind }) => kind === 'line' && id > afterId);
   if (at < 0) return undefined;
-  const texts = entries.slice(at).map(({ kind, text }) => (kind === 'stdout' || kind === 'stderr' ? text : ''));
+  const texts = entries
+    .slice(at)
+    .map(({ kind, text }) => (kind === 'stdout' || kind === 'stderr' ? text : ''));
   return texts.join('').trimEnd();
 }

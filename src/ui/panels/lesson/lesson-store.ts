@@ -1,4 +1,5 @@
-// Connects the machine of `lesson/machine.ts` to the page: to the session, the stores and the saved progress.
+// Connects the machine of `lesson/machine.ts` to the page: to the session, the stores and the saved
+// progress.
 import { isHidden } from '#lesson/actions.ts';
 import { runOf, type Attempt, type SavedStep } from '#lesson/attempt.ts';
 import type { Place } from '#lesson/judge.ts';
@@ -47,15 +48,22 @@ export async function startLesson(id: string, step = 0): Promise<void> {
   if (library.tasks.some((task) => task.id === id)) return startTask(id, randomSeed());
   if (lesson === undefined) return;
   const seeds = provenSeeds(lesson);
-  const round = lesson.setup.actions.some((action) => action.do === 'one-of') ? (lessonStore.getState().progress.rounds[id] ?? 0) : 0;
-  openLesson(lesson, { seed: seeds[round % seeds.length] as number }, { step: Math.min(step, lesson.steps.length - 1), answers: {} });
+  const round = lesson.setup.actions.some((action) => action.do === 'one-of')
+    ? (lessonStore.getState().progress.rounds[id] ?? 0)
+    : 0;
+  openLesson(
+    lesson,
+    { seed: seeds[round % seeds.length] as number },
+    { step: Math.min(step, lesson.steps.length - 1), answers: {} },
+  );
 }
 
 /** Continues this variant of the task if the learner has begun it. */
 export async function startTask(id: string, seed: number): Promise<void> {
   const task = await findLesson(await loadLibrary(), id, seed);
   const left = lessonStore.getState().progress.left[id];
-  if (task !== undefined) await resumeLesson(task, { seed }, left?.attempt.seed === seed ? left : undefined);
+  if (task !== undefined)
+    await resumeLesson(task, { seed }, left?.attempt.seed === seed ? left : undefined);
 }
 
 export function openLesson(lesson: Lesson, attempt: Attempt, place?: Place): void {
@@ -68,7 +76,11 @@ export function openForeignLesson(lesson: Lesson): void {
 }
 
 /** Shows the end of an incident or a task on a run that is over. */
-export function openReview(lesson: Lesson, attempt: Attempt, ...run: Parameters<LessonMachine['review']>): void {
+export function openReview(
+  lesson: Lesson,
+  attempt: Attempt,
+  ...run: Parameters<LessonMachine['review']>
+): void {
   enter(lesson, attempt).review(...run);
 }
 
@@ -76,11 +88,20 @@ export function openReview(lesson: Lesson, attempt: Attempt, ...run: Parameters<
 export async function continueLesson(id: string): Promise<void> {
   const left = lessonStore.getState().progress.left[id];
   const lesson = await findLesson(await loadLibrary(), id, left?.attempt.seed ?? 1);
-  return lesson === undefined || left === undefined ? startLesson(id) : resumeLesson(lesson, left.attempt, left);
+  return lesson === undefined || left === undefined
+    ? startLesson(id)
+    : resumeLesson(lesson, left.attempt, left);
 }
 
-/** Without `saved` it starts anew, as `attempt`. A damaged run is left out, and the machine rebuilds the cluster. */
-export async function resumeLesson(lesson: Lesson, attempt: Attempt, saved: SavedStep | undefined): Promise<void> {
+/**
+ * Without `saved` it starts anew, as `attempt`. A damaged run is left out, and the machine rebuilds
+ * the cluster.
+ */
+export async function resumeLesson(
+  lesson: Lesson,
+  attempt: Attempt,
+  saved: SavedStep | undefined,
+): Promise<void> {
   if (saved === undefined) {
     forgetDrafts(lesson.id);
     return openLesson(lesson, attempt);
@@ -95,7 +116,11 @@ export async function resumeLesson(lesson: Lesson, attempt: Attempt, saved: Save
 export async function continueAfterReload(): Promise<boolean> {
   const { current, left } = lessonStore.getState().progress;
   const { lessons, tasks } = await loadLibrary();
-  if (!Object.hasOwn(left, current) || !(Object.hasOwn(lessons, current) || tasks.some(({ id }) => id === current))) return false;
+  if (
+    !Object.hasOwn(left, current) ||
+    !(Object.hasOwn(lessons, current) || tasks.some(({ id }) => id === current))
+  )
+    return false;
   await continueLesson(current);
   return true;
 }
@@ -103,7 +128,8 @@ export async function continueAfterReload(): Promise<boolean> {
 /** Shows the map of the course. The place in the lesson is kept. */
 export function leaveLesson(): void {
   // Otherwise a reload would open the linked lesson again.
-  if (/^#(lesson-files|replay)=/.test(location.hash)) history.replaceState(null, '', location.pathname + location.search);
+  if (/^#(lesson-files|replay)=/.test(location.hash))
+    history.replaceState(null, '', location.pathname + location.search);
   stop();
   showShelf();
   setTellsAtOnce(true);
@@ -145,7 +171,8 @@ function surround(lesson: Lesson, isForeign: boolean): Surroundings {
     emptyRun: (preset, seed) => ({ run: newRun(preset, seed), atMs: openingMs(preset) }),
     start(timed) {
       startCluster(timed);
-      if (lesson.task !== undefined) showPicture(lesson.steps[0]?.staging.picture === 'machines' ? 'machines' : 'apps');
+      if (lesson.task !== undefined)
+        showPicture(lesson.steps[0]?.staging.picture === 'machines' ? 'machines' : 'apps');
     },
     control: session.control,
     command: (command, then) =>
@@ -174,7 +201,8 @@ function follow(machine: LessonMachine): readonly (() => void)[] {
   const hintTimer = setInterval(() => machine.showDueHints(), 1000);
   return [
     () => clearInterval(hintTimer),
-    // The machine sets the speed while it judges, so a change of speed must not start the judging again.
+    // The machine sets the speed while it judges, so a change of speed must not start the judging
+    // again.
     runStore.subscribe((now, before) => now.speed === before.speed && look()),
     terminalStore.subscribe(look),
     session.onInput((input) => machine.accepted(input)),
@@ -186,13 +214,18 @@ function follow(machine: LessonMachine): readonly (() => void)[] {
   ];
 }
 
-/** Loads the step's manifest into the editor, and brings the machines that the lesson acts on into the picture. */
+/**
+ * Loads the step's manifest into the editor, and brings the machines that the lesson acts on into
+ * the picture.
+ */
 function showWhatIsNeeded(lesson: Lesson, { solution }: LessonStep): void {
   for (const action of solution) if (action.do === 'apply') openFile(lesson, action.file);
   const actions = [...solution, ...lesson.steps.flatMap((step) => step.solution)];
   showStepStart(
     lastEntryId(),
-    actions.flatMap((action) => ('machine' in action && action.do !== 'run' ? [action.machine] : [])),
+    actions.flatMap((action) =>
+      'machine' in action && action.do !== 'run' ? [action.machine] : [],
+    ),
   );
 }
 

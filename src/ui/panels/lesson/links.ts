@@ -1,15 +1,25 @@
-// Opens `#lesson=<id>`, `#lesson=today`, `#task=<id>:<seed>,…`, `#progress=<id>,<id>!,<id>:<step>`, `#replay=…` and
-// `#lesson-files=<packed files>`. All of them are untrusted.
+// Opens `#lesson=<id>`, `#lesson=today`, `#task=<id>:<seed>,…`, `#progress=<id>,<id>!,<id>:<step>`,
+// `#replay=…` and `#lesson-files=<packed files>`. All of them are untrusted.
 import i18next from 'i18next';
 import { allExams, examName } from '#lesson/exam.ts';
 import { incidentOfDay } from '#lesson/on-call.ts';
 import { pageUrl } from '../../store/address.ts';
 import { showProblem } from '../../store/notices.ts';
 import { chooseShelf, lessonStore, setProgress, today } from '../../store/lesson-state.ts';
-import { leaveLesson, loadLibrary, openForeignLesson, openLesson, startLesson, startTask } from './lesson-store.ts';
+import {
+  leaveLesson,
+  loadLibrary,
+  openForeignLesson,
+  openLesson,
+  startLesson,
+  startTask,
+} from './lesson-store.ts';
 import { incidentsOf, type Library } from '../../store/lesson-library.ts';
 
-export function linkTo(kind: 'lesson' | 'task' | 'lesson-files' | 'progress' | 'replay', value: string): string {
+export function linkTo(
+  kind: 'lesson' | 'task' | 'lesson-files' | 'progress' | 'replay',
+  value: string,
+): string {
   return `${pageUrl}#${kind}=${value}`;
 }
 
@@ -26,7 +36,9 @@ export async function openLink(kind: string, value: string): Promise<void> {
   // Without the hash, a reload continues the lesson instead of starting it over.
   history.replaceState(null, '', location.pathname + location.search);
   if (kind === 'task') return openTasks(library, value.split(','));
-  const named = [...Object.values(library.lessons), ...library.tasks].filter(({ id }) => value.split(',').includes(id));
+  const named = [...Object.values(library.lessons), ...library.tasks].filter(({ id }) =>
+    value.split(',').includes(id),
+  );
   if (kind === 'progress') {
     addProgress(library, value.split(','));
     leaveLesson();
@@ -44,8 +56,10 @@ async function openTasks({ tasks, curricula }: Library, parts: readonly string[]
   });
   const [first] = assigned;
   if (assigned.length < parts.length) showProblem(i18next.t('practice:unknown'));
-  if (parts.length === 1 && first !== undefined && tasks.some(({ id }) => id === first.id)) return startTask(first.id, first.seed);
-  if (first !== undefined) setProgress({ assigned: [...new Map(assigned.map((each) => [each.id, each])).values()] });
+  if (parts.length === 1 && first !== undefined && tasks.some(({ id }) => id === first.id))
+    return startTask(first.id, first.seed);
+  if (first !== undefined)
+    setProgress({ assigned: [...new Map(assigned.map((each) => [each.id, each])).values()] });
   chooseShelf('tasks');
   leaveLesson();
 }
@@ -54,7 +68,10 @@ async function openTasks({ tasks, curricula }: Library, parts: readonly string[]
 export function progressLink(): string {
   const { done, alone, left } = lessonStore.getState().progress;
   const finished = done.map((id) => (alone.includes(id) ? `${id}!` : id));
-  return linkTo('progress', [...finished, ...Object.entries(left).map(([id, { stepId }]) => `${id}:${stepId}`)].join(','));
+  return linkTo(
+    'progress',
+    [...finished, ...Object.entries(left).map(([id, { stepId }]) => `${id}:${stepId}`)].join(','),
+  );
 }
 
 /** Never takes back what the device has. */
@@ -70,7 +87,10 @@ function addProgress(library: Library, parts: readonly string[]): void {
     const { left } = lessonStore.getState().progress;
     for (const [step, { id: stepId }] of steps.entries())
       if (parts.includes(`${id}:${stepId}`) && step > (left[id]?.place.step ?? 0))
-        setProgress({ last: id, left: { ...left, [id]: { stepId, place: { step, answers: {} }, attempt: {} } } });
+        setProgress({
+          last: id,
+          left: { ...left, [id]: { stepId, place: { step, answers: {} }, attempt: {} } },
+        });
   }
 }
 

@@ -12,7 +12,10 @@ import { openReview } from './lesson-store.ts';
 import { incidentsOf, type Library } from '../../store/lesson-library.ts';
 
 /** The text after `#replay=`, with the present run up to the recovery. */
-export async function packReplay(id: string, { milestones = [], wasShown = false }: Attempt): Promise<string> {
+export async function packReplay(
+  id: string,
+  { milestones = [], wasShown = false }: Attempt,
+): Promise<string> {
   const run = await session.run();
   const momentMs = milestones.at(-1)?.atMs ?? 0;
   const landmark = await session.query({ query: 'landmark', atMs: momentMs });

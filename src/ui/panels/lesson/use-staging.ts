@@ -19,7 +19,8 @@ export function useStaging({ steps }: Lesson, index: number | undefined): void {
     const step = index === undefined ? undefined : steps[index];
     const picture = pictureAt(steps, index ?? -1);
     if (step === undefined || picture === undefined) return undefined;
-    if (isWide() && step.solution.some((action) => action.do === 'run' || action.do === 'apply')) openDrawer('terminal');
+    if (isWide() && step.solution.some((action) => action.do === 'run' || action.do === 'apply'))
+      openDrawer('terminal');
     return direct(picture, step.staging.lit);
   }, [steps, index]);
 }
@@ -40,7 +41,10 @@ function direct(picture: StepPicture, subjects: readonly string[]): () => void {
   showPicture(picture === 'machines' || picture === 'sequence' ? 'machines' : 'apps');
   follow();
   if (picture === 'sequence') void findLastStory().then((story) => isOver || showSequenceOf(story));
-  const stops = [scene.store.subscribe(follow), storyStore.subscribe(({ lit }) => lit === undefined && follow())];
+  const stops = [
+    scene.store.subscribe(follow),
+    storyStore.subscribe(({ lit }) => lit === undefined && follow()),
+  ];
   return () => {
     isOver = true;
     for (const stop of stops) stop();
@@ -51,13 +55,16 @@ function direct(picture: StepPicture, subjects: readonly string[]): () => void {
 
 function firstPod(things: readonly Thing[]): string | undefined {
   const { podsByThing } = scene.store.getState();
-  const pod = things.map((thing) => podsByThing.get(thing)).find((each) => each !== undefined && each.mark !== 'terminating');
+  const pod = things
+    .map((thing) => podsByThing.get(thing))
+    .find((each) => each !== undefined && each.mark !== 'terminating');
   return pod && refOf('Pod', pod.namespace, pod.name);
 }
 
 /** A command that only reads has no story, so this looks further back. */
 async function findLastStory() {
   for (const { id: root } of actionsBetween(view.moments, 0, Infinity).toReversed())
-    if ((await session.query({ query: 'has-story', root })) === true) return session.query({ query: 'story', root });
+    if ((await session.query({ query: 'has-story', root })) === true)
+      return session.query({ query: 'story', root });
   return undefined;
 }

@@ -1,4 +1,5 @@
-// One card that compares the managed clouds, other platforms and the installers. The facts and their dates are in i18n/*/providers.json.
+// One card that compares the managed clouds, other platforms and the installers. The facts and
+// their dates are in i18n/*/providers.json.
 import { useTranslation } from 'react-i18next';
 import { newRun } from '#session/opening.ts';
 import { Button } from '../../design/Button.tsx';
@@ -12,7 +13,10 @@ const clouds = ['eks', 'aks', 'gke'] as const;
 const rows = ['masters', 'price', 'sla', 'network', 'storage', 'upgrades', 'support'] as const;
 const others = [
   ['platforms', ['OpenShift', 'IBM Cloud', 'VMware VKS']],
-  ['installers', ['kubeadm', 'kOps', 'Kubespray', 'RKE2', 'k3s', 'minikube', 'kind', 'Typhoon', 'Tectonic']],
+  [
+    'installers',
+    ['kubeadm', 'kOps', 'Kubespray', 'RKE2', 'k3s', 'minikube', 'kind', 'Typhoon', 'Tectonic'],
+  ],
 ] as const;
 
 export function ProvidersDialog() {
@@ -50,9 +54,20 @@ export function ProvidersDialog() {
     ),
   }));
   return (
-    <DialogFrame title={t('title')} closeLabel={t('close')} close={closeDialog} focusAfter="[data-more]" wide>
+    <DialogFrame
+      title={t('title')}
+      closeLabel={t('close')}
+      close={closeDialog}
+      focusAfter="[data-more]"
+      wide
+    >
       <p>{t('asOf')}</p>
-      <DialogTabs tabs={[{ title: t('clouds'), body: <div className={css.columns}>{cloudColumns}</div> }, ...tabs]} />
+      <DialogTabs
+        tabs={[
+          { title: t('clouds'), body: <div className={css.columns}>{cloudColumns}</div> },
+          ...tabs,
+        ]}
+      />
     </DialogFrame>
   );
 }

@@ -13,10 +13,14 @@ interface ChartProps {
 }
 
 export function Chart({ lines, fromMs, toMs, markMs, shownMs }: ChartProps) {
-  const shown = lines.map((line) => [[fromMs, valueAt(line, fromMs)] as const, ...line.points.filter(([ms]) => ms > fromMs)]);
+  const shown = lines.map((line) => [
+    [fromMs, valueAt(line, fromMs)] as const,
+    ...line.points.filter(([ms]) => ms > fromMs),
+  ]);
   const top = Math.max(1, ...shown.flat().map(([, value]) => value));
   const x = (ms: number) => (100 * (ms - fromMs)) / Math.max(1, toMs - fromMs);
-  const pathOf = (points: Series['points']) => points.map(([ms, value], at) => `${at === 0 ? 'M0 ' : `H${x(ms)}V`}${top - value}`).join('');
+  const pathOf = (points: Series['points']) =>
+    points.map(([ms, value], at) => `${at === 0 ? 'M0 ' : `H${x(ms)}V`}${top - value}`).join('');
   return (
     <div className={css.chart} aria-hidden="true">
       <small>{top}</small>

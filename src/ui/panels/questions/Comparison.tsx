@@ -1,4 +1,5 @@
-// Two runs on one time axis: their pictures, and every count that differs, in the order in which the differences appear.
+// Two runs on one time axis: their pictures, and every count that differs, in the order in which
+// the differences appear.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { diffSeries, valueAt, type Difference } from '#scene/series.ts';
@@ -32,7 +33,8 @@ export function Comparison({ experiment }: { readonly experiment: Experiment }) 
     const abort = new AbortController();
     const replay = (run: Run) => replayAside(run, experiment.toMs, abort.signal);
     Promise.all([replay(experiment.actual), replay(experiment.changed)]).then(
-      ([actual, changed]) => setResult({ actual, changed, differences: diffSeries(actual.series, changed.series) }),
+      ([actual, changed]) =>
+        setResult({ actual, changed, differences: diffSeries(actual.series, changed.series) }),
       (error: Error) => setResult(abort.signal.aborted ? undefined : error),
     );
     return () => abort.abort();
@@ -86,7 +88,13 @@ export function Comparison({ experiment }: { readonly experiment: Experiment }) 
               changed: valueAt(changed, toMs),
             })}
           </small>
-          <Chart lines={[actual, changed]} fromMs={fromMs} toMs={toMs} markMs={atMs} shownMs={shownMs} />
+          <Chart
+            lines={[actual, changed]}
+            fromMs={fromMs}
+            toMs={toMs}
+            markMs={atMs}
+            shownMs={shownMs}
+          />
         </section>
       ))}
     </>

@@ -11,7 +11,13 @@ const close = () => closeDialog();
 export function QuestionsDialog() {
   const { t } = useTranslation('panels');
   return (
-    <DialogFrame title={t('ask.title')} closeLabel={t('share.close')} close={close} focusAfter="[data-more]" wide>
+    <DialogFrame
+      title={t('ask.title')}
+      closeLabel={t('share.close')}
+      close={close}
+      focusAfter="[data-more]"
+      wide
+    >
       <DialogTabs
         tabs={[
           { title: t('ask.whatIf'), body: <WhatIf /> },

@@ -1,4 +1,5 @@
-// One of two compared runs: an embedded page that shows the moment chosen on their common time axis.
+// One of two compared runs: an embedded page that shows the moment chosen on their common time
+// axis.
 import { useEffect, useMemo, useRef } from 'react';
 import { useStarted } from '../use-embed-started.ts';
 import { pageUrl } from '../../store/address.ts';
@@ -16,11 +17,22 @@ export function RunPicture({ heading, packed, atMs }: RunPictureProps) {
   const isStarted = useStarted(frame);
   const src = useMemo(() => {
     const { theme, language } = settingsStore.getState();
-    const query = new URLSearchParams({ embed: 'v1', start: 'now', controls: 'none', heading, theme, lang: language });
+    const query = new URLSearchParams({
+      embed: 'v1',
+      start: 'now',
+      controls: 'none',
+      heading,
+      theme,
+      lang: language,
+    });
     return `${pageUrl}?${query}#run=${packed}`;
   }, [heading, packed]);
   useEffect(() => {
-    if (isStarted) frame.current?.contentWindow?.postMessage({ terrarium: 1, command: 'seek', atMs }, location.origin);
+    if (isStarted)
+      frame.current?.contentWindow?.postMessage(
+        { terrarium: 1, command: 'seek', atMs },
+        location.origin,
+      );
   }, [isStarted, atMs]);
   return <iframe ref={frame} src={src} title={heading} />;
 }

@@ -1,4 +1,5 @@
-// "What if it had not happened?": the same seed again with one action removed, delayed or rewritten, beside the actual run.
+// "What if it had not happened?": the same seed again with one action removed, delayed or
+// rewritten, beside the actual run.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RecordedInput, Run } from '#actions/run.ts';
@@ -15,26 +16,40 @@ const delayMs = 60_000;
 /** Seven minutes cover a dead node's eviction. */
 const horizonsMs = [120_000, 420_000, 900_000];
 
-/** The inputs that have a name: typed lines, writes of external clients, and actions marked on the timeline. */
+/**
+ * The inputs that have a name: typed lines, writes of external clients, and actions marked on the
+ * timeline.
+ */
 function namedInputs({ inputs }: Run): readonly (readonly [index: number, name: string])[] {
-  const marks = runStore.getState().moments.filter(({ sentence }) => sentence.key.startsWith('input.') && !('line' in sentence.params));
+  const marks = runStore
+    .getState()
+    .moments.filter(
+      ({ sentence }) => sentence.key.startsWith('input.') && !('line' in sentence.params),
+    );
   const nameOf = ({ atMs, command }: RecordedInput): string | undefined => {
     if (command.do === 'run') return command.line;
-    if (command.do === 'request') return command.request.method === 'GET' ? undefined : `${command.request.method} ${command.request.path}`;
+    if (command.do === 'request')
+      return command.request.method === 'GET'
+        ? undefined
+        : `${command.request.method} ${command.request.path}`;
     // Several actions can share one instant, so each mark is used once.
     const at = marks.findIndex((mark) => mark.atMs === atMs);
     return at < 0 ? undefined : marks.splice(at, 1).map(({ sentence }) => say(sentence))[0];
   };
   return inputs.flatMap((input, index) => {
     const name = nameOf(input);
-    return name === undefined ? [] : [[index, `${clock(input.atMs).slice(0, -4)} ${name}`] as const];
+    return name === undefined
+      ? []
+      : [[index, `${clock(input.atMs).slice(0, -4)} ${name}`] as const];
   });
 }
 
 export function WhatIf() {
   const { t } = useTranslation('panels');
   const [run, setRun] = useState<Run>();
-  const [form, setForm] = useState<{ index?: number; change: Change; line?: string }>({ change: 'remove' });
+  const [form, setForm] = useState<{ index?: number; change: Change; line?: string }>({
+    change: 'remove',
+  });
   const [horizonMs, setHorizonMs] = useState(120_000);
   const [experiment, setExperiment] = useState<Experiment>();
   useEffect(
@@ -50,16 +65,29 @@ export function WhatIf() {
   const input = run.inputs[index];
   if (input === undefined) return <p>{t('ask.nothingDone')}</p>;
   const { atMs, command } = input;
-  const changes: readonly Change[] = command.do === 'run' ? ['remove', 'delay', 'rewrite'] : ['remove', 'delay'];
+  const changes: readonly Change[] =
+    command.do === 'run' ? ['remove', 'delay', 'rewrite'] : ['remove', 'delay'];
 
   const compare = (): void => {
     const instead: Record<Change, readonly RecordedInput[]> = {
       remove: [],
       delay: [{ atMs: atMs + delayMs, command }],
-      rewrite: [{ atMs, command: command.do === 'run' ? { ...command, line: form.line ?? command.line } : command }],
+      rewrite: [
+        {
+          atMs,
+          command: command.do === 'run' ? { ...command, line: form.line ?? command.line } : command,
+        },
+      ],
     };
-    const inputs = run.inputs.toSpliced(index, 1, ...instead[form.change]).sort((a, b) => a.atMs - b.atMs);
-    setExperiment({ actual: run, changed: { ...run, inputs }, fromMs: atMs, toMs: atMs + horizonMs });
+    const inputs = run.inputs
+      .toSpliced(index, 1, ...instead[form.change])
+      .sort((a, b) => a.atMs - b.atMs);
+    setExperiment({
+      actual: run,
+      changed: { ...run, inputs },
+      fromMs: atMs,
+      toMs: atMs + horizonMs,
+    });
   };
   return (
     <>

@@ -1,4 +1,5 @@
-// "When did web have 0 ready pods?": every period in which a count met a condition, each a jump away.
+// "When did web have 0 ready pods?": every period in which a count met a condition, each a jump
+// away.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findPeriods, type Series } from '#scene/series.ts';
@@ -44,7 +45,8 @@ export function When({ close }: { readonly close: () => void }) {
     setSign(parsed.sign);
     setNumber(String(parsed.number));
   };
-  const answer = periods[0] === undefined ? t('ask.never') : t('ask.first', { time: clock(periods[0].fromMs) });
+  const answer =
+    periods[0] === undefined ? t('ask.never') : t('ask.first', { time: clock(periods[0].fromMs) });
   return (
     <>
       <form
@@ -68,7 +70,10 @@ export function When({ close }: { readonly close: () => void }) {
           <Choice
             label={t('ask.count')}
             value={series.id}
-            options={all.map((each) => [each.id, t(`ask.measure.${each.measure}`, { subject: each.subject })])}
+            options={all.map((each) => [
+              each.id,
+              t(`ask.measure.${each.measure}`, { subject: each.subject }),
+            ])}
             onChange={setId}
           />
           <Choice<number>
@@ -78,11 +83,22 @@ export function When({ close }: { readonly close: () => void }) {
             onChange={setSign}
           />
           <Field label={t('ask.number')}>
-            <input type="number" min={0} max={99_999} value={number} onChange={({ target }) => setNumber(target.value)} />
+            <input
+              type="number"
+              min={0}
+              max={99_999}
+              value={number}
+              onChange={({ target }) => setNumber(target.value)}
+            />
           </Field>
         </Fields>
       </div>
-      <Chart lines={[series]} fromMs={0} toMs={runStore.getState().endMs} markMs={periods[0]?.fromMs} />
+      <Chart
+        lines={[series]}
+        fromMs={0}
+        toMs={runStore.getState().endMs}
+        markMs={periods[0]?.fromMs}
+      />
       <p role="status">{typeof question === 'string' ? t(`ask.missing.${question}`) : answer}</p>
       <ol className={css.periods}>
         {typeof question !== 'string' &&

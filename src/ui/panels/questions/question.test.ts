@@ -2,7 +2,11 @@ import { expect, it } from 'vitest';
 import type { Measure } from '#scene/series.ts';
 import { parseQuestion } from './question.ts';
 
-const workloads = ['web', 'web-2', 'kube-system/calico-node'].flatMap((name) => [`readyPods ${name}`, `pods ${name}`, `restarts ${name}`]);
+const workloads = ['web', 'web-2', 'kube-system/calico-node'].flatMap((name) => [
+  `readyPods ${name}`,
+  `pods ${name}`,
+  `restarts ${name}`,
+]);
 const all = [...workloads, 'readyNodes ', 'etcdLeaders ', 'podsOnNode w2-k8s'].map((id) => {
   const [measure, subject] = id.split(' ') as [Measure, string];
   return { id, measure, subject };
@@ -18,7 +22,9 @@ it.each([
   ['web의 Ready 파드가 0개였던 첫 순간', 'readyPods web', 0, 0],
   ['Ready 노드가 4개보다 적었을 때', 'readyNodes ', -1, 4],
   ['etcd 리더가 없었던 때', 'etcdLeaders ', 0, 0],
-])('reads "%s"', (text, id, sign, number) => expect(parseQuestion(text, all)).toEqual({ id, sign, number }));
+])('reads "%s"', (text, id, sign, number) =>
+  expect(parseQuestion(text, all)).toEqual({ id, sign, number }),
+);
 
 it.each([
   ['why is it slow', 'measure'],

@@ -1,4 +1,5 @@
-// Reads a typed question by its keywords: "first moment when web had 0 ready pods", "ready nodes < 4", "web의 Ready 파드가 0개".
+// Reads a typed question by its keywords: "first moment when web had 0 ready pods", "ready nodes <
+// 4", "web의 Ready 파드가 0개".
 import type { Measure, Series } from '#scene/series.ts';
 
 /** When did the series `id` compare to `number` as `sign` says: -1 less, 0 equal, 1 more? */
@@ -26,7 +27,19 @@ const comparisonWords: readonly (readonly [RegExp, sign: number, offset: number]
   [/<|\b(less|fewer|below|under)\b|미만|보다 ?[적작]/, -1, 0],
   [/>|\b(more|greater|above|over)\b|초과|넘|보다 ?[많크컸]/, 1, 0],
 ];
-const numberWords = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
+const numberWords = [
+  'zero',
+  'one',
+  'two',
+  'three',
+  'four',
+  'five',
+  'six',
+  'seven',
+  'eight',
+  'nine',
+  'ten',
+];
 /** Ignoring one of these would answer another question than the one asked. */
 const unsupported =
   /!=|n't|\b(not|unready|pending|running|terminating|fail|crash|dead|died|down|off|lost|and\b)|않|아닌|아니|안 ?된|꺼|죽|실패|대기/;
@@ -39,19 +52,30 @@ function findNumber(text: string): number | undefined {
   return /\b(no|none)\b|없/.test(text) ? 0 : undefined;
 }
 
-/** Returns the question, or the part of it that is missing or not understood. A workload's namespace may be left out. */
-export function parseQuestion(typed: string, all: readonly Omit<Series, 'points'>[]): Question | 'measure' | 'subject' | 'number' {
+/**
+ * Returns the question, or the part of it that is missing or not understood. A workload's namespace
+ * may be left out.
+ */
+export function parseQuestion(
+  typed: string,
+  all: readonly Omit<Series, 'points'>[],
+): Question | 'measure' | 'subject' | 'number' {
   const words = typed.toLowerCase().split(/([a-z0-9]+(?:[./-]+[a-z0-9]+)*)/);
-  const isNamed = (subject: string, word: string) => subject === word || subject.endsWith(`/${word}`);
-  const name = words.find((word) => word !== '' && all.some(({ subject }) => isNamed(subject, word))) ?? '';
+  const isNamed = (subject: string, word: string) =>
+    subject === word || subject.endsWith(`/${word}`);
+  const name =
+    words.find((word) => word !== '' && all.some(({ subject }) => isNamed(subject, word))) ?? '';
   // A name such as `calico-node` must not be read as a keyword.
   const text = words.filter((word) => word !== name).join('');
   const measures = measureWords.find(([pattern]) => pattern.test(text))?.slice(1) ?? [];
   if (measures.length === 0 || unsupported.test(text)) return 'measure';
-  const series = all.find(({ measure, subject }) => measures.includes(measure) && isNamed(subject, name));
+  const series = all.find(
+    ({ measure, subject }) => measures.includes(measure) && isNamed(subject, name),
+  );
   if (series === undefined) return name === '' ? 'subject' : 'measure';
   const number = findNumber(text);
-  if (number === undefined) return series.measure === 'restarts' ? { id: series.id, sign: 1, number: 0 } : 'number';
+  if (number === undefined)
+    return series.measure === 'restarts' ? { id: series.id, sign: 1, number: 0 } : 'number';
   const [, sign = 0, offset = 0] = comparisonWords.find(([pattern]) => pattern.test(text)) ?? [];
   return { id: series.id, sign, number: number + offset };
 }

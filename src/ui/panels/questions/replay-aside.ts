@@ -8,7 +8,9 @@ import { workerPort } from '../../store/session-client.ts';
 
 export interface Outcome {
   readonly series: readonly Series[];
-  /** How many inputs were impossible in this run, such as powering on a machine that was never off. */
+  /**
+   * How many inputs were impossible in this run, such as powering on a machine that was never off.
+   */
   readonly skipped: number;
   /** The text after `#run=` for the end of the replay. */
   readonly packed: string;
@@ -24,13 +26,20 @@ export function replayAside(run: Run, untilMs: number, signal: AbortSignal): Pro
     port.listen((message) => {
       switch (message.kind) {
         case 'ready':
-          return port.post({ kind: 'control', control: { control: 'start', run, untilMs, playing: false, speed: 1 } });
+          return port.post({
+            kind: 'control',
+            control: { control: 'start', run, untilMs, playing: false, speed: 1 },
+          });
         case 'restart':
           skipped = message.leftOut?.length ?? 0;
           return port.post({ kind: 'query', id: 1, query: { query: 'series' } });
         case 'answer':
           if (series !== undefined)
-            return resolve({ series, skipped, packed: encodeLink({ run, momentMs: untilMs, landmark: message.answer as Landmark }) });
+            return resolve({
+              series,
+              skipped,
+              packed: encodeLink({ run, momentMs: untilMs, landmark: message.answer as Landmark }),
+            });
           series = message.answer as readonly Series[];
           return port.post({ kind: 'query', id: 2, query: { query: 'landmark', atMs: untilMs } });
         case 'tools':

@@ -20,10 +20,15 @@ function textsIn(command: Command): readonly { readonly name?: string; readonly 
 export function Carried({ run }: { readonly run: Run }) {
   const { t } = useTranslation('desk');
   const onDisk = Object.keys(useAnswer({ query: 'files' }) ?? {}).map(nameOf);
-  const stored = (useAnswer({ query: 'objects', kinds: ['Secret'] }) ?? []).filter(isMadeByHand).map(({ metadata }) => metadata.name);
-  // A link holds every input, so also the files that were deleted, and the Secrets that were never applied.
+  const stored = (useAnswer({ query: 'objects', kinds: ['Secret'] }) ?? [])
+    .filter(isMadeByHand)
+    .map(({ metadata }) => metadata.name);
+  // A link holds every input, so also the files that were deleted, and the Secrets that were never
+  // applied.
   const texts = run.inputs.flatMap(({ command }) => textsIn(command));
-  const written = texts.flatMap(({ text }) => (text.includes('Secret') ? objectsIn(text) : [])).filter(({ kind }) => kind === 'Secret');
+  const written = texts
+    .flatMap(({ text }) => (text.includes('Secret') ? objectsIn(text) : []))
+    .filter(({ kind }) => kind === 'Secret');
   const lists = {
     files: [...new Set([...texts.flatMap(({ name }) => name ?? []), ...onDisk])],
     secrets: [...new Set([...stored, ...written.map(({ name }) => name)])],

@@ -46,7 +46,11 @@ export function Copyable({
       />
       <div className={css.row}>
         <Button onClick={() => void copy()}>
-          {state === 'copied' ? <Check size={14} aria-hidden="true" /> : <Copy size={14} aria-hidden="true" />}
+          {state === 'copied' ? (
+            <Check size={14} aria-hidden="true" />
+          ) : (
+            <Copy size={14} aria-hidden="true" />
+          )}
           {t('share.copy')}
         </Button>
         <span role="status">{state === '' ? '' : t(`share.${state}`)}</span>

@@ -35,7 +35,12 @@ export function PictureTab(props: PictureProps) {
           ]}
           onChange={setTheme}
         />
-        <Choice<number> label={t('share.width')} value={width} options={[700, 1200].map((px) => [px, `${px} px`])} onChange={setWidth} />
+        <Choice<number>
+          label={t('share.width')}
+          value={width}
+          options={[700, 1200].map((px) => [px, `${px} px`])}
+          onChange={setWidth}
+        />
       </Fields>
       <Recorder key={`${theme} ${width}`} {...props} theme={theme} width={width} />
     </>
@@ -45,7 +50,12 @@ export function PictureTab(props: PictureProps) {
 const formats: readonly Format[] = ['png', 'svg', 'animated', 'gif'];
 const moves = (format: Format): boolean => format === 'animated' || format === 'gif';
 
-function Recorder({ packed, step, theme, width }: PictureProps & { readonly theme: Theme; readonly width: number }) {
+function Recorder({
+  packed,
+  step,
+  theme,
+  width,
+}: PictureProps & { readonly theme: Theme; readonly width: number }) {
   const { t } = useTranslation('panels');
   const frame = useRef<HTMLIFrameElement>(null);
   const story = useRef<Film>(undefined);
@@ -64,7 +74,10 @@ function Recorder({ packed, step, theme, width }: PictureProps & { readonly them
       report(t('share.encoding'));
       const file = await encodePicture(film, format, packed);
       download(file);
-      setStatus({ isBusy: false, text: t('share.saved', { name: file.name, size: Math.ceil(file.size / 1000) }) });
+      setStatus({
+        isBusy: false,
+        text: t('share.saved', { name: file.name, size: Math.ceil(file.size / 1000) }),
+      });
     } catch (error) {
       setStatus({ isBusy: false, text: t('share.failed', { why: (error as Error).message }) });
     }

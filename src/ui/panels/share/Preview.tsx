@@ -7,7 +7,10 @@ interface PreviewProps {
   readonly src: string;
   readonly width: number;
   readonly height: number;
-  /** Set by a recorder. The preview then ignores the pointer, so that no hover ends up in the picture. */
+  /**
+   * Set by a recorder. The preview then ignores the pointer, so that no hover ends up in the
+   * picture.
+   */
   readonly frame?: Ref<HTMLIFrameElement>;
 }
 
@@ -18,12 +21,18 @@ export function Preview({ src, width, height, frame }: PreviewProps) {
   const box = useRef<HTMLDivElement>(null);
   const [scale, setScale] = useState(1);
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(([entry]) => setScale((entry?.contentRect.width ?? width) / width));
+    const observer = new ResizeObserver(([entry]) =>
+      setScale((entry?.contentRect.width ?? width) / width),
+    );
     if (box.current !== null) observer.observe(box.current);
     return () => observer.disconnect();
   }, [width]);
   return (
-    <div ref={box} className={css.preview} style={{ aspectRatio: width / height, maxWidth: (maxHeight * width) / height }}>
+    <div
+      ref={box}
+      className={css.preview}
+      style={{ aspectRatio: width / height, maxWidth: (maxHeight * width) / height }}
+    >
       <iframe
         ref={frame}
         src={src}

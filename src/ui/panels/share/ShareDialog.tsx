@@ -39,21 +39,33 @@ interface Shared {
 }
 
 async function packMoment(): Promise<Shared> {
-  // The session answers in order, so the frame of an earlier pause has arrived by then. The picture may still lag behind it.
+  // The session answers in order, so the frame of an earlier pause has arrived by then. The picture
+  // may still lag behind it.
   const run = await session.run();
   catchUp();
   const told = storyStore.getState().told?.story;
   const momentMs = runStore.getState().nowMs;
-  const story = told === undefined ? undefined : { root: told.root, step: Math.max(1, told.steps.length) };
+  const story =
+    told === undefined ? undefined : { root: told.root, step: Math.max(1, told.steps.length) };
   const { camera } = viewStore.getState();
   const landmark = await session.query({ query: 'landmark', atMs: momentMs, told: story });
   const packed = encodeLink({
     run,
     momentMs,
     language: settingsStore.getState().language,
-    ...definedFields({ camera, landmark, view: appsStore.getState().picture === 'apps' ? ('apps' as const) : undefined }),
+    ...definedFields({
+      camera,
+      landmark,
+      view: appsStore.getState().picture === 'apps' ? ('apps' as const) : undefined,
+    }),
   });
-  return { run, packed, momentMs, step: story?.step, problem: decodeLink(packed).problems.map(problemText)[0] };
+  return {
+    run,
+    packed,
+    momentMs,
+    step: story?.step,
+    problem: decodeLink(packed).problems.map(problemText)[0],
+  };
 }
 
 export function ShareDialog({ close }: { readonly close: () => void }) {
@@ -61,7 +73,13 @@ export function ShareDialog({ close }: { readonly close: () => void }) {
   const [shared, setShared] = useState<Shared>();
   useEffect(() => void packMoment().then(setShared), []);
   return (
-    <DialogFrame title={t('share.title')} closeLabel={t('share.close')} close={close} focusAfter="[data-share]" wide>
+    <DialogFrame
+      title={t('share.title')}
+      closeLabel={t('share.close')}
+      close={close}
+      focusAfter="[data-share]"
+      wide
+    >
       {shared === undefined || shared.problem !== undefined ? (
         <p role="status">{shared?.problem ?? t('share.making')}</p>
       ) : (
@@ -111,7 +129,12 @@ function Ways({ packed, momentMs, step }: Shared) {
     <>
       {preview}
       <Copyable id="embed" name="iframe" about={t('share.embedAbout')} text={iframe} />
-      <Copyable id="element" name={t('share.element')} about={t('share.elementAbout')} text={element} />
+      <Copyable
+        id="element"
+        name={t('share.element')}
+        about={t('share.elementAbout')}
+        text={element}
+      />
     </>
   );
   return (

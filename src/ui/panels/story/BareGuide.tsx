@@ -7,18 +7,29 @@ import css from './story.module.css';
 export function BareGuide() {
   const { t } = useTranslation('page');
   const machines = useScene((scene) => scene.machines);
-  const master = [...machines.values()].find((machine) => machine.role === 'master' && machine.slot === 0)?.name ?? '';
-  const balancer = [...machines.values()].find((machine) => machine.role === 'load-balancer')?.address;
-  const endpoint = balancer === undefined ? '' : `--control-plane-endpoint=${balancer}:6443 --upload-certs `;
+  const master =
+    [...machines.values()].find((machine) => machine.role === 'master' && machine.slot === 0)
+      ?.name ?? '';
+  const balancer = [...machines.values()].find(
+    (machine) => machine.role === 'load-balancer',
+  )?.address;
+  const endpoint =
+    balancer === undefined ? '' : `--control-plane-endpoint=${balancer}:6443 --upload-certs `;
   return (
     <ol className={css.guide}>
       <li>
         {t('bare.init')}
-        <LineToRun machine={master} line={`kubeadm init ${endpoint}--pod-network-cidr=10.244.0.0/16`} />
+        <LineToRun
+          machine={master}
+          line={`kubeadm init ${endpoint}--pod-network-cidr=10.244.0.0/16`}
+        />
       </li>
       <li>
         {t('bare.network')}
-        <LineToRun machine={master} line="kubectl --kubeconfig=/etc/kubernetes/admin.conf apply -f /root/calico.yaml" />
+        <LineToRun
+          machine={master}
+          line="kubectl --kubeconfig=/etc/kubernetes/admin.conf apply -f /root/calico.yaml"
+        />
       </li>
       <li>
         {t('bare.join')}

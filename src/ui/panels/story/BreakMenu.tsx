@@ -1,4 +1,5 @@
-// Ready disasters: one click prepares a cluster with traffic, breaks one thing, and tells what follows.
+// Ready disasters: one click prepares a cluster with traffic, breaks one thing, and tells what
+// follows.
 import { useTranslation } from 'react-i18next';
 import { disasters } from '#scene/story/disasters.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
@@ -10,7 +11,12 @@ import css from './story.module.css';
 export function BreakMenu() {
   const { t } = useTranslation('page');
   return (
-    <DialogFrame title={t('break.title')} closeLabel={t('break.close')} close={closeDialog} focusAfter="[data-break]">
+    <DialogFrame
+      title={t('break.title')}
+      closeLabel={t('break.close')}
+      close={closeDialog}
+      focusAfter="[data-break]"
+    >
       <BreakList />
     </DialogFrame>
   );
@@ -32,7 +38,11 @@ export function BreakList() {
       <ul>
         {disasters.map((disaster) => (
           <li key={disaster.id}>
-            <button type="button" onClick={() => void startDisaster(disaster)} data-disaster={disaster.id}>
+            <button
+              type="button"
+              onClick={() => void startDisaster(disaster)}
+              data-disaster={disaster.id}
+            >
               {say(disaster.title)}
             </button>
           </li>

@@ -1,4 +1,5 @@
-// The free play card: problems, workloads, suggestions, and past actions whose stories can be replayed.
+// The free play card: problems, workloads, suggestions, and past actions whose stories can be
+// replayed.
 import { Search } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { openingMs } from '#session/opening.ts';
@@ -26,12 +27,16 @@ export function PlayCard() {
   const isBare = useRun((run) => run.run?.preset === 'bare');
   const isAway = useKept((kept) => kept.purpose !== 'own' && kept.wayBack !== undefined);
   const wayBack = useKept(wayBackText);
-  const hasWorkloads = useApps(({ spaces }) => spaces.some(({ isSystem, nodes }) => !isSystem && nodes.length > 0));
+  const hasWorkloads = useApps(({ spaces }) =>
+    spaces.some(({ isSystem, nodes }) => !isSystem && nodes.length > 0),
+  );
   const service = useApps(({ spaces }) => firstService(spaces));
   const title = isAway ? 'play.practice' : 'play.title';
   // What came before the opening was prepared for the reader, such as the shop of the first visit.
   const openedMs = useRun(({ run }) => (run === undefined ? 0 : openingMs(run.preset, run.nodes)));
-  const done = moments.filter(({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= openedMs).slice(-maxDone);
+  const done = moments
+    .filter(({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= openedMs)
+    .slice(-maxDone);
   return (
     <div className={css.card} data-play>
       <h2 className={css.title}>{t(isBare ? 'bare.title' : title)}</h2>
@@ -47,7 +52,12 @@ export function PlayCard() {
       <Workloads />
       <div className={hasWorkloads ? css.pair : css.choices}>
         {service !== undefined && (
-          <Button kind="primary" className={css.choice} onClick={() => void followRequest(service)} data-follow-request>
+          <Button
+            kind="primary"
+            className={css.choice}
+            onClick={() => void followRequest(service)}
+            data-follow-request
+          >
             {t('card.follow', { ns: 'apps' })}
           </Button>
         )}

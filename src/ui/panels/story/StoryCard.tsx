@@ -1,4 +1,5 @@
-// The card of the current story: its command, its beats with the terms that they introduce, and the repair of its fault.
+// The card of the current story: its command, its beats with the terms that they introduce, and the
+// repair of its fault.
 import { memo, useState } from 'react';
 import { Check } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
@@ -23,7 +24,13 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
   const { remedy, rows = [], closeUps = [], partOf } = story;
   const now = story.beats.indexOf(story.steps.at(-1)?.beat ?? '');
   return (
-    <div className={css.card} data-story={story.root} data-step={story.steps.length} data-end={isAtEnd} tabIndex={0}>
+    <div
+      className={css.card}
+      data-story={story.root}
+      data-step={story.steps.length}
+      data-end={isAtEnd}
+      tabIndex={0}
+    >
       {story.line !== '' && <code className={css.line}>{story.line}</code>}
       <h2 className={css.title}>{say(story.title)}</h2>
       <ol className={css.beats}>
@@ -37,8 +44,21 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
               aria-current={state === 'now' ? 'step' : undefined}
               ref={state === 'now' ? reveal : undefined}
             >
-              <i aria-hidden="true">{{ done: <Check size={14} strokeWidth={3} />, failed: '!', now: at + 1, later: at + 1 }[state]}</i>
-              <Beat beat={beat} state={state} kind={beat === 'ask' ? String(story.steps[0]?.sentence.params['kind']) : ''} />
+              <i aria-hidden="true">
+                {
+                  {
+                    done: <Check size={14} strokeWidth={3} />,
+                    failed: '!',
+                    now: at + 1,
+                    later: at + 1,
+                  }[state]
+                }
+              </i>
+              <Beat
+                beat={beat}
+                state={state}
+                kind={beat === 'ask' ? String(story.steps[0]?.sentence.params['kind']) : ''}
+              />
             </li>
           );
         })}
@@ -54,7 +74,12 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
         {closeUps.length > 0 && (
           <MenuButton
             label={t('story.closely')}
-            items={() => closeUps.map(({ root, object }) => ({ label: parseRef(object).name, run: () => tell(root) }))}
+            items={() =>
+              closeUps.map(({ root, object }) => ({
+                label: parseRef(object).name,
+                run: () => tell(root),
+              }))
+            }
           >
             {t('story.closely')}
           </MenuButton>
@@ -72,7 +97,13 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
 function AddOnOffers() {
   const { t } = useTranslation('apps');
   return [...new Set(useShownProblems().flatMap(({ install }) => install ?? []))].map((name) => (
-    <Button key={name} kind="primary" className={css.wide} onClick={() => void installAddOn(name)} data-install={name}>
+    <Button
+      key={name}
+      kind="primary"
+      className={css.wide}
+      onClick={() => void installAddOn(name)}
+      data-install={name}
+    >
       {t(`problem.install.${name}`)}
     </Button>
   ));
@@ -94,11 +125,17 @@ function OtherEvents({ hops }: { readonly hops: ShownStory['story']['rest'] }) {
 interface BeatProps {
   readonly beat: string;
   readonly state: string;
-  /** The kind of object that the beat introduces. A text `about.<beat>_<kind>` replaces the general one. */
+  /**
+   * The kind of object that the beat introduces. A text `about.<beat>_<kind>` replaces the general
+   * one.
+   */
   readonly kind: string;
 }
 
-/** The current beat explains its terms to newcomers, e.g. pod or etcd. An earlier one does so on a press. */
+/**
+ * The current beat explains its terms to newcomers, e.g. pod or etcd. An earlier one does so on a
+ * press.
+ */
 const Beat = memo(function Beat({ beat, state, kind }: BeatProps) {
   const say = useSay();
   const title = say({ key: `beat.${beat}`, params: {} });
@@ -123,5 +160,10 @@ function reveal(beat: HTMLElement | null): void {
   const card = beat?.closest('[data-story]');
   if (!beat || !card) return;
   // In the next frame, so that it does not force a layout in the middle of rendering.
-  requestAnimationFrame(() => card.scrollBy(0, Math.max(0, beat.getBoundingClientRect().bottom - card.getBoundingClientRect().bottom)));
+  requestAnimationFrame(() =>
+    card.scrollBy(
+      0,
+      Math.max(0, beat.getBoundingClientRect().bottom - card.getBoundingClientRect().bottom),
+    ),
+  );
 }

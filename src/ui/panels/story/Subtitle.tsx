@@ -1,4 +1,5 @@
-// The subtitle at the foot of the picture: one sentence of the story, and the reader's way on and back.
+// The subtitle at the foot of the picture: one sentence of the story, and the reader's way on and
+// back.
 import { lazy, Suspense, useEffect, useState } from 'react';
 import { ChevronLeft, ChevronRight, X } from 'lucide-react';
 import { LazyMotion, MotionConfig } from 'motion/react';
@@ -17,9 +18,15 @@ import { useUnappliedEdit } from '../../store/unapplied-edit.ts';
 import { loadMotion } from '../../store/motion.ts';
 import css from './story.module.css';
 
-const Forecast = lazy(() => import('../drills/Forecast.tsx').then((module) => ({ default: module.Forecast })));
+const Forecast = lazy(() =>
+  import('../drills/Forecast.tsx').then((module) => ({ default: module.Forecast })),
+);
 
-const rise = { initial: { opacity: 0, y: 16 }, animate: { opacity: 1, y: 0 }, transition: { duration: 0.22 } };
+const rise = {
+  initial: { opacity: 0, y: 16 },
+  animate: { opacity: 1, y: 0 },
+  transition: { duration: 0.22 },
+};
 
 export function Subtitle() {
   const { t } = useTranslation('page');
@@ -50,8 +57,12 @@ export function Subtitle() {
             )}
           </m.section>
         )}
-        {told === undefined && !isComing && offered !== undefined && <Offered key="offered" root={offered.root} line={offered.line} />}
-        <Suspense fallback={null}>{told === undefined && !isComing && edit !== undefined && <Forecast edit={edit} />}</Suspense>
+        {told === undefined && !isComing && offered !== undefined && (
+          <Offered key="offered" root={offered.root} line={offered.line} />
+        )}
+        <Suspense fallback={null}>
+          {told === undefined && !isComing && edit !== undefined && <Forecast edit={edit} />}
+        </Suspense>
       </MotionConfig>
     </LazyMotion>
   );
@@ -87,8 +98,13 @@ function Step({ told }: { readonly told: ShownStory }) {
     return () => clearTimeout(timer);
   }, [playsOn, isSearching, isAtEnd, text, story.steps.length]);
 
-  const position = [t('story.part', { part: story.beats.indexOf(step?.beat ?? '') + 1, parts: story.beats.length })];
-  if (sinceMs >= 1000) position.push(t(sinceMs >= longWaitMs ? 'story.skipped' : 'story.after', { span: span(sinceMs) }));
+  const position = [
+    t('story.part', { part: story.beats.indexOf(step?.beat ?? '') + 1, parts: story.beats.length }),
+  ];
+  if (sinceMs >= 1000)
+    position.push(
+      t(sinceMs >= longWaitMs ? 'story.skipped' : 'story.after', { span: span(sinceMs) }),
+    );
   return (
     <>
       <div className={css.say} role="status" data-story-end={isAtEnd ? '' : undefined}>
@@ -101,7 +117,9 @@ function Step({ told }: { readonly told: ShownStory }) {
         >
           <Marked text={text} />
         </m.p>
-        {!isAtEnd && step !== undefined && <small>{isSearching ? t('story.fast') : position.join(' · ')}</small>}
+        {!isAtEnd && step !== undefined && (
+          <small>{isSearching ? t('story.fast') : position.join(' · ')}</small>
+        )}
         {isAtEnd && sinceMs >= longWaitMs && <small>{position.at(-1)}</small>}
       </div>
       <div className={css.keys}>
@@ -118,16 +136,33 @@ function Step({ told }: { readonly told: ShownStory }) {
         {isAtEnd && offer !== undefined && <TryNext offer={offer} />}
         {!isAtEnd && (
           <>
-            <button type="button" className={css.key} aria-pressed={playsOn} onClick={() => setPlaysOn(!playsOn)}>
+            <button
+              type="button"
+              className={css.key}
+              aria-pressed={playsOn}
+              onClick={() => setPlaysOn(!playsOn)}
+            >
               {t(playsOn ? 'story.stop' : 'story.play')}
             </button>
             {/* Not `disabled`: that would take the keyboard's focus away at every step. */}
-            <button type="button" className={css.next} aria-disabled={isSearching} onClick={nextStep} data-next>
+            <button
+              type="button"
+              className={css.next}
+              aria-disabled={isSearching}
+              onClick={nextStep}
+              data-next
+            >
               {t('story.next')} <ChevronRight size={16} />
             </button>
           </>
         )}
-        <button type="button" className={css.key} aria-label={t('story.leave')} title={`${t('story.leave')} (Esc)`} onClick={leaveStory}>
+        <button
+          type="button"
+          className={css.key}
+          aria-label={t('story.leave')}
+          title={`${t('story.leave')} (Esc)`}
+          onClick={leaveStory}
+        >
           {isAtEnd ? t('story.leave') : <X size={16} />}
         </button>
       </div>
@@ -137,7 +172,10 @@ function Step({ told }: { readonly told: ShownStory }) {
 
 const calmMs = 700;
 
-/** It appears where Next was, and changes the cluster. So it works only after the reader has stopped pressing for a moment. */
+/**
+ * It appears where Next was, and changes the cluster. So it works only after the reader has stopped
+ * pressing for a moment.
+ */
 function TryNext({ offer }: { readonly offer: Offer }) {
   const say = useSay();
   const [earlyPresses, setEarlyPresses] = useState(0);
@@ -169,7 +207,12 @@ function Offered({ root, line }: { readonly root: number; readonly line: string 
         {line !== '' && <small>{line}</small>}
       </div>
       <div className={css.keys}>
-        <button type="button" className={css.next} onClick={() => void retell(root)} data-watch-story>
+        <button
+          type="button"
+          className={css.next}
+          onClick={() => void retell(root)}
+          data-watch-story
+        >
           {t('story.watch')}
         </button>
         <button type="button" className={css.key} aria-label={t('story.dismiss')} onClick={dismiss}>

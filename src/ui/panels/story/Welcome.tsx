@@ -15,14 +15,24 @@ export function Welcome() {
       <h1 className={css.headline}>{t('welcome.title')}</h1>
       <p className={css.text}>{t('welcome.text')}</p>
       <div className={css.choices}>
-        <Button kind="primary" className={css.choice} onClick={() => void showWhatApplyDoes()} data-choice="apply">
+        <Button
+          kind="primary"
+          className={css.choice}
+          onClick={() => void showWhatApplyDoes()}
+          data-choice="apply"
+        >
           {t('welcome.apply')} <small>{t('welcome.minute')}</small>
         </Button>
         <Button className={css.choice} onClick={() => setCard('lessons')} data-choice="lessons">
           {t('welcome.lessons')}
         </Button>
         <div className={css.quietRow}>
-          <button type="button" className={css.quiet} onClick={() => setCard('play')} data-choice="play">
+          <button
+            type="button"
+            className={css.quiet}
+            onClick={() => setCard('play')}
+            data-choice="play"
+          >
             {t('welcome.play')}
           </button>
           {hasShop && (

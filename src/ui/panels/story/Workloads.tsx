@@ -13,16 +13,24 @@ import css from './story.module.css';
 const maxWorkloads = 14;
 const maxProblems = 30;
 
-const keyOf = ({ rule, object, places }: Problem, index: number) => `${rule} ${object} ${places[0]?.field.join('.')} ${index}`;
+const keyOf = ({ rule, object, places }: Problem, index: number) =>
+  `${rule} ${object} ${places[0]?.field.join('.')} ${index}`;
 
 export function Problems() {
   const { t } = useTranslation('apps');
   const all = useShownProblems();
-  const [problems, notes] = [all.filter(({ level }) => level !== 'note'), all.filter(({ level }) => level === 'note')];
+  const [problems, notes] = [
+    all.filter(({ level }) => level !== 'note'),
+    all.filter(({ level }) => level === 'note'),
+  ];
   const list = (shown: readonly Problem[], opensFirst: boolean) => (
     <div className={css.problems}>
       {shown.slice(0, maxProblems).map((problem, index) => (
-        <ProblemNote key={keyOf(problem, index)} problem={problem} isOpen={opensFirst && index === 0} />
+        <ProblemNote
+          key={keyOf(problem, index)}
+          problem={problem}
+          isOpen={opensFirst && index === 0}
+        />
       ))}
       {shown.length > maxProblems && t('problem.more', { count: shown.length - maxProblems })}
     </div>
@@ -53,7 +61,9 @@ export function Workloads() {
     <div className={css.workloads}>
       {cards.slice(0, maxWorkloads).map(({ namespace, card }, index) => (
         <Fragment key={card.ref}>
-          {namespace !== cards[index - 1]?.namespace && <h3 className={css.heading}>{namespace}</h3>}
+          {namespace !== cards[index - 1]?.namespace && (
+            <h3 className={css.heading}>{namespace}</h3>
+          )}
           <button
             type="button"
             aria-pressed={card.id === selected}
@@ -68,7 +78,9 @@ export function Workloads() {
           </button>
         </Fragment>
       ))}
-      {cards.length > maxWorkloads && <small>{t('card.more', { count: cards.length - maxWorkloads })}</small>}
+      {cards.length > maxWorkloads && (
+        <small>{t('card.more', { count: cards.length - maxWorkloads })}</small>
+      )}
     </div>
   );
 }

@@ -11,8 +11,12 @@ export async function showWhatApplyDoes(): Promise<void> {
   revealCard();
   flyPods(() => showPicture('machines'));
   // A second apply would change nothing, so the first one is told again.
-  const earlier = runStore.getState().moments.find(({ sentence }) => sentence.params['line'] === 'kubectl apply -f nginx.yaml');
-  const exists = [...scene.store.getState().objects.values()].some(({ kind, name }) => kind === 'Deployment' && name === 'nginx');
+  const earlier = runStore
+    .getState()
+    .moments.find(({ sentence }) => sentence.params['line'] === 'kubectl apply -f nginx.yaml');
+  const exists = [...scene.store.getState().objects.values()].some(
+    ({ kind, name }) => kind === 'Deployment' && name === 'nginx',
+  );
   await (earlier !== undefined && exists ? retell(earlier.id) : applyExample('nginx'));
   setCard('play');
 }

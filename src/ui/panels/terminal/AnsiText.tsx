@@ -1,5 +1,5 @@
-// Text of a program in the colours that it asks for. Always text, never HTML; the colours are the theme's, so that they can be read in
-// both.
+// Text of a program in the colours that it asks for. Always text, never HTML; the colours are the
+// theme's, so that they can be read in both.
 import Anser, { type AnserJsonEntry } from 'anser';
 import type { CSSProperties } from 'react';
 
@@ -17,12 +17,18 @@ export function AnsiText({ text }: { readonly text: string }) {
   });
 }
 
-/** `ansi-red` is a variable of the theme; any other colour is mixed with the theme's text, which keeps it readable. */
+/**
+ * `ansi-red` is a variable of the theme; any other colour is mixed with the theme's text, which
+ * keeps it readable.
+ */
 function colorOf(name: string | null, trueColor: string | null): string | undefined {
   if (name === null || name === '') return undefined;
-  if (name === 'ansi-truecolor') return `color-mix(in oklab, rgb(${trueColor ?? '128,128,128'}) 55%, var(--text))`;
+  if (name === 'ansi-truecolor')
+    return `color-mix(in oklab, rgb(${trueColor ?? '128,128,128'}) 55%, var(--text))`;
   const palette = /^ansi-palette-(\d+)$/.exec(name);
-  return palette === null ? `var(--${name})` : `color-mix(in oklab, rgb(${paletteColor(Number(palette[1]))}) 55%, var(--text))`;
+  return palette === null
+    ? `var(--${name})`
+    : `color-mix(in oklab, rgb(${paletteColor(Number(palette[1]))}) 55%, var(--text))`;
 }
 
 /** Colours 16 to 255 of a terminal: a cube of 6 steps each, then greys. */
@@ -43,7 +49,10 @@ function styleOf(part: AnserJsonEntry): CSSProperties | undefined {
   const back = colorOf(part.bg, part.bg_truecolor);
   const paint = isReverse ? (front ?? 'var(--text)') : back;
   if (has.size === 0 && front === undefined && paint === undefined) return undefined;
-  const lines = [has.has('underline') ? 'underline' : '', has.has('strikethrough') ? 'line-through' : ''].filter((each) => each !== '');
+  const lines = [
+    has.has('underline') ? 'underline' : '',
+    has.has('strikethrough') ? 'line-through' : '',
+  ].filter((each) => each !== '');
   return {
     color: isReverse ? back : front,
     // Backgrounds are faint, so that any text can be read on them.

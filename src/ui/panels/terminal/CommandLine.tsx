@@ -3,9 +3,24 @@ import { useLayoutEffect, useRef, useState, type SyntheticEvent, type KeyboardEv
 import { useTranslation } from 'react-i18next';
 import { interrupt, stop, typeIn } from '../../store/actions.ts';
 import { session } from '../../store/session-client.ts';
-import { clearTerminal, placeOf, terminalStore, type TerminalId } from '../../store/terminal-store.ts';
+import {
+  clearTerminal,
+  placeOf,
+  terminalStore,
+  type TerminalId,
+} from '../../store/terminal-store.ts';
 import { KeyRow, type Key } from './KeyRow.tsx';
-import { choose, complete, type Completion, emptyLine, findLine, type Line, lineOf, pressKey, splitPaste } from './line-editor.ts';
+import {
+  choose,
+  complete,
+  type Completion,
+  emptyLine,
+  findLine,
+  type Line,
+  lineOf,
+  pressKey,
+  splitPaste,
+} from './line-editor.ts';
 import { Suggestions, useIsCoarse } from './Suggestions.tsx';
 import css from './terminal.module.css';
 
@@ -21,7 +36,11 @@ interface Props {
 }
 
 const endOfInput = '\u0004';
-const names: Readonly<Record<string, string>> = { ArrowUp: 'Up', ArrowDown: 'Down', ArrowRight: 'Right' };
+const names: Readonly<Record<string, string>> = {
+  ArrowUp: 'Up',
+  ArrowDown: 'Down',
+  ArrowRight: 'Right',
+};
 
 /** `Ctrl-R`, `Up`. By the key's place, so that it works while Hangul is chosen. */
 function keyOf(event: KeyboardEvent): string {
@@ -51,9 +70,17 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
     cursor.current = next.search === undefined ? next.cursor : next.search.text.length;
   };
   /** As it stands in the input at this moment. */
-  const current = (): Line => ({ ...line, cursor: input.current?.selectionStart ?? line.text.length });
+  const current = (): Line => ({
+    ...line,
+    cursor: input.current?.selectionStart ?? line.text.length,
+  });
   const ask = async (of: Line): Promise<Completion | undefined> => {
-    const answer = await session.query({ query: 'completions', ...placeOf(terminal), line: of.text, cursor: of.cursor });
+    const answer = await session.query({
+      query: 'completions',
+      ...placeOf(terminal),
+      line: of.text,
+      cursor: of.cursor,
+    });
     return Array.isArray(answer?.options) ? answer : undefined;
   };
   const completeNow = async () => {
@@ -100,13 +127,18 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
   };
   /** A touch keyboard pastes without a clipboard event: it inserts the text. */
   const paste = (event: SyntheticEvent<HTMLInputElement>, text: string) => {
-    const { whole, rest } = splitPaste(current(), event.currentTarget.selectionEnd ?? line.text.length, text);
+    const { whole, rest } = splitPaste(
+      current(),
+      event.currentTarget.selectionEnd ?? line.text.length,
+      text,
+    );
     if (whole === undefined || line.search !== undefined) return;
     event.preventDefault();
     send(whole);
     put(rest);
   };
-  const found = line.search === undefined ? undefined : findLine(terminalStore.getState().history, line.search);
+  const found =
+    line.search === undefined ? undefined : findLine(terminalStore.getState().history, line.search);
   return (
     <>
       <form
@@ -117,7 +149,9 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
           put(emptyLine);
         }}
       >
-        <label htmlFor={inputId}>{line.search === undefined ? <Prompt text={prompt} /> : own('search')}</label>
+        <label htmlFor={inputId}>
+          {line.search === undefined ? <Prompt text={prompt} /> : own('search')}
+        </label>
         <input
           ref={input}
           id={inputId}
@@ -131,7 +165,11 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
           onChange={({ target }) => {
             const at = target.selectionStart ?? target.value.length;
             setOptions(undefined);
-            setLine(line.search === undefined ? lineOf(target.value, at) : { ...line, search: { text: target.value, skip: 0 } });
+            setLine(
+              line.search === undefined
+                ? lineOf(target.value, at)
+                : { ...line, search: { text: target.value, skip: 0 } },
+            );
           }}
           onKeyDown={onKey}
           onPaste={(event) => paste(event, event.clipboardData.getData('text'))}
@@ -143,7 +181,9 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
           </button>
         )}
       </form>
-      {line.search !== undefined && <output className={css.found}>{found ?? own('noMatch')}</output>}
+      {line.search !== undefined && (
+        <output className={css.found}>{found ?? own('noMatch')}</output>
+      )}
       {options !== undefined && (
         <ul className={css.options}>
           {options.options.slice(0, 200).map((option) => (

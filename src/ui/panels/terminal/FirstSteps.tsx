@@ -9,9 +9,21 @@ const onLaptop = [
   'ssh w1-k8s',
   'help',
 ] as const;
-const onNode = ['crictl ps', 'systemctl status kubelet', 'journalctl -u kubelet -n 20', 'ip route', 'help'] as const;
+const onNode = [
+  'crictl ps',
+  'systemctl status kubelet',
+  'journalctl -u kubelet -n 20',
+  'ip route',
+  'help',
+] as const;
 
-export function FirstSteps({ isNode, run }: { readonly isNode: boolean; readonly run: (line: string) => void }) {
+export function FirstSteps({
+  isNode,
+  run,
+}: {
+  readonly isNode: boolean;
+  readonly run: (line: string) => void;
+}) {
   const { t } = useTranslation('terminal');
   return (
     <div className={css.first}>

@@ -3,7 +3,13 @@ import { memo } from 'react';
 import { hasColumns, openLine, type TerminalEntry } from '../../store/terminal-screen.ts';
 import { AnsiText } from './AnsiText.tsx';
 
-const Entry = memo(function Entry({ kind, text }: { readonly kind: TerminalEntry['kind']; readonly text: string }) {
+const Entry = memo(function Entry({
+  kind,
+  text,
+}: {
+  readonly kind: TerminalEntry['kind'];
+  readonly text: string;
+}) {
   return (
     <pre data-kind={kind} data-columns={kind === 'stdout' && hasColumns(text)}>
       {kind === 'stdout' || kind === 'stderr' ? <AnsiText text={text} /> : text}
@@ -12,7 +18,13 @@ const Entry = memo(function Entry({ kind, text }: { readonly kind: TerminalEntry
 });
 
 /** `hasOpenLine`: the last line goes on in the input, and stands there. */
-export function Output({ entries, hasOpenLine }: { readonly entries: readonly TerminalEntry[]; readonly hasOpenLine: boolean }) {
+export function Output({
+  entries,
+  hasOpenLine,
+}: {
+  readonly entries: readonly TerminalEntry[];
+  readonly hasOpenLine: boolean;
+}) {
   const open = hasOpenLine ? openLine(entries) : '';
   return entries.map(({ id, kind, text }, index) => {
     const shown = open !== '' && index === entries.length - 1 ? text.slice(0, -open.length) : text;

@@ -1,4 +1,5 @@
-// One terminal: the output, followed by a real input line (so that Hangul and on-screen keyboards work), or the editor that runs in it.
+// One terminal: the output, followed by a real input line (so that Hangul and on-screen keyboards
+// work), or the editor that runs in it.
 import { lazy, Suspense, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { shortPod } from '#scene/story/names.ts';
@@ -7,7 +8,14 @@ import { runLine, typeIn } from '../../store/actions.ts';
 import { useScene } from '../../store/scene-store.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import { openLine, type TerminalEntry } from '../../store/terminal-screen.ts';
-import { placeOf, promptOf, setBusy, terminalStore, useTerminal, type TerminalId } from '../../store/terminal-store.ts';
+import {
+  placeOf,
+  promptOf,
+  setBusy,
+  terminalStore,
+  useTerminal,
+  type TerminalId,
+} from '../../store/terminal-store.ts';
 import { openSite } from '../browser/request.ts';
 import { CommandLine } from './CommandLine.tsx';
 import { fetchAddresses, type Ask } from './fetch-addresses.ts';
@@ -18,14 +26,17 @@ import css from './terminal.module.css';
 const TextEditor = lazy(() => import('./TextEditor.tsx'));
 
 /**
- * Hands lines to the shell. While a command runs they are typed ahead: that command's input, or the next commands. This is the only way
- * to `fetchAddresses`, so the page fetches nothing that a person has not entered here.
+ * Hands lines to the shell. While a command runs they are typed ahead: that command's input, or the
+ * next commands. This is the only way to `fetchAddresses`, so the page fetches nothing that a
+ * person has not entered here.
  */
 async function submit(id: TerminalId, text: string, ask: Ask): Promise<void> {
   const { busy, prompts } = terminalStore.getState();
   if (busy[id] === true) return typeIn(id, `${text}\n`);
   if (text.trim() === '' && prompts[id] !== '> ') return;
-  const downloads = text.includes('https://') ? await fetchAddresses(text, placeOf(id).machine, ask) : [];
+  const downloads = text.includes('https://')
+    ? await fetchAddresses(text, placeOf(id).machine, ask)
+    : [];
   setBusy(id, true);
   void runLine(text, id, downloads.length > 0 ? { downloads } : {}).then((accepted) => {
     if (accepted === undefined) setBusy(id, false);
@@ -62,7 +73,10 @@ function Shell({ id, isActive }: Props) {
   const prompt = useTerminal((state) => promptOf(state, id));
   const isBusy = useTerminal((state) => state.busy[id] === true);
   const isNode = useScene((scene) => scene.machines.get(machine)?.role !== 'client');
-  const [question, setQuestion] = useState<{ readonly host: string; readonly answer: (isAllowed: boolean) => void }>();
+  const [question, setQuestion] = useState<{
+    readonly host: string;
+    readonly answer: (isAllowed: boolean) => void;
+  }>();
   const screen = useRef<HTMLDivElement>(null);
   const isAtEnd = useRef(true);
   const submitted = useRef(Promise.resolve());
@@ -92,13 +106,23 @@ function Shell({ id, isActive }: Props) {
         isAtEnd.current = scrollHeight - scrollTop - clientHeight < 40;
       }}
       onClick={({ currentTarget, target }) => {
-        // As in any terminal, a click goes to the line; one that ends a selection, or meant a button, does not.
+        // As in any terminal, a click goes to the line; one that ends a selection, or meant a
+        // button, does not.
         if (getSelection()?.isCollapsed !== false && !(target as Element).closest('button'))
           currentTarget.querySelector('input')?.focus({ preventScroll: true });
       }}
     >
-      <div className={css.log} role="log" aria-label={t('terminal.label', { machine: id.replace('#', ' ') })} tabIndex={0}>
-        {entries === undefined ? <FirstSteps isNode={isNode} run={send} /> : <Output entries={entries} hasOpenLine={isBusy} />}
+      <div
+        className={css.log}
+        role="log"
+        aria-label={t('terminal.label', { machine: id.replace('#', ' ') })}
+        tabIndex={0}
+      >
+        {entries === undefined ? (
+          <FirstSteps isNode={isNode} run={send} />
+        ) : (
+          <Output entries={entries} hasOpenLine={isBusy} />
+        )}
       </div>
       <FullName output={entries?.at(-1)?.text ?? ''} />
       {isBusy && !isNode && <ForwardedPorts entries={entries ?? []} />}
@@ -120,10 +144,21 @@ function Shell({ id, isActive }: Props) {
 
 const focusFirstButton = (box: HTMLElement | null): void => box?.querySelector('button')?.focus();
 
-function Question({ host, answer }: { readonly host: string; readonly answer: (isAllowed: boolean) => void }) {
+function Question({
+  host,
+  answer,
+}: {
+  readonly host: string;
+  readonly answer: (isAllowed: boolean) => void;
+}) {
   const { t } = useTranslation('desk');
   return (
-    <div className={css.question} ref={focusFirstButton} role="alertdialog" aria-label={t('fetch.question', { host })}>
+    <div
+      className={css.question}
+      ref={focusFirstButton}
+      role="alertdialog"
+      aria-label={t('fetch.question', { host })}
+    >
       <p>{t('fetch.question', { host })}</p>
       <Button kind="primary" onClick={() => answer(true)}>
         {t('fetch.yes')}
@@ -137,19 +172,33 @@ function Question({ host, answer }: { readonly host: string; readonly answer: (i
 function ForwardedPorts({ entries }: { readonly entries: readonly TerminalEntry[] }) {
   const { t } = useTranslation('desk');
   const output = entries.slice(entries.findLastIndex(({ kind }) => kind === 'line') + 1);
-  const ports = output.flatMap(({ text }) => [...text.matchAll(/^Forwarding from 127\.0\.0\.1:(\d+)/gm)].map(([, port]) => port));
+  const ports = output.flatMap(({ text }) =>
+    [...text.matchAll(/^Forwarding from 127\.0\.0\.1:(\d+)/gm)].map(([, port]) => port),
+  );
   return ports.map((port) => (
-    <button key={port} type="button" className={css.hint} onClick={() => void openSite(`localhost:${port}`)}>
+    <button
+      key={port}
+      type="button"
+      className={css.hint}
+      onClick={() => void openSite(`localhost:${port}`)}
+    >
       {t('terminal.openPort', { port })}
     </button>
   ));
 }
 
-/** Helps a reader who typed a pod's name as the picture shows it. It stands outside the log, because kubectl did not print it. */
+/**
+ * Helps a reader who typed a pod's name as the picture shows it. It stands outside the log, because
+ * kubectl did not print it.
+ */
 function FullName({ output }: { readonly output: string }) {
   const { t } = useTranslation();
   const short = /pods "(\S+)" not found/.exec(output)?.[1];
-  const name = useScene(({ pods }) => short && [...pods.values()].find((pod) => pod.name !== short && shortPod(pod.name) === short)?.name);
+  const name = useScene(
+    ({ pods }) =>
+      short &&
+      [...pods.values()].find((pod) => pod.name !== short && shortPod(pod.name) === short)?.name,
+  );
   return (
     name !== undefined && (
       <p role="status" className={css.hint}>

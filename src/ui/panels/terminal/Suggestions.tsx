@@ -1,4 +1,5 @@
-// Suggestions to tap above a touch keyboard. On an empty line whole commands, then the words that Tab would offer.
+// Suggestions to tap above a touch keyboard. On an empty line whole commands, then the words that
+// Tab would offer.
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { useTranslation } from 'react-i18next';
 import { choose, type Completion, type Line, lineOf } from './line-editor.ts';
@@ -16,7 +17,15 @@ export function useIsCoarse(): boolean {
   );
 }
 
-const starts = ['kubectl get pods', 'kubectl get nodes', 'kubectl ', 'kubectl get pods -A', 'kubectl get deployments', 'help', 'clear'];
+const starts = [
+  'kubectl get pods',
+  'kubectl get nodes',
+  'kubectl ',
+  'kubectl get pods -A',
+  'kubectl get deployments',
+  'help',
+  'clear',
+];
 
 /** Asked for most often: they come first, the rest by the alphabet. */
 const usual = [
@@ -50,7 +59,9 @@ interface Props {
 
 export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
   const { t } = useTranslation('terminal');
-  const [offered, setOffered] = useState<{ readonly text: string; readonly completion: Completion } | undefined>(undefined);
+  const [offered, setOffered] = useState<
+    { readonly text: string; readonly completion: Completion } | undefined
+  >(undefined);
   const { text } = line;
   useEffect(() => {
     if (text === '') return undefined;
@@ -70,7 +81,12 @@ export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
   // The keyboard stays open: a tap must not take the focus away.
   const keep = (event: React.PointerEvent) => event.preventDefault();
   return (
-    <div className={css.suggestions} role="group" aria-label={t('suggestions')} onPointerDown={keep}>
+    <div
+      className={css.suggestions}
+      role="group"
+      aria-label={t('suggestions')}
+      onPointerDown={keep}
+    >
       {isBusy && (
         <button type="button" onClick={onInterrupt}>
           Ctrl-C
@@ -86,7 +102,11 @@ export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
             .toSorted((a, b) => rank(a.text) - rank(b.text))
             .slice(0, 24)
             .map((option) => (
-              <button key={option.text} type="button" onClick={() => onLine(choose(line, completion, option.text))}>
+              <button
+                key={option.text}
+                type="button"
+                onClick={() => onLine(choose(line, completion, option.text))}
+              >
                 {option.text}
               </button>
             ))}

@@ -25,7 +25,10 @@ const maxMachines = 30;
 function machinesToLogIn(): readonly string[] {
   return (
     [...scene.store.getState().machines.values()]
-      .filter(({ role }) => role === 'client' || role === 'master' || role === 'etcd' || role === 'worker')
+      .filter(
+        ({ role }) =>
+          role === 'client' || role === 'master' || role === 'etcd' || role === 'worker',
+      )
       // A provider lets nobody log in to its masters.
       .filter(({ role, provider }) => role !== 'master' || provider === undefined)
       .slice(0, maxMachines)
@@ -50,7 +53,11 @@ export function TerminalPanel() {
   const active = useTerminal((state) => state.active);
   const beside = useTerminal((state) => state.beside);
   const busy = useTerminal((state) => state.busy);
-  const machines = () => machinesToLogIn().map((name) => ({ label: name, run: () => andFocus(() => addTerminal(name)) }));
+  const machines = () =>
+    machinesToLogIn().map((name) => ({
+      label: name,
+      run: () => andFocus(() => addTerminal(name)),
+    }));
   return (
     <div className={css.terminal} data-terminal>
       <TabStrip
@@ -68,7 +75,11 @@ export function TerminalPanel() {
         <MenuButton label={t('terminal.add')} items={machines}>
           <Plus size={16} aria-hidden="true" />
         </MenuButton>
-        <IconButton label={t('terminal.split')} aria-pressed={beside !== undefined} onClick={() => andFocus(toggleSplit)}>
+        <IconButton
+          label={t('terminal.split')}
+          aria-pressed={beside !== undefined}
+          onClick={() => andFocus(toggleSplit)}
+        >
           <Columns2 size={16} />
         </IconButton>
       </TabStrip>
@@ -76,7 +87,12 @@ export function TerminalPanel() {
         {tabs
           .filter((id) => id === active || id === beside)
           .map((id) => (
-            <div key={id} className={css.pane} onFocus={() => id !== active && chooseTerminal(id)} data-pane={id}>
+            <div
+              key={id}
+              className={css.pane}
+              onFocus={() => id !== active && chooseTerminal(id)}
+              data-pane={id}
+            >
               <Screen id={id} isActive={id === active} />
             </div>
           ))}

@@ -1,4 +1,5 @@
-// vi or nano in the terminal's place, for a program that waits for a text. A lazily loaded chunk (decision 441).
+// vi or nano in the terminal's place, for a program that waits for a text. A lazily loaded chunk
+// (decision 441).
 import { useEffect, useEffectEvent, useRef, useState, type KeyboardEvent } from 'react';
 import { EditorView } from '@codemirror/view';
 import { useTranslation } from 'react-i18next';
@@ -13,13 +14,16 @@ import css from './terminal.module.css';
 
 /** A file's last newline ends its last line. It begins no new one. */
 const linesOf = (text: string): string => text.replace(/\n$/, '');
-const fileOf = (view: EditorView): string => (view.state.doc.length === 0 ? '' : `${view.state.doc.toString()}\n`);
+const fileOf = (view: EditorView): string =>
+  view.state.doc.length === 0 ? '' : `${view.state.doc.toString()}\n`;
 
 export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
   const { t } = useTranslation('desk');
   const element = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
-  const [message, say] = useState(edit.problem === undefined ? '' : `Cannot write ${edit.what}: ${edit.problem}`);
+  const [message, say] = useState(
+    edit.problem === undefined ? '' : `Cannot write ${edit.what}: ${edit.problem}`,
+  );
   const isCoarse = useIsCoarse();
   const text = () => (view.current === undefined ? edit.text : fileOf(view.current));
   const editor: Leaving = {
@@ -29,11 +33,18 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
     write() {
       const written = `"${edit.what}" ${view.current?.state.doc.lines}L written`;
       say('');
-      // A reload loses a write that the run does not have yet. If nano has asked something meanwhile, its question stays.
-      void stepEditor(edit, { text: text(), staysOpen: true }).then((isAccepted) => isAccepted && say((shown) => shown || written));
+      // A reload loses a write that the run does not have yet. If nano has asked something
+      // meanwhile, its question stays.
+      void stepEditor(edit, { text: text(), staysOpen: true }).then(
+        (isAccepted) => isAccepted && say((shown) => shown || written),
+      );
     },
   };
-  const latest = useEffectEvent(() => ({ edit, editor, label: t('editor.label', { what: edit.what }) }));
+  const latest = useEffectEvent(() => ({
+    edit,
+    editor,
+    label: t('editor.label', { what: edit.what }),
+  }));
   useEffect(() => {
     if (element.current === null) return undefined;
     const now = (): Leaving => latest().editor;
@@ -67,11 +78,15 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
     event.stopPropagation();
     if (event.code === 'Escape' || (event.ctrlKey && event.code === 'KeyC')) say('');
     else if (message === nanoAsks.name && event.code === 'Enter') editor.write();
-    else if (message === nanoAsks.save && ['KeyY', 'KeyN'].includes(event.code)) editor.leave(event.code === 'KeyY');
+    else if (message === nanoAsks.save && ['KeyY', 'KeyN'].includes(event.code))
+      editor.leave(event.code === 'KeyY');
   };
   const press = (key: Key) => {
-    const isUnused = view.current?.contentDOM.dispatchEvent(new globalThis.KeyboardEvent('keydown', { key, cancelable: true }));
-    if (isUnused === true && key.length === 1) view.current?.dispatch(view.current.state.replaceSelection(key));
+    const isUnused = view.current?.contentDOM.dispatchEvent(
+      new globalThis.KeyboardEvent('keydown', { key, cancelable: true }),
+    );
+    if (isUnused === true && key.length === 1)
+      view.current?.dispatch(view.current.state.replaceSelection(key));
   };
   return (
     <>

@@ -1,8 +1,15 @@
-// The keys of vi and of nano, on CodeMirror. Vim's come from a library; only writing and leaving are ours.
+// The keys of vi and of nano, on CodeMirror. Vim's come from a library; only writing and leaving
+// are ours.
 import { defaultKeymap, history, historyKeymap, insertNewline } from '@codemirror/commands';
 import { indentUnit } from '@codemirror/language';
 import { Facet, type Extension } from '@codemirror/state';
-import { drawSelection, keymap, lineNumbers, type Command, type EditorView } from '@codemirror/view';
+import {
+  drawSelection,
+  keymap,
+  lineNumbers,
+  type Command,
+  type EditorView,
+} from '@codemirror/view';
 import { CodeMirror, getCM, Vim, vim } from '@replit/codemirror-vim';
 
 /** The editor's operations that keys can call. */
@@ -14,7 +21,10 @@ export interface Leaving {
   readonly say: (message: string) => void;
 }
 
-export const nanoAsks = { save: 'Save modified buffer? (Y)es, (N)o, ^C Cancel', name: 'Write this file? Enter Yes, ^C Cancel' };
+export const nanoAsks = {
+  save: 'Save modified buffer? (Y)es, (N)o, ^C Cancel',
+  name: 'Write this file? Enter Yes, ^C Cancel',
+};
 
 const leaving = Facet.define<Leaving>();
 const leavingOf = (view: EditorView): Leaving | undefined => view.state.facet(leaving)[0];
@@ -24,20 +34,27 @@ Vim.defineEx('wq', 'wq', ({ cm6 }) => leavingOf(cm6)?.leave(true));
 Vim.defineEx('xit', 'x', ({ cm6 }) => leavingOf(cm6)?.leave(true));
 Vim.defineEx('quit', 'q', ({ cm6 }, { argString }) => {
   const editor = leavingOf(cm6);
-  if (editor?.isChanged() === true && argString?.trim() !== '!') editor.say('E37: No write since last change (add ! to override)');
+  if (editor?.isChanged() === true && argString?.trim() !== '!')
+    editor.say('E37: No write since last change (add ! to override)');
   else editor?.leave(false);
 });
 // `o` would indent, and Enter does not.
 CodeMirror.commands.newlineAndIndent = (editor: CodeMirror) => editor.replaceSelection('\n');
-// The library ignores case in a pattern without capitals, so `:s/path/…/` would also change `mountPath`. Vim needs the flag `i` for that.
+// The library ignores case in a pattern without capitals, so `:s/path/…/` would also change
+// `mountPath`. Vim needs the flag `i` for that.
 const { getSearchCursor } = CodeMirror.prototype;
 CodeMirror.prototype.getSearchCursor = function (query, from) {
   const hasFlag = /(?<!\\)\/\w*i\w*$/.test(Vim.getRegisterController().getRegister('/').toString());
-  return getSearchCursor.call(this, hasFlag ? query : new RegExp(query, query.flags.replace('i', '')), from);
+  return getSearchCursor.call(
+    this,
+    hasFlag ? query : new RegExp(query, query.flags.replace('i', '')),
+    from,
+  );
 };
 Vim.map('ZZ', ':x<CR>', 'normal');
 Vim.map('ZQ', ':q!<CR>', 'normal');
-// Courses begin with these settings. The editor always behaves as they ask, so they are accepted and change nothing.
+// Courses begin with these settings. The editor always behaves as they ask, so they are accepted
+// and change nothing.
 for (const [name, short] of [
   ['number', 'nu'],
   ['expandtab', 'et'],
@@ -53,7 +70,8 @@ for (const [name, short] of [
 
 /** YAML forbids tabs. */
 const insertSpaces: Command = (view) => {
-  if (getCM(view)?.state.vim?.insertMode !== false) view.dispatch(view.state.replaceSelection('  '));
+  if (getCM(view)?.state.vim?.insertMode !== false)
+    view.dispatch(view.state.replaceSelection('  '));
   return true;
 };
 
@@ -78,7 +96,10 @@ function nano(editor: Leaving): Extension {
   return keymap.of([
     { key: 'Ctrl-o', run: run(() => editor.say(nanoAsks.name)) },
     { key: 'Ctrl-s', run: run(editor.write) },
-    { key: 'Ctrl-x', run: run(() => (editor.isChanged() ? editor.say(nanoAsks.save) : editor.leave(false))) },
+    {
+      key: 'Ctrl-x',
+      run: run(() => (editor.isChanged() ? editor.say(nanoAsks.save) : editor.leave(false))),
+    },
     { key: 'Ctrl-k', run: run(cutLine) },
     { key: 'Ctrl-u', run: run(paste) },
   ]);
@@ -93,6 +114,11 @@ export function editorKeys(keys: 'vi' | 'nano', editor: Leaving): Extension {
     lineNumbers(),
     indentUnit.of('  '),
     // Neither editor indents by itself, so text that is typed as a book prints it arrives that way.
-    keymap.of([{ key: 'Tab', run: insertSpaces }, { key: 'Enter', run: insertNewline }, ...defaultKeymap, ...historyKeymap]),
+    keymap.of([
+      { key: 'Tab', run: insertSpaces },
+      { key: 'Enter', run: insertNewline },
+      ...defaultKeymap,
+      ...historyKeymap,
+    ]),
   ];
 }

@@ -1,4 +1,5 @@
-// Fetches the addresses of a typed line from the real internet. The files become a part of that line's input, so a replay needs no network.
+// Fetches the addresses of a typed line from the real internet. The files become a part of that
+// line's input, so a replay needs no network.
 import { t } from 'i18next';
 import type { Download } from '#actions/command.ts';
 import { ByteTextDecoder } from '#api/meta/byte-text.ts';
@@ -28,7 +29,8 @@ async function get(url: URL): Promise<string> {
     signal: AbortSignal.timeout(patienceMs),
   } as const;
   const response = await fetch(url, options);
-  if (!response.ok) throw new FetchProblem(t('fetch.status', { ns: 'desk', host, status: response.status }));
+  if (!response.ok)
+    throw new FetchProblem(t('fetch.status', { ns: 'desk', host, status: response.status }));
   const reader = response.body?.getReader();
   const decoder = new ByteTextDecoder();
   let text = '';
@@ -44,8 +46,15 @@ async function get(url: URL): Promise<string> {
   }
 }
 
-/** An address that is not fetched is left to the simulation, where the command fails as on a machine without internet. */
-export async function fetchAddresses(line: string, machine: string, ask: Ask): Promise<readonly Download[]> {
+/**
+ * An address that is not fetched is left to the simulation, where the command fails as on a machine
+ * without internet.
+ */
+export async function fetchAddresses(
+  line: string,
+  machine: string,
+  ask: Ask,
+): Promise<readonly Download[]> {
   const downloads: Download[] = [];
   for (const url of embedOptions === undefined ? addressesIn(line) : []) {
     const own = await ownManifestFor(url);
@@ -55,14 +64,22 @@ export async function fetchAddresses(line: string, machine: string, ask: Ask): P
       continue;
     }
     const source = sourceOf(url);
-    if (source === undefined || (await session.query({ query: 'knows-host', machine, name: new URL(url).hostname })) !== false) continue;
+    if (
+      source === undefined ||
+      (await session.query({ query: 'knows-host', machine, name: new URL(url).hostname })) !== false
+    )
+      continue;
     if (!allowedHosts.has(source.host) && !(await ask(source.host))) continue;
     allowedHosts.add(source.host);
     showNews(t('fetch.started', { ns: 'desk', host: source.host }));
     try {
       downloads.push({ url, text: await get(source) });
     } catch (error) {
-      showProblem(error instanceof FetchProblem ? error.message : t('fetch.failed', { ns: 'desk', host: source.host }));
+      showProblem(
+        error instanceof FetchProblem
+          ? error.message
+          : t('fetch.failed', { ns: 'desk', host: source.host }),
+      );
     }
   }
   return downloads;

@@ -1,25 +1,48 @@
 import { describe, expect, it } from 'vitest';
-import { choose, complete, emptyLine, findLine, type Line, lineOf, pressKey, splitPaste } from './line-editor.ts';
+import {
+  choose,
+  complete,
+  emptyLine,
+  findLine,
+  type Line,
+  lineOf,
+  pressKey,
+  splitPaste,
+} from './line-editor.ts';
 
 const history = ['kubectl get pods', 'ls', 'kubectl get nodes'];
-const press = (line: Line, ...keys: string[]): Line => keys.reduce((now, key) => pressKey(now, key, history) ?? now, line);
+const press = (line: Line, ...keys: string[]): Line =>
+  keys.reduce((now, key) => pressKey(now, key, history) ?? now, line);
 
 describe('history', () => {
   it('goes back and comes forward again to what was being written', () => {
     const line = lineOf('kub');
     expect(press(line, 'Up').text).toBe('kubectl get nodes');
     expect(press(line, 'Up', 'Up', 'Up', 'Up').text).toBe('kubectl get pods');
-    expect(press(line, 'Up', 'Up', 'Down', 'Down')).toMatchObject({ text: 'kub', cursor: 3, back: 0 });
+    expect(press(line, 'Up', 'Up', 'Down', 'Down')).toMatchObject({
+      text: 'kub',
+      cursor: 3,
+      back: 0,
+    });
   });
   it('is searched backwards, each line once', () => {
-    expect(findLine([...history, 'kubectl get pods'], { text: 'get', skip: 0 })).toBe('kubectl get pods');
-    expect(findLine([...history, 'kubectl get pods'], { text: 'get', skip: 1 })).toBe('kubectl get nodes');
-    expect(findLine([...history, 'kubectl get pods'], { text: 'get', skip: 9 })).toBe('kubectl get nodes');
+    expect(findLine([...history, 'kubectl get pods'], { text: 'get', skip: 0 })).toBe(
+      'kubectl get pods',
+    );
+    expect(findLine([...history, 'kubectl get pods'], { text: 'get', skip: 1 })).toBe(
+      'kubectl get nodes',
+    );
+    expect(findLine([...history, 'kubectl get pods'], { text: 'get', skip: 9 })).toBe(
+      'kubectl get nodes',
+    );
     expect(findLine(history, { text: 'helm', skip: 0 })).toBeUndefined();
   });
   it('gives the line that was found to be edited, or the old one back', () => {
     const searching = { ...lineOf('old'), search: { text: 'pods', skip: 0 } };
-    expect(press(searching, 'Right')).toMatchObject({ text: 'kubectl get pods', search: undefined });
+    expect(press(searching, 'Right')).toMatchObject({
+      text: 'kubectl get pods',
+      search: undefined,
+    });
     expect(press(searching, 'Ctrl-G')).toMatchObject({ text: 'old', search: undefined });
     expect(press(searching, 'Ctrl-R').search).toEqual({ text: 'pods', skip: 1 });
   });
@@ -45,17 +68,33 @@ describe('pasted text', () => {
 });
 
 describe('Tab', () => {
-  const completion = (...texts: string[]) => ({ from: 4, options: texts.map((text) => ({ text })) });
+  const completion = (...texts: string[]) => ({
+    from: 4,
+    options: texts.map((text) => ({ text })),
+  });
   it('puts in the only option, and a space behind a word that is whole', () => {
-    expect(complete(lineOf('get no'), completion('nodes'))).toEqual({ line: lineOf('get nodes '), isOpen: false });
+    expect(complete(lineOf('get no'), completion('nodes'))).toEqual({
+      line: lineOf('get nodes '),
+      isOpen: false,
+    });
     expect(complete(lineOf('cat /t'), completion('/tmp/')).line.text).toBe('cat /tmp/');
   });
   it('goes as far as all options agree, and says that there is a choice', () => {
-    expect(complete(lineOf('get w'), completion('web-1', 'web-2'))).toEqual({ line: lineOf('get web-'), isOpen: true });
-    expect(complete(lineOf('get web-'), completion('web-1', 'web-2'))).toEqual({ line: lineOf('get web-'), isOpen: true });
+    expect(complete(lineOf('get w'), completion('web-1', 'web-2'))).toEqual({
+      line: lineOf('get web-'),
+      isOpen: true,
+    });
+    expect(complete(lineOf('get web-'), completion('web-1', 'web-2'))).toEqual({
+      line: lineOf('get web-'),
+      isOpen: true,
+    });
   });
-  it('does nothing without options', () => expect(complete(emptyLine, completion())).toEqual({ line: emptyLine, isOpen: false }));
+  it('does nothing without options', () =>
+    expect(complete(emptyLine, completion())).toEqual({ line: emptyLine, isOpen: false }));
   it('keeps what stands behind the cursor', () => {
-    expect(choose(lineOf('get no -o wide', 6), completion(), 'nodes')).toMatchObject({ text: 'get nodes -o wide', cursor: 10 });
+    expect(choose(lineOf('get no -o wide', 6), completion(), 'nodes')).toMatchObject({
+      text: 'get nodes -o wide',
+      cursor: 10,
+    });
   });
 });

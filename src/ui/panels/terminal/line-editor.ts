@@ -66,7 +66,12 @@ export function pressKey(line: Line, key: string, history: readonly string[]): L
   return undefined;
 }
 
-function pressInSearch(line: Line, search: Search, key: string, history: readonly string[]): Line | undefined {
+function pressInSearch(
+  line: Line,
+  search: Search,
+  key: string,
+  history: readonly string[],
+): Line | undefined {
   switch (key) {
     case 'Ctrl-R':
       return { ...line, search: { ...search, skip: search.skip + 1 } };
@@ -83,13 +88,24 @@ function pressInSearch(line: Line, search: Search, key: string, history: readonl
   return undefined;
 }
 
-/** Lines that are whole once `pasted` stands between the two halves of the line, and the rest that waits for more. */
-export function splitPaste(line: Line, selectionEnd: number, pasted: string): { readonly whole: string | undefined; readonly rest: Line } {
-  const before = line.text.slice(0, line.cursor) + pasted.replaceAll('\r\n', '\n').replaceAll('\r', '\n');
+/**
+ * Lines that are whole once `pasted` stands between the two halves of the line, and the rest that
+ * waits for more.
+ */
+export function splitPaste(
+  line: Line,
+  selectionEnd: number,
+  pasted: string,
+): { readonly whole: string | undefined; readonly rest: Line } {
+  const before =
+    line.text.slice(0, line.cursor) + pasted.replaceAll('\r\n', '\n').replaceAll('\r', '\n');
   const text = before + line.text.slice(selectionEnd);
   const end = text.lastIndexOf('\n');
   if (end < 0) return { whole: undefined, rest: lineOf(text, before.length) };
-  return { whole: text.slice(0, end), rest: lineOf(text.slice(end + 1), Math.max(0, before.length - end - 1)) };
+  return {
+    whole: text.slice(0, end),
+    rest: lineOf(text.slice(end + 1), Math.max(0, before.length - end - 1)),
+  };
 }
 
 function commonStart(texts: readonly string[]): string {
@@ -98,15 +114,24 @@ function commonStart(texts: readonly string[]): string {
   return start;
 }
 
-/** Puts an option in the place of the word before the cursor. A space ends it, unless more of the same word follows. */
+/**
+ * Puts an option in the place of the word before the cursor. A space ends it, unless more of the
+ * same word follows.
+ */
 export function choose(line: Line, { from }: Completion, option: string): Line {
   const word = /[/=,:]$/.test(option) ? option : `${option} `;
   const after = line.text.slice(line.cursor);
-  return lineOf(line.text.slice(0, from) + word + (word.endsWith(' ') ? after.replace(/^ /, '') : after), from + word.length);
+  return lineOf(
+    line.text.slice(0, from) + word + (word.endsWith(' ') ? after.replace(/^ /, '') : after),
+    from + word.length,
+  );
 }
 
 /** Tab: the only option, or as much as all have in common; `isOpen` says that a choice is left. */
-export function complete(line: Line, completion: Completion): { readonly line: Line; readonly isOpen: boolean } {
+export function complete(
+  line: Line,
+  completion: Completion,
+): { readonly line: Line; readonly isOpen: boolean } {
   const texts = completion.options.map((option) => option.text);
   const [only] = texts;
   if (only === undefined) return { line, isOpen: false };

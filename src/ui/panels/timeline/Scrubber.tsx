@@ -1,4 +1,5 @@
-// An invisible slider over a time axis. Dragging it shows an earlier moment; its right end is the present.
+// An invisible slider over a time axis. Dragging it shows an earlier moment; its right end is the
+// present.
 import { useTranslation } from 'react-i18next';
 import { clock } from '../../i18n/format.ts';
 import { useRun } from '../../store/run-store.ts';
@@ -8,7 +9,12 @@ import css from './track.module.css';
 
 /** Whole steps: the browser rounds a fraction, and React takes that for another change. */
 const steps = 1000;
-const keySteps: Readonly<Record<string, number>> = { ArrowLeft: -1000, ArrowRight: 1000, PageDown: -10_000, PageUp: 10_000 };
+const keySteps: Readonly<Record<string, number>> = {
+  ArrowLeft: -1000,
+  ArrowRight: 1000,
+  PageDown: -10_000,
+  PageUp: 10_000,
+};
 
 export function Scrubber({ axis }: { readonly axis: Axis }) {
   const { t } = useTranslation();
@@ -23,7 +29,9 @@ export function Scrubber({ axis }: { readonly axis: Axis }) {
       value={Math.round(axis.toPart(nowMs) * steps)}
       onChange={(event) => {
         const toMs = axis.toMs(event.target.valueAsNumber / steps);
-        session.control(toMs >= axis.endMs - 1000 ? { control: 'live' } : { control: 'seek', toMs });
+        session.control(
+          toMs >= axis.endMs - 1000 ? { control: 'live' } : { control: 'seek', toMs },
+        );
       }}
       onKeyDown={(event) => {
         const byMs = keySteps[event.code];

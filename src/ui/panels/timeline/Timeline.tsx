@@ -71,7 +71,11 @@ export const Timeline = memo(function Timeline() {
           const nameAt =
             span.name === undefined
               ? undefined
-              : clearOf(marks.filter((mark) => mark.lane === span.lane).map((mark) => (mark.part - left) * width));
+              : clearOf(
+                  marks
+                    .filter((mark) => mark.lane === span.lane)
+                    .map((mark) => (mark.part - left) * width),
+                );
           // Marks say the same in words, so these are for the eye alone.
           return (
             <span
@@ -92,7 +96,12 @@ export const Timeline = memo(function Timeline() {
           );
         })}
         {axis.folds.map((fold) => (
-          <span key={fold.fromMs} className={css.fold} style={{ left: `${fold.at * 100}%` }} title={span(fold.toMs - fold.fromMs)}>
+          <span
+            key={fold.fromMs}
+            className={css.fold}
+            style={{ left: `${fold.at * 100}%` }}
+            title={span(fold.toMs - fold.fromMs)}
+          >
             ⋯
           </span>
         ))}
@@ -102,7 +111,9 @@ export const Timeline = memo(function Timeline() {
             key={`${mark.lane}/${mark.moments[0]?.id ?? 0}`}
             mark={mark}
             row={lanes.indexOf(mark.lane)}
-            linked={pointed !== undefined && mark.moments.some((moment) => rootOf(moment) === pointed)}
+            linked={
+              pointed !== undefined && mark.moments.some((moment) => rootOf(moment) === pointed)
+            }
             point={setPointed}
           />
         ))}
@@ -113,7 +124,10 @@ export const Timeline = memo(function Timeline() {
   );
 });
 
-/** Where a name may begin in its span without lying on a mark, or on the number beside one. All in px from the span's start. */
+/**
+ * Where a name may begin in its span without lying on a mark, or on the number beside one. All in
+ * px from the span's start.
+ */
 function clearOf(marksAt: readonly number[]): number {
   const [markWidth, nameWidth] = [20, 44];
   let at = 6;
@@ -125,7 +139,10 @@ function clearOf(marksAt: readonly number[]): number {
 const order = { info: 0, good: 1, bad: 2 } as const;
 
 function bucket(moments: readonly Moment[], axis: Axis, width: number): readonly Mark[] {
-  const marks = new Map<string, { moments: Moment[]; lane: Lane; part: number; level: Moment['level'] }>();
+  const marks = new Map<
+    string,
+    { moments: Moment[]; lane: Lane; part: number; level: Moment['level'] }
+  >();
   for (const moment of moments) {
     const lane = laneOf[moment.lane];
     const part = axis.toPart(moment.atMs);
@@ -169,7 +186,10 @@ const MarkButton = memo(function MarkButton({
     mark.moments
       .slice(0, 4)
       .map((moment) => `${clock(moment.atMs)} ${say(moment.sentence)}`)
-      .join('\n') + (mark.moments.length > 4 ? `\n${t('timeline.more', { count: mark.moments.length - 4, time: clock(first.atMs) })}` : '');
+      .join('\n') +
+    (mark.moments.length > 4
+      ? `\n${t('timeline.more', { count: mark.moments.length - 4, time: clock(first.atMs) })}`
+      : '');
   const own = first.lane === 'input';
   return (
     <button

@@ -4,7 +4,8 @@ import { axisFor, roundEnd } from './axis.ts';
 describe('axis of the timeline', () => {
   test('there and back again', () => {
     const axis = axisFor([1000, 4000, 300_000, 301_000], 310_000);
-    for (const ms of [0, 500, 1000, 2500, 4000, 100_000, 300_000, 300_500, 309_000]) expect(axis.toMs(axis.toPart(ms))).toBeCloseTo(ms, 3);
+    for (const ms of [0, 500, 1000, 2500, 4000, 100_000, 300_000, 300_500, 309_000])
+      expect(axis.toMs(axis.toPart(ms))).toBeCloseTo(ms, 3);
   });
   test('a long quiet stretch is folded', () => {
     const axis = axisFor([1000, 4000, 300_000], 302_000);

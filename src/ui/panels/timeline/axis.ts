@@ -1,13 +1,20 @@
-// The timeline's axis: time to place and back. Long stretches in which nothing happened are folded to a fixed width.
+// The timeline's axis: time to place and back. Long stretches in which nothing happened are folded
+// to a fixed width.
 export interface Axis {
   readonly endMs: number;
-  readonly folds: readonly { readonly fromMs: number; readonly toMs: number; readonly at: number }[];
+  readonly folds: readonly {
+    readonly fromMs: number;
+    readonly toMs: number;
+    readonly at: number;
+  }[];
   /** 0..1 */
   toPart(ms: number): number;
   toMs(part: number): number;
 }
 
-const steps = [10, 20, 30, 60, 120, 180, 300, 600, 900, 1200, 1800, 3600, 7200, 14400, 43200, 86400];
+const steps = [
+  10, 20, 30, 60, 120, 180, 300, 600, 900, 1200, 1800, 3600, 7200, 14400, 43200, 86400,
+];
 
 /** Ends are rounded up, so that marks stand still while the run goes on. */
 export function roundEnd(ms: number): number {
@@ -17,12 +24,19 @@ export function roundEnd(ms: number): number {
 }
 
 export function axisFor(times: readonly number[], endMs: number): Axis {
-  const points = [0, ...times.filter((time) => time > 0 && time <= endMs), endMs].sort((a, b) => a - b);
+  const points = [0, ...times.filter((time) => time > 0 && time <= endMs), endMs].sort(
+    (a, b) => a - b,
+  );
   const shownEnd = roundEnd(endMs);
   const longest = Math.max(15_000, shownEnd * 0.12);
   const shownAs = longest * 0.4;
   // Pieces of the axis: real span and shown span.
-  const pieces: { readonly fromMs: number; readonly toMs: number; readonly shown: number; readonly folded: boolean }[] = [];
+  const pieces: {
+    readonly fromMs: number;
+    readonly toMs: number;
+    readonly shown: number;
+    readonly folded: boolean;
+  }[] = [];
   for (let at = 1; at < points.length; at += 1) {
     const fromMs = points[at - 1] ?? 0;
     const toMs = points[at] ?? fromMs;
@@ -40,7 +54,10 @@ export function axisFor(times: readonly number[], endMs: number): Axis {
     for (const piece of pieces) {
       if (ms <= piece.toMs)
         return (
-          (before + (piece.toMs === piece.fromMs ? 0 : (Math.max(0, ms - piece.fromMs) / (piece.toMs - piece.fromMs)) * piece.shown)) /
+          (before +
+            (piece.toMs === piece.fromMs
+              ? 0
+              : (Math.max(0, ms - piece.fromMs) / (piece.toMs - piece.fromMs)) * piece.shown)) /
           total
         );
       before += piece.shown;
@@ -51,13 +68,21 @@ export function axisFor(times: readonly number[], endMs: number): Axis {
     endMs,
     folds: pieces
       .filter((piece) => piece.folded)
-      .map((piece) => ({ fromMs: piece.fromMs, toMs: piece.toMs, at: (toPart(piece.fromMs) + toPart(piece.toMs)) / 2 })),
+      .map((piece) => ({
+        fromMs: piece.fromMs,
+        toMs: piece.toMs,
+        at: (toPart(piece.fromMs) + toPart(piece.toMs)) / 2,
+      })),
     toPart,
     toMs(part) {
       let left = Math.max(0, Math.min(1, part)) * total;
       for (const piece of pieces) {
         if (left <= piece.shown)
-          return Math.min(endMs, piece.fromMs + (piece.shown === 0 ? 0 : (left / piece.shown) * (piece.toMs - piece.fromMs)));
+          return Math.min(
+            endMs,
+            piece.fromMs +
+              (piece.shown === 0 ? 0 : (left / piece.shown) * (piece.toMs - piece.fromMs)),
+          );
         left -= piece.shown;
       }
       return endMs;

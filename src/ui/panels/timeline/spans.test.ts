@@ -14,7 +14,12 @@ const moment = (atMs: number, key: string, params: Moment['sentence']['params'] 
 const lane = (moments: readonly Moment[], name: string) =>
   spansOf(moments)
     .filter((span) => span.lane === name)
-    .map(({ fromMs, toMs, level, name: who }) => [fromMs, toMs, level, ...(who === undefined ? [] : [who])]);
+    .map(({ fromMs, toMs, level, name: who }) => [
+      fromMs,
+      toMs,
+      level,
+      ...(who === undefined ? [] : [who]),
+    ]);
 
 describe('spans of the timeline', () => {
   test('a leader dies, another leads: the time between is a span of its own, a majority there was all along', () => {

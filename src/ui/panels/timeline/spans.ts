@@ -1,4 +1,5 @@
-// Derives the timeline's spans from moments: leadership, quorum, API availability, traffic, node readiness and faults.
+// Derives the timeline's spans from moments: leadership, quorum, API availability, traffic, node
+// readiness and faults.
 import type { Moment } from '#scene/moments.ts';
 
 export type SpanLane = 'leadership' | 'quorum' | 'api' | 'node' | 'traffic' | 'fault';
@@ -17,7 +18,9 @@ export interface Span {
 class Lane {
   readonly spans: Span[] = [];
   private readonly lane: SpanLane;
-  private open: { readonly fromMs: number; readonly level: Span['level']; readonly name: string | undefined } | undefined;
+  private open:
+    | { readonly fromMs: number; readonly level: Span['level']; readonly name: string | undefined }
+    | undefined;
 
   constructor(lane: SpanLane) {
     this.lane = lane;
@@ -33,7 +36,13 @@ class Lane {
   private close(toMs: number | undefined): void {
     if (this.open === undefined || (toMs !== undefined && toMs <= this.open.fromMs)) return;
     const { fromMs, level, name } = this.open;
-    this.spans.push({ lane: this.lane, fromMs, toMs, level, ...(name === undefined ? {} : { name }) });
+    this.spans.push({
+      lane: this.lane,
+      fromMs,
+      toMs,
+      level,
+      ...(name === undefined ? {} : { name }),
+    });
   }
 
   end(): readonly Span[] {
@@ -43,14 +52,19 @@ class Lane {
 }
 
 /** The fault that a moment starts or ends. The name `*` ends all network rules. */
-function faultOf({ sentence: { key, params } }: Moment): { readonly name: string; readonly begins: boolean } | undefined {
+function faultOf({
+  sentence: { key, params },
+}: Moment): { readonly name: string; readonly begins: boolean } | undefined {
   switch (key) {
     case 'input.power-off':
     case 'input.power-on':
       return { name: `power ${params['machine']}`, begins: key === 'input.power-off' };
     case 'input.freeze':
     case 'input.thaw':
-      return { name: `freeze ${params['machine']}/${params['process']}`, begins: key === 'input.freeze' };
+      return {
+        name: `freeze ${params['machine']}/${params['process']}`,
+        begins: key === 'input.freeze',
+      };
     case 'input.cut':
     case 'input.cut-one-way':
     case 'input.cut-off':

@@ -1,4 +1,5 @@
-// A workload: its pods on top, under them a bar for each version, then its name, kind and health, and chips for what it uses.
+// A workload: its pods on top, under them a bar for each version, then its name, kind and health,
+// and chips for what it uses.
 import { use } from 'react';
 import { Check, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
@@ -9,7 +10,16 @@ import { KindIcon } from './KindIcon.tsx';
 import { MarksContext, refsOn, useMarked } from './marks.ts';
 import { useMeasure } from './measure.ts';
 import { ChipView, PodView, useSpokenLinks } from './pieces.tsx';
-import { compactMarks, iconChips, fitting, mark, pad, seatPods, tile, type Detail } from './shapes.ts';
+import {
+  compactMarks,
+  iconChips,
+  fitting,
+  mark,
+  pad,
+  seatPods,
+  tile,
+  type Detail,
+} from './shapes.ts';
 import { dataWords, fenceWords, healthWords, setWords, toneOf } from './words.ts';
 import css from './apps.module.css';
 
@@ -18,10 +28,17 @@ interface CardProps {
   readonly width: number;
 }
 
-export function CardView({ card, width, badges, detail }: CardProps & { readonly badges: readonly Pill[]; readonly detail: Detail }) {
+export function CardView({
+  card,
+  width,
+  badges,
+  detail,
+}: CardProps & { readonly badges: readonly Pill[]; readonly detail: Detail }) {
   const { lit } = use(MarksContext);
   const { 'data-thing': thing, 'data-light': light, ...marked } = useMarked(card);
-  const holdsLight = lit !== undefined && [...refsOn(card), ...badges.map(({ ref }) => ref)].some((ref) => lit.has(ref));
+  const holdsLight =
+    lit !== undefined &&
+    [...refsOn(card), ...badges.map(({ ref }) => ref)].some((ref) => lit.has(ref));
   const colour = workloadColour(parseRef(card.ref).namespace, card.name);
   return (
     <div
@@ -36,7 +53,11 @@ export function CardView({ card, width, badges, detail }: CardProps & { readonly
       {badges.map((service) => (
         <Badge key={service.ref} service={service} isNamed={service.name !== card.name} />
       ))}
-      {detail === 'full' ? <Full card={card} width={width} /> : <Compact card={card} width={width} />}
+      {detail === 'full' ? (
+        <Full card={card} width={width} />
+      ) : (
+        <Compact card={card} width={width} />
+      )}
     </div>
   );
 }
@@ -67,14 +88,30 @@ function Full({ card, width }: CardProps) {
       {slots.map(({ pod, set, x, y, width: seat }, index) => {
         const style = { left: x, top: y, width: seat, height: isTiles ? tile.height : mark.size };
         if (pod !== undefined)
-          return <PodView key={pod.id} pod={pod} card={card} set={set} tileWidth={isTiles ? seat : undefined} style={style} />;
+          return (
+            <PodView
+              key={pod.id}
+              pod={pod}
+              card={card}
+              set={set}
+              tileWidth={isTiles ? seat : undefined}
+              style={style}
+            />
+          );
         return (
-          <span key={index} className={isTiles ? css.pod : css.mark} data-planned="new" style={style}>
+          <span
+            key={index}
+            className={isTiles ? css.pod : css.mark}
+            data-planned="new"
+            style={style}
+          >
             {isTiles && <small>{t('planned.pod')}</small>}
           </span>
         );
       })}
-      {card.kind !== 'CronJob' && slots.length === 0 && <small className={css.nothing}>{t('noPods')}</small>}
+      {card.kind !== 'CronJob' && slots.length === 0 && (
+        <small className={css.nothing}>{t('noPods')}</small>
+      )}
       {bars.map((bar) => (
         <Bar key={bar.set.ref} {...bar} />
       ))}
@@ -88,7 +125,8 @@ function Full({ card, width }: CardProps) {
         <Name card={card} />
         <small>{card.kind}</small>
         <span className={css.tag} data-tone={toneOf(card)}>
-          {fitting(healthWords(t, card), tagRoom, (text) => measure(text, 'tag')) || healthWords(t, card).at(-1)}
+          {fitting(healthWords(t, card), tagRoom, (text) => measure(text, 'tag')) ||
+            healthWords(t, card).at(-1)}
         </span>
       </div>
       <div className={css.chips}>
@@ -100,12 +138,25 @@ function Full({ card, width }: CardProps) {
   );
 }
 
-function Bar({ set, x, width, hidden }: { readonly set: PodSet; readonly x: number; readonly width: number; readonly hidden: number }) {
+function Bar({
+  set,
+  x,
+  width,
+  hidden,
+}: {
+  readonly set: PodSet;
+  readonly x: number;
+  readonly width: number;
+  readonly hidden: number;
+}) {
   const { t } = useTranslation('apps');
   const measure = useMeasure();
   const more = hidden > 0 ? `+${hidden}` : '';
   const words = [...setWords(t, set).map((text) => [more, text].filter(Boolean).join(' · ')), more];
-  const marked = useMarked({ ...set, planned: set.pods.length === 0 && set.planned > 0 ? 'new' : undefined });
+  const marked = useMarked({
+    ...set,
+    planned: set.pods.length === 0 && set.planned > 0 ? 'new' : undefined,
+  });
   return (
     <span
       className={css.bar}
@@ -140,7 +191,10 @@ function Run({ run }: { readonly run: Card['runs'][number] }) {
   );
 }
 
-/** The words count all pods. The marks show the first few, and those that are not ready before the others. */
+/**
+ * The words count all pods. The marks show the first few, and those that are not ready before the
+ * others.
+ */
 function Compact({ card, width }: CardProps) {
   const { t } = useTranslation('apps');
   const measure = useMeasure();
@@ -148,7 +202,11 @@ function Compact({ card, width }: CardProps) {
   const room = compactMarks(card);
   const data = dataWords(t, card);
   const shown =
-    pods.length <= room ? pods : pods.toSorted((a, b) => Number(a.pod.mark === 'ready') - Number(b.pod.mark === 'ready')).slice(0, room);
+    pods.length <= room
+      ? pods
+      : pods
+          .toSorted((a, b) => Number(a.pod.mark === 'ready') - Number(b.pod.mark === 'ready'))
+          .slice(0, room);
   const wordRoom = width - 2 * pad - (shown.length + card.runs.length) * (mark.size + mark.gap) - 6;
   return (
     <>
@@ -163,7 +221,9 @@ function Compact({ card, width }: CardProps) {
           <PodView key={pod.id} pod={pod} card={card} set={set} />
         ))}
         <Runs card={card} />
-        <small data-tone={toneOf(card)}>{fitting(healthWords(t, card), wordRoom, (text) => measure(text, 'tag'))}</small>
+        <small data-tone={toneOf(card)}>
+          {fitting(healthWords(t, card), wordRoom, (text) => measure(text, 'tag'))}
+        </small>
       </div>
       {data.length > 0 && (
         <small className={css.store} data-store>
@@ -199,10 +259,17 @@ function FenceView({ fence, width }: { readonly fence: Fence; readonly width: nu
   const { lit, trouble } = use(MarksContext);
   const words = fenceWords(t, fence);
   const { policies } = fence;
-  const policy = policies.find(({ ref }) => lit?.has(ref) ?? trouble.has(ref)) ?? (policies.at(-1) as Fence['policies'][number]);
+  const policy =
+    policies.find(({ ref }) => lit?.has(ref) ?? trouble.has(ref)) ??
+    (policies.at(-1) as Fence['policies'][number]);
   const marked = useMarked(policy);
   return (
-    <div className={css.fence} data-light={marked['data-light']} data-chosen={marked['data-chosen']} data-trouble={marked['data-trouble']}>
+    <div
+      className={css.fence}
+      data-light={marked['data-light']}
+      data-chosen={marked['data-chosen']}
+      data-trouble={marked['data-trouble']}
+    >
       <button
         type="button"
         tabIndex={-1}

@@ -1,4 +1,5 @@
-// A namespace: a frame with its quota and, at its foot, what nobody uses. Folded, it is one line with its health.
+// A namespace: a frame with its quota and, at its foot, what nobody uses. Folded, it is one line
+// with its health.
 import { use } from 'react';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
@@ -20,18 +21,36 @@ export function FrameView({
   const { t } = useTranslation('apps');
   const { trouble } = use(MarksContext);
   const isFolded = look === 'folded';
-  const isUnwell = space.nodes.some((node) => node.shape === 'card' && ['warn', 'bad'].includes(toneOf(node)));
+  const isUnwell = space.nodes.some(
+    (node) => node.shape === 'card' && ['warn', 'bad'].includes(toneOf(node)),
+  );
   const hasProblem = [...trouble.keys()].some((ref) => parseRef(ref).namespace === space.name);
   const words = spaceWords(t, space);
   const folded = hasProblem || isUnwell ? t('space.unwell') : words.folded;
   return (
-    <div className={css.frame} data-look={look} data-object={space.name === '' ? undefined : `Namespace//${space.name}`}>
+    <div
+      className={css.frame}
+      data-look={look}
+      data-object={space.name === '' ? undefined : `Namespace//${space.name}`}
+    >
       {look !== 'bare' && (
         <div className={css.head}>
-          <button type="button" tabIndex={-1} data-thing="" aria-expanded={!isFolded} onClick={() => toggle(space.name, isFolded)}>
-            {isFolded ? <ChevronRight size={15} aria-hidden="true" /> : <ChevronDown size={15} aria-hidden="true" />}
+          <button
+            type="button"
+            tabIndex={-1}
+            data-thing=""
+            aria-expanded={!isFolded}
+            onClick={() => toggle(space.name, isFolded)}
+          >
+            {isFolded ? (
+              <ChevronRight size={15} aria-hidden="true" />
+            ) : (
+              <ChevronDown size={15} aria-hidden="true" />
+            )}
             <b>{words.title}</b>
-            <small data-tone={isFolded && (hasProblem || isUnwell) ? 'bad' : undefined}>{isFolded ? folded : words.open}</small>
+            <small data-tone={isFolded && (hasProblem || isUnwell) ? 'bad' : undefined}>
+              {isFolded ? folded : words.open}
+            </small>
           </button>
           {!isFolded && space.quota !== undefined && <Quota quota={space.quota} />}
         </div>
@@ -52,7 +71,9 @@ function Quota({ quota }: { readonly quota: NonNullable<Space['quota']> }) {
   const { t } = useTranslation('apps');
   return (
     <button type="button" tabIndex={-1} className={css.quota} {...useMarked(quota)}>
-      <small>{t('space.quota', { resource: quota.resource, used: quota.used, hard: quota.hard })}</small>
+      <small>
+        {t('space.quota', { resource: quota.resource, used: quota.used, hard: quota.hard })}
+      </small>
       <meter value={quota.share} high={0.99} optimum={0} aria-hidden="true" />
     </button>
   );

@@ -1,4 +1,5 @@
-// One pod from inside: its containers in their order, their use against request and limit, their probes as beats, and their mounts.
+// One pod from inside: its containers in their order, their use against request and limit, their
+// probes as beats, and their mounts.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { parseRef } from '#scene/apps/catalog.ts';
@@ -32,8 +33,11 @@ export function InsidePod() {
         <Button onClick={() => lookInside(undefined)} data-leave-pod>
           ‹ {t('inside.back')}
         </Button>
-        <span>{[namespace, owner !== name && owner].filter(Boolean).join(' › ')} ›</span> <b>{shortPod(name)}</b>
-        {interior !== undefined && <Button onClick={() => select(interior.pod.id)}>{t('inside.inspect')}</Button>}
+        <span>{[namespace, owner !== name && owner].filter(Boolean).join(' › ')} ›</span>{' '}
+        <b>{shortPod(name)}</b>
+        {interior !== undefined && (
+          <Button onClick={() => select(interior.pod.id)}>{t('inside.inspect')}</Button>
+        )}
       </nav>
       {interior === undefined ? (
         <p className={css.pod}>{t('inside.gone')}</p>
@@ -46,9 +50,15 @@ export function InsidePod() {
           tabIndex={0}
         >
           <h2>
-            {interior.pod.node === '' ? t('inside.nowhere') : t('inside.title', { node: interior.pod.node })}{' '}
+            {interior.pod.node === ''
+              ? t('inside.nowhere')
+              : t('inside.title', { node: interior.pod.node })}{' '}
             <small>
-              {interior.pod.ip !== '' && t('inside.address', { ip: interior.pod.ip, count: interior.containers.length })}{' '}
+              {interior.pod.ip !== '' &&
+                t('inside.address', {
+                  ip: interior.pod.ip,
+                  count: interior.containers.length,
+                })}{' '}
               {interior.ports.length > 0 && t('inside.ports', { ports: interior.ports.join(', ') })}
             </small>
           </h2>
@@ -80,11 +90,19 @@ const tones: Readonly<Record<ContainerInterior['state'], Tone>> = {
   failed: 'bad',
 };
 
-function ContainerView({ container, nowMs }: { readonly container: ContainerInterior; readonly nowMs: number }) {
+function ContainerView({
+  container,
+  nowMs,
+}: {
+  readonly container: ContainerInterior;
+  readonly nowMs: number;
+}) {
   const { t } = useTranslation('apps');
-  const { name, role, image, state, reason, restarts, end, checks, mounts, backoffs, deaths } = container;
+  const { name, role, image, state, reason, restarts, end, checks, mounts, backoffs, deaths } =
+    container;
   const backoff = backoffs.find(({ atMs }) => atMs >= (deaths.at(-1)?.atMs ?? Infinity));
-  const waitMs = state === 'failed' && backoff !== undefined ? backoff.atMs + backoff.delayMs - nowMs : 0;
+  const waitMs =
+    state === 'failed' && backoff !== undefined ? backoff.atMs + backoff.delayMs - nowMs : 0;
   const facts = [
     end !== undefined && t('inside.ended', { code: end.exitCode, span: span(end.ranMs) }),
     t('inside.restarts', { count: restarts }),
@@ -94,8 +112,13 @@ function ContainerView({ container, nowMs }: { readonly container: ContainerInte
     <div className={css.container} data-container={name}>
       <h3>
         {name}
-        <span className={shapes.tag} data-tone={role === 'init' && state === 'running' ? 'good' : tones[state]}>
-          {state === 'failed' && reason !== '' ? reason : t(`inside.state.${role === 'init' && state === 'running' ? 'working' : state}`)}
+        <span
+          className={shapes.tag}
+          data-tone={role === 'init' && state === 'running' ? 'good' : tones[state]}
+        >
+          {state === 'failed' && reason !== ''
+            ? reason
+            : t(`inside.state.${role === 'init' && state === 'running' ? 'working' : state}`)}
         </span>
       </h3>
       <p>
@@ -107,14 +130,20 @@ function ContainerView({ container, nowMs }: { readonly container: ContainerInte
           <small>{t('inside.every', { what, seconds: periodSeconds })}</small>
           <span>
             {/* The trace has a passing probe only where it changes something. */}
-            {!isAttached && !container.probes.some(({ probe, atMs }) => probe === kind && atMs > nowMs - windowMs) && (
-              <small>{t('inside.noFailure')}</small>
-            )}
+            {!isAttached &&
+              !container.probes.some(
+                ({ probe, atMs }) => probe === kind && atMs > nowMs - windowMs,
+              ) && <small>{t('inside.noFailure')}</small>}
             {container.probes
               .filter(({ probe, atMs }) => probe === kind && atMs > nowMs - windowMs)
               .slice(-14)
               .map(({ atMs, success }) => (
-                <i key={atMs} data-success={success} role="img" aria-label={t(success ? 'inside.passed' : 'inside.failed')}>
+                <i
+                  key={atMs}
+                  data-success={success}
+                  role="img"
+                  aria-label={t(success ? 'inside.passed' : 'inside.failed')}
+                >
                   {success ? '✓' : '✕'}
                 </i>
               ))}
@@ -145,13 +174,20 @@ function MountView({ mount: { ref, id, kind, name, how, isReadOnly } }: { readon
       >
         <KindIcon kind={kind} />
         <b>{name}</b>
-        <small>{kind === 'emptyDir' ? t('inside.emptyDir') : kind.replace('PersistentVolumeClaim', 'PVC')}</small>
+        <small>
+          {kind === 'emptyDir'
+            ? t('inside.emptyDir')
+            : kind.replace('PersistentVolumeClaim', 'PVC')}
+        </small>
       </button>
     </div>
   );
 }
 
-/** The kubelet samples every ten seconds. A sample holds until the next one, or until the container ends. */
+/**
+ * The kubelet samples every ten seconds. A sample holds until the next one, or until the container
+ * ends.
+ */
 function Usage({
   container: { usage, deaths, requests, limits },
   nowMs,
@@ -166,7 +202,8 @@ function Usage({
     ...usage.map((sample) => ({ atMs: sample.atMs, value: sample[amount] })),
     ...deaths.map(({ atMs }) => ({ atMs, value: 0 })),
   ].sort((a, b) => a.atMs - b.atMs);
-  const top = 1.12 * Math.max(1, requests[amount], limits[amount], ...points.map(({ value }) => value));
+  const top =
+    1.12 * Math.max(1, requests[amount], limits[amount], ...points.map(({ value }) => value));
   const x = (atMs: number) => 100 * Math.min(1, Math.max(0, 1 - (nowMs - atMs) / windowMs));
   const y = (value: number) => 100 * (1 - value / top);
   const lines = [
@@ -174,10 +211,18 @@ function Usage({
     ['request', requests[amount]],
   ] as const;
   return (
-    <figure className={css.usage} data-bounded={[requests, limits].some((each) => each.memoryBytes + each.cpuMilli > 0)}>
+    <figure
+      className={css.usage}
+      data-bounded={[requests, limits].some((each) => each.memoryBytes + each.cpuMilli > 0)}
+    >
       <figcaption>
         {(['memoryBytes', 'cpuMilli'] as const).map((name) => (
-          <button key={name} type="button" aria-pressed={name === amount} onClick={() => setAmount(name)}>
+          <button
+            key={name}
+            type="button"
+            aria-pressed={name === amount}
+            onClick={() => setAmount(name)}
+          >
             {t(`inside.${name}`)}
           </button>
         ))}
@@ -189,12 +234,19 @@ function Usage({
       </figcaption>
       <div className={css.chart}>
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-          <path d={`M0 100${points.map(({ atMs, value }) => `H${x(atMs)}V${y(value)}`).join('')}H100V100`} />
+          <path
+            d={`M0 100${points.map(({ atMs, value }) => `H${x(atMs)}V${y(value)}`).join('')}H100V100`}
+          />
         </svg>
         {lines.map(
           ([name, value]) =>
             value > 0 && (
-              <small key={name} className={css.line} data-line={name} style={{ top: `${y(value)}%` }}>
+              <small
+                key={name}
+                className={css.line}
+                data-line={name}
+                style={{ top: `${y(value)}%` }}
+              >
                 {t(`inside.${name}`, { value: format(value) })}
               </small>
             ),
@@ -203,7 +255,9 @@ function Usage({
           .filter(({ atMs }) => atMs > nowMs - windowMs)
           .map(({ atMs, exitCode, reason }, index, all) => (
             <b key={atMs} className={css.death} style={{ left: `${x(atMs)}%` }} title={reason}>
-              {x(all[index + 1]?.atMs ?? Infinity) - x(atMs) > 6 || index === all.length - 1 ? exitCode : ''}
+              {x(all[index + 1]?.atMs ?? Infinity) - x(atMs) > 6 || index === all.length - 1
+                ? exitCode
+                : ''}
             </b>
           ))}
       </div>

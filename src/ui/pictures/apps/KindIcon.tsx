@@ -50,5 +50,10 @@ const icons = new Map<string, LucideIcon>([
 export function KindIcon({ kind, size = 15 }: { readonly kind: string; readonly size?: number }) {
   const icon = icons.get(kind) ?? Puzzle;
   // A Service fans out downwards, as the picture is read.
-  return createElement(icon, { size, strokeWidth: 1.8, 'aria-hidden': true, style: icon === Split ? { rotate: '180deg' } : undefined });
+  return createElement(icon, {
+    size,
+    strokeWidth: 1.8,
+    'aria-hidden': true,
+    style: icon === Split ? { rotate: '180deg' } : undefined,
+  });
 }

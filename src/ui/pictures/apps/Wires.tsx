@@ -1,4 +1,5 @@
-// The wires, their labels, and the dots that run on them. A wire is as thick, and has as many dots, as the traced requests say.
+// The wires, their labels, and the dots that run on them. A wire is as thick, and has as many dots,
+// as the traced requests say.
 import { memo, use, useEffect, useRef } from 'react';
 import { wireId, type Dropped, type Wire } from '#scene/apps/graph.ts';
 import type { Rate } from '#scene/apps/observations.ts';
@@ -38,31 +39,59 @@ function strandsOf({ wire, points, target }: PlacedWire, detail: Detail): readon
   if (wire.kind === 'near') return [];
   if (wire.kind !== 'endpoints' || node.shape !== 'card') return [whole];
   const served =
-    detail === 'full' ? seatPods(node, target.width).slots.filter(({ pod }) => pod !== undefined && wire.pods.includes(pod.id)) : [];
+    detail === 'full'
+      ? seatPods(node, target.width).slots.filter(
+          ({ pod }) => pod !== undefined && wire.pods.includes(pod.id),
+        )
+      : [];
   const entry = points.at(-2);
-  const isOneRow = served.length === wire.pods.length && served.every(({ y }) => y === served[0]?.y);
+  const isOneRow =
+    served.length === wire.pods.length && served.every(({ y }) => y === served[0]?.y);
   if (wire.pods.length === 0) return [];
-  if (!isOneRow || served.length > mostStrands || entry === undefined || entry.y > target.y) return [whole];
+  if (!isOneRow || served.length > mostStrands || entry === undefined || entry.y > target.y)
+    return [whole];
   return served.map(({ pod, x, y, width }) => {
     const middle = target.x + x + width / 2 + 1.5;
     const end = [
       { x: middle, y: entry.y },
       { x: middle, y: target.y + y + 1.5 },
     ];
-    return { id: wireId(wire.from, pod?.id ?? ''), wire, points: [...points.slice(0, -2), ...end], ends: [pod?.ref ?? ''] };
+    return {
+      id: wireId(wire.from, pod?.id ?? ''),
+      wire,
+      points: [...points.slice(0, -2), ...end],
+      ends: [pod?.ref ?? ''],
+    };
   });
 }
 
-/** Dropped requests end at a fence. A Service may serve other callers meanwhile, so its wire gets a further strand for them. */
-function withDrop(placed: PlacedWire, detail: Detail, dropped: Dropped | undefined): readonly Strand[] {
+/**
+ * Dropped requests end at a fence. A Service may serve other callers meanwhile, so its wire gets a
+ * further strand for them.
+ */
+function withDrop(
+  placed: PlacedWire,
+  detail: Detail,
+  dropped: Dropped | undefined,
+): readonly Strand[] {
   const strands = strandsOf(placed, detail);
   const { wire, points, target } = placed;
   const [start, entry, end] = [points[0], points.at(-2), points.at(-1)];
-  if (dropped === undefined || start === undefined || entry === undefined || end === undefined) return strands;
+  if (dropped === undefined || start === undefined || entry === undefined || end === undefined)
+    return strands;
   if (wire.kind === 'endpoints') {
     const fence = { x: target.x + target.width - 40, y: target.y - fenceGap.side };
     const way = [...points.slice(0, -2), { x: fence.x, y: Math.min(entry.y, fence.y) }, fence];
-    return [...strands, { id: `${wire.id} dropped`, wire, points: way, ends: [target.node.ref], drop: { cross: fence } }];
+    return [
+      ...strands,
+      {
+        id: `${wire.id} dropped`,
+        wire,
+        points: way,
+        ends: [target.node.ref],
+        drop: { cross: fence },
+      },
+    ];
   }
   const leadsOn = target.node.shape === 'pill' && target.node.role !== 'elsewhere';
   const arrival = leadsOn ? undefined : { x: end.x, y: end.y - 10 };
@@ -76,19 +105,26 @@ export const Wires = memo(function Wires({ layout }: { readonly layout: AppsLayo
   // The recorded first picture stands still until the worker has reached its moment.
   const isPlaying = useRun((run) => run.playing && !run.isRecorded);
   const { lit, selected } = use(MarksContext);
-  const strands = layout.wires.flatMap((each) => withDrop(each, layout.detail, dropped[each.wire.id]));
+  const strands = layout.wires.flatMap((each) =>
+    withDrop(each, layout.detail, dropped[each.wire.id]),
+  );
   const refsAt = (ref: string) => {
     const node = layout.nodes.find((each) => each.node.ref === ref)?.node;
     return node?.shape === 'card' ? refsOn(node) : [ref];
   };
   const chosen = layout.nodes
-    .flatMap(({ node, badges }) => ([node, ...badges].some(({ id }) => id === selected) ? [node, ...badges] : []))
+    .flatMap(({ node, badges }) =>
+      [node, ...badges].some(({ id }) => id === selected) ? [node, ...badges] : [],
+    )
     .map(({ ref }) => ref);
   const isLit = ({ wire, ends }: Strand) =>
     lit === undefined
       ? chosen.includes(wire.from) || chosen.includes(wire.to)
       : ends.some((ref) => lit.has(ref)) && refsAt(wire.from).some((ref) => lit.has(ref));
-  const dots = lit === undefined && !prefersReducedMotion.matches ? strands.flatMap((strand) => dotsOf(strand, rates[strand.id])) : [];
+  const dots =
+    lit === undefined && !prefersReducedMotion.matches
+      ? strands.flatMap((strand) => dotsOf(strand, rates[strand.id]))
+      : [];
   return (
     <div className={css.wires} aria-hidden="true">
       <svg width={layout.width} height={layout.height}>
@@ -107,11 +143,22 @@ export const Wires = memo(function Wires({ layout }: { readonly layout: AppsLayo
               data-failing={sent > 0 && failed >= sent / 2}
               data-wire={id}
             >
-              <path d={pathOf(points)} strokeWidth={sent === 0 ? 1.5 : Math.min(4.5, 2 + Math.log10(1 + sent))} />
+              <path
+                d={pathOf(points)}
+                strokeWidth={sent === 0 ? 1.5 : Math.min(4.5, 2 + Math.log10(1 + sent))}
+              />
               {drop?.cross !== undefined && (
-                <path className={css.cross} d={`M${drop.cross.x - 5} ${drop.cross.y - 5}l10 10m0 -10l-10 10`} />
+                <path
+                  className={css.cross}
+                  d={`M${drop.cross.x - 5} ${drop.cross.y - 5}l10 10m0 -10l-10 10`}
+                />
               )}
-              {hasHead && <path className={css.arrow} d={`M${end.x - 4.5} ${end.y - 8 * down}l4.5 ${7 * down}l4.5 ${-7 * down}z`} />}
+              {hasHead && (
+                <path
+                  className={css.arrow}
+                  d={`M${end.x - 4.5} ${end.y - 8 * down}l4.5 ${7 * down}l4.5 ${-7 * down}z`}
+                />
+              )}
             </g>
           );
         })}
@@ -122,7 +169,11 @@ export const Wires = memo(function Wires({ layout }: { readonly layout: AppsLayo
       {strands.map(
         ({ id, wire, points }) =>
           wire.label !== '' && (
-            <span key={id} className={css.label} style={{ left: points.at(-1)?.x, top: (points.at(-1)?.y ?? 0) - 23 }}>
+            <span
+              key={id}
+              className={css.label}
+              style={{ left: points.at(-1)?.x, top: (points.at(-1)?.y ?? 0) - 23 }}
+            >
               {wire.label}
             </span>
           ),
@@ -161,7 +212,8 @@ const Dot = memo(function Dot({ path, phase, hasFailed, isPlaying }: DotProps) {
       return { transform: `translate(${x}px, ${y}px)` };
     });
     const duration = Math.max(700, (1000 * length) / pixelsPerSecond);
-    // Wires of different length and place get different phases, so that the dots do not march in step.
+    // Wires of different length and place get different phases, so that the dots do not march in
+    // step.
     const animation = element.current?.animate(frames, {
       duration,
       iterations: Infinity,

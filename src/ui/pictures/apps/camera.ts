@@ -1,4 +1,5 @@
-// Where the application's picture stands. Text keeps its size, so a picture that does not fit is panned, and never shrunk.
+// Where the application's picture stands. Text keeps its size, so a picture that does not fit is
+// panned, and never shrunk.
 import type { Viewport } from '@xyflow/react';
 import type { Size } from '../../design/size.ts';
 import type { Rect } from './place-graph.ts';
@@ -19,7 +20,9 @@ export function reveal(view: Viewport, rect: Rect, room: Rect): Viewport {
     const [start, end] = [rect[at] * view.zoom - 10, (rect[at] + rect[size]) * view.zoom + 10];
     return Math.round(Math.max(room[at] - start, Math.min(view[at], room[at] + room[size] - end)));
   };
-  return isInView(view, rect, room, 1) ? view : { zoom: view.zoom, x: along('x', 'width'), y: along('y', 'height') };
+  return isInView(view, rect, room, 1)
+    ? view
+    : { zoom: view.zoom, x: along('x', 'width'), y: along('y', 'height') };
 }
 
 /** Whether at least `share` of its width and of its height is in the room. */
@@ -27,7 +30,8 @@ export function isInView(view: Viewport, rect: Rect, room: Rect, share: number):
   const isAlong = (at: 'x' | 'y', size: 'width' | 'height') => {
     const start = view[at] + rect[at] * view.zoom;
     return (
-      Math.min(start + rect[size] * view.zoom, room[at] + room[size]) - Math.max(start, room[at]) >= rect[size] * view.zoom * share - 1
+      Math.min(start + rect[size] * view.zoom, room[at] + room[size]) - Math.max(start, room[at]) >=
+      rect[size] * view.zoom * share - 1
     );
   };
   return isAlong('x', 'width') && isAlong('y', 'height');
@@ -35,7 +39,10 @@ export function isInView(view: Viewport, rect: Rect, room: Rect, share: number):
 
 export function boundsOf(rects: readonly Rect[]): Rect | undefined {
   if (rects.length === 0) return undefined;
-  const [x, y] = [Math.min(...rects.map((rect) => rect.x)), Math.min(...rects.map((rect) => rect.y))];
+  const [x, y] = [
+    Math.min(...rects.map((rect) => rect.x)),
+    Math.min(...rects.map((rect) => rect.y)),
+  ];
   return {
     x,
     y,

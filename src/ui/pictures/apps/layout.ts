@@ -1,11 +1,29 @@
-// Lays the application out: each namespace a frame, in it the connected graphs side by side. Detail follows room: full cards, then compact
-// ones, then folded namespaces. The result depends on what the objects ask for and not on their pods, so cards keep their places.
+// Lays the application out: each namespace a frame, in it the connected graphs side by side. Detail
+// follows room: full cards, then compact ones, then folded namespaces. The result depends on what
+// the objects ask for and not on their pods, so cards keep their places.
 import { memoize } from '#api/meta/memoize.ts';
 import type { Ref } from '#scene/apps/catalog.ts';
 import type { AppNode, Pill, Space, Wire } from '#scene/apps/graph.ts';
 import type { Size } from '../../design/size.ts';
-import { placeGraph, type Box, type Link, type Placed, type Point, type Rect } from './place-graph.ts';
-import { badgeRise, cardSize, chipRow, chipWidth, countRows, fenceGap, pillSize, type Detail, type Type } from './shapes.ts';
+import {
+  placeGraph,
+  type Box,
+  type Link,
+  type Placed,
+  type Point,
+  type Rect,
+} from './place-graph.ts';
+import {
+  badgeRise,
+  cardSize,
+  chipRow,
+  chipWidth,
+  countRows,
+  fenceGap,
+  pillSize,
+  type Detail,
+  type Type,
+} from './shapes.ts';
 
 export interface PlacedNode extends Rect {
   /** Unique in the picture: an object of one namespace may also stand as a pill in another. */
@@ -47,10 +65,18 @@ const leastForFull = 320;
 /** Namespaces are folded once so many workloads are drawn. */
 const mostWorkloads = 40;
 
-const placeOnce = memoize((question: string): Placed => placeGraph(...(JSON.parse(question) as Parameters<typeof placeGraph>)), 256);
+const placeOnce = memoize(
+  (question: string): Placed =>
+    placeGraph(...(JSON.parse(question) as Parameters<typeof placeGraph>)),
+  256,
+);
 
 /** Puts things into rows, each row centred. */
-function pack<T extends Size>(items: readonly T[], maxWidth: number, gap: number): Size & { readonly items: readonly (T & Point)[] } {
+function pack<T extends Size>(
+  items: readonly T[],
+  maxWidth: number,
+  gap: number,
+): Size & { readonly items: readonly (T & Point)[] } {
   const rows: T[][] = [];
   const widthOf = (row: readonly T[]) => row.reduce((sum, { width }) => sum + width + gap, -gap);
   for (const item of items) {
@@ -62,7 +88,11 @@ function pack<T extends Size>(items: readonly T[], maxWidth: number, gap: number
   let y = 0;
   const placed = rows.flatMap((row) => {
     const start = Math.round((width - widthOf(row)) / 2);
-    const seated = row.map((item, at) => ({ ...item, x: start + widthOf(row.slice(0, at)) + gap, y }));
+    const seated = row.map((item, at) => ({
+      ...item,
+      x: start + widthOf(row.slice(0, at)) + gap,
+      y,
+    }));
     y += Math.max(...row.map(({ height }) => height)) + gap;
     return seated;
   });
@@ -81,12 +111,18 @@ function splitGraph(boxes: readonly Box[], links: readonly Link[]): readonly (re
   return [...new Set(groups.values())].sort((a, b) => b.length - a.length);
 }
 
-/** In a compact picture, a plain Service with one workload behind it sits on that card. Returns the card of each such Service. */
+/**
+ * In a compact picture, a plain Service with one workload behind it sits on that card. Returns the
+ * card of each such Service.
+ */
 function findBadges({ nodes, wires }: Space): ReadonlyMap<Ref, Ref> {
   const badges = new Map<Ref, Ref>();
   const taken = new Set<Ref>();
   for (const node of nodes) {
-    const [wire, ...others] = node.shape === 'pill' && node.role === 'service' ? wires.filter(({ from }) => from === node.ref) : [];
+    const [wire, ...others] =
+      node.shape === 'pill' && node.role === 'service'
+        ? wires.filter(({ from }) => from === node.ref)
+        : [];
     if (wire?.kind !== 'endpoints' || others.length > 0 || taken.has(wire.to)) continue;
     badges.set(node.ref, wire.to);
     taken.add(wire.to);
@@ -106,8 +142,14 @@ function layOutSpace(type: Type, space: Space, detail: Detail, maxWidth: number)
         top: Math.max(isFenced ? fenceGap.side : 0, badges.length * badgeRise),
         foot: isFenced ? fenceGap.foot : 0,
       };
-      const size = node.shape === 'card' ? cardSize(type, node, detail, maxWidth - 2 * margin.side) : pillSize(type, node);
-      const width = Math.max(size.width, ...badges.map(({ name }) => (name === node.name ? 0 : type.measure(name, 'small') + 56)));
+      const size =
+        node.shape === 'card'
+          ? cardSize(type, node, detail, maxWidth - 2 * margin.side)
+          : pillSize(type, node);
+      const width = Math.max(
+        size.width,
+        ...badges.map(({ name }) => (name === node.name ? 0 : type.measure(name, 'small') + 56)),
+      );
       return [[node.ref, { node, badges, margin, width, height: size.height }] as const];
     }),
   );
@@ -120,11 +162,27 @@ function layOutSpace(type: Type, space: Space, detail: Detail, maxWidth: number)
     const [from, to] = [wire.from, wire.to].map((ref) => cardOf.get(ref) ?? ref) as [Ref, Ref];
     return from === to
       ? []
-      : [{ wire, link: { id: wire.id, from, to, labelWidth: wire.label === '' ? 0 : type.measure(wire.label, 'tag') + 20 } }];
+      : [
+          {
+            wire,
+            link: {
+              id: wire.id,
+              from,
+              to,
+              labelWidth: wire.label === '' ? 0 : type.measure(wire.label, 'tag') + 20,
+            },
+          },
+        ];
   });
   const links = wires.map(({ link }) => link);
   const graphs = splitGraph(boxes, links).map((group) =>
-    placeOnce(JSON.stringify([group, links.filter(({ from }) => group.some(({ id }) => id === from)), maxWidth])),
+    placeOnce(
+      JSON.stringify([
+        group,
+        links.filter(({ from }) => group.some(({ id }) => id === from)),
+        maxWidth,
+      ]),
+    ),
   );
   const packed = pack(graphs, maxWidth, graphGap);
   /** Everything, moved to its place in the picture. */
@@ -132,22 +190,34 @@ function layOutSpace(type: Type, space: Space, detail: Detail, maxWidth: number)
     const nodes = new Map<Ref, PlacedNode>();
     const routes = new Map<string, readonly Point[]>();
     for (const graph of packed.items) {
-      const move = ({ x, y }: Point): Point => ({ x: origin.x + graph.x + x, y: origin.y + graph.y + y });
+      const move = ({ x, y }: Point): Point => ({
+        x: origin.x + graph.x + x,
+        y: origin.y + graph.y + y,
+      });
       for (const [id, points] of graph.routes) routes.set(id, points.map(move));
       for (const [ref, { x, y }] of graph.boxes) {
         const { margin, ...shape } = shapes.get(ref) as NonNullable<ReturnType<typeof shapes.get>>;
-        nodes.set(ref, { ...shape, ...move({ x: x + margin.side, y: y + margin.top }), key: `${space.name} ${ref}` });
+        nodes.set(ref, {
+          ...shape,
+          ...move({ x: x + margin.side, y: y + margin.top }),
+          key: `${space.name} ${ref}`,
+        });
       }
     }
     return {
       nodes: [...nodes.values()],
-      wires: wires.map(({ wire, link }) => ({ wire, points: routes.get(wire.id) ?? [], target: nodes.get(link.to) as PlacedNode })),
+      wires: wires.map(({ wire, link }) => ({
+        wire,
+        points: routes.get(wire.id) ?? [],
+        target: nodes.get(link.to) as PlacedNode,
+      })),
     };
   };
   return { width: packed.width, height: packed.height, at };
 }
 
-const countWorkloads = ({ nodes }: Space): number => nodes.filter(({ shape }) => shape === 'card').length;
+const countWorkloads = ({ nodes }: Space): number =>
+  nodes.filter(({ shape }) => shape === 'card').length;
 
 /** The words of a folded namespace take this much room, whatever its health. */
 function foldedWidth({ t, measure }: Type, space: Space): number {
@@ -155,16 +225,37 @@ function foldedWidth({ t, measure }: Type, space: Space): number {
   return measure(title, 'chip') + measure(folded, 'small') + 54;
 }
 
-/** The title of a frame, and the words beside it when it is open, and when it is folded and well. */
-export function spaceWords(t: Type['t'], space: Space): Readonly<Record<'title' | 'open' | 'folded', string>> {
-  if (space.name === '') return { title: t('space.clusterWide'), open: '', folded: t('space.custom', { count: space.nodes.length }) };
-  return { title: space.name, open: t('space.namespace'), folded: t('space.well', { count: countWorkloads(space) }) };
+/**
+ * The title of a frame, and the words beside it when it is open, and when it is folded and well.
+ */
+export function spaceWords(
+  t: Type['t'],
+  space: Space,
+): Readonly<Record<'title' | 'open' | 'folded', string>> {
+  if (space.name === '')
+    return {
+      title: t('space.clusterWide'),
+      open: '',
+      folded: t('space.custom', { count: space.nodes.length }),
+    };
+  return {
+    title: space.name,
+    open: t('space.namespace'),
+    folded: t('space.well', { count: countWorkloads(space) }),
+  };
 }
 
-function layOutAt(type: Type, spaces: readonly Space[], { room, isOpen }: Wish, detail: Detail): AppsLayout {
+function layOutAt(
+  type: Type,
+  spaces: readonly Space[],
+  { room, isOpen }: Wish,
+  detail: Detail,
+): AppsLayout {
   let drawn = 0;
   const open = spaces.filter((space) => {
-    const opens = isOpen[space.name] ?? (!space.isSystem && (drawn === 0 || drawn + countWorkloads(space) <= mostWorkloads));
+    const opens =
+      isOpen[space.name] ??
+      (!space.isSystem && (drawn === 0 || drawn + countWorkloads(space) <= mostWorkloads));
     if (opens) drawn += countWorkloads(space);
     return opens;
   });
@@ -173,7 +264,11 @@ function layOutAt(type: Type, spaces: readonly Space[], { room, isOpen }: Wish, 
     const side = isBare ? 0 : frame.pad;
     const content = layOutSpace(type, space, detail, room.width - 2 * side);
     const chips = space.unused.map((chip) => chipWidth(type, chip));
-    const headWidth = isBare ? 0 : type.measure(spaceWords(type.t, space).title, 'title') + 110 + (space.quota === undefined ? 0 : 290);
+    const headWidth = isBare
+      ? 0
+      : type.measure(spaceWords(type.t, space).title, 'title') +
+        110 +
+        (space.quota === undefined ? 0 : 290);
     const inner = Math.max(
       content.width,
       Math.min(headWidth, room.width - 2 * side),
@@ -191,7 +286,15 @@ function layOutAt(type: Type, spaces: readonly Space[], { room, isOpen }: Wish, 
     const headOfFrame = isClear && content.height > 0 ? 12 : frame.head + 6;
     const head = isBare ? 0 : headOfFrame;
     const look = isBare ? 'bare' : 'open';
-    return { space, look, content, footHeight, head, width: inner + 2 * side, height: head + content.height + footHeight + side } as const;
+    return {
+      space,
+      look,
+      content,
+      footHeight,
+      head,
+      width: inner + 2 * side,
+      height: head + content.height + footHeight + side,
+    } as const;
   });
   const upper = pack(framed, room.width, frame.gap);
   const closed = spaces.filter((space) => !open.includes(space));
@@ -201,10 +304,16 @@ function layOutAt(type: Type, spaces: readonly Space[], { room, isOpen }: Wish, 
     8,
   );
   const width = Math.max(upper.width, lower.width);
-  const [upperX, lowerX] = [upper, lower].map((part) => Math.round((width - part.width) / 2)) as [number, number];
+  const [upperX, lowerX] = [upper, lower].map((part) => Math.round((width - part.width) / 2)) as [
+    number,
+    number,
+  ];
   const lowerY = open.length === 0 || closed.length === 0 ? upper.height : upper.height + frame.gap;
   const contents = upper.items.map((each) =>
-    each.content.at({ x: upperX + each.x + Math.round((each.width - each.content.width) / 2), y: each.y + each.head }),
+    each.content.at({
+      x: upperX + each.x + Math.round((each.width - each.content.width) / 2),
+      y: each.y + each.head,
+    }),
   );
   return {
     detail,
@@ -220,7 +329,13 @@ function layOutAt(type: Type, spaces: readonly Space[], { room, isOpen }: Wish, 
         width,
         height,
       })),
-      ...lower.items.map((each): Frame => ({ ...each, look: 'folded', footHeight: 0, x: lowerX + each.x, y: lowerY + each.y })),
+      ...lower.items.map((each): Frame => ({
+        ...each,
+        look: 'folded',
+        footHeight: 0,
+        x: lowerX + each.x,
+        y: lowerY + each.y,
+      })),
     ],
     nodes: contents.flatMap(({ nodes }) => nodes),
     wires: contents.flatMap(({ wires }) => wires),
@@ -234,5 +349,8 @@ export function layOutApps(type: Type, spaces: readonly Space[], wish: Wish): Ap
   if (cards > 12) return compact;
   const full = layOutAt(type, spaces, wish, 'full');
   const bottom = Math.max(0, ...full.nodes.map(({ y, height }) => y + height));
-  return (cards <= 1 && wish.room.height >= leastForFull) || (full.width <= wish.room.width && bottom <= wish.room.height) ? full : compact;
+  return (cards <= 1 && wish.room.height >= leastForFull) ||
+    (full.width <= wish.room.width && bottom <= wish.room.height)
+    ? full
+    : compact;
 }

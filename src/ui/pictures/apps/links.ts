@@ -3,12 +3,21 @@ import { parseRef, type Ref } from '#scene/apps/catalog.ts';
 import type { AppGraph, Wire } from '#scene/apps/graph.ts';
 import type { Say } from './words.ts';
 
-/** One line for each wire that leaves or reaches `ref`, with its requests a second and the policies that drop them. */
-export function describeLinks(t: Say, { spaces, rates, dropped }: Pick<AppGraph, 'spaces' | 'rates' | 'dropped'>, ref: Ref): string[] {
+/**
+ * One line for each wire that leaves or reaches `ref`, with its requests a second and the policies
+ * that drop them.
+ */
+export function describeLinks(
+  t: Say,
+  { spaces, rates, dropped }: Pick<AppGraph, 'spaces' | 'rates' | 'dropped'>,
+  ref: Ref,
+): string[] {
   const nameOf = (end: Ref): string => {
     const { kind, namespace, name } = parseRef(end);
     if (kind === 'Visitors') return t('visitors.title');
-    return namespace === parseRef(ref).namespace ? `${kind} ${name}` : `${kind} ${namespace}/${name}`;
+    return namespace === parseRef(ref).namespace
+      ? `${kind} ${name}`
+      : `${kind} ${namespace}/${name}`;
   };
   const describe = ({ id, from, to, kind, label }: Wire): string | [] => {
     if (kind === 'near') return [];
@@ -17,12 +26,19 @@ export function describeLinks(t: Say, { spaces, rates, dropped }: Pick<AppGraph,
     return [
       from === ref ? leaving : t(`link.from.${kind}`, { name: nameOf(from) }),
       label,
-      sent > 0 && t(failed > 0 ? 'link.failing' : 'link.rate', { rate: +sent.toFixed(1), percent: Math.ceil((100 * failed) / sent) }),
+      sent > 0 &&
+        t(failed > 0 ? 'link.failing' : 'link.rate', {
+          rate: +sent.toFixed(1),
+          percent: Math.ceil((100 * failed) / sent),
+        }),
       dropped[id] !== undefined && t('link.dropped', { policies: dropped[id].policies.join(', ') }),
     ]
       .filter(Boolean)
       .join(' · ');
   };
   const wires = spaces.flatMap((space) => space.wires);
-  return [...wires.filter(({ to }) => to === ref), ...wires.filter(({ from }) => from === ref)].flatMap(describe);
+  return [
+    ...wires.filter(({ to }) => to === ref),
+    ...wires.filter(({ from }) => from === ref),
+  ].flatMap(describe);
 }

@@ -17,7 +17,12 @@ export interface Marks {
   readonly trouble: ReadonlyMap<Ref, Problem['level']>;
 }
 
-export const MarksContext = createContext<Marks>({ lit: undefined, selected: undefined, pointed: undefined, trouble: new Map() });
+export const MarksContext = createContext<Marks>({
+  lit: undefined,
+  selected: undefined,
+  pointed: undefined,
+  trouble: new Map(),
+});
 
 const refOfThing = (thing: string): readonly Ref[] => {
   if (thing.startsWith('pod:')) return [`Pod/${thing.slice('pod:'.length)}`];
@@ -33,11 +38,14 @@ export function useMarksOfPage(): Marks {
   return useMemo(() => {
     const named = [...(things ?? [])].flatMap(refOfThing);
     // A step about the control plane lights the object that it works on.
-    const lit = named.length === 0 && things !== undefined && subjects?.length === 1 ? subjects : named;
+    const lit =
+      named.length === 0 && things !== undefined && subjects?.length === 1 ? subjects : named;
     const trouble = new Map(
       problems
         .toReversed()
-        .flatMap(({ object, affects, level }) => (level === 'note' ? [] : [object, ...affects].map((ref) => [ref, level] as const))),
+        .flatMap(({ object, affects, level }) =>
+          level === 'note' ? [] : [object, ...affects].map((ref) => [ref, level] as const),
+        ),
     );
     return { lit: lit.length === 0 ? undefined : new Set(lit), selected, pointed, trouble };
   }, [things, subjects, selected, pointed, problems]);
@@ -59,5 +67,11 @@ export function useMarked({ ref, id, planned }: Pick<Drawn, 'ref' | 'id' | 'plan
 /** Everything that is drawn on a card. */
 export const refsOn = ({ ref, sets, runs, chips, fence }: Card): readonly Ref[] => [
   ref,
-  ...[...sets, ...sets.flatMap(({ pods }) => pods), ...runs, ...chips, ...(fence?.policies ?? [])].map((each) => each.ref),
+  ...[
+    ...sets,
+    ...sets.flatMap(({ pods }) => pods),
+    ...runs,
+    ...chips,
+    ...(fence?.policies ?? []),
+  ].map((each) => each.ref),
 ];

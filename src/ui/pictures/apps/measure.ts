@@ -1,8 +1,15 @@
-// The width of a text in the page's type, so that cards are as wide as their words and no word is ever cut.
+// The width of a text in the page's type, so that cards are as wide as their words and no word is
+// ever cut.
 import { useSyncExternalStore } from 'react';
 
 /** Weight and size, as apps.module.css sets them. */
-export const fonts = { name: '700 17px', title: '650 15px', chip: '600 13px', small: '500 12.5px', tag: '650 12.5px' } as const;
+export const fonts = {
+  name: '700 17px',
+  title: '650 15px',
+  chip: '600 13px',
+  small: '500 12.5px',
+  tag: '650 12.5px',
+} as const;
 
 export type Measure = (text: string, font: keyof typeof fonts) => number;
 
@@ -13,7 +20,8 @@ function createMeasure(): Measure {
     const key = `${font} ${text}`;
     let width = widths.get(key);
     if (width === undefined) {
-      if (context !== null) context.font = `${fonts[font]} "Pretendard Variable", system-ui, sans-serif`;
+      if (context !== null)
+        context.font = `${fonts[font]} "Pretendard Variable", system-ui, sans-serif`;
       widths.set(key, (width = Math.ceil(context?.measureText(text).width ?? text.length * 9)));
     }
     return width;
@@ -34,4 +42,5 @@ function onFontsLoaded(changed: () => void): () => void {
 }
 
 /** A new function whenever a type face has arrived. */
-export const useMeasure = (): Measure => useSyncExternalStore(onFontsLoaded, () => (measure ??= createMeasure()));
+export const useMeasure = (): Measure =>
+  useSyncExternalStore(onFontsLoaded, () => (measure ??= createMeasure()));

@@ -1,47 +1,89 @@
-// On a phone the picture is one workload and its neighbours: the way to it above, and what it calls below.
+// On a phone the picture is one workload and its neighbours: the way to it above, and what it calls
+// below.
 import type { Ref } from '#scene/apps/catalog.ts';
 import type { AppNode, Card, Space } from '#scene/apps/graph.ts';
 
 const mostCallees = 6;
 
-/** The workloads in the order of a request: those behind an entrance first, then those that they call. */
-export function orderWorkloads(spaces: readonly Space[]): readonly { readonly space: Space; readonly card: Card }[] {
+/**
+ * The workloads in the order of a request: those behind an entrance first, then those that they
+ * call.
+ */
+export function orderWorkloads(
+  spaces: readonly Space[],
+): readonly { readonly space: Space; readonly card: Card }[] {
   return spaces.flatMap((space) => {
-    const starts = space.nodes.filter((node) => node.shape === 'pill' && (node.role === 'visitors' || node.role === 'entrance'));
+    const starts = space.nodes.filter(
+      (node) => node.shape === 'pill' && (node.role === 'visitors' || node.role === 'entrance'),
+    );
     const order = new Set(starts.map(({ ref }) => ref));
-    for (const ref of order) for (const { from, to } of space.wires) if (from === ref) order.add(to);
-    const jobsLast = space.nodes.toSorted((a, b) => Number(a.kind.endsWith('Job')) - Number(b.kind.endsWith('Job')));
-    const nodes = [...new Set([...order, ...jobsLast.map(({ ref }) => ref)])].map((ref) => space.nodes.find((node) => node.ref === ref));
-    return nodes.flatMap((card) => (card?.shape === 'card' && !space.isSystem ? [{ space, card }] : []));
+    for (const ref of order)
+      for (const { from, to } of space.wires) if (from === ref) order.add(to);
+    const jobsLast = space.nodes.toSorted(
+      (a, b) => Number(a.kind.endsWith('Job')) - Number(b.kind.endsWith('Job')),
+    );
+    const nodes = [...new Set([...order, ...jobsLast.map(({ ref }) => ref)])].map((ref) =>
+      space.nodes.find((node) => node.ref === ref),
+    );
+    return nodes.flatMap((card) =>
+      card?.shape === 'card' && !space.isSystem ? [{ space, card }] : [],
+    );
   });
 }
 
 /** Other workloads become pills that lead to them. */
 export function around(space: Space, focus: Card): Space {
   const kept = new Set<Ref>([focus.ref]);
-  const isCard = (ref: Ref) => space.nodes.some((node) => node.ref === ref && node.shape === 'card');
-  for (const ref of kept) if (ref === focus.ref || !isCard(ref)) for (const { from, to } of space.wires) if (to === ref) kept.add(from);
+  const isCard = (ref: Ref) =>
+    space.nodes.some((node) => node.ref === ref && node.shape === 'card');
+  for (const ref of kept)
+    if (ref === focus.ref || !isCard(ref))
+      for (const { from, to } of space.wires) if (to === ref) kept.add(from);
   const callees = space.wires.filter(({ from }) => from === focus.ref);
-  const services = space.wires.filter(({ to, kind }) => to === focus.ref && kind === 'endpoints').map(({ from }) => from);
+  const services = space.wires
+    .filter(({ to, kind }) => to === focus.ref && kind === 'endpoints')
+    .map(({ from }) => from);
   // Without the other workloads of its Service, this one would seem to get every request.
   const shared = space.wires.filter(({ from, to }) => services.includes(from) && to !== focus.ref);
   const nodes = space.nodes.flatMap((node): AppNode[] => {
     // Two Services have room side by side only without their ports.
-    if (node.shape === 'pill' && services.length > 1 && services.includes(node.ref)) return [{ ...node, detail: '' }];
-    if (!kept.has(node.ref) && ![...callees, ...shared].some(({ to }) => to === node.ref)) return [];
-    if (node === focus || (node.shape === 'pill' && (kept.has(node.ref) || node.role === 'missing'))) return [node];
+    if (node.shape === 'pill' && services.length > 1 && services.includes(node.ref))
+      return [{ ...node, detail: '' }];
+    if (!kept.has(node.ref) && ![...callees, ...shared].some(({ to }) => to === node.ref))
+      return [];
+    if (
+      node === focus ||
+      (node.shape === 'pill' && (kept.has(node.ref) || node.role === 'missing'))
+    )
+      return [node];
     const { ref, id, kind, name } = node;
     // Beside the card, or among many callees, only a name has room.
     const isCramped = callees.length > mostCallees || shared.some(({ to }) => to === ref);
-    return [{ ref, id, kind, name, shape: 'pill', role: 'elsewhere', title: name, detail: isCramped ? '' : kind }];
+    return [
+      {
+        ref,
+        id,
+        kind,
+        name,
+        shape: 'pill',
+        role: 'elsewhere',
+        title: name,
+        detail: isCramped ? '' : kind,
+      },
+    ];
   });
   const wires = space.wires.filter(
-    ({ from, to }) => from === focus.ref || (kept.has(from) && kept.has(to) && (to === focus.ref || !isCard(to))),
+    ({ from, to }) =>
+      from === focus.ref || (kept.has(from) && kept.has(to) && (to === focus.ref || !isCard(to))),
   );
   return { ...space, nodes, wires: [...wires, ...shared], unused: [] };
 }
 
 /** The workload that a press on a pill leads to. */
 export function workloadBehind(spaces: readonly Space[], ref: Ref): Ref {
-  return spaces.flatMap(({ wires }) => wires).find(({ from, kind }) => from === ref && kind === 'endpoints')?.to ?? ref;
+  return (
+    spaces
+      .flatMap(({ wires }) => wires)
+      .find(({ from, kind }) => from === ref && kind === 'endpoints')?.to ?? ref
+  );
 }

@@ -11,10 +11,15 @@ import { tile } from './shapes.ts';
 import { chipWord, pillWords, podEnding, podWord } from './words.ts';
 import css from './apps.module.css';
 
-/** A node's wires as its title, which a screen reader speaks too. The rates are left to the inspector: they change every second. */
+/**
+ * A node's wires as its title, which a screen reader speaks too. The rates are left to the
+ * inspector: they change every second.
+ */
 export function useSpokenLinks(ref: Ref): string {
   const { t } = useTranslation('apps');
-  return useApps(({ spaces, dropped }) => describeLinks(t, { spaces, dropped, rates: {} }, ref).join('\n'));
+  return useApps(({ spaces, dropped }) =>
+    describeLinks(t, { spaces, dropped, rates: {} }, ref).join('\n'),
+  );
 }
 
 export function PillView({ pill }: { readonly pill: Pill }) {
@@ -22,9 +27,11 @@ export function PillView({ pill }: { readonly pill: Pill }) {
   const rate = useApps(({ rates }) => rates[pill.ref]);
   const marked = useMarked(pill);
   const { title, detail } = pillWords(t, pill, rate);
-  const isByRole = pill.role === 'missing' || (pill.role === 'entrance' && pill.kind !== 'HTTPRoute');
+  const isByRole =
+    pill.role === 'missing' || (pill.role === 'entrance' && pill.kind !== 'HTTPRoute');
   const failure = rate !== undefined && rate.failed > 0 ? 'broken' : undefined;
-  const endpoints = pill.endpoints === undefined ? '' : `, ${t('endpoints', { count: pill.endpoints })}`;
+  const endpoints =
+    pill.endpoints === undefined ? '' : `, ${t('endpoints', { count: pill.endpoints })}`;
   return (
     <button
       type="button"
@@ -44,7 +51,13 @@ export function PillView({ pill }: { readonly pill: Pill }) {
   );
 }
 
-export function ChipView({ chip, isIcon = false }: { readonly chip: Chip; readonly isIcon?: boolean }) {
+export function ChipView({
+  chip,
+  isIcon = false,
+}: {
+  readonly chip: Chip;
+  readonly isIcon?: boolean;
+}) {
   const { t } = useTranslation('apps');
   const label = `${chip.name} ${chipWord(t, chip)}`;
   return (
@@ -87,12 +100,18 @@ export function PodView({ pod, card, set, tileWidth, style }: PodProps) {
       data-node={pod.node}
       data-age={set.age}
       style={style}
-      aria-label={t('pod.label', { name: pod.ref.slice('Pod/'.length), status: pod.status, word: podWord(t, pod) })}
+      aria-label={t('pod.label', {
+        name: pod.ref.slice('Pod/'.length),
+        status: pod.status,
+        word: podWord(t, pod),
+      })}
       onDoubleClick={() => lookInside(pod.ref)}
     >
       {tileWidth !== undefined && <b>{podEnding(pod, card) || 'Pod'}</b>}
       {isRoomy && <small>{podWord(t, pod)}</small>}
-      {Sign !== undefined && (tileWidth !== undefined || pod.mark === 'failing') && <Sign size={12} strokeWidth={3} aria-hidden="true" />}
+      {Sign !== undefined && (tileWidth !== undefined || pod.mark === 'failing') && (
+        <Sign size={12} strokeWidth={3} aria-hidden="true" />
+      )}
       {tileWidth !== undefined && pod.restarts > 0 && <i>↻{pod.restarts}</i>}
     </button>
   );

@@ -1,5 +1,6 @@
-// Places the boxes of one connected graph in rows, from top to bottom, and leads its wires between them. dagre chooses rows, order and
-// columns. A wire runs straight down through a row, in a lane of its own, and bends only between rows, so it never crosses a box.
+// Places the boxes of one connected graph in rows, from top to bottom, and leads its wires between
+// them. dagre chooses rows, order and columns. A wire runs straight down through a row, in a lane
+// of its own, and bends only between rows, so it never crosses a box.
 import { graphlib, layout } from '@dagrejs/dagre';
 import type { Size } from '../../design/size.ts';
 
@@ -38,30 +39,57 @@ interface Seat {
   readonly isLane: boolean;
 }
 
-function runDagre(boxes: readonly Box[], links: readonly Link[], rowOf?: ReadonlyMap<string, number>) {
+function runDagre(
+  boxes: readonly Box[],
+  links: readonly Link[],
+  rowOf?: ReadonlyMap<string, number>,
+) {
   const graph = new graphlib.Graph();
   graph.setGraph({ nodesep: boxGap, edgesep: laneGap + laneWidth, ranksep: 20 });
   for (const { id, width } of boxes) graph.setNode(id, { width, height: 10 });
-  for (const { from, to } of links) graph.setEdge(from, to, { minlen: Math.abs((rowOf?.get(to) ?? 1) - (rowOf?.get(from) ?? 0)) });
+  for (const { from, to } of links)
+    graph.setEdge(from, to, { minlen: Math.abs((rowOf?.get(to) ?? 1) - (rowOf?.get(from) ?? 0)) });
   layout(graph);
   const middleOf = (id: string) => graph.node(id) as Point;
   const levels = [...new Set(boxes.map(({ id }) => middleOf(id).y))].sort((a, b) => a - b);
-  const pointsOf = ({ from, to }: Link) => (graph.edge(from, to) as { readonly points: readonly Point[] }).points;
-  return { middleOf, levels, pointsOf, rowOf: new Map(boxes.map(({ id }) => [id, levels.indexOf(middleOf(id).y)])) };
+  const pointsOf = ({ from, to }: Link) =>
+    (graph.edge(from, to) as { readonly points: readonly Point[] }).points;
+  return {
+    middleOf,
+    levels,
+    pointsOf,
+    rowOf: new Map(boxes.map(({ id }) => [id, levels.indexOf(middleOf(id).y)])),
+  };
 }
 
-/** Moves boxes that lead nowhere out of rows that are too wide, into the next. Undefined if all rows fit. */
-function relieveRows(boxes: readonly Box[], links: readonly Link[], before: ReadonlyMap<string, number>, maxWidth: number) {
+/**
+ * Moves boxes that lead nowhere out of rows that are too wide, into the next. Undefined if all rows
+ * fit.
+ */
+function relieveRows(
+  boxes: readonly Box[],
+  links: readonly Link[],
+  before: ReadonlyMap<string, number>,
+  maxWidth: number,
+) {
   const rowOf = new Map(before);
   const rowsOf = ({ from, to }: Link) => [rowOf.get(from) ?? 0, rowOf.get(to) ?? 0] as const;
   let hasMoved = false;
   for (let row = 1; row <= Math.max(...rowOf.values()); row++)
     for (;;) {
       const inRow = boxes.filter(({ id }) => rowOf.get(id) === row);
-      const lanes = links.map(rowsOf).filter((ends) => Math.min(...ends) < row && row < Math.max(...ends)).length;
-      const width = inRow.reduce((sum, box) => sum + box.width + boxGap, lanes * (laneWidth + laneGap) - boxGap);
+      const lanes = links
+        .map(rowsOf)
+        .filter((ends) => Math.min(...ends) < row && row < Math.max(...ends)).length;
+      const width = inRow.reduce(
+        (sum, box) => sum + box.width + boxGap,
+        lanes * (laneWidth + laneGap) - boxGap,
+      );
       const leaf = inRow.findLast(
-        ({ id }) => !links.some((link) => (link.from === id || link.to === id) && Math.max(...rowsOf(link)) > row),
+        ({ id }) =>
+          !links.some(
+            (link) => (link.from === id || link.to === id) && Math.max(...rowsOf(link)) > row,
+          ),
       );
       if (width <= maxWidth || inRow.length <= 2 || leaf === undefined) break;
       rowOf.set(leaf.id, row + 1);
@@ -70,35 +98,57 @@ function relieveRows(boxes: readonly Box[], links: readonly Link[], before: Read
   return hasMoved ? rowOf : undefined;
 }
 
-/** Pushes the seats of a row apart, and then back inside `width` as far as they fit. Their order stays. */
+/**
+ * Pushes the seats of a row apart, and then back inside `width` as far as they fit. Their order
+ * stays.
+ */
 function spread(row: Seat[], width: number): void {
   row.sort((a, b) => a.x - b.x);
-  const distance = (a: Seat, b: Seat) => (a.width + b.width) / 2 + (a.isLane || b.isLane ? laneGap : boxGap);
+  const distance = (a: Seat, b: Seat) =>
+    (a.width + b.width) / 2 + (a.isLane || b.isLane ? laneGap : boxGap);
   for (const [at, seat] of row.entries()) {
     const left = row[at - 1];
     seat.x = Math.max(seat.x, left === undefined ? seat.width / 2 : left.x + distance(left, seat));
   }
   for (const [at, seat] of [...row.entries()].reverse()) {
     const right = row[at + 1];
-    seat.x = Math.min(seat.x, right === undefined ? width - seat.width / 2 : right.x - distance(seat, right));
+    seat.x = Math.min(
+      seat.x,
+      right === undefined ? width - seat.width / 2 : right.x - distance(seat, right),
+    );
   }
 }
 
 /** The result is wider than `maxWidth` only if a row cannot be made narrower. */
-export function placeGraph(given: readonly Box[], links: readonly Link[], maxWidth: number): Placed {
-  const labelsInto = (id: string) => links.filter(({ to, labelWidth }) => to === id && labelWidth > 0);
-  const widthOf = (labelled: readonly Link[]) => labelled.reduce((sum, { labelWidth }) => sum + labelWidth, 0);
-  const boxes = given.map((box) => ({ ...box, width: Math.max(box.width, widthOf(labelsInto(box.id))) }));
+export function placeGraph(
+  given: readonly Box[],
+  links: readonly Link[],
+  maxWidth: number,
+): Placed {
+  const labelsInto = (id: string) =>
+    links.filter(({ to, labelWidth }) => to === id && labelWidth > 0);
+  const widthOf = (labelled: readonly Link[]) =>
+    labelled.reduce((sum, { labelWidth }) => sum + labelWidth, 0);
+  const boxes = given.map((box) => ({
+    ...box,
+    width: Math.max(box.width, widthOf(labelsInto(box.id))),
+  }));
   const first = runDagre(boxes, links);
   const relieved = relieveRows(boxes, links, first.rowOf, maxWidth);
-  const { middleOf, levels, pointsOf, rowOf } = relieved === undefined ? first : runDagre(boxes, links, relieved);
+  const { middleOf, levels, pointsOf, rowOf } =
+    relieved === undefined ? first : runDagre(boxes, links, relieved);
 
   const rows = levels.map((): Seat[] => []);
   const sit = (row: number, seat: Seat): Seat => {
     rows[row]?.push(seat);
     return seat;
   };
-  const seats = new Map(boxes.map(({ id, width }) => [id, sit(rowOf.get(id) ?? 0, { x: middleOf(id).x, width, isLane: false })]));
+  const seats = new Map(
+    boxes.map(({ id, width }) => [
+      id,
+      sit(rowOf.get(id) ?? 0, { x: middleOf(id).x, width, isLane: false }),
+    ]),
+  );
   const lanes = new Map(
     links.map((link) => {
       const passed = pointsOf(link)
@@ -106,14 +156,24 @@ export function placeGraph(given: readonly Box[], links: readonly Link[], maxWid
         .filter(({ y }) => levels.includes(y));
       return [
         link,
-        passed.map(({ x, y }) => ({ row: levels.indexOf(y), seat: sit(levels.indexOf(y), { x, width: laneWidth, isLane: true }) })),
+        passed.map(({ x, y }) => ({
+          row: levels.indexOf(y),
+          seat: sit(levels.indexOf(y), { x, width: laneWidth, isLane: true }),
+        })),
       ];
     }),
   );
   const all = rows.flat();
   const extent = () =>
-    [Math.min(...all.map(({ x, width }) => x - width / 2)), Math.max(...all.map(({ x, width }) => x + width / 2))] as const;
-  const needed = Math.max(...rows.map((row) => row.reduce((sum, seat) => sum + seat.width + (seat.isLane ? laneGap : boxGap), -boxGap)));
+    [
+      Math.min(...all.map(({ x, width }) => x - width / 2)),
+      Math.max(...all.map(({ x, width }) => x + width / 2)),
+    ] as const;
+  const needed = Math.max(
+    ...rows.map((row) =>
+      row.reduce((sum, seat) => sum + seat.width + (seat.isLane ? laneGap : boxGap), -boxGap),
+    ),
+  );
   const [start, end] = extent();
   const target = Math.min(end - start, Math.max(maxWidth, needed));
   for (const seat of all) seat.x = ((seat.x - start) * target) / (end - start);
@@ -124,17 +184,29 @@ export function placeGraph(given: readonly Box[], links: readonly Link[], maxWid
   let y = 0;
   const bands = levels.map((_, row) => {
     const entering = links.filter(({ to }) => rowOf.get(to) === row);
-    const sideways = Math.max(0, ...entering.map(({ from, to }) => Math.abs(xOf(seats.get(from)) - xOf(seats.get(to)))));
+    const sideways = Math.max(
+      0,
+      ...entering.map(({ from, to }) => Math.abs(xOf(seats.get(from)) - xOf(seats.get(to)))),
+    );
     const labelRoom = entering.some(({ labelWidth }) => labelWidth > 0) ? rowGap.label : 0;
-    const entry = row === 0 ? 0 : y + Math.round(Math.min(rowGap.most, rowGap.least + sideways / 14));
-    y = entry + labelRoom + Math.max(...given.filter(({ id }) => rowOf.get(id) === row).map(({ height }) => height));
+    const entry =
+      row === 0 ? 0 : y + Math.round(Math.min(rowGap.most, rowGap.least + sideways / 14));
+    y =
+      entry +
+      labelRoom +
+      Math.max(...given.filter(({ id }) => rowOf.get(id) === row).map(({ height }) => height));
     return { entry, top: entry + labelRoom, bottom: y };
   });
   const bandOf = (row: number | undefined) => bands[row ?? 0] ?? { entry: 0, top: 0, bottom: 0 };
   const rects = new Map(
     given.map(({ id, width, height }) => [
       id,
-      { x: Math.round(xOf(seats.get(id)) - width / 2), y: bandOf(rowOf.get(id)).top, width, height },
+      {
+        x: Math.round(xOf(seats.get(id)) - width / 2),
+        y: bandOf(rowOf.get(id)).top,
+        width,
+        height,
+      },
     ]),
   );
 
@@ -144,16 +216,22 @@ export function placeGraph(given: readonly Box[], links: readonly Link[], maxWid
       const [upper, lower] = isUpwards ? [link.to, link.from] : [link.from, link.to];
       const labelled = labelsInto(lower);
       const shift = labelled.includes(link)
-        ? widthOf(labelled.slice(0, labelled.indexOf(link))) + (link.labelWidth - widthOf(labelled)) / 2
+        ? widthOf(labelled.slice(0, labelled.indexOf(link))) +
+          (link.labelWidth - widthOf(labelled)) / 2
         : 0;
       // A wire against the flow keeps aside from the one that may come the other way.
-      const [startX, endX] = [xOf(seats.get(upper)) + (isUpwards ? 24 : 0), xOf(seats.get(lower)) + (isUpwards ? 24 : shift)];
+      const [startX, endX] = [
+        xOf(seats.get(upper)) + (isUpwards ? 24 : 0),
+        xOf(seats.get(lower)) + (isUpwards ? 24 : shift),
+      ];
       const [above, below] = [bandOf(rowOf.get(upper)), bandOf(rowOf.get(lower))];
       const through = (lanes.get(link) ?? []).toSorted((a, b) => a.row - b.row);
       const points = [
         { x: startX, y: above.top + (rects.get(upper)?.height ?? 0) },
         { x: startX, y: above.bottom },
-        ...through.flatMap(({ row, seat }) => [bandOf(row).entry, bandOf(row).bottom].map((y) => ({ x: xOf(seat), y }))),
+        ...through.flatMap(({ row, seat }) =>
+          [bandOf(row).entry, bandOf(row).bottom].map((y) => ({ x: xOf(seat), y })),
+        ),
         { x: endX, y: below.entry },
         { x: endX, y: below.top },
       ];
@@ -168,7 +246,9 @@ export function pathOf(points: readonly Point[]): string {
   return points
     .map(({ x, y }, at) => {
       const from = points[at - 1];
-      return from === undefined ? `M${x} ${y}` : `C${from.x} ${(from.y + y) / 2} ${x} ${(from.y + y) / 2} ${x} ${y}`;
+      return from === undefined
+        ? `M${x} ${y}`
+        : `C${from.x} ${(from.y + y) / 2} ${x} ${(from.y + y) / 2} ${x} ${y}`;
     })
     .join('');
 }

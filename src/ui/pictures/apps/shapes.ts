@@ -1,4 +1,5 @@
-// The sizes of cards and pills, and the places of what is on a card. A card's size follows from its spec, never from its pods.
+// The sizes of cards and pills, and the places of what is on a card. A card's size follows from its
+// spec, never from its pods.
 import type { Card, Chip, Pill, PodMark, PodSet } from '#scene/apps/graph.ts';
 import type { Size } from '../../design/size.ts';
 import type { Measure } from './measure.ts';
@@ -22,31 +23,45 @@ export const badgeRise = 12;
 const mostTiles = 5;
 const tagWidth = 92;
 
-export const fitting = (words: readonly string[], width: number, measure: (text: string) => number): string =>
-  words.find((text) => measure(text) <= width) ?? '';
+export const fitting = (
+  words: readonly string[],
+  width: number,
+  measure: (text: string) => number,
+): string => words.find((text) => measure(text) <= width) ?? '';
 
 /** Numbers in a chip change, so they are measured as their widest. */
 export const chipWidth = ({ t, measure }: Type, chip: Chip): number =>
-  measure(chip.name, 'chip') + measure(chipWord(t, chip).replace(/(\d+|\?)\//, '000/'), 'small') + 50;
+  measure(chip.name, 'chip') +
+  measure(chipWord(t, chip).replace(/(\d+|\?)\//, '000/'), 'small') +
+  50;
 
 /** The number of rows in which these widths stand side by side. */
 export function countRows(widths: readonly number[], room: number): number {
   let [rows, used] = [0, Infinity];
-  for (const width of widths) [rows, used] = used + 6 + width > room ? [rows + 1, width] : [rows, used + 6 + width];
+  for (const width of widths)
+    [rows, used] = used + 6 + width > room ? [rows + 1, width] : [rows, used + 6 + width];
   return rows;
 }
 
 export function pillSize(type: Type, pill: Pill): Size {
   const { title, detail } = pillWords(type.t, pill);
-  const details = pill.role === 'visitors' ? [0, 9, 10].map((failed) => visitorWord(type.t, pill, { sent: 10, failed })) : [detail];
-  const width = type.measure(title, 'title') + Math.max(...details.map((text) => type.measure(text, 'small'))) + (title === '' ? 58 : 66);
+  const details =
+    pill.role === 'visitors'
+      ? [0, 9, 10].map((failed) => visitorWord(type.t, pill, { sent: 10, failed }))
+      : [detail];
+  const width =
+    type.measure(title, 'title') +
+    Math.max(...details.map((text) => type.measure(text, 'small'))) +
+    (title === '' ? 58 : 66);
   return { width, height: pillHeight };
 }
 
 /** A compact card has a line of its own for data. */
-export const iconChips = ({ chips }: Card): readonly Chip[] => chips.filter(({ kind }) => kind !== 'Data');
+export const iconChips = ({ chips }: Card): readonly Chip[] =>
+  chips.filter(({ kind }) => kind !== 'Data');
 
-export const compactMarks = ({ places, kind }: Card): number => (kind === 'CronJob' ? 5 : Math.max(1, Math.min(places, 5)));
+export const compactMarks = ({ places, kind }: Card): number =>
+  kind === 'CronJob' ? 5 : Math.max(1, Math.min(places, 5));
 
 /** Without its fence. `most` limits the width that is only wished for; words always get theirs. */
 export function cardSize(type: Type, card: Card, detail: Detail, most: number): Size {
@@ -55,15 +70,27 @@ export function cardSize(type: Type, card: Card, detail: Detail, most: number): 
     const icons = iconChips(card).length;
     const top = measure(card.name, 'title') + icons * 22 + (icons > 0 ? 6 : 0);
     const data = dataWords(type.t, card).at(-1);
-    const inner = Math.max(top, compactMarks(card) * (mark.size + mark.gap) + 70, data === undefined ? 0 : measure(data, 'small') + 20);
+    const inner = Math.max(
+      top,
+      compactMarks(card) * (mark.size + mark.gap) + 70,
+      data === undefined ? 0 : measure(data, 'small') + 20,
+    );
     return { width: 2 * pad + 3 + inner, height: data === undefined ? 68 : 86 };
   }
   const tiles = Math.max(1, Math.min(mostTiles, card.places));
   const chips = card.chips.map((chip) => chipWidth(type, chip));
   const title = measure(card.name, 'name') + measure(card.kind, 'small') + tagWidth + 16;
-  const wished = Math.max(tiles * (tile.width + tile.gap) - tile.gap, Math.min(380, chips.reduce((sum, width) => sum + width + 6, -6) / 2));
-  const inner = Math.ceil(Math.max(Math.min(wished, Math.floor(most) - 2 * pad - 3), title, ...chips));
-  return { width: inner + 2 * pad + 3, height: pad + tile.height + 60 + countRows(chips, inner) * chipRow + 2 };
+  const wished = Math.max(
+    tiles * (tile.width + tile.gap) - tile.gap,
+    Math.min(380, chips.reduce((sum, width) => sum + width + 6, -6) / 2),
+  );
+  const inner = Math.ceil(
+    Math.max(Math.min(wished, Math.floor(most) - 2 * pad - 3), title, ...chips),
+  );
+  return {
+    width: inner + 2 * pad + 3,
+    height: pad + tile.height + 60 + countRows(chips, inner) * chipRow + 2,
+  };
 }
 
 /** A pod, or the place of one that an edit would add. `x` and `y` are inside the card. */
@@ -78,7 +105,12 @@ export interface Slot {
 export interface Seating {
   readonly isTiles: boolean;
   readonly slots: readonly Slot[];
-  readonly bars: readonly { readonly set: PodSet; readonly x: number; readonly width: number; readonly hidden: number }[];
+  readonly bars: readonly {
+    readonly set: PodSet;
+    readonly x: number;
+    readonly width: number;
+    readonly hidden: number;
+  }[];
 }
 
 const seatsOf = ({ pods, planned }: PodSet): readonly (PodMark | undefined)[] => [
@@ -87,14 +119,20 @@ const seatsOf = ({ pods, planned }: PodSet): readonly (PodMark | undefined)[] =>
 ];
 const countOf = ({ pods, planned, more }: PodSet): number => pods.length + planned + more;
 
-/** Seats the pods of a full card: as tiles while their names fit, else as two rows of marks, with a count of those that have no room. */
+/**
+ * Seats the pods of a full card: as tiles while their names fit, else as two rows of marks, with a
+ * count of those that have no room.
+ */
 export function seatPods({ sets }: Card, width: number): Seating {
   const inner = width - 2 * pad - 3;
   const setGap = 14;
   const counts = sets.map((set) => Math.max(1, countOf(set)));
   const total = counts.reduce((sum, count) => sum + count, 0);
   const free = inner - setGap * (sets.length - 1);
-  const tileWidth = Math.min(tile.width, Math.floor((free - tile.gap * (total - sets.length)) / total));
+  const tileWidth = Math.min(
+    tile.width,
+    Math.floor((free - tile.gap * (total - sets.length)) / total),
+  );
   const isTiles = tileWidth >= tile.least;
   const step = isTiles ? tileWidth + tile.gap : mark.size + mark.gap;
   const slots: Slot[] = [];
@@ -102,7 +140,9 @@ export function seatPods({ sets }: Card, width: number): Seating {
   const bars = sets.map((set, index) => {
     const count = counts[index] ?? 1;
     const least = Math.min(2 * step, free / sets.length);
-    const share = isTiles ? count * step - tile.gap : least + ((free - least * sets.length) * count) / total;
+    const share = isTiles
+      ? count * step - tile.gap
+      : least + ((free - least * sets.length) * count) / total;
     const columns = isTiles ? count : Math.max(1, Math.floor((share + mark.gap) / step));
     const seats = seatsOf(set).slice(0, isTiles ? count : 2 * columns);
     for (const [at, pod] of seats.entries())
@@ -113,7 +153,12 @@ export function seatPods({ sets }: Card, width: number): Seating {
         y: pad + (isTiles ? 0 : 6) + Math.floor(at / columns) * step,
         width: isTiles ? tileWidth : mark.size,
       });
-    const bar = { set, x, width: sets.length === 1 ? inner : share, hidden: countOf(set) - seats.length };
+    const bar = {
+      set,
+      x,
+      width: sets.length === 1 ? inner : share,
+      hidden: countOf(set) - seats.length,
+    };
     x += share + setGap;
     return bar;
   });

@@ -1,4 +1,5 @@
-// The words on cards and pills. Where a function returns several, they are ever shorter, and the first that fits is drawn.
+// The words on cards and pills. Where a function returns several, they are ever shorter, and the
+// first that fits is drawn.
 import type { TFunction } from 'i18next';
 import type { DataPlace, Card, Chip, Fence, Pill, PodMark, PodSet } from '#scene/apps/graph.ts';
 import type { Rate } from '#scene/apps/observations.ts';
@@ -14,43 +15,65 @@ export function toneOf({ health, planned }: Pick<Card, 'health' | 'planned'>): T
   return health === 'stopped' || health === 'suspended' ? 'quiet' : 'good';
 }
 
-export function healthWords(t: Say, { health, ready, wanted, planned, nextInMinutes, sets }: Card): readonly string[] {
+export function healthWords(
+  t: Say,
+  { health, ready, wanted, planned, nextInMinutes, sets }: Card,
+): readonly string[] {
   const count = t('count', { ready, wanted });
   if (planned !== undefined) return [t(`planned.${planned}`)];
   if (health === 'ready') return [count, `${ready}/${wanted}`];
   if (health === 'scheduled') {
     if (nextInMinutes === undefined) return [t('health.scheduled')];
-    const next = nextInMinutes < 120 ? t('next', { minutes: nextInMinutes }) : t('nextHours', { hours: Math.round(nextInMinutes / 60) });
+    const next =
+      nextInMinutes < 120
+        ? t('next', { minutes: nextInMinutes })
+        : t('nextHours', { hours: Math.round(nextInMinutes / 60) });
     return [next, t('health.scheduled')];
   }
-  if (health !== 'starting' && health !== 'updating' && health !== 'failing') return [t(`health.${health}`)];
+  if (health !== 'starting' && health !== 'updating' && health !== 'failing')
+    return [t(`health.${health}`)];
   const failing = sets.flatMap(({ pods }) => pods).find(({ mark }) => mark === 'failing');
   if (health !== 'starting') {
     const word = failing === undefined ? t(`health.${health}`) : podWord(t, failing);
     return [`${word} · ${count}`, word, `${ready}/${wanted}`];
   }
   // A workload may lack pods for a long time, so the word is that of a pod that is behind.
-  const behind = sets.flatMap(({ pods }) => pods).find(({ mark }) => mark !== 'ready' && mark !== 'terminating');
+  const behind = sets
+    .flatMap(({ pods }) => pods)
+    .find(({ mark }) => mark !== 'ready' && mark !== 'terminating');
   const word = behind === undefined ? t('noPods') : podWord(t, behind);
-  if (ready > 0) return behind === undefined ? [count, `${ready}/${wanted}`] : [`${word} · ${count}`, count, `${ready}/${wanted}`];
+  if (ready > 0)
+    return behind === undefined
+      ? [count, `${ready}/${wanted}`]
+      : [`${word} · ${count}`, count, `${ready}/${wanted}`];
   return [`${word} · ${count}`, word, `${ready}/${wanted}`];
 }
 
 /** Where a pod runs, or what keeps it from being ready. */
 export function podWord(t: Say, { mark, node, status }: PodMark): string {
-  if (mark === 'ready') return node.length > 20 ? shortMachine(node) : t('pod.on', { node: shortMachine(node) });
+  if (mark === 'ready')
+    return node.length > 20 ? shortMachine(node) : t('pod.on', { node: shortMachine(node) });
   if (mark !== 'failing') return t(`pod.${mark}`);
   if (/Image/.test(status)) return t('pod.noImage');
   return t(/Crash|OOM|^(Init:)?Error/.test(status) ? 'pod.crashing' : 'pod.failing');
 }
 
 /** The card says the rest of a pod's name. */
-export const podEnding = ({ name }: PodMark, card: Card): string => (name === card.name ? '' : (name.split('-').at(-1) ?? '').slice(-5));
+export const podEnding = ({ name }: PodMark, card: Card): string =>
+  name === card.name ? '' : (name.split('-').at(-1) ?? '').slice(-5);
 
 export function setWords(t: Say, { kind, age, image }: PodSet): readonly string[] {
   if (kind === 'none' || (kind === 'revision' && age === 'only')) return [image];
-  const name = age === 'only' ? kind : t(`set.${age}`, { kind: kind === 'revision' ? t('set.revision') : kind });
-  return [`${name} · ${image}`, image, name, age === 'only' ? '' : t(`set.${age}`, { kind: '' }).trim()];
+  const name =
+    age === 'only'
+      ? kind
+      : t(`set.${age}`, { kind: kind === 'revision' ? t('set.revision') : kind });
+  return [
+    `${name} · ${image}`,
+    image,
+    name,
+    age === 'only' ? '' : t(`set.${age}`, { kind: '' }).trim(),
+  ];
 }
 
 const shortKinds: Readonly<Record<string, string>> = {
@@ -61,7 +84,9 @@ const shortKinds: Readonly<Record<string, string>> = {
 
 export function chipWord(t: Say, { kind, detail, isMissing }: Chip): string {
   if (kind === 'Data') return t(`data.${detail as DataPlace}`);
-  return [shortKinds[kind] ?? kind, isMissing ? t('missing') : detail.length <= 28 && detail].filter(Boolean).join(' · ');
+  return [shortKinds[kind] ?? kind, isMissing ? t('missing') : detail.length <= 28 && detail]
+    .filter(Boolean)
+    .join(' · ');
 }
 
 const holdsData = ({ kind }: Chip): boolean => kind === 'Data' || kind === 'PersistentVolumeClaim';
@@ -77,22 +102,39 @@ export function dataWords(t: Say, { chips }: Card): readonly string[] {
 
 export function fenceWords(t: Say, { from, to, policies }: Fence): readonly string[] {
   const name = (peers: readonly string[]) =>
-    peers.length === 0 ? t('fence.nobody') : peers.map((peer) => (peer === '*' ? t('fence.anybody') : peer)).join(', ');
-  const count = (peers: readonly string[]) => (peers.length < 2 ? name(peers) : t('fence.several', { count: peers.length }));
+    peers.length === 0
+      ? t('fence.nobody')
+      : peers.map((peer) => (peer === '*' ? t('fence.anybody') : peer)).join(', ');
+  const count = (peers: readonly string[]) =>
+    peers.length < 2 ? name(peers) : t('fence.several', { count: peers.length });
   const both = (list: typeof name) =>
-    [from && t('fence.from', { peers: list(from) }), to && t('fence.to', { peers: list(to) })].filter(Boolean).join(' · ');
+    [from && t('fence.from', { peers: list(from) }), to && t('fence.to', { peers: list(to) })]
+      .filter(Boolean)
+      .join(' · ');
   return [both(name), both(count), t('fence.policies', { count: policies.length })];
 }
 
 export function visitorWord(t: Say, { detail: rate }: Pill, last: Rate | undefined): string {
   if (last === undefined) return t('visitors.rate', { rate });
   if (last.failed === 0) return t('visitors.answered', { rate });
-  return t(last.failed >= last.sent ? 'visitors.none' : 'visitors.some', { rate, percent: Math.ceil((100 * last.failed) / last.sent) });
+  return t(last.failed >= last.sent ? 'visitors.none' : 'visitors.some', {
+    rate,
+    percent: Math.ceil((100 * last.failed) / last.sent),
+  });
 }
 
-export function pillWords(t: Say, pill: Pill, last?: Rate): { readonly title: string; readonly detail: string } {
-  if (pill.role === 'visitors') return { title: t('visitors.title'), detail: visitorWord(t, pill, last) };
-  if (pill.role === 'missing') return { title: pill.title, detail: pill.title === '' ? t('noPods') : `${pill.detail} · ${t('missing')}` };
+export function pillWords(
+  t: Say,
+  pill: Pill,
+  last?: Rate,
+): { readonly title: string; readonly detail: string } {
+  if (pill.role === 'visitors')
+    return { title: t('visitors.title'), detail: visitorWord(t, pill, last) };
+  if (pill.role === 'missing')
+    return {
+      title: pill.title,
+      detail: pill.title === '' ? t('noPods') : `${pill.detail} · ${t('missing')}`,
+    };
   if (pill.role === 'elsewhere') return { title: pill.title, detail: `${pill.detail} ›` };
   return pill;
 }

@@ -1,12 +1,27 @@
-// The picture of the cluster: React Flow carries the machines, panning, zooming and choosing; wires lie under them, pods and letters above.
+// The picture of the cluster: React Flow carries the machines, panning, zooming and choosing; wires
+// lie under them, pods and letters above.
 import '@xyflow/react/dist/base.css';
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { ReactFlow, ReactFlowProvider, ViewportPortal, useStoreApi, type Node, type NodeChange, type Viewport } from '@xyflow/react';
+import {
+  ReactFlow,
+  ReactFlowProvider,
+  ViewportPortal,
+  useStoreApi,
+  type Node,
+  type NodeChange,
+  type Viewport,
+} from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
 import { scene, useScene } from '../../store/scene-store.ts';
 import { useRun } from '../../store/run-store.ts';
 import { useStory } from '../../store/story-store.ts';
-import { toggleChosen, useView, viewStore, chooseMachines, setCamera } from '../../store/view-store.ts';
+import {
+  toggleChosen,
+  useView,
+  viewStore,
+  chooseMachines,
+  setCamera,
+} from '../../store/view-store.ts';
 import { fittingZoom, layoutMachines, roomAt } from './layout.ts';
 import { phoneWidth, type Size } from '../../design/size.ts';
 import { LayoutContext } from './layout-context.ts';
@@ -41,7 +56,9 @@ function useLayout(room: Size, scale: number) {
 
   const zoom = fittingZoom(room, scale);
   const { wish, turnTo } = useWish(roomAt(room, zoom).width < phoneWidth);
-  const key = [...machines.values()].map((machine) => `${machine.name}:${machine.role}:${machine.slot}`).join(' ');
+  const key = [...machines.values()]
+    .map((machine) => `${machine.name}:${machine.role}:${machine.slot}`)
+    .join(' ');
   const layout = useMemo(
     () => layoutMachines(machines.values(), roomAt(room, zoom), wish),
     // Power and images change often; places do not depend on them.
@@ -89,7 +106,8 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
     [layout],
   );
 
-  // As long as the reader has not chosen a view of their own, the whole cluster stays in view; else its middle.
+  // As long as the reader has not chosen a view of their own, the whole cluster stays in view; else
+  // its middle.
   const viewport: Viewport =
     camera === undefined
       ? {
@@ -120,8 +138,11 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
   /** A swipe on a phone brings the neighbour of the machine under the thumb. */
   const swipe = (fromX: number, fromY: number, toX: number): void => {
     if (!layout.isPhone || Math.abs(toX - fromX) < 56) return;
-    const y = (fromY - (wrapper.current?.getBoundingClientRect().top ?? 0) - viewport.y) / viewport.zoom;
-    const box = [...layout.boxes.values()].find((one) => one.isFocus === true && y >= one.y && y <= one.y + one.h);
+    const y =
+      (fromY - (wrapper.current?.getBoundingClientRect().top ?? 0) - viewport.y) / viewport.zoom;
+    const box = [...layout.boxes.values()].find(
+      (one) => one.isFocus === true && y >= one.y && y <= one.y + one.h,
+    );
     if (box === undefined) return;
     const row = neighbours([...scene.store.getState().machines.values()], box);
     const next = row[row.indexOf(box.name) + (toX < fromX ? 1 : -1)];
@@ -140,7 +161,9 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
         data-past={isRewound && !isSlowed}
         aria-label={t('canvas.label')}
         aria-roledescription={t('canvas.hint')}
-        style={{ '--right': `${clear.right}px`, '--bottom': `${clear.bottom}px` } as React.CSSProperties}
+        style={
+          { '--right': `${clear.right}px`, '--bottom': `${clear.bottom}px` } as React.CSSProperties
+        }
         {...events}
         onClick={(event) => {
           const thing = thingOf(event.target);
@@ -154,7 +177,8 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
           events.onClick(event);
         }}
         onPointerDown={(event) => {
-          if (event.pointerType !== 'mouse' && !quiet) start.current = { x: event.clientX, y: event.clientY };
+          if (event.pointerType !== 'mouse' && !quiet)
+            start.current = { x: event.clientX, y: event.clientY };
           events.onPointerDown(event);
         }}
         onPointerUp={(event) => {
@@ -163,7 +187,10 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
           start.current = undefined;
         }}
       >
-        {/* Without initial nodes, React Flow mounts the machines in a second render that cannot be sliced. */}
+        {/*
+         * Without initial nodes, React Flow mounts the machines in a second render that cannot be
+         * sliced.
+         */}
         <ReactFlowProvider initialNodes={nodes}>
           <Camera {...viewport} />
           <ReactFlow
@@ -196,7 +223,10 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
               if (!hasMoved.current) return;
               hasMoved.current = false;
               // Rounded, so that a shared link is short.
-              const middle = { x: Math.round((size.width / 2 - x) / near), y: Math.round((size.height / 2 - y) / near) };
+              const middle = {
+                x: Math.round((size.width / 2 - x) / near),
+                y: Math.round((size.height / 2 - y) / near),
+              };
               setCamera({ ...middle, zoom: Number(near.toPrecision(3)) });
             }}
             minZoom={0.12}

@@ -1,4 +1,5 @@
-// The canvas buttons: choose layers, draw a cut, heal, partition the selected machines, and fit the view.
+// The canvas buttons: choose layers, draw a cut, heal, partition the selected machines, and fit the
+// view.
 import { Eye, HeartPulse, Maximize, Scissors, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../../design/Button.tsx';
@@ -55,7 +56,11 @@ export function CanvasTools() {
       )}
       <ShowMenu />
       {!isAttached && (
-        <Button aria-label={cut('draw')} aria-pressed={isDrawing} onClick={() => setDrawingCut(!isDrawing)}>
+        <Button
+          aria-label={cut('draw')}
+          aria-pressed={isDrawing}
+          onClick={() => setDrawingCut(!isDrawing)}
+        >
           <Scissors size={15} />
           {word('cut')}
         </Button>
@@ -64,13 +69,20 @@ export function CanvasTools() {
   );
 }
 
-const kinds = isAttached ? (['addresses'] as const) : (['messages', 'addresses', 'outside'] as const);
+const kinds = isAttached
+  ? (['addresses'] as const)
+  : (['messages', 'addresses', 'outside'] as const);
 
 /** The menu of optional layers. */
 function ShowMenu() {
   const { t } = useTranslation('picture');
   const shown = useShown((all) => all);
-  const items = () => kinds.map((kind) => ({ label: t(`show.${kind}`), isChecked: shown[kind], run: () => toggleShown(kind) }));
+  const items = () =>
+    kinds.map((kind) => ({
+      label: t(`show.${kind}`),
+      isChecked: shown[kind],
+      run: () => toggleShown(kind),
+    }));
   return (
     <MenuButton label={t('show.title')} items={items}>
       <Eye size={15} />

@@ -1,4 +1,5 @@
-// An overlay for drawing a cut. It previews the machines that would be cut off and creates the partition on release.
+// An overlay for drawing a cut. It previews the machines that would be cut off and creates the
+// partition on release.
 import { useEffect, useState } from 'react';
 import { useReactFlow } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
@@ -31,7 +32,13 @@ function Sheet() {
     return () => window.removeEventListener('keydown', leave);
   }, []);
   const side =
-    line === undefined ? [] : cutOff(flow.screenToFlowPosition(line.from), flow.screenToFlowPosition(line.to), layout.boxes.values());
+    line === undefined
+      ? []
+      : cutOff(
+          flow.screenToFlowPosition(line.from),
+          flow.screenToFlowPosition(line.to),
+          layout.boxes.values(),
+        );
   const at = (event: React.PointerEvent): Point => ({ x: event.clientX, y: event.clientY });
   return (
     <div
@@ -68,7 +75,12 @@ function Stroke({ line }: { readonly line: { readonly from: Point; readonly to: 
   const [left, top] = [bounds?.left ?? 0, bounds?.top ?? 0];
   return (
     <svg ref={setSheet} className={css.cutStroke} aria-hidden="true">
-      <line x1={line.from.x - left} y1={line.from.y - top} x2={line.to.x - left} y2={line.to.y - top} />
+      <line
+        x1={line.from.x - left}
+        y1={line.from.y - top}
+        x2={line.to.x - left}
+        y2={line.to.y - top}
+      />
     </svg>
   );
 }

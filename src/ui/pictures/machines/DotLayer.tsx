@@ -1,4 +1,5 @@
-// Background messages, as dots: none during a story, a few faint ones otherwise, all of them on request.
+// Background messages, as dots: none during a story, a few faint ones otherwise, all of them on
+// request.
 import { useEffect, useRef } from 'react';
 import { prefersReducedMotion, onFlights } from '../../store/presentation.ts';
 import { runStore } from '../../store/run-store.ts';
@@ -17,21 +18,26 @@ const sampleMs = 2000;
 /** Messages on the same path within this time are drawn as one dot. */
 const blinkMs = 90;
 
-/** The ways of messages between two processes: along the wire between their machines, else in the lanes of letters. */
+/**
+ * The ways of messages between two processes: along the wire between their machines, else in the
+ * lanes of letters.
+ */
 function createWays(layout: Layout): (from: Place, to: Place) => readonly Point[] | undefined {
   const wires = new Map<string, readonly Point[]>();
   for (const { from, to, points } of wiresOf(layout)) {
     wires.set(`${from} ${to}`, points);
     wires.set(`${to} ${from}`, [...points].reverse());
   }
-  const port = ({ machine, process }: Place) => portOf(layout, `part:${machine}/${process.split('/')[0] ?? ''}`, () => undefined);
+  const port = ({ machine, process }: Place) =>
+    portOf(layout, `part:${machine}/${process.split('/')[0] ?? ''}`, () => undefined);
   const known = new Map<string, readonly Point[] | undefined>();
   return (from, to) => {
     const key = `${from.machine}/${from.process} ${to.machine}/${to.process}`;
     if (known.has(key)) return known.get(key);
     const [a, b] = [port(from), port(to)];
     const isStill = a === undefined || b === undefined || (a.x === b.x && a.y === b.y);
-    const way = wires.get(`${from.machine} ${to.machine}`) ?? (isStill ? undefined : letterWay(layout, a, b));
+    const way =
+      wires.get(`${from.machine} ${to.machine}`) ?? (isStill ? undefined : letterWay(layout, a, b));
     known.set(key, way);
     return way;
   };
@@ -45,7 +51,10 @@ function fly(layer: HTMLElement, way: readonly Point[], isLost: boolean): void {
   const frames = Array.from({ length: steps + 1 }, (_, step) => {
     const part = step / steps;
     const { x, y } = along(way, isLost ? part / 2 : part);
-    return { transform: `translate(${x}px,${y + (isLost ? 24 * part * part : 0)}px)`, opacity: isLost ? 1 - part : 0.65 };
+    return {
+      transform: `translate(${x}px,${y + (isLost ? 24 * part * part : 0)}px)`,
+      opacity: isLost ? 1 - part : 0.65,
+    };
   });
   dot.animate(frames, dotMs).addEventListener('finish', () => dot.remove());
 }
@@ -59,16 +68,27 @@ export function DotLayer() {
     const wayOf = createWays(layout);
     const lastOnWay = new Map<readonly Point[], number>();
     const launch = (from: Place, to: Place, lost: boolean): void => {
-      if (prefersReducedMotion.matches || document.hidden || storyStore.getState().told?.isAtEnd === false) return;
+      if (
+        prefersReducedMotion.matches ||
+        document.hidden ||
+        storyStore.getState().told?.isAtEnd === false
+      )
+        return;
       const way = wayOf(from, to);
       const nowMs = performance.now();
-      if (way === undefined || layer.childElementCount >= maxDots || nowMs - (lastOnWay.get(way) ?? -Infinity) < blinkMs) return;
+      if (
+        way === undefined ||
+        layer.childElementCount >= maxDots ||
+        nowMs - (lastOnWay.get(way) ?? -Infinity) < blinkMs
+      )
+        return;
       lastOnWay.set(way, nowMs);
       fly(layer, way, lost);
     };
     let lastSampleMs = 0;
     return onFlights((flights) => {
-      if (shownStore.getState().messages) return flights.forEach(({ from, to, lost }) => launch(from, to, lost));
+      if (shownStore.getState().messages)
+        return flights.forEach(({ from, to, lost }) => launch(from, to, lost));
       if (runStore.getState().speed > 1 || performance.now() - lastSampleMs < sampleMs) return;
       const sample = flights.find(({ from, to }) => from.machine !== to.machine);
       if (sample === undefined) return;

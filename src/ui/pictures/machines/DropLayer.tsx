@@ -20,7 +20,9 @@ export function DropLayer() {
     .flatMap(({ name, dropped }) => (dropped === undefined ? [] : [{ ...dropped, machine: name }]))
     .sort((a, b) => a.atMs - b.atMs)
     .slice(-maxMarks);
-  return drops.map((each) => <Drop key={each.machine} dropped={each} hasLabel={each === drops.at(-1)} />);
+  return drops.map((each) => (
+    <Drop key={each.machine} dropped={each} hasLabel={each === drops.at(-1)} />
+  ));
 }
 
 function Drop({ dropped, hasLabel }: { readonly dropped: Dropped; readonly hasLabel: boolean }) {
@@ -29,16 +31,26 @@ function Drop({ dropped, hasLabel }: { readonly dropped: Dropped; readonly hasLa
   // The mark belongs to the command that caused it, and goes with the next one.
   const isRecent = useRun(
     ({ nowMs, moments }) =>
-      nowMs < dropped.atMs + shownMs && !moments.some(({ lane, atMs }) => lane === 'input' && atMs > dropped.atMs + 1000 && atMs <= nowMs),
+      nowMs < dropped.atMs + shownMs &&
+      !moments.some(
+        ({ lane, atMs }) => lane === 'input' && atMs > dropped.atMs + 1000 && atMs <= nowMs,
+      ),
   );
   const box = boxes.get(dropped.machine);
   if (!isRecent || box === undefined) return null;
   const middle = box.x + box.w / 2;
-  const policies = dropped.policies.map((policy) => policy.slice(policy.indexOf('/') + 1)).join(', ');
-  // The label slides sideways by its place in the picture, so that it stays inside and still points at its node.
+  const policies = dropped.policies
+    .map((policy) => policy.slice(policy.indexOf('/') + 1))
+    .join(', ');
+  // The label slides sideways by its place in the picture, so that it stays inside and still points
+  // at its node.
   const share = hasLabel ? `${(100 * middle) / width}%` : '50%';
   return (
-    <div className={css.drop} data-drop={box.name} style={{ left: middle, top: box.y, '--share': share } as React.CSSProperties}>
+    <div
+      className={css.drop}
+      data-drop={box.name}
+      style={{ left: middle, top: box.y, '--share': share } as React.CSSProperties}
+    >
       {hasLabel ? t('dropped', { policies }) : <X size={14} aria-hidden />}
     </div>
   );

@@ -10,7 +10,9 @@ import css from './canvas.module.css';
 
 export function HoverCard() {
   // An open menu hides the hover card.
-  const hover = useView((view) => (view.menu === undefined && view.hover?.thing !== view.selected ? view.hover : undefined));
+  const hover = useView((view) =>
+    view.menu === undefined && view.hover?.thing !== view.selected ? view.hover : undefined,
+  );
   if (hover === undefined) return null;
   const { table, rest } = parseThing(hover.thing);
   return (
@@ -42,13 +44,19 @@ function WireText({ id }: { readonly id: ThingId }) {
       {wires.slice(0, mostWires).map((wire) => (
         <Fragment key={wire.id}>
           <strong>{t('wire.label', { from: where(wire.from), to: where(wire.to) })}</strong>
-          <span>{wire.identity === '' ? t('wire.anonymous') : t('wire.identity', { identity: wire.identity })}</span>
+          <span>
+            {wire.identity === ''
+              ? t('wire.anonymous')
+              : t('wire.identity', { identity: wire.identity })}
+          </span>
           <span>
             {t(`family.${wire.family}`)}, {t('wire.connections', { count: wire.count })}
           </span>
         </Fragment>
       ))}
-      {wires.length > mostWires && <span>{t('wire.more', { count: wires.length - mostWires })}</span>}
+      {wires.length > mostWires && (
+        <span>{t('wire.more', { count: wires.length - mostWires })}</span>
+      )}
     </>
   );
 }

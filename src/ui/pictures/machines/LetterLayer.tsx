@@ -1,4 +1,5 @@
-// Draws a story step's letters (labelled messages) in lanes that are free of text. A lost one stops at the cut.
+// Draws a story step's letters (labelled messages) in lanes that are free of text. A lost one stops
+// at the cut.
 import { useEffect, useRef, useState } from 'react';
 import { podThing, type Letter } from '#scene/story/story.ts';
 import { useSay } from '../../i18n/say.ts';
@@ -35,10 +36,20 @@ export function LetterLayer() {
     };
   }, []);
   if (!isTold) return null;
-  return flying.letters.map((letter, at) => <Travelling key={`${flying.step} ${at}`} letter={letter} at={at} of={flying.letters.length} />);
+  return flying.letters.map((letter, at) => (
+    <Travelling key={`${flying.step} ${at}`} letter={letter} at={at} of={flying.letters.length} />
+  ));
 }
 
-function Travelling({ letter, at, of }: { readonly letter: Letter; readonly at: number; readonly of: number }) {
+function Travelling({
+  letter,
+  at,
+  of,
+}: {
+  readonly letter: Letter;
+  readonly at: number;
+  readonly of: number;
+}) {
   const say = useSay();
   const layout = useGraphLayout();
   const pill = useRef<HTMLDivElement>(null);
@@ -46,7 +57,8 @@ function Travelling({ letter, at, of }: { readonly letter: Letter; readonly at: 
     let flight: Animation | undefined;
     // Measuring the letter forces a layout, so it waits for the next frame.
     const frame = requestAnimationFrame(() => {
-      if (pill.current !== null) flight = fly(pill.current, letter, layout, at * Math.min(apartMs, letterMs / 3 / of));
+      if (pill.current !== null)
+        flight = fly(pill.current, letter, layout, at * Math.min(apartMs, letterMs / 3 / of));
     });
     return () => {
       cancelAnimationFrame(frame);
@@ -78,8 +90,14 @@ function fly(element: HTMLElement, letter: Letter, layout: Layout, delayMs: numb
   });
   const last = frames.at(-1);
   const fall =
-    letter.lost && last !== undefined ? [{ offset: 1, transform: `${last.transform} translateY(34px) rotate(14deg)`, opacity: 0 }] : [];
-  return element.animate([...frames, ...fall], { duration: letterMs - delayMs, delay: delayMs, fill: 'both' });
+    letter.lost && last !== undefined
+      ? [{ offset: 1, transform: `${last.transform} translateY(34px) rotate(14deg)`, opacity: 0 }]
+      : [];
+  return element.animate([...frames, ...fall], {
+    duration: letterMs - delayMs,
+    delay: delayMs,
+    fill: 'both',
+  });
 }
 
 const eased = (part: number) => (part < 0.5 ? 4 * part ** 3 : 1 - (-2 * part + 2) ** 3 / 2);
@@ -104,12 +122,22 @@ const podRect =
     return slotRect(gridOf(area, state, pod.node), slot, area);
   };
 
-/** How far a letter comes that does not arrive: to the line of the cut, else somewhat more than half of the way. */
+/**
+ * How far a letter comes that does not arrive: to the line of the cut, else somewhat more than half
+ * of the way.
+ */
 function partUntilCut(layout: Layout, way: readonly Point[], margin: number): number {
-  const cuts = [...scene.store.getState().faults.values()].filter(partsTheCluster).flatMap((fault) => cutLines(layout, cutSide(fault)));
+  const cuts = [...scene.store.getState().faults.values()]
+    .filter(partsTheCluster)
+    .flatMap((fault) => cutLines(layout, cutSide(fault)));
   for (let part = 0.02; part < 1; part += 0.02) {
     const { x, y } = along(way, part);
-    if (cuts.some(([a, b]) => a.x === b.x && Math.abs(a.x - x) < margin && y > a.y - 40 && y < b.y + 40)) return part;
+    if (
+      cuts.some(
+        ([a, b]) => a.x === b.x && Math.abs(a.x - x) < margin && y > a.y - 40 && y < b.y + 40,
+      )
+    )
+      return part;
   }
   return 0.6;
 }

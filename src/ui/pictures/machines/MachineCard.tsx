@@ -1,5 +1,5 @@
-// One machine of the cluster: a white card with its name, its state in a word, and what runs there. Off is hollow and dashed, never
-// removed.
+// One machine of the cluster: a white card with its name, its state in a word, and what runs there.
+// Off is hollow and dashed, never removed.
 import { memo, useState } from 'react';
 import type { Node, NodeProps } from '@xyflow/react';
 import { Boxes, Database } from 'lucide-react';
@@ -10,7 +10,15 @@ import { bytes } from '../../i18n/format.ts';
 import { useScene } from '../../store/scene-store.ts';
 import { useStory } from '../../store/story-store.ts';
 import { useView } from '../../store/view-store.ts';
-import { agentRows, agents, hasAgents, isNodeRole, partRect, parts, type MachineBox } from './layout.ts';
+import {
+  agentRows,
+  agents,
+  hasAgents,
+  isNodeRole,
+  partRect,
+  parts,
+  type MachineBox,
+} from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { isAboutEtcd, useMachineLight } from './light.ts';
 import { nodeState, sideOf } from './looks.ts';
@@ -24,7 +32,9 @@ import css from './machine.module.css';
 
 export type MachineNodeType = Node<{ readonly name: string }, 'machine'>;
 
-export const MachineCard = memo(function MachineCard({ data: { name } }: NodeProps<MachineNodeType>) {
+export const MachineCard = memo(function MachineCard({
+  data: { name },
+}: NodeProps<MachineNodeType>) {
   const { t } = useTranslation();
   const { t: word } = useTranslation('picture');
   const layout = useGraphLayout();
@@ -47,9 +57,13 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
   const folded = useScene((scene) => scene.foldedByNode.get(name)?.length ?? 0);
   const side = useScene((scene) => sideOf(scene.faults.values(), name));
   const isCutOff = side === 'small';
-  const isChosen = useView((view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`);
+  const isChosen = useView(
+    (view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`,
+  );
   const light = useMachineLight(name);
-  const isGrown = useStory((story) => machine?.role !== 'worker' && layout.etcd.members > 1 && isAboutEtcd(story));
+  const isGrown = useStory(
+    (story) => machine?.role !== 'worker' && layout.etcd.members > 1 && isAboutEtcd(story),
+  );
   const shown = useShown((all) => all);
   // The providers' clusters have no Calico.
   const isCloud = useScene((scene) => scene.machines.has('cloud-api'));
@@ -75,27 +89,36 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
     if (machine.on && isCutOff) return word('cutOff');
     if (daysAhead > 0) return word('clockAhead', { days: daysAhead });
     // A powered-off machine still shows its last known node status.
-    if (!machine.on && node !== undefined && box.w > 230) return word(node.ready === 'True' ? 'offSeenReady' : 'offNotReady');
+    if (!machine.on && node !== undefined && box.w > 230)
+      return word(node.ready === 'True' ? 'offSeenReady' : 'offNotReady');
     if (isManaged && machine.on) return word('managed');
     if (pressure !== undefined) return word(pressure);
     if (isCordoned) return t('machine.cordoned');
     return t(`machine.${state}`);
   };
   // The names of a cloud's nodes differ only at their end.
-  const shortName = box.w < 100 && name.length > 20 ? shortMachine(name).slice(-3) : shortMachine(name);
+  const shortName =
+    box.w < 100 && name.length > 20 ? shortMachine(name).slice(-3) : shortMachine(name);
   const onControlPlane = machine.role !== 'worker';
   const hasEtcd = machine.role === 'etcd' || !layout.etcd.isExternal;
   const { members } = layout.etcd;
   // Omit the state label if space is short or the state is normal.
   const isNarrow = face === 'small' || face === 'column' || face === 'rows';
-  const isQuiet = box.w < 100 || (isNarrow && (health === 'ready' || (health === 'noNode' && box.w < 160)) && !isCutOff);
+  const isQuiet =
+    box.w < 100 ||
+    (isNarrow && (health === 'ready' || (health === 'noNode' && box.w < 160)) && !isCutOff);
   // A low card has no foot for its taints.
-  const isTainted = !onControlPlane && health === 'ready' && box.h <= 220 && node?.hasTaint === true;
+  const isTainted =
+    !onControlPlane && health === 'ready' && box.h <= 220 && node?.hasTaint === true;
   const title = (): string => {
-    if (name.length <= 20) return face === 'small' || box.w < 110 || (layout.isPhone && face !== 'thumb') ? shortName : name;
+    if (name.length <= 20)
+      return face === 'small' || box.w < 110 || (layout.isPhone && face !== 'thumb')
+        ? shortName
+        : name;
     // A cloud's node shows its host name, without the domain, where that fits beside its state.
     const [host = name] = name.split('.');
-    const needed = face === 'small' ? host.length * 7 + 80 : host.length * 9.5 + 60 + stateWord().length * 9;
+    const needed =
+      face === 'small' ? host.length * 7 + 80 : host.length * 9.5 + 60 + stateWord().length * 9;
     return needed <= box.w && !shown.addresses ? host : shortName;
   };
   return (
@@ -117,11 +140,20 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
         className={css.plate}
         data-thing={`machine:${name}`}
         data-state={state}
-        aria-label={t('machine.label', { role: t(`role.${machine.role}`), name, address: machine.address, state: stateWord() })}
+        aria-label={t('machine.label', {
+          role: t(`role.${machine.role}`),
+          name,
+          address: machine.address,
+          state: stateWord(),
+        })}
       >
         <b>{title()}</b>
         {!isNarrow && machine.on && box.w > 230 && name.length < 12 && (
-          <small>{face === 'wide' ? word('controlPlane') : (isTainted && word('tainted')) || t(`role.${machine.role}`)}</small>
+          <small>
+            {face === 'wide'
+              ? word('controlPlane')
+              : (isTainted && word('tainted')) || t(`role.${machine.role}`)}
+          </small>
         )}
         {shown.addresses && face !== 'small' && <small>{machine.address}</small>}
         {face === 'small' && box.w >= 100 && isQuiet && <PodCount name={name} width={box.w} />}
@@ -158,10 +190,15 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
           data-lines={face === 'rows' ? 0 : agentRows(box.w)}
           style={face === 'wide' ? { top: box.lane + 32 } : {}}
         >
-          {(machine.role === 'etcd' ? agents.slice(0, 2) : agents.filter((agent) => !isCloud || agent !== 'calico-node')).map((agent) => (
+          {(machine.role === 'etcd'
+            ? agents.slice(0, 2)
+            : agents.filter((agent) => !isCloud || agent !== 'calico-node')
+          ).map((agent) => (
             <AgentDot key={agent} machine={name} agent={agent} on={machine.on} />
           ))}
-          {folded > 0 && <small className={css.folded}>{word('systemPods', { count: folded })}</small>}
+          {folded > 0 && (
+            <small className={css.folded}>{word('systemPods', { count: folded })}</small>
+          )}
         </div>
       )}
       {isClosed && (
@@ -178,7 +215,9 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
           {word(isNarrow ? 'lookInsideShort' : 'lookInside')}
         </button>
       )}
-      {face === 'node' && !hasPods && light === undefined && health === 'ready' && <FreeRoom box={box} />}
+      {face === 'node' && !hasPods && light === undefined && health === 'ready' && (
+        <FreeRoom box={box} />
+      )}
       {face === 'node' && box.h > 220 && (
         <span className={css.foot}>
           <Reserved name={name} isWide={box.w >= 290} />
@@ -197,19 +236,37 @@ export const MachineCard = memo(function MachineCard({ data: { name } }: NodePro
 function PodCount({ name, width }: { readonly name: string; readonly width: number }) {
   const { t } = useTranslation('picture');
   const count = useScene((scene) => scene.podsByNode.get(name)?.length ?? 0);
-  const system = useScene((scene) => (width > 220 ? (scene.podsByNode.get(name)?.filter(isSystem).length ?? 0) : 0));
+  const system = useScene((scene) =>
+    width > 220 ? (scene.podsByNode.get(name)?.filter(isSystem).length ?? 0) : 0,
+  );
   const isFolded = useScene((scene) => scene.foldedByNode.has(name));
-  return count > 6 && !isFolded && <small>{system > 2 ? t('ownAndSystem', { own: count - system, system }) : t('pods', { count })}</small>;
+  return (
+    count > 6 &&
+    !isFolded && (
+      <small>
+        {system > 2 ? t('ownAndSystem', { own: count - system, system }) : t('pods', { count })}
+      </small>
+    )
+  );
 }
 
-/** For CPU and memory: the share that pods have reserved by their requests, and darker, the share in use. */
+/**
+ * For CPU and memory: the share that pods have reserved by their requests, and darker, the share in
+ * use.
+ */
 function Reserved({ name, isWide }: { readonly name: string; readonly isWide: boolean }) {
   const { t } = useTranslation('picture');
   const shares = useScene(
     useShallow((scene) => {
       const { requested, used, capacity } = scene.nodes.get(name) ?? {};
-      const share = (part: typeof used, of: 'cpuMilli' | 'memoryBytes') => Math.round((100 * (part?.[of] ?? 0)) / (capacity?.[of] || 1));
-      return [share(requested, 'cpuMilli'), share(used, 'cpuMilli'), share(requested, 'memoryBytes'), share(used, 'memoryBytes')];
+      const share = (part: typeof used, of: 'cpuMilli' | 'memoryBytes') =>
+        Math.round((100 * (part?.[of] ?? 0)) / (capacity?.[of] || 1));
+      return [
+        share(requested, 'cpuMilli'),
+        share(used, 'cpuMilli'),
+        share(requested, 'memoryBytes'),
+        share(used, 'memoryBytes'),
+      ];
     }),
   );
   return (
@@ -242,7 +299,14 @@ function Disks({ node, width }: { readonly node: string; readonly width: number 
   const words = disks.map(({ name, size }) => `${name} ${size}`);
   const isNamed = disks.length === 1 && first.name.length * 7 + 220 <= width;
   return (
-    <button type="button" tabIndex={-1} className={css.disk} data-thing={first.id} data-disks={disks.length} title={words.join('\n')}>
+    <button
+      type="button"
+      tabIndex={-1}
+      className={css.disk}
+      data-thing={first.id}
+      data-disks={disks.length}
+      title={words.join('\n')}
+    >
       <Database size={13} aria-hidden="true" />
       {isNamed ? words[0] : t('volumes', { count: disks.length })}
     </button>
@@ -253,7 +317,12 @@ function Disks({ node, width }: { readonly node: string; readonly width: number 
 function Holdings({ name, images }: Pick<MachineRecord, 'name' | 'images'>) {
   const { t } = useTranslation('picture');
   const taints = useScene((scene) => scene.nodes.get(name)?.taints.join(', ') ?? '');
-  if (taints === '') return <span title={images.map((image) => image.name).join('\n')}>{t('images', { count: images.length })}</span>;
+  if (taints === '')
+    return (
+      <span title={images.map((image) => image.name).join('\n')}>
+        {t('images', { count: images.length })}
+      </span>
+    );
   return (
     <span data-taints title={taints}>
       {t('taints', { taints: taints.replaceAll('node.kubernetes.io/', '') })}
@@ -265,10 +334,19 @@ function Holdings({ name, images }: Pick<MachineRecord, 'name' | 'images'>) {
 function FreeRoom({ box: { name, x, y, podArea } }: { readonly box: MachineBox }) {
   const { t } = useTranslation('picture');
   const node = useScene((scene) => scene.nodes.get(name));
-  if (node === undefined || podArea === undefined || podArea.h < 48 || node.taints.length > 0) return null;
+  if (node === undefined || podArea === undefined || podArea.h < 48 || node.taints.length > 0)
+    return null;
   const free = (of: 'cpuMilli' | 'memoryBytes') => node.capacity[of] - node.requested[of];
   return (
-    <div className={css.empty} style={{ left: podArea.x - x - 1, top: podArea.y - y, width: podArea.w, height: podArea.h - 4 }}>
+    <div
+      className={css.empty}
+      style={{
+        left: podArea.x - x - 1,
+        top: podArea.y - y,
+        width: podArea.w,
+        height: podArea.h - 4,
+      }}
+    >
       {podArea.h > 110 && <Boxes size={34} strokeWidth={1.3} />}
       <b>{t('room')}</b>
       {t('free', { cpu: free('cpuMilli') / 1000, memory: bytes(free('memoryBytes')) })}

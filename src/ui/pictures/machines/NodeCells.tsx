@@ -1,4 +1,5 @@
-// One invisible button for each cell of a large cluster, for the pointer, the keyboard and screen readers. PodLayer paints the cells.
+// One invisible button for each cell of a large cluster, for the pointer, the keyboard and screen
+// readers. PodLayer paints the cells.
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { scene, useScene } from '../../store/scene-store.ts';
@@ -19,7 +20,9 @@ export const NodeCells = memo(function NodeCells() {
   const states = useScene(({ machines, nodes }) =>
     cells
       .map(({ name }) => machines.get(name))
-      .map((machine) => (machine === undefined ? 'noNode' : nodeState(machine, nodes.get(machine.name))))
+      .map((machine) =>
+        machine === undefined ? 'noNode' : nodeState(machine, nodes.get(machine.name)),
+      )
       .join(' '),
   ).split(' ') as NodeState[];
   const spoken = useLitMachines((names) => names.join(' '));

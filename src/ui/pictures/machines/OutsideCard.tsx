@@ -1,4 +1,5 @@
-// Draws a machine outside the cluster (the laptop, a registry, the visitors, the provider) as a small card or a pill.
+// Draws a machine outside the cluster (the laptop, a registry, the visitors, the provider) as a
+// small card or a pill.
 import { useTranslation } from 'react-i18next';
 import type { MachineRecord } from '#scene/records.ts';
 import { jobOf } from '#scene/well-known.ts';
@@ -18,7 +19,9 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
   const { t: word } = useTranslation('picture');
   const isChosen = useView((view) => view.selected === `machine:${machine.name}`);
   const job = jobOf(machine);
-  const success = useScene((scene) => (job === 'traffic' ? successOf(scene.traffic.values()) : undefined));
+  const success = useScene((scene) =>
+    job === 'traffic' ? successOf(scene.traffic.values()) : undefined,
+  );
   const { name } = machine;
   const title = job === 'registry' ? name : t(`role.${job}`);
   const about = (): string => {
@@ -58,9 +61,14 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
   );
 }
 
-/** The success rate in percent, or undefined without requests. It covers three seconds, as "Requests succeed again" does. */
+/**
+ * The success rate in percent, or undefined without requests. It covers three seconds, as "Requests
+ * succeed again" does.
+ */
 function successOf(
-  traffic: Iterable<{ readonly seconds: readonly { readonly ok: number; readonly failed: number }[] }>,
+  traffic: Iterable<{
+    readonly seconds: readonly { readonly ok: number; readonly failed: number }[];
+  }>,
 ): number | undefined {
   let ok = 0;
   let all = 0;

@@ -1,5 +1,6 @@
-// A machine's programs: a tile for each part of the control plane, a named dot for each agent. State by shape and word first: off is
-// hollow and dashed, standby dashed, active filled, a leader says so.
+// A machine's programs: a tile for each part of the control plane, a named dot for each agent.
+// State by shape and word first: off is hollow and dashed, standby dashed, active filled, a leader
+// says so.
 import { RefreshCw } from 'lucide-react';
 import { useShallow } from 'zustand/react/shallow';
 import { memo } from 'react';
@@ -24,18 +25,30 @@ function usePart(machine: string, program: string, on: boolean) {
   // The style sheet dims the others, so they need not render when a story begins.
   const isLit = useStory(({ lit }) => lit?.has(partThing(machine, program)) === true);
   const isOnWay = useIsOnWay(machine, program);
-  return { process, id, isChosen, light: isLit || isOnWay ? 'lit' : undefined, look: processLook(process, on) };
+  return {
+    process,
+    id,
+    isChosen,
+    light: isLit || isOnWay ? 'lit' : undefined,
+    look: processLook(process, on),
+  };
 }
 
 /** Whether the machine is cut off and its etcd member knows no leader. */
 function lacksMajority({ faults, processesByMachine }: SceneState, machine: string): boolean {
-  return sideOf(faults.values(), machine) === 'small' && chipProcess(processesByMachine.get(machine), 'etcd')?.raft?.leader === '';
+  return (
+    sideOf(faults.values(), machine) === 'small' &&
+    chipProcess(processesByMachine.get(machine), 'etcd')?.raft?.leader === ''
+  );
 }
 
-/** Whether a member leads in a later term. A leader that is cut off does not know that for a moment. */
+/**
+ * Whether a member leads in a later term. A leader that is cut off does not know that for a moment.
+ */
 function hasLaterLeader({ machines, processesByMachine }: SceneState, term: number): boolean {
   return [...machines.values()].some(({ name, role }) => {
-    const raft = role === 'worker' ? undefined : chipProcess(processesByMachine.get(name), 'etcd')?.raft;
+    const raft =
+      role === 'worker' ? undefined : chipProcess(processesByMachine.get(name), 'etcd')?.raft;
     return raft?.role === 'leader' && raft.term > term;
   });
 }
@@ -52,15 +65,31 @@ interface TileProps {
   readonly isAlone: boolean;
 }
 
-export const PartTile = memo(function PartTile({ machine, part, rect, face, on, isGrown, isAlone }: TileProps) {
+export const PartTile = memo(function PartTile({
+  machine,
+  part,
+  rect,
+  face,
+  on,
+  isGrown,
+  isAlone,
+}: TileProps) {
   const { t } = useTranslation();
   const { t: word } = useTranslation('picture');
   const { process, id, isChosen, light, look: ownLook } = usePart(machine, part, on);
-  // For some seconds after a cut, a process still believes that it leads or serves. It can no longer store anything.
-  const isStranded = useScene((scene) => part !== 'etcd' && (ownLook === 'leads' || ownLook === 'ready') && lacksMajority(scene, machine));
+  // For some seconds after a cut, a process still believes that it leads or serves. It can no
+  // longer store anything.
+  const isStranded = useScene(
+    (scene) =>
+      part !== 'etcd' &&
+      (ownLook === 'leads' || ownLook === 'ready') &&
+      lacksMajority(scene, machine),
+  );
   const look = isStranded ? 'starting' : ownLook;
   const raft = on && process?.state === 'running' ? (process.raft ?? undefined) : undefined;
-  const isDeposed = useScene((scene) => !isAlone && raft?.role === 'leader' && hasLaterLeader(scene, raft.term));
+  const isDeposed = useScene(
+    (scene) => !isAlone && raft?.role === 'leader' && hasLaterLeader(scene, raft.term),
+  );
   const isWell = look === 'ready' || look === 'leads';
   const activity = useStory(({ told }) => {
     const step = told?.isAtEnd === false ? told.story.steps.at(-1) : undefined;
@@ -68,10 +97,15 @@ export const PartTile = memo(function PartTile({ machine, part, rect, face, on, 
   });
   const inside = useStory(
     useShallow(({ told }): readonly string[] => {
-      const steps = told?.isAtEnd === false && light !== undefined && rect.h >= 58 && rect.w >= 112 ? told.story.steps : [];
+      const steps =
+        told?.isAtEnd === false && light !== undefined && rect.h >= 58 && rect.w >= 112
+          ? told.story.steps
+          : [];
       const last = steps.at(-1);
       if (part === 'kube-apiserver') return (last && gatesOf(last)) ?? [];
-      return part === 'kube-controller-manager' ? loopsOf(steps, partThing(machine, part)).slice(rect.h >= 110 ? -2 : -1) : [];
+      return part === 'kube-controller-manager'
+        ? loopsOf(steps, partThing(machine, part)).slice(rect.h >= 110 ? -2 : -1)
+        : [];
     }),
   );
   const stateWord = (): string => {
@@ -80,7 +114,8 @@ export const PartTile = memo(function PartTile({ machine, part, rect, face, on, 
     if (look === 'refusing') return word('state.refusing');
     if (isStranded) return word('state.cannotWrite');
     if (look === 'exited') return word('state.exited', { code: process?.exitCode ?? 0 });
-    // A program's only instance has no followers, so its tile shows its purpose instead of its role.
+    // A program's only instance has no followers, so its tile shows its purpose instead of its
+    // role.
     if (isWell && isAlone && face === 'wide') return word(`job.${part}`);
     if (isWell && isAlone) return word('state.ready');
     if (part === 'kube-apiserver' && look === 'ready') return word('state.serving');
@@ -90,7 +125,9 @@ export const PartTile = memo(function PartTile({ machine, part, rect, face, on, 
   const raftWord = (record: RaftRecord): string => {
     if (isDeposed) return word('etcd.deposed');
     if (record.role === 'follower' && record.leader === '') return word('etcd.leaderless');
-    return rect.w < 124 ? t(`raft.${record.role}`) : word(`etcd.${record.role}`, { term: record.term });
+    return rect.w < 124
+      ? t(`raft.${record.role}`)
+      : word(`etcd.${record.role}`, { term: record.term });
   };
   const name = word(`part.${part}`);
   const shape = inside.length > 0 ? 'corner' : shapeOf(rect, face);
@@ -109,11 +146,22 @@ export const PartTile = memo(function PartTile({ machine, part, rect, face, on, 
       style={{ left: rect.x, top: rect.y, width: rect.w, height: rect.h }}
       aria-label={t('process.label', { name, machine, state: stateWord() })}
     >
-      {(shape === 'tall' || rect.w > (shape === 'plain' ? 160 : 120)) && <Pictogram of={part} size={shape === 'tall' ? 30 : 20} />}
+      {(shape === 'tall' || rect.w > (shape === 'plain' ? 160 : 120)) && (
+        <Pictogram of={part} size={shape === 'tall' ? 30 : 20} />
+      )}
       <b>{name}</b>
-      {rect.h >= (inside.length > 0 ? 76 : 31) && <span data-activity={activity}>{stateWord()}</span>}
-      {part === 'etcd' && isGrown && raft !== undefined && !isAlone && rect.h > 68 && <Log raft={raft} width={rect.w} />}
-      {inside.length > 0 && (part === 'kube-apiserver' ? <Gates states={inside as GateState[]} /> : <Loops names={inside} />)}
+      {rect.h >= (inside.length > 0 ? 76 : 31) && (
+        <span data-activity={activity}>{stateWord()}</span>
+      )}
+      {part === 'etcd' && isGrown && raft !== undefined && !isAlone && rect.h > 68 && (
+        <Log raft={raft} width={rect.w} />
+      )}
+      {inside.length > 0 &&
+        (part === 'kube-apiserver' ? (
+          <Gates states={inside as GateState[]} />
+        ) : (
+          <Loops names={inside} />
+        ))}
     </button>
   );
 });
@@ -151,11 +199,17 @@ function Loops({ names }: { readonly names: readonly string[] }) {
 function Log({ raft, width }: { readonly raft: RaftRecord; readonly width: number }) {
   const { t } = useTranslation('picture');
   const count = Math.max(1, Math.min(5, Math.floor((width - 10) / 49)));
-  const entries = Array.from({ length: count }, (_, at) => raft.lastIndex - count + 1 + at).filter((index) => index > 0);
+  const entries = Array.from({ length: count }, (_, at) => raft.lastIndex - count + 1 + at).filter(
+    (index) => index > 0,
+  );
   return (
     <span className={css.log}>
       {entries.map((index) => (
-        <i key={index} data-open={index > raft.commitIndex} title={t(index > raft.commitIndex ? 'etcd.open' : 'etcd.entry', { index })}>
+        <i
+          key={index}
+          data-open={index > raft.commitIndex}
+          title={t(index > raft.commitIndex ? 'etcd.open' : 'etcd.entry', { index })}
+        >
           {index}
         </i>
       ))}
@@ -194,7 +248,10 @@ export const AgentDot = memo(function AgentDot({ machine, agent, on }: AgentProp
   );
 });
 
-/** `tall`: the pictogram stands above the name. `corner`: beside it. `plain`: there is room for words only. */
+/**
+ * `tall`: the pictogram stands above the name. `corner`: beside it. `plain`: there is room for
+ * words only.
+ */
 function shapeOf({ h }: Rect, face: Face): 'tall' | 'corner' | 'plain' {
   if ((face === 'wide' && h >= 96) || (face === 'thumb' && h >= 86)) return 'tall';
   return h >= 66 && face !== 'thumb' ? 'corner' : 'plain';

@@ -1,4 +1,5 @@
-// A phone has room for three machines of a row. A button in the lane counts the others and turns to them.
+// A phone has room for three machines of a row. A button in the lane counts the others and turns to
+// them.
 import { useTranslation } from 'react-i18next';
 import { useScene } from '../../store/scene-store.ts';
 import type { MachineBox } from './layout.ts';
@@ -20,7 +21,9 @@ export function PhonePager({ turnTo }: { readonly turnTo: (machine: string) => v
           const at = row.indexOf(box.name);
           const hidden = [...row.slice(at), ...row.slice(0, at)].filter((name) => !boxes.has(name));
           const [next] = hidden;
-          const role = nodeRoles.find((each) => hidden.every((name) => machines.get(name)?.role === each));
+          const role = nodeRoles.find((each) =>
+            hidden.every((name) => machines.get(name)?.role === each),
+          );
           return (
             next !== undefined && (
               <button key={box.row} type="button" onClick={() => turnTo(next)}>
@@ -36,7 +39,11 @@ export function PhonePager({ turnTo }: { readonly turnTo: (machine: string) => v
 
 /** The machines that share a place on a phone, in their order. */
 export function neighbours(
-  machines: readonly { readonly name: string; readonly role: MachineBox['role']; readonly slot: number }[],
+  machines: readonly {
+    readonly name: string;
+    readonly role: MachineBox['role'];
+    readonly slot: number;
+  }[],
   box: MachineBox,
 ): readonly string[] {
   const roles = box.role === 'worker' ? ['worker'] : ['master', 'etcd'];

@@ -1,5 +1,5 @@
-// One canvas for the pods and cells of crowded clusters. It is only as large as what it shows and moves with the picture, so panning
-// paints nothing until a new part comes into view.
+// One canvas for the pods and cells of crowded clusters. It is only as large as what it shows and
+// moves with the picture, so panning paints nothing until a new part comes into view.
 import { useEffect, useRef } from 'react';
 import { useStoreApi, type ReactFlowState } from '@xyflow/react';
 import { scene } from '../../store/scene-store.ts';
@@ -18,17 +18,24 @@ const paintedTables = ['podsByNode', 'ghosts', 'machines', 'nodes', 'faults'] as
 const stride = 256;
 
 /** The bounds of `rects`, cut to what is in view, in px of the screen from the picture's origin. */
-function frameOf(rects: readonly Rect[], { transform: [left, top, zoom], width, height }: ReactFlowState) {
+function frameOf(
+  rects: readonly Rect[],
+  { transform: [left, top, zoom], width, height }: ReactFlowState,
+) {
   const span = (at: 'x' | 'y', size: 'w' | 'h', offset: number, window: number) => {
     const first = Math.floor(zoom * Math.min(...rects.map((rect) => rect[at]))) - 2;
     const last = Math.ceil(zoom * Math.max(...rects.map((rect) => rect[at] + rect[size]))) + 2;
     const from = Math.max(first, stride * Math.floor(-offset / stride));
-    return [from, Math.max(0, Math.min(last, stride * Math.ceil((window - offset) / stride)) - from)] as const;
+    return [
+      from,
+      Math.max(0, Math.min(last, stride * Math.ceil((window - offset) / stride)) - from),
+    ] as const;
   };
   return [...span('x', 'w', left, width), ...span('y', 'h', top, height), zoom] as const;
 }
 
-const currentPalette = () => createPalette(scene.store.getState(), viewStore.getState().selected, storyStore.getState().lit);
+const currentPalette = () =>
+  createPalette(scene.store.getState(), viewStore.getState().selected, storyStore.getState().lit);
 
 export function PodLayer() {
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -64,7 +71,13 @@ export function PodLayer() {
       Object.assign(element, { width: width * scale, height: height * scale });
       element.style.transform = `scale(${1 / zoom}) translate(${x}px,${y}px) scale(${1 / scale})`;
       paint.scale(scale, scale);
-      paintCells(paint, layout.cells, { scene: state, transform: [-x, -y, zoom], width, height, palette });
+      paintCells(paint, layout.cells, {
+        scene: state,
+        transform: [-x, -y, zoom],
+        width,
+        height,
+        palette,
+      });
       paint.transform(zoom, 0, 0, zoom, -x, -y);
       for (const { area, pods, grid } of areas) paintPods(paint, pods, grid, area, palette);
     };
@@ -77,8 +90,12 @@ export function PodLayer() {
     };
     redraw();
     const stops = [
-      flow.subscribe((view) => rects.length > 0 && frameOf(rects, view).join() !== paintedFrame && redraw()),
-      scene.store.subscribe((now, before) => paintedTables.some((table) => now[table] !== before[table]) && redraw()),
+      flow.subscribe(
+        (view) => rects.length > 0 && frameOf(rects, view).join() !== paintedFrame && redraw(),
+      ),
+      scene.store.subscribe(
+        (now, before) => paintedTables.some((table) => now[table] !== before[table]) && redraw(),
+      ),
       viewStore.subscribe((now, before) => now.selected !== before.selected && recolour()),
       storyStore.subscribe((now, before) => now.lit !== before.lit && recolour()),
       settingsStore.subscribe(recolour),

@@ -1,10 +1,17 @@
-// All pods that can be told apart, each a tile in its slot, in one layer above the machines: so a pod that is bound moves to its machine.
+// All pods that can be told apart, each a tile in its slot, in one layer above the machines: so a
+// pod that is bound moves to its machine.
 import { memo, useDeferredValue } from 'react';
 import { LazyMotion, useReducedMotion } from 'motion/react';
 import * as m from 'motion/react-m';
 import { useTranslation } from 'react-i18next';
 import type { PodRecord } from '#scene/records.ts';
-import { scene, thingOfPod, useScene, type PlacedPod, type SceneState } from '../../store/scene-store.ts';
+import {
+  scene,
+  thingOfPod,
+  useScene,
+  type PlacedPod,
+  type SceneState,
+} from '../../store/scene-store.ts';
 import { useLight } from '../../store/story-store.ts';
 import { openMenu, select, useView } from '../../store/view-store.ts';
 import type { Rect } from './layout.ts';
@@ -41,7 +48,9 @@ const Tiles = memo(function Tiles({
     return [{ node, pods, area, grid: gridOf(area, { podsByNode, ghosts }, node) }];
   });
   // Waiting pods that have no room for their names are counted instead.
-  const queue = areas.find(({ node, grid }) => node === '' && (grid.mode === 'mark' || isPainted(crowded, grid)));
+  const queue = areas.find(
+    ({ node, grid }) => node === '' && (grid.mode === 'mark' || isPainted(crowded, grid)),
+  );
   const drawn = areas.filter((each) => each !== queue && !isPainted(crowded, each.grid));
   return (
     <LazyMotion features={loadMotion} strict>
@@ -67,7 +76,11 @@ const Tiles = memo(function Tiles({
           (ghosts.get(node) ?? []).map((ghost) => {
             const { x, y, w, h } = slotRect(grid, ghost.slot, area);
             return (
-              <s key={ghost.id} className={css.ghost} style={{ left: x, top: y, width: w, height: h }}>
+              <s
+                key={ghost.id}
+                className={css.ghost}
+                style={{ left: x, top: y, width: w, height: h }}
+              >
                 {grid.mode === 'mark' || grid.mode === 'chip' ? '' : shortPod(ghost.name)}
               </s>
             );
@@ -99,15 +112,19 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
   const { colour, isFilled, sign } = podLook(pod);
   const hasName = mode !== 'mark';
   const isOneLine = mode === 'low' || (mode === 'chip' && h < 30);
-  const names = isSystem(pod) || mode === 'chip' ? [ownerOf(pod)] : [shortPod(pod.name), ownerOf(pod)];
+  const names =
+    isSystem(pod) || mode === 'chip' ? [ownerOf(pod)] : [shortPod(pod.name), ownerOf(pod)];
   const hasRoomForSign = !hasName || h > 60 || w > 104 || (sign === 'cross' && mode !== 'tile');
   const stateWord = (): string => {
     if (isLost) return word(pod.mark === 'terminating' ? 'pod.lostDeleted' : 'pod.lost');
     if (pod.node === '') return word('pod.waiting');
-    if (pod.mark === 'failing' && h < 60) return word(/Image/.test(pod.status) ? 'pod.noImage' : 'pod.failing');
+    if (pod.mark === 'failing' && h < 60)
+      return word(/Image/.test(pod.status) ? 'pod.noImage' : 'pod.failing');
     if (pod.mark === 'ready' && pod.ip !== '') return pod.ip;
     // Long reasons break where their words do: `CrashLoop|BackOff`.
-    return pod.mark === 'failing' ? pod.status.replace(/([a-z])([A-Z])/g, '$1\u200b$2') : word(`pod.${pod.mark}`);
+    return pod.mark === 'failing'
+      ? pod.status.replace(/([a-z])([A-Z])/g, '$1\u200b$2')
+      : word(`pod.${pod.mark}`);
   };
   return (
     <m.button
@@ -127,7 +144,9 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
       initial={{ x, y, scale: 0.9 }}
       animate={{ x, y, scale: 1 }}
       transition={isCalm ? { duration: 0 } : { duration: 0.38, ease: [0.3, 0.8, 0.3, 1] }}
-      style={{ width: w, height: h, '--owner': `var(--${colour})` } as { width: number; height: number }}
+      style={
+        { width: w, height: h, '--owner': `var(--${colour})` } as { width: number; height: number }
+      }
       aria-label={t('pod.label', { name: `${pod.namespace}/${pod.name}`, status: pod.status })}
     >
       {hasName && <b>{isOneLine ? fitName(names, w) : names[0]}</b>}
@@ -176,7 +195,11 @@ const PaintedPods = memo(function PaintedPods({ node, pods, area }: PaintedProps
     const grid = gridOf(area, scene.store.getState(), node);
     const bounds = event.currentTarget.getBoundingClientRect();
     const scale = area.w / bounds.width;
-    const slot = slotAt(grid, (event.clientX - bounds.left) * scale, (event.clientY - bounds.top) * scale);
+    const slot = slotAt(
+      grid,
+      (event.clientX - bounds.left) * scale,
+      (event.clientY - bounds.top) * scale,
+    );
     return pods.find((pod) => pod.slot % grid.capacity === slot);
   };
   return (

@@ -11,9 +11,14 @@ import { selects } from '#scene/impact.ts';
 import css from './canvas.module.css';
 
 /** The fault that holds between two machines, if one does. */
-export function faultBetween(faults: Iterable<FaultRecord>, a: string, b: string): FaultRecord | undefined {
+export function faultBetween(
+  faults: Iterable<FaultRecord>,
+  a: string,
+  b: string,
+): FaultRecord | undefined {
   for (const fault of faults) {
-    const side = (names: readonly string[], machine: string) => names.includes(machine) || names.includes('*');
+    const side = (names: readonly string[], machine: string) =>
+      names.includes(machine) || names.includes('*');
     const { from, to } = fault.rule;
     if ((side(from, a) && side(to, b)) || (side(from, b) && side(to, a))) return fault;
   }
@@ -25,10 +30,18 @@ const pair = (a: string, b: string) => (a < b ? `${a} ${b}` : `${b} ${a}`);
 /** The open connections that the wire between two machines carries, `wire` first. */
 export function wiresBeside(all: Iterable<WireRecord>, wire: WireRecord): readonly WireRecord[] {
   const between = ({ from, to }: WireRecord) => pair(from.machine, to.machine);
-  return [wire, ...[...all].filter((each) => each !== wire && each.count > 0 && between(each) === between(wire))];
+  return [
+    wire,
+    ...[...all].filter(
+      (each) => each !== wire && each.count > 0 && between(each) === between(wire),
+    ),
+  ];
 }
 
-/** One connection for each two machines that speak with each other: it stands for the wire between them. */
+/**
+ * One connection for each two machines that speak with each other: it stands for the wire between
+ * them.
+ */
 function namedWires(wires: Iterable<WireRecord>): ReadonlyMap<string, string> {
   const named = new Map<string, string>();
   for (const { id, from, to, count } of wires) {
@@ -49,7 +62,10 @@ export const WireLayer = memo(function WireLayer() {
   const lines = useMemo(() => wiresOf(layout), [layout]);
   const named = useMemo(() => namedWires(wires.values()), [wires]);
   const cuts = useMemo(
-    () => [...faults.values()].filter(partsTheCluster).flatMap((fault) => cutLines(layout, cutSide(fault))),
+    () =>
+      [...faults.values()]
+        .filter(partsTheCluster)
+        .flatMap((fault) => cutLines(layout, cutSide(fault))),
     [faults, layout],
   );
   const legs = packetLegs(
@@ -57,7 +73,13 @@ export const WireLayer = memo(function WireLayer() {
     way.map(({ machine }) => machine),
   );
   return (
-    <svg width={layout.width} height={layout.height} className={css.wires} aria-label={t('canvas.network')} role="img">
+    <svg
+      width={layout.width}
+      height={layout.height}
+      className={css.wires}
+      aria-label={t('canvas.network')}
+      role="img"
+    >
       {lines.map(({ from, to, path, points }) => {
         const id = named.get(pair(from, to));
         const fault = from === to ? undefined : faultBetween(faults.values(), from, to);
@@ -74,7 +96,9 @@ export const WireLayer = memo(function WireLayer() {
           >
             <path d={path} />
             {id !== undefined && <path d={path} className={css.wireHit} />}
-            {fault !== undefined && fault.rule.kind !== 'cut' && <circle cx={middle.x} cy={middle.y} r="5" />}
+            {fault !== undefined && fault.rule.kind !== 'cut' && (
+              <circle cx={middle.x} cy={middle.y} r="5" />
+            )}
           </g>
         );
       })}
@@ -90,13 +114,18 @@ export const WireLayer = memo(function WireLayer() {
   );
 });
 
-/** Draws a Service's address as one line below the nodes, with a branch to each node that has a ready pod of it. */
+/**
+ * Draws a Service's address as one line below the nodes, with a branch to each node that has a
+ * ready pod of it.
+ */
 function ServiceWays({ id }: { readonly id: string }) {
   const { boxes } = useGraphLayout();
   const service = useScene((scene) => scene.objects.get(id));
   const podsByNode = useScene((scene) => scene.podsByNode);
   const ends = [...boxes.values()]
-    .filter(({ name }) => podsByNode.get(name)?.some((pod) => pod.mark === 'ready' && selects(service, pod)))
+    .filter(({ name }) =>
+      podsByNode.get(name)?.some((pod) => pod.mark === 'ready' && selects(service, pod)),
+    )
     .map(({ x, y, w, h }) => ({ x: x + w / 2, y: y + h }));
   const y = Math.max(0, ...ends.map((end) => end.y)) + 10;
   if (ends.length === 0) return null;

@@ -3,10 +3,15 @@ import type { Rect } from './layout.ts';
 import type { Point } from './routes.ts';
 
 /**
- * The smaller side of a line from `a` to `b`, drawn on as far as it goes: names in the order given. Empty when the line is a dot or all
- * machines lie on one side of it. A machine belongs to the side where its middle is.
+ * The smaller side of a line from `a` to `b`, drawn on as far as it goes: names in the order given.
+ * Empty when the line is a dot or all machines lie on one side of it. A machine belongs to the side
+ * where its middle is.
  */
-export function cutOff(a: Point, b: Point, machines: Iterable<Rect & { readonly name: string }>): readonly string[] {
+export function cutOff(
+  a: Point,
+  b: Point,
+  machines: Iterable<Rect & { readonly name: string }>,
+): readonly string[] {
   if (Math.hypot(b.x - a.x, b.y - a.y) < 1) return [];
   const left: string[] = [];
   const right: string[] = [];

@@ -1,6 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { MachineRecord } from '#scene/records.ts';
-import { designed, fittingZoom, layoutMachines, partRect, parts, type Layout, type Rect } from './layout.ts';
+import {
+  designed,
+  fittingZoom,
+  layoutMachines,
+  partRect,
+  parts,
+  type Layout,
+  type Rect,
+} from './layout.ts';
 import { shortPod } from '#scene/story/names.ts';
 import { gridFor, slotAt, slotRect } from './pod-grid.ts';
 import { along, cutLines, letterWay, packetLegs, portOf, wiresOf } from './routes.ts';
@@ -30,7 +38,10 @@ function machines(masters: number, workers: number, members = 0): MachineRecord[
   ];
 }
 const apart = (a: Rect, b: Rect) =>
-  a.x + a.w <= b.x + 0.01 || b.x + b.w <= a.x + 0.01 || a.y + a.h <= b.y + 0.01 || b.y + b.h <= a.y + 0.01;
+  a.x + a.w <= b.x + 0.01 ||
+  b.x + b.w <= a.x + 0.01 ||
+  a.y + a.h <= b.y + 0.01 ||
+  b.y + b.h <= a.y + 0.01;
 const everybody = { outside: new Set(['traffic', 'docker.io', 'quay.io', 'registry.k8s.io']) };
 
 describe('places of machines', () => {
@@ -61,7 +72,8 @@ describe('places of machines', () => {
           expect(box.x).toBeGreaterThanOrEqual(-0.01);
           expect(box.x + box.w).toBeLessThanOrEqual(layout.width + 0.01);
           expect(box.y + box.h).toBeLessThanOrEqual(layout.height + 0.01);
-          for (const other of boxes.slice(at + 1)) expect(apart(box, other), `${box.name} and ${other.name}`).toBe(true);
+          for (const other of boxes.slice(at + 1))
+            expect(apart(box, other), `${box.name} and ${other.name}`).toBe(true);
         }
       });
 
@@ -81,14 +93,22 @@ describe('places of machines', () => {
 
   test('a machine stands where it stood when another loses power or a registry takes part', () => {
     const before = layoutMachines(machines(1, 3)).boxes.get('w2');
-    const off = machines(1, 3).map((machine) => (machine.name === 'w1' ? { ...machine, on: false } : machine));
+    const off = machines(1, 3).map((machine) =>
+      machine.name === 'w1' ? { ...machine, on: false } : machine,
+    );
     expect(layoutMachines(off, designed, everybody).boxes.get('w2')).toEqual(before);
   });
 
   test('a phone shows three machines of each row, around the most wanted one, and only that worker is wide', () => {
-    const { boxes } = layoutMachines(machines(5, 20), { width: 362, height: 384 }, { focus: ['w9', 'm5', 'w2'] });
+    const { boxes } = layoutMachines(
+      machines(5, 20),
+      { width: 362, height: 384 },
+      { focus: ['w9', 'm5', 'w2'] },
+    );
     expect([...boxes.keys()]).toEqual(['m3', 'm4', 'm5', 'w8', 'w9', 'w10']);
-    expect([...boxes.values()].filter((box) => box.face === 'node').map((box) => box.name)).toEqual(['w9']);
+    expect([...boxes.values()].filter((box) => box.face === 'node').map((box) => box.name)).toEqual(
+      ['w9'],
+    );
   });
 
   for (const isGrown of [false, true])
@@ -97,7 +117,9 @@ describe('places of machines', () => {
         const box = layoutMachines(machines(masters, 3, members)).boxes.get('m1');
         if (box?.podArea === undefined) throw new Error('no master');
         const pods = { ...box.podArea, x: box.podArea.x - box.x, y: box.podArea.y - box.y };
-        const rects = parts.flatMap((part) => partRect(box, part, isGrown && masters > 1, members === undefined) ?? []);
+        const rects = parts.flatMap(
+          (part) => partRect(box, part, isGrown && masters > 1, members === undefined) ?? [],
+        );
         expect(rects.length).toBe(members === undefined ? 4 : 3);
         for (const [at, rect] of rects.entries()) {
           expect(apart(rect, pods)).toBe(true);
@@ -118,23 +140,31 @@ describe('lines', () => {
   test('every node hangs on the network', () => {
     for (const layout of [layoutMachines(machines(1, 3)), ha, layoutMachines(machines(1, 20))]) {
       const ends = new Set(wiresOf(layout).map((line) => line.to));
-      for (const box of layout.boxes.values()) if (box.role === 'worker') expect(ends).toContain(box.name);
+      for (const box of layout.boxes.values())
+        if (box.role === 'worker') expect(ends).toContain(box.name);
     }
   });
   test('letters between masters travel below their tiles, and cross no machine', () => {
     const way = letterWay(ha, port(ha, 'part:m1/etcd'), port(ha, 'part:m3/etcd'));
     for (const { x, y } of way)
-      for (const box of ha.boxes.values()) expect(apart({ x, y, w: 0, h: 0 }, box), `${x} ${y} in ${box.name}`).toBe(true);
+      for (const box of ha.boxes.values())
+        expect(apart({ x, y, w: 0, h: 0 }, box), `${x} ${y} in ${box.name}`).toBe(true);
   });
   test('a packet goes from the edge of one machine to the edge of the next', () => {
     const [w1, m3] = [ha.boxes.get('w1'), ha.boxes.get('m3')] as [Rect, Rect];
     const legs = packetLegs(ha, ['w1', 'w1', 'm3', 'm3']);
-    expect(legs.map(({ points }) => [points[0]?.y, points.at(-1)?.y])).toEqual([[w1.y, m3.y + m3.h]]);
+    expect(legs.map(({ points }) => [points[0]?.y, points.at(-1)?.y])).toEqual([
+      [w1.y, m3.y + m3.h],
+    ]);
   });
   test('on a phone no wire passes under the pill', () => {
     const layout = layoutMachines(machines(3, 3), { width: 366, height: 384 }, everybody);
-    const spots = wiresOf(layout).flatMap(({ points }) => Array.from({ length: 50 }, (_, at) => along(points, at / 50)));
-    expect(spots.filter((spot) => !apart({ ...spot, w: 0, h: 0 }, layout.boxes.get('traffic') as Rect))).toEqual([]);
+    const spots = wiresOf(layout).flatMap(({ points }) =>
+      Array.from({ length: 50 }, (_, at) => along(points, at / 50)),
+    );
+    expect(
+      spots.filter((spot) => !apart({ ...spot, w: 0, h: 0 }, layout.boxes.get('traffic') as Rect)),
+    ).toEqual([]);
   });
   test('a cut runs between its two sides', () => {
     const [first, ...others] = cutLines(ha, ['m3', 'w3']);
@@ -177,7 +207,8 @@ test('a thousand workers are cells that fit the room and do not overlap', () => 
   expect(layout.cells).toHaveLength(1000);
   expect(layout.height).toBeLessThan(designed.height + 1);
   expect(Math.min(...layout.cells.map(({ w, h }) => Math.min(w, h)))).toBeGreaterThan(10);
-  const overlaps = (a: Rect, b: Rect) => a !== b && Math.abs(a.x - b.x) < a.w && Math.abs(a.y - b.y) < a.h;
+  const overlaps = (a: Rect, b: Rect) =>
+    a !== b && Math.abs(a.x - b.x) < a.w && Math.abs(a.y - b.y) < a.h;
   expect(layout.cells.filter((a) => layout.cells.some((b) => overlaps(a, b)))).toEqual([]);
   expect(wiresOf(layout).length).toBeLessThan(10);
   expect(layoutMachines(machines(1, 60)).cells).toEqual([]);

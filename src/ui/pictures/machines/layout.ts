@@ -1,6 +1,7 @@
-// Where everything stands, in px of the room that is left for the cluster. Fixed slots: a machine's place follows from its role and number,
-// and nothing moves because something else came or went. Where there is little room, machines show less of themselves; text stays readable.
-// Pure: the graph, the letters and the keyboard all read the same answer.
+// Where everything stands, in px of the room that is left for the cluster. Fixed slots: a machine's
+// place follows from its role and number, and nothing moves because something else came or went.
+// Where there is little room, machines show less of themselves; text stays readable. Pure: the
+// graph, the letters and the keyboard all read the same answer.
 import { phoneWidth, type Size } from '../../design/size.ts';
 import type { MachineRecord } from '#scene/records.ts';
 
@@ -11,10 +12,21 @@ export interface Rect {
   readonly h: number;
 }
 /**
- * How much a machine shows of itself. Masters: four tiles in a row, two by two, or one below the other. Nodes: with their agents, or only
- * a name and its pods, or a painted cell. Others: a small card, or a pill.
+ * How much a machine shows of itself. Masters: four tiles in a row, two by two, or one below the
+ * other. Nodes: with their agents, or only a name and its pods, or a painted cell. Others: a small
+ * card, or a pill.
  */
-export type Face = 'wide' | 'quad' | 'rows' | 'thumb' | 'column' | 'node' | 'small' | 'cell' | 'card' | 'pill';
+export type Face =
+  | 'wide'
+  | 'quad'
+  | 'rows'
+  | 'thumb'
+  | 'column'
+  | 'node'
+  | 'small'
+  | 'cell'
+  | 'card'
+  | 'pill';
 export interface MachineBox extends Rect {
   readonly name: string;
   readonly role: MachineRecord['role'];
@@ -40,7 +52,10 @@ export interface Layout extends Size {
   /** Both edges of the ground, where letters change lanes. */
   readonly trunks: readonly number[];
   readonly isPhone: boolean;
-  /** Members of etcd, also those that a phone does not show. `isExternal`: they have machines of their own. */
+  /**
+   * Members of etcd, also those that a phone does not show. `isExternal`: they have machines of
+   * their own.
+   */
   readonly etcd: { readonly members: number; readonly isExternal: boolean };
 }
 export interface Wish {
@@ -72,22 +87,41 @@ export function isNodeRole(role: MachineRecord['role']): boolean {
 
 /** How near the picture is looked at when it is fitted into `room`. */
 export function fittingZoom(room: Size, scale = 1): number {
-  if (room.width < phoneWidth) return Math.max(0.4, Math.min(1, room.width / minOnPhone.width, room.height / minOnPhone.height));
+  if (room.width < phoneWidth)
+    return Math.max(
+      0.4,
+      Math.min(1, room.width / minOnPhone.width, room.height / minOnPhone.height),
+    );
   const near = Math.min(room.width / designed.width, room.height / designed.height);
   if (near > 1.08 * scale) return Math.min(near, 1.4 * scale);
-  return Math.min(scale, Math.max(0.3, Math.min(room.width / least.width, room.height / least.height)));
+  return Math.min(
+    scale,
+    Math.max(0.3, Math.min(room.width / least.width, room.height / least.height)),
+  );
 }
 
-/** The room in the picture's own units. A phone's stays a phone's, however small its picture is drawn. */
+/**
+ * The room in the picture's own units. A phone's stays a phone's, however small its picture is
+ * drawn.
+ */
 export function roomAt(room: Size, zoom: number): Size {
   const width = Math.floor(room.width / zoom);
-  return { width: room.width < phoneWidth ? Math.min(width, phoneWidth - 1) : width, height: Math.floor(room.height / zoom) };
+  return {
+    width: room.width < phoneWidth ? Math.min(width, phoneWidth - 1) : width,
+    height: Math.floor(room.height / zoom),
+  };
 }
 
-export function layoutMachines(machines: Iterable<MachineRecord>, room: Size = designed, wish: Wish = {}): Layout {
+export function layoutMachines(
+  machines: Iterable<MachineRecord>,
+  room: Size = designed,
+  wish: Wish = {},
+): Layout {
   const all = [...machines];
   const of = (...roles: MachineRecord['role'][]) =>
-    roles.flatMap((role) => all.filter((machine) => machine.role === role).sort((a, b) => a.slot - b.slot));
+    roles.flatMap((role) =>
+      all.filter((machine) => machine.role === role).sort((a, b) => a.slot - b.slot),
+    );
   const isSeen = (machine: MachineRecord) => wish.outside?.has(machine.name) === true;
   const groups: MachineGroups = {
     masters: of('master'),
@@ -98,9 +132,16 @@ export function layoutMachines(machines: Iterable<MachineRecord>, room: Size = d
     right: of('traffic', 'cloud', 'registry').filter(isSeen),
   };
   const isExternal = groups.members.length > 0;
-  const places = room.width < phoneWidth ? layoutPhone(groups, room, wish.focus ?? []) : layoutGround(groups, room);
+  const places =
+    room.width < phoneWidth
+      ? layoutPhone(groups, room, wish.focus ?? [])
+      : layoutGround(groups, room);
   const cells = [...places.boxes.values()].filter(({ face }) => face === 'cell');
-  return { ...places, cells, etcd: { members: (isExternal ? groups.members : groups.masters).length, isExternal } };
+  return {
+    ...places,
+    cells,
+    etcd: { members: (isExternal ? groups.members : groups.masters).length, isExternal },
+  };
 }
 
 interface MachineGroups {
@@ -129,7 +170,9 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 
   // A provider's masters are closed boxes, so they leave the room to the workers.
   const ofSeveral = masters[0]?.provider === undefined ? 286 : 208;
   const full = isWide ? 264 : ofSeveral;
-  const upper = isTight ? Math.max(isWide ? 196 : 208, Math.min(full, Math.round(height * 0.42))) : full;
+  const upper = isTight
+    ? Math.max(isWide ? 196 : 208, Math.min(full, Math.round(height * 0.42)))
+    : full;
   const hasControl = masters.length + members.length > 0;
   const top = hasControl ? upper : 0;
   const gap: Rect = { x: 0, y: top, w: width, h: isTight ? 66 : gapHeight };
@@ -151,14 +194,18 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 
     const space = count > 3 ? 10 : between;
     // In a narrow picture the members give way, because the masters have the longer names.
     const memberWidth = Math.min(118, Math.floor((0.9 * (width - (count - 1) * space)) / count));
-    const own = (width - (count - 1) * space - members.length * memberWidth) / Math.max(1, masters.length);
+    const own =
+      (width - (count - 1) * space - members.length * memberWidth) / Math.max(1, masters.length);
     const w = Math.min(own, 318);
     let x = (width - masters.length * w - members.length * memberWidth - (count - 1) * space) / 2;
     for (const machine of [...masters, ...members]) {
       const isMember = machine.role === 'etcd';
       const own = isMember ? memberWidth : w;
       const face = isMember || own < 260 ? 'rows' : 'quad';
-      const podArea = isMember || upper < roomyMaster ? undefined : { x: x + 16, y: upper - 32, w: own - 32, h: 24 };
+      const podArea =
+        isMember || upper < roomyMaster
+          ? undefined
+          : { x: x + 16, y: upper - 32, w: own - 32, h: 24 };
       put(machine, { x, y: 0, w: own, h: upper, face, lane: top + 18, podArea, row: 0 });
       x += own + space;
     }
@@ -171,13 +218,18 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 
   const cardSpace = rows > 1 || columns > 5 ? 10 : between;
   const space = hasCells ? rest / rows / 8 : cardSpace;
   const w = Math.min((width - (columns - 1) * space) / columns, workers.length < 3 ? 400 : width);
-  const h = Math.min((rest - (rows - 1) * space) / rows, rows === 1 ? workerHeight + 60 : workerHeight);
+  const h = Math.min(
+    (rest - (rows - 1) * space) / rows,
+    rows === 1 ? workerHeight + 60 : workerHeight,
+  );
   const indent = (width - columns * w - (columns - 1) * space) / 2;
   workers.forEach((machine, at) => {
     const row = Math.floor(at / columns);
     const x = indent + (at % columns) * (w + space);
     const y = top + gap.h + row * (h + space);
-    const box = hasCells ? { x, y, w, h, face: 'cell' as const, podArea: undefined } : workerBox({ x, y, w, h });
+    const box = hasCells
+      ? { x, y, w, h, face: 'cell' as const, podArea: undefined }
+      : workerBox({ x, y, w, h });
     put(machine, { ...box, lane: top + 18, row: row + 1 });
   });
   const workersHeight = isAlone ? 0 : rows * h + (rows - 1) * space;
@@ -187,18 +239,41 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 
   const sideLane = [...boxes.values()][0]?.lane ?? 18;
   if (hasSides) {
     groups.left.forEach((machine, at) =>
-      put(machine, { x: 0, y: plate + at * 126, w: sideWidth, h: sideWidth, face: 'card', lane: sideLane, podArea: undefined, row: -1 }),
+      put(machine, {
+        x: 0,
+        y: plate + at * 126,
+        w: sideWidth,
+        h: sideWidth,
+        face: 'card',
+        lane: sideLane,
+        podArea: undefined,
+        row: -1,
+      }),
     );
     const one = groups.right.length === 1;
     groups.right.forEach((machine, at) => {
-      const rect = { x: width - sideWidth - 6, y: one ? plate : at * 64, w: sideWidth + 6, h: one ? sideWidth : 56 };
+      const rect = {
+        x: width - sideWidth - 6,
+        y: one ? plate : at * 64,
+        w: sideWidth + 6,
+        h: one ? sideWidth : 56,
+      };
       put(machine, { ...rect, face: 'card', lane: sideLane, podArea: undefined, row: -1 });
     });
   }
   // The balancer's wires fan out above and below it.
   const pillY = top + (groups.balancer.length > 0 ? (gap.h - 30) / 2 : gap.h - 42);
   const pill = (machine: MachineRecord, x: number, w: number) =>
-    put(machine, { x, y: pillY, w, h: 30, face: 'pill', lane: top + 18, podArea: undefined, row: -1 });
+    put(machine, {
+      x,
+      y: pillY,
+      w,
+      h: 30,
+      face: 'pill',
+      lane: top + 18,
+      podArea: undefined,
+      row: -1,
+    });
   groups.balancer.forEach((machine) => pill(machine, width / 2 - 70, 140));
   let rightEnd = width;
   if (!hasSides) {
@@ -209,7 +284,9 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 
       rightEnd -= each;
     }
   }
-  const waiting = isWide ? { x: (width - 379) / 2, w: 379 } : { x: width / 2 + 84, w: Math.max(60, rightEnd - width / 2 - 92) };
+  const waiting = isWide
+    ? { x: (width - 379) / 2, w: 379 }
+    : { x: width / 2 + 84, w: Math.max(60, rightEnd - width / 2 - 92) };
   return {
     boxes,
     width,
@@ -222,7 +299,11 @@ function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 
 }
 
 /** Columns and rows that leave the most room for each of `count` machines. */
-function gridOf(count: number, width: number, height: number): { readonly columns: number; readonly rows: number } {
+function gridOf(
+  count: number,
+  width: number,
+  height: number,
+): { readonly columns: number; readonly rows: number } {
   if (count > maxCards) {
     // Cells keep their row and column in any room, so that a worker can be found by its number.
     const columns = 10 * Math.ceil(Math.sqrt(count) / 8);
@@ -244,23 +325,41 @@ function gridOf(count: number, width: number, height: number): { readonly column
 /** The face of a worker of this size, and the room that is left for its pods. */
 function workerBox(rect: Rect): Pick<MachineBox, keyof Rect | 'face' | 'agentLines' | 'podArea'> {
   const { x, y, w, h } = rect;
-  if (w < 170 || h < 84) return { ...rect, face: 'small', podArea: { x: x + 4, y: y + 26, w: w - 8, h: Math.max(0, h - 30) } };
+  if (w < 170 || h < 84)
+    return {
+      ...rect,
+      face: 'small',
+      podArea: { x: x + 4, y: y + 26, w: w - 8, h: Math.max(0, h - 30) },
+    };
   const lines = agentRows(w);
   const agentLines = h >= 92 + lines * 22 ? lines : 0;
   const isRoomy = h > 220;
   const head = 44 + agentLines * 22 + (isRoomy ? 8 : 3);
   const inset = w >= 318 ? 18 : 12;
-  return { ...rect, face: 'node', agentLines, podArea: { x: x + inset, y: y + head, w: w - 2 * inset, h: h - head - (isRoomy ? 44 : 5) } };
+  return {
+    ...rect,
+    face: 'node',
+    agentLines,
+    podArea: { x: x + inset, y: y + head, w: w - 2 * inset, h: h - head - (isRoomy ? 44 : 5) },
+  };
 }
 
-/** In how many lines the agents of a node stand: side by side where there is room for their names. */
+/**
+ * In how many lines the agents of a node stand: side by side where there is room for their names.
+ */
 export function agentRows(width: number): number {
   return width >= 270 ? 1 : 2;
 }
 
-/** The most wanted machine of a row and its neighbours: three machines, all of four workers, or one of a provider's masters. */
+/**
+ * The most wanted machine of a row and its neighbours: three machines, all of four workers, or one
+ * of a provider's masters.
+ */
 function windowOf(row: readonly MachineRecord[], focus: readonly string[]) {
-  const at = focus.map((name) => row.findIndex((machine) => machine.name === name)).find((found) => found >= 0) ?? 0;
+  const at =
+    focus
+      .map((name) => row.findIndex((machine) => machine.name === name))
+      .find((found) => found >= 0) ?? 0;
   const workers = row.length === 4 ? 4 : 3;
   const masters = row[0]?.provider === undefined ? 3 : 1;
   const size = row[0]?.role === 'worker' ? workers : masters;
@@ -268,8 +367,15 @@ function windowOf(row: readonly MachineRecord[], focus: readonly string[]) {
   return { focused: row[at], shown: row.slice(first, first + size), hasMore: row.length > size };
 }
 
-/** Masters side by side, so that an election can be seen. Below them the worker that matters is wide and its neighbours are narrow. */
-function layoutPhone(groups: MachineGroups, room: Size, focus: readonly string[]): Omit<Layout, 'etcd' | 'cells'> {
+/**
+ * Masters side by side, so that an election can be seen. Below them the worker that matters is wide
+ * and its neighbours are narrow.
+ */
+function layoutPhone(
+  groups: MachineGroups,
+  room: Size,
+  focus: readonly string[],
+): Omit<Layout, 'etcd' | 'cells'> {
   const width = Math.max(minOnPhone.width, room.width);
   const height = Math.max(minOnPhone.height, room.height);
   const [space, narrow, pillWidth, pagerWidth] = [6, 56, 136, 52];
@@ -278,31 +384,59 @@ function layoutPhone(groups: MachineGroups, room: Size, focus: readonly string[]
   const isAlone = workers.shown.length === 0;
   const hasColumns = masters.shown.length > 1;
   const maxAlone = masters.focused?.provider === undefined ? 156 : 100;
-  const upper = Math.round(hasColumns ? Math.min(230, Math.max(170, height * 0.5)) : Math.min(maxAlone, height * 0.37));
+  const upper = Math.round(
+    hasColumns ? Math.min(230, Math.max(170, height * 0.5)) : Math.min(maxAlone, height * 0.37),
+  );
   const gap: Rect = { x: 0, y: upper, w: width, h: 46 };
   const boxes = new Map<string, MachineBox>();
   const put = (machine: MachineRecord, box: Omit<MachineBox, 'name' | 'role' | 'lane'>): void => {
     const isFocus = machine === masters.focused || machine === workers.focused;
-    boxes.set(machine.name, { ...box, name: machine.name, role: machine.role, lane: upper + gap.h / 2, isFocus });
+    boxes.set(machine.name, {
+      ...box,
+      name: machine.name,
+      role: machine.role,
+      lane: upper + gap.h / 2,
+      isFocus,
+    });
   };
 
   masters.shown.forEach((machine, at) => {
     const w = (width + space) / masters.shown.length - space;
-    const podArea = isAlone && !hasColumns ? { x: 12, y: 156, w: w - 24, h: height - 166 } : undefined;
-    put(machine, { x: at * (w + space), y: 0, w, h: isAlone ? height : upper, face: hasColumns ? 'column' : 'thumb', podArea, row: 0 });
+    const podArea =
+      isAlone && !hasColumns ? { x: 12, y: 156, w: w - 24, h: height - 166 } : undefined;
+    put(machine, {
+      x: at * (w + space),
+      y: 0,
+      w,
+      h: isAlone ? height : upper,
+      face: hasColumns ? 'column' : 'thumb',
+      podArea,
+      row: 0,
+    });
   });
   let x = 0;
   for (const machine of workers.shown) {
-    const w = machine === workers.focused ? width - (workers.shown.length - 1) * (narrow + space) : narrow;
+    const w =
+      machine === workers.focused ? width - (workers.shown.length - 1) * (narrow + space) : narrow;
     put(machine, { ...workerBox({ x, y: upper + gap.h, w, h: height - upper - gap.h }), row: 1 });
     x += w + space;
   }
 
   // The lane holds the pager, the pods without a node, and one machine from outside the cluster.
   const outside = [...groups.left, ...groups.balancer, ...groups.right];
-  const [guest = groups.right[0]] = focus.flatMap((wanted) => outside.filter(({ name }) => name === wanted));
+  const [guest = groups.right[0]] = focus.flatMap((wanted) =>
+    outside.filter(({ name }) => name === wanted),
+  );
   if (guest !== undefined && !isAlone)
-    put(guest, { x: width - pillWidth, y: upper + 9, w: pillWidth, h: 28, face: 'pill', podArea: undefined, row: -1 });
+    put(guest, {
+      x: width - pillWidth,
+      y: upper + 9,
+      w: pillWidth,
+      h: 28,
+      face: 'pill',
+      podArea: undefined,
+      row: -1,
+    });
   const from = [masters, workers].filter((row) => row.hasMore).length * pagerWidth;
   const to = guest === undefined ? width : width - pillWidth - space;
   const pending = isAlone ? undefined : { x: from, y: upper + 9, w: to - from, h: 28 };
@@ -315,15 +449,34 @@ export function hasAgents({ face, h, agentLines = 0 }: MachineBox): boolean {
   return face === 'wide' || agentLines > 0;
 }
 
-export const parts = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'etcd'] as const;
+export const parts = [
+  'kube-apiserver',
+  'kube-scheduler',
+  'kube-controller-manager',
+  'etcd',
+] as const;
 export type Part = (typeof parts)[number];
 export const agents = ['kubelet', 'containerd', 'kube-proxy', 'calico-node'] as const;
-const quadOrder: readonly Part[] = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
+const quadOrder: readonly Part[] = [
+  'etcd',
+  'kube-apiserver',
+  'kube-scheduler',
+  'kube-controller-manager',
+];
 
-/** Where a part of the control plane has its tile inside its machine. `isGrown`: etcd shows its log, the others step back. */
-export function partRect(box: MachineBox, part: Part, isGrown = false, hasEtcd = true): Rect | undefined {
+/**
+ * Where a part of the control plane has its tile inside its machine. `isGrown`: etcd shows its log,
+ * the others step back.
+ */
+export function partRect(
+  box: MachineBox,
+  part: Part,
+  isGrown = false,
+  hasEtcd = true,
+): Rect | undefined {
   if (part === 'etcd' ? !hasEtcd : box.role === 'etcd') return undefined;
-  if (box.role === 'etcd') return { x: 8, y: plate, w: box.w - 16, h: Math.min(128, box.h - plate - 12) };
+  if (box.role === 'etcd')
+    return { x: 8, y: plate, w: box.w - 16, h: Math.min(128, box.h - plate - 12) };
   const shown: readonly Part[] = hasEtcd ? quadOrder : quadOrder.filter((one) => one !== 'etcd');
   const at = shown.indexOf(part);
   const below = shown.filter((one) => one !== 'etcd').findIndex((one) => one === part);
@@ -332,7 +485,12 @@ export function partRect(box: MachineBox, part: Part, isGrown = false, hasEtcd =
       const order: readonly Part[] = hasEtcd ? parts : parts.slice(0, 3);
       const w = (box.w - 40 - (order.length - 1) * 12) / order.length;
       // A lone master may be as high as the ground; its tiles are not.
-      return { x: 20 + order.indexOf(part) * (w + 12), y: plate, w, h: Math.min(118, Math.max(50, box.lane - plate - 18)) };
+      return {
+        x: 20 + order.indexOf(part) * (w + 12),
+        y: plate,
+        w,
+        h: Math.min(118, Math.max(50, box.lane - plate - 18)),
+      };
     }
     case 'thumb': {
       const order: readonly Part[] = hasEtcd ? parts : parts.slice(0, 3);
@@ -348,10 +506,21 @@ export function partRect(box: MachineBox, part: Part, isGrown = false, hasEtcd =
     }
     case 'rows': {
       const room = box.h - plate - (hasAgents(box) ? 58 : 4);
-      if (!isGrown) return { x: 10, y: plate + at * (room / shown.length), w: box.w - 20, h: room / shown.length - 6 };
+      if (!isGrown)
+        return {
+          x: 10,
+          y: plate + at * (room / shown.length),
+          w: box.w - 20,
+          h: room / shown.length - 6,
+        };
       const large = room * 0.46;
       if (part === 'etcd') return { x: 10, y: plate, w: box.w - 20, h: large - 6 };
-      return { x: 10, y: plate + large + below * ((room - large) / 3), w: box.w - 20, h: (room - large) / 3 - 5 };
+      return {
+        x: 10,
+        y: plate + large + below * ((room - large) / 3),
+        w: box.w - 20,
+        h: (room - large) / 3 - 5,
+      };
     }
     default: {
       const room = box.h - plate - (hasAgents(box) ? 60 : 12);
@@ -373,8 +542,22 @@ export function center(rect: Rect): { readonly x: number; readonly y: number } {
 }
 
 /** Programs that are drawn on their machine, by the names that their processes have. */
-const drawnPrograms = [...parts, ...agents, 'kubectl', 'shell', 'load-balancer', 'registry', 'traffic'];
-export function chipProgram(process: { readonly program: string; readonly name: string }): string | undefined {
+const drawnPrograms = [
+  ...parts,
+  ...agents,
+  'kubectl',
+  'shell',
+  'load-balancer',
+  'registry',
+  'traffic',
+];
+export function chipProgram(process: {
+  readonly program: string;
+  readonly name: string;
+}): string | undefined {
   const first = process.name.split('/')[0] ?? '';
-  return drawnPrograms.find((name) => name === process.program) ?? drawnPrograms.find((name) => name === first);
+  return (
+    drawnPrograms.find((name) => name === process.program) ??
+    drawnPrograms.find((name) => name === first)
+  );
 }

@@ -12,11 +12,20 @@ function onStepOrScene(changed: () => void): () => void {
   return () => stops.forEach((stop) => stop());
 }
 
-/** Selects from the machines that hold something lit. The component renders only when the selected value changes, not at every step. */
-export function useLitMachines<T extends string | boolean>(select: (machines: readonly string[]) => T): T {
+/**
+ * Selects from the machines that hold something lit. The component renders only when the selected
+ * value changes, not at every step.
+ */
+export function useLitMachines<T extends string | boolean>(
+  select: (machines: readonly string[]) => T,
+): T {
   return useSyncExternalStore(onStepOrScene, () => {
     const { lit = [] } = storyStore.getState();
-    return select([...lit].map((thing) => scene.store.getState().podsByThing.get(thing)?.node ?? machineOfThing(thing)));
+    return select(
+      [...lit].map(
+        (thing) => scene.store.getState().podsByThing.get(thing)?.node ?? machineOfThing(thing),
+      ),
+    );
   });
 }
 
@@ -27,9 +36,16 @@ export function useMachineLight(machine: string): 'lit' | 'holds' | 'dim' | unde
   return own === 'dim' && holds ? 'holds' : own;
 }
 
-/** Whether the packet that the inspector follows passes this program or pod. A static pod is named after its program and machine. */
+/**
+ * Whether the packet that the inspector follows passes this program or pod. A static pod is named
+ * after its program and machine.
+ */
 export function useIsOnWay(machine: string, name: string): boolean {
-  return useView(({ way }) => way.some((place) => place.machine === machine && [name, `${name}-${machine}`].includes(place.process)));
+  return useView(({ way }) =>
+    way.some(
+      (place) => place.machine === machine && [name, `${name}-${machine}`].includes(place.process),
+    ),
+  );
 }
 
 const isMember = (thing: Thing) => thing.startsWith('part:') && thing.endsWith('/etcd');

@@ -1,5 +1,11 @@
 // Derives display properties from records: a part's process, its look, and a pod's owner.
-import type { FaultRecord, MachineRecord, NodeRecord, PodRecord, ProcessRecord } from '#scene/records.ts';
+import type {
+  FaultRecord,
+  MachineRecord,
+  NodeRecord,
+  PodRecord,
+  ProcessRecord,
+} from '#scene/records.ts';
 import { chipProgram } from './layout.ts';
 import { isolates } from '#scene/story/faults/etcd-group.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
@@ -10,33 +16,51 @@ import { ownerOf } from './pod-grid.ts';
 import { isSystem } from '../../store/system-pods.ts';
 
 /** The process that a tile shows: the running one, else the latest. */
-export function chipProcess(processes: readonly ProcessRecord[] | undefined, program: string): ProcessRecord | undefined {
+export function chipProcess(
+  processes: readonly ProcessRecord[] | undefined,
+  program: string,
+): ProcessRecord | undefined {
   let best: ProcessRecord | undefined;
   for (const process of processes ?? []) {
     if (chipProgram(process) !== program) continue;
-    if (best === undefined || ranks.indexOf(process.state) >= ranks.indexOf(best.state)) best = process;
+    if (best === undefined || ranks.indexOf(process.state) >= ranks.indexOf(best.state))
+      best = process;
   }
   return best;
 }
 const ranks: readonly ProcessRecord['state'][] = ['absent', 'exited', 'frozen', 'running'];
 
-export type ProcessLook = 'leads' | 'ready' | 'standby' | 'starting' | 'refusing' | 'frozen' | 'exited' | 'absent' | 'noPower';
+export type ProcessLook =
+  | 'leads'
+  | 'ready'
+  | 'standby'
+  | 'starting'
+  | 'refusing'
+  | 'frozen'
+  | 'exited'
+  | 'absent'
+  | 'noPower';
 export function processLook(process: ProcessRecord | undefined, on: boolean): ProcessLook {
   if (!on) return 'noPower';
   if (process === undefined || process.state === 'absent') return 'absent';
   if (process.state === 'frozen') return 'frozen';
   // A command that ended well is simply gone.
-  if (process.state === 'exited') return process.exitCode === 0 || process.program === 'kubectl' ? 'absent' : 'exited';
+  if (process.state === 'exited')
+    return process.exitCode === 0 || process.program === 'kubectl' ? 'absent' : 'exited';
   if (process.refusesCertificates === true) return 'refusing';
   if (process.lease !== '' || process.raft?.role === 'leader') return 'leads';
   if (process.standby) return 'standby';
   // These two pass their probes even while they cannot reach their lease.
-  if (process.name === 'kube-scheduler' || process.name === 'kube-controller-manager') return 'starting';
+  if (process.name === 'kube-scheduler' || process.name === 'kube-controller-manager')
+    return 'starting';
   return process.ready ? 'ready' : 'starting';
 }
 
 export type NodeState = 'off' | 'ready' | 'notReady' | 'noNode';
-export function nodeState(machine: MachineRecord, node: Pick<NodeRecord, 'ready'> | undefined): NodeState {
+export function nodeState(
+  machine: MachineRecord,
+  node: Pick<NodeRecord, 'ready'> | undefined,
+): NodeState {
   if (!machine.on) return 'off';
   if (node === undefined) return 'noNode';
   // kubectl, too, prints NotReady for a node whose state is unknown.
@@ -53,7 +77,10 @@ export function cutSide({ rule }: FaultRecord): readonly string[] {
 export const partsTheCluster = ({ rule }: FaultRecord): boolean => isolates(rule);
 
 /** On which side of a cut a machine is; undefined: the cluster is in one piece. */
-export function sideOf(faults: Iterable<FaultRecord>, machine: string): 'small' | 'large' | undefined {
+export function sideOf(
+  faults: Iterable<FaultRecord>,
+  machine: string,
+): 'small' | 'large' | undefined {
   const cuts = [...faults].filter(partsTheCluster);
   if (cuts.length === 0) return undefined;
   return cuts.some((fault) => cutSide(fault).includes(machine)) ? 'small' : 'large';
@@ -63,14 +90,19 @@ export function sideOf(faults: Iterable<FaultRecord>, machine: string): 'small' 
 function ownerColour(pod: PodRecord): string {
   if (isSystem(pod)) return 'owner-system';
   if (isOld(pod, appsStore.getState().spaces)) return 'cold';
-  return workloadColour(pod.namespace, pod.owner?.kind === 'Job' ? pod.owner.name.replace(/-\d{8}$/, '') : ownerOf(pod));
+  return workloadColour(
+    pod.namespace,
+    pod.owner?.kind === 'Job' ? pod.owner.name.replace(/-\d{8}$/, '') : ownerOf(pod),
+  );
 }
 
 export const isOld = ({ owner, namespace }: PodRecord, spaces: readonly Space[]): boolean =>
   oldSetsOf(spaces).has(`ReplicaSet/${namespace}/${owner?.name}`);
 
 const oldSetsOf = memoizeByIdentity((spaces: readonly Space[]) => {
-  const sets = spaces.flatMap(({ nodes }) => nodes.flatMap((node) => (node.shape === 'card' ? node.sets : [])));
+  const sets = spaces.flatMap(({ nodes }) =>
+    nodes.flatMap((node) => (node.shape === 'card' ? node.sets : [])),
+  );
   return new Set(sets.flatMap(({ age, ref }) => (age === 'old' ? [ref] : [])));
 });
 

@@ -1,4 +1,5 @@
-// Paints the workers of a large cluster as cells. From afar a cell shows its state and a bar of its pods; from near, its name and each pod.
+// Paints the workers of a large cluster as cells. From afar a cell shows its state and a bar of its
+// pods; from near, its name and each pod.
 import { shortMachine } from '#scene/story/names.ts';
 import type { SceneState } from '../../store/scene-store.ts';
 import type { MachineBox, Rect } from './layout.ts';
@@ -10,17 +11,40 @@ import { slotRect, slotsOf, type PodGrid } from './pod-grid.ts';
 export const detailedHeight = 40;
 /** The share of a cell's height that its name takes. */
 const nameShare = 0.34;
-const grounds: Readonly<Record<NodeState, string>> = { ready: 'good-soft', notReady: 'bad', off: 'text-soft', noNode: 'line' };
+const grounds: Readonly<Record<NodeState, string>> = {
+  ready: 'good-soft',
+  notReady: 'bad',
+  off: 'text-soft',
+  noNode: 'line',
+};
 
 /** The area of a cell's pods, and a grid of squares with room for `slots`. */
-export function cellGrid({ x, y, w, h }: Rect, slots: number): { readonly area: Rect; readonly grid: PodGrid } {
+export function cellGrid(
+  { x, y, w, h }: Rect,
+  slots: number,
+): { readonly area: Rect; readonly grid: PodGrid } {
   const inset = h * 0.06;
-  const area = { x: x + inset, y: y + h * nameShare, w: w - 2 * inset, h: h * (1 - nameShare) - inset };
+  const area = {
+    x: x + inset,
+    y: y + h * nameShare,
+    w: w - 2 * inset,
+    h: h * (1 - nameShare) - inset,
+  };
   for (let rows = 2; ; rows = Math.ceil(rows * 1.3)) {
     const side = area.h / rows;
     const columns = Math.max(1, Math.floor(area.w / side));
     if (rows * columns >= slots)
-      return { area, grid: { mode: 'field', columns, cellWidth: side, cellHeight: side, space: side / 6, capacity: rows * columns } };
+      return {
+        area,
+        grid: {
+          mode: 'field',
+          columns,
+          cellWidth: side,
+          cellHeight: side,
+          space: side / 6,
+          capacity: rows * columns,
+        },
+      };
   }
 }
 
@@ -34,27 +58,47 @@ export interface CellView {
 }
 
 /** Paints the visible cells, in px of the screen. */
-export function paintCells(paint: CanvasRenderingContext2D, cells: readonly MachineBox[], view: CellView): void {
+export function paintCells(
+  paint: CanvasRenderingContext2D,
+  cells: readonly MachineBox[],
+  view: CellView,
+): void {
   const { scene } = view;
   const { token, lookOf, barOf } = view.palette;
   const [left, top, zoom] = view.transform;
-  const fullBar = cells.reduce((most, { name }) => Math.max(most, scene.podsByNode.get(name)?.length ?? 0), 8);
+  const fullBar = cells.reduce(
+    (most, { name }) => Math.max(most, scene.podsByNode.get(name)?.length ?? 0),
+    8,
+  );
   let present = '';
   const fill = (colour: string, { x, y, w, h }: Rect, isFilled = true): void => {
     if (colour !== present) paint.fillStyle = token((present = colour));
     paint.globalAlpha = isFilled ? 1 : 0.3;
-    paint.fillRect(Math.round(x), Math.round(y), Math.max(1, Math.round(w)), Math.max(1, Math.round(h)));
+    paint.fillRect(
+      Math.round(x),
+      Math.round(y),
+      Math.max(1, Math.round(w)),
+      Math.max(1, Math.round(h)),
+    );
   };
   paint.font = `600 13px ${token('sans')}`;
   for (const box of cells) {
-    const rect = { x: box.x * zoom + left, y: box.y * zoom + top, w: box.w * zoom, h: box.h * zoom };
+    const rect = {
+      x: box.x * zoom + left,
+      y: box.y * zoom + top,
+      w: box.w * zoom,
+      h: box.h * zoom,
+    };
     const { x, y, w, h } = rect;
     const machine = scene.machines.get(box.name);
-    if (machine === undefined || x > view.width || y > view.height || x + w < 0 || y + h < 0) continue;
+    if (machine === undefined || x > view.width || y > view.height || x + w < 0 || y + h < 0)
+      continue;
     const node = scene.nodes.get(box.name);
     const state = nodeState(machine, node);
     const isInDoubt =
-      state === 'ready' ? sideOf(scene.faults.values(), box.name) === 'small' : state === 'notReady' && node?.waitsForNetwork === true;
+      state === 'ready'
+        ? sideOf(scene.faults.values(), box.name) === 'small'
+        : state === 'notReady' && node?.waitsForNetwork === true;
     const ground = isInDoubt ? 'warn-soft' : grounds[state];
     fill('line-strong', rect);
     fill(ground, { x: x + 1, y: y + 1, w: w - 2, h: h - 2 });
@@ -62,7 +106,10 @@ export function paintCells(paint: CanvasRenderingContext2D, cells: readonly Mach
     if (h < detailedHeight) {
       let from = x + 2;
       // In a very low cell the bar takes the whole height.
-      const bar = h < 10 ? { top: y, height: h } : { top: y + h * nameShare, height: h * (1 - nameShare) - 2 };
+      const bar =
+        h < 10
+          ? { top: y, height: h }
+          : { top: y + h * nameShare, height: h * (1 - nameShare) - 2 };
       for (const { colour, isFilled, count } of pods.length === 0 ? [] : barOf(pods)) {
         const length = ((w - 4) * count) / fullBar;
         fill(colour, { x: from, y: bar.top, w: length, h: bar.height }, isFilled && machine.on);

@@ -1,4 +1,5 @@
-// Paints the pods of a crowded node, each in its slot: tinted by owner, and told apart without colour down to a few pixels.
+// Paints the pods of a crowded node, each in its slot: tinted by owner, and told apart without
+// colour down to a few pixels.
 import { memoize, memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { PodRecord } from '#scene/records.ts';
 import { selects } from '#scene/impact.ts';
@@ -9,31 +10,49 @@ import { podLook, signs, type PodLook } from './looks.ts';
 import { slotRect, type PodGrid } from './pod-grid.ts';
 
 /**
- * Above this many pods in the cluster, marks are painted instead of being elements. Pods with names always are elements: there is no room
- * for many.
+ * Above this many pods in the cluster, marks are painted instead of being elements. Pods with names
+ * always are elements: there is no room for many.
  */
 const maxElements = 80;
 export function isCrowded(scene: SceneState): boolean {
   return scene.pods.size > maxElements;
 }
 export function isPainted(crowded: boolean, grid: PodGrid): boolean {
-  return grid.mode === 'dot' || grid.mode === 'field' || (crowded && (grid.mode === 'mark' || grid.mode === 'chip'));
+  return (
+    grid.mode === 'dot' ||
+    grid.mode === 'field' ||
+    (crowded && (grid.mode === 'mark' || grid.mode === 'chip'))
+  );
 }
 
 export type Palette = ReturnType<typeof createPalette>;
 
-/** The looks of pods for one theme, selection and step of a story. Pods that are selected or spoken of take the accent. */
-export function createPalette(scene: SceneState, selected: string | undefined, lit: ReadonlySet<Thing> | undefined) {
+/**
+ * The looks of pods for one theme, selection and step of a story. Pods that are selected or spoken
+ * of take the accent.
+ */
+export function createPalette(
+  scene: SceneState,
+  selected: string | undefined,
+  lit: ReadonlySet<Thing> | undefined,
+) {
   const object = scene.objects.get(selected ?? '');
   const lookOf = (pod: PodRecord): PodLook => {
-    const isLit = pod.id === selected || (object !== undefined && selects(object, pod)) || lit?.has(thingOfPod(pod)) === true;
+    const isLit =
+      pod.id === selected ||
+      (object !== undefined && selects(object, pod)) ||
+      lit?.has(thingOfPod(pod)) === true;
     // A failing pod stays red among its lit siblings.
-    return isLit && (pod.mark !== 'failing' || pod.id === selected) ? { ...podLook(pod), colour: 'accent' } : podLook(pod);
+    return isLit && (pod.mark !== 'failing' || pod.id === selected)
+      ? { ...podLook(pod), colour: 'accent' }
+      : podLook(pod);
   };
   return {
     lookOf,
     /** The value of a name in design/tokens.css. */
-    token: memoize((name: string) => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`)),
+    token: memoize((name: string) =>
+      getComputedStyle(document.documentElement).getPropertyValue(`--${name}`),
+    ),
     /** The pods of one node, counted by their look. */
     barOf: memoizeByIdentity((pods: readonly PodRecord[]) => {
       const parts: { readonly colour: string; readonly isFilled: boolean; count: number }[] = [];
@@ -48,11 +67,23 @@ export function createPalette(scene: SceneState, selected: string | undefined, l
 }
 
 /** Paints the marks of one area, in the coordinates of the picture. */
-export function paintPods(paint: CanvasRenderingContext2D, pods: readonly PlacedPod[], grid: PodGrid, area: Rect, palette: Palette): void {
-  for (const pod of pods) paintMark(paint, palette.lookOf(pod), slotRect(grid, pod.slot, area), palette);
+export function paintPods(
+  paint: CanvasRenderingContext2D,
+  pods: readonly PlacedPod[],
+  grid: PodGrid,
+  area: Rect,
+  palette: Palette,
+): void {
+  for (const pod of pods)
+    paintMark(paint, palette.lookOf(pod), slotRect(grid, pod.slot, area), palette);
 }
 
-function paintMark(paint: CanvasRenderingContext2D, { colour, isFilled, sign }: PodLook, { x, y, w, h }: Rect, { token }: Palette): void {
+function paintMark(
+  paint: CanvasRenderingContext2D,
+  { colour, isFilled, sign }: PodLook,
+  { x, y, w, h }: Rect,
+  { token }: Palette,
+): void {
   const size = Math.min(w, h, 24);
   const hasSign = sign !== undefined && size >= 16;
   paint.fillStyle = paint.strokeStyle = token(colour);

@@ -1,4 +1,5 @@
-// Divides a machine's area among its pods. As they grow in number they become tiles, chips with the owner's name, marks, and a field.
+// Divides a machine's area among its pods. As they grow in number they become tiles, chips with the
+// owner's name, marks, and a field.
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { PodRecord } from '#scene/records.ts';
 import { shortPod } from '#scene/story/names.ts';
@@ -17,7 +18,12 @@ export interface PodGrid {
   readonly capacity: number;
 }
 
-const modes: readonly { readonly mode: PodMode; readonly width: number; readonly height: number; readonly space: number }[] = [
+const modes: readonly {
+  readonly mode: PodMode;
+  readonly width: number;
+  readonly height: number;
+  readonly space: number;
+}[] = [
   { mode: 'tile', width: 97, height: 83, space: 9 },
   { mode: 'tile', width: 97, height: 56, space: 9 },
   { mode: 'low', width: 97, height: 41, space: 9 },
@@ -35,31 +41,61 @@ const modes: readonly { readonly mode: PodMode; readonly width: number; readonly
 
 const thinChip = { mode: 'chip', width: 97, height: 23, space: 2 } as const;
 
-/** The roomiest grid in which so many slots fit. Cells are at least `nameWidth` wide as long as there is room for that. */
+/**
+ * The roomiest grid in which so many slots fit. Cells are at least `nameWidth` wide as long as
+ * there is room for that.
+ */
 export function gridFor(area: Pick<Rect, 'w' | 'h'>, slots: number, nameWidth = 0): PodGrid {
   const wide =
-    nameWidth === 0 ? [] : [...modes.slice(1, 5), thinChip].map((each) => ({ ...each, width: Math.min(nameWidth, area.w) + each.space }));
-  for (const { mode, width, height, space } of [...wide.filter((each) => each.width > 97), ...modes]) {
+    nameWidth === 0
+      ? []
+      : [...modes.slice(1, 5), thinChip].map((each) => ({
+          ...each,
+          width: Math.min(nameWidth, area.w) + each.space,
+        }));
+  for (const { mode, width, height, space } of [
+    ...wide.filter((each) => each.width > 97),
+    ...modes,
+  ]) {
     const columns = Math.max(1, Math.floor((area.w + space) / width));
     const capacity = columns * Math.floor((area.h + space) / height);
     // Tiles share the spare width: their names need it.
     const cellWidth =
-      mode === 'tile' || mode === 'low' || mode === 'chip' ? Math.min(Math.max(128, width), Math.floor((area.w + space) / columns)) : width;
+      mode === 'tile' || mode === 'low' || mode === 'chip'
+        ? Math.min(Math.max(128, width), Math.floor((area.w + space) / columns))
+        : width;
     if (area.w + space < width && mode !== 'field') continue;
     if ((slots <= capacity && capacity > 0) || mode === 'field')
-      return { mode, columns, cellWidth, cellHeight: height, space, capacity: Math.max(columns, capacity) };
+      return {
+        mode,
+        columns,
+        cellWidth,
+        cellHeight: height,
+        space,
+        capacity: Math.max(columns, capacity),
+      };
   }
   throw new Error('unreachable: the last mode takes any number');
 }
 
-export function gridOf(area: Pick<Rect, 'w' | 'h'>, state: Pick<SceneState, 'podsByNode' | 'ghosts'>, node: string): PodGrid {
-  return gridFor(area, slotsOf(state, node), node === '' ? 0 : nameWidthOf(state.podsByNode.get(node) ?? noPods));
+export function gridOf(
+  area: Pick<Rect, 'w' | 'h'>,
+  state: Pick<SceneState, 'podsByNode' | 'ghosts'>,
+  node: string,
+): PodGrid {
+  return gridFor(
+    area,
+    slotsOf(state, node),
+    node === '' ? 0 : nameWidthOf(state.podsByNode.get(node) ?? noPods),
+  );
 }
 
 /** A pod's owner: the Deployment's name for the pods of its ReplicaSets, else its owner's. */
 export function ownerOf(pod: PodRecord): string {
   if (pod.owner === null) return pod.name;
-  return pod.owner.kind === 'ReplicaSet' ? pod.owner.name.replace(/-[a-z0-9]+$/, '') : pod.owner.name;
+  return pod.owner.kind === 'ReplicaSet'
+    ? pod.owner.name.replace(/-[a-z0-9]+$/, '')
+    : pod.owner.name;
 }
 
 const noPods: readonly PodRecord[] = [];
@@ -81,17 +117,27 @@ export function fitName(names: readonly string[], width: number): string {
 
 /** Where the pods of a node stand; '' holds those that wait for one. */
 export function podArea(layout: Layout, scene: SceneState, node: string): Rect | undefined {
-  return node === '' ? layout.pending : layout.boxes.get(scene.nodes.get(node)?.machine ?? node)?.podArea;
+  return node === ''
+    ? layout.pending
+    : layout.boxes.get(scene.nodes.get(node)?.machine ?? node)?.podArea;
 }
 
 /** One more than the highest slot in use on a node, those just left included. */
-export function slotsOf({ podsByNode, ghosts }: Pick<SceneState, 'podsByNode' | 'ghosts'>, node: string): number {
+export function slotsOf(
+  { podsByNode, ghosts }: Pick<SceneState, 'podsByNode' | 'ghosts'>,
+  node: string,
+): number {
   return Math.max(slotsUsed(podsByNode.get(node) ?? none), slotsUsed(ghosts.get(node) ?? none));
 }
 const none: readonly { readonly slot: number }[] = [];
-const slotsUsed = memoizeByIdentity((list: typeof none) => list.reduce((count, { slot }) => Math.max(count, slot + 1), 0));
+const slotsUsed = memoizeByIdentity((list: typeof none) =>
+  list.reduce((count, { slot }) => Math.max(count, slot + 1), 0),
+);
 
-/** The place of a slot in an area that begins at `origin`. Slots beyond the capacity share the last places. */
+/**
+ * The place of a slot in an area that begins at `origin`. Slots beyond the capacity share the last
+ * places.
+ */
 export function slotRect(grid: PodGrid, slot: number, origin = { x: 0, y: 0 }): Rect {
   const at = slot % grid.capacity;
   return {

@@ -1,6 +1,15 @@
-// The lines of the picture: wires between machines, the lanes in which letters travel, and the line of a cut. Pure.
+// The lines of the picture: wires between machines, the lanes in which letters travel, and the line
+// of a cut. Pure.
 import type { Thing } from '#scene/story/story.ts';
-import { center, partRect, parts, type Layout, type MachineBox, type Part, type Rect } from './layout.ts';
+import {
+  center,
+  partRect,
+  parts,
+  type Layout,
+  type MachineBox,
+  type Part,
+  type Rect,
+} from './layout.ts';
 
 export interface Point {
   readonly x: number;
@@ -15,11 +24,21 @@ export interface Line {
   readonly points: readonly Point[];
 }
 
-const rowsOf = (layout: Layout, row: number) => [...layout.boxes.values()].filter((box) => box.row === row).sort((a, b) => a.x - b.x);
-export const toPath = (points: readonly Point[]) => points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join('');
-const straight = (from: string, to: string, ...points: readonly Point[]): Line => ({ from, to, points, path: toPath(points) });
+const rowsOf = (layout: Layout, row: number) =>
+  [...layout.boxes.values()].filter((box) => box.row === row).sort((a, b) => a.x - b.x);
+export const toPath = (points: readonly Point[]) =>
+  points.map(({ x, y }, at) => `${at === 0 ? 'M' : 'L'}${x} ${y}`).join('');
+const straight = (from: string, to: string, ...points: readonly Point[]): Line => ({
+  from,
+  to,
+  points,
+  path: toPath(points),
+});
 
-/** Every wire that is drawn, once: from the control plane to each node, among masters, and to those outside. */
+/**
+ * Every wire that is drawn, once: from the control plane to each node, among masters, and to those
+ * outside.
+ */
 export function wiresOf(layout: Layout): readonly Line[] {
   const masters = rowsOf(layout, 0);
   // Cells have no wires of their own; one wire leads to their field.
@@ -32,20 +51,34 @@ export function wiresOf(layout: Layout): readonly Line[] {
   if (first === undefined) return lines;
   if (layout.isPhone) return phoneWires(layout, first);
   // A curve to a worker below the laptop's pill would pass through it.
-  const isBlocked = side.some((box) => box.role === 'client' && box.face === 'pill' && workers.some((one) => center(one).x < box.w));
+  const isBlocked = side.some(
+    (box) =>
+      box.role === 'client' && box.face === 'pill' && workers.some((one) => center(one).x < box.w),
+  );
   if (balancer === undefined)
-    for (const worker of workers) lines.push(isBlocked ? elbow(first, worker, worker.y - 6) : curve(first, worker));
-  else for (const box of [...masters, ...workers].filter(({ role }) => role !== 'etcd')) lines.push(curve(balancer, box));
+    for (const worker of workers)
+      lines.push(isBlocked ? elbow(first, worker, worker.y - 6) : curve(first, worker));
+  else
+    for (const box of [...masters, ...workers].filter(({ role }) => role !== 'etcd'))
+      lines.push(curve(balancer, box));
   for (const row of [masters, workers])
     row.forEach((box, at) => {
       const before = row[at - 1];
       const { y } = center(box);
-      if (before !== undefined) lines.push(straight(before.name, box.name, { x: before.x + before.w, y }, { x: box.x, y }));
+      if (before !== undefined)
+        lines.push(straight(before.name, box.name, { x: before.x + before.w, y }, { x: box.x, y }));
     });
   // Rows further down hang on the row above.
   for (let row = 2; !hasCells && rowsOf(layout, row).length > 0; row += 1)
     for (const box of rowsOf(layout, row))
-      lines.push(straight(first.name, box.name, { x: center(box).x, y: box.y - 10 }, { x: center(box).x, y: box.y }));
+      lines.push(
+        straight(
+          first.name,
+          box.name,
+          { x: center(box).x, y: box.y - 10 },
+          { x: center(box).x, y: box.y },
+        ),
+      );
   for (const box of side) {
     if (box === balancer) continue;
     // Visitors and images reach the workers directly, never through the control plane.
@@ -56,21 +89,44 @@ export function wiresOf(layout: Layout): readonly Line[] {
       for (const worker of workers) {
         const socket = { x: worker.x + worker.w - 28, y: worker.y };
         const railY = worker.y - 6;
-        lines.push(straight(worker.name, box.name, socket, { x: socket.x, y: railY }, { x: aside, y: railY }, { x: aside, y }, { x, y }));
+        lines.push(
+          straight(
+            worker.name,
+            box.name,
+            socket,
+            { x: socket.x, y: railY },
+            { x: aside, y: railY },
+            { x: aside, y },
+            { x, y },
+          ),
+        );
       }
     } else if (box.face === 'pill' && balancer !== undefined)
-      lines.push(straight(balancer.name, box.name, center(balancer), { x: center(box).x, y: center(box).y }));
-    else if (box.face === 'pill') lines.push(straight(first.name, box.name, { x: center(box).x, y: first.h }, center(box)));
+      lines.push(
+        straight(balancer.name, box.name, center(balancer), { x: center(box).x, y: center(box).y }),
+      );
+    else if (box.face === 'pill')
+      lines.push(straight(first.name, box.name, { x: center(box).x, y: first.h }, center(box)));
     else {
       const isLeft = box.x < first.x;
       const y = center(box).y;
-      lines.push(straight(first.name, box.name, { x: isLeft ? first.x : first.x + first.w, y }, { x: isLeft ? box.x + box.w : box.x, y }));
+      lines.push(
+        straight(
+          first.name,
+          box.name,
+          { x: isLeft ? first.x : first.x + first.w, y },
+          { x: isLeft ? box.x + box.w : box.x, y },
+        ),
+      );
     }
   }
   return lines;
 }
 
-/** On a phone each row hangs on a rail at its edge of the lane. A trunk joins them, which leaves the lane free for a pill and pods. */
+/**
+ * On a phone each row hangs on a rail at its edge of the lane. A trunk joins them, which leaves the
+ * lane free for a pill and pods.
+ */
 function phoneWires({ boxes, gap, etcd }: Layout, { name }: MachineBox): readonly Line[] {
   const hub = etcd.members > 1 ? 'load-balancer' : name;
   const middle = center(gap);
@@ -80,11 +136,17 @@ function phoneWires({ boxes, gap, etcd }: Layout, { name }: MachineBox): readonl
     const y = socket.y + (box.row === 0 ? 5 : -5);
     return straight(hub, box.name, { x: middle.x, y }, { x: socket.x, y }, socket);
   });
-  return [straight('', '', { x: middle.x, y: gap.y + 5 }, { x: middle.x, y: gap.y + gap.h - 5 }), ...branches];
+  return [
+    straight('', '', { x: middle.x, y: gap.y + 5 }, { x: middle.x, y: gap.y + gap.h - 5 }),
+    ...branches,
+  ];
 }
 
 /** The middle of the machine's edge that faces the height `y`. */
-const socketOf = (box: Rect, y: number): Point => ({ x: center(box).x, y: box.y > y ? box.y : box.y + box.h });
+const socketOf = (box: Rect, y: number): Point => ({
+  x: center(box).x,
+  y: box.y > y ? box.y : box.y + box.h,
+});
 
 /** From one machine to another along the height `y`. */
 function elbow(from: MachineBox, to: MachineBox, y: number): Line {
@@ -115,11 +177,23 @@ function curve(from: MachineBox, to: MachineBox): Line {
       s * s * s * one + 3 * s * s * t * two + 3 * s * t * t * three + t * t * t * four;
     return { x: mix(a.x, c.x, d.x, b.x), y: mix(a.y, c.y, d.y, b.y) };
   });
-  return { from: from.name, to: to.name, points, path: `M${a.x} ${a.y}C${c.x} ${c.y} ${d.x} ${d.y} ${b.x} ${b.y}` };
+  return {
+    from: from.name,
+    to: to.name,
+    points,
+    path: `M${a.x} ${a.y}C${c.x} ${c.y} ${d.x} ${d.y} ${b.x} ${b.y}`,
+  };
 }
 
-/** Where letters leave a thing and reach it: a place in the lane beside it. `podRect`: where a pod is drawn now. */
-export function portOf(layout: Layout, thing: Thing, podRect: (name: string) => Rect | undefined): Point | undefined {
+/**
+ * Where letters leave a thing and reach it: a place in the lane beside it. `podRect`: where a pod
+ * is drawn now.
+ */
+export function portOf(
+  layout: Layout,
+  thing: Thing,
+  podRect: (name: string) => Rect | undefined,
+): Point | undefined {
   const [, table = '', rest = ''] = /^(\w+):(.*)$/.exec(thing) ?? [];
   if (table === 'pod') {
     const rect = podRect(rest);
@@ -132,11 +206,14 @@ export function portOf(layout: Layout, thing: Thing, podRect: (name: string) => 
   const box = layout.boxes.get(machine);
   if (box === undefined) return undefined;
   const hasEtcd = box.role === 'etcd' || !layout.etcd.isExternal;
-  const tile = parts.includes(program as Part) ? partRect(box, program as Part, false, hasEtcd) : undefined;
+  const tile = parts.includes(program as Part)
+    ? partRect(box, program as Part, false, hasEtcd)
+    : undefined;
   const x = tile === undefined || box.face === 'rows' ? center(box).x : box.x + center(tile).x;
   return { x, y: box.lane };
 }
-const isInside = (box: Rect, x: number, y: number) => x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
+const isInside = (box: Rect, x: number, y: number) =>
+  x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
 
 /** From one lane to another by the nearer edge of the ground, where nothing is written. */
 export function letterWay(layout: Layout, a: Point, b: Point): readonly Point[] {
@@ -147,7 +224,10 @@ export function letterWay(layout: Layout, a: Point, b: Point): readonly Point[] 
 }
 
 /** The line between both sides of a cut, in pieces: wherever neighbours are on different sides. */
-export function cutLines(layout: Layout, side: readonly string[]): readonly (readonly [Point, Point])[] {
+export function cutLines(
+  layout: Layout,
+  side: readonly string[],
+): readonly (readonly [Point, Point])[] {
   const isIn = (box: MachineBox) => side.includes(box.name);
   const lines: (readonly [Point, Point])[] = [];
   const last = Math.max(...[...layout.boxes.values()].map((box) => box.row), 0);
@@ -165,7 +245,10 @@ export function cutLines(layout: Layout, side: readonly string[]): readonly (rea
       }
       const above = rowAbove
         .filter((other) => row > 0 && other.row >= 0)
-        .sort((one, two) => Math.abs(center(one).x - center(box).x) - Math.abs(center(two).x - center(box).x))[0];
+        .sort(
+          (one, two) =>
+            Math.abs(center(one).x - center(box).x) - Math.abs(center(two).x - center(box).x),
+        )[0];
       if (above === undefined || isIn(above) === isIn(box)) return;
       const { x, w } = isIn(above) ? above : box;
       const y = isIn(above) ? above.y + above.h + 4 : box.y - 4;
@@ -182,13 +265,18 @@ export function cutLines(layout: Layout, side: readonly string[]): readonly (rea
 /** Points at equal steps of a way, for what moves along it. */
 export function along(points: readonly Point[], part: number): Point {
   const first = points[0] ?? { x: 0, y: 0 };
-  const lengths = points.map((point, at) => Math.hypot(point.x - (points[at - 1] ?? point).x, point.y - (points[at - 1] ?? point).y));
+  const lengths = points.map((point, at) =>
+    Math.hypot(point.x - (points[at - 1] ?? point).x, point.y - (points[at - 1] ?? point).y),
+  );
   let left = part * lengths.reduce((sum, length) => sum + length, 0);
   for (let at = 1; at < points.length; at += 1) {
     const length = lengths[at] ?? 0;
     const [from, to] = [points[at - 1] ?? first, points[at] ?? first];
     if (left <= length)
-      return { x: from.x + ((to.x - from.x) * left) / (length || 1), y: from.y + ((to.y - from.y) * left) / (length || 1) };
+      return {
+        x: from.x + ((to.x - from.x) * left) / (length || 1),
+        y: from.y + ((to.y - from.y) * left) / (length || 1),
+      };
     left -= length;
   }
   return points.at(-1) ?? first;

@@ -8,6 +8,11 @@ export interface Shown {
   /** Registries, the client that sends traffic, the provider. */
   readonly outside: boolean;
 }
-export const shownStore = createStore<Shown>(() => ({ messages: false, addresses: false, outside: false }));
+export const shownStore = createStore<Shown>(() => ({
+  messages: false,
+  addresses: false,
+  outside: false,
+}));
 export const useShown = <T>(select: (shown: Shown) => T): T => useStore(shownStore, select);
-export const toggleShown = (kind: keyof Shown): void => shownStore.setState((shown) => ({ [kind]: !shown[kind] }));
+export const toggleShown = (kind: keyof Shown): void =>
+  shownStore.setState((shown) => ({ [kind]: !shown[kind] }));

@@ -1,4 +1,5 @@
-// Chooses the optional machines to show: external ones that are active, and on a phone the relevant ones.
+// Chooses the optional machines to show: external ones that are active, and on a phone the relevant
+// ones.
 import { useMemo, useState } from 'react';
 import { useLesson } from '../../store/lesson-state.ts';
 import { useScene } from '../../store/scene-store.ts';
@@ -9,47 +10,94 @@ import { useShown } from './shown.ts';
 import { cloudBalancer } from '#scene/well-known.ts';
 import { isSystem } from '../../store/system-pods.ts';
 
-const isOptional = (role: string | undefined): boolean => role === 'registry' || role === 'traffic' || role === 'cloud';
+const isOptional = (role: string | undefined): boolean =>
+  role === 'registry' || role === 'traffic' || role === 'cloud';
 
-/** `turnTo` brings a machine to the front of a phone, until something else is spoken of or chosen. */
-export function useWish(isPhone: boolean): { readonly wish: Wish; readonly turnTo: (machine: string) => void } {
+/**
+ * `turnTo` brings a machine to the front of a phone, until something else is spoken of or chosen.
+ */
+export function useWish(isPhone: boolean): {
+  readonly wish: Wish;
+  readonly turnTo: (machine: string) => void;
+} {
   const machines = useScene((scene) => scene.machines);
   const faults = useScene((scene) => scene.faults);
-  const sends = useScene((scene) => [...scene.traffic.values()].some((one) => one.ratePerSecond > 0));
-  const isBalanced = useScene((scene) =>
-    [...scene.objects.values()].some((one) => one.kind === 'Ingress' || (one.kind === 'Service' && one.summary.startsWith('LoadBalancer'))),
+  const sends = useScene((scene) =>
+    [...scene.traffic.values()].some((one) => one.ratePerSecond > 0),
   );
-  const selected = useView((view) => (view.selected === undefined ? '' : parseThing(view.selected).machine));
+  const isBalanced = useScene((scene) =>
+    [...scene.objects.values()].some(
+      (one) =>
+        one.kind === 'Ingress' ||
+        (one.kind === 'Service' && one.summary.startsWith('LoadBalancer')),
+    ),
+  );
+  const selected = useView((view) =>
+    view.selected === undefined ? '' : parseThing(view.selected).machine,
+  );
   const chosenPod = useScene((scene) => scene.pods.get(`pod:${selected}`)?.node ?? '');
   const way = useView((view) => view.way);
-  const spoken = useLitMachines((names) => [...new Set(names)].filter((name) => isPhone || isOptional(machines.get(name)?.role)).join(' '));
+  const spoken = useLitMachines((names) =>
+    [...new Set(names)].filter((name) => isPhone || isOptional(machines.get(name)?.role)).join(' '),
+  );
   // If nothing else matters, a phone shows the first node that runs one of the reader's pods.
   const busy = useScene((scene) =>
-    isPhone ? [...scene.machines.keys()].find((name) => scene.podsByNode.get(name)?.some((pod) => !isSystem(pod))) : undefined,
+    isPhone
+      ? [...scene.machines.keys()].find((name) =>
+          scene.podsByNode.get(name)?.some((pod) => !isSystem(pod)),
+        )
+      : undefined,
   );
   const showAll = useShown((shown) => shown.outside);
   const needed = useLesson((state) => state.machines);
-  const [turned, setTurned] = useState<{ readonly from: string; readonly to: readonly string[] }>({ from: '', to: [] });
+  const [turned, setTurned] = useState<{ readonly from: string; readonly to: readonly string[] }>({
+    from: '',
+    to: [],
+  });
   // When a story ends, a phone stays with the machines of its last step.
   const [spokenLast, setSpokenLast] = useState('');
   if (isPhone && spoken !== '' && spoken !== spokenLast) setSpokenLast(spoken);
 
-  const named = [...spoken.split(' '), selected, chosenPod, ...way.map((place) => place.machine), ...needed].filter((name) => name !== '');
+  const named = [
+    ...spoken.split(' '),
+    selected,
+    chosenPod,
+    ...way.map((place) => place.machine),
+    ...needed,
+  ].filter((name) => name !== '');
   const outside = [...machines.values()]
     .filter(({ name, role, on }) => {
       if (!isOptional(role)) return false;
-      const isHurt = !on || [...faults.values()].some(({ rule }) => rule.from.includes(name) && rule.from.length < 3);
-      return showAll || isHurt || (role === 'traffic' && sends) || (name === cloudBalancer && isBalanced) || named.includes(name);
+      const isHurt =
+        !on ||
+        [...faults.values()].some(({ rule }) => rule.from.includes(name) && rule.from.length < 3);
+      return (
+        showAll ||
+        isHurt ||
+        (role === 'traffic' && sends) ||
+        (name === cloudBalancer && isBalanced) ||
+        named.includes(name)
+      );
     })
     .map(({ name }) => name)
     .join(' ');
   const subject = named.join(' ');
-  const ranked = (turned.from === subject ? [...turned.to, ...named] : [...named, ...turned.to]).concat(spokenLast, busy ?? []).join(' ');
-  // Only a phone's layout depends on the focus. Elsewhere a change would render every machine again for nothing.
+  const ranked = (turned.from === subject ? [...turned.to, ...named] : [...named, ...turned.to])
+    .concat(spokenLast, busy ?? [])
+    .join(' ');
+  // Only a phone's layout depends on the focus. Elsewhere a change would render every machine again
+  // for nothing.
   const focus = isPhone ? ranked : '';
-  const wish = useMemo(() => ({ outside: new Set(outside.split(' ')), focus: focus.split(' ') }), [outside, focus]);
+  const wish = useMemo(
+    () => ({ outside: new Set(outside.split(' ')), focus: focus.split(' ') }),
+    [outside, focus],
+  );
   return {
     wish,
-    turnTo: (machine) => setTurned((old) => ({ from: subject, to: [machine, ...(old.from === subject ? old.to : [])] })),
+    turnTo: (machine) =>
+      setTurned((old) => ({
+        from: subject,
+        to: [machine, ...(old.from === subject ? old.to : [])],
+      })),
   };
 }

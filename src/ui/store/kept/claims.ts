@@ -1,4 +1,5 @@
-// The records that this tab may write: it has their Web Locks. A lock is free again when its last claim is dropped, or the tab ends.
+// The records that this tab may write: it has their Web Locks. A lock is free again when its last
+// claim is dropped, or the tab ends.
 
 /** After a reload the old page may hold its locks a moment longer. */
 const patienceMs = 500;
@@ -31,11 +32,16 @@ export class Claims {
           this.claimed.set(id, { count: 1, release });
           resolve(true);
         });
-      locks.request(lockName(id), { signal: AbortSignal.timeout(patienceMs) }, hold).catch(() => resolve(false));
+      locks
+        .request(lockName(id), { signal: AbortSignal.timeout(patienceMs) }, hold)
+        .catch(() => resolve(false));
     });
   }
 
-  /** Claims at once a record that no other tab can have: a new one, or one that this tab has already. */
+  /**
+   * Claims at once a record that no other tab can have: a new one, or one that this tab has
+   * already.
+   */
   add(id: string): void {
     const claim = this.claimed.get(id);
     if (claim !== undefined) return void claim.count++;

@@ -1,4 +1,5 @@
-// The offer to continue from a saved cluster's last objects and files, when its replay is slow, different or impossible.
+// The offer to continue from a saved cluster's last objects and files, when its replay is slow,
+// different or impossible.
 import { createStore } from 'zustand/vanilla';
 import { useStore } from 'zustand';
 import type { OwnCopy } from '#session/own-copy.ts';
@@ -21,5 +22,6 @@ export async function offerCopy(why: CopyOffer['why']): Promise<void> {
   const id = keeper.record;
   if (id === undefined) return;
   const copy = (await shelf.readSnapshot(id))?.copy;
-  if (id === keeper.record && (copy !== undefined || why === 'differs')) store.setState({ offer: { why, copy } });
+  if (id === keeper.record && (copy !== undefined || why === 'differs'))
+    store.setState({ offer: { why, copy } });
 }

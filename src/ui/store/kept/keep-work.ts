@@ -31,7 +31,8 @@ export function keepWork(): void {
     if (!playing && before.playing) void notePlace();
   });
   storyStore.subscribe(({ told }, before) => {
-    if (told !== undefined && told.story.steps.length !== before.told?.story.steps.length) void notePlace();
+    if (told !== undefined && told.story.steps.length !== before.told?.story.steps.length)
+      void notePlace();
   });
   keeper.store.subscribe(({ held }, before) => {
     // The address would open its own cluster again, without the work.
@@ -56,7 +57,10 @@ async function notePlace(): Promise<void> {
   if (!keeper.isPlaceShown) return;
   const { told } = storyStore.getState();
   const { endMs } = runStore.getState();
-  const step = told === undefined || told.isAtEnd ? undefined : { root: told.story.root, step: told.story.steps.length };
+  const step =
+    told === undefined || told.isAtEnd
+      ? undefined
+      : { root: told.story.root, step: told.story.steps.length };
   const landmark = await session.query({ query: 'landmark', atMs: endMs, told: step });
   if (landmark !== undefined && run === keeper.place?.run) keeper.moved(endMs, landmark);
 }

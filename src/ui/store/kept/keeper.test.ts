@@ -12,7 +12,8 @@ const withLines = (run: Run, ...lines: string[]): Run => ({
   inputs: lines.map((line) => ({ atMs: 1000, command: { do: 'run', machine: 'laptop', line } })),
 });
 const link = withLines(newRun('ha'), 'theirs');
-const shelved = async () => (await shelf.list()).map(({ cluster }) => linesOf(cluster?.run).join()).sort();
+const shelved = async () =>
+  (await shelf.list()).map(({ cluster }) => linesOf(cluster?.run).join()).sort();
 
 function fillStorage(): void {
   vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
@@ -73,7 +74,10 @@ describe('the keeper', () => {
   test('carries over the one slot of earlier versions, and sets a damaged one aside', async () => {
     const browser = new Browser();
     const linkTo = (line: string) => encodeLink({ run: withLines(newRun('default'), line) });
-    browser.device.write('terrarium.place', JSON.stringify({ link: linkTo('practice'), ownLink: linkTo('own') }));
+    browser.device.write(
+      'terrarium.place',
+      JSON.stringify({ link: linkTo('practice'), ownLink: linkTo('own') }),
+    );
     expect((await browser.visit()).lines).toEqual(['own']);
     browser.device.write('terrarium.place', '{"link":"AAAA"}');
     await browser.visit();
@@ -99,7 +103,10 @@ describe('the keeper', () => {
     holder.enter('mine');
     const id = holder.keeper.store.getState().held ?? '';
     const other = await browser.visit();
-    expect([await other.keeper.rename(id, 'x'), await other.keeper.remove(id)]).toEqual([false, false]);
+    expect([await other.keeper.rename(id, 'x'), await other.keeper.remove(id)]).toEqual([
+      false,
+      false,
+    ]);
     await holder.keeper.rename(id, 'shop');
     holder.enter('more');
     expect((await shelf.read(id)).cluster?.name).toBe('shop');
@@ -109,7 +116,10 @@ describe('the keeper', () => {
   });
 });
 
-/** One person's day. Every line and every typed file is unique, so that each can be looked for afterwards. */
+/**
+ * One person's day. Every line and every typed file is unique, so that each can be looked for
+ * afterwards.
+ */
 class Day {
   readonly browser: Browser;
   readonly tabs: Tab[] = [];
@@ -129,7 +139,10 @@ class Day {
     return word;
   }
 
-  /** The page in a tab ends and another takes its place. Only a full storage makes the person wait for the page. */
+  /**
+   * The page in a tab ends and another takes its place. Only a full storage makes the person wait
+   * for the page.
+   */
   async replace(tab: Tab, next: () => Promise<Tab>): Promise<Tab> {
     if (this.isFull) await settle();
     this.downloads.push(...tab.keeper.store.getState().unsaved.values());
@@ -141,7 +154,10 @@ class Day {
   async findLost(): Promise<readonly string[]> {
     const stored = (await shelf.list()).flatMap(({ cluster }) => cluster ?? []);
     const offered = this.tabs.flatMap((tab) => [...tab.keeper.store.getState().unsaved.values()]);
-    const found = [...stored, ...offered, ...this.downloads].flatMap(({ run, drafts }) => [...linesOf(run), ...Object.values(drafts)]);
+    const found = [...stored, ...offered, ...this.downloads].flatMap(({ run, drafts }) => [
+      ...linesOf(run),
+      ...Object.values(drafts),
+    ]);
     return [...this.owed].filter((word) => !found.includes(word));
   }
 }
@@ -170,7 +186,8 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
   async reload(day, tab) {
     const isHeld = tab.keeper.store.getState().held !== undefined && !day.isFull;
     const after = await day.replace(tab, () => day.browser.reload(tab));
-    if (isHeld) expect([after.keeper.place?.run, after.drafts]).toEqual([tab.keeper.place?.run, tab.drafts]);
+    if (isHeld)
+      expect([after.keeper.place?.run, after.drafts]).toEqual([tab.keeper.place?.run, tab.drafts]);
   },
   /** The browser drops the writes of the page that ends. */
   async hastyReload(day, tab) {
@@ -184,7 +201,8 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
     expect(after.drafts).toEqual(tab.drafts);
   },
   newTab: async (day) => day.tabs.push(await day.browser.visit()),
-  link: (day, tab) => day.replace(tab, () => (day.browser.close(tab), day.browser.visit({ link, before: tab }))),
+  link: (day, tab) =>
+    day.replace(tab, () => (day.browser.close(tab), day.browser.visit({ link, before: tab }))),
   otherCluster: (_day, tab) => tab.start(newRun('single')),
   disaster(_day, tab) {
     tab.start(link, 'practice');
@@ -216,18 +234,31 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
     tab.keeper.crashed();
     tab.run = undefined;
   },
-  killTab: (day, tab) => day.replace(tab, () => (day.browser.kill(tab), day.browser.visit({ before: tab, isReload: true }))),
+  killTab: (day, tab) =>
+    day.replace(
+      tab,
+      () => (day.browser.kill(tab), day.browser.visit({ before: tab, isReload: true })),
+    ),
 };
 
 test('200 days of everyday life lose no confirmed input and no typed text', async () => {
   const names = fc.constantFrom('enter', 'enter', 'type', 'reload', ...Object.keys(events));
-  const days = fc.array(fc.tuple(names, fc.nat(3), fc.nat(9)), { minLength: 10, maxLength: 40, size: 'max' });
-  const live = fc.asyncProperty(days, fc.constantFrom(true, true, false), async (steps, hasLocks) => {
-    const day = new Day(hasLocks);
-    day.tabs.push(await day.browser.visit());
-    for (const [name, tab, choice] of steps) await events[name]?.(day, day.tabs[tab % day.tabs.length] as Tab, choice);
-    await settle();
-    expect(await day.findLost()).toEqual([]);
+  const days = fc.array(fc.tuple(names, fc.nat(3), fc.nat(9)), {
+    minLength: 10,
+    maxLength: 40,
+    size: 'max',
   });
+  const live = fc.asyncProperty(
+    days,
+    fc.constantFrom(true, true, false),
+    async (steps, hasLocks) => {
+      const day = new Day(hasLocks);
+      day.tabs.push(await day.browser.visit());
+      for (const [name, tab, choice] of steps)
+        await events[name]?.(day, day.tabs[tab % day.tabs.length] as Tab, choice);
+      await settle();
+      expect(await day.findLost()).toEqual([]);
+    },
+  );
   await fc.assert(live.afterEach(cleanUp), { numRuns: 200, seed: 28 });
 });

@@ -1,15 +1,26 @@
-// Keeps the work of one tab (decision 400). A cluster gets a record at the person's first input or key press, and the tab writes only
-// records that it has claimed. The keeper knows neither the worker nor the page: `keep-work.ts` tells it what happens.
+// Keeps the work of one tab (decision 400). A cluster gets a record at the person's first input or
+// key press, and the tab writes only records that it has claimed. The keeper knows neither the
+// worker nor the page: `keep-work.ts` tells it what happens.
 import { createStore } from 'zustand/vanilla';
 import type { RecordedInput, Run } from '#actions/run.ts';
 import type { Drafts } from '../drafts.ts';
 import { Claims } from './claims.ts';
-import { savedCluster, type Place, type SavedCluster, type Snapshot, type TabNote, type Target } from './saved-cluster.ts';
+import {
+  savedCluster,
+  type Place,
+  type SavedCluster,
+  type Snapshot,
+  type TabNote,
+  type Target,
+} from './saved-cluster.ts';
 import { loadSchemas, shelf } from './shelf.ts';
 import type { WebStorage } from './web-storage.ts';
 import { Writer, type Unsaved } from './writer.ts';
 
-/** `practice`: a ready disaster, behind which the person's own cluster waits. `lesson`: the same, and the lesson keeps the work itself. */
+/**
+ * `practice`: a ready disaster, behind which the person's own cluster waits. `lesson`: the same,
+ * and the lesson keeps the work itself.
+ */
 export type Purpose = 'own' | 'practice' | 'lesson';
 
 export interface KeptState {
@@ -47,13 +58,21 @@ export interface Surroundings {
 const noteKey = 'terrarium.tab';
 const lastKey = 'terrarium.last';
 const oldSlotKey = 'terrarium.place';
-/** Set while a visible tab plays the cluster. A tab that closes or reloads removes it; one that dies cannot. */
+/**
+ * Set while a visible tab plays the cluster. A tab that closes or reloads removes it; one that dies
+ * cannot.
+ */
 const playingKey = (id = 'practice'): string => `terrarium.playing.${id}`;
 
 const newId = (): string => crypto.getRandomValues(new BigUint64Array(2)).join('-');
 
 export class Keeper {
-  readonly store = createStore<KeptState>(() => ({ held: undefined, purpose: 'own', wayBack: undefined, unsaved: new Map() }));
+  readonly store = createStore<KeptState>(() => ({
+    held: undefined,
+    purpose: 'own',
+    wayBack: undefined,
+    unsaved: new Map(),
+  }));
   private readonly around: Surroundings;
   private readonly claims: Claims;
   private readonly writer: Writer;
@@ -62,7 +81,10 @@ export class Keeper {
   private name = '';
   private shownPlace: Place | undefined;
   private drafts: Drafts = {};
-  /** The worker has not reached the place yet. Whatever it reports until then belongs to the run before. */
+  /**
+   * The worker has not reached the place yet. Whatever it reports until then belongs to the run
+   * before.
+   */
   private isAwaited = false;
   private isSuspect = false;
   private isVisible = true;
@@ -75,7 +97,9 @@ export class Keeper {
   constructor(around: Surroundings) {
     this.around = around;
     this.claims = new Claims(around.locks);
-    this.writer = new Writer(this.claims, around.device, (unsaved) => this.store.setState({ unsaved }));
+    this.writer = new Writer(this.claims, around.device, (unsaved) =>
+      this.store.setState({ unsaved }),
+    );
   }
 
   get place(): Place | undefined {
@@ -100,7 +124,10 @@ export class Keeper {
 
   // ------------------------------------------------------------ from cluster to cluster
 
-  /** Call first. Returns what this tab showed before its reload, or else the cluster that was worked on last. */
+  /**
+   * Call first. Returns what this tab showed before its reload, or else the cluster that was worked
+   * on last.
+   */
   async recall(isReload: boolean): Promise<Recalled | undefined> {
     if (!this.remembersSomething) return undefined;
     const { device, tab } = this.around;
@@ -115,7 +142,10 @@ export class Keeper {
     const purpose = shown !== undefined && note?.isPractice === true ? 'practice' : 'own';
     this.source = typeof target === 'string' ? target : undefined;
     if (isReload) this.ownIds = new Set(note?.ownIds);
-    this.store.setState({ purpose: note?.isPractice === true ? 'practice' : 'own', wayBack: note?.wayBack });
+    this.store.setState({
+      purpose: note?.isPractice === true ? 'practice' : 'own',
+      wayBack: note?.wayBack,
+    });
     return target === undefined ? undefined : { target, purpose, isThisTabs: shown !== undefined };
   }
 
@@ -126,8 +156,14 @@ export class Keeper {
     this.remember();
   }
 
-  /** Changes to a cluster. Says why not if its record is gone or cannot be read, or if the person has chosen another one meanwhile. */
-  async open(target: Target, purpose: Purpose = 'own'): Promise<Opened | 'missing' | 'damaged' | 'overtaken'> {
+  /**
+   * Changes to a cluster. Says why not if its record is gone or cannot be read, or if the person
+   * has chosen another one meanwhile.
+   */
+  async open(
+    target: Target,
+    purpose: Purpose = 'own',
+  ): Promise<Opened | 'missing' | 'damaged' | 'overtaken'> {
     if (typeof target !== 'string') {
       this.begin(target, purpose);
       return { place: target };
@@ -136,8 +172,11 @@ export class Keeper {
     await this.writer.unstash();
     const mayWrite = this.claims.areExclusive || this.ownIds.has(target);
     const isHeld = mayWrite && (await this.claims.take(target));
-    const { cluster: stored, stored: raw } = await shelf.read(target).catch(() => ({ cluster: undefined, stored: undefined }));
-    const cluster = target === this.store.getState().held ? this.work() : (this.writer.newest(target) ?? stored);
+    const { cluster: stored, stored: raw } = await shelf
+      .read(target)
+      .catch(() => ({ cluster: undefined, stored: undefined }));
+    const cluster =
+      target === this.store.getState().held ? this.work() : (this.writer.newest(target) ?? stored);
     if (cluster === undefined || turn !== this.turn) {
       if (isHeld) this.claims.drop(target);
       if (turn !== this.turn) return 'overtaken';
@@ -148,7 +187,8 @@ export class Keeper {
     this.enter(target, place, purpose);
     this.name = cluster.name;
     this.showDrafts(cluster.drafts);
-    this.isSuspect = (isHeld || !mayWrite) && this.around.device.read(playingKey(target)) !== undefined;
+    this.isSuspect =
+      (isHeld || !mayWrite) && this.around.device.read(playingKey(target)) !== undefined;
     if (isHeld) this.store.setState({ held: target });
     this.around.device.write(lastKey, target);
     this.remember();
@@ -158,8 +198,11 @@ export class Keeper {
   private enter(target: Target, place: Place, purpose: Purpose): void {
     const before = this.store.getState();
     const waiting = before.purpose === 'own' ? undefined : before.wayBack;
-    const left = this.source ?? (before.purpose === 'own' && purpose !== 'own' ? this.shownPlace : undefined);
-    const wayBack = [waiting, left, before.wayBack].find((each) => each !== undefined && each !== target);
+    const left =
+      this.source ?? (before.purpose === 'own' && purpose !== 'own' ? this.shownPlace : undefined);
+    const wayBack = [waiting, left, before.wayBack].find(
+      (each) => each !== undefined && each !== target,
+    );
     this.letGo();
     this.turn++;
     this.source = typeof target === 'string' ? target : undefined;
@@ -202,7 +245,10 @@ export class Keeper {
     this.scriptedInputs = inputs;
   }
 
-  /** The worker shows `run`: the awaited one, or the shown one after an Undo or an input in the past. */
+  /**
+   * The worker shows `run`: the awaited one, or the shown one after an Undo or an input in the
+   * past.
+   */
   restarted(run: Run, atMs: number, leftOut = 0): void {
     const place = this.shownPlace;
     if (place === undefined || (this.isAwaited && !isReplayOf(place, run, leftOut))) return;
@@ -217,14 +263,20 @@ export class Keeper {
     this.remember();
   }
 
-  /** `isUrgent` is false for the many requests of a real kubectl after the first: the next `moved` writes them. */
+  /**
+   * `isUrgent` is false for the many requests of a real kubectl after the first: the next `moved`
+   * writes them.
+   */
   accepted(input: RecordedInput, isUrgent = true): void {
     const place = this.shownPlace;
     if (place === undefined || this.isAwaited) return;
     // A link may hold inputs that are still to come.
     const { inputs } = place.run;
     const index = inputs.findLastIndex(({ atMs }) => atMs <= input.atMs) + 1;
-    this.shownPlace = { run: { ...place.run, inputs: inputs.toSpliced(index, 0, input) }, atMs: input.atMs };
+    this.shownPlace = {
+      run: { ...place.run, inputs: inputs.toSpliced(index, 0, input) },
+      atMs: input.atMs,
+    };
     if (this.scriptedInputs > 0) this.scriptedInputs--;
     else if (isUrgent || this.store.getState().held === undefined) this.keepWork();
   }
@@ -314,14 +366,20 @@ export class Keeper {
       isPractice: purpose !== 'own',
       ownIds: [...this.ownIds],
     };
-    this.around.tab.write(noteKey, (note.shown ?? wayBack) === undefined ? undefined : JSON.stringify(note));
+    this.around.tab.write(
+      noteKey,
+      (note.shown ?? wayBack) === undefined ? undefined : JSON.stringify(note),
+    );
     this.markPlaying(this.isVisible);
   }
 
   private markPlaying(isPlaying: boolean): void {
     const { held, purpose } = this.store.getState();
     if (this.shownPlace === undefined || (held === undefined && purpose === 'own')) return;
-    this.around.device.write(playingKey(held), isPlaying || (this.isSuspect && held !== undefined) ? 'yes' : undefined);
+    this.around.device.write(
+      playingKey(held),
+      isPlaying || (this.isSuspect && held !== undefined) ? 'yes' : undefined,
+    );
   }
 
   // ------------------------------------------------------------ My clusters
@@ -382,8 +440,12 @@ export class Keeper {
   }
 }
 
-/** Whether the worker's run is the one of this place, and not an earlier one that was still on its way. */
+/**
+ * Whether the worker's run is the one of this place, and not an earlier one that was still on its
+ * way.
+ */
 function isReplayOf({ run: asked }: Place, run: Run, leftOut: number): boolean {
-  const outline = ({ preset, seed, nodes, proxyMode, runtime }: Run): string => [preset, seed, nodes, proxyMode, runtime].join();
+  const outline = ({ preset, seed, nodes, proxyMode, runtime }: Run): string =>
+    [preset, seed, nodes, proxyMode, runtime].join();
   return outline(run) === outline(asked) && run.inputs.length + leftOut === asked.inputs.length;
 }

@@ -1,4 +1,5 @@
-// Brings a saved cluster back: its last picture and its files at once, then its replay. After a crash the person chooses how.
+// Brings a saved cluster back: its last picture and its files at once, then its replay. After a
+// crash the person chooses how.
 import { t } from 'i18next';
 import { forgetAddress } from '../address.ts';
 import { showApps, showPicture } from '../apps-store.ts';
@@ -33,7 +34,8 @@ export async function openCluster(target: Target, purpose: Purpose = 'own'): Pro
   forgetAddress();
   setCard('play');
   if (isElsewhere === true) showNews(t('clusters:elsewhere'));
-  if (snapshot?.picture !== undefined && !new URLSearchParams(location.search).has('view')) showPicture(snapshot.picture);
+  if (snapshot?.picture !== undefined && !new URLSearchParams(location.search).has('view'))
+    showPicture(snapshot.picture);
   session.lendFiles(snapshot?.files);
   const drawn = sceneOf(snapshot);
   if (drawn !== undefined) {
@@ -58,12 +60,16 @@ function play({ run, atMs, landmark }: Place, playing = landmark?.story === unde
   playRun(run, { untilMs: atMs, playing, landmark });
 }
 
-/** Plays the cluster that stopped again, and pauses: at its last moment, or just before its last input. */
+/**
+ * Plays the cluster that stopped again, and pauses: at its last moment, or just before its last
+ * input.
+ */
 export function recover(to: 'end' | 'before-last-input'): void {
   const { place } = keeper;
   if (place === undefined) return;
   const last = to === 'end' ? undefined : place.run.inputs.at(-1);
-  const run = last === undefined ? place.run : { ...place.run, inputs: place.run.inputs.slice(0, -1) };
+  const run =
+    last === undefined ? place.run : { ...place.run, inputs: place.run.inputs.slice(0, -1) };
   const again = { run, atMs: Math.min(place.atMs, last?.atMs ?? Infinity) };
   keeper.retry(again);
   play(again, false);

@@ -1,5 +1,6 @@
-// The schemas of saved work. Another version may have written it, or a stranger, so nothing is used before it has passed here.
-// The schema of a run loads every preset: import this file with `import()`.
+// The schemas of saved work. Another version may have written it, or a stranger, so nothing is used
+// before it has passed here. The schema of a run loads every preset: import this file with
+// `import()`.
 import * as v from 'valibot';
 import type { Run } from '#actions/run.ts';
 import type { Apps } from '#scene/apps/apps.ts';
@@ -54,7 +55,12 @@ const snapshotSchema = v.object({
 });
 
 const target = v.optional(v.union([v.string(), v.object(placeFields)]));
-const noteSchema = v.object({ shown: target, wayBack: target, isPractice: v.boolean(), ownIds: v.array(v.string()) });
+const noteSchema = v.object({
+  shown: target,
+  wayBack: target,
+  isPractice: v.boolean(),
+  ownIds: v.array(v.string()),
+});
 
 function reader<T>(schema: v.GenericSchema<unknown, T>): (value: unknown) => T | undefined {
   return (value) => {
@@ -66,16 +72,27 @@ function reader<T>(schema: v.GenericSchema<unknown, T>): (value: unknown) => T |
 export const readCluster = reader<SavedCluster>(clusterSchema);
 export const readSnapshot = reader<Snapshot>(snapshotSchema);
 /** A stranger's file brings no scene: the page would draw its records unchecked. */
-export const readFile = reader(v.object({ cluster: clusterSchema, snapshot: v.optional(v.omit(snapshotSchema, ['scene'])) }));
+export const readFile = reader(
+  v.object({ cluster: clusterSchema, snapshot: v.optional(v.omit(snapshotSchema, ['scene'])) }),
+);
 export const readNote = reader<TabNote>(noteSchema);
 
 const link = v.optional(v.string());
 const oldSlotSchema = v.object({ link: v.string(), ownLink: link, previousLink: link });
 
-/** The clusters in the one slot that earlier versions wrote, the most important last. Undefined if any of them is damaged. */
+/**
+ * The clusters in the one slot that earlier versions wrote, the most important last. Undefined if
+ * any of them is damaged.
+ */
 export function readOldSlot(value: unknown): readonly Place[] | undefined {
   if (!v.is(oldSlotSchema, value)) return undefined;
-  const links = [value.previousLink, value.link, value.ownLink].filter((each) => each !== undefined);
-  const places = links.flatMap((each) => decodeLink(each).value ?? []).map(({ run, momentMs = 0 }) => ({ run, atMs: momentMs }));
-  return places.length === links.length ? places.filter(({ run }) => run.inputs.length > 0) : undefined;
+  const links = [value.previousLink, value.link, value.ownLink].filter(
+    (each) => each !== undefined,
+  );
+  const places = links
+    .flatMap((each) => decodeLink(each).value ?? [])
+    .map(({ run, momentMs = 0 }) => ({ run, atMs: momentMs }));
+  return places.length === links.length
+    ? places.filter(({ run }) => run.inputs.length > 0)
+    : undefined;
 }

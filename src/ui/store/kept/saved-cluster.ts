@@ -11,7 +11,10 @@ import type { Drafts } from '../drafts.ts';
 export interface Place {
   readonly run: Run;
   readonly atMs: number;
-  /** The story that is told there, and a digest of what was shown. It is missing for a few seconds after each input. */
+  /**
+   * The story that is told there, and a digest of what was shown. It is missing for a few seconds
+   * after each input.
+   */
   readonly landmark?: Landmark | undefined;
 }
 
@@ -30,14 +33,20 @@ export interface Snapshot {
   /** The names of the person's workloads. */
   readonly workloads: readonly string[];
   /** The nodes, each with the marks of its pods. */
-  readonly thumbnail: readonly { readonly role: string; readonly on: boolean; readonly pods: readonly string[] }[];
+  readonly thumbnail: readonly {
+    readonly role: string;
+    readonly on: boolean;
+    readonly pods: readonly string[];
+  }[];
   /** Its objects, files and volumes. They outlast a version that replays the run differently. */
   readonly copy?: OwnCopy | undefined;
   readonly picture?: PictureName | undefined;
   /** The text files in the laptop's home folder. */
   readonly files?: Drafts | undefined;
   /** Only the build that drew a scene knows the shape of its records. */
-  readonly scene?: { readonly build: string; readonly records: readonly SceneRecord[]; readonly apps: Apps } | undefined;
+  readonly scene?:
+    | { readonly build: string; readonly records: readonly SceneRecord[]; readonly apps: Apps }
+    | undefined;
 }
 
 /** The id of a saved cluster, or the place in a cluster that nobody has worked on. */
@@ -53,5 +62,13 @@ export interface TabNote {
 }
 
 export function savedCluster(place: Place, drafts: Drafts = {}, name = ''): SavedCluster {
-  return { format: 1, name, savedAt: Date.now(), run: place.run, atMs: place.atMs, landmark: place.landmark, drafts };
+  return {
+    format: 1,
+    name,
+    savedAt: Date.now(),
+    run: place.run,
+    atMs: place.atMs,
+    landmark: place.landmark,
+    drafts,
+  };
 }

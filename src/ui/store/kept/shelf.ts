@@ -1,4 +1,5 @@
-// The saved clusters of this browser, in IndexedDB. A call rejects if the browser refuses. Only the keeper writes here.
+// The saved clusters of this browser, in IndexedDB. A call rejects if the browser refuses. Only the
+// keeper writes here.
 import { createStore, del, entries, get, set } from 'idb-keyval';
 import { pinnedFolder } from '../pinned.ts';
 import type { SavedCluster, Snapshot } from './saved-cluster.ts';
@@ -10,16 +11,22 @@ export const loadSchemas = () => import('./read-saved.ts');
 
 export interface Shelved {
   readonly id: string;
-  /** Undefined if the record is damaged or comes from a newer version. Such a record stays as it is. */
+  /**
+   * Undefined if the record is damaged or comes from a newer version. Such a record stays as it is.
+   */
   readonly cluster: SavedCluster | undefined;
   readonly stored: unknown;
 }
 
 export const shelf = {
   write: async (id: string, cluster: SavedCluster): Promise<void> => set(id, cluster, clusters),
-  writeSnapshot: async (id: string, snapshot: Snapshot): Promise<void> => set(id, snapshot, snapshots),
+  writeSnapshot: async (id: string, snapshot: Snapshot): Promise<void> =>
+    set(id, snapshot, snapshots),
   async read(id: string): Promise<Shelved> {
-    const [{ readCluster }, stored] = await Promise.all([loadSchemas(), get<unknown>(id, clusters)]);
+    const [{ readCluster }, stored] = await Promise.all([
+      loadSchemas(),
+      get<unknown>(id, clusters),
+    ]);
     return { id, cluster: readCluster(stored), stored };
   },
   /** Never rejects: the page can do without a snapshot. */
@@ -32,7 +39,10 @@ export const shelf = {
   },
   /** The newest first. */
   async list(): Promise<readonly Shelved[]> {
-    const [{ readCluster }, all] = await Promise.all([loadSchemas(), entries<string, unknown>(clusters)]);
+    const [{ readCluster }, all] = await Promise.all([
+      loadSchemas(),
+      entries<string, unknown>(clusters),
+    ]);
     const shelved = all.map(([id, stored]) => ({ id, cluster: readCluster(stored), stored }));
     return shelved.sort((a, b) => (b.cluster?.savedAt ?? 0) - (a.cluster?.savedAt ?? 0));
   },

@@ -1,4 +1,5 @@
-// Stores what the held cluster looks like and holds: for "My clusters", for the time that its replay takes, and for a copy.
+// Stores what the held cluster looks like and holds: for "My clusters", for the time that its
+// replay takes, and for a copy.
 import { appsStore } from '../apps-store.ts';
 import { runStore } from '../run-store.ts';
 import { scene } from '../scene-store.ts';
@@ -28,20 +29,37 @@ export async function takeSnapshot(): Promise<void> {
   const realMs = performance.now();
   if (summary === last.summary && (endMs === last.endMs || realMs - last.realMs < quietMs)) return;
   last = { summary, endMs, realMs };
-  const shown = { build, records: [...scene.records()], apps: { spaces, disks, rates, dropped, problems } };
-  const [copy, files] = await Promise.all([session.query({ query: 'copy' }), session.query({ query: 'files' })]);
+  const shown = {
+    build,
+    records: [...scene.records()],
+    apps: { spaces, disks, rates, dropped, problems },
+  };
+  const [copy, files] = await Promise.all([
+    session.query({ query: 'copy' }),
+    session.query({ query: 'files' }),
+  ]);
   // A worker that has crashed meanwhile gave no copy, and the last one must stay.
-  if (files !== undefined) keeper.keepSnapshot(id, { ...drawn, picture, scene: shown, copy, files });
+  if (files !== undefined)
+    keeper.keepSnapshot(id, { ...drawn, picture, scene: shown, copy, files });
 }
 
 function outline(): Pick<Snapshot, 'workloads' | 'thumbnail'> {
   const { machines, podsByNode, objects } = scene.store.getState();
-  const podsOn = (node: string) => (podsByNode.get(node) ?? []).filter((pod) => !isSystem(pod)).slice(0, most.pods);
-  const nodes = [...machines.values()].filter(({ role }) => role === 'master' || role === 'worker').slice(0, most.machines);
-  const workloads = [...objects.values()].filter((each) => each.wantedPods !== undefined && each.owner === null && !isSystem(each));
+  const podsOn = (node: string) =>
+    (podsByNode.get(node) ?? []).filter((pod) => !isSystem(pod)).slice(0, most.pods);
+  const nodes = [...machines.values()]
+    .filter(({ role }) => role === 'master' || role === 'worker')
+    .slice(0, most.machines);
+  const workloads = [...objects.values()].filter(
+    (each) => each.wantedPods !== undefined && each.owner === null && !isSystem(each),
+  );
   return {
     workloads: workloads.slice(-most.workloads).map(({ name }) => name),
-    thumbnail: nodes.map(({ name, role, on }) => ({ role, on, pods: podsOn(name).map(({ mark }) => mark) })),
+    thumbnail: nodes.map(({ name, role, on }) => ({
+      role,
+      on,
+      pods: podsOn(name).map(({ mark }) => mark),
+    })),
   };
 }
 

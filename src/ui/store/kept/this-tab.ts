@@ -1,4 +1,5 @@
-// The keeper of this tab. An embed and a page that shows a real cluster store nothing. A pinned release does not remember where it was.
+// The keeper of this tab. An embed and a page that shows a real cluster store nothing. A pinned
+// release does not remember where it was.
 import { useStore } from 'zustand';
 import { isAttached } from '../attach-mode.ts';
 import { drafts } from '../drafts.ts';
@@ -23,7 +24,10 @@ export function useKept<T>(select: (state: KeptState) => T): T {
 }
 
 /** The text of the button that leads to the cluster that was left, if there is one. */
-export function wayBackText({ wayBack, purpose }: KeptState): 'top.back' | 'top.previous' | undefined {
+export function wayBackText({
+  wayBack,
+  purpose,
+}: KeptState): 'top.back' | 'top.previous' | undefined {
   if (wayBack === undefined) return undefined;
   return purpose === 'own' ? 'top.previous' : 'top.back';
 }

@@ -1,4 +1,5 @@
-// Text in localStorage or sessionStorage. A browser may forbid either, or find it full; the page then goes on without it.
+// Text in localStorage or sessionStorage. A browser may forbid either, or find it full; the page
+// then goes on without it.
 export class WebStorage {
   private readonly area: () => Storage | undefined;
 

@@ -1,4 +1,5 @@
-// Brings records onto the shelf. It keeps each one, and a claim on it, until its write has succeeded.
+// Brings records onto the shelf. It keeps each one, and a claim on it, until its write has
+// succeeded.
 import * as v from 'valibot';
 import type { Claims } from './claims.ts';
 import type { SavedCluster } from './saved-cluster.ts';
@@ -7,7 +8,10 @@ import type { WebStorage } from './web-storage.ts';
 
 export type Unsaved = ReadonlyMap<string, SavedCluster>;
 
-/** A browser drops the IndexedDB writes of a page that ends. Only localStorage takes something at the last moment. */
+/**
+ * A browser drops the IndexedDB writes of a page that ends. Only localStorage takes something at
+ * the last moment.
+ */
 const stashKey = 'terrarium.stash';
 
 export class Writer {
@@ -43,7 +47,8 @@ export class Writer {
   }
 
   retry(): void {
-    for (const [id, cluster] of this.pending) if (this.refused.has(id)) void this.write(id, cluster);
+    for (const [id, cluster] of this.pending)
+      if (this.refused.has(id)) void this.write(id, cluster);
   }
 
   /** Nothing more is to be written of this record. */
@@ -51,12 +56,20 @@ export class Writer {
     if (this.pending.delete(id)) this.claims.drop(id);
     if (this.refused.delete(id)) this.report(new Map(this.refused));
     const { [id]: done, ...rest } = this.readStash();
-    if (done !== undefined) this.device.write(stashKey, Object.keys(rest).length === 0 ? undefined : JSON.stringify(rest));
+    if (done !== undefined)
+      this.device.write(
+        stashKey,
+        Object.keys(rest).length === 0 ? undefined : JSON.stringify(rest),
+      );
   }
 
   /** Call when the page may be about to end. */
   stash(): void {
-    if (this.pending.size > 0) this.device.write(stashKey, JSON.stringify({ ...this.readStash(), ...Object.fromEntries(this.pending) }));
+    if (this.pending.size > 0)
+      this.device.write(
+        stashKey,
+        JSON.stringify({ ...this.readStash(), ...Object.fromEntries(this.pending) }),
+      );
   }
 
   /** Finishes the writes of pages that have ended. */
@@ -66,7 +79,8 @@ export class Writer {
       const stashed = (await loadSchemas()).readCluster(value);
       const shelved = await shelf.read(id).catch(() => undefined);
       if (stashed === undefined) this.device.setAside(stashKey);
-      if (stashed !== undefined && stashed.savedAt >= (shelved?.cluster?.savedAt ?? 0)) await this.write(id, stashed);
+      if (stashed !== undefined && stashed.savedAt >= (shelved?.cluster?.savedAt ?? 0))
+        await this.write(id, stashed);
       else this.giveUp(id);
       this.claims.drop(id);
     }

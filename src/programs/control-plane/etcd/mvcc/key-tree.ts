@@ -1,4 +1,5 @@
-// A sorted index of keys: a list of sorted leaves. A lookup is two binary searches. Full leaves split, and empty ones are removed.
+// A sorted index of keys: a list of sorted leaves. A lookup is two binary searches. Full leaves
+// split, and empty ones are removed.
 
 const leafSize = 256;
 
@@ -56,7 +57,10 @@ export class KeyTree<T extends Keyed> {
     if (leaf.length === 0) this.leaves.splice(at, 1);
   }
 
-  /** Everything with `from` <= key < `end`, in order, until `visit` says false. `end` undefined: to the last key. */
+  /**
+   * Everything with `from` <= key < `end`, in order, until `visit` says false. `end` undefined: to
+   * the last key.
+   */
   walk(from: string, end: string | undefined, visit: (item: T) => boolean | void): void {
     if (this.leaves.length === 0) return;
     let at = this.leafOf(from);

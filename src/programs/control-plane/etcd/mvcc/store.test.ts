@@ -29,7 +29,9 @@ class Model {
           lease: '',
         });
         changed = true;
-      } else for (const key of [...next.keys()]) if (inside(key, op.key, op.end)) changed = next.delete(key) || changed;
+      } else
+        for (const key of [...next.keys()])
+          if (inside(key, op.key, op.end)) changed = next.delete(key) || changed;
     }
     if (changed) this.worlds.push(next);
   }
@@ -37,7 +39,9 @@ class Model {
     if (revision > this.revision) return 'future';
     if (revision > 0 && revision < this.compacted) return 'compacted';
     const world = this.worlds[revision === 0 ? this.revision : revision] as World;
-    return [...world.values()].filter((kv) => inside(kv.key, key, end)).sort((a, b) => (a.key < b.key ? -1 : 1));
+    return [...world.values()]
+      .filter((kv) => inside(kv.key, key, end))
+      .sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 }
 
@@ -45,7 +49,9 @@ function inside(key: string, from: string, end: string | undefined): boolean {
   return end === undefined ? key === from : key >= from && (end === '\0' || key < end);
 }
 
-type Op = { op: 'put'; key: string; value: number } | { op: 'delete'; key: string; end: string | undefined };
+type Op =
+  | { op: 'put'; key: string; value: number }
+  | { op: 'delete'; key: string; end: string | undefined };
 const key = fc.constantFrom('/a', '/a/1', '/a/2', '/b', '/b/1', '/b/2', '/b/3', '/c');
 const end = fc.constantFrom(undefined, '/a0', '/b0', '/c0', '\0');
 const op: fc.Arbitrary<Op> = fc.oneof(
@@ -54,7 +60,12 @@ const op: fc.Arbitrary<Op> = fc.oneof(
 );
 type Step = { txn: Op[] } | { compact: number } | { restore: true };
 const step: fc.Arbitrary<Step> = fc.oneof(
-  { weight: 8, arbitrary: fc.record({ txn: fc.uniqueArray(op, { minLength: 1, maxLength: 4, selector: (each) => each.key }) }) },
+  {
+    weight: 8,
+    arbitrary: fc.record({
+      txn: fc.uniqueArray(op, { minLength: 1, maxLength: 4, selector: (each) => each.key }),
+    }),
+  },
   fc.record({ compact: fc.nat(30) }),
   fc.constant({ restore: true as const }),
 );
@@ -69,7 +80,11 @@ describe('the MVCC store', () => {
           if ('txn' in each) {
             // One key is written once in a transaction, as etcd demands.
             const ops = each.txn.filter(
-              (a, i) => a.op === 'put' || !each.txn.some((b, j) => j !== i && (inside(b.key, a.key, a.end) || b.op === 'delete')),
+              (a, i) =>
+                a.op === 'put' ||
+                !each.txn.some(
+                  (b, j) => j !== i && (inside(b.key, a.key, a.end) || b.op === 'delete'),
+                ),
             );
             for (const one of ops) {
               if (one.op === 'put') store.put(one.key, one.value, '');
@@ -97,7 +112,11 @@ describe('the MVCC store', () => {
         for (let revision = 0; revision <= model.revision + 1; revision++) {
           let got: readonly KeyValue[] | string;
           try {
-            got = store.range({ key: from, ...(to === undefined ? {} : { rangeEnd: to }), revision }).kvs;
+            got = store.range({
+              key: from,
+              ...(to === undefined ? {} : { rangeEnd: to }),
+              revision,
+            }).kvs;
           } catch (error) {
             got = (error as Error).message.includes('future') ? 'future' : 'compacted';
           }
@@ -112,7 +131,9 @@ describe('the MVCC store', () => {
             if (change.type === 'PUT') world.set(change.kv.key, change.kv);
             else world.delete(change.kv.key);
           }
-          expect([...world.values()].sort((a, b) => (a.key < b.key ? -1 : 1))).toEqual(model.range('', '\0', revision.revision));
+          expect([...world.values()].sort((a, b) => (a.key < b.key ? -1 : 1))).toEqual(
+            model.range('', '\0', revision.revision),
+          );
         }
       }),
       { numRuns: 300 },
@@ -133,25 +154,40 @@ describe('the MVCC store', () => {
         .kvs.map((kv) => kv.key)
         .join('');
     expect(store.revision).toBe(6);
-    expect(store.range({ key: 'a', rangeEnd: '\0', limit: 3 })).toMatchObject({ count: 4, more: true });
+    expect(store.range({ key: 'a', rangeEnd: '\0', limit: 3 })).toMatchObject({
+      count: 4,
+      more: true,
+    });
     expect(keys({ limit: 3 })).toBe('abc');
-    expect(store.range({ key: 'a', rangeEnd: 'c', countOnly: true })).toMatchObject({ kvs: [], count: 2, more: false });
+    expect(store.range({ key: 'a', rangeEnd: 'c', countOnly: true })).toMatchObject({
+      kvs: [],
+      count: 2,
+      more: false,
+    });
     expect(keys({ sortOrder: 'DESCEND' })).toBe('dcba');
     expect(keys({ sortTarget: 'MOD' })).toBe('bdca');
     expect(keys({ sortTarget: 'CREATE', sortOrder: 'DESCEND', limit: 2 })).toBe('cd');
     expect(keys({ sortTarget: 'VERSION', sortOrder: 'DESCEND', limit: 1 })).toBe('a');
     expect(keys({ minModRevision: 5 })).toBe('ac');
     expect(keys({ maxCreateRevision: 3 })).toBe('ab');
-    expect(store.range({ key: 'a', keysOnly: true }).kvs[0]).toMatchObject({ value: undefined, version: 2 });
+    expect(store.range({ key: 'a', keysOnly: true }).kvs[0]).toMatchObject({
+      value: undefined,
+      version: 2,
+    });
     expect(store.range({ key: 'a', rangeEnd: '\0', revision: 4 }).count).toBe(3);
   });
 
   test('many keys in any order', () => {
     const store = new MvccStore();
-    const names = Array.from({ length: 3000 }, (_, i) => `/registry/pods/default/web-${(i * 7919) % 3000}`);
+    const names = Array.from(
+      { length: 3000 },
+      (_, i) => `/registry/pods/default/web-${(i * 7919) % 3000}`,
+    );
     for (const name of names) store.put(name, name, '');
     store.commit();
-    expect(store.range({ key: '/registry/pods/', rangeEnd: '/registry/pods0' }).kvs.map((kv) => kv.key)).toEqual([...names].sort());
+    expect(
+      store.range({ key: '/registry/pods/', rangeEnd: '/registry/pods0' }).kvs.map((kv) => kv.key),
+    ).toEqual([...names].sort());
     store.deleteRange('/registry/pods/', '/registry/pods0');
     store.commit();
     expect(store.range({ key: '/', rangeEnd: '\0' }).count).toBe(0);

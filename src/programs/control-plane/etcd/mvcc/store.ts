@@ -1,5 +1,5 @@
-// Every version of every key since the last compaction. A revision numbers one change of the whole store; versions are shared by reference
-// with their readers.
+// Every version of every key since the last compaction. A revision numbers one change of the whole
+// store; versions are shared by reference with their readers.
 import { hashBasis, hashText, mixHash } from '#kernel/hash.ts';
 import type { KeyValue, RangeRequest } from '#wire/etcd-rpc.ts';
 import { assert } from '#kernel/assert.ts';
@@ -43,7 +43,10 @@ export interface StoreSnapshot {
 }
 
 /** `rangeEnd` as etcd reads it: undefined is one key, '\0' is everything from the key on. */
-function rangeBounds(rangeEnd: string | undefined): { readonly single: boolean; readonly end: string | undefined } {
+function rangeBounds(rangeEnd: string | undefined): {
+  readonly single: boolean;
+  readonly end: string | undefined;
+} {
   if (rangeEnd === undefined || rangeEnd === '') return { single: true, end: undefined };
   return { single: false, end: rangeEnd === '\0' ? undefined : rangeEnd };
 }
@@ -66,7 +69,10 @@ export class MvccStore {
   private sharedRevision = 0;
   /** Total size of all versions. */
   inUseBytes = 0;
-  /** The file's size: compaction leaves holes in it, which later writes fill; only defragmentation makes it smaller. */
+  /**
+   * The file's size: compaction leaves holes in it, which later writes fill; only defragmentation
+   * makes it smaller.
+   */
   fileBytes = 0;
 
   // ---------------------------------------------------------------- reading
@@ -95,7 +101,8 @@ export class MvccStore {
       const record = this.tree.get(request.key);
       if (record !== undefined) take(record);
     } else this.tree.walk(request.key, end, take);
-    if (request.countOnly === true) return { kvs: [], count, more: false, revision: this.visibleRevision };
+    if (request.countOnly === true)
+      return { kvs: [], count, more: false, revision: this.visibleRevision };
     let kvs = filters ? found.filter((kv) => passes(kv, request)) : found;
     if (sorted) kvs = sortBy(kvs, target, order === 'DESCEND');
     const more = limit > 0 && kvs.length > limit;
@@ -151,7 +158,11 @@ export class MvccStore {
     return this.pending.length > 0 ? this.revision + 1 : this.revision;
   }
 
-  put(key: string, value: unknown, lease: string): { readonly kv: KeyValue; readonly prev: KeyValue | undefined } {
+  put(
+    key: string,
+    value: unknown,
+    lease: string,
+  ): { readonly kv: KeyValue; readonly prev: KeyValue | undefined } {
     const revision = this.revision + 1;
     const prev = this.get(key);
     const kv: KeyValue = {
@@ -172,7 +183,14 @@ export class MvccStore {
     const doomed = this.list(key, rangeEnd);
     const revision = this.revision + 1;
     for (const prev of doomed) {
-      const tombstone: KeyValue = { key: prev.key, value: undefined, createRevision: 0, modRevision: revision, version: 0, lease: '' };
+      const tombstone: KeyValue = {
+        key: prev.key,
+        value: undefined,
+        createRevision: 0,
+        modRevision: revision,
+        version: 0,
+        lease: '',
+      };
       this.addVersion(tombstone);
       this.pending.push({ type: 'DELETE', kv: tombstone, prevKv: prev });
     }
@@ -188,11 +206,17 @@ export class MvccStore {
     return done;
   }
 
-  /** Copies on write: a list of versions that ends at or before `sharedRevision` may be shared with a snapshot. */
+  /**
+   * Copies on write: a list of versions that ends at or before `sharedRevision` may be shared with
+   * a snapshot.
+   */
   private addVersion(kv: KeyValue): void {
     const { key } = kv;
     const versions = this.tree.get(key)?.versions;
-    assert((versions?.at(-1)?.modRevision ?? 0) <= kv.modRevision, 'a key gets a version that is older than its last');
+    assert(
+      (versions?.at(-1)?.modRevision ?? 0) <= kv.modRevision,
+      'a key gets a version that is older than its last',
+    );
     if (versions === undefined) this.tree.insert({ key, versions: [kv] });
     else if ((versions.at(-1) as KeyValue).modRevision > this.sharedRevision) versions.push(kv);
     else this.tree.replace({ key, versions: [...versions, kv] });
@@ -212,7 +236,9 @@ export class MvccStore {
     if (revision > this.revision) throw new EtcdError(errors.futureRevision);
   }
 
-  /** Drops the history before `revision`, and the versions that were already replaced at `revision`. */
+  /**
+   * Drops the history before `revision`, and the versions that were already replaced at `revision`.
+   */
   compact(revision: number): void {
     this.checkCompact(revision);
     this.compacted = revision;
@@ -223,7 +249,8 @@ export class MvccStore {
       for (const change of each.changes) this.trim(change.kv.key, revision);
     }
     // The changes of `revision` itself stay, so that a watch from it still works, as in etcd.
-    const keep = gone > 0 && (this.history[gone - 1] as Revision).revision === revision ? gone - 1 : gone;
+    const keep =
+      gone > 0 && (this.history[gone - 1] as Revision).revision === revision ? gone - 1 : gone;
     this.history = this.history.slice(keep);
   }
 
@@ -232,7 +259,11 @@ export class MvccStore {
     if (record === undefined) return;
     const { versions } = record;
     let newest = -1;
-    while (newest + 1 < versions.length && (versions[newest + 1] as KeyValue).modRevision <= revision) newest++;
+    while (
+      newest + 1 < versions.length &&
+      (versions[newest + 1] as KeyValue).modRevision <= revision
+    )
+      newest++;
     if (newest < 0) return;
     // If the newest version is a tombstone, drop it too.
     const from = (versions[newest] as KeyValue).version === 0 ? newest + 1 : newest;
@@ -246,7 +277,12 @@ export class MvccStore {
 
   snapshot(): StoreSnapshot {
     this.sharedRevision = this.visibleRevision;
-    return { revision: this.revision, compacted: this.compacted, records: this.tree.all(), history: this.history.slice() };
+    return {
+      revision: this.revision,
+      compacted: this.compacted,
+      records: this.tree.all(),
+      history: this.history.slice(),
+    };
   }
 
   restore(snapshot: StoreSnapshot): void {
@@ -270,7 +306,8 @@ export class MvccStore {
       const kv = versionAt(record, revision);
       if (kv === undefined) return;
       hash = hashText(kv.key, hash);
-      for (const value of [kv.createRevision, kv.modRevision, kv.version, checksumOf(kv.value)]) hash = mixHash(hash, value);
+      for (const value of [kv.createRevision, kv.modRevision, kv.version, checksumOf(kv.value)])
+        hash = mixHash(hash, value);
     });
     return hash >>> 0;
   }
@@ -309,14 +346,23 @@ function hasFilters(request: RangeRequest): boolean {
 }
 
 function passes(kv: KeyValue, request: RangeRequest): boolean {
-  const { minModRevision = 0, maxModRevision = 0, minCreateRevision = 0, maxCreateRevision = 0 } = request;
+  const {
+    minModRevision = 0,
+    maxModRevision = 0,
+    minCreateRevision = 0,
+    maxCreateRevision = 0,
+  } = request;
   if (minModRevision > 0 && kv.modRevision < minModRevision) return false;
   if (maxModRevision > 0 && kv.modRevision > maxModRevision) return false;
   if (minCreateRevision > 0 && kv.createRevision < minCreateRevision) return false;
   return maxCreateRevision === 0 || kv.createRevision <= maxCreateRevision;
 }
 
-function sortBy(kvs: readonly KeyValue[], target: NonNullable<RangeRequest['sortTarget']>, descending: boolean): KeyValue[] {
+function sortBy(
+  kvs: readonly KeyValue[],
+  target: NonNullable<RangeRequest['sortTarget']>,
+  descending: boolean,
+): KeyValue[] {
   const field = (kv: KeyValue): string | number => {
     if (target === 'KEY') return kv.key;
     if (target === 'VERSION') return kv.version;

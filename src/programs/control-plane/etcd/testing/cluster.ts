@@ -21,12 +21,20 @@ export interface TestCluster {
   spawn(task: (host: Host, etcd: TestClient) => Task<void>): void;
   raft(name: string): RaftView | undefined;
   /** Runs a program on the machine `client` to its end. */
-  command(program: string, args: readonly string[], machine?: string, stdin?: string): { readonly code: number; readonly text: string };
+  command(
+    program: string,
+    args: readonly string[],
+    machine?: string,
+    stdin?: string,
+  ): { readonly code: number; readonly text: string };
   leader(): string;
   /** etcd's stdout and stderr on a machine, since the start. */
   log(name: string): string;
   /** Puts another machine with etcd into the world, with power, under the next name and address. */
-  addMember(flags: { readonly state: 'new' | 'existing'; readonly members: readonly string[] }): string;
+  addMember(flags: {
+    readonly state: 'new' | 'existing';
+    readonly members: readonly string[];
+  }): string;
 }
 
 export class RefusedByEtcd extends Error {
@@ -41,7 +49,12 @@ class TestClient {
   private readonly clients: HttpClient[];
   constructor(host: Host, addresses: readonly string[], tls: TlsIdentity) {
     this.clients = addresses.map(
-      (address) => new HttpClient(host, `${address}:2379`, { tls, family: 'etcd', keepAlive: { idleMs: 2000, timeoutMs: 2000 } }),
+      (address) =>
+        new HttpClient(host, `${address}:2379`, {
+          tls,
+          family: 'etcd',
+          keepAlive: { idleMs: 2000, timeoutMs: 2000 },
+        }),
     );
   }
   client(member: number): HttpClient {
@@ -64,7 +77,10 @@ function makePki() {
   const random = {
     hex: (digits: number) => {
       let out = '';
-      while (out.length < digits) out += (state = (Math.imul(state, 1664525) + 1013904223) >>> 0).toString(16).padStart(8, '0');
+      while (out.length < digits)
+        out += (state = (Math.imul(state, 1664525) + 1013904223) >>> 0)
+          .toString(16)
+          .padStart(8, '0');
       return out.slice(0, digits);
     },
   };
@@ -82,7 +98,15 @@ function makePki() {
       },
       ca,
     );
-  return { ca, member, client: issueCertificate(random, { commonName: 'client', usages: ['client auth'], ...life }, ca) };
+  return {
+    ca,
+    member,
+    client: issueCertificate(
+      random,
+      { commonName: 'client', usages: ['client auth'], ...life },
+      ca,
+    ),
+  };
 }
 
 export function createTestCluster(
@@ -115,13 +139,20 @@ export function createTestCluster(
       return 0;
     },
   };
-  const world = createWorld({ seed: options.seed ?? 1, programs: [etcd, tester, ...(options.programs ?? [])] });
+  const world = createWorld({
+    seed: options.seed ?? 1,
+    programs: [etcd, tester, ...(options.programs ?? [])],
+  });
   const events: TraceEvent[] = [];
   if (options.keepEvents !== false) world.onTrace((event) => events.push(event));
   const logs = new Map<string, string>();
   const initialCluster = (members: readonly string[]): string =>
     members.map((name) => `${name}=https://${addressOf(Number(name.slice(1)) - 1)}:2380`).join(',');
-  const addMachine = (name: string, members: readonly string[], state: 'new' | 'existing'): void => {
+  const addMachine = (
+    name: string,
+    members: readonly string[],
+    state: 'new' | 'existing',
+  ): void => {
     const address = addressOf(Number(name.slice(1)) - 1);
     const pair = member(name, address);
     world.addMachine({
@@ -172,7 +203,8 @@ export function createTestCluster(
     },
   });
   world.machine('client').powerOn();
-  const raft = (name: string): RaftView | undefined => world.view(name, 'etcd', 'raft') as RaftView | undefined;
+  const raft = (name: string): RaftView | undefined =>
+    world.view(name, 'etcd', 'raft') as RaftView | undefined;
   return {
     world,
     names,
@@ -224,7 +256,8 @@ export function createTestCluster(
     },
     leader() {
       for (let i = 0; i < 100; i++) {
-        for (const name of names) if (world.machine(name).on && raft(name)?.role === 'leader') return name;
+        for (const name of names)
+          if (world.machine(name).on && raft(name)?.role === 'leader') return name;
         world.run(world.nowMs + 100);
       }
       throw new Error('no leader');

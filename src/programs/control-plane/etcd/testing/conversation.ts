@@ -28,7 +28,9 @@ export function rpcHelpers(cluster: TestCluster): Conversation {
       cluster.run((_, etcd) => etcd.call<T>(member, method, body, 20_000), 30_000),
     ask: (member, path) =>
       cluster.run(function* (_, etcd) {
-        const response = yield* etcd.client(member).call({ method: 'GET', path }, { timeoutMs: 5000 });
+        const response = yield* etcd
+          .client(member)
+          .call({ method: 'GET', path }, { timeoutMs: 5000 });
         return { status: response.status, body: String(response.body) };
       }),
     settle: (ms) => cluster.world.run(cluster.world.nowMs + ms),

@@ -9,9 +9,22 @@ import type { Any } from '../testing/any.ts';
 
 const core = (resource: string): ResourceRef => ({ group: '', version: 'v1', resource });
 const pod = (name: string, spec: object = {}): Any =>
-  ({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers: [{ name: 'c', image: 'nginx' }], ...spec } }) as Any;
+  ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name },
+    spec: { containers: [{ name: 'c', image: 'nginx' }], ...spec },
+  }) as Any;
 const sized = (name: string, requests: object, limits?: object): Any =>
-  pod(name, { containers: [{ name: 'c', image: 'nginx', resources: { requests, ...(limits === undefined ? {} : { limits }) } }] });
+  pod(name, {
+    containers: [
+      {
+        name: 'c',
+        image: 'nginx',
+        resources: { requests, ...(limits === undefined ? {} : { limits }) },
+      },
+    ],
+  });
 
 function* prepare(client: ApiClient): Task<void> {
   yield* client.create(core('serviceaccounts'), 'default', {
@@ -34,18 +47,27 @@ describe('pod security', () => {
       yield* client.create(core('pods'), 'default', pod('b', { hostNetwork: true }));
       yield* client.create(core('pods'), 'default', pod('a', { hostNetwork: true }));
       const tightened = yield* label(client, { 'pod-security.kubernetes.io/enforce': 'baseline' });
-      const refused = yield* catching(() => client.create(core('pods'), 'default', pod('c', { hostNetwork: true })));
+      const refused = yield* catching(() =>
+        client.create(core('pods'), 'default', pod('c', { hostNetwork: true })),
+      );
       const template = {
         apiVersion: 'apps/v1',
         kind: 'Deployment',
         metadata: { name: 'd' },
         spec: {
           selector: { matchLabels: { a: 'b' } },
-          template: { metadata: { labels: { a: 'b' } }, spec: pod('x', { hostNetwork: true })['spec'] },
+          template: {
+            metadata: { labels: { a: 'b' } },
+            spec: pod('x', { hostNetwork: true })['spec'],
+          },
         },
       };
-      const warned = yield* client.raw('POST', '/apis/apps/v1/namespaces/default/deployments', { body: template });
-      const loose = yield* catching(() => label(client, { 'pod-security.kubernetes.io/enforce': 'lax' }));
+      const warned = yield* client.raw('POST', '/apis/apps/v1/namespaces/default/deployments', {
+        body: template,
+      });
+      const loose = yield* catching(() =>
+        label(client, { 'pod-security.kubernetes.io/enforce': 'lax' }),
+      );
       return [tightened.headers['warning'], refused, warned.headers['warning'], loose];
     });
     expect(result).toEqual([
@@ -59,31 +81,66 @@ describe('pod security', () => {
 
 describe('quota', () => {
   const quota = (name: string, spec: object, used: object): Any =>
-    ({ apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name }, spec, status: { hard: (spec as { hard: object }).hard, used } }) as Any;
+    ({
+      apiVersion: 'v1',
+      kind: 'ResourceQuota',
+      metadata: { name },
+      spec,
+      status: { hard: (spec as { hard: object }).hard, used },
+    }) as Any;
   function* enforce(client: ApiClient, name: string, spec: object, used: object): Task<void> {
-    const made = yield* client.create<Any>(core('resourcequotas'), 'default', quota(name, spec, used));
-    yield* client.updateStatus(core('resourcequotas'), 'default', { ...made, status: quota(name, spec, used)['status'] } as Any);
+    const made = yield* client.create<Any>(
+      core('resourcequotas'),
+      'default',
+      quota(name, spec, used),
+    );
+    yield* client.updateStatus(core('resourcequotas'), 'default', {
+      ...made,
+      status: quota(name, spec, used)['status'],
+    } as Any);
   }
   it('is charged for objects that match its scopes, and refuses with one message', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
-      yield* enforce(client, 'best', { hard: { pods: '1' }, scopes: ['BestEffort'] }, { pods: '0' });
+      yield* enforce(
+        client,
+        'best',
+        { hard: { pods: '1' }, scopes: ['BestEffort'] },
+        { pods: '0' },
+      );
       yield* enforce(
         client,
         'rest',
-        { hard: { pods: '5', 'requests.cpu': '1', 'limits.memory': '1Gi' }, scopes: ['NotBestEffort'] },
+        {
+          hard: { pods: '5', 'requests.cpu': '1', 'limits.memory': '1Gi' },
+          scopes: ['NotBestEffort'],
+        },
         { pods: '0', 'requests.cpu': '0', 'limits.memory': '0' },
       );
       yield* client.create(core('pods'), 'default', pod('a'));
       return [
         yield* catching(() => client.create(core('pods'), 'default', pod('b'))),
         yield* catching(() => client.create(core('pods'), 'default', sized('c', { cpu: '1' }))),
-        yield* catching(() => client.create(core('pods'), 'default', sized('d', { cpu: '2' }, { cpu: '2', memory: '2Gi' }))),
-        (yield* client.create(core('pods'), 'default', sized('e', { cpu: '500m' }, { cpu: '2', memory: '1Gi' }))).metadata.name,
+        yield* catching(() =>
+          client.create(
+            core('pods'),
+            'default',
+            sized('d', { cpu: '2' }, { cpu: '2', memory: '2Gi' }),
+          ),
+        ),
+        (yield* client.create(
+          core('pods'),
+          'default',
+          sized('e', { cpu: '500m' }, { cpu: '2', memory: '1Gi' }),
+        )).metadata.name,
         (yield* client.get<Any>(core('resourcequotas'), 'default', 'rest'))['status'].used,
         yield* catching(() =>
-          client.create(core('resourcequotas'), 'default', quota('odd', { hard: { cpu: '1' }, scopes: ['BestEffort'] }, {})),
+          client.create(
+            core('resourcequotas'),
+            'default',
+            quota('odd', { hard: { cpu: '1' }, scopes: ['BestEffort'] }, {}),
+          ),
         ),
       ];
     });
@@ -121,7 +178,9 @@ describe('limits', () => {
         spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '2Gi' } } },
       } as Any;
       return [
-        yield* catching(() => client.create(core('pods'), 'default', sized('a', { cpu: '500m' }, { cpu: '2' }))),
+        yield* catching(() =>
+          client.create(core('pods'), 'default', sized('a', { cpu: '500m' }, { cpu: '2' })),
+        ),
         yield* catching(() => client.create(core('persistentvolumeclaims'), 'default', claim)),
       ];
     });
@@ -136,7 +195,13 @@ describe('limit ranges', () => {
   it('must be consistent', () => {
     const { run } = startTestApiserver();
     const limits = [
-      { type: 'Container', min: { cpu: '1' }, max: { cpu: '500m' }, default: { pods: '1' }, maxLimitRequestRatio: { memory: '500m' } },
+      {
+        type: 'Container',
+        min: { cpu: '1' },
+        max: { cpu: '500m' },
+        default: { pods: '1' },
+        maxLimitRequestRatio: { memory: '500m' },
+      },
       { type: 'PersistentVolumeClaim' },
       { type: 'Container' },
     ];
@@ -160,22 +225,36 @@ describe('runtime classes', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       yield* prepare(client);
-      yield* client.create({ group: 'node.k8s.io', version: 'v1', resource: 'runtimeclasses' }, '', {
-        apiVersion: 'node.k8s.io/v1',
-        kind: 'RuntimeClass',
-        metadata: { name: 'gvisor' },
-        handler: 'runsc',
-        overhead: { podFixed: { cpu: '100m' } },
-        scheduling: { nodeSelector: { sandbox: 'yes' } },
-      } as Any);
-      const made = yield* client.create<Any>(core('pods'), 'default', pod('a', { runtimeClassName: 'gvisor' }));
+      yield* client.create(
+        { group: 'node.k8s.io', version: 'v1', resource: 'runtimeclasses' },
+        '',
+        {
+          apiVersion: 'node.k8s.io/v1',
+          kind: 'RuntimeClass',
+          metadata: { name: 'gvisor' },
+          handler: 'runsc',
+          overhead: { podFixed: { cpu: '100m' } },
+          scheduling: { nodeSelector: { sandbox: 'yes' } },
+        } as Any,
+      );
+      const made = yield* client.create<Any>(
+        core('pods'),
+        'default',
+        pod('a', { runtimeClassName: 'gvisor' }),
+      );
       return [
         made['spec'].overhead,
         made['spec'].nodeSelector,
-        yield* catching(() => client.create(core('pods'), 'default', pod('b', { runtimeClassName: 'kata' }))),
+        yield* catching(() =>
+          client.create(core('pods'), 'default', pod('b', { runtimeClassName: 'kata' })),
+        ),
       ];
     });
-    expect(result).toEqual([{ cpu: '100m' }, { sandbox: 'yes' }, 'pods "b" is forbidden: pod rejected: RuntimeClass "kata" not found']);
+    expect(result).toEqual([
+      { cpu: '100m' },
+      { sandbox: 'yes' },
+      'pods "b" is forbidden: pod rejected: RuntimeClass "kata" not found',
+    ]);
   });
 });
 
@@ -188,18 +267,27 @@ describe('claims', () => {
         ['fixed', false],
         ['loose', true],
       ] as const) {
-        yield* client.create({ group: 'storage.k8s.io', version: 'v1', resource: 'storageclasses' }, '', {
-          apiVersion: 'storage.k8s.io/v1',
-          kind: 'StorageClass',
-          metadata: { name },
-          provisioner: 'x.y/z',
-          allowVolumeExpansion,
-        } as Any);
+        yield* client.create(
+          { group: 'storage.k8s.io', version: 'v1', resource: 'storageclasses' },
+          '',
+          {
+            apiVersion: 'storage.k8s.io/v1',
+            kind: 'StorageClass',
+            metadata: { name },
+            provisioner: 'x.y/z',
+            allowVolumeExpansion,
+          } as Any,
+        );
         const claim = yield* client.create<Any>(claims, 'default', {
           apiVersion: 'v1',
           kind: 'PersistentVolumeClaim',
           metadata: { name },
-          spec: { accessModes: ['ReadWriteOnce'], storageClassName: name, volumeName: 'v', resources: { requests: { storage: '1Gi' } } },
+          spec: {
+            accessModes: ['ReadWriteOnce'],
+            storageClassName: name,
+            volumeName: 'v',
+            resources: { requests: { storage: '1Gi' } },
+          },
         } as Any);
         yield* client.updateStatus(claims, 'default', {
           ...claim,
@@ -212,7 +300,10 @@ describe('claims', () => {
             spec: { resources: { requests: { storage: '2Gi' } } },
           }),
         );
-      return [yield* grow('fixed'), ((yield* grow('loose')) as Any)['spec'].resources.requests.storage];
+      return [
+        yield* grow('fixed'),
+        ((yield* grow('loose')) as Any)['spec'].resources.requests.storage,
+      ];
     });
     expect(result).toEqual([
       'persistentvolumeclaims "fixed" is forbidden: only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize',

@@ -1,4 +1,5 @@
-// Admission plugins for certificate signing requests: CertificateApproval, CertificateSigning, CertificateSubjectRestriction.
+// Admission plugins for certificate signing requests: CertificateApproval, CertificateSigning,
+// CertificateSubjectRestriction.
 import { parseSigningRequest } from '#api/certificates/request-facts.ts';
 import { mastersGroup, type User } from '../stages/user.ts';
 import type { Authorizer } from '../stages/authorize.ts';
@@ -17,14 +18,29 @@ const handles =
     request.subresource === subresource;
 
 /** Checks the permission for the signer's full name or for `domain/*`. */
-function isAllowedForSigner(authorizer: Authorizer, user: User, verb: 'approve' | 'sign' | 'attest', signerName: string): boolean {
+function isAllowedForSigner(
+  authorizer: Authorizer,
+  user: User,
+  verb: 'approve' | 'sign' | 'attest',
+  signerName: string,
+): boolean {
   const ask = (name: string): boolean =>
-    authorizer.authorize({ user, verb, isResource: true, group, resource: 'signers', subresource: '', namespace: '', name, path: '' })
-      .allowed;
+    authorizer.authorize({
+      user,
+      verb,
+      isResource: true,
+      group,
+      resource: 'signers',
+      subresource: '',
+      namespace: '',
+      name,
+      path: '',
+    }).allowed;
   return ask(signerName) || ask(`${signerName.split('/')[0] as string}/*`);
 }
 
-const signerOf = (object: StoredObject | undefined): string => String(specOf(object)['signerName'] ?? '');
+const signerOf = (object: StoredObject | undefined): string =>
+  String(specOf(object)['signerName'] ?? '');
 const statusOf = (object: StoredObject | undefined) => fieldsOf(object?.['status']);
 
 export const certificateApproval: AdmissionPlugin = {
@@ -33,7 +49,11 @@ export const certificateApproval: AdmissionPlugin = {
   validate(request, { authorizer }) {
     const signerName = signerOf(request.old);
     if (!isAllowedForSigner(authorizer, request.user, 'approve', signerName))
-      throw forbidden(request, request.name, `user not permitted to approve requests with signerName ${JSON.stringify(signerName)}`);
+      throw forbidden(
+        request,
+        request.name,
+        `user not permitted to approve requests with signerName ${JSON.stringify(signerName)}`,
+      );
   },
 };
 
@@ -44,10 +64,18 @@ export const certificateSigning: AdmissionPlugin = {
     const before = statusOf(request.old);
     const after = statusOf(request.object);
     // Check only updates that change the certificate or the conditions.
-    if (before['certificate'] === after['certificate'] && sameValue(before['conditions'], after['conditions'])) return;
+    if (
+      before['certificate'] === after['certificate'] &&
+      sameValue(before['conditions'], after['conditions'])
+    )
+      return;
     const signerName = signerOf(request.old);
     if (!isAllowedForSigner(authorizer, request.user, 'sign', signerName))
-      throw forbidden(request, request.name, `user not permitted to sign requests with signerName ${JSON.stringify(signerName)}`);
+      throw forbidden(
+        request,
+        request.name,
+        `user not permitted to sign requests with signerName ${JSON.stringify(signerName)}`,
+      );
   },
 };
 

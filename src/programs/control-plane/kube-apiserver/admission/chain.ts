@@ -3,7 +3,11 @@ import type { Task } from '#kernel/task.ts';
 import type { Config } from '../config.ts';
 import type { ApiserverEvent } from '../events.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
-import { certificateApproval, certificateSigning, certificateSubjectRestriction } from './certificates.ts';
+import {
+  certificateApproval,
+  certificateSigning,
+  certificateSubjectRestriction,
+} from './certificates.ts';
 import { limitRanger } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
 import { nodeRestriction } from './node-restriction.ts';
@@ -15,14 +19,24 @@ import {
   Reinvocation,
   type RequestNotes,
 } from './plugin.ts';
-import { defaultIngressClass, defaultTolerationSeconds, podTopologyLabels, priority, taintNodesByCondition } from './pod-defaults.ts';
+import {
+  defaultIngressClass,
+  defaultTolerationSeconds,
+  podTopologyLabels,
+  priority,
+  taintNodesByCondition,
+} from './pod-defaults.ts';
 import { mutatingAdmissionPolicy } from './policy/mutating-policy.ts';
 import { validatingAdmissionPolicy } from './policy/validating-policy.ts';
 import { podSecurity } from './pod-security.ts';
 import { resourceQuota } from './resource-quota.ts';
 import { runtimeClass } from './runtime-class.ts';
 import { awaitAccount, serviceAccount } from './service-account.ts';
-import { defaultStorageClass, persistentVolumeClaimResize, storageObjectInUseProtection } from './storage.ts';
+import {
+  defaultStorageClass,
+  persistentVolumeClaimResize,
+  storageObjectInUseProtection,
+} from './storage.ts';
 import { mutatingWebhook, validatingWebhook } from './webhook/webhooks.ts';
 import { alwaysPullImages, denyServiceExternalIps, podNodeSelector } from './optional-plugins.ts';
 import { podResizeValidator } from './pod-resize.ts';
@@ -69,8 +83,12 @@ export class AdmissionChain implements Admission {
     private readonly createNamespace: (name: string) => Task<void>,
   ) {
     this.plugins = ordered.filter((plugin) => config.admissionPlugins.has(plugin.name));
-    this.mutating = this.plugins.filter((plugin) => plugin.mutate !== undefined || plugin.mutateSlowly !== undefined);
-    this.validating = this.plugins.filter((plugin) => plugin.validate !== undefined || plugin.validateSlowly !== undefined);
+    this.mutating = this.plugins.filter(
+      (plugin) => plugin.mutate !== undefined || plugin.mutateSlowly !== undefined,
+    );
+    this.validating = this.plugins.filter(
+      (plugin) => plugin.validate !== undefined || plugin.validateSlowly !== undefined,
+    );
   }
 
   /** Collections that plugins read, to be filled before the server is ready. */
@@ -107,10 +125,17 @@ export class AdmissionChain implements Admission {
       if (!plugin.handles(current) || plugin.isIdle?.(context) === true) continue;
       const mutation =
         plugin.mutate === undefined
-          ? yield* (plugin.mutateSlowly as NonNullable<typeof plugin.mutateSlowly>)(current, context)
+          ? yield* (plugin.mutateSlowly as NonNullable<typeof plugin.mutateSlowly>)(
+              current,
+              context,
+            )
           : plugin.mutate(current, context);
       if (mutation === undefined) continue;
-      context.host.trace.emit<ApiserverEvent>({ type: 'apiserver.mutated', plugin: plugin.name, changes: mutation.changes });
+      context.host.trace.emit<ApiserverEvent>({
+        type: 'apiserver.mutated',
+        plugin: plugin.name,
+        changes: mutation.changes,
+      });
       current = { ...current, object: mutation.object };
       // After a policy or webhook mutates the object, the earlier plugins must run again.
       if (plugin.mutateSlowly !== undefined) context.reinvocation.wanted = true;
@@ -130,17 +155,20 @@ export class AdmissionChain implements Admission {
 
   /** Checks the namespace and waits briefly for the pod's service account. */
   *prepare(request: AdmissionRequest, remarks: RequestNotes): Task<void> {
-    const applies = (plugin: AdmissionPlugin): boolean => this.plugins.includes(plugin) && plugin.handles(request);
+    const applies = (plugin: AdmissionPlugin): boolean =>
+      this.plugins.includes(plugin) && plugin.handles(request);
     const { config, watchCaches } = this.shared;
     const provisions = config.admissionPlugins.has('NamespaceAutoProvision') && !request.dryRun;
-    if (provisions && watchCaches.get('namespaces', '', request.namespace) === undefined) yield* this.createNamespace(request.namespace);
+    if (provisions && watchCaches.get('namespaces', '', request.namespace) === undefined)
+      yield* this.createNamespace(request.namespace);
     if (namespaceLifecycle.validateSlowly !== undefined && applies(namespaceLifecycle))
       yield* namespaceLifecycle.validateSlowly(request, this.contextFor(remarks));
     if (applies(serviceAccount)) yield* awaitAccount(request, this.shared);
   }
 
   private contextFor({ warnings, annotations }: RequestNotes): AdmissionContext {
-    // Copy field by field: each write creates three contexts, and a spread would cost as much as the plugins.
+    // Copy field by field: each write creates three contexts, and a spread would cost as much as
+    // the plugins.
     const { host, config, watchCaches, storage, authorizer, resources, webhooks } = this.shared;
     return {
       host,

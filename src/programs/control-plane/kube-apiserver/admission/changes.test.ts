@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { changesOf } from './changes.ts';
 
 test('reports added, removed and changed fields by path', () => {
-  expect(changesOf({ spec: { replicas: 1, paused: true }, list: [1] }, { spec: { replicas: 2, nodeName: 'a' }, list: [1, 2] })).toEqual([
-    'spec.replicas: 1 → 2',
-    '- spec.paused',
-    '+ spec.nodeName: a',
-    '+ list[1]: 2',
-  ]);
+  expect(
+    changesOf(
+      { spec: { replicas: 1, paused: true }, list: [1] },
+      { spec: { replicas: 2, nodeName: 'a' }, list: [1, 2] },
+    ),
+  ).toEqual(['spec.replicas: 1 → 2', '- spec.paused', '+ spec.nodeName: a', '+ list[1]: 2']);
 });
 
 test('handles fields named like members of Object.prototype', () => {

@@ -1,11 +1,14 @@
-// Describes a mutation as lines for the picture: `+ spec.nodeName: a`, `- metadata.labels.x`, `spec.replicas: 1 → 2`.
+// Describes a mutation as lines for the picture: `+ spec.nodeName: a`, `- metadata.labels.x`,
+// `spec.replicas: 1 → 2`.
 const maxLines = 12;
 const maxTextLength = 60;
 
 export function changesOf(before: unknown, after: unknown): readonly string[] {
   const lines: string[] = [];
   compare(before, after, '', lines);
-  return lines.length > maxLines ? [...lines.slice(0, maxLines), `… ${lines.length - maxLines} more`] : lines;
+  return lines.length > maxLines
+    ? [...lines.slice(0, maxLines), `… ${lines.length - maxLines} more`]
+    : lines;
 }
 
 function compare(before: unknown, after: unknown, path: string, lines: string[]): void {
@@ -31,7 +34,8 @@ function compare(before: unknown, after: unknown, path: string, lines: string[])
 }
 
 /** Reads own properties only, because a field may have any name. */
-const own = (object: Readonly<Record<string, unknown>>, key: string): unknown => (Object.hasOwn(object, key) ? object[key] : undefined);
+const own = (object: Readonly<Record<string, unknown>>, key: string): unknown =>
+  Object.hasOwn(object, key) ? object[key] : undefined;
 
 function text(value: unknown): string {
   const json = typeof value === 'string' ? value : JSON.stringify(value);

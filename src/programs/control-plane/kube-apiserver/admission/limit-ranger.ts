@@ -1,8 +1,15 @@
-// LimitRanger: a namespace's LimitRanges give containers default requests and limits, and bound them.
+// LimitRanger: a namespace's LimitRanges give containers default requests and limits, and bound
+// them.
 import { podResources } from '#api/core/quota-usage.ts';
 import type { Container, LimitRangeItem, PodSpec } from '#api/generated/core-v1.ts';
 import { omitEmpty } from '#api/meta/defined-fields.ts';
-import { canonicalQuantity, compareQuantity, formatQuantity, quantityOf, type ResourceList } from '#api/meta/quantity.ts';
+import {
+  canonicalQuantity,
+  compareQuantity,
+  formatQuantity,
+  quantityOf,
+  type ResourceList,
+} from '#api/meta/quantity.ts';
 import { forbidden } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { type AdmissionPlugin, type AdmissionRequest, specOf, withSpec } from './plugin.ts';
@@ -14,7 +21,8 @@ export const limitRanger: AdmissionPlugin = {
   handles: ({ operation, group, resource, subresource }) => {
     if (group !== '' || (operation !== 'CREATE' && operation !== 'UPDATE')) return false;
     // After creation, only a resize changes a pod's resources.
-    if (resource === 'pods') return operation === 'CREATE' ? subresource === '' : subresource === 'resize';
+    if (resource === 'pods')
+      return operation === 'CREATE' ? subresource === '' : subresource === 'resize';
     return resource === 'persistentvolumeclaims' && subresource === '';
   },
   mutate(request, { watchCaches }) {
@@ -28,13 +36,19 @@ export const limitRanger: AdmissionPlugin = {
           const containers = specOf(pod)[list] as readonly Container[] | undefined;
           if (containers === undefined) continue;
           const kind = list === 'containers' ? 'container' : 'init container';
-          const completed = containers.map((container) => completeContainer(container, item, kind, notes));
-          if (completed.some((container, index) => container !== containers[index])) pod = withSpec(pod, { [list]: completed });
+          const completed = containers.map((container) =>
+            completeContainer(container, item, kind, notes),
+          );
+          if (completed.some((container, index) => container !== containers[index]))
+            pod = withSpec(pod, { [list]: completed });
         }
       }
     }
     if (notes.length === 0) return undefined;
-    const annotations = { ...pod.metadata.annotations, [annotation]: `LimitRanger plugin set: ${notes.join('; ')}` };
+    const annotations = {
+      ...pod.metadata.annotations,
+      [annotation]: `LimitRanger plugin set: ${notes.join('; ')}`,
+    };
     return { object: { ...pod, metadata: { ...pod.metadata, annotations } }, changes: notes };
   },
   validate(request, { watchCaches }) {
@@ -59,9 +73,15 @@ function refuse(request: AdmissionRequest, problems: readonly string[]) {
   );
 }
 
-const limitsOf = (range: StoredObject): readonly LimitRangeItem[] => (specOf(range)['limits'] ?? []) as readonly LimitRangeItem[];
+const limitsOf = (range: StoredObject): readonly LimitRangeItem[] =>
+  (specOf(range)['limits'] ?? []) as readonly LimitRangeItem[];
 
-function completeContainer(container: Container, item: LimitRangeItem, kind: string, notes: string[]): Container {
+function completeContainer(
+  container: Container,
+  item: LimitRangeItem,
+  kind: string,
+  notes: string[],
+): Container {
   const limits: Record<string, string> = { ...container.resources?.limits };
   const requests: Record<string, string> = { ...container.resources?.requests };
   const setRequests: string[] = [];
@@ -78,8 +98,10 @@ function completeContainer(container: Container, item: LimitRangeItem, kind: str
     setLimits.push(resource);
   }
   if (setRequests.length === 0 && setLimits.length === 0) return container;
-  if (setRequests.length > 0) notes.push(`${setRequests.sort().join(', ')} request for ${kind} ${container.name}`);
-  if (setLimits.length > 0) notes.push(`${setLimits.sort().join(', ')} limit for ${kind} ${container.name}`);
+  if (setRequests.length > 0)
+    notes.push(`${setRequests.sort().join(', ')} request for ${kind} ${container.name}`);
+  if (setLimits.length > 0)
+    notes.push(`${setLimits.sort().join(', ')} limit for ${kind} ${container.name}`);
   return {
     ...container,
     resources: { ...container.resources, ...omitEmpty({ limits, requests }) },
@@ -92,28 +114,47 @@ function checkPod(pod: StoredObject, item: LimitRangeItem): string[] {
   const inits = (spec['initContainers'] ?? []) as readonly Container[];
   if (item.type === 'Container')
     return [...containers, ...inits].flatMap((container) =>
-      check('Container', container.resources?.requests ?? {}, container.resources?.limits ?? {}, item),
+      check(
+        'Container',
+        container.resources?.requests ?? {},
+        container.resources?.limits ?? {},
+        item,
+      ),
     );
   if (item.type !== 'Pod') return [];
   const total = (kind: 'requests' | 'limits'): ResourceList =>
-    Object.fromEntries([...podResources(spec as unknown as PodSpec, kind)].map(([resource, value]) => [resource, formatQuantity(value)]));
+    Object.fromEntries(
+      [...podResources(spec as unknown as PodSpec, kind)].map(([resource, value]) => [
+        resource,
+        formatQuantity(value),
+      ]),
+    );
   return check('Pod', total('requests'), total('limits'), item);
 }
 
 function checkClaim(claim: StoredObject, item: LimitRangeItem): string[] {
   if (item.type !== 'PersistentVolumeClaim') return [];
-  const requests = ((specOf(claim)['resources'] ?? {}) as { requests?: ResourceList }).requests ?? {};
+  const requests =
+    ((specOf(claim)['resources'] ?? {}) as { requests?: ResourceList }).requests ?? {};
   return check('PersistentVolumeClaim', requests, {}, { ...item, maxLimitRequestRatio: {} }, true);
 }
 
-function check(type: string, requests: ResourceList, limits: ResourceList, item: LimitRangeItem, requestsOnly = false): string[] {
+function check(
+  type: string,
+  requests: ResourceList,
+  limits: ResourceList,
+  item: LimitRangeItem,
+  requestsOnly = false,
+): string[] {
   const problems: string[] = [];
   const less = (a: string, b: string): boolean => compareQuantity(quantityOf(a), quantityOf(b)) < 0;
   for (const [resource, min] of Object.entries(item.min ?? {})) {
     const request = requests[resource];
     const limit = limits[resource];
-    if (request === undefined) problems.push(`minimum ${resource} usage per ${type} is ${min}.  No request is specified`);
-    else if (less(request, min)) problems.push(`minimum ${resource} usage per ${type} is ${min}, but request is ${request}`);
+    if (request === undefined)
+      problems.push(`minimum ${resource} usage per ${type} is ${min}.  No request is specified`);
+    else if (less(request, min))
+      problems.push(`minimum ${resource} usage per ${type} is ${min}, but request is ${request}`);
     else if (limit !== undefined && less(limit, min))
       problems.push(`minimum ${resource} usage per ${type} is ${min}, but limit is ${limit}`);
   }
@@ -121,12 +162,16 @@ function check(type: string, requests: ResourceList, limits: ResourceList, item:
     const request = requests[resource];
     const limit = limits[resource];
     if (requestsOnly) {
-      if (request === undefined) problems.push(`maximum ${resource} usage per ${type} is ${max}.  No request is specified`);
-      else if (less(max, request)) problems.push(`maximum ${resource} usage per ${type} is ${max}, but request is ${request}`);
+      if (request === undefined)
+        problems.push(`maximum ${resource} usage per ${type} is ${max}.  No request is specified`);
+      else if (less(max, request))
+        problems.push(`maximum ${resource} usage per ${type} is ${max}, but request is ${request}`);
       continue;
     }
-    if (limit === undefined) problems.push(`maximum ${resource} usage per ${type} is ${max}.  No limit is specified`);
-    else if (less(max, limit)) problems.push(`maximum ${resource} usage per ${type} is ${max}, but limit is ${limit}`);
+    if (limit === undefined)
+      problems.push(`maximum ${resource} usage per ${type} is ${max}.  No limit is specified`);
+    else if (less(max, limit))
+      problems.push(`maximum ${resource} usage per ${type} is ${max}, but limit is ${limit}`);
     else if (request !== undefined && less(max, request))
       problems.push(`maximum ${resource} usage per ${type} is ${max}, but request is ${request}`);
   }
@@ -134,13 +179,19 @@ function check(type: string, requests: ResourceList, limits: ResourceList, item:
     const request = requests[resource];
     const limit = limits[resource];
     if (request === undefined || quantityOf(request).nanos === 0n)
-      problems.push(`${resource} max limit to request ratio per ${type} is ${ratio}, but no request is specified or request is 0`);
+      problems.push(
+        `${resource} max limit to request ratio per ${type} is ${ratio}, but no request is specified or request is 0`,
+      );
     else if (limit === undefined || quantityOf(limit).nanos === 0n)
-      problems.push(`${resource} max limit to request ratio per ${type} is ${ratio}, but no limit is specified or limit is 0`);
+      problems.push(
+        `${resource} max limit to request ratio per ${type} is ${ratio}, but no limit is specified or limit is 0`,
+      );
     else {
       const observed = Number(quantityOf(limit).nanos) / Number(quantityOf(request).nanos);
       if (observed > Number(quantityOf(ratio).nanos) / 1e9)
-        problems.push(`${resource} max limit to request ratio per ${type} is ${ratio}, but provided ratio is ${observed.toFixed(6)}`);
+        problems.push(
+          `${resource} max limit to request ratio per ${type} is ${ratio}, but provided ratio is ${observed.toFixed(6)}`,
+        );
     }
   }
   return problems;

@@ -1,4 +1,5 @@
-// NamespaceLifecycle: nothing new in a namespace that does not exist or is being deleted; the system namespaces stay.
+// NamespaceLifecycle: nothing new in a namespace that does not exist or is being deleted; the
+// system namespaces stay.
 import { forbidden, namespaceTerminating, notFound } from '../status.ts';
 import { keyFor } from '../storage/watch-caches.ts';
 import { type AdmissionPlugin, nameForErrors } from './plugin.ts';
@@ -9,10 +10,13 @@ export const namespaceLifecycle: AdmissionPlugin = {
   name: 'NamespaceLifecycle',
   handles: (request) =>
     (request.operation === 'DELETE' && request.resource === 'namespaces' && request.group === '') ||
-    (request.operation === 'CREATE' && request.namespace !== '' && request.resource !== 'namespaces'),
+    (request.operation === 'CREATE' &&
+      request.namespace !== '' &&
+      request.resource !== 'namespaces'),
   *validateSlowly(request, { watchCaches, storage }) {
     if (request.operation === 'DELETE') {
-      if (immortal.has(request.name)) throw forbidden(request, request.name, 'this namespace may not be deleted');
+      if (immortal.has(request.name))
+        throw forbidden(request, request.name, 'this namespace may not be deleted');
       return;
     }
     // Access reviews are answered for any namespace.
@@ -22,6 +26,7 @@ export const namespaceLifecycle: AdmissionPlugin = {
     // The cache may not yet have a namespace that was just created.
     if (found === undefined) found = yield* storage.get(keyFor('namespaces', '', namespace));
     if (found === undefined) throw notFound({ group: '', resource: 'namespaces' }, namespace);
-    if (found.metadata.deletionTimestamp !== undefined) throw namespaceTerminating(request, nameForErrors(request), namespace);
+    if (found.metadata.deletionTimestamp !== undefined)
+      throw namespaceTerminating(request, nameForErrors(request), namespace);
   },
 };

@@ -10,10 +10,16 @@ export const alwaysPullImages: AdmissionPlugin = {
   mutate({ object }) {
     const { spec } = object as unknown as Pod;
     const lists = (['initContainers', 'containers'] as const).flatMap((list) => {
-      const containers = spec[list]?.map((container) => ({ ...container, imagePullPolicy: 'Always' }));
+      const containers = spec[list]?.map((container) => ({
+        ...container,
+        imagePullPolicy: 'Always',
+      }));
       return containers === undefined ? [] : [[list, containers] as const];
     });
-    return { object: withSpec(object as StoredObject, Object.fromEntries(lists)), changes: ['imagePullPolicy: Always'] };
+    return {
+      object: withSpec(object as StoredObject, Object.fromEntries(lists)),
+      changes: ['imagePullPolicy: Always'],
+    };
   },
 };
 
@@ -22,9 +28,15 @@ export const denyServiceExternalIps: AdmissionPlugin = {
   handles: ({ group, resource, subresource, object }) =>
     group === '' && resource === 'services' && subresource === '' && object !== undefined,
   validate(request) {
-    const [now = [], before = []] = [request.object, request.old].map((each) => (each as Service | undefined)?.spec.externalIPs);
+    const [now = [], before = []] = [request.object, request.old].map(
+      (each) => (each as Service | undefined)?.spec.externalIPs,
+    );
     if (now.some((ip) => !before.includes(ip)))
-      throw forbidden(request, nameForErrors(request), 'Use of external IPs is denied by admission control');
+      throw forbidden(
+        request,
+        nameForErrors(request),
+        'Use of external IPs is denied by admission control',
+      );
   },
 };
 
@@ -40,8 +52,15 @@ export const podNodeSelector: AdmissionPlugin = {
     const own = (request.object as unknown as Pod).spec.nodeSelector ?? {};
     const pairs = text.split(',').map((pair) => pair.split('=').map((part) => part.trim()));
     if (pairs.some(([key = '', value]) => own[key] !== undefined && own[key] !== value))
-      throw forbidden(request, nameForErrors(request), 'pod node label selector conflicts with its namespace node label selector');
+      throw forbidden(
+        request,
+        nameForErrors(request),
+        'pod node label selector conflicts with its namespace node label selector',
+      );
     const nodeSelector = { ...Object.fromEntries(pairs), ...own };
-    return { object: withSpec(request.object as StoredObject, { nodeSelector }), changes: [`+ nodeSelector ${text}`] };
+    return {
+      object: withSpec(request.object as StoredObject, { nodeSelector }),
+      changes: [`+ nodeSelector ${text}`],
+    };
   },
 };

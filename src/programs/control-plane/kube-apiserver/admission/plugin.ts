@@ -1,4 +1,5 @@
-// The interface of an admission plugin, which may mutate or reject an object. Plugins run in the real server's order.
+// The interface of an admission plugin, which may mutate or reject an object. Plugins run in the
+// real server's order.
 import type { KindDeclaration } from '#api/contract.ts';
 import { mirrorAnnotation } from '#api/meta/well-known.ts';
 import type { Host } from '#kernel/host.ts';
@@ -46,8 +47,8 @@ export interface AdmissionContext {
 }
 
 /**
- * After a policy or webhook mutates an object, the mutating plugins run once more. Policies and webhooks with reinvocationPolicy IfNeeded
- * run again if the object changed after them.
+ * After a policy or webhook mutates an object, the mutating plugins run once more. Policies and
+ * webhooks with reinvocationPolicy IfNeeded run again if the object changed after them.
  */
 export class Reinvocation {
   isSecond = false;
@@ -92,7 +93,10 @@ export interface AdmissionPlugin {
 }
 
 export const isPodCreate = (request: AdmissionRequest): boolean =>
-  request.operation === 'CREATE' && request.resource === 'pods' && request.group === '' && request.subresource === '';
+  request.operation === 'CREATE' &&
+  request.resource === 'pods' &&
+  request.group === '' &&
+  request.subresource === '';
 
 /** The object's name for error messages; its generateName if it has no name yet. */
 export function nameForErrors({ object, name }: AdmissionRequest): string {
@@ -101,7 +105,12 @@ export function nameForErrors({ object, name }: AdmissionRequest): string {
 
 /** The loosely typed view that deciders take of an object's fields. */
 export type Fields = { readonly [field: string]: unknown };
-export const fieldsOf = (value: unknown): Fields => (typeof value === 'object' && value !== null ? (value as Fields) : {});
+export const fieldsOf = (value: unknown): Fields =>
+  typeof value === 'object' && value !== null ? (value as Fields) : {};
 export const specOf = (object: StoredObject | undefined): Fields => fieldsOf(object?.['spec']);
-export const withSpec = (object: StoredObject, spec: Fields): StoredObject => ({ ...object, spec: { ...specOf(object), ...spec } });
-export const isMirrorPod = (object: StoredObject): boolean => object.metadata.annotations?.[mirrorAnnotation] !== undefined;
+export const withSpec = (object: StoredObject, spec: Fields): StoredObject => ({
+  ...object,
+  spec: { ...specOf(object), ...spec },
+});
+export const isMirrorPod = (object: StoredObject): boolean =>
+  object.metadata.annotations?.[mirrorAnnotation] !== undefined;

@@ -1,4 +1,5 @@
-// Small plugins that complete a pod: Priority, DefaultTolerationSeconds, and those that mark nodes and volumes.
+// Small plugins that complete a pod: Priority, DefaultTolerationSeconds, and those that mark nodes
+// and volumes.
 import type { Toleration } from '#api/generated/core-v1.ts';
 import type { PriorityClass } from '#api/generated/scheduling-v1.ts';
 import { notReadyTaint, unreachableTaint } from '#api/meta/well-known.ts';
@@ -16,7 +17,10 @@ import {
 } from './plugin.ts';
 
 const isPodUpdate = (request: AdmissionRequest): boolean =>
-  request.operation === 'UPDATE' && request.resource === 'pods' && request.group === '' && request.subresource === '';
+  request.operation === 'UPDATE' &&
+  request.resource === 'pods' &&
+  request.group === '' &&
+  request.subresource === '';
 
 /** An update that omits the priority keeps the one computed at creation. */
 function keptPriority(request: AdmissionRequest): Mutation | undefined {
@@ -29,7 +33,10 @@ function keptPriority(request: AdmissionRequest): Mutation | undefined {
   );
   return Object.keys(kept).length === 0
     ? undefined
-    : { object: withSpec(pod, kept), changes: Object.entries(kept).map(([field, value]) => `spec.${field}: ${String(value)}`) };
+    : {
+        object: withSpec(pod, kept),
+        changes: Object.entries(kept).map(([field, value]) => `spec.${field}: ${String(value)}`),
+      };
 }
 
 export const priority: AdmissionPlugin = {
@@ -58,7 +65,12 @@ export const priority: AdmissionPlugin = {
       }
     } else {
       const found = watchCaches.get('priorityclasses', '', name) as PriorityClass | undefined;
-      if (found === undefined) throw forbidden(request, nameForErrors(request), `no PriorityClass with name ${name} was found`);
+      if (found === undefined)
+        throw forbidden(
+          request,
+          nameForErrors(request),
+          `no PriorityClass with name ${name} was found`,
+        );
       value = found.value ?? 0;
       policy = found.preemptionPolicy ?? policy;
     }
@@ -74,7 +86,8 @@ export const priority: AdmissionPlugin = {
         nameForErrors(request),
         `the string value of PreemptionPolicy (${String(spec['preemptionPolicy'])}) must not be provided in pod spec; priority admission controller computed ${policy} from the given PriorityClass name`,
       );
-    if (spec['priority'] === value && spec['preemptionPolicy'] === policy && className === name) return undefined;
+    if (spec['priority'] === value && spec['preemptionPolicy'] === policy && className === name)
+      return undefined;
     return {
       object: withSpec(pod, {
         priority: value,
@@ -131,18 +144,25 @@ export const defaultTolerationSeconds: AdmissionPlugin = {
         tolerationSeconds: config.defaultUnreachableTolerationSeconds,
       });
     if (added.length === 0) return undefined;
-    return { object: withSpec(pod, { tolerations: [...has, ...added] }), changes: added.map((each) => `+ toleration ${each.key ?? ''}`) };
+    return {
+      object: withSpec(pod, { tolerations: [...has, ...added] }),
+      changes: added.map((each) => `+ toleration ${each.key ?? ''}`),
+    };
   },
 };
 
 export const taintNodesByCondition: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   handles: (request) =>
-    request.operation === 'CREATE' && request.resource === 'nodes' && request.group === '' && request.subresource === '',
+    request.operation === 'CREATE' &&
+    request.resource === 'nodes' &&
+    request.group === '' &&
+    request.subresource === '',
   mutate(request) {
     const node = request.object as StoredObject;
     const taints = (specOf(node)['taints'] ?? []) as readonly Fields[];
-    if (taints.some((taint) => taint['key'] === notReadyTaint && taint['effect'] === 'NoSchedule')) return undefined;
+    if (taints.some((taint) => taint['key'] === notReadyTaint && taint['effect'] === 'NoSchedule'))
+      return undefined;
     return {
       object: withSpec(node, { taints: [...taints, { key: notReadyTaint, effect: 'NoSchedule' }] }),
       changes: [`+ taint ${notReadyTaint}:NoSchedule`],
@@ -161,7 +181,10 @@ export const defaultIngressClass: AdmissionPlugin = {
     request.subresource === '',
   mutate(request, { watchCaches }) {
     const ingress = request.object as StoredObject;
-    if (specOf(ingress)['ingressClassName'] !== undefined || ingress.metadata.annotations?.['kubernetes.io/ingress.class'] !== undefined)
+    if (
+      specOf(ingress)['ingressClassName'] !== undefined ||
+      ingress.metadata.annotations?.['kubernetes.io/ingress.class'] !== undefined
+    )
       return undefined;
     for (const each of watchCaches.cache('ingressclasses').list('')) {
       if (each.metadata.annotations?.[defaultIngress] === 'true')
@@ -192,10 +215,14 @@ export const podTopologyLabels: AdmissionPlugin = {
     if (node === undefined || node === '') return undefined;
     const labels = watchCaches.get('minions', '', node)?.metadata.labels ?? {};
     const copied: Record<string, string> = {};
-    for (const key of topologyLabels) if (labels[key] !== undefined) copied[key] = labels[key] as string;
+    for (const key of topologyLabels)
+      if (labels[key] !== undefined) copied[key] = labels[key] as string;
     if (Object.keys(copied).length === 0) return undefined;
     return {
-      object: { ...object, metadata: { ...object.metadata, labels: { ...object.metadata.labels, ...copied } } },
+      object: {
+        ...object,
+        metadata: { ...object.metadata, labels: { ...object.metadata.labels, ...copied } },
+      },
       changes: Object.keys(copied).map((key) => `+ label ${key}`),
     };
   },

@@ -9,20 +9,34 @@ import type { AdmissionPlugin } from './plugin.ts';
 export const podResizeValidator: AdmissionPlugin = {
   name: 'PodResizeValidator',
   handles: ({ resource, subresource, object, old }) =>
-    resource === 'pods' && subresource === 'resize' && object?.metadata.generation !== old?.metadata.generation,
+    resource === 'pods' &&
+    subresource === 'resize' &&
+    object?.metadata.generation !== old?.metadata.generation,
   validate(request, { watchCaches }) {
     const { spec } = request.object as unknown as Pod;
     if (!spec.nodeName) return;
     const node = watchCaches.get('minions', '', spec.nodeName) as Node | undefined;
-    if (node === undefined) throw forbidden(request, request.name, `node "${spec.nodeName}" not found`);
+    if (node === undefined)
+      throw forbidden(request, request.name, `node "${spec.nodeName}" not found`);
     const requests = podResources(spec, 'requests');
-    const lacking = Object.entries({ cpu: milliValue, memory: wholeValue }).flatMap(([name, valueOf]) => {
-      const requested = valueOf(formatQuantity(requests.get(name) ?? zeroQuantity));
-      const allocatable = valueOf(node.status?.allocatable?.[name]);
-      return requested > allocatable ? [`${name}, requested: ${requested}, allocatable: ${allocatable}`] : [];
-    });
+    const lacking = Object.entries({ cpu: milliValue, memory: wholeValue }).flatMap(
+      ([name, valueOf]) => {
+        const requested = valueOf(formatQuantity(requests.get(name) ?? zeroQuantity));
+        const allocatable = valueOf(node.status?.allocatable?.[name]);
+        return requested > allocatable
+          ? [`${name}, requested: ${requested}, allocatable: ${allocatable}`]
+          : [];
+      },
+    );
     if (lacking.length === 0) return;
-    const { status } = forbidden(request, request.name, `node didn't have enough allocatable resources: ${lacking.join('; ')}`);
-    throw new ApiError({ ...status, details: { ...status.details, causes: [{ reason: 'NodeCapacity' }] } });
+    const { status } = forbidden(
+      request,
+      request.name,
+      `node didn't have enough allocatable resources: ${lacking.join('; ')}`,
+    );
+    throw new ApiError({
+      ...status,
+      details: { ...status.details, causes: [{ reason: 'NodeCapacity' }] },
+    });
   },
 };

@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { violations, type Level } from './pod-standards.ts';
 
-const check = (level: Level, spec: object, annotations: Record<string, string> = {}, minor = Infinity): readonly string[] =>
-  violations({ level, minor }, annotations, { containers: [{ name: 'a' }], ...spec }).map(({ reason, detail }) => `${reason} (${detail})`);
+const check = (
+  level: Level,
+  spec: object,
+  annotations: Record<string, string> = {},
+  minor = Infinity,
+): readonly string[] =>
+  violations({ level, minor }, annotations, { containers: [{ name: 'a' }], ...spec }).map(
+    ({ reason, detail }) => `${reason} (${detail})`,
+  );
 const hardened = {
   allowPrivilegeEscalation: false,
   runAsNonRoot: true,
@@ -24,9 +31,18 @@ describe('baseline', () => {
       },
       ['hostPath volumes (volumes "x", "y")'],
     ],
-    [one({ ports: [{ hostPort: 443 }, { hostPort: 80 }] }), ['hostPort (container "a" uses hostPorts 443, 80)']],
     [
-      one({ securityContext: { privileged: true, procMount: 'Unmasked', capabilities: { add: ['SYS_ADMIN', 'CHOWN'] } } }),
+      one({ ports: [{ hostPort: 443 }, { hostPort: 80 }] }),
+      ['hostPort (container "a" uses hostPorts 443, 80)'],
+    ],
+    [
+      one({
+        securityContext: {
+          privileged: true,
+          procMount: 'Unmasked',
+          capabilities: { add: ['SYS_ADMIN', 'CHOWN'] },
+        },
+      }),
       [
         'privileged (container "a" must not set securityContext.privileged=true)',
         'procMount (container "a" must not set securityContext.procMount to "Unmasked")',
@@ -52,7 +68,12 @@ describe('baseline', () => {
       ],
     ],
     [
-      { securityContext: { appArmorProfile: { type: 'Unconfined' }, seccompProfile: { type: 'Unconfined' } } },
+      {
+        securityContext: {
+          appArmorProfile: { type: 'Unconfined' },
+          seccompProfile: { type: 'Unconfined' },
+        },
+      },
       [
         'forbidden AppArmor profile (pod must not set AppArmor profile type to "Unconfined")',
         'seccompProfile (pod must not set securityContext.seccompProfile.type to "Unconfined")',
@@ -61,15 +82,18 @@ describe('baseline', () => {
   ])('%j', (spec, output) => expect(check('baseline', spec)).toEqual(output));
 
   it('knows its versions', () => {
-    expect(check('baseline', one({ livenessProbe: { tcpSocket: { host: 'x' } } }), {}, 33)).toEqual([]);
-    expect(check('baseline', { securityContext: { sysctls: [{ name: 'net.ipv4.tcp_rmem' }] } }, {}, 31)).toEqual([
-      'forbidden sysctls (net.ipv4.tcp_rmem)',
-    ]);
+    expect(check('baseline', one({ livenessProbe: { tcpSocket: { host: 'x' } } }), {}, 33)).toEqual(
+      [],
+    );
+    expect(
+      check('baseline', { securityContext: { sysctls: [{ name: 'net.ipv4.tcp_rmem' }] } }, {}, 31),
+    ).toEqual(['forbidden sysctls (net.ipv4.tcp_rmem)']);
   });
 });
 
 describe('restricted', () => {
-  it('lets a hardened pod in', () => expect(check('restricted', one({ securityContext: hardened }))).toEqual([]));
+  it('lets a hardened pod in', () =>
+    expect(check('restricted', one({ securityContext: hardened }))).toEqual([]));
   it('names everything that a plain pod leaves open', () => {
     expect(
       check('restricted', {
@@ -90,9 +114,17 @@ describe('restricted', () => {
   });
   it('allows root inside a user namespace', () => {
     expect(
-      check('restricted', { hostUsers: false, ...one({ securityContext: { ...hardened, runAsNonRoot: false, runAsUser: 0 } }) }),
+      check('restricted', {
+        hostUsers: false,
+        ...one({ securityContext: { ...hardened, runAsNonRoot: false, runAsUser: 0 } }),
+      }),
     ).toEqual([]);
-    expect(check('restricted', one({ securityContext: { ...hardened, runAsNonRoot: false, runAsUser: 0 } }))).toEqual([
+    expect(
+      check(
+        'restricted',
+        one({ securityContext: { ...hardened, runAsNonRoot: false, runAsUser: 0 } }),
+      ),
+    ).toEqual([
       'runAsNonRoot != true (container "a" must not set securityContext.runAsNonRoot=false)',
       'runAsUser=0 (container "a" must not set runAsUser=0)',
     ]);

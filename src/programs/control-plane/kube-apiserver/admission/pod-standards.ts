@@ -1,4 +1,5 @@
-// The Pod Security Standards: the checks of `baseline` and `restricted`, with the messages of k8s.io/pod-security-admission/policy.
+// The Pod Security Standards: the checks of `baseline` and `restricted`, with the messages of
+// k8s.io/pod-security-admission/policy.
 import { type Fields, fieldsOf } from './plugin.ts';
 
 export type Level = 'privileged' | 'baseline' | 'restricted';
@@ -9,7 +10,8 @@ export interface LevelVersion {
   readonly minor: number;
 }
 
-export const levelText = ({ level, minor }: LevelVersion): string => `${level}:${minor === Infinity ? 'latest' : `v1.${minor}`}`;
+export const levelText = ({ level, minor }: LevelVersion): string =>
+  `${level}:${minor === Infinity ? 'latest' : `v1.${minor}`}`;
 
 export interface Violation {
   /** e.g. `hostPath volumes` */
@@ -36,7 +38,10 @@ interface Subject {
 
 type Check = (pod: Subject) => Violation | undefined;
 
-/** The pod's violations, in the order of the checks' ids: those of baseline, then those of restricted. */
+/**
+ * The pod's violations, in the order of the checks' ids: those of baseline, then those of
+ * restricted.
+ */
 export function violations(
   policy: LevelVersion,
   annotations: Readonly<Record<string, string>> | undefined,
@@ -48,21 +53,30 @@ export function violations(
     annotations: annotations ?? {},
     spec,
     security: securityOf(spec),
-    containers: [...listed('initContainers'), ...listed('containers'), ...listed('ephemeralContainers')],
+    containers: [
+      ...listed('initContainers'),
+      ...listed('containers'),
+      ...listed('ephemeralContainers'),
+    ],
     volumes: (spec['volumes'] ?? []) as readonly Fields[],
     isWindows: fieldsOf(spec['os'])['name'] === 'windows' && policy.minor >= 25,
     ownUsers: spec['hostUsers'] === false && policy.minor >= 35,
     minor: policy.minor,
   };
-  const checks = policy.level === 'restricted' ? [...baseline, ...restricted] : [...baseline, ...baselineOnlyChecks];
+  const checks =
+    policy.level === 'restricted'
+      ? [...baseline, ...restricted]
+      : [...baseline, ...baselineOnlyChecks];
   return checks.flatMap((check) => check(pod) ?? []);
 }
 
 const securityOf = (owner: Fields): Fields => fieldsOf(owner['securityContext']);
-const quoted = (values: readonly string[]): string => values.map((value) => JSON.stringify(value)).join(', ');
+const quoted = (values: readonly string[]): string =>
+  values.map((value) => JSON.stringify(value)).join(', ');
 const plural = (word: string, count: number): string => (count === 1 ? word : `${word}s`);
 const uses = (count: number): string => (count === 1 ? 'uses' : 'use');
-const containersText = (names: readonly string[]): string => `${plural('container', names.length)} ${quoted(names)}`;
+const containersText = (names: readonly string[]): string =>
+  `${plural('container', names.length)} ${quoted(names)}`;
 const unique = (values: readonly string[]): readonly string[] => [...new Set(values)].sort();
 const namesOf = (pod: Subject, test: (container: Container) => boolean): readonly string[] =>
   pod.containers.filter(test).map(({ name }) => name);
@@ -80,22 +94,35 @@ const appArmorPrefix = 'container.apparmor.security.beta.kubernetes.io/';
 const appArmorProfile: Check = (pod) => {
   const odd = (owner: Fields): string | undefined => {
     const type = fieldsOf(owner['appArmorProfile'])['type'];
-    return type === undefined || type === 'RuntimeDefault' || type === 'Localhost' ? undefined : String(type);
+    return type === undefined || type === 'RuntimeDefault' || type === 'Localhost'
+      ? undefined
+      : String(type);
   };
   const bad = namesOf(pod, (container) => odd(securityOf(container)) !== undefined);
   const annotated = Object.entries(pod.annotations)
     .filter(
-      ([key, value]) => key.startsWith(appArmorPrefix) && value !== '' && value !== 'runtime/default' && !value.startsWith('localhost/'),
+      ([key, value]) =>
+        key.startsWith(appArmorPrefix) &&
+        value !== '' &&
+        value !== 'runtime/default' &&
+        !value.startsWith('localhost/'),
     )
     .map(([key, value]) => `${key}=${JSON.stringify(value)}`)
     .sort();
   const own = odd(pod.security);
   if (own === undefined && bad.length === 0 && annotated.length === 0) return undefined;
   const values = [
-    ...unique([own, ...pod.containers.map((container) => odd(securityOf(container)))].filter((each): each is string => each !== undefined)),
+    ...unique(
+      [own, ...pod.containers.map((container) => odd(securityOf(container)))].filter(
+        (each): each is string => each !== undefined,
+      ),
+    ),
     ...annotated,
   ];
-  const offenders = [setters(own !== undefined, bad), ...(annotated.length > 0 ? [plural('annotation', annotated.length)] : [])]
+  const offenders = [
+    setters(own !== undefined, bad),
+    ...(annotated.length > 0 ? [plural('annotation', annotated.length)] : []),
+  ]
     .filter((each) => each !== '')
     .join(' and ');
   return {
@@ -106,7 +133,9 @@ const appArmorProfile: Check = (pod) => {
 
 const hostNamespaces: Check = ({ spec }) => {
   const shared = ['hostNetwork', 'hostPID', 'hostIPC'].filter((field) => spec[field] === true);
-  return shared.length === 0 ? undefined : { reason: 'host namespaces', detail: shared.map((field) => `${field}=true`).join(', ') };
+  return shared.length === 0
+    ? undefined
+    : { reason: 'host namespaces', detail: shared.map((field) => `${field}=true`).join(', ') };
 };
 
 const portsOf = (container: Container): readonly string[] =>
@@ -120,7 +149,10 @@ const hostPorts: Check = (pod) => {
   const ports = unique(pod.containers.flatMap(portsOf));
   return bad.length === 0
     ? undefined
-    : { reason: 'hostPort', detail: `${containersText(bad)} ${uses(bad.length)} ${plural('hostPort', ports.length)} ${ports.join(', ')}` };
+    : {
+        reason: 'hostPort',
+        detail: `${containersText(bad)} ${uses(bad.length)} ${plural('hostPort', ports.length)} ${ports.join(', ')}`,
+      };
 };
 
 function probeHosts(container: Container): readonly string[] {
@@ -133,7 +165,9 @@ function probeHosts(container: Container): readonly string[] {
     lifecycle['preStop'],
   ].map(fieldsOf);
   return handlers
-    .flatMap((handler) => ['httpGet', 'tcpSocket'].map((how) => String(fieldsOf(handler[how])['host'] ?? '')))
+    .flatMap((handler) =>
+      ['httpGet', 'tcpSocket'].map((how) => String(fieldsOf(handler[how])['host'] ?? '')),
+    )
     .filter((host) => host !== '');
 }
 
@@ -153,22 +187,43 @@ const privileged: Check = (pod) => {
   const bad = namesOf(pod, (container) => securityOf(container)['privileged'] === true);
   return bad.length === 0
     ? undefined
-    : { reason: 'privileged', detail: `${containersText(bad)} must not set securityContext.privileged=true` };
+    : {
+        reason: 'privileged',
+        detail: `${containersText(bad)} must not set securityContext.privileged=true`,
+      };
 };
 
 const procMount: Check = (pod) => {
-  const odd = (container: Container): boolean => (securityOf(container)['procMount'] ?? 'Default') !== 'Default';
+  const odd = (container: Container): boolean =>
+    (securityOf(container)['procMount'] ?? 'Default') !== 'Default';
   const bad = namesOf(pod, odd);
   if (bad.length === 0 || pod.ownUsers) return undefined;
-  const types = unique(pod.containers.filter(odd).map((container) => String(securityOf(container)['procMount'])));
-  return { reason: 'procMount', detail: `${containersText(bad)} must not set securityContext.procMount to ${quoted(types)}` };
+  const types = unique(
+    pod.containers.filter(odd).map((container) => String(securityOf(container)['procMount'])),
+  );
+  return {
+    reason: 'procMount',
+    detail: `${containersText(bad)} must not set securityContext.procMount to ${quoted(types)}`,
+  };
 };
 
 const seLinuxOptions: Check = (pod) => {
-  const allowed = ['', 'container_t', 'container_init_t', 'container_kvm_t', ...(pod.minor >= 31 ? ['container_engine_t'] : [])];
-  const optionsOf = (owner: Fields): { readonly type: string; readonly user: boolean; readonly role: boolean } => {
+  const allowed = [
+    '',
+    'container_t',
+    'container_init_t',
+    'container_kvm_t',
+    ...(pod.minor >= 31 ? ['container_engine_t'] : []),
+  ];
+  const optionsOf = (
+    owner: Fields,
+  ): { readonly type: string; readonly user: boolean; readonly role: boolean } => {
     const options = fieldsOf(owner['seLinuxOptions']);
-    return { type: String(options['type'] ?? ''), user: (options['user'] ?? '') !== '', role: (options['role'] ?? '') !== '' };
+    return {
+      type: String(options['type'] ?? ''),
+      user: (options['user'] ?? '') !== '',
+      role: (options['role'] ?? '') !== '',
+    };
   };
   const odd = (owner: Fields): boolean => {
     const { type, user, role } = optionsOf(owner);
@@ -205,17 +260,25 @@ const safeSysctls: Readonly<Record<string, number>> = {
 };
 
 const sysctls: Check = (pod) => {
-  const names = ((pod.security['sysctls'] ?? []) as readonly Fields[]).map((each) => String(each['name']));
-  const bad = names.filter((name) => !(Object.hasOwn(safeSysctls, name) && (safeSysctls[name] as number) <= pod.minor));
+  const names = ((pod.security['sysctls'] ?? []) as readonly Fields[]).map((each) =>
+    String(each['name']),
+  );
+  const bad = names.filter(
+    (name) => !(Object.hasOwn(safeSysctls, name) && (safeSysctls[name] as number) <= pod.minor),
+  );
   return bad.length === 0 ? undefined : { reason: 'forbidden sysctls', detail: bad.join(', ') };
 };
 
 const windowsHostProcess: Check = (pod) => {
-  const asks = (owner: Fields): boolean => fieldsOf(owner['windowsOptions'])['hostProcess'] === true;
+  const asks = (owner: Fields): boolean =>
+    fieldsOf(owner['windowsOptions'])['hostProcess'] === true;
   const bad = namesOf(pod, (container) => asks(securityOf(container)));
   return !asks(pod.security) && bad.length === 0
     ? undefined
-    : { reason: 'hostProcess', detail: `${setters(asks(pod.security), bad)} must not set securityContext.windowsOptions.hostProcess=true` };
+    : {
+        reason: 'hostProcess',
+        detail: `${setters(asks(pod.security), bad)} must not set securityContext.windowsOptions.hostProcess=true`,
+      };
 };
 
 const baseline: readonly Check[] = [
@@ -230,7 +293,8 @@ const baseline: readonly Check[] = [
   windowsHostProcess,
 ];
 
-// ---------------------------------------------------------------- baseline, where restricted has a stricter check of its own
+// ---------------------------------------------------------------- baseline, where restricted has a
+// stricter check of its own
 
 const added = (container: Container): readonly string[] =>
   (fieldsOf(securityOf(container)['capabilities'])['add'] ?? []) as readonly string[];
@@ -263,17 +327,24 @@ const capabilitiesBaseline: Check = (pod) => {
 };
 
 const hostPathVolumes: Check = ({ volumes }) => {
-  const bad = volumes.filter((volume) => volume['hostPath'] !== undefined).map((volume) => String(volume['name']));
-  return bad.length === 0 ? undefined : { reason: 'hostPath volumes', detail: `${plural('volume', bad.length)} ${quoted(bad)}` };
+  const bad = volumes
+    .filter((volume) => volume['hostPath'] !== undefined)
+    .map((volume) => String(volume['name']));
+  return bad.length === 0
+    ? undefined
+    : { reason: 'hostPath volumes', detail: `${plural('volume', bad.length)} ${quoted(bad)}` };
 };
 
 const profileOf = (owner: Fields): unknown => fieldsOf(securityOf(owner)['seccompProfile'])['type'];
 
 function unconfined(pod: Subject): string | undefined {
-  const odd = (owner: Fields): boolean => ![undefined, 'RuntimeDefault', 'Localhost'].includes(profileOf(owner) as string | undefined);
+  const odd = (owner: Fields): boolean =>
+    ![undefined, 'RuntimeDefault', 'Localhost'].includes(profileOf(owner) as string | undefined);
   const bad = namesOf(pod, odd);
   if (!odd(pod.spec) && bad.length === 0) return undefined;
-  const types = unique([pod.spec, ...pod.containers].filter(odd).map((owner) => String(profileOf(owner))));
+  const types = unique(
+    [pod.spec, ...pod.containers].filter(odd).map((owner) => String(profileOf(owner))),
+  );
   return `${setters(odd(pod.spec), bad)} must not set securityContext.seccompProfile.type to ${quoted(types)}`;
 }
 
@@ -282,13 +353,20 @@ const seccompBaseline: Check = (pod) => {
   return detail === undefined ? undefined : { reason: 'seccompProfile', detail };
 };
 
-const baselineOnlyChecks: readonly Check[] = [capabilitiesBaseline, hostPathVolumes, seccompBaseline];
+const baselineOnlyChecks: readonly Check[] = [
+  capabilitiesBaseline,
+  hostPathVolumes,
+  seccompBaseline,
+];
 
 // ---------------------------------------------------------------- restricted
 
 const allowPrivilegeEscalation: Check = (pod) => {
   if (pod.isWindows || pod.minor < 8) return undefined;
-  const bad = namesOf(pod, (container) => securityOf(container)['allowPrivilegeEscalation'] !== false);
+  const bad = namesOf(
+    pod,
+    (container) => securityOf(container)['allowPrivilegeEscalation'] !== false,
+  );
   return bad.length === 0
     ? undefined
     : {
@@ -301,13 +379,21 @@ const capabilitiesRestricted: Check = (pod) => {
   if (pod.isWindows || pod.minor < 22) return undefined;
   const withoutDropAll = namesOf(
     pod,
-    (container) => !((fieldsOf(securityOf(container)['capabilities'])['drop'] ?? []) as readonly string[]).includes('ALL'),
+    (container) =>
+      !(
+        (fieldsOf(securityOf(container)['capabilities'])['drop'] ?? []) as readonly string[]
+      ).includes('ALL'),
   );
   const extra = addedBeyond(pod, (capability) => capability === 'NET_BIND_SERVICE');
   const parts: string[] = [];
-  if (withoutDropAll.length > 0) parts.push(`${containersText(withoutDropAll)} must set securityContext.capabilities.drop=["ALL"]`);
+  if (withoutDropAll.length > 0)
+    parts.push(
+      `${containersText(withoutDropAll)} must set securityContext.capabilities.drop=["ALL"]`,
+    );
   if (extra !== undefined) parts.push(extra);
-  return parts.length === 0 ? undefined : { reason: 'unrestricted capabilities', detail: parts.join('; ') };
+  return parts.length === 0
+    ? undefined
+    : { reason: 'unrestricted capabilities', detail: parts.join('; ') };
 };
 
 const unrestrictedVolumes = new Set([
@@ -323,7 +409,8 @@ const unrestrictedVolumes = new Set([
 ]);
 
 const restrictedVolumes: Check = ({ volumes }) => {
-  const typeOf = (volume: Fields): string => Object.keys(volume).find((key) => key !== 'name' && volume[key] !== undefined) ?? 'emptyDir';
+  const typeOf = (volume: Fields): string =>
+    Object.keys(volume).find((key) => key !== 'name' && volume[key] !== undefined) ?? 'emptyDir';
   const bad = volumes.filter((volume) => !unrestrictedVolumes.has(typeOf(volume)));
   if (bad.length === 0) return undefined;
   const types = unique(bad.map(typeOf));
@@ -347,21 +434,29 @@ const runAsNonRoot: Check = (pod) => {
   const silent = namesOf(pod, (container) => securityOf(container)['runAsNonRoot'] === undefined);
   return own === true || silent.length === 0
     ? undefined
-    : { reason: 'runAsNonRoot != true', detail: `pod or ${containersText(silent)} must set securityContext.runAsNonRoot=true` };
+    : {
+        reason: 'runAsNonRoot != true',
+        detail: `pod or ${containersText(silent)} must set securityContext.runAsNonRoot=true`,
+      };
 };
 
 const runAsUser: Check = (pod) => {
   if (pod.minor < 23 || pod.ownUsers) return undefined;
   const own = pod.security['runAsUser'] === 0;
   const bad = namesOf(pod, (container) => securityOf(container)['runAsUser'] === 0);
-  return !own && bad.length === 0 ? undefined : { reason: 'runAsUser=0', detail: `${setters(own, bad)} must not set runAsUser=0` };
+  return !own && bad.length === 0
+    ? undefined
+    : { reason: 'runAsUser=0', detail: `${setters(own, bad)} must not set runAsUser=0` };
 };
 
 const seccompRestricted: Check = (pod) => {
   if (pod.isWindows || pod.minor < 19) return undefined;
   const odd = unconfined(pod);
   if (odd !== undefined) return { reason: 'seccompProfile', detail: odd };
-  const silent = profileOf(pod.spec) === undefined ? namesOf(pod, (container) => profileOf(container) === undefined) : [];
+  const silent =
+    profileOf(pod.spec) === undefined
+      ? namesOf(pod, (container) => profileOf(container) === undefined)
+      : [];
   return silent.length === 0
     ? undefined
     : {

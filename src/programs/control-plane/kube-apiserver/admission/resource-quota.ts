@@ -1,6 +1,13 @@
-// ResourceQuota: checks an object's usage against its namespace's quotas and records it there before the object is stored.
+// ResourceQuota: checks an object's usage against its namespace's quotas and records it there
+// before the object is stored.
 import { ascending } from '#api/meta/order.ts';
-import { isInScopes, isTerminating, missingConstraints, usageOf, type Usage } from '#api/core/quota-usage.ts';
+import {
+  isInScopes,
+  isTerminating,
+  missingConstraints,
+  usageOf,
+  type Usage,
+} from '#api/core/quota-usage.ts';
 import type { ResourceQuotaSpec, PodSpec } from '#api/generated/core-v1.ts';
 import {
   addQuantity,
@@ -15,11 +22,19 @@ import type { Task } from '#kernel/task.ts';
 import { forbidden } from '../status.ts';
 import { keyFor } from '../storage/watch-caches.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
-import { type AdmissionContext, type AdmissionPlugin, type AdmissionRequest, specOf } from './plugin.ts';
+import {
+  type AdmissionContext,
+  type AdmissionPlugin,
+  type AdmissionRequest,
+  specOf,
+} from './plugin.ts';
 
 interface Quota extends StoredObject {
   readonly spec: ResourceQuotaSpec;
-  /** Only the status is enforced, so a quota takes effect once its controller has computed the usage. */
+  /**
+   * Only the status is enforced, so a quota takes effect once its controller has computed the
+   * usage.
+   */
   readonly status?: { readonly hard?: ResourceList; readonly used?: ResourceList };
 }
 
@@ -39,7 +54,9 @@ export const resourceQuota: AdmissionPlugin = {
     return measuredOnUpdate.has(resource) || (resource === 'pods' && movesPod(request));
   },
   *validateSlowly(request, context) {
-    const quotas = context.watchCaches.cache('resourcequotas').list(request.namespace) as readonly Quota[];
+    const quotas = context.watchCaches
+      .cache('resourcequotas')
+      .list(request.namespace) as readonly Quota[];
     if (quotas.length === 0) return;
     const usage = measure(request, context.host.clock.wallMs());
     const matchingQuotas = quotas.filter((quota) => check(request, quota, usage) !== undefined);
@@ -51,16 +68,29 @@ export const resourceQuota: AdmissionPlugin = {
 /** A pod that gets a deadline, or loses it, belongs to other quotas from then on. */
 function movesPod({ object, old }: AdmissionRequest): boolean {
   if (object === undefined || old === undefined) return false;
-  return isTerminating(specOf(object) as unknown as PodSpec) !== isTerminating(specOf(old) as unknown as PodSpec);
+  return (
+    isTerminating(specOf(object) as unknown as PodSpec) !==
+    isTerminating(specOf(old) as unknown as PodSpec)
+  );
 }
 
-/** Records the usage in the quota's status. After a conflict it checks again against the new status. */
-function* recordUsage(request: AdmissionRequest, { storage }: AdmissionContext, known: Quota, usage: Measured): Task<void> {
+/**
+ * Records the usage in the quota's status. After a conflict it checks again against the new status.
+ */
+function* recordUsage(
+  request: AdmissionRequest,
+  { storage }: AdmissionContext,
+  known: Quota,
+  usage: Measured,
+): Task<void> {
   let quota: Quota | undefined = known;
   for (let attempt = 0; attempt < attempts && quota !== undefined; attempt++) {
     const used = check(request, quota, usage);
     if (used === undefined) return;
-    const next: Quota = { ...quota, status: { ...quota.status, used: { ...quota.status?.used, ...used } } };
+    const next: Quota = {
+      ...quota,
+      status: { ...quota.status, used: { ...quota.status?.used, ...used } },
+    };
     const written = yield* storage.write(
       keyFor('resourcequotas', request.namespace, quota.metadata.name),
       next,
@@ -81,7 +111,8 @@ interface Measured {
 function measure(request: AdmissionRequest, wallMs: number): Measured {
   const { group, resource } = request;
   const after = usageOf(group, resource, request.object as StoredObject, wallMs);
-  if (request.operation === 'CREATE' || request.old === undefined) return { whole: after, more: after };
+  if (request.operation === 'CREATE' || request.old === undefined)
+    return { whole: after, more: after };
   const before = usageOf(group, resource, request.old, wallMs);
   const change = new Map<string, Quantity>();
   for (const [name, value] of after) {
@@ -92,17 +123,34 @@ function measure(request: AdmissionRequest, wallMs: number): Measured {
   return { whole: after, more: change };
 }
 
-/** The quota's new `used` values; undefined if it does not match the request. Throws if a limit is exceeded. */
-function check(request: AdmissionRequest, quota: Quota, measured: Measured): ResourceList | undefined {
+/**
+ * The quota's new `used` values; undefined if it does not match the request. Throws if a limit is
+ * exceeded.
+ */
+function check(
+  request: AdmissionRequest,
+  quota: Quota,
+  measured: Measured,
+): ResourceList | undefined {
   const hard = quota.status?.hard ?? {};
   const object = request.object as StoredObject;
   const isPod = request.resource === 'pods' && request.group === '';
   if (!isInScopes(quota.spec, request.group, request.resource, object)) return undefined;
   const { old } = request;
-  const usage = old === undefined || isInScopes(quota.spec, request.group, request.resource, old) ? measured.more : measured.whole;
+  const usage =
+    old === undefined || isInScopes(quota.spec, request.group, request.resource, old)
+      ? measured.more
+      : measured.whole;
   const name = object.metadata.name;
-  const missing = isPod ? missingConstraints(specOf(object) as unknown as PodSpec, Object.keys(hard)) : [];
-  if (missing.length > 0) throw forbidden(request, name, `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`);
+  const missing = isPod
+    ? missingConstraints(specOf(object) as unknown as PodSpec, Object.keys(hard))
+    : [];
+  if (missing.length > 0)
+    throw forbidden(
+      request,
+      name,
+      `failed quota: ${quota.metadata.name}: must specify ${missing.join('; ')}`,
+    );
   const asked = [...usage]
     .filter(([resource, value]) => hard[resource] !== undefined && value.nanos !== 0n)
     .sort(([a], [b]) => ascending(a, b));

@@ -26,7 +26,10 @@ export const runtimeClass: AdmissionPlugin = {
     const overhead = fieldsOf(found['overhead'])['podFixed'];
     if (overhead !== undefined) {
       if (spec['overhead'] !== undefined && !sameJson(spec['overhead'], overhead))
-        throw refuse(request, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead");
+        throw refuse(
+          request,
+          "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead",
+        );
       changes['overhead'] = overhead;
     }
     const scheduling = fieldsOf(found['scheduling']);
@@ -48,22 +51,36 @@ export const runtimeClass: AdmissionPlugin = {
     const names = Object.keys(changes);
     return names.length === 0
       ? undefined
-      : { object: withSpec(pod, changes), changes: names.map((name) => `spec.${name} of RuntimeClass ${found.metadata.name}`) };
+      : {
+          object: withSpec(pod, changes),
+          changes: names.map((name) => `spec.${name} of RuntimeClass ${found.metadata.name}`),
+        };
   },
   validate(request, context) {
     const found = classOf(request, context);
-    if (specOf(request.object)['overhead'] !== undefined && fieldsOf(found?.['overhead'])['podFixed'] === undefined)
-      throw refuse(request, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
+    if (
+      specOf(request.object)['overhead'] !== undefined &&
+      fieldsOf(found?.['overhead'])['podFixed'] === undefined
+    )
+      throw refuse(
+        request,
+        'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
+      );
   },
 };
 
-function classOf(request: AdmissionRequest, { watchCaches }: AdmissionContext): StoredObject | undefined {
+function classOf(
+  request: AdmissionRequest,
+  { watchCaches }: AdmissionContext,
+): StoredObject | undefined {
   const name = specOf(request.object)['runtimeClassName'];
   if (typeof name !== 'string') return undefined;
   if (name === '') throw unknownError('resource name may not be empty');
   const found = watchCaches.get('runtimeclasses', '', name);
-  if (found === undefined) throw refuse(request, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
+  if (found === undefined)
+    throw refuse(request, `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
   return found;
 }
 
-const refuse = (request: AdmissionRequest, why: string) => forbidden(request, nameForErrors(request), why);
+const refuse = (request: AdmissionRequest, why: string) =>
+  forbidden(request, nameForErrors(request), why);

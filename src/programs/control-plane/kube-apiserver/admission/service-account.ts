@@ -1,4 +1,5 @@
-// ServiceAccount: every pod has an account; its token, the cluster's CA and the namespace are mounted as one projected volume.
+// ServiceAccount: every pod has an account; its token, the cluster's CA and the namespace are
+// mounted as one projected volume.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { randomSuffix } from '#api/meta/names.ts';
 import type { Task } from '#kernel/task.ts';
@@ -42,14 +43,18 @@ export const serviceAccount: AdmissionPlugin = {
         nameForErrors(request),
         `error looking up service account ${request.namespace}/${name}: serviceaccount "${name}" not found`,
       );
-    const wanted = spec['automountServiceAccountToken'] ?? account['automountServiceAccountToken'] ?? true;
+    const wanted =
+      spec['automountServiceAccountToken'] ?? account['automountServiceAccountToken'] ?? true;
     if (wanted === true && needsMount(spec)) {
       // A container that a policy or webhook added later shares the volume that is there.
       const existingName = ((spec['volumes'] ?? []) as readonly Fields[])
         .map((each) => String(each['name']))
         .find((each) => each.startsWith(volumePrefix));
-      const random = host.randomFor(`token volume of ${request.namespace}/${nameForErrors(request)}`);
-      const volume = existingName ?? `${volumePrefix}${randomSuffix((bound) => random.below(bound))}`;
+      const random = host.randomFor(
+        `token volume of ${request.namespace}/${nameForErrors(request)}`,
+      );
+      const volume =
+        existingName ?? `${volumePrefix}${randomSuffix((bound) => random.below(bound))}`;
       next = withSpec(next, addVolume(specOf(next), volume, existingName === undefined));
       changes.push(existingName === undefined ? `+ volume ${volume}` : `+ volumeMount ${volume}`);
     }
@@ -65,14 +70,21 @@ export const serviceAccount: AdmissionPlugin = {
     if (!isMirrorPod(pod)) return;
     const spec = specOf(pod);
     if (typeof spec['serviceAccountName'] === 'string' && spec['serviceAccountName'] !== '')
-      throw forbidden(request, pod.metadata.name, 'a mirror pod may not reference service accounts');
+      throw forbidden(
+        request,
+        pod.metadata.name,
+        'a mirror pod may not reference service accounts',
+      );
     const volumes = (spec['volumes'] ?? []) as readonly Fields[];
     if (volumes.some((volume) => volume['secret'] !== undefined))
       throw forbidden(request, pod.metadata.name, 'a mirror pod may not reference secrets');
   },
 };
 
-/** A new namespace gets its `default` account a moment later: pods that need it wait for it, up to ten times. */
+/**
+ * A new namespace gets its `default` account a moment later: pods that need it wait for it, up to
+ * ten times.
+ */
 export function* awaitAccount(
   request: AdmissionRequest,
   { watchCaches, host }: Pick<AdmissionContext, 'watchCaches' | 'host'>,
@@ -89,18 +101,29 @@ export function* awaitAccount(
 
 const hasItems = (value: unknown): boolean => Array.isArray(value) && value.length > 0;
 const isMounted = (container: Fields): boolean =>
-  ((container['volumeMounts'] ?? []) as readonly Fields[]).some((mount) => mount['mountPath'] === mountPath);
-const containersOf = (spec: Fields, list: string): readonly Fields[] => (spec[list] ?? []) as readonly Fields[];
+  ((container['volumeMounts'] ?? []) as readonly Fields[]).some(
+    (mount) => mount['mountPath'] === mountPath,
+  );
+const containersOf = (spec: Fields, list: string): readonly Fields[] =>
+  (spec[list] ?? []) as readonly Fields[];
 
 function needsMount(spec: Fields): boolean {
-  return [...containersOf(spec, 'containers'), ...containersOf(spec, 'initContainers')].some((container) => !isMounted(container));
+  return [...containersOf(spec, 'containers'), ...containersOf(spec, 'initContainers')].some(
+    (container) => !isMounted(container),
+  );
 }
 
 const projected = {
   sources: [
     { serviceAccountToken: { expirationSeconds, path: 'token' } },
     { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
-    { downwardAPI: { items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }] } },
+    {
+      downwardAPI: {
+        items: [
+          { path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } },
+        ],
+      },
+    },
   ],
   defaultMode: 420,
 };
@@ -111,12 +134,22 @@ function addVolume(spec: Fields, name: string, isNew: boolean): Fields {
       ? container
       : {
           ...container,
-          volumeMounts: ((container['volumeMounts'] ?? []) as readonly Fields[]).concat({ name, readOnly: true, mountPath }),
+          volumeMounts: ((container['volumeMounts'] ?? []) as readonly Fields[]).concat({
+            name,
+            readOnly: true,
+            mountPath,
+          }),
         };
   const volume = { name, projected };
   return {
-    ...definedFields({ volumes: isNew ? ((spec['volumes'] ?? []) as readonly Fields[]).concat(volume) : undefined }),
+    ...definedFields({
+      volumes: isNew ? ((spec['volumes'] ?? []) as readonly Fields[]).concat(volume) : undefined,
+    }),
     containers: containersOf(spec, 'containers').map(mount),
-    ...definedFields({ initContainers: hasItems(spec['initContainers']) ? containersOf(spec, 'initContainers').map(mount) : undefined }),
+    ...definedFields({
+      initContainers: hasItems(spec['initContainers'])
+        ? containersOf(spec, 'initContainers').map(mount)
+        : undefined,
+    }),
   };
 }

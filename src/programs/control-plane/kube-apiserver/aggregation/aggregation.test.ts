@@ -1,4 +1,5 @@
-// An API server behind another one: looked after, in discovery, and reached through the first as the user who asks.
+// An API server behind another one: looked after, in discovery, and reached through the first as
+// the user who asks.
 import { describe, expect, it } from 'vitest';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -31,8 +32,20 @@ const weather: Program = {
               apiVersion: 'v1',
               groupVersion: 'weather.example.com/v1',
               resources: [
-                { name: 'reports', singularName: 'report', namespaced: false, kind: 'Report', verbs: ['get', 'list'] },
-                { name: 'reports/status', singularName: '', namespaced: false, kind: 'Report', verbs: ['get'] },
+                {
+                  name: 'reports',
+                  singularName: 'report',
+                  namespaced: false,
+                  kind: 'Report',
+                  verbs: ['get', 'list'],
+                },
+                {
+                  name: 'reports/status',
+                  singularName: '',
+                  namespaced: false,
+                  kind: 'Report',
+                  verbs: ['get'],
+                },
               ],
             },
           };
@@ -60,7 +73,11 @@ const neighbour: Neighbour = {
   args: [],
   files: { '/tls.crt': files.certificate, '/tls.key': files.key },
 };
-const services: ResourceRef = { group: 'apiregistration.k8s.io', version: 'v1', resource: 'apiservices' };
+const services: ResourceRef = {
+  group: 'apiregistration.k8s.io',
+  version: 'v1',
+  resource: 'apiservices',
+};
 const apiService = (more: object = {}, name = 'v1.weather.example.com'): Any => ({
   apiVersion: 'apiregistration.k8s.io/v1',
   kind: 'APIService',
@@ -78,7 +95,11 @@ const apiService = (more: object = {}, name = 'v1.weather.example.com'): Any => 
 
 function* condition(client: ApiClient): Task<string> {
   const found = yield* client.get<Any>(services, '', 'v1.weather.example.com');
-  const [first] = found['status'].conditions as { status: string; reason: string; message: string }[];
+  const [first] = found['status'].conditions as {
+    status: string;
+    reason: string;
+    message: string;
+  }[];
   return `${first?.status} ${first?.reason}: ${first?.message}`;
 }
 
@@ -90,10 +111,15 @@ describe('aggregation', () => {
         yield* client.create(services, '', apiService());
         yield* host.clock.sleep(3000);
         const without = yield* condition(client);
-        const refused = yield* verdict(() => client.raw('GET', '/apis/weather.example.com/v1/reports'), withStatus);
+        const refused = yield* verdict(
+          () => client.raw('GET', '/apis/weather.example.com/v1/reports'),
+          withStatus,
+        );
         const stale = (
           (yield* client.raw('GET', '/apis', {
-            headers: { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' },
+            headers: {
+              accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList',
+            },
           })).body as { items: Any[] }
         ).items.find((each) => each.metadata.name === 'weather.example.com') as Any;
         yield* client.create({ group: '', version: 'v1', resource: 'services' }, 'default', {
@@ -104,14 +130,18 @@ describe('aggregation', () => {
         } as unknown as ApiObject);
         yield* host.clock.sleep(6000);
         const lonely = yield* condition(client);
-        yield* client.create({ group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' }, 'default', {
-          apiVersion: 'discovery.k8s.io/v1',
-          kind: 'EndpointSlice',
-          metadata: { name: 'weather-1', labels: { 'kubernetes.io/service-name': 'weather' } },
-          addressType: 'IPv4',
-          endpoints: [{ addresses: [address] }],
-          ports: [{ name: '', port: 443, protocol: 'TCP' }],
-        } as unknown as ApiObject);
+        yield* client.create(
+          { group: 'discovery.k8s.io', version: 'v1', resource: 'endpointslices' },
+          'default',
+          {
+            apiVersion: 'discovery.k8s.io/v1',
+            kind: 'EndpointSlice',
+            metadata: { name: 'weather-1', labels: { 'kubernetes.io/service-name': 'weather' } },
+            addressType: 'IPv4',
+            endpoints: [{ addresses: [address] }],
+            ports: [{ name: '', port: 443, protocol: 'TCP' }],
+          } as unknown as ApiObject,
+        );
         yield* host.clock.sleep(6000);
         const there = yield* condition(client);
         const answer = (yield* client.raw('GET', '/apis/weather.example.com/v1/reports/today', {
@@ -119,10 +149,20 @@ describe('aggregation', () => {
         })).body;
         const found = (
           (yield* client.raw('GET', '/apis', {
-            headers: { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' },
+            headers: {
+              accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList',
+            },
           })).body as { items: Any[] }
         ).items.find((each) => each.metadata.name === 'weather.example.com') as Any;
-        return { without, refused, stale: stale['versions'], lonely, there, answer, found: found['versions'] };
+        return {
+          without,
+          refused,
+          stale: stale['versions'],
+          lonely,
+          there,
+          answer,
+          found: found['versions'],
+        };
       },
       { maxMs: 120_000 },
     );
@@ -130,7 +170,8 @@ describe('aggregation', () => {
       without: 'False ServiceNotFound: service/weather in "default" is not present',
       refused: '503 ServiceUnavailable: the server is currently unable to handle the request',
       stale: [{ version: 'v1', freshness: 'Stale' }],
-      lonely: 'False EndpointsNotFound: cannot find endpointslices for service/weather in "default"',
+      lonely:
+        'False EndpointsNotFound: cannot find endpointslices for service/weather in "default"',
       there: 'True Passed: all checks passed',
       answer: {
         path: '/apis/weather.example.com/v1/reports/today',
@@ -149,7 +190,13 @@ describe('aggregation', () => {
               scope: 'Cluster',
               singularResource: 'report',
               verbs: ['get', 'list'],
-              subresources: [{ subresource: 'status', responseKind: { group: '', version: '', kind: 'Report' }, verbs: ['get'] }],
+              subresources: [
+                {
+                  subresource: 'status',
+                  responseKind: { group: '', version: '', kind: 'Report' },
+                  verbs: ['get'],
+                },
+              ],
             },
           ],
         },
@@ -175,6 +222,8 @@ describe('aggregation', () => {
     ],
   ])('refuses an APIService with a wrong %s', (_, object, problem) => {
     const { run } = startTestApiserver();
-    expect(run((client) => verdict(() => client.create(services, '', object), withStatus))).toContain(problem);
+    expect(
+      run((client) => verdict(() => client.create(services, '', object), withStatus)),
+    ).toContain(problem);
   });
 });

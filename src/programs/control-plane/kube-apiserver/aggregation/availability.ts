@@ -1,4 +1,5 @@
-// Maintains the Available condition of remote APIServices: the Service must exist, have endpoints and respond.
+// Maintains the Available condition of remote APIServices: the Service must exist, have endpoints
+// and respond.
 import type { APIService } from '#api/generated/apiregistration-v1.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { setCondition, type Condition } from '#api/meta/conditions.ts';
@@ -18,7 +19,11 @@ const soonMs = 1000;
 const periodMs = 5000;
 const resyncMs = 30_000;
 const checkTimeoutMs = 5000;
-const asAggregator = { accept: 'application/json', 'x-remote-user': 'system:aggregator', 'x-remote-group': 'system:masters' };
+const asAggregator = {
+  accept: 'application/json',
+  'x-remote-user': 'system:aggregator',
+  'x-remote-group': 'system:masters',
+};
 
 type Verdict = Omit<Condition, 'type'>;
 
@@ -40,7 +45,9 @@ export class AvailabilityController {
         continue;
       }
       const changed = seen !== this.services.generation;
-      const due = all.some((each) => !this.services.isAvailable(each)) || this.host.clock.nowMs() - checkedMs >= resyncMs;
+      const due =
+        all.some((each) => !this.services.isAvailable(each)) ||
+        this.host.clock.nowMs() - checkedMs >= resyncMs;
       if (changed || due) {
         checkedMs = this.host.clock.nowMs();
         seen = this.services.generation;
@@ -57,10 +64,13 @@ export class AvailabilityController {
     const conditions = setCondition(before, { type: 'Available', ...verdict }, now);
     if (conditions === before) return;
     try {
-      yield* this.loopback.replace(`/apis/apiregistration.k8s.io/v1/apiservices/${service.metadata.name}/status`, {
-        ...service,
-        status: { ...service.status, conditions },
-      });
+      yield* this.loopback.replace(
+        `/apis/apiregistration.k8s.io/v1/apiservices/${service.metadata.name}/status`,
+        {
+          ...service,
+          status: { ...service.status, conditions },
+        },
+      );
     } catch (error) {
       if (!(error instanceof ApiError) && !(error instanceof EtcdError)) throw error;
     }
@@ -71,8 +81,15 @@ export class AvailabilityController {
     const { namespace, name, port } = placeOf(service);
     const found = this.services.serviceOf(service);
     if (found === undefined)
-      return { status: 'False', reason: 'ServiceNotFound', message: `service/${name} in ${JSON.stringify(namespace)} is not present` };
-    const spec = found['spec'] as { readonly type?: string; readonly ports?: readonly { readonly port: number; readonly name?: string }[] };
+      return {
+        status: 'False',
+        reason: 'ServiceNotFound',
+        message: `service/${name} in ${JSON.stringify(namespace)} is not present`,
+      };
+    const spec = found['spec'] as {
+      readonly type?: string;
+      readonly ports?: readonly { readonly port: number; readonly name?: string }[];
+    };
     if (spec.type === 'ExternalName') return undefined;
     const wanted = spec.ports?.find((each) => each.port === port);
     if (wanted === undefined)
@@ -104,7 +121,10 @@ export class AvailabilityController {
         };
   }
 
-  /** Downloads the server's OpenAPI documents with conditional requests, like kube-aggregator's OpenAPI controllers. */
+  /**
+   * Downloads the server's OpenAPI documents with conditional requests, like kube-aggregator's
+   * OpenAPI controllers.
+   */
   private *learnOpenApi(service: APIService, client: HttpClient): Task<void> {
     const { name } = service.metadata;
     const { group = '', version = '' } = service.spec ?? {};
@@ -128,8 +148,14 @@ export class AvailabilityController {
     get: (path: string, headers?: object) => Task<HttpResponse>,
   ): Task<void> {
     const index = yield* get('/openapi/v3');
-    const paths = index.status === 200 ? ((index.body as { readonly paths?: Readonly<Record<string, unknown>> }).paths ?? {}) : {};
-    const whole = yield* get('/openapi/v2', known === undefined ? {} : { 'if-none-match': `"${known.hash}"` });
+    const paths =
+      index.status === 200
+        ? ((index.body as { readonly paths?: Readonly<Record<string, unknown>> }).paths ?? {})
+        : {};
+    const whole = yield* get(
+      '/openapi/v2',
+      known === undefined ? {} : { 'if-none-match': `"${known.hash}"` },
+    );
     const fresh =
       whole.status === 200
         ? {
@@ -156,11 +182,16 @@ export class AvailabilityController {
         {
           method: 'GET',
           path,
-          headers: { accept: 'application/json', 'x-remote-user': 'system:kube-aggregator', 'x-remote-group': 'system:masters' },
+          headers: {
+            accept: 'application/json',
+            'x-remote-user': 'system:kube-aggregator',
+            'x-remote-group': 'system:masters',
+          },
         },
         { timeoutMs: checkTimeoutMs, note: `discovery of ${group}/${version}` },
       );
-      if (answer.status < 200 || answer.status >= 300) return failed(`bad status from ${url}: ${answer.status}`);
+      if (answer.status < 200 || answer.status >= 300)
+        return failed(`bad status from ${url}: ${answer.status}`);
       this.services.learn(service.metadata.name, answer.body);
       yield* this.learnOpenApi(service, client);
       return { status: 'True', reason: 'Passed', message: 'all checks passed' };

@@ -24,9 +24,14 @@ export class AggregationProxy {
     return path.startsWith(documents) ? this.describer(path.slice(documents.length)) : undefined;
   }
 
-  /** The APIService that serves this OpenAPI document. Documents common to all servers are served locally. */
+  /**
+   * The APIService that serves this OpenAPI document. Documents common to all servers are served
+   * locally.
+   */
   private describer(name: string): APIService | undefined {
-    return /^apis\/[^/]/.test(name) ? this.services.withDocument(name.replace(/\/$/, '')) : undefined;
+    return /^apis\/[^/]/.test(name)
+      ? this.services.withDocument(name.replace(/\/$/, ''))
+      : undefined;
   }
 
   /** Returns undefined if no aggregated server owns the path. */
@@ -35,12 +40,20 @@ export class AggregationProxy {
     if (service === undefined) return undefined;
     const client = this.services.isAvailable(service) ? this.services.clientOf(service) : undefined;
     if (client === undefined)
-      return { status: 503, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: 'service unavailable\n' };
+      return {
+        status: 503,
+        headers: { 'content-type': 'text/plain; charset=utf-8' },
+        body: 'service unavailable\n',
+      };
     const headers: Record<string, string> = {};
-    for (const [name, value] of Object.entries(http.headers)) if (!own.test(name)) headers[name] = value;
+    for (const [name, value] of Object.entries(http.headers))
+      if (!own.test(name)) headers[name] = value;
     let stream: HttpStream;
     try {
-      stream = yield* client.open({ ...http, headers: { ...headers, ...headersOf(user) } }, { timeoutMs: 60_000, note: http.path });
+      stream = yield* client.open(
+        { ...http, headers: { ...headers, ...headersOf(user) } },
+        { timeoutMs: 60_000, note: http.path },
+      );
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       throw serviceUnavailable(`error trying to reach service: ${error.message}`);
@@ -67,8 +80,12 @@ export class AggregationProxy {
 
 /** The X-Remote-* headers that identify the user. */
 function headersOf({ name, uid, groups, extra }: User): Readonly<Record<string, string>> {
-  const headers: Record<string, string> = { 'x-remote-user': name, 'x-remote-group': groups.join(', ') };
+  const headers: Record<string, string> = {
+    'x-remote-user': name,
+    'x-remote-group': groups.join(', '),
+  };
   if (uid !== undefined) headers['x-remote-uid'] = uid;
-  for (const [key, values] of Object.entries(extra)) headers[`x-remote-extra-${encodeURIComponent(key).toLowerCase()}`] = values.join(', ');
+  for (const [key, values] of Object.entries(extra))
+    headers[`x-remote-extra-${encodeURIComponent(key).toLowerCase()}`] = values.join(', ');
   return headers;
 }

@@ -68,18 +68,29 @@ export class RemoteServices {
     yield* this.changes.take();
   }
 
-  /** Every APIService that names a Service, for a group version that this server does not serve itself. */
+  /**
+   * Every APIService that names a Service, for a group version that this server does not serve
+   * itself.
+   */
   all(): readonly APIService[] {
     return this.watchCaches
       .cache(apiServicesPrefix)
       .list('')
       .map((each) => each as unknown as APIService)
-      .filter(({ spec }) => spec?.service !== undefined && !this.table.hasGroupVersion(spec.group ?? '', spec.version ?? ''));
+      .filter(
+        ({ spec }) =>
+          spec?.service !== undefined &&
+          !this.table.hasGroupVersion(spec.group ?? '', spec.version ?? ''),
+      );
   }
 
   find(group: string, version: string): APIService | undefined {
-    const found = this.watchCaches.get(apiServicesPrefix, '', `${version}.${group}`) as unknown as APIService | undefined;
-    return found?.spec?.service === undefined || this.table.hasGroupVersion(group, version) ? undefined : found;
+    const found = this.watchCaches.get(apiServicesPrefix, '', `${version}.${group}`) as unknown as
+      | APIService
+      | undefined;
+    return found?.spec?.service === undefined || this.table.hasGroupVersion(group, version)
+      ? undefined
+      : found;
   }
 
   isAvailable(service: APIService): boolean {
@@ -111,15 +122,22 @@ export class RemoteServices {
   }
 
   /** The available services with their OpenAPI data. */
-  private describing(): readonly { readonly service: APIService; readonly openApi: RemoteOpenApi }[] {
+  private describing(): readonly {
+    readonly service: APIService;
+    readonly openApi: RemoteOpenApi;
+  }[] {
     return this.all().flatMap((service) => {
-      const openApi = this.isAvailable(service) ? this.openApis.get(service.metadata.name) : undefined;
+      const openApi = this.isAvailable(service)
+        ? this.openApis.get(service.metadata.name)
+        : undefined;
       return openApi === undefined ? [] : [{ service, openApi }];
     });
   }
 
   openApiPaths(): Readonly<Record<string, unknown>> {
-    return Object.assign({}, ...this.describing().map(({ openApi }) => openApi.paths)) as Readonly<Record<string, unknown>>;
+    return Object.assign({}, ...this.describing().map(({ openApi }) => openApi.paths)) as Readonly<
+      Record<string, unknown>
+    >;
   }
 
   openApiDefinitions(): readonly RemoteOpenApi[] {
@@ -147,9 +165,11 @@ export class RemoteServices {
   clientOf(service: APIService): HttpClient | undefined {
     const { namespace, name, port } = placeOf(service);
     const spec = this.serviceOf(service)?.['spec'] as { readonly clusterIP?: string } | undefined;
-    if (spec?.clusterIP === undefined || spec.clusterIP === '' || spec.clusterIP === 'None') return undefined;
+    if (spec?.clusterIP === undefined || spec.clusterIP === '' || spec.clusterIP === 'None')
+      return undefined;
     const target = `${spec.clusterIP}:${port}`;
-    const bundle = service.spec?.insecureSkipTLSVerify === true ? undefined : (service.spec?.caBundle ?? '');
+    const bundle =
+      service.spec?.insecureSkipTLSVerify === true ? undefined : (service.spec?.caBundle ?? '');
     const key = `${target} ${namespace}/${name} ${bundle ?? 'any'}`;
     let client = this.clients.get(key);
     if (client === undefined) {
@@ -157,7 +177,12 @@ export class RemoteServices {
         own: this.identity.own,
         trust: bundle === undefined ? undefined : decodeCertificates(decodeBase64(bundle) ?? ''),
       });
-      client = new HttpClient(this.host, target, { family: 'data', tls, serverName: `${name}.${namespace}.svc`, dialTimeoutMs: 5000 });
+      client = new HttpClient(this.host, target, {
+        family: 'data',
+        tls,
+        serverName: `${name}.${namespace}.svc`,
+        dialTimeoutMs: 5000,
+      });
       this.clients.set(key, client);
     }
     return client;

@@ -1,5 +1,8 @@
 // Decides a CRD's accepted names. Within a group, each resource name and kind belongs to one CRD.
-import type { CustomResourceDefinition, CustomResourceDefinitionNames } from '#api/generated/apiextensions-v1.ts';
+import type {
+  CustomResourceDefinition,
+  CustomResourceDefinitionNames,
+} from '#api/generated/apiextensions-v1.ts';
 import type { Condition } from '#api/meta/conditions.ts';
 import { omitEmpty } from '#api/meta/defined-fields.ts';
 
@@ -8,8 +11,14 @@ export interface NamesVerdict {
   readonly condition: Condition;
 }
 
-/** `others` are the other CRDs of the group. If a requested name is taken, the previously accepted one stays. */
-export function decideNames(definition: CustomResourceDefinition, others: readonly CustomResourceDefinition[]): NamesVerdict {
+/**
+ * `others` are the other CRDs of the group. If a requested name is taken, the previously accepted
+ * one stays.
+ */
+export function decideNames(
+  definition: CustomResourceDefinition,
+  others: readonly CustomResourceDefinition[],
+): NamesVerdict {
   const resources = new Set<string>();
   const kinds = new Set<string>();
   for (const { status } of others) {
@@ -17,7 +26,8 @@ export function decideNames(definition: CustomResourceDefinition, others: readon
     if (names === undefined) continue;
     for (const each of [names.plural, names.singular, ...(names.shortNames ?? [])])
       if (each !== undefined && each !== '') resources.add(each);
-    for (const each of [names.kind, names.listKind]) if (each !== undefined && each !== '') kinds.add(each);
+    for (const each of [names.kind, names.listKind])
+      if (each !== undefined && each !== '') kinds.add(each);
   }
   const wanted = definition.spec.names;
   const before = definition.status?.acceptedNames;
@@ -35,7 +45,11 @@ export function decideNames(definition: CustomResourceDefinition, others: readon
   if (singular !== '' && resources.has(singular)) refuse('SingularConflict', inUse(singular));
   else accepted = { ...accepted, singular };
   const taken = shortNames.filter((each) => resources.has(each));
-  if (taken.length > 0) refuse('ShortNamesConflict', taken.length === 1 ? inUse(taken[0] as string) : `[${taken.map(inUse).join(', ')}]`);
+  if (taken.length > 0)
+    refuse(
+      'ShortNamesConflict',
+      taken.length === 1 ? inUse(taken[0] as string) : `[${taken.map(inUse).join(', ')}]`,
+    );
   else accepted = { ...accepted, ...(shortNames.length === 0 ? {} : { shortNames }) };
   if (kinds.has(wanted.kind)) refuse('KindConflict', inUse(wanted.kind));
   else accepted = { ...accepted, kind: wanted.kind };
@@ -43,7 +57,9 @@ export function decideNames(definition: CustomResourceDefinition, others: readon
   else accepted = { ...accepted, listKind };
   accepted = {
     ...accepted,
-    ...(wanted.categories === undefined || wanted.categories.length === 0 ? {} : { categories: wanted.categories }),
+    ...(wanted.categories === undefined || wanted.categories.length === 0
+      ? {}
+      : { categories: wanted.categories }),
   };
   if (condition.status === 'Unknown') {
     // Names that the spec no longer lists are released.
@@ -55,7 +71,12 @@ export function decideNames(definition: CustomResourceDefinition, others: readon
       listKind,
       ...omitEmpty({ categories: wanted.categories }),
     };
-    condition = { type: 'NamesAccepted', status: 'True', reason: 'NoConflicts', message: 'no conflicts found' };
+    condition = {
+      type: 'NamesAccepted',
+      status: 'True',
+      reason: 'NoConflicts',
+      message: 'no conflicts found',
+    };
   }
   return { accepted, condition };
 }

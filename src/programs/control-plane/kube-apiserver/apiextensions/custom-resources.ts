@@ -1,4 +1,5 @@
-// Starts and stops serving custom resources as their CRDs change. Every server watches the CRDs itself.
+// Starts and stops serving custom resources as their CRDs change. Every server watches the CRDs
+// itself.
 import { customKinds } from '#api/apiextensions/custom-kind.ts';
 import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
@@ -18,10 +19,12 @@ interface Served {
   readonly resources: readonly ServedResource[];
 }
 
-const asDefinition = (object: StoredObject): CustomResourceDefinition => object as unknown as CustomResourceDefinition;
+const asDefinition = (object: StoredObject): CustomResourceDefinition =>
+  object as unknown as CustomResourceDefinition;
 
 export const hasCondition = (definition: CustomResourceDefinition, type: string): boolean =>
-  definition.status?.conditions?.some((each) => each.type === type && each.status === 'True') === true;
+  definition.status?.conditions?.some((each) => each.type === type && each.status === 'True') ===
+  true;
 
 export class CustomResources {
   private readonly cache: WatchCache;
@@ -36,7 +39,9 @@ export class CustomResources {
   ) {
     this.caller = new WebhookCaller(host, watchCaches);
     this.cache = watchCaches.cache(definitionsPrefix);
-    this.cache.onChange((key) => (key === undefined ? this.all() : this.changed(key.slice(key.lastIndexOf('/') + 1))));
+    this.cache.onChange((key) =>
+      key === undefined ? this.all() : this.changed(key.slice(key.lastIndexOf('/') + 1)),
+    );
     if (this.cache.ready) this.all();
   }
 
@@ -49,13 +54,20 @@ export class CustomResources {
     return object === undefined ? undefined : asDefinition(object);
   }
 
-  /** Calls `listener` with the name of each added, changed or deleted CRD, after the served resources are updated. */
+  /**
+   * Calls `listener` with the name of each added, changed or deleted CRD, after the served
+   * resources are updated.
+   */
   onChange(listener: (name: string) => void): void {
     this.listeners.push(listener);
   }
 
   private all(): void {
-    for (const name of new Set([...this.served.keys(), ...this.cache.list('').map((each) => each.metadata.name)])) this.changed(name);
+    for (const name of new Set([
+      ...this.served.keys(),
+      ...this.cache.list('').map((each) => each.metadata.name),
+    ]))
+      this.changed(name);
   }
 
   private changed(name: string): void {
@@ -70,11 +82,16 @@ export class CustomResources {
     const known = this.served.get(name);
     const names = definition.status?.acceptedNames;
     const terminating = hasCondition(definition, 'Terminating');
-    const same = known !== undefined && sameJson(known.spec, definition.spec) && sameJson(known.names, names);
+    const same =
+      known !== undefined && sameJson(known.spec, definition.spec) && sameJson(known.names, names);
     if (same && known.terminating === terminating) return;
-    const declarations = same ? known.resources.map((each) => each.declaration) : customKinds(definition);
+    const declarations = same
+      ? known.resources.map((each) => each.declaration)
+      : customKinds(definition);
     const converter =
-      definition.spec.conversion?.strategy === 'Webhook' ? new WebhookConverter(this.host, definition, this.caller) : undefined;
+      definition.spec.conversion?.strategy === 'Webhook'
+        ? new WebhookConverter(this.host, definition, this.caller)
+        : undefined;
     const resources = declarations.map((declaration): ServedResource => {
       const { custom } = declaration;
       const groupVersion = groupVersionOf(declaration);
@@ -83,9 +100,11 @@ export class CustomResources {
           declaration,
           groupVersion,
           terminating,
-          fromStorage: (object) => custom.fromStored(converter.find(object, groupVersion)) as StoredObject,
+          fromStorage: (object) =>
+            custom.fromStored(converter.find(object, groupVersion)) as StoredObject,
           toStorage: (object) => converter.find(object, custom.storageVersion),
-          prepare: (objects, to) => converter.convert(objects, to === 'served' ? groupVersion : custom.storageVersion),
+          prepare: (objects, to) =>
+            converter.convert(objects, to === 'served' ? groupVersion : custom.storageVersion),
         };
       }
       return {
@@ -94,11 +113,17 @@ export class CustomResources {
         terminating,
         fromStorage: (object) => custom?.fromStored(object) as StoredObject,
         toStorage: (object) =>
-          custom === undefined || object.apiVersion === custom.storageVersion ? object : { ...object, apiVersion: custom.storageVersion },
+          custom === undefined || object.apiVersion === custom.storageVersion
+            ? object
+            : { ...object, apiVersion: custom.storageVersion },
       };
     });
     for (const each of known?.resources ?? [])
-      this.table.remove(each.declaration.group, each.declaration.version, each.declaration.resource);
+      this.table.remove(
+        each.declaration.group,
+        each.declaration.version,
+        each.declaration.resource,
+      );
     for (const each of resources) this.table.add(each);
     this.served.set(name, { spec: definition.spec, names, terminating, resources });
     if (same) return;
@@ -114,10 +139,19 @@ export class CustomResources {
   private withdraw(name: string): void {
     const known = this.served.get(name);
     if (known === undefined) return;
-    for (const each of known.resources) this.table.remove(each.declaration.group, each.declaration.version, each.declaration.resource);
+    for (const each of known.resources)
+      this.table.remove(
+        each.declaration.group,
+        each.declaration.version,
+        each.declaration.resource,
+      );
     this.served.delete(name);
     this.endWatches(known.resources);
-    this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.serving', definition: name, versions: [] });
+    this.host.trace.emit<ApiserverEvent>({
+      type: 'apiserver.serving',
+      definition: name,
+      versions: [],
+    });
   }
 
   private endWatches(resources: readonly ServedResource[]): void {

@@ -1,4 +1,5 @@
-// The API server's CRD controllers: accept names, establish CRDs, register their group versions, and delete a terminating CRD's objects.
+// The API server's CRD controllers: accept names, establish CRDs, register their group versions,
+// and delete a terminating CRD's objects.
 import { cleanupFinalizer } from '#api/apiextensions/finalizer.ts';
 import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
 import { setCondition, type Condition } from '#api/meta/conditions.ts';
@@ -66,7 +67,8 @@ export class DefinitionController {
       return;
     }
     if (definition.metadata.deletionTimestamp !== undefined) {
-      if ((definition.metadata.finalizers ?? []).includes(cleanupFinalizer)) yield* this.empty(definition);
+      if ((definition.metadata.finalizers ?? []).includes(cleanupFinalizer))
+        yield* this.empty(definition);
       return;
     }
     if (yield* this.acceptNames(definition)) return;
@@ -78,7 +80,8 @@ export class DefinitionController {
   private settleNames(gone: string): void {
     const group = gone.slice(gone.indexOf('.') + 1);
     for (const each of this.resources.definitions())
-      if (each.spec.group === group && !hasCondition(each, 'NamesAccepted')) this.add(each.metadata.name);
+      if (each.spec.group === group && !hasCondition(each, 'NamesAccepted'))
+        this.add(each.metadata.name);
   }
 
   // ---------------------------------------------------------------- names
@@ -87,36 +90,65 @@ export class DefinitionController {
   private *acceptNames(definition: CustomResourceDefinition): Task<boolean> {
     const others = this.resources
       .definitions()
-      .filter((each) => each.spec.group === definition.spec.group && each.metadata.name !== definition.metadata.name);
+      .filter(
+        (each) =>
+          each.spec.group === definition.spec.group &&
+          each.metadata.name !== definition.metadata.name,
+      );
     const { accepted, condition } = decideNames(definition, others);
     const isEstablished = hasCondition(definition, 'Established');
     const conditions: Condition[] = [condition];
     if (!isEstablished) {
       conditions.push(
         condition.status === 'True'
-          ? { type: 'Established', status: 'False', reason: 'Installing', message: 'the initial names have been accepted' }
-          : { type: 'Established', status: 'False', reason: 'NotAccepted', message: 'not all names are accepted' },
+          ? {
+              type: 'Established',
+              status: 'False',
+              reason: 'Installing',
+              message: 'the initial names have been accepted',
+            }
+          : {
+              type: 'Established',
+              status: 'False',
+              reason: 'NotAccepted',
+              message: 'not all names are accepted',
+            },
       );
     }
     return yield* this.writeStatus(definition, conditions, { acceptedNames: accepted });
   }
 
   private *establish(definition: CustomResourceDefinition): Task<boolean> {
-    if (!hasCondition(definition, 'NamesAccepted') || hasCondition(definition, 'Established')) return false;
+    if (!hasCondition(definition, 'NamesAccepted') || hasCondition(definition, 'Established'))
+      return false;
     return yield* this.writeStatus(
       definition,
-      [{ type: 'Established', status: 'True', reason: 'InitialNamesAccepted', message: 'the initial names have been accepted' }],
+      [
+        {
+          type: 'Established',
+          status: 'True',
+          reason: 'InitialNamesAccepted',
+          message: 'the initial names have been accepted',
+        },
+      ],
       {},
     );
   }
 
-  private *writeStatus(definition: CustomResourceDefinition, wanted: readonly Condition[], more: object): Task<boolean> {
+  private *writeStatus(
+    definition: CustomResourceDefinition,
+    wanted: readonly Condition[],
+    more: object,
+  ): Task<boolean> {
     const now = formatTime(this.host.clock.wallMs());
     let conditions: readonly Condition[] = definition.status?.conditions ?? [];
     for (const each of wanted) conditions = setCondition(conditions, each, now);
     const status = { ...definition.status, ...more, conditions };
     if (sameJson(status, definition.status)) return false;
-    yield* this.loopback.replace(`${root}/${definition.metadata.name}/status`, { ...definition, status });
+    yield* this.loopback.replace(`${root}/${definition.metadata.name}/status`, {
+      ...definition,
+      status,
+    });
     return true;
   }
 
@@ -129,7 +161,9 @@ export class DefinitionController {
     if (hasCondition(definition, 'Established') && version !== undefined) {
       const collection = `/apis/${group}/${version}/${names.plural}`;
       yield* this.deleteObjects(collection, definition.spec.scope === 'Namespaced');
-      const left = (yield* this.loopback.call('GET', collection)) as { readonly items: readonly unknown[] };
+      const left = (yield* this.loopback.call('GET', collection)) as {
+        readonly items: readonly unknown[];
+      };
       if (left.items.length > 0) {
         // The remaining objects have finalizers that other controllers must remove.
         yield* this.writeStatus(
@@ -148,9 +182,19 @@ export class DefinitionController {
         return;
       }
     }
-    const done: Condition = { type: 'Terminating', status: 'False', reason: 'InstanceDeletionCompleted', message: 'removed all instances' };
-    const finalizers = (definition.metadata.finalizers ?? []).filter((each) => each !== cleanupFinalizer);
-    const status = { ...definition.status, conditions: setCondition(definition.status?.conditions ?? [], done, now) };
+    const done: Condition = {
+      type: 'Terminating',
+      status: 'False',
+      reason: 'InstanceDeletionCompleted',
+      message: 'removed all instances',
+    };
+    const finalizers = (definition.metadata.finalizers ?? []).filter(
+      (each) => each !== cleanupFinalizer,
+    );
+    const status = {
+      ...definition.status,
+      conditions: setCondition(definition.status?.conditions ?? [], done, now),
+    };
     yield* this.loopback.replace(`${root}/${definition.metadata.name}/status`, {
       ...definition,
       metadata: { ...definition.metadata, finalizers },
@@ -177,7 +221,10 @@ export class DefinitionController {
 
   // ---------------------------------------------------------------- API services
 
-  /** Every served group version of custom resources has an APIService of its own, kept by the server. */
+  /**
+   * Every served group version of custom resources has an APIService of its own, kept by the
+   * server.
+   */
   private *registerGroups(): Task<void> {
     const wanted = new Map<string, readonly [group: string, version: string]>();
     for (const definition of this.resources.definitions()) {

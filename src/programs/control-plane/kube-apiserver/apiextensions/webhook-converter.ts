@@ -1,5 +1,6 @@
-// Converts custom resources between versions through their CRD's webhook (ConversionReview). Requests, response checks and messages follow
-// apiextensions-apiserver's pkg/apiserver/conversion/webhook_converter.go.
+// Converts custom resources between versions through their CRD's webhook (ConversionReview).
+// Requests, response checks and messages follow apiextensions-apiserver's
+// pkg/apiserver/conversion/webhook_converter.go.
 import type { CustomResourceDefinition } from '#api/generated/apiextensions-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Host } from '#kernel/host.ts';
@@ -33,32 +34,47 @@ export class WebhookConverter {
 
   /** The object in that version, which `convert` has fetched before. */
   find(object: StoredObject, apiVersion: string): StoredObject {
-    const found = object.apiVersion === apiVersion ? object : this.known.get(object)?.get(apiVersion);
-    if (found === undefined) throw unknownError(`conversion webhook for ${kindOf(object)} failed: it was not asked for ${apiVersion}`);
+    const found =
+      object.apiVersion === apiVersion ? object : this.known.get(object)?.get(apiVersion);
+    if (found === undefined)
+      throw unknownError(
+        `conversion webhook for ${kindOf(object)} failed: it was not asked for ${apiVersion}`,
+      );
     return found;
   }
 
   /** Converts the uncached objects in one webhook call. Throws the API error on failure. */
   *convert(objects: readonly StoredObject[], apiVersion: string): Task<void> {
-    const wanted = objects.filter((object) => object.apiVersion !== apiVersion && this.known.get(object)?.has(apiVersion) !== true);
+    const wanted = objects.filter(
+      (object) =>
+        object.apiVersion !== apiVersion && this.known.get(object)?.has(apiVersion) !== true,
+    );
     const [first] = wanted;
     if (first === undefined) return;
     const fail = (what: string) => unknownError(`conversion webhook for ${kindOf(first)} ${what}`);
     const converted = yield* this.ask(wanted, apiVersion, fail);
-    if (converted.length !== wanted.length) throw fail(`returned ${converted.length} objects, expected ${wanted.length}`);
+    if (converted.length !== wanted.length)
+      throw fail(`returned ${converted.length} objects, expected ${wanted.length}`);
     wanted.forEach((object, index) => {
       const result = converted[index] as StoredObject;
       const problem = problemOf(object, result, apiVersion);
-      if (problem !== undefined) throw fail(`returned invalid converted object at index ${index}: ${problem}`);
+      if (problem !== undefined)
+        throw fail(`returned invalid converted object at index ${index}: ${problem}`);
       let versions = this.known.get(object);
       if (versions === undefined) this.known.set(object, (versions = new Map()));
       versions.set(apiVersion, withOwnMetadata(object, result));
     });
   }
 
-  private *ask(objects: readonly StoredObject[], desiredAPIVersion: string, fail: (what: string) => Error): Task<readonly StoredObject[]> {
+  private *ask(
+    objects: readonly StoredObject[],
+    desiredAPIVersion: string,
+    fail: (what: string) => Error,
+  ): Task<readonly StoredObject[]> {
     const { webhook } = this.definition.spec.conversion ?? {};
-    const version = webhook?.conversionReviewVersions?.find((each) => reviewVersions.includes(each));
+    const version = webhook?.conversionReviewVersions?.find((each) =>
+      reviewVersions.includes(each),
+    );
     if (version === undefined) throw unknownError('no supported conversion review versions');
     const uid = `${this.host.random.hex(8)}-${this.host.random.hex(4)}-4${this.host.random.hex(3)}-8${this.host.random.hex(3)}-${this.host.random.hex(12)}`;
     const review = {
@@ -69,7 +85,11 @@ export class WebhookConverter {
     let answer: Answer;
     try {
       answer = (yield* this.caller.call(
-        { name: `conversion_webhook_for_${this.definition.metadata.name}`, clientConfig: webhook?.clientConfig ?? {}, timeoutSeconds },
+        {
+          name: `conversion_webhook_for_${this.definition.metadata.name}`,
+          clientConfig: webhook?.clientConfig ?? {},
+          timeoutSeconds,
+        },
         review,
         'ConversionReview',
       )) as Answer;
@@ -81,26 +101,45 @@ export class WebhookConverter {
     if (version === 'v1') {
       const got = kindOf(answer as unknown as StoredObject);
       if (got !== kindOf(review as unknown as StoredObject))
-        throw fail(`failed: expected webhook response of ${kindOf(review as unknown as StoredObject)}, got ${got}`);
+        throw fail(
+          `failed: expected webhook response of ${kindOf(review as unknown as StoredObject)}, got ${got}`,
+        );
     }
     if (response === undefined || response === null) throw fail('failed: no response provided');
     if (version === 'v1' && response.uid !== uid)
-      throw fail(`failed: expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(response.uid ?? '')}`);
+      throw fail(
+        `failed: expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(response.uid ?? '')}`,
+      );
     const { status = '', message = '' } = response.result ?? {};
-    if (status !== 'Success') throw fail(`failed: ${message === '' ? `response.result.status was '${status}', not 'Success'` : message}`);
+    if (status !== 'Success')
+      throw fail(
+        `failed: ${message === '' ? `response.result.status was '${status}', not 'Success'` : message}`,
+      );
     return Array.isArray(response.convertedObjects) ? response.convertedObjects : [];
   }
 }
 
 /** `stable.example.com/v1, Kind=CronTab` */
-const kindOf = ({ apiVersion = '', kind = '' }: Partial<StoredObject>): string => `${apiVersion}, Kind=${kind}`;
+const kindOf = ({ apiVersion = '', kind = '' }: Partial<StoredObject>): string =>
+  `${apiVersion}, Kind=${kind}`;
 
 /** Checks that the webhook changed only the fields that it may. */
-function problemOf(before: StoredObject, after: StoredObject, apiVersion: string): string | undefined {
-  if (typeof after !== 'object' || after === null || typeof after.metadata !== 'object' || after.metadata === null)
+function problemOf(
+  before: StoredObject,
+  after: StoredObject,
+  apiVersion: string,
+): string | undefined {
+  if (
+    typeof after !== 'object' ||
+    after === null ||
+    typeof after.metadata !== 'object' ||
+    after.metadata === null
+  )
     return 'missing metadata';
-  if (after.apiVersion !== apiVersion) return `invalid groupVersion (expected ${apiVersion}, received ${String(after.apiVersion)})`;
-  if (after.kind !== before.kind) return `invalid kind (expected ${before.kind}, received ${String(after.kind)})`;
+  if (after.apiVersion !== apiVersion)
+    return `invalid groupVersion (expected ${apiVersion}, received ${String(after.apiVersion)})`;
+  if (after.kind !== before.kind)
+    return `invalid kind (expected ${before.kind}, received ${String(after.kind)})`;
   for (const [field, words] of [
     ['name', 'name'],
     ['namespace', 'namespace'],

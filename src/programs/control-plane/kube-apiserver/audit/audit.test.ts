@@ -21,9 +21,15 @@ rules:
 
 describe('the audit log', () => {
   it('records the user, request, decision and objects that the policy asks for', () => {
-    const { run, world } = startTestApiserver(1, fakeEtcd, [], ['--audit-log-path=/var/log/audit.log', '--audit-policy-file=/audit.yaml'], {
-      '/audit.yaml': policy,
-    });
+    const { run, world } = startTestApiserver(
+      1,
+      fakeEtcd,
+      [],
+      ['--audit-log-path=/var/log/audit.log', '--audit-policy-file=/audit.yaml'],
+      {
+        '/audit.yaml': policy,
+      },
+    );
     run(function* (client) {
       yield* client.create({ group: '', version: 'v1', resource: 'configmaps' }, 'default', {
         apiVersion: 'v1',
@@ -33,10 +39,12 @@ describe('the audit log', () => {
       } as unknown as ApiObject);
       yield* client.list({ group: '', version: 'v1', resource: 'secrets' }, '');
     });
-    run((client) => client.delete({ group: '', version: 'v1', resource: 'pods' }, 'default', 'x'), { tls: clientIdentity('jane') });
-    const lines = ((world.machine('m1')?.readFile('/var/log/audit.log') ?? []) as readonly string[]).map(
-      (line) => JSON.parse(line) as Record<string, Record<string, unknown>>,
-    );
+    run((client) => client.delete({ group: '', version: 'v1', resource: 'pods' }, 'default', 'x'), {
+      tls: clientIdentity('jane'),
+    });
+    const lines = (
+      (world.machine('m1')?.readFile('/var/log/audit.log') ?? []) as readonly string[]
+    ).map((line) => JSON.parse(line) as Record<string, Record<string, unknown>>);
     expect(lines).toHaveLength(2);
     expect(lines[0]).toMatchObject({
       kind: 'Event',
@@ -53,7 +61,9 @@ describe('the audit log', () => {
       responseObject: { data: { k: 'v' } },
       annotations: { 'authorization.k8s.io/decision': 'allow', 'authorization.k8s.io/reason': '' },
     });
-    expect(lines[0]?.['responseObject']?.['metadata'] as object).not.toHaveProperty('managedFields');
+    expect(lines[0]?.['responseObject']?.['metadata'] as object).not.toHaveProperty(
+      'managedFields',
+    );
     expect(lines[1]).toMatchObject({
       level: 'Metadata',
       verb: 'delete',

@@ -1,4 +1,5 @@
-// The audit log: writes one line of JSON to --audit-log-path for each request stage that the policy selects.
+// The audit log: writes one line of JSON to --audit-log-path for each request stage that the policy
+// selects.
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import { formatMicroTime } from '#api/meta/time.ts';
 import type { Host } from '#kernel/host.ts';
@@ -46,15 +47,24 @@ export class AuditLog {
       const policy = AuditPolicy.parse(text);
       return auditLogPath === undefined ? undefined : new AuditLog(host, policy, auditLogPath);
     } catch (error) {
-      throw new Error(`loading audit policy file: ${(error as Error).message}: from file ${auditPolicyFile}`);
+      throw new Error(
+        `loading audit policy file: ${(error as Error).message}: from file ${auditPolicyFile}`,
+      );
     }
   }
 
-  begin(http: HttpRequest, info: RequestInfo, user: User, remote: string): AuditedRequest | undefined {
+  begin(
+    http: HttpRequest,
+    info: RequestInfo,
+    user: User,
+    remote: string,
+  ): AuditedRequest | undefined {
     const decision = this.policy.decide(user, info);
     if (decision.level === 'None') return undefined;
     const { random, clock } = this.host;
-    const id = http.headers['audit-id'] ?? `${random.hex(8)}-${random.hex(4)}-4${random.hex(3)}-a${random.hex(3)}-${random.hex(12)}`;
+    const id =
+      http.headers['audit-id'] ??
+      `${random.hex(8)}-${random.hex(4)}-4${random.hex(3)}-a${random.hex(3)}-${random.hex(12)}`;
     const audited: AuditedRequest = {
       id,
       decision,
@@ -92,12 +102,21 @@ export class AuditLog {
   }
 
   private event(audited: AuditedRequest, stage: Stage, response: HttpResponse | undefined): object {
-    const { id, decision, user, impersonated, info, http, remote, receivedMs, annotations } = audited;
+    const { id, decision, user, impersonated, info, http, remote, receivedMs, annotations } =
+      audited;
     const body = response?.body;
-    const strip = (value: unknown): unknown => (decision.omitManagedFields ? withoutManagedFields(value) : value);
+    const strip = (value: unknown): unknown =>
+      decision.omitManagedFields ? withoutManagedFields(value) : value;
     const withRequest =
-      decision.level !== 'Metadata' && http.body !== undefined && !(http.body instanceof UnreadableBody) && stage !== 'RequestReceived';
-    const withResponse = decision.level === 'RequestResponse' && typeof body === 'object' && body !== null && stage === 'ResponseComplete';
+      decision.level !== 'Metadata' &&
+      http.body !== undefined &&
+      !(http.body instanceof UnreadableBody) &&
+      stage !== 'RequestReceived';
+    const withResponse =
+      decision.level === 'RequestResponse' &&
+      typeof body === 'object' &&
+      body !== null &&
+      stage === 'ResponseComplete';
     return {
       kind: 'Event',
       apiVersion: 'audit.k8s.io/v1',
@@ -111,7 +130,9 @@ export class AuditLog {
           : `?${http.query.map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(value)}`).join('&')}`),
       verb: info.verb,
       user: userJson(user),
-      ...definedFields({ impersonatedUser: impersonated === undefined ? undefined : userJson(impersonated) }),
+      ...definedFields({
+        impersonatedUser: impersonated === undefined ? undefined : userJson(impersonated),
+      }),
       sourceIPs: [remote.slice(0, remote.lastIndexOf(':'))],
       ...definedFields({
         userAgent: http.headers['user-agent'],
@@ -122,7 +143,9 @@ export class AuditLog {
       }),
       requestReceivedTimestamp: formatMicroTime(receivedMs),
       stageTimestamp: formatMicroTime(this.host.clock.wallMs()),
-      ...definedFields({ annotations: annotations.size === 0 ? undefined : Object.fromEntries(annotations) }),
+      ...definedFields({
+        annotations: annotations.size === 0 ? undefined : Object.fromEntries(annotations),
+      }),
     };
   }
 }
@@ -136,13 +159,28 @@ const userJson = ({ name, uid, groups, extra }: User): object => ({
 
 function objectRef({ info, http }: AuditedRequest, body: unknown): object {
   const metadata = (
-    (body ?? {}) as { readonly metadata?: { readonly name?: string; readonly uid?: string; readonly resourceVersion?: string } }
+    (body ?? {}) as {
+      readonly metadata?: {
+        readonly name?: string;
+        readonly uid?: string;
+        readonly resourceVersion?: string;
+      };
+    }
   ).metadata;
   const asked =
     (typeof http.body === 'object' && http.body !== null
-      ? (http.body as { readonly metadata?: { readonly name?: string; readonly uid?: string; readonly resourceVersion?: string } }).metadata
+      ? (
+          http.body as {
+            readonly metadata?: {
+              readonly name?: string;
+              readonly uid?: string;
+              readonly resourceVersion?: string;
+            };
+          }
+        ).metadata
       : undefined) ?? {};
-  const name = info.name === '' && info.verb === 'create' ? (metadata?.name ?? asked.name ?? '') : info.name;
+  const name =
+    info.name === '' && info.verb === 'create' ? (metadata?.name ?? asked.name ?? '') : info.name;
   return {
     resource: info.resource,
     ...definedFields({
@@ -152,7 +190,10 @@ function objectRef({ info, http }: AuditedRequest, body: unknown): object {
       apiGroup: info.group || undefined,
     }),
     apiVersion: info.version,
-    ...definedFields({ resourceVersion: asked.resourceVersion, subresource: info.subresource || undefined }),
+    ...definedFields({
+      resourceVersion: asked.resourceVersion,
+      subresource: info.subresource || undefined,
+    }),
   };
 }
 
@@ -176,10 +217,16 @@ function statusOf({ status, body }: HttpResponse): object {
 
 function withoutManagedFields(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  const object = value as { readonly metadata?: Readonly<Record<string, unknown>>; readonly items?: readonly unknown[] };
+  const object = value as {
+    readonly metadata?: Readonly<Record<string, unknown>>;
+    readonly items?: readonly unknown[];
+  };
   const { managedFields: _fields, ...metadata } = object.metadata ?? {};
   return {
     ...object,
-    ...definedFields({ metadata: object.metadata === undefined ? undefined : metadata, items: object.items?.map(withoutManagedFields) }),
+    ...definedFields({
+      metadata: object.metadata === undefined ? undefined : metadata,
+      items: object.items?.map(withoutManagedFields),
+    }),
   };
 }

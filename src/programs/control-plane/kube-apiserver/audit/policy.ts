@@ -1,4 +1,5 @@
-// The audit policy (audit.k8s.io/v1): how much of which request is written down. The first rule that matches decides.
+// The audit policy (audit.k8s.io/v1): how much of which request is written down. The first rule
+// that matches decides.
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
 import type { RequestInfo } from '../request-info.ts';
 import type { User } from '../stages/user.ts';
@@ -75,18 +76,24 @@ export class AuditPolicy {
   }
 }
 
-const given = (list: readonly unknown[] | undefined): boolean => list !== undefined && list.length > 0;
+const given = (list: readonly unknown[] | undefined): boolean =>
+  list !== undefined && list.length > 0;
 
 function matches(rule: Rule, user: User, info: RequestInfo): boolean {
   if (given(rule.users) && rule.users?.includes(user.name) !== true) return false;
-  if (given(rule.userGroups) && !user.groups.some((group) => rule.userGroups?.includes(group))) return false;
+  if (given(rule.userGroups) && !user.groups.some((group) => rule.userGroups?.includes(group)))
+    return false;
   if (given(rule.verbs) && rule.verbs?.includes(info.verb) !== true) return false;
-  if (given(rule.namespaces) || given(rule.resources)) return info.isResource && matchesResource(rule, info);
+  if (given(rule.namespaces) || given(rule.resources))
+    return info.isResource && matchesResource(rule, info);
   if (given(rule.nonResourceURLs))
     return (
       !info.isResource &&
       rule.nonResourceURLs?.some(
-        (url) => url === '*' || url === info.path || (url.endsWith('*') && info.path.startsWith(url.slice(0, -1))),
+        (url) =>
+          url === '*' ||
+          url === info.path ||
+          (url.endsWith('*') && info.path.startsWith(url.slice(0, -1))),
       ) === true
     );
   return true;
@@ -100,13 +107,15 @@ function matchesResource({ namespaces, resources }: Rule, info: RequestInfo): bo
     resources?.some((each) => {
       if ((each.group ?? '') !== info.group) return false;
       if (!given(each.resources)) return true;
-      if (given(each.resourceNames) && each.resourceNames?.includes(info.name) !== true) return false;
+      if (given(each.resourceNames) && each.resourceNames?.includes(info.name) !== true)
+        return false;
       return (
         each.resources?.some(
           (name) =>
             name === '*' ||
             name === whole ||
-            (info.subresource !== '' && (name === `*/${info.subresource}` || name === `${info.resource}/*`)),
+            (info.subresource !== '' &&
+              (name === `*/${info.subresource}` || name === `${info.resource}/*`)),
         ) === true
       );
     }) === true

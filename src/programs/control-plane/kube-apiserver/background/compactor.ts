@@ -1,4 +1,5 @@
-// Every five minutes the servers agree on a revision that is five minutes old and compact etcd up to it.
+// Every five minutes the servers agree on a revision that is five minutes old and compact etcd up
+// to it.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ApiserverEvent } from '../events.ts';

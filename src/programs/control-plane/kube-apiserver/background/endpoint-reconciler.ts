@@ -1,5 +1,5 @@
-// Keeps the endpoints of the Service `kubernetes`: each server renews its key under /registry/masterleases, and publishes the addresses of
-// all live servers.
+// Keeps the endpoints of the Service `kubernetes`: each server renews its key under
+// /registry/masterleases, and publishes the addresses of all live servers.
 import type { Endpoints } from '#api/generated/core-v1.ts';
 import type { Host } from '#kernel/host.ts';
 import { formatIpv4, parseCidr } from '#kernel/network/cidr.ts';
@@ -64,7 +64,11 @@ export class EndpointReconciler {
     yield* this.loopback.create(path, {
       apiVersion: 'v1',
       kind: 'Service',
-      metadata: { name: 'kubernetes', namespace: 'default', labels: { component: 'apiserver', provider: 'kubernetes' } },
+      metadata: {
+        name: 'kubernetes',
+        namespace: 'default',
+        labels: { component: 'apiserver', provider: 'kubernetes' },
+      },
       spec: {
         clusterIP,
         ipFamilies: ['IPv4'],
@@ -81,7 +85,12 @@ export class EndpointReconciler {
     const ip = this.config.advertiseAddress;
     yield* this.etcd.put({
       key: `${prefix}${ip}`,
-      value: { apiVersion: 'v1', kind: 'Endpoints', metadata: { name: '' }, subsets: [{ addresses: [{ ip }] }] },
+      value: {
+        apiVersion: 'v1',
+        kind: 'Endpoints',
+        metadata: { name: '' },
+        subsets: [{ addresses: [{ ip }] }],
+      },
       lease,
     });
   }
@@ -93,7 +102,9 @@ export class EndpointReconciler {
     const ports = [{ name: 'https', port: this.config.securePort, protocol: 'TCP' }];
     const path = '/api/v1/namespaces/default/endpoints';
     const found = (yield* this.loopback.tryGet(`${path}/kubernetes`)) as Endpoints | undefined;
-    const has = (found?.subsets ?? []).flatMap((subset) => (subset.addresses ?? []).map((each) => each.ip)).sort();
+    const has = (found?.subsets ?? [])
+      .flatMap((subset) => (subset.addresses ?? []).map((each) => each.ip))
+      .sort();
     const labels = { 'endpointslice.kubernetes.io/skip-mirror': 'true' };
     const subsets = [{ addresses: addresses.map((ip) => ({ ip })), ports }];
     if (found === undefined)
@@ -103,7 +114,8 @@ export class EndpointReconciler {
         metadata: { name: 'kubernetes', namespace: 'default', labels },
         subsets,
       });
-    else if (has.join() !== addresses.join()) yield* this.loopback.replace(`${path}/kubernetes`, { ...found, subsets });
+    else if (has.join() !== addresses.join())
+      yield* this.loopback.replace(`${path}/kubernetes`, { ...found, subsets });
     yield* this.reconcileSlice(addresses, ports);
   }
 
@@ -112,12 +124,19 @@ export class EndpointReconciler {
     const found = (yield* this.loopback.tryGet(`${path}/kubernetes`)) as
       | { endpoints?: readonly { addresses: readonly string[] }[] }
       | undefined;
-    const endpoints = addresses.map((address) => ({ addresses: [address], conditions: { ready: true } }));
+    const endpoints = addresses.map((address) => ({
+      addresses: [address],
+      conditions: { ready: true },
+    }));
     if (found === undefined) {
       yield* this.loopback.create(path, {
         apiVersion: 'discovery.k8s.io/v1',
         kind: 'EndpointSlice',
-        metadata: { name: 'kubernetes', namespace: 'default', labels: { 'kubernetes.io/service-name': 'kubernetes' } },
+        metadata: {
+          name: 'kubernetes',
+          namespace: 'default',
+          labels: { 'kubernetes.io/service-name': 'kubernetes' },
+        },
         addressType: 'IPv4',
         endpoints,
         ports,
@@ -125,6 +144,7 @@ export class EndpointReconciler {
       return;
     }
     const has = (found.endpoints ?? []).flatMap((each) => each.addresses).sort();
-    if (has.join() !== addresses.join()) yield* this.loopback.replace(`${path}/kubernetes`, { ...found, endpoints });
+    if (has.join() !== addresses.join())
+      yield* this.loopback.replace(`${path}/kubernetes`, { ...found, endpoints });
   }
 }

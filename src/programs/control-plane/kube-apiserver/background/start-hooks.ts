@@ -1,5 +1,5 @@
-// Post-start hooks. They create the system namespaces, roles, priority classes, flow control objects, the server's identity lease and its
-// published configuration.
+// Post-start hooks. They create the system namespaces, roles, priority classes, flow control
+// objects, the server's identity lease and its published configuration.
 import { formatMicroTime, formatTime } from '#api/meta/time.ts';
 import { isApiError } from '#client/api-error.ts';
 import type { Host } from '#kernel/host.ts';
@@ -43,7 +43,8 @@ export class StartHooks {
   }
 
   start(): void {
-    for (const [name, work] of Object.entries(this.work)) this.host.tasks.spawn(`hook ${name}`, this.until(name, work));
+    for (const [name, work] of Object.entries(this.work))
+      this.host.tasks.spawn(`hook ${name}`, this.until(name, work));
     this.host.tasks.spawn('identity lease', this.keepIdentityLease());
     this.host.tasks.spawn(
       'authentication info',
@@ -52,9 +53,11 @@ export class StartHooks {
   }
 
   private readonly work: Readonly<Record<string, () => Task<void>>> = {
-    'start-system-namespaces-controller': () => this.ensureAll('/api/v1/namespaces', systemNamespaces.map(namespaceObject)),
+    'start-system-namespaces-controller': () =>
+      this.ensureAll('/api/v1/namespaces', systemNamespaces.map(namespaceObject)),
     'rbac/bootstrap-roles': () => this.ensureRoles(),
-    'scheduling/bootstrap-system-priority-classes': () => this.ensureAll('/apis/scheduling.k8s.io/v1/priorityclasses', priorityClasses()),
+    'scheduling/bootstrap-system-priority-classes': () =>
+      this.ensureAll('/apis/scheduling.k8s.io/v1/priorityclasses', priorityClasses()),
     'priority-and-fairness-config-producer': () => this.ensureFlowControl(),
     'start-kubernetes-service-cidr-controller': () => this.ensureServiceCidr(),
     'apiservice-registration-controller': () => this.ensureApiServices(),
@@ -82,12 +85,19 @@ export class StartHooks {
       const here = (objects: readonly BootstrapObject[]): readonly BootstrapObject[] =>
         objects.filter((each) => each.metadata.namespace === namespace);
       yield* this.ensureAll(`${rbac}/namespaces/${namespace}/roles`, here(roles()), true);
-      yield* this.ensureAll(`${rbac}/namespaces/${namespace}/rolebindings`, here(roleBindings()), true);
+      yield* this.ensureAll(
+        `${rbac}/namespaces/${namespace}/rolebindings`,
+        here(roleBindings()),
+        true,
+      );
     }
   }
 
   private *ensureFlowControl(): Task<void> {
-    yield* this.ensureAll('/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations', priorityLevels());
+    yield* this.ensureAll(
+      '/apis/flowcontrol.apiserver.k8s.io/v1/prioritylevelconfigurations',
+      priorityLevels(),
+    );
     yield* this.ensureAll('/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas', flowSchemas());
   }
 
@@ -101,14 +111,20 @@ export class StartHooks {
         spec: { cidrs: [this.config.serviceClusterIpRange] },
       },
     ]);
-    const stored = (yield* this.loopback.tryGet('/apis/networking.k8s.io/v1/servicecidrs/kubernetes')) as ServiceCIDR | undefined;
+    const stored = (yield* this.loopback.tryGet(
+      '/apis/networking.k8s.io/v1/servicecidrs/kubernetes',
+    )) as ServiceCIDR | undefined;
     const [own, cidrs] = [this.config.serviceClusterIpRange, stored?.spec?.cidrs];
     if (cidrs !== undefined && cidrs[0] !== own)
-      this.host.output.error(`The default ServiceCIDR [${cidrs.join(' ')}] does not match the controller flag configurations [${own}]\n`);
+      this.host.output.error(
+        `The default ServiceCIDR [${cidrs.join(' ')}] does not match the controller flag configurations [${own}]\n`,
+      );
   }
 
   private *ensureApiServices(): Task<void> {
-    const wanted = new Set(this.table.all().map((each) => `${each.declaration.group}/${each.declaration.version}`));
+    const wanted = new Set(
+      this.table.all().map((each) => `${each.declaration.group}/${each.declaration.version}`),
+    );
     const services = Object.entries(apiServicePriorities)
       .filter(([groupVersion]) => wanted.has(groupVersion))
       .map(([groupVersion, [groupPriorityMinimum, versionPriority]]): BootstrapObject => {
@@ -116,17 +132,34 @@ export class StartHooks {
         return {
           apiVersion: 'apiregistration.k8s.io/v1',
           kind: 'APIService',
-          metadata: { name: `${version}.${group}`, labels: { 'kube-aggregator.kubernetes.io/automanaged': 'onstart' } },
-          spec: { ...(group === '' ? {} : { group }), groupPriorityMinimum, version, versionPriority },
+          metadata: {
+            name: `${version}.${group}`,
+            labels: { 'kube-aggregator.kubernetes.io/automanaged': 'onstart' },
+          },
+          spec: {
+            ...(group === '' ? {} : { group }),
+            groupPriorityMinimum,
+            version,
+            versionPriority,
+          },
         };
       });
     yield* this.ensureAll('/apis/apiregistration.k8s.io/v1/apiservices', services);
   }
 
-  /** Creates the missing objects and leaves existing ones alone. With `completes` (roles), also restores their missing parts. */
-  private *ensureAll(path: string, objects: readonly BootstrapObject[], completes = false): Task<void> {
+  /**
+   * Creates the missing objects and leaves existing ones alone. With `completes` (roles), also
+   * restores their missing parts.
+   */
+  private *ensureAll(
+    path: string,
+    objects: readonly BootstrapObject[],
+    completes = false,
+  ): Task<void> {
     if (!this.serves(path)) return;
-    const list = (yield* this.loopback.call('GET', path)) as { readonly items: readonly BootstrapObject[] };
+    const list = (yield* this.loopback.call('GET', path)) as {
+      readonly items: readonly BootstrapObject[];
+    };
     const has = new Map(list.items.map((each) => [each.metadata.name, each]));
     for (const object of objects) {
       const { name } = object.metadata;
@@ -138,7 +171,11 @@ export class StartHooks {
       } else if (completes) {
         const whole = reconciled(existing, object);
         if (whole !== undefined)
-          yield* this.loopback.replace(`${path}/${name}`, { ...whole, apiVersion: object.apiVersion, kind: object.kind });
+          yield* this.loopback.replace(`${path}/${name}`, {
+            ...whole,
+            apiVersion: object.apiVersion,
+            kind: object.kind,
+          });
       }
     }
   }
@@ -146,7 +183,9 @@ export class StartHooks {
   private serves(path: string): boolean {
     const parts = path.split('/');
     const [group, version] = parts[1] === 'api' ? ['', parts[2]] : [parts[2], parts[3]];
-    return this.table.find(group as string, version as string, parts.at(-1) as string) !== undefined;
+    return (
+      this.table.find(group as string, version as string, parts.at(-1) as string) !== undefined
+    );
   }
 
   private *publishAuthentication(): Task<void> {
@@ -164,7 +203,10 @@ export class StartHooks {
     yield* this.loopback.create(path, {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: { name: 'kube-apiserver-legacy-service-account-token-tracking', namespace: 'kube-system' },
+      metadata: {
+        name: 'kube-apiserver-legacy-service-account-token-tracking',
+        namespace: 'kube-system',
+      },
       data: { since },
     });
   }
@@ -172,7 +214,8 @@ export class StartHooks {
   /** Tells aggregated API servers which front proxy to trust. */
   private frontProxyData(): Readonly<Record<string, string>> {
     const { clientCaFile, allowedNames, extraPrefixes, groups, users } = this.config.requestHeaders;
-    const authority = clientCaFile === undefined ? undefined : this.host.disk.readText(clientCaFile);
+    const authority =
+      clientCaFile === undefined ? undefined : this.host.disk.readText(clientCaFile);
     if (authority === undefined) return {};
     return {
       'requestheader-allowed-names': JSON.stringify(allowedNames),
@@ -191,7 +234,9 @@ export class StartHooks {
     for (;;) {
       try {
         const time = formatMicroTime(this.host.clock.wallMs());
-        const found = (yield* this.loopback.tryGet(`${path}/${name}`)) as { spec: object } | undefined;
+        const found = (yield* this.loopback.tryGet(`${path}/${name}`)) as
+          | { spec: object }
+          | undefined;
         const spec = { holderIdentity: holder, leaseDurationSeconds: 3600, renewTime: time };
         if (found === undefined) {
           yield* this.loopback.create(path, {
@@ -200,11 +245,18 @@ export class StartHooks {
             metadata: {
               name,
               namespace: 'kube-system',
-              labels: { 'apiserver.kubernetes.io/identity': 'kube-apiserver', 'kubernetes.io/hostname': this.host.hostname },
+              labels: {
+                'apiserver.kubernetes.io/identity': 'kube-apiserver',
+                'kubernetes.io/hostname': this.host.hostname,
+              },
             },
             spec,
           });
-        } else yield* this.loopback.replace(`${path}/${name}`, { ...found, spec: { ...found.spec, ...spec } });
+        } else
+          yield* this.loopback.replace(`${path}/${name}`, {
+            ...found,
+            spec: { ...found.spec, ...spec },
+          });
       } catch (error) {
         if (!isApiError(error) && !(error instanceof EtcdError)) throw error;
       }

@@ -1,5 +1,5 @@
-// The cluster roles that every cluster starts with: for users, components and unauthenticated clients. The controllers' roles are in
-// controller-roles.ts.
+// The cluster roles that every cluster starts with: for users, components and unauthenticated
+// clients. The controllers' roles are in controller-roles.ts.
 import type { PolicyRule } from '#api/generated/rbac-v1.ts';
 import {
   any,
@@ -56,7 +56,8 @@ const aggregateTo = (to: string, ...rules: readonly PolicyRule[]): RoleDeclarati
   aggregatesTo: to,
 });
 
-// ---------------------------------------------------------------- users: view < edit < admin < cluster-admin
+// ---------------------------------------------------------------- users: view < edit < admin <
+// cluster-admin
 
 const podStreams = parts('pods', 'attach', 'exec', 'portforward', 'proxy');
 const replicated = ['deployments', 'replicasets', 'statefulsets'];
@@ -87,7 +88,13 @@ const viewRules = [
   may(read, core, 'namespaces'),
   may(read, [core, eventsGroup], 'events'),
   may(read, discovery, 'endpointslices'),
-  may(read, apps, 'controllerrevisions', ...withStatus('daemonsets'), ...withScaleAndStatus(...replicated)),
+  may(
+    read,
+    apps,
+    'controllerrevisions',
+    ...withStatus('daemonsets'),
+    ...withScaleAndStatus(...replicated),
+  ),
   may(read, autoscaling, ...withStatus('horizontalpodautoscalers')),
   may(read, batch, ...withStatus('cronjobs', 'jobs')),
   may(
@@ -146,19 +153,31 @@ const userFacingRoles: readonly RoleDeclaration[] = [
   aggregatedRole('admin'),
   aggregatedRole('edit', 'admin'),
   aggregatedRole('view', 'edit'),
-  aggregateTo('admin', may('create', authorization, 'localsubjectaccessreviews'), may(full, rbac, 'rolebindings', 'roles')),
+  aggregateTo(
+    'admin',
+    may('create', authorization, 'localsubjectaccessreviews'),
+    may(full, rbac, 'rolebindings', 'roles'),
+  ),
   aggregateTo('edit', ...editRules),
   aggregateTo('view', ...viewRules),
 ];
 
-// ---------------------------------------------------------------- auth delegation, self review, public information
+// ---------------------------------------------------------------- auth delegation, self review,
+// public information
 
 const health = ['/healthz', '/livez', '/readyz'];
 const versionPaths = ['/version', '/version/'];
-const below = (...paths: readonly string[]): readonly string[] => paths.flatMap((path) => [path, `${path}/*`]);
-const reviewOthers = [may('create', authentication, 'tokenreviews'), may('create', authorization, 'subjectaccessreviews')];
+const below = (...paths: readonly string[]): readonly string[] =>
+  paths.flatMap((path) => [path, `${path}/*`]);
+const reviewOthers = [
+  may('create', authentication, 'tokenreviews'),
+  may('create', authorization, 'subjectaccessreviews'),
+];
 const approver = (signer: string): RoleDeclaration =>
-  role(`system:certificates.k8s.io:${signer}-approver`, mayNamed('approve', certificates, 'signers', `kubernetes.io/${signer}`));
+  role(
+    `system:certificates.k8s.io:${signer}-approver`,
+    mayNamed('approve', certificates, 'signers', `kubernetes.io/${signer}`),
+  );
 const requester = (subresource: string): RoleDeclaration =>
   role(
     `system:certificates.k8s.io:certificatesigningrequests:${subresource}`,
@@ -168,7 +187,10 @@ const requestCertificates = may(['create', ...read], certificates, 'certificates
 
 const identity: readonly RoleDeclaration[] = [
   role('system:public-info-viewer', mayAccessUrls('get', ...health, ...versionPaths)),
-  role('system:discovery', mayAccessUrls('get', ...below('/api', '/apis', '/openapi'), ...health, ...versionPaths)),
+  role(
+    'system:discovery',
+    mayAccessUrls('get', ...below('/api', '/apis', '/openapi'), ...health, ...versionPaths),
+  ),
   role(
     'system:monitoring',
     mayAccessUrls('get', ...below(...health), '/flagz', '/metrics', '/metrics/slis', '/statusz'),
@@ -176,7 +198,13 @@ const identity: readonly RoleDeclaration[] = [
   ),
   role(
     'system:service-account-issuer-discovery',
-    mayAccessUrls('get', ...['/.well-known/openid-configuration', '/openid/v1/jwks'].flatMap((path) => [path, `${path}/`])),
+    mayAccessUrls(
+      'get',
+      ...['/.well-known/openid-configuration', '/openid/v1/jwks'].flatMap((path) => [
+        path,
+        `${path}/`,
+      ]),
+    ),
   ),
   role(
     'system:basic-user',
@@ -187,7 +215,12 @@ const identity: readonly RoleDeclaration[] = [
   role('system:node-bootstrapper', requestCertificates),
   requester('nodeclient'),
   requester('selfnodeclient'),
-  ...['kube-apiserver-client', 'kube-apiserver-client-kubelet', 'kubelet-serving', 'legacy-unknown'].map(approver),
+  ...[
+    'kube-apiserver-client',
+    'kube-apiserver-client-kubelet',
+    'kubelet-serving',
+    'legacy-unknown',
+  ].map(approver),
 ];
 
 // ---------------------------------------------------------------- components
@@ -296,8 +329,17 @@ const components: readonly RoleDeclaration[] = [
     may(any, core, ...parts('nodes', 'log', 'metrics', 'proxy', 'stats')),
     may(any, core, ...parts('nodes', 'configz', 'healthz', 'pods')),
   ),
-  role('system:heapster', may(read, core, 'events', 'namespaces', 'nodes', 'pods'), may(read, extensions, 'deployments')),
-  role('system:node-problem-detector', may('get', core, 'nodes'), may('patch', core, 'nodes/status'), recordEvents),
+  role(
+    'system:heapster',
+    may(read, core, 'events', 'namespaces', 'nodes', 'pods'),
+    may(read, extensions, 'deployments'),
+  ),
+  role(
+    'system:node-problem-detector',
+    may('get', core, 'nodes'),
+    may('patch', core, 'nodes/status'),
+    recordEvents,
+  ),
   role(
     'system:persistent-volume-provisioner',
     may(['create', 'delete', ...read], core, 'persistentvolumes'),
@@ -308,4 +350,8 @@ const components: readonly RoleDeclaration[] = [
   ),
 ];
 
-export const clusterRoleDeclarations: readonly RoleDeclaration[] = [...userFacingRoles, ...identity, ...components];
+export const clusterRoleDeclarations: readonly RoleDeclaration[] = [
+  ...userFacingRoles,
+  ...identity,
+  ...components,
+];

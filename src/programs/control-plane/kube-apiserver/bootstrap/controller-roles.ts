@@ -1,4 +1,5 @@
-// Each controller's permissions, by the name of its service account in kube-system; the role is `system:controller:<name>`.
+// Each controller's permissions, by the name of its service account in kube-system; the role is
+// `system:controller:<name>`.
 import type { PolicyRule } from '#api/generated/rbac-v1.ts';
 import {
   any,
@@ -24,9 +25,12 @@ import {
 } from './rules.ts';
 
 const legacyApps = [apps, extensions];
-const certificateSigners = ['kube-apiserver-client', 'kube-apiserver-client-kubelet', 'kubelet-serving', 'legacy-unknown'].map(
-  (name) => `kubernetes.io/${name}`,
-);
+const certificateSigners = [
+  'kube-apiserver-client',
+  'kube-apiserver-client-kubelet',
+  'kubelet-serving',
+  'legacy-unknown',
+].map((name) => `kubernetes.io/${name}`);
 /** Verbs for the objects that a controller creates and deletes. */
 const keep: Verbs = ['create', 'delete', ...read, 'update'];
 const keepAndPatch: Verbs = [...keep, 'patch'];
@@ -34,13 +38,20 @@ const makePods = may(['create', 'delete', ...follow, 'patch'], core, 'pods');
 const markPods = may(change, core, 'pods/status');
 
 /** Rules for a controller's main resource: the object, its status and its finalizers. */
-const serve = (groups: string | readonly string[], resource: string, verbs: Verbs = [...read, 'update']): readonly PolicyRule[] => [
+const serve = (
+  groups: string | readonly string[],
+  resource: string,
+  verbs: Verbs = [...read, 'update'],
+): readonly PolicyRule[] => [
   may(verbs, groups, resource),
   may('update', groups, `${resource}/status`),
   may('update', groups, `${resource}/finalizers`),
 ];
 /** Endpoint slices may point anywhere; that is a right of its own. */
-const keepSlices = [may(keep, discovery, 'endpointslices'), may('create', discovery, 'endpointslices/restricted')];
+const keepSlices = [
+  may(keep, discovery, 'endpointslices'),
+  may('create', discovery, 'endpointslices/restricted'),
+];
 const publishConfig = may(['create', 'update'], core, 'configmaps');
 
 const workloads: Readonly<Record<string, readonly PolicyRule[]>> = {
@@ -111,8 +122,16 @@ const nodesAndPods: Readonly<Record<string, readonly PolicyRule[]>> = {
     may(['delete', ...read], core, 'pods'),
     recordEvents,
   ],
-  'pod-garbage-collector': [may(['delete', ...follow], core, 'pods'), may(read, core, 'nodes'), may('patch', core, 'pods/status')],
-  'route-controller': [may(follow, core, 'nodes'), may('patch', core, 'nodes/status'), recordEvents],
+  'pod-garbage-collector': [
+    may(['delete', ...follow], core, 'pods'),
+    may(read, core, 'nodes'),
+    may('patch', core, 'pods/status'),
+  ],
+  'route-controller': [
+    may(follow, core, 'nodes'),
+    may('patch', core, 'nodes/status'),
+    recordEvents,
+  ],
   'ttl-controller': [may([...follow, ...change], core, 'nodes'), recordEvents],
   'device-taint-eviction-controller': [
     may(['delete', ...read], core, 'pods'),
@@ -153,7 +172,12 @@ const network: Readonly<Record<string, readonly PolicyRule[]>> = {
     ...keepSlices,
     recordEvents,
   ],
-  'service-controller': [may(read, core, 'services'), may(change, core, 'services/status'), may(follow, core, 'nodes'), recordEvents],
+  'service-controller': [
+    may(read, core, 'services'),
+    may(change, core, 'services/status'),
+    may(follow, core, 'nodes'),
+    recordEvents,
+  ],
   'service-cidrs-controller': [
     may([...read, ...change], networking, 'servicecidrs'),
     may(change, networking, 'servicecidrs/finalizers'),
@@ -223,14 +247,21 @@ const volumes: Readonly<Record<string, readonly PolicyRule[]>> = {
 const access: Readonly<Record<string, readonly PolicyRule[]>> = {
   'certificate-controller': [
     may(['delete', ...read], certificates, 'certificatesigningrequests'),
-    may('update', certificates, 'certificatesigningrequests/approval', 'certificatesigningrequests/status'),
+    may(
+      'update',
+      certificates,
+      'certificatesigningrequests/approval',
+      'certificatesigningrequests/status',
+    ),
     mayNamed('approve', certificates, 'signers', 'kubernetes.io/kube-apiserver-client-kubelet'),
     mayNamed('sign', certificates, 'signers', ...certificateSigners),
     may('create', 'authorization.k8s.io', 'subjectaccessreviews'),
     recordEvents,
   ],
   // It writes roles with rules that it does not hold.
-  'clusterrole-aggregation-controller': [may(['escalate', ...read, ...change], rbac, 'clusterroles')],
+  'clusterrole-aggregation-controller': [
+    may(['escalate', ...read, ...change], rbac, 'clusterroles'),
+  ],
   'service-account-controller': [may('create', core, 'serviceaccounts'), recordEvents],
   'legacy-service-account-token-cleaner': [
     mayNamed('get', core, 'configmaps', 'kube-apiserver-legacy-service-account-token-tracking'),
@@ -253,7 +284,11 @@ const everything: Readonly<Record<string, readonly PolicyRule[]>> = {
     may('update', core, 'namespaces/finalize', 'namespaces/status'),
     may(['delete', 'deletecollection', ...read], any, any),
   ],
-  'resourcequota-controller': [may(follow, any, any), may('update', core, 'resourcequotas/status'), recordEvents],
+  'resourcequota-controller': [
+    may(follow, any, any),
+    may('update', core, 'resourcequotas/status'),
+    recordEvents,
+  ],
 };
 
 export const controllerRoles: Readonly<Record<string, readonly PolicyRule[]>> = {

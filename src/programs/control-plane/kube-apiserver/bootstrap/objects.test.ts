@@ -15,7 +15,11 @@ import {
 import { missingRules } from '../rbac/escalation.ts';
 import { mustBeReplaced, reconciled } from './reconcile.ts';
 
-type Recorded = { metadata: { name: string; namespace?: string; generation?: number }; rules?: unknown; aggregationRule?: unknown };
+type Recorded = {
+  metadata: { name: string; namespace?: string; generation?: number };
+  rules?: unknown;
+  aggregationRule?: unknown;
+};
 const read = (file: string): Recorded[] => readRecording(`bootstrap/${file}.json`);
 const byName = (items: readonly unknown[]): Record<string, unknown> =>
   Object.fromEntries(
@@ -48,9 +52,17 @@ describe('bootstrap objects equal those of a fresh v1.36 cluster', () => {
   it('API services', () => {
     const priorities = (
       read('apiservices') as unknown as {
-        spec: { group?: string; version: string; groupPriorityMinimum: number; versionPriority: number };
+        spec: {
+          group?: string;
+          version: string;
+          groupPriorityMinimum: number;
+          versionPriority: number;
+        };
       }[]
-    ).map(({ spec }) => [`${spec.group ?? ''}/${spec.version}`, [spec.groupPriorityMinimum, spec.versionPriority]]);
+    ).map(({ spec }) => [
+      `${spec.group ?? ''}/${spec.version}`,
+      [spec.groupPriorityMinimum, spec.versionPriority],
+    ]);
     expect(Object.fromEntries(priorities)).toEqual(apiServicePriorities);
   });
 });
@@ -61,25 +73,48 @@ describe('a server that finds bootstrap roles', () => {
     metadata: { name: 'system:basic-user', labels: {}, annotations: {} },
     rules: [{ apiGroups: ['x'], resources: ['y'], verbs: ['get'] }],
   } as unknown as BootstrapObject;
-  const wanted = clusterRoles().find((each) => each.metadata.name === 'system:basic-user') as BootstrapObject;
+  const wanted = clusterRoles().find(
+    (each) => each.metadata.name === 'system:basic-user',
+  ) as BootstrapObject;
   it('restores removed rules and keeps added ones', () => {
     const whole = reconciled(view, wanted);
-    expect((whole?.['rules'] as unknown[])[0]).toEqual({ apiGroups: ['x'], resources: ['y'], verbs: ['get'] });
+    expect((whole?.['rules'] as unknown[])[0]).toEqual({
+      apiGroups: ['x'],
+      resources: ['y'],
+      verbs: ['get'],
+    });
     expect(missingRules(whole?.['rules'] as never, wanted['rules'] as never)).toEqual([]);
-    expect(whole?.metadata.annotations).toEqual({ 'rbac.authorization.kubernetes.io/autoupdate': 'true' });
+    expect(whole?.metadata.annotations).toEqual({
+      'rbac.authorization.kubernetes.io/autoupdate': 'true',
+    });
     expect(reconciled(whole as BootstrapObject, wanted)).toBeUndefined();
   });
   it('skips roles that opt out of updates', () =>
     expect(
       reconciled(
-        { ...view, metadata: { ...view.metadata, annotations: { 'rbac.authorization.kubernetes.io/autoupdate': 'false' } } },
+        {
+          ...view,
+          metadata: {
+            ...view.metadata,
+            annotations: { 'rbac.authorization.kubernetes.io/autoupdate': 'false' },
+          },
+        },
         wanted,
       ),
     ).toBeUndefined());
   it('recreates a binding that refers to another role', () => {
-    const binding = clusterRoleBindings().find((each) => each.metadata.name === 'system:basic-user') as BootstrapObject;
-    expect(mustBeReplaced({ ...binding, roleRef: { ...(binding['roleRef'] as object), name: 'x' } }, binding)).toBe(true);
+    const binding = clusterRoleBindings().find(
+      (each) => each.metadata.name === 'system:basic-user',
+    ) as BootstrapObject;
+    expect(
+      mustBeReplaced(
+        { ...binding, roleRef: { ...(binding['roleRef'] as object), name: 'x' } },
+        binding,
+      ),
+    ).toBe(true);
     expect(mustBeReplaced(binding, binding)).toBe(false);
-    expect(reconciled({ ...binding, subjects: [] }, binding)?.['subjects']).toEqual(binding['subjects']);
+    expect(reconciled({ ...binding, subjects: [] }, binding)?.['subjects']).toEqual(
+      binding['subjects'],
+    );
   });
 });

@@ -1,4 +1,5 @@
-// The objects that an API server makes sure exist in every cluster: system namespaces, roles and bindings, priority classes, flow control.
+// The objects that an API server makes sure exist in every cluster: system namespaces, roles and
+// bindings, priority classes, flow control.
 import type { PolicyRule } from '#api/generated/rbac-v1.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
 import { clusterRoleDeclarations, type RoleDeclaration } from './cluster-roles.ts';
@@ -7,7 +8,11 @@ import { coordination, core, follow, may, mayNamed, read, recordEvents } from '.
 
 export type BootstrapObject = ApiObject & { readonly [field: string]: unknown };
 
-const rbacMeta = (name: string, namespace?: string, labels: Readonly<Record<string, string>> = {}) => ({
+const rbacMeta = (
+  name: string,
+  namespace?: string,
+  labels: Readonly<Record<string, string>> = {},
+) => ({
   name,
   ...(namespace === undefined ? {} : { namespace }),
   labels: { 'kubernetes.io/bootstrapping': 'rbac-defaults', ...labels },
@@ -15,7 +20,12 @@ const rbacMeta = (name: string, namespace?: string, labels: Readonly<Record<stri
 });
 const rbacVersion = 'rbac.authorization.k8s.io/v1';
 
-export const systemNamespaces = ['default', 'kube-system', 'kube-public', 'kube-node-lease'] as const;
+export const systemNamespaces = [
+  'default',
+  'kube-system',
+  'kube-public',
+  'kube-node-lease',
+] as const;
 
 export function namespaceObject(name: string): BootstrapObject {
   return { apiVersion: 'v1', kind: 'Namespace', metadata: { name } };
@@ -32,25 +42,40 @@ export function clusterRoles(): readonly BootstrapObject[] {
     metadata: rbacMeta(
       role.name,
       undefined,
-      role.aggregatesTo === undefined ? {} : { [`rbac.authorization.k8s.io/aggregate-to-${role.aggregatesTo}`]: 'true' },
+      role.aggregatesTo === undefined
+        ? {}
+        : { [`rbac.authorization.k8s.io/aggregate-to-${role.aggregatesTo}`]: 'true' },
     ),
     ...(role.aggregates === undefined
       ? { rules: role.rules }
       : {
           aggregationRule: {
-            clusterRoleSelectors: [{ matchLabels: { [`rbac.authorization.k8s.io/aggregate-to-${role.aggregates}`]: 'true' } }],
+            clusterRoleSelectors: [
+              {
+                matchLabels: {
+                  [`rbac.authorization.k8s.io/aggregate-to-${role.aggregates}`]: 'true',
+                },
+              },
+            ],
           },
           rules: null,
         }),
   }));
 }
 
-type Subject = { readonly kind: string; readonly name: string; readonly namespace?: string; readonly apiGroup?: string };
+type Subject = {
+  readonly kind: string;
+  readonly name: string;
+  readonly namespace?: string;
+  readonly apiGroup?: string;
+};
 /** `group:x`, `user:x` or `namespace/serviceaccount` */
 function subject(text: string): Subject {
   const slash = text.indexOf('/');
-  if (text.startsWith('group:')) return { apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: text.slice(6) };
-  if (text.startsWith('user:')) return { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: text.slice(5) };
+  if (text.startsWith('group:'))
+    return { apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: text.slice(6) };
+  if (text.startsWith('user:'))
+    return { apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: text.slice(5) };
   return { kind: 'ServiceAccount', name: text.slice(slash + 1), namespace: text.slice(0, slash) };
 }
 
@@ -91,13 +116,17 @@ export function clusterRoleBindings(): readonly BootstrapObject[] {
   );
   const controllers = Object.keys(controllerRoles).map((name) => {
     const full = `system:controller:${name}`;
-    return binding('ClusterRoleBinding', full, { kind: 'ClusterRole', name: full }, [`kube-system/${name}`]);
+    return binding('ClusterRoleBinding', full, { kind: 'ClusterRole', name: full }, [
+      `kube-system/${name}`,
+    ]);
   });
   return [...named, ...controllers];
 }
 
 /** Leader election: an object of one's own, and candidates. */
-const locks = ['leases', 'leasecandidates'].map((resource) => may(['create', ...read, 'update'], coordination, resource));
+const locks = ['leases', 'leasecandidates'].map((resource) =>
+  may(['create', ...read, 'update'], coordination, resource),
+);
 /** namespace, role, rules, binding's name (default the role's) and subjects. */
 const namespacedRoles: readonly {
   namespace: string;
@@ -109,7 +138,11 @@ const namespacedRoles: readonly {
   {
     namespace: 'kube-public',
     name: 'system:controller:bootstrap-signer',
-    rules: [may(read, core, 'configmaps'), mayNamed('update', core, 'configmaps', 'cluster-info'), recordEvents],
+    rules: [
+      may(read, core, 'configmaps'),
+      mayNamed('update', core, 'configmaps', 'cluster-info'),
+      recordEvents,
+    ],
     subjects: ['kube-system/bootstrap-signer'],
   },
   {
@@ -123,7 +156,11 @@ const namespacedRoles: readonly {
     namespace: 'kube-system',
     name: 'system::leader-locking-kube-controller-manager',
     rules: locks,
-    subjects: ['user:system:kube-controller-manager', 'kube-system/kube-controller-manager', 'kube-system/leader-election-controller'],
+    subjects: [
+      'user:system:kube-controller-manager',
+      'kube-system/kube-controller-manager',
+      'kube-system/leader-election-controller',
+    ],
   },
   {
     namespace: 'kube-system',
@@ -162,7 +199,13 @@ export function roles(): readonly BootstrapObject[] {
 
 export function roleBindings(): readonly BootstrapObject[] {
   return namespacedRoles.map((each) =>
-    binding('RoleBinding', each.binding ?? each.name, { kind: 'Role', name: each.name }, each.subjects, each.namespace),
+    binding(
+      'RoleBinding',
+      each.binding ?? each.name,
+      { kind: 'Role', name: each.name },
+      each.subjects,
+      each.namespace,
+    ),
   );
 }
 
@@ -176,7 +219,11 @@ export function priorityClasses(): readonly BootstrapObject[] {
     preemptionPolicy: 'PreemptLowerPriority',
   });
   return [
-    make('system-node-critical', 2_000_001_000, 'Used for system critical pods that must not be moved from their current node.'),
+    make(
+      'system-node-critical',
+      2_000_001_000,
+      'Used for system critical pods that must not be moved from their current node.',
+    ),
     make(
       'system-cluster-critical',
       2_000_000_000,
@@ -186,10 +233,18 @@ export function priorityClasses(): readonly BootstrapObject[] {
 }
 
 const flowVersion = 'flowcontrol.apiserver.k8s.io/v1';
-const flowMeta = (name: string) => ({ name, annotations: { 'apf.kubernetes.io/autoupdate-spec': 'true' } });
+const flowMeta = (name: string) => ({
+  name,
+  annotations: { 'apf.kubernetes.io/autoupdate-spec': 'true' },
+});
 
 /** name, shares, lendable %, and [queues, hand size, queue length] or rejection. */
-const levels: readonly (readonly [string, number, number, readonly [number, number, number] | undefined])[] = [
+const levels: readonly (readonly [
+  string,
+  number,
+  number,
+  readonly [number, number, number] | undefined,
+])[] = [
   ['catch-all', 5, 0, undefined],
   ['system', 30, 33, [64, 6, 50]],
   ['node-high', 40, 25, [64, 6, 50]],
@@ -206,43 +261,74 @@ export function priorityLevels(): readonly BootstrapObject[] {
     metadata: flowMeta('exempt'),
     spec: { exempt: { lendablePercent: 0, nominalConcurrencyShares: 0 }, type: 'Exempt' },
   };
-  const limited = levels.map(([name, nominalConcurrencyShares, lendablePercent, queues]): BootstrapObject => {
-    const limitResponse =
-      queues === undefined
-        ? { type: 'Reject' }
-        : { queuing: { queues: queues[0], handSize: queues[1], queueLengthLimit: queues[2] }, type: 'Queue' };
-    return {
-      apiVersion: flowVersion,
-      kind: 'PriorityLevelConfiguration',
-      metadata: flowMeta(name),
-      spec: { limited: { lendablePercent, limitResponse, nominalConcurrencyShares }, type: 'Limited' },
-    };
-  });
+  const limited = levels.map(
+    ([name, nominalConcurrencyShares, lendablePercent, queues]): BootstrapObject => {
+      const limitResponse =
+        queues === undefined
+          ? { type: 'Reject' }
+          : {
+              queuing: { queues: queues[0], handSize: queues[1], queueLengthLimit: queues[2] },
+              type: 'Queue',
+            };
+      return {
+        apiVersion: flowVersion,
+        kind: 'PriorityLevelConfiguration',
+        metadata: flowMeta(name),
+        spec: {
+          limited: { lendablePercent, limitResponse, nominalConcurrencyShares },
+          type: 'Limited',
+        },
+      };
+    },
+  );
   return [exempt, ...limited];
 }
 
 const everyPath = { nonResourceRules: [{ nonResourceURLs: ['*'], verbs: ['*'] }] };
 const everything = {
   ...everyPath,
-  resourceRules: [{ apiGroups: ['*'], clusterScope: true, namespaces: ['*'], resources: ['*'], verbs: ['*'] }],
+  resourceRules: [
+    { apiGroups: ['*'], clusterScope: true, namespaces: ['*'], resources: ['*'], verbs: ['*'] },
+  ],
 };
 const group = (name: string) => ({ group: { name }, kind: 'Group' });
 const user = (name: string) => ({ kind: 'User', user: { name } });
-const account = (namespace: string, name: string) => ({ kind: 'ServiceAccount', serviceAccount: { name, namespace } });
+const account = (namespace: string, name: string) => ({
+  kind: 'ServiceAccount',
+  serviceAccount: { name, namespace },
+});
 const allUsers = [group('system:unauthenticated'), group('system:authenticated')];
 const leases = { apiGroups: ['coordination.k8s.io'], namespaces: ['*'], resources: ['leases'] };
 
 /** name, precedence, level, distinguisher, rule, subjects. */
-const schemas: readonly (readonly [string, number, string, 'ByUser' | 'ByNamespace' | '', Json | object, readonly object[]])[] = [
+const schemas: readonly (readonly [
+  string,
+  number,
+  string,
+  'ByUser' | 'ByNamespace' | '',
+  Json | object,
+  readonly object[],
+])[] = [
   ['exempt', 1, 'exempt', '', everything, [group('system:masters')]],
-  ['probes', 2, 'exempt', '', { nonResourceRules: [{ nonResourceURLs: ['/healthz', '/readyz', '/livez'], verbs: ['get'] }] }, allUsers],
+  [
+    'probes',
+    2,
+    'exempt',
+    '',
+    { nonResourceRules: [{ nonResourceURLs: ['/healthz', '/readyz', '/livez'], verbs: ['get'] }] },
+    allUsers,
+  ],
   [
     'system-leader-election',
     100,
     'leader-election',
     'ByUser',
     { resourceRules: [{ ...leases, verbs: ['get', 'create', 'update'] }] },
-    [user('system:kube-controller-manager'), user('system:kube-scheduler'), account('kube-system', '*')],
+    [
+      user('system:kube-controller-manager'),
+      user('system:kube-scheduler'),
+      account('kube-system', '*'),
+    ],
   ],
   [
     'system-node-high',
@@ -251,17 +337,51 @@ const schemas: readonly (readonly [string, number, string, 'ByUser' | 'ByNamespa
     'ByUser',
     {
       resourceRules: [
-        { apiGroups: [''], clusterScope: true, namespaces: ['*'], resources: ['nodes', 'nodes/status'], verbs: ['*'] },
+        {
+          apiGroups: [''],
+          clusterScope: true,
+          namespaces: ['*'],
+          resources: ['nodes', 'nodes/status'],
+          verbs: ['*'],
+        },
         { ...leases, verbs: ['*'] },
       ],
     },
     [group('system:nodes')],
   ],
   ['system-nodes', 500, 'system', 'ByUser', everything, [group('system:nodes')]],
-  ['kube-controller-manager', 800, 'workload-high', 'ByNamespace', everything, [user('system:kube-controller-manager')]],
-  ['kube-scheduler', 800, 'workload-high', 'ByNamespace', everything, [user('system:kube-scheduler')]],
-  ['kube-system-service-accounts', 900, 'workload-high', 'ByNamespace', everything, [account('kube-system', '*')]],
-  ['service-accounts', 9000, 'workload-low', 'ByUser', everything, [group('system:serviceaccounts')]],
+  [
+    'kube-controller-manager',
+    800,
+    'workload-high',
+    'ByNamespace',
+    everything,
+    [user('system:kube-controller-manager')],
+  ],
+  [
+    'kube-scheduler',
+    800,
+    'workload-high',
+    'ByNamespace',
+    everything,
+    [user('system:kube-scheduler')],
+  ],
+  [
+    'kube-system-service-accounts',
+    900,
+    'workload-high',
+    'ByNamespace',
+    everything,
+    [account('kube-system', '*')],
+  ],
+  [
+    'service-accounts',
+    9000,
+    'workload-low',
+    'ByUser',
+    everything,
+    [group('system:serviceaccounts')],
+  ],
   ['global-default', 9900, 'global-default', 'ByUser', everything, allUsers],
   ['catch-all', 10_000, 'catch-all', 'ByUser', everything, allUsers],
 ];

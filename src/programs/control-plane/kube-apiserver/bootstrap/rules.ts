@@ -31,17 +31,36 @@ export const write: Verbs = ['create', 'delete', 'deletecollection', ...change];
 export const full: Verbs = [...read, ...write];
 
 const sorted = (texts: readonly string[]): readonly string[] => [...texts].sort();
-const list = (one: string | readonly string[]): readonly string[] => (typeof one === 'string' ? [one] : one);
+const list = (one: string | readonly string[]): readonly string[] =>
+  typeof one === 'string' ? [one] : one;
 
 /** `resources` may end in subresources: `pods/log`. */
-export function may(verbs: Verbs | string, groups: string | readonly string[], ...resources: readonly string[]): PolicyRule {
-  return { apiGroups: sorted(list(groups)), resources: sorted(resources), verbs: sorted(list(verbs)) };
+export function may(
+  verbs: Verbs | string,
+  groups: string | readonly string[],
+  ...resources: readonly string[]
+): PolicyRule {
+  return {
+    apiGroups: sorted(list(groups)),
+    resources: sorted(resources),
+    verbs: sorted(list(verbs)),
+  };
 }
 
 /** Only the objects of these names. */
-export function mayNamed(verbs: Verbs | string, group: string, resource: string, ...names: readonly string[]): PolicyRule {
+export function mayNamed(
+  verbs: Verbs | string,
+  group: string,
+  resource: string,
+  ...names: readonly string[]
+): PolicyRule {
   const { apiGroups, resources, verbs: allowed } = may(verbs, group, resource);
-  return { ...definedFields({ apiGroups }), resourceNames: sorted(names), ...definedFields({ resources }), verbs: allowed };
+  return {
+    ...definedFields({ apiGroups }),
+    resourceNames: sorted(names),
+    ...definedFields({ resources }),
+    verbs: allowed,
+  };
 }
 
 export const mayAccessUrls = (verbs: Verbs | string, ...paths: readonly string[]): PolicyRule => ({
@@ -53,10 +72,16 @@ export const mayAccessUrls = (verbs: Verbs | string, ...paths: readonly string[]
 export const recordEvents: PolicyRule = may(['create', ...change], [core, eventsGroup], 'events');
 
 /** `['jobs', 'jobs/status']` */
-const expand = (subresources: readonly string[], ...resources: readonly string[]): readonly string[] =>
+const expand = (
+  subresources: readonly string[],
+  ...resources: readonly string[]
+): readonly string[] =>
   resources.flatMap((resource) => [resource, ...subresources.map((part) => `${resource}/${part}`)]);
-export const withStatus = (...resources: readonly string[]): readonly string[] => expand(['status'], ...resources);
-export const withScale = (...resources: readonly string[]): readonly string[] => expand(['scale'], ...resources);
-export const withScaleAndStatus = (...resources: readonly string[]): readonly string[] => expand(['scale', 'status'], ...resources);
+export const withStatus = (...resources: readonly string[]): readonly string[] =>
+  expand(['status'], ...resources);
+export const withScale = (...resources: readonly string[]): readonly string[] =>
+  expand(['scale'], ...resources);
+export const withScaleAndStatus = (...resources: readonly string[]): readonly string[] =>
+  expand(['scale', 'status'], ...resources);
 export const parts = (resource: string, ...subresources: readonly string[]): readonly string[] =>
   subresources.map((each) => `${resource}/${each}`);

@@ -20,13 +20,20 @@ const definition = {
         served: true,
         storage: true,
         schema: {
-          openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties: { size: { type: 'integer' } } } } },
+          openAPIV3Schema: {
+            type: 'object',
+            properties: { spec: { type: 'object', properties: { size: { type: 'integer' } } } },
+          },
         },
       },
     ],
   },
 } as unknown as ApiObject;
-const definitions = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' };
+const definitions = {
+  group: 'apiextensions.k8s.io',
+  version: 'v1',
+  resource: 'customresourcedefinitions',
+};
 const aggregated = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
 interface Answer {
@@ -36,9 +43,18 @@ interface Answer {
   readonly body: unknown;
 }
 
-function* get(client: ApiClient, path: string, headers: Readonly<Record<string, string>> = {}): Task<Answer> {
+function* get(
+  client: ApiClient,
+  path: string,
+  headers: Readonly<Record<string, string>> = {},
+): Task<Answer> {
   const answer = yield* client.raw('GET', path, { headers });
-  return { status: answer.status, tag: answer.headers['etag'] ?? '', headers: answer.headers, body: answer.body };
+  return {
+    status: answer.status,
+    tag: answer.headers['etag'] ?? '',
+    headers: answer.headers,
+    body: answer.body,
+  };
 }
 
 describe('aggregated discovery', () => {
@@ -58,11 +74,19 @@ describe('aggregated discovery', () => {
     if (typeof result === 'string') throw new Error(result);
     const { first, again, other, changed, plain } = result;
     expect(first.tag).toMatch(/^"[0-9A-F]{128}"$/);
-    expect(first.headers).toMatchObject({ vary: 'Accept', 'cache-control': 'public', 'content-type': aggregated });
+    expect(first.headers).toMatchObject({
+      vary: 'Accept',
+      'cache-control': 'public',
+      'content-type': aggregated,
+    });
     expect([again.status, again.tag, again.body]).toEqual([304, first.tag, undefined]);
     expect(again.headers['content-type']).toBeUndefined();
     expect(other).not.toBe(first.tag);
-    expect([changed.status, changed.tag === first.tag, JSON.stringify(changed.body).includes('example.com')]).toEqual([200, false, true]);
+    expect([
+      changed.status,
+      changed.tag === first.tag,
+      JSON.stringify(changed.body).includes('example.com'),
+    ]).toEqual([200, false, true]);
     expect([plain['etag'], plain['cache-control']]).toEqual([undefined, 'no-cache, private']);
   });
 });
@@ -71,9 +95,15 @@ describe('OpenAPI', () => {
   it('v2 has an ETag, for JSON and protobuf', () => {
     const result = startTestApiserver().run(function* (client, host) {
       const first = yield* get(client, '/openapi/v2');
-      const again = yield* get(client, '/openapi/v2', { 'if-none-match': `"other", W/${first.tag}` });
-      const since = yield* get(client, '/openapi/v2', { 'if-modified-since': first.headers['last-modified'] ?? '' });
-      const protobuf = yield* get(client, '/openapi/v2', { accept: 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf' });
+      const again = yield* get(client, '/openapi/v2', {
+        'if-none-match': `"other", W/${first.tag}`,
+      });
+      const since = yield* get(client, '/openapi/v2', {
+        'if-modified-since': first.headers['last-modified'] ?? '',
+      });
+      const protobuf = yield* get(client, '/openapi/v2', {
+        accept: 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf',
+      });
       yield* client.create(definitions, '', definition);
       yield* host.clock.sleep(3000);
       const changed = yield* get(client, '/openapi/v2', { 'if-none-match': first.tag });
@@ -92,8 +122,11 @@ describe('OpenAPI', () => {
     const result = startTestApiserver().run(function* (client, host) {
       const index = yield* get(client, '/openapi/v3');
       const url = (document: Answer, name: string): string =>
-        (document.body as { readonly paths: Readonly<Record<string, { readonly serverRelativeURL: string }>> }).paths[name]
-          ?.serverRelativeURL ?? '';
+        (
+          document.body as {
+            readonly paths: Readonly<Record<string, { readonly serverRelativeURL: string }>>;
+          }
+        ).paths[name]?.serverRelativeURL ?? '';
       const kept = yield* get(client, url(index, 'apis/apps/v1'));
       const plain = yield* get(client, '/openapi/v3/apis/apps/v1', { 'if-none-match': kept.tag });
       const old = yield* get(client, '/openapi/v3/apis/apps/v1?hash=0123');
@@ -112,8 +145,13 @@ describe('OpenAPI', () => {
     });
     if (typeof result === 'string') throw new Error(result);
     const { index, url, kept, plain, old, stays, added } = result;
-    // Whatever a client could ask again by, the list would be the same for a second after it has changed.
-    expect([index['etag'], index['last-modified'], index['cache-control']]).toEqual([undefined, undefined, 'no-cache, private']);
+    // Whatever a client could ask again by, the list would be the same for a second after it has
+    // changed.
+    expect([index['etag'], index['last-modified'], index['cache-control']]).toEqual([
+      undefined,
+      undefined,
+      'no-cache, private',
+    ]);
     expect(url).toBe(`/openapi/v3/apis/apps/v1?hash=${kept.tag.slice(1, -1)}`);
     expect(kept.headers).toMatchObject({ 'cache-control': 'public, immutable', vary: 'Accept' });
     expect(kept.headers['expires']).toMatch(/^Fri, 01 Jan 2027 00:00:0\d UTC$/);
@@ -128,7 +166,10 @@ describe('OpenAPI', () => {
     const other = {
       ...definition,
       metadata: { name: 'caps.example.com' },
-      spec: { ...(definition as unknown as { readonly spec: object }).spec, names: { plural: 'caps', singular: 'cap', kind: 'Cap' } },
+      spec: {
+        ...(definition as unknown as { readonly spec: object }).spec,
+        names: { plural: 'caps', singular: 'cap', kind: 'Cap' },
+      },
     } as unknown as ApiObject;
     run(function* (client, host) {
       for (const each of [definition, other]) yield* client.create(definitions, '', each);

@@ -4,10 +4,16 @@ import { startTestApiserver } from '../testing/test-apiserver.ts';
 
 /** Without what only a real server's address can say. */
 function comparable(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value, (key, each: unknown) => (key === 'serverAddressByClientCIDRs' ? undefined : each)));
+  return JSON.parse(
+    JSON.stringify(value, (key, each: unknown) =>
+      key === 'serverAddressByClientCIDRs' ? undefined : each,
+    ),
+  );
 }
 
-const aggregated = { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' };
+const aggregated = {
+  accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList',
+};
 
 describe('discovery equals that of v1.36', () => {
   const files = discoveryRecordings(/^(aggregated_)?(api|apis)(_.*)?\.json$/);
@@ -15,7 +21,14 @@ describe('discovery equals that of v1.36', () => {
   startTestApiserver().run(function* (client) {
     for (const name of files) {
       const path = `/${name.replace('.json', '').replace('aggregated_', '').replaceAll('_', '/')}`;
-      served.set(name, (yield* client.raw('GET', path, name.startsWith('aggregated_') ? { headers: aggregated } : {})).body);
+      served.set(
+        name,
+        (yield* client.raw(
+          'GET',
+          path,
+          name.startsWith('aggregated_') ? { headers: aggregated } : {},
+        )).body,
+      );
     }
   });
 
@@ -46,8 +59,11 @@ test('a custom resource has its storage version hash in every served version', (
     const found: unknown[] = [];
     for (const name of ['v1', 'v2'])
       found.push(
-        ((yield* client.raw('GET', `/apis/example.com/${name}`)).body as { resources: { storageVersionHash?: string }[] }).resources[0]
-          ?.storageVersionHash,
+        (
+          (yield* client.raw('GET', `/apis/example.com/${name}`)).body as {
+            resources: { storageVersionHash?: string }[];
+          }
+        ).resources[0]?.storageVersionHash,
       );
     return found;
   });

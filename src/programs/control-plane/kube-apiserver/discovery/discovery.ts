@@ -35,7 +35,8 @@ const subresources: Readonly<Record<string, Subresource>> = {
 };
 
 function subresource(resource: ServedResource, name: string): Subresource {
-  if (name === 'proxy') return { kind: `${resource.declaration.kind}ProxyOptions`, verbs: proxyVerbs };
+  if (name === 'proxy')
+    return { kind: `${resource.declaration.kind}ProxyOptions`, verbs: proxyVerbs };
   const known = subresources[name] ?? { kind: '', verbs: change };
   return known.kind === '' ? { ...known, kind: resource.declaration.kind } : known;
 }
@@ -47,19 +48,28 @@ const storedElsewhere: Readonly<Record<string, string>> = {
   'flunders.wardle.example.com': 'wardle.example.com/v1alpha1',
   'horizontalpodautoscalers.autoscaling': 'autoscaling/v2',
   'mutatingadmissionpolicies.admissionregistration.k8s.io': 'admissionregistration.k8s.io/v1beta1',
-  'mutatingadmissionpolicybindings.admissionregistration.k8s.io': 'admissionregistration.k8s.io/v1beta1',
+  'mutatingadmissionpolicybindings.admissionregistration.k8s.io':
+    'admissionregistration.k8s.io/v1beta1',
 };
 
-/** Eight bytes of a digest of the storage version. Clients use it to detect that the version changed. */
-function storageVersionHash({ declaration: { group, version, resource, kind, custom, verbs } }: ServedResource): {
+/**
+ * Eight bytes of a digest of the storage version. Clients use it to detect that the version
+ * changed.
+ */
+function storageVersionHash({
+  declaration: { group, version, resource, kind, custom, verbs },
+}: ServedResource): {
   readonly storageVersionHash?: string;
 } {
   if (!verbs.includes('watch')) return {};
-  const stored = custom?.storageVersion ?? storedElsewhere[`${resource}.${group}`] ?? `${group}/${version}`;
+  const stored =
+    custom?.storageVersion ?? storedElsewhere[`${resource}.${group}`] ?? `${group}/${version}`;
   const digest = sha256Hex(`${stored}/${kind}`).slice(0, 16);
   return {
     storageVersionHash: encodeBase64Bytes(
-      Array.from({ length: 8 }, (_, index) => Number.parseInt(digest.slice(2 * index, 2 * index + 2), 16)),
+      Array.from({ length: 8 }, (_, index) =>
+        Number.parseInt(digest.slice(2 * index, 2 * index + 2), 16),
+      ),
     ),
   };
 }
@@ -97,16 +107,24 @@ const versionRank = (version: string): number => {
 
 /** An APIResourceList in the aggregated form. */
 function aggregatedResources(list: unknown): readonly object[] {
-  const all = ((list as { readonly resources?: readonly APIResource[] } | undefined)?.resources ?? []).filter(
-    (each) => typeof each?.name === 'string',
-  );
-  const kindOf = ({ group = '', version = '', kind }: APIResource): object => ({ group, version, kind });
+  const all = (
+    (list as { readonly resources?: readonly APIResource[] } | undefined)?.resources ?? []
+  ).filter((each) => typeof each?.name === 'string');
+  const kindOf = ({ group = '', version = '', kind }: APIResource): object => ({
+    group,
+    version,
+    kind,
+  });
   return all
     .filter((each) => !each.name.includes('/'))
     .map((each) => {
       const below = all
         .filter((other) => other.name.startsWith(`${each.name}/`))
-        .map((other) => ({ subresource: other.name.slice(each.name.length + 1), responseKind: kindOf(other), verbs: other.verbs ?? [] }));
+        .map((other) => ({
+          subresource: other.name.slice(each.name.length + 1),
+          responseKind: kindOf(other),
+          verbs: other.verbs ?? [],
+        }));
       return {
         resource: each.name,
         responseKind: kindOf(each),
@@ -120,8 +138,10 @@ function aggregatedResources(list: unknown): readonly object[] {
 }
 
 /** Sorted alphabetically for built-in kinds; custom kinds keep the given order. */
-const inOrder = ({ custom }: ServedResource['declaration'], names: readonly string[]): readonly string[] =>
-  custom === undefined ? [...names].sort() : names;
+const inOrder = (
+  { custom }: ServedResource['declaration'],
+  names: readonly string[],
+): readonly string[] => (custom === undefined ? [...names].sort() : names);
 
 export class Discovery {
   private readonly documents = new Map<string, unknown>();
@@ -143,14 +163,16 @@ export class Discovery {
       this.generation = generation;
     }
     const key = `${path} ${aggregated}`;
-    if (!this.documents.has(key)) this.documents.set(key, this.make(path.replace(/\/+$/, ''), aggregated));
+    if (!this.documents.has(key))
+      this.documents.set(key, this.make(path.replace(/\/+$/, ''), aggregated));
     return this.documents.get(key);
   }
 
   /** The ETag of a path's aggregated document. Call `document` first. */
   hash(path: string): string {
     let hash = this.hashes.get(path);
-    if (hash === undefined) this.hashes.set(path, (hash = contentHash(JSON.stringify(this.document(path, true)))));
+    if (hash === undefined)
+      this.hashes.set(path, (hash = contentHash(JSON.stringify(this.document(path, true)))));
     return hash;
   }
 
@@ -165,15 +187,22 @@ export class Discovery {
     }
     if (path === '/apis') {
       if (aggregated) return this.aggregate(this.groups());
-      return { kind: 'APIGroupList', apiVersion: 'v1', groups: this.groups().map((group) => this.group(group)) };
+      return {
+        kind: 'APIGroupList',
+        apiVersion: 'v1',
+        groups: this.groups().map((group) => this.group(group)),
+      };
     }
     const parts = path.split('/').slice(1);
     if (parts[0] === 'api' && parts.length === 2) return this.resourceList('', parts[1] as string);
     if (parts[0] === 'apis' && parts.length === 2) {
       const group = parts[1] as string;
-      return this.groups().includes(group) ? { kind: 'APIGroup', apiVersion: 'v1', ...this.group(group) } : undefined;
+      return this.groups().includes(group)
+        ? { kind: 'APIGroup', apiVersion: 'v1', ...this.group(group) }
+        : undefined;
     }
-    if (parts[0] === 'apis' && parts.length === 3) return this.resourceList(parts[1] as string, parts[2] as string);
+    if (parts[0] === 'apis' && parts.length === 3)
+      return this.resourceList(parts[1] as string, parts[2] as string);
     return undefined;
   }
 
@@ -196,12 +225,16 @@ export class Discovery {
         .filter((each) => each.declaration.group === group)
         .map((each) => each.declaration.version),
     );
-    for (const each of this.remotes.groupVersions()) if (each.group === group) versions.add(each.version);
+    for (const each of this.remotes.groupVersions())
+      if (each.group === group) versions.add(each.version);
     return [...versions].sort((a, b) => versionRank(b) - versionRank(a));
   }
 
   private group(name: string): object {
-    const versions = this.versions(name).map((version) => ({ groupVersion: `${name}/${version}`, version }));
+    const versions = this.versions(name).map((version) => ({
+      groupVersion: `${name}/${version}`,
+      version,
+    }));
     return { name, versions, preferredVersion: versions[0] };
   }
 
@@ -249,7 +282,9 @@ export class Discovery {
 
   /** An aggregated server's discovery data; undefined while it is unavailable. */
   private remoteVersion(group: string, version: string): object | undefined {
-    const remote = this.remotes.groupVersions().find((each) => each.group === group && each.version === version);
+    const remote = this.remotes
+      .groupVersions()
+      .find((each) => each.group === group && each.version === version);
     if (remote === undefined) return undefined;
     if (!remote.available) return { version, freshness: 'Stale' };
     return { version, resources: aggregatedResources(remote.resources), freshness: 'Current' };
@@ -265,8 +300,17 @@ export class Discovery {
             resources: this.resourcesOf(group, version).map((resource) => {
               const { declaration } = resource;
               const below = inOrder(declaration, declaration.subresources).map((name) => {
-                const { group: subGroup = '', version: subVersion = '', kind, verbs } = subresource(resource, name);
-                return { subresource: name, responseKind: { group: subGroup, version: subVersion, kind }, verbs };
+                const {
+                  group: subGroup = '',
+                  version: subVersion = '',
+                  kind,
+                  verbs,
+                } = subresource(resource, name);
+                return {
+                  subresource: name,
+                  responseKind: { group: subGroup, version: subVersion, kind },
+                  verbs,
+                };
               });
               return {
                 resource: declaration.resource,
@@ -274,13 +318,22 @@ export class Discovery {
                 scope: declaration.namespaced ? 'Namespaced' : 'Cluster',
                 singularResource: declaration.singular,
                 verbs: inOrder(declaration, declaration.verbs),
-                ...omitEmpty({ shortNames: declaration.shortNames, categories: declaration.categories, subresources: below }),
+                ...omitEmpty({
+                  shortNames: declaration.shortNames,
+                  categories: declaration.categories,
+                  subresources: below,
+                }),
               };
             }),
             freshness: 'Current',
           },
       ),
     }));
-    return { kind: 'APIGroupDiscoveryList', apiVersion: 'apidiscovery.k8s.io/v2', metadata: {}, items };
+    return {
+      kind: 'APIGroupDiscoveryList',
+      apiVersion: 'apidiscovery.k8s.io/v2',
+      metadata: {},
+      items,
+    };
   }
 }

@@ -1,7 +1,14 @@
 // The OpenAPI documents per group version. `api/` builds them on demand from the kinds' structure.
 import type { KindDeclaration } from '#api/contract.ts';
 import { openApiV2Protobuf } from '#api/openapi-protobuf.ts';
-import { openApiPathOf, openApiV2Document, openApiV3Document, openApiV3Index, openApiV3RootDocument, type ApiInfo } from '#api/openapi.ts';
+import {
+  openApiPathOf,
+  openApiV2Document,
+  openApiV3Document,
+  openApiV3Index,
+  openApiV3RootDocument,
+  type ApiInfo,
+} from '#api/openapi.ts';
 import { contentHash, serveContent, serveHashed } from '#wire/cached-content.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { respond } from '../handlers/negotiate.ts';
@@ -43,9 +50,11 @@ export class OpenApi {
     this.refresh();
     if (path === '/openapi/v2') return this.answerV2(request);
     if (path === '/openapi/v3') {
-      const { paths } = openApiV3Index(this.kinds(), (each) => this.hashOf(each)) as { readonly paths: object };
-      // No Last-Modified caching, unlike the real server: here a CRD can be created and requested within the header's one-second
-      // resolution.
+      const { paths } = openApiV3Index(this.kinds(), (each) => this.hashOf(each)) as {
+        readonly paths: object;
+      };
+      // No Last-Modified caching, unlike the real server: here a CRD can be created and requested
+      // within the header's one-second resolution.
       return respond(200, { paths: { ...this.remotes.openApiPaths(), ...paths } });
     }
     if (!path.startsWith('/openapi/v3/')) return undefined;
@@ -57,32 +66,60 @@ export class OpenApi {
   /** As kube-openapi's handler. */
   private answerV2(request: HttpRequest): HttpResponse {
     const others = this.remotes.openApiDefinitions();
-    const hash = contentHash([...this.groups.values(), ...others].map((each) => each.hash).join(' '));
+    const hash = contentHash(
+      [...this.groups.values(), ...others].map((each) => each.hash).join(' '),
+    );
     const asProtobuf = request.headers['accept']?.split(',')[0]?.trim() === protobufAsked;
     const json = this.document('v2', hash, () => {
       const own = openApiV2Document(this.kinds(), this.info);
       // Definitions that several servers share are identical.
-      return { ...own, definitions: Object.assign({}, ...others.map(({ definitions }) => definitions), own['definitions']) as object };
+      return {
+        ...own,
+        definitions: Object.assign(
+          {},
+          ...others.map(({ definitions }) => definitions),
+          own['definitions'],
+        ) as object,
+      };
     });
     const body = asProtobuf
-      ? this.document('protobuf', hash, () => openApiV2Protobuf(json.content as ReturnType<typeof openApiV2Document>)).content
+      ? this.document('protobuf', hash, () =>
+          openApiV2Protobuf(json.content as ReturnType<typeof openApiV2Document>),
+        ).content
       : json.content;
     const { headers } = respond(200, {});
     return serveContent(request, hash, json.madeMs, {
       status: 200,
-      headers: { ...headers, vary: 'Accept', ...(asProtobuf ? { 'content-type': protobufType } : {}) },
+      headers: {
+        ...headers,
+        vary: 'Accept',
+        ...(asProtobuf ? { 'content-type': protobufType } : {}),
+      },
       body,
     });
   }
 
-  private answerV3(request: HttpRequest, name: string, { content, madeMs }: Document): HttpResponse {
-    return serveHashed(request, `/openapi/v3/${name}`, this.hashOf(name), madeMs, this.wallMs(), respond(200, content));
+  private answerV3(
+    request: HttpRequest,
+    name: string,
+    { content, madeMs }: Document,
+  ): HttpResponse {
+    return serveHashed(
+      request,
+      `/openapi/v3/${name}`,
+      this.hashOf(name),
+      madeMs,
+      this.wallMs(),
+      respond(200, content),
+    );
   }
 
   private groupVersion(name: string): Document | undefined {
     const group = this.groups.get(name);
-    if (group !== undefined) return this.document(name, group.hash, () => openApiV3Document(group.kinds, this.info));
-    if (name.startsWith('apis/') && !this.kinds().some((kind) => name === `apis/${kind.group}`)) return undefined;
+    if (group !== undefined)
+      return this.document(name, group.hash, () => openApiV3Document(group.kinds, this.info));
+    if (name.startsWith('apis/') && !this.kinds().some((kind) => name === `apis/${kind.group}`))
+      return undefined;
     const root = openApiV3RootDocument(name, this.info);
     return root === undefined ? undefined : this.document(name, '', () => root);
   }
@@ -97,7 +134,8 @@ export class OpenApi {
     let document = this.documents.get(key);
     if (document === undefined) {
       document = { content: make(), madeMs: this.wallMs() };
-      for (const old of [...this.documents.keys()]) if (old.startsWith(`${path} `)) this.documents.delete(old);
+      for (const old of [...this.documents.keys()])
+        if (old.startsWith(`${path} `)) this.documents.delete(old);
       this.documents.set(key, document);
     }
     return document;
@@ -129,7 +167,10 @@ export class OpenApi {
     );
   }
 
-  /** A kind's contribution to the document's hash. Built-in schemas are fixed, so their name is enough. */
+  /**
+   * A kind's contribution to the document's hash. Built-in schemas are fixed, so their name is
+   * enough.
+   */
   private mark(kind: KindDeclaration): string {
     if (kind.custom === undefined) return kind.definition;
     let mark = this.marks.get(kind);
@@ -137,7 +178,13 @@ export class OpenApi {
       this.marks.set(
         kind,
         (mark = contentHash(
-          JSON.stringify([kind.definition, kind.namespaced, kind.resource, kind.subresources, kind.custom.openApi('v3')]),
+          JSON.stringify([
+            kind.definition,
+            kind.namespaced,
+            kind.resource,
+            kind.subresources,
+            kind.custom.openApi('v3'),
+          ]),
         )),
       );
     return mark;

@@ -12,7 +12,11 @@ import { EtcdError } from '../storage/etcd-error.ts';
 const periodMs = 10_000;
 const path = '/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas';
 
-export function* keepDanglingConditions(host: Host, watchCaches: WatchCaches, loopback: Loopback): Task<void> {
+export function* keepDanglingConditions(
+  host: Host,
+  watchCaches: WatchCaches,
+  loopback: Loopback,
+): Task<void> {
   const schemas = watchCaches.cache('flowschemas');
   const levels = watchCaches.cache('prioritylevelconfigurations');
   let seen = -1;
@@ -22,14 +26,26 @@ export function* keepDanglingConditions(host: Host, watchCaches: WatchCaches, lo
       seen = generation;
       for (const schema of schemas.list('') as unknown as readonly FlowSchema[]) {
         const level = schema.spec.priorityLevelConfiguration.name;
-        yield* setCondition(host, loopback, schema, level, levels.get(`/registry/prioritylevelconfigurations/${level}`) === undefined);
+        yield* setCondition(
+          host,
+          loopback,
+          schema,
+          level,
+          levels.get(`/registry/prioritylevelconfigurations/${level}`) === undefined,
+        );
       }
     }
     yield* host.clock.sleep(periodMs);
   }
 }
 
-function* setCondition(host: Host, loopback: Loopback, schema: FlowSchema, level: string, dangling: boolean): Task<void> {
+function* setCondition(
+  host: Host,
+  loopback: Loopback,
+  schema: FlowSchema,
+  level: string,
+  dangling: boolean,
+): Task<void> {
   const conditions = (fieldsOf(schema['status'])['conditions'] ?? []) as readonly Fields[];
   const known = conditions.find(({ type }) => type === 'Dangling');
   const existence = dangling ? 'but there is no such object' : 'and it exists';

@@ -8,7 +8,11 @@ import { clientIdentity, startTestApiserver } from '../testing/test-apiserver.ts
 import { dealHand, PriorityLevel, type LevelShape } from './priority-level.ts';
 import type { Any } from '../testing/any.ts';
 
-const flow = (resource: string): ResourceRef => ({ group: 'flowcontrol.apiserver.k8s.io', version: 'v1', resource });
+const flow = (resource: string): ResourceRef => ({
+  group: 'flowcontrol.apiserver.k8s.io',
+  version: 'v1',
+  resource,
+});
 const apiVersion = 'flowcontrol.apiserver.k8s.io/v1';
 
 describe('shuffle sharding', () => {
@@ -41,13 +45,24 @@ describe('a priority level', () => {
     world.addMachine({ name: 'm', address: '10.0.0.1', units: [{ program: 'p' }] }).powerOn();
     world.run(world.nowMs + 50_000);
     const first = Number(notes[0]?.split(' ')[0] ?? 0);
-    return notes.map((note) => `${Number(note.split(' ')[0]) - first}${note.slice(note.indexOf(' '))}`);
+    return notes.map(
+      (note) => `${Number(note.split(' ')[0]) - first}${note.slice(note.indexOf(' '))}`,
+    );
   }
-  const shape = (seats: number, queuing: LevelShape['queuing']): LevelShape => ({ name: 'l', exempt: false, seats, queuing });
+  const shape = (seats: number, queuing: LevelShape['queuing']): LevelShape => ({
+    name: 'l',
+    exempt: false,
+    seats,
+    queuing,
+  });
 
   it('limits concurrency; a flooding flow does not starve another', () => {
     const notes = inWorld((host, note) => {
-      const level = new PriorityLevel(host, shape(1, { queues: 64, handSize: 1, queueLengthLimit: 50 }), '');
+      const level = new PriorityLevel(
+        host,
+        shape(1, { queues: 64, handSize: 1, queueLengthLimit: 50 }),
+        '',
+      );
       function* request(flow: string) {
         const admission = yield* level.enter(flow, 1, 15_000);
         note(`${flow} ${admission}`);
@@ -57,12 +72,22 @@ describe('a priority level', () => {
       for (let i = 0; i < 4; i++) host.tasks.spawn('flood', request('flood'));
       host.tasks.spawn('calm', request('calm'));
     });
-    expect(notes).toEqual(['0 flood at once', '100 flood waited', '200 calm waited', '300 flood waited', '400 flood waited']);
+    expect(notes).toEqual([
+      '0 flood at once',
+      '100 flood waited',
+      '200 calm waited',
+      '300 flood waited',
+      '400 flood waited',
+    ]);
   });
 
   it('rejects a request if the queue is full, there is no queue, or it waited too long', () => {
     const notes = inWorld((host, note) => {
-      const queued = new PriorityLevel(host, shape(1, { queues: 1, handSize: 1, queueLengthLimit: 1 }), '');
+      const queued = new PriorityLevel(
+        host,
+        shape(1, { queues: 1, handSize: 1, queueLengthLimit: 1 }),
+        '',
+      );
       const strict = new PriorityLevel(host, shape(1, undefined), '');
       function* request(level: PriorityLevel, name: string) {
         const admission = yield* level.enter('f', 1, 500);
@@ -99,7 +124,12 @@ describe('the server', () => {
         spec: {
           priorityLevelConfiguration: { name: 'nowhere' },
           matchingPrecedence: 5000,
-          rules: [{ subjects: [{ kind: 'Group', group: { name: '*' } }], nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }] }],
+          rules: [
+            {
+              subjects: [{ kind: 'Group', group: { name: '*' } }],
+              nonResourceRules: [{ verbs: ['*'], nonResourceURLs: ['*'] }],
+            },
+          ],
         },
       } as Any);
     });
@@ -109,7 +139,10 @@ describe('the server', () => {
       const schema = yield* client.get<Any>(flow('flowschemas'), '', 'exempt');
       const level = yield* client.get<Any>(flow('prioritylevelconfigurations'), '', 'exempt');
       const lost = yield* client.get<Any>(flow('flowschemas'), '', 'lost');
-      const condition = ({ status }: Any): unknown => [status?.['conditions']?.[0]?.status, status?.['conditions']?.[0]?.reason];
+      const condition = ({ status }: Any): unknown => [
+        status?.['conditions']?.[0]?.status,
+        status?.['conditions']?.[0]?.reason,
+      ];
       return [
         answer.headers['x-kubernetes-pf-flowschema-uid'] === schema.metadata.uid,
         answer.headers['x-kubernetes-pf-prioritylevel-uid'] === level.metadata.uid,
@@ -121,13 +154,21 @@ describe('the server', () => {
   });
 
   it('answers 429 when there is neither a seat nor room in a queue', () => {
-    const { run, events } = startTestApiserver(1, fakeEtcd, [], ['--max-requests-inflight=1', '--max-mutating-requests-inflight=0']);
+    const { run, events } = startTestApiserver(
+      1,
+      fakeEtcd,
+      [],
+      ['--max-requests-inflight=1', '--max-mutating-requests-inflight=0'],
+    );
     run(function* (client) {
       yield* client.create(flow('prioritylevelconfigurations'), '', {
         apiVersion,
         kind: 'PriorityLevelConfiguration',
         metadata: { name: 'narrow' },
-        spec: { type: 'Limited', limited: { nominalConcurrencyShares: 1, limitResponse: { type: 'Reject' } } },
+        spec: {
+          type: 'Limited',
+          limited: { nominalConcurrencyShares: 1, limitResponse: { type: 'Reject' } },
+        },
       } as Any);
       yield* client.create(flow('flowschemas'), '', {
         apiVersion,
@@ -139,20 +180,36 @@ describe('the server', () => {
           rules: [
             {
               subjects: [{ kind: 'User', user: { name: 'jane' } }],
-              resourceRules: [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'], clusterScope: true, namespaces: ['*'] }],
+              resourceRules: [
+                {
+                  verbs: ['*'],
+                  apiGroups: ['*'],
+                  resources: ['*'],
+                  clusterScope: true,
+                  namespaces: ['*'],
+                },
+              ],
             },
           ],
         },
       } as Any);
     });
     run(function* (client) {
-      yield* client.create({ group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterrolebindings' }, '', {
-        apiVersion: 'rbac.authorization.k8s.io/v1',
-        kind: 'ClusterRoleBinding',
-        metadata: { name: 'jane' },
-        roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
-        subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'jane' }],
-      } as Any);
+      yield* client.create(
+        { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterrolebindings' },
+        '',
+        {
+          apiVersion: 'rbac.authorization.k8s.io/v1',
+          kind: 'ClusterRoleBinding',
+          metadata: { name: 'jane' },
+          roleRef: {
+            apiGroup: 'rbac.authorization.k8s.io',
+            kind: 'ClusterRole',
+            name: 'cluster-admin',
+          },
+          subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name: 'jane' }],
+        } as Any,
+      );
     });
     const codes = run(
       function* (client, host) {
@@ -174,11 +231,16 @@ describe('the server', () => {
     // The client does as it is told: it comes again after a second.
     expect(codes).toEqual([200, 200, 200]);
     expect(
-      events.filter((event) => event.data.type === 'apiserver.refused' && (event.data as unknown as { code: number }).code === 429).length,
+      events.filter(
+        (event) =>
+          event.data.type === 'apiserver.refused' &&
+          (event.data as unknown as { code: number }).code === 429,
+      ).length,
     ).toBeGreaterThanOrEqual(2);
     expect(
-      events.map((event) => event.data as unknown as { type: string; outcome?: string }).find(({ type }) => type === 'apiserver.queued')
-        ?.outcome,
+      events
+        .map((event) => event.data as unknown as { type: string; outcome?: string })
+        .find(({ type }) => type === 'apiserver.queued')?.outcome,
     ).toBe('concurrency-limit');
   });
 
@@ -186,7 +248,12 @@ describe('the server', () => {
     const { run } = startTestApiserver();
     const make = (resource: string, kind: string, name: string, spec: object) =>
       run(function* (client) {
-        return (yield* client.create(flow(resource), '', { apiVersion, kind, metadata: { name }, spec } as Any)).metadata.name;
+        return (yield* client.create(flow(resource), '', {
+          apiVersion,
+          kind,
+          metadata: { name },
+          spec,
+        } as Any)).metadata.name;
       });
     const schema = (spec: object) => make('flowschemas', 'FlowSchema', 's', spec);
     expect(schema({ matchingPrecedence: 1 })).toBe(
@@ -196,15 +263,22 @@ describe('the server', () => {
       schema({
         priorityLevelConfiguration: { name: 'x' },
         rules: [
-          { subjects: [{ kind: 'User', group: { name: 'a' } }], resourceRules: [{ verbs: ['*', 'get'], apiGroups: [], resources: ['*'] }] },
+          {
+            subjects: [{ kind: 'User', group: { name: 'a' } }],
+            resourceRules: [{ verbs: ['*', 'get'], apiGroups: [], resources: ['*'] }],
+          },
         ],
       }),
-    ).toContain("spec.rules[0].subjects[0].user: Required value: user is required when subject kind is 'User'");
+    ).toContain(
+      "spec.rules[0].subjects[0].user: Required value: user is required when subject kind is 'User'",
+    );
     expect(
       make('prioritylevelconfigurations', 'PriorityLevelConfiguration', 'l', {
         type: 'Limited',
         limited: { limitResponse: { type: 'Queue', queuing: { queues: 2, handSize: 3 } } },
       }),
-    ).toContain('spec.limited.limitResponse.queuing.handSize: Invalid value: 3: should not be greater than queues (2)');
+    ).toContain(
+      'spec.limited.limitResponse.queuing.handSize: Invalid value: 3: should not be greater than queues (2)',
+    );
   });
 });

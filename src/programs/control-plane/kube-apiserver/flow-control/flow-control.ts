@@ -1,4 +1,5 @@
-// API Priority and Fairness: each request belongs to a flow, each flow to a priority level, and a level has a limited number of seats.
+// API Priority and Fairness: each request belongs to a flow, each flow to a priority level, and a
+// level has a limited number of seats.
 import { ascending } from '#api/meta/order.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { FlowSchema, PriorityLevelConfigurationSpec } from '#api/generated/flowcontrol-v1.ts';
@@ -17,7 +18,10 @@ interface Configuration extends StoredObject {
   readonly spec: PriorityLevelConfigurationSpec;
 }
 
-/** A request's classification and queueing outcome. An admitted request holds its seats until `leave`. */
+/**
+ * A request's classification and queueing outcome. An admitted request holds its seats until
+ * `leave`.
+ */
 export interface FlowDecision {
   readonly schema: FlowSchema;
   readonly level: PriorityLevel;
@@ -51,10 +55,17 @@ export class FlowControl {
   }
 
   /** Waits for seats. Returns undefined, admitting the request, while there is no configuration. */
-  *enter(user: User, info: RequestInfo, prefix: string | undefined): Task<FlowDecision | undefined> {
+  *enter(
+    user: User,
+    info: RequestInfo,
+    prefix: string | undefined,
+  ): Task<FlowDecision | undefined> {
     this.refresh();
     const schema = this.schemasOf(user).find((each) => matchesFlow(each, user, info));
-    const level = schema === undefined ? undefined : this.levels.get(schema.spec.priorityLevelConfiguration.name);
+    const level =
+      schema === undefined
+        ? undefined
+        : this.levels.get(schema.spec.priorityLevelConfiguration.name);
     if (schema === undefined || level === undefined) return undefined;
     const width = level.shape.exempt ? 1 : this.widthOf(info, prefix);
     const admission = yield* level.enter(
@@ -79,7 +90,12 @@ export class FlowControl {
     return Object.fromEntries(
       [...this.levels.values()].map((level) => [
         level.shape.name,
-        { seats: level.shape.seats, executing: level.seatsInUse, waiting: level.queuedRequests, ...level.counts },
+        {
+          seats: level.shape.seats,
+          executing: level.seatsInUse,
+          waiting: level.queuedRequests,
+          ...level.counts,
+        },
       ]),
     );
   }
@@ -109,7 +125,10 @@ export class FlowControl {
   private headersOf(schema: FlowSchema, level: PriorityLevel): Readonly<Record<string, string>> {
     let known = this.headers.get(schema);
     if (known === undefined) {
-      known = { 'x-kubernetes-pf-flowschema-uid': schema.metadata.uid ?? '', 'x-kubernetes-pf-prioritylevel-uid': level.uid };
+      known = {
+        'x-kubernetes-pf-flowschema-uid': schema.metadata.uid ?? '',
+        'x-kubernetes-pf-prioritylevel-uid': level.uid,
+      };
       this.headers.set(schema, known);
     }
     return known;
@@ -130,7 +149,9 @@ export class FlowControl {
     this.generation = generation;
     const configurations = this.levelCache.list('') as readonly Configuration[];
     const shares = (each: Configuration): number =>
-      each.spec?.limited?.nominalConcurrencyShares ?? each.spec?.exempt?.nominalConcurrencyShares ?? 0;
+      each.spec?.limited?.nominalConcurrencyShares ??
+      each.spec?.exempt?.nominalConcurrencyShares ??
+      0;
     const total = configurations.reduce((sum, each) => sum + shares(each), 0);
     const gone = new Set(this.levels.keys());
     for (const configuration of configurations) {
@@ -139,7 +160,10 @@ export class FlowControl {
       const shape: LevelShape = {
         name,
         exempt: configuration.spec.type === 'Exempt',
-        seats: total === 0 ? 0 : Math.ceil((this.config.maxRequestsInFlight * shares(configuration)) / total),
+        seats:
+          total === 0
+            ? 0
+            : Math.ceil((this.config.maxRequestsInFlight * shares(configuration)) / total),
         queuing: configuration.spec.limited?.limitResponse?.queuing as LevelShape['queuing'],
       };
       const level = this.levels.get(name);
@@ -155,6 +179,8 @@ export class FlowControl {
     const schemas = (this.schemaCache.list('') as unknown as readonly FlowSchema[])
       .filter((each) => this.levels.has(each.spec.priorityLevelConfiguration.name))
       .sort(byPrecedence);
-    this.schemasOf = memoizeByIdentity((user: User) => schemas.filter((schema) => concernsUser(schema, user)));
+    this.schemasOf = memoizeByIdentity((user: User) =>
+      schemas.filter((schema) => concernsUser(schema, user)),
+    );
   }
 }

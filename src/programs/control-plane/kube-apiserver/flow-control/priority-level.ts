@@ -1,5 +1,6 @@
-// One priority level: a number of seats, and queues for waiting requests. Shuffle sharding keeps a flooding flow out of most queues; the
-// queue with the least work done is served next (k8s.io/apiserver/pkg/util/flowcontrol/fairqueuing).
+// One priority level: a number of seats, and queues for waiting requests. Shuffle sharding keeps a
+// flooding flow out of most queues; the queue with the least work done is served next
+// (k8s.io/apiserver/pkg/util/flowcontrol/fairqueuing).
 import { fnv32a } from '#api/meta/hash.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task, Waiter } from '#kernel/task.ts';
@@ -9,7 +10,9 @@ export interface LevelShape {
   readonly exempt: boolean;
   readonly seats: number;
   /** If undefined, a request that finds no seat is rejected. */
-  readonly queuing: { readonly queues: number; readonly handSize: number; readonly queueLengthLimit: number } | undefined;
+  readonly queuing:
+    | { readonly queues: number; readonly handSize: number; readonly queueLengthLimit: number }
+    | undefined;
 }
 
 interface Waiting {
@@ -108,7 +111,11 @@ export class PriorityLevel {
   }
 
   private *untilSeated(request: Waiting): Task<void> {
-    while (!request.seated) yield { arm: (waiter) => void (request.waiter = waiter), disarm: () => void (request.waiter = undefined) };
+    while (!request.seated)
+      yield {
+        arm: (waiter) => void (request.waiter = waiter),
+        disarm: () => void (request.waiter = undefined),
+      };
   }
 
   private giveUp(queue: Queue, request: Waiting): void {
@@ -121,7 +128,12 @@ export class PriorityLevel {
   private nextQueue(): Queue | undefined {
     let best: Queue | undefined;
     for (const queue of this.queues)
-      if (queue !== undefined && queue.requests.length > 0 && (best === undefined || queue.served < best.served)) best = queue;
+      if (
+        queue !== undefined &&
+        queue.requests.length > 0 &&
+        (best === undefined || queue.served < best.served)
+      )
+        best = queue;
     return best;
   }
 
@@ -130,7 +142,8 @@ export class PriorityLevel {
     let shortest: Queue | undefined;
     for (const index of dealHand(flow, count, handSize)) {
       const queue = (this.queues[index] ??= { requests: [], served: this.virtual });
-      if (shortest === undefined || queue.requests.length < shortest.requests.length) shortest = queue;
+      if (shortest === undefined || queue.requests.length < shortest.requests.length)
+        shortest = queue;
     }
     return shortest as Queue;
   }
@@ -145,6 +158,9 @@ export function dealHand(flow: string, count: number, handSize: number): readonl
     hand.push(Number(hash % left));
     hash /= left;
   }
-  // Each number is a position among the cards that were left. Put the earlier cards back, last first, to get the card itself.
-  return hand.map((position, at) => hand.slice(0, at).reduceRight((card, earlier) => (card >= earlier ? card + 1 : card), position));
+  // Each number is a position among the cards that were left. Put the earlier cards back, last
+  // first, to get the card itself.
+  return hand.map((position, at) =>
+    hand.slice(0, at).reduceRight((card, earlier) => (card >= earlier ? card + 1 : card), position),
+  );
 }

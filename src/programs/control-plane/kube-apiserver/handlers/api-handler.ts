@@ -12,7 +12,13 @@ import { type ApiRequest, sameValue, withMeta } from '../registry/request.ts';
 import type { ResourceTable, ServedResource } from '../registry/resources.ts';
 import type { RestStore } from '../registry/rest-store.ts';
 import { invalidObject, type Target } from '../registry/target.ts';
-import { badRequest, definitionTerminating, methodNotAllowed, methodNotSupported, resourceNotFound } from '../status.ts';
+import {
+  badRequest,
+  definitionTerminating,
+  methodNotAllowed,
+  methodNotSupported,
+  resourceNotFound,
+} from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { decodeBody, decodeValue, readBody } from './decode.ts';
 import { readDeleteOptions } from './delete-options.ts';
@@ -25,11 +31,28 @@ import { withWriteOptions } from './write-options.ts';
 const plainStatusUpdate = (next: StoredObject, existing: StoredObject): StoredObject => ({
   ...existing,
   ...(next['status'] === undefined ? {} : { status: next['status'] }),
-  metadata: { ...existing.metadata, ...(next.metadata.managedFields === undefined ? {} : { managedFields: next.metadata.managedFields }) },
+  metadata: {
+    ...existing.metadata,
+    ...(next.metadata.managedFields === undefined
+      ? {}
+      : { managedFields: next.metadata.managedFields }),
+  },
 });
 
-/** Writes of these resources by `system:` users are so frequent that they are not tracked in managedFields. */
-const untracked = new Set(['pods', 'nodes', 'leases', 'events', 'endpointslices', 'endpoints', 'ipaddresses', 'resourceclaims']);
+/**
+ * Writes of these resources by `system:` users are so frequent that they are not tracked in
+ * managedFields.
+ */
+const untracked = new Set([
+  'pods',
+  'nodes',
+  'leases',
+  'events',
+  'endpointslices',
+  'endpoints',
+  'ipaddresses',
+  'resourceclaims',
+]);
 
 /** Hooks for kinds that need more than the generic registry. */
 export interface KindHandlers {
@@ -64,7 +87,8 @@ export class ApiHandler {
     const { info } = given;
     const resource = this.table.find(info.group, info.version, info.resource);
     if (resource === undefined) return noSuchPage;
-    if (resource.declaration.custom?.deprecation !== undefined) given.warnings.push(resource.declaration.custom.deprecation);
+    if (resource.declaration.custom?.deprecation !== undefined)
+      given.warnings.push(resource.declaration.custom.deprecation);
     const request = withWriteOptions(given);
     const { declaration } = resource;
     const target: Target = {
@@ -75,9 +99,15 @@ export class ApiHandler {
     };
     const own = this.own?.answer(request, target);
     if (own !== undefined) return yield* own;
-    if (!declaration.namespaced && info.namespace !== '' && info.resource !== 'namespaces') throw resourceNotFound();
+    if (!declaration.namespaced && info.namespace !== '' && info.resource !== 'namespaces')
+      throw resourceNotFound();
     // Only list and watch work across all namespaces.
-    if (declaration.namespaced && info.namespace === '' && info.verb !== 'list' && info.verb !== 'watch') {
+    if (
+      declaration.namespaced &&
+      info.namespace === '' &&
+      info.verb !== 'list' &&
+      info.verb !== 'watch'
+    ) {
       if (declaration.custom !== undefined || info.name !== '') return noSuchPage;
       throw methodNotAllowed();
     }
@@ -87,13 +117,25 @@ export class ApiHandler {
     }
     if (!declaration.verbs.includes(info.verb)) throw unsupportedVerb(request, declaration);
     // A collection is posted to, its members are put and patched.
-    if (info.verb === 'create' ? info.name !== '' : info.name === '' && (info.verb === 'update' || info.verb === 'patch'))
+    if (
+      info.verb === 'create'
+        ? info.name !== ''
+        : info.name === '' && (info.verb === 'update' || info.verb === 'patch')
+    )
       throw methodNotAllowed();
-    if (resource.terminating === true && (info.verb === 'create' || info.verb === 'deletecollection'))
+    if (
+      resource.terminating === true &&
+      (info.verb === 'create' || info.verb === 'deletecollection')
+    )
       throw definitionTerminating(declaration, info.verb);
     const form = negotiate(request.http.headers['accept']);
     const finish = (status: number, object: StoredObject): HttpResponse =>
-      respond(status, shape(resource, object, form, includeObjectOf(request), this.host.clock.wallMs()), form, request.warnings);
+      respond(
+        status,
+        shape(resource, object, form, includeObjectOf(request), this.host.clock.wallMs()),
+        form,
+        request.warnings,
+      );
     switch (info.verb) {
       case 'get':
         return finish(200, yield* this.store.get(target, info.query.get('resourceVersion') ?? ''));
@@ -103,10 +145,21 @@ export class ApiHandler {
         return yield* this.listWatch.watch(request, resource);
       case 'create': {
         const object = this.checkNameMatchesPath(decodeBody(request, resource), target, '');
-        return finish(201, yield* this.store.create(request, target, this.track(request, resource, undefined, object)));
+        return finish(
+          201,
+          yield* this.store.create(
+            request,
+            target,
+            this.track(request, resource, undefined, object),
+          ),
+        );
       }
       case 'update': {
-        const object = this.checkNameMatchesPath(decodeBody(request, resource), target, target.name);
+        const object = this.checkNameMatchesPath(
+          decodeBody(request, resource),
+          target,
+          target.name,
+        );
         const { object: stored, created } = yield* this.store.update(
           request,
           target,
@@ -134,7 +187,12 @@ export class ApiHandler {
             createWhenMissing:
               patch.create === undefined
                 ? undefined
-                : () => this.checkNameMatchesPath((patch.create as () => StoredObject)(), target, target.name),
+                : () =>
+                    this.checkNameMatchesPath(
+                      (patch.create as () => StoredObject)(),
+                      target,
+                      target.name,
+                    ),
           },
         );
         return finish(created ? 201 : 200, stored);
@@ -143,7 +201,13 @@ export class ApiHandler {
         const answer = yield* this.delete(request, target);
         return respond(
           200,
-          shape(resource, answer as StoredObject, form, includeObjectOf(request), this.host.clock.wallMs()),
+          shape(
+            resource,
+            answer as StoredObject,
+            form,
+            includeObjectOf(request),
+            this.host.clock.wallMs(),
+          ),
           form,
           request.warnings,
         );
@@ -157,14 +221,24 @@ export class ApiHandler {
 
   private *delete(request: ApiRequest, target: Target): Task<unknown> {
     const own = this.own?.delete(request, target);
-    return own === undefined ? yield* this.store.delete(request, target, readDeleteOptions(request)) : yield* own;
+    return own === undefined
+      ? yield* this.store.delete(request, target, readDeleteOptions(request))
+      : yield* own;
   }
 
-  private *deleteCollection(request: ApiRequest, resource: ServedResource, target: Target): Task<HttpResponse> {
+  private *deleteCollection(
+    request: ApiRequest,
+    resource: ServedResource,
+    target: Target,
+  ): Task<HttpResponse> {
     const { objects, answer } = yield* this.listWatch.collect(request, resource);
     for (const object of objects) {
       try {
-        yield* this.delete(request, { ...target, namespace: object.metadata.namespace ?? '', name: object.metadata.name });
+        yield* this.delete(request, {
+          ...target,
+          namespace: object.metadata.namespace ?? '',
+          name: object.metadata.name,
+        });
       } catch (error) {
         if (!(error instanceof ApiError) || error.code !== 404) throw error;
       }
@@ -174,7 +248,10 @@ export class ApiHandler {
 
   // ---------------------------------------------------------------- subresources
 
-  private *handleSubresource(request: ApiRequest, target: Target): Task<HttpResponse | StreamReply> {
+  private *handleSubresource(
+    request: ApiRequest,
+    target: Target,
+  ): Task<HttpResponse | StreamReply> {
     switch (request.info.subresource) {
       case 'status':
         return yield* this.part(request, target, 'status', plainStatusUpdate);
@@ -199,7 +276,13 @@ export class ApiHandler {
     if (verb === 'get')
       return respond(
         200,
-        shape(resource, yield* this.store.get(target), form, includeObjectOf(request), this.host.clock.wallMs()),
+        shape(
+          resource,
+          yield* this.store.get(target),
+          form,
+          includeObjectOf(request),
+          this.host.clock.wallMs(),
+        ),
         form,
         request.warnings,
       );
@@ -211,20 +294,34 @@ export class ApiHandler {
       target,
       (existing) => {
         const given = change.change(existing);
-        const merged = prepare === 'status' && own !== undefined ? (own(given, existing) as StoredObject) : merge(given, existing);
+        const merged =
+          prepare === 'status' && own !== undefined
+            ? (own(given, existing) as StoredObject)
+            : merge(given, existing);
         const placed = withMeta(merged, { resourceVersion: given.metadata.resourceVersion });
         // An apply has already updated managedFields.
-        if (change.isApply) return withMeta(placed, { managedFields: given.metadata.managedFields });
+        if (change.isApply)
+          return withMeta(placed, { managedFields: given.metadata.managedFields });
         return this.track(request, resource, existing, placed);
       },
       { prepare: 'none' },
     );
-    return respond(200, shape(resource, object, form, includeObjectOf(request), this.host.clock.wallMs()), form, request.warnings);
+    return respond(
+      200,
+      shape(resource, object, form, includeObjectOf(request), this.host.clock.wallMs()),
+      form,
+      request.warnings,
+    );
   }
 
   private changeOf(request: ApiRequest, target: Target): Patch {
-    if (request.info.verb === 'patch') return readPatch(request, target.resource, this.host.clock.wallMs());
-    const given = this.checkNameMatchesPath(decodeBody(request, target.resource), target, target.name);
+    if (request.info.verb === 'patch')
+      return readPatch(request, target.resource, this.host.clock.wallMs());
+    const given = this.checkNameMatchesPath(
+      decodeBody(request, target.resource),
+      target,
+      target.name,
+    );
     return { isApply: false, change: () => given };
   }
 
@@ -234,12 +331,24 @@ export class ApiHandler {
     const paths = target.resource.declaration.custom?.scale;
     const scaleResource = this.table.findKind('autoscaling', 'v1', 'Scale') ?? target.resource;
     if (verb === 'get') {
-      const shown = { ...target.resource, declaration: { ...target.resource.declaration, ...scaleTable } };
+      const shown = {
+        ...target.resource,
+        declaration: { ...target.resource.declaration, ...scaleTable },
+      };
       const scale = scaleOf(yield* this.store.get(target), paths);
-      return respond(200, shape(shown, scale, form, includeObjectOf(request), this.host.clock.wallMs()), form, request.warnings);
+      return respond(
+        200,
+        shape(shown, scale, form, includeObjectOf(request), this.host.clock.wallMs()),
+        form,
+        request.warnings,
+      );
     }
     if (verb !== 'update' && verb !== 'patch') throw methodNotAllowed();
-    const asScale = { kind: 'Scale', groupVersion: 'autoscaling/v1', definition: 'autoscaling.v1.Scale' };
+    const asScale = {
+      kind: 'Scale',
+      groupVersion: 'autoscaling/v1',
+      definition: 'autoscaling.v1.Scale',
+    };
     const scaleKind: ServedResource = {
       ...scaleResource,
       groupVersion: 'autoscaling/v1',
@@ -250,8 +359,12 @@ export class ApiHandler {
         definition: 'io.k8s.api.autoscaling.v1.Scale',
       },
     };
-    const patch = verb === 'patch' ? readPatch(request, scaleKind, this.host.clock.wallMs()) : undefined;
-    const given = patch === undefined ? decodeValue(request, target.resource, readBody(request, asScale.kind), asScale) : undefined;
+    const patch =
+      verb === 'patch' ? readPatch(request, scaleKind, this.host.clock.wallMs()) : undefined;
+    const given =
+      patch === undefined
+        ? decodeValue(request, target.resource, readBody(request, asScale.kind), asScale)
+        : undefined;
     const { object } = yield* this.store.update(
       request,
       target,
@@ -266,9 +379,19 @@ export class ApiHandler {
         // Custom resources are validated as a whole.
         if (paths === undefined && !(replicas >= 0))
           throw invalidObject(
-            { ...target.resource, declaration: { ...target.resource.declaration, group: 'autoscaling', kind: 'Scale' } },
+            {
+              ...target.resource,
+              declaration: { ...target.resource.declaration, group: 'autoscaling', kind: 'Scale' },
+            },
             target.name,
-            [{ type: 'Invalid', field: 'spec.replicas', value: replicas, detail: 'must be greater than or equal to 0' }],
+            [
+              {
+                type: 'Invalid',
+                field: 'spec.replicas',
+                value: replicas,
+                detail: 'must be greater than or equal to 0',
+              },
+            ],
           );
         if (patch?.isApply === true) return withScaleOwners(next, scaled, paths);
         return this.track(request, target.resource, existing, next);
@@ -280,17 +403,26 @@ export class ApiHandler {
 
   // ---------------------------------------------------------------- checks
 
-  /** The object's name and namespace must match the path. A cluster-scoped object's namespace is cleared. */
+  /**
+   * The object's name and namespace must match the path. A cluster-scoped object's namespace is
+   * cleared.
+   */
   private checkNameMatchesPath(object: StoredObject, target: Target, name: string): StoredObject {
     const { metadata } = object;
     const said = metadata.namespace ?? '';
     const namespace = target.resource.declaration.namespaced ? target.namespace : '';
     if (name !== '' && !metadata.name)
-      throw badRequest(`the name of the object (${name} based on URL) was undeterminable: name must be provided`);
+      throw badRequest(
+        `the name of the object (${name} based on URL) was undeterminable: name must be provided`,
+      );
     if (name !== '' && metadata.name !== name)
-      throw badRequest(`the name of the object (${metadata.name}) does not match the name on the URL (${name})`);
+      throw badRequest(
+        `the name of the object (${metadata.name}) does not match the name on the URL (${name})`,
+      );
     if (said !== '' && namespace !== '' && said !== namespace)
-      throw badRequest('the namespace of the provided object does not match the namespace sent on the request');
+      throw badRequest(
+        'the namespace of the provided object does not match the namespace sent on the request',
+      );
     if (said === namespace) return object;
     if (namespace !== '') return withMeta(object, { namespace });
     const { namespace: _, ...clusterScoped } = metadata;
@@ -298,23 +430,39 @@ export class ApiHandler {
   }
 
   /** Notes in managedFields which fields this writer set. */
-  private track(request: ApiRequest, resource: ServedResource, existing: StoredObject | undefined, next: StoredObject): StoredObject {
+  private track(
+    request: ApiRequest,
+    resource: ServedResource,
+    existing: StoredObject | undefined,
+    next: StoredObject,
+  ): StoredObject {
     const { declaration } = resource;
     const { subresource } = request.info;
-    if (untracked.has(declaration.resource) && request.user.name.startsWith('system:')) return keepManaged(existing, next);
+    if (untracked.has(declaration.resource) && request.user.name.startsWith('system:'))
+      return keepManaged(existing, next);
     const managers = next.metadata.managedFields;
     // A single empty entry resets managedFields. Tracking stays off until the next apply.
-    const isReset = existing !== undefined && managers?.length === 1 && Object.keys(managers[0] as object).length === 0;
+    const isReset =
+      existing !== undefined &&
+      managers?.length === 1 &&
+      Object.keys(managers[0] as object).length === 0;
     const isUnmanaged =
-      existing !== undefined && !untracked.has(declaration.resource) && (managers ?? existing.metadata.managedFields ?? []).length === 0;
+      existing !== undefined &&
+      !untracked.has(declaration.resource) &&
+      (managers ?? existing.metadata.managedFields ?? []).length === 0;
     if (isReset || isUnmanaged) return withMeta(next, { managedFields: undefined });
     // A field that the client omitted and the server defaulted belongs to the client.
     const whole = subresource === '' ? (declaration.defaults(next) as StoredObject) : next;
     // An update that changes nothing leaves managedFields as they are.
     if (existing !== undefined && sameContent(whole, existing))
-      return next.metadata.resourceVersion === undefined ? withMeta(existing, { resourceVersion: undefined }) : existing;
+      return next.metadata.resourceVersion === undefined
+        ? withMeta(existing, { resourceVersion: undefined })
+        : existing;
     const given = managers ?? existing?.metadata.managedFields;
-    const carried = given === undefined || managers !== undefined ? whole : withMeta(whole, { managedFields: given });
+    const carried =
+      given === undefined || managers !== undefined
+        ? whole
+        : withMeta(whole, { managedFields: given });
     const reset = resetFieldsOf(declaration, subresource);
     const tracked = trackUpdate(existing, carried, patchSchemaOf(declaration), {
       manager: request.fieldManager,
@@ -326,8 +474,13 @@ export class ApiHandler {
   }
 }
 
-const unsupportedVerb = ({ info }: ApiRequest, declaration: ServedResource['declaration']): ApiError =>
-  declaration.custom === undefined ? methodNotAllowed() : methodNotSupported(declaration, info.verb);
+const unsupportedVerb = (
+  { info }: ApiRequest,
+  declaration: ServedResource['declaration'],
+): ApiError =>
+  declaration.custom === undefined
+    ? methodNotAllowed()
+    : methodNotSupported(declaration, info.verb);
 
 function sameContent(next: StoredObject, existing: StoredObject): boolean {
   const { managedFields: said, resourceVersion: version, ...mine } = next.metadata;
@@ -346,7 +499,10 @@ function keepManaged(existing: StoredObject | undefined, next: StoredObject): St
 }
 
 /** Drops `custom`, because a custom resource's Scale is a built-in kind. */
-const plainDeclaration = ({ custom: _, ...declaration }: ServedResource['declaration']): ServedResource['declaration'] => declaration;
+const plainDeclaration = ({
+  custom: _,
+  ...declaration
+}: ServedResource['declaration']): ServedResource['declaration'] => declaration;
 
 const withoutVersion = (object: StoredObject): StoredObject => {
   const { resourceVersion: _version, ...metadata } = object.metadata;

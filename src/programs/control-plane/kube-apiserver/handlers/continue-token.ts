@@ -13,13 +13,18 @@ export function historicalStart({
 }: ListOptions): { readonly revision: number; readonly after: string } | undefined {
   if (token !== '') return readToken(token);
   const exact = match === 'Exact' || (match === '' && limit > 0);
-  return exact && resourceVersion !== '' && resourceVersion !== '0' ? { revision: Number(resourceVersion), after: '' } : undefined;
+  return exact && resourceVersion !== '' && resourceVersion !== '0'
+    ? { revision: Number(resourceVersion), after: '' }
+    : undefined;
 }
 
 /** In a continue token: read the rest of the list at the latest revision. */
 export const anyRevision = -1;
 
-/** The error for a compacted continue token. It carries a new token for the same key at the latest revision. */
+/**
+ * The error for a compacted continue token. It carries a new token for the same key at the latest
+ * revision.
+ */
 export function tooOld({ after }: { readonly after: string }): ApiError {
   if (after === '') return expired('The resourceVersion for the provided list is too old.');
   const { status } = expired(
@@ -42,11 +47,17 @@ function readToken(token: string): { revision: number; after: string } {
   }
   if (typeof parsed !== 'object' || parsed === null) throw badToken(': no JSON object');
   const { v, rv, start } = parsed;
-  if (v !== 'meta.k8s.io/v1') throw badToken(`: server does not recognize this encoded version ${typeof v === 'string' ? v : ''}`);
-  if (!Number.isInteger(rv) || rv === 0) throw badToken(': incorrect encoded start resourceVersion (version meta.k8s.io/v1)');
-  if (typeof start !== 'string' || start === '') throw badToken(': encoded start key empty (version meta.k8s.io/v1)');
+  if (v !== 'meta.k8s.io/v1')
+    throw badToken(
+      `: server does not recognize this encoded version ${typeof v === 'string' ? v : ''}`,
+    );
+  if (!Number.isInteger(rv) || rv === 0)
+    throw badToken(': incorrect encoded start resourceVersion (version meta.k8s.io/v1)');
+  if (typeof start !== 'string' || start === '')
+    throw badToken(': encoded start key empty (version meta.k8s.io/v1)');
   if (/(^|\/)(\.{1,2}(\/|$)|\/)/.test(start)) throw badToken(`: ${start}`);
   return { revision: Number(rv), after: start.replace(/\0$/, '') };
 }
 
-const badToken = (why: string): ApiError => badRequest(`invalid continue token: continue key is not valid${why}`);
+const badToken = (why: string): ApiError =>
+  badRequest(`invalid continue token: continue key is not valid${why}`);

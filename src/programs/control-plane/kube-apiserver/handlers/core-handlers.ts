@@ -1,4 +1,5 @@
-// Special handling for built-in kinds: reviews, bindings, pod and service account subresources, and the deletion of namespaces and CRDs.
+// Special handling for built-in kinds: reviews, bindings, pod and service account subresources, and
+// the deletion of namespaces and CRDs.
 import { formatTime } from '#api/meta/time.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -31,7 +32,11 @@ const deprecations: Readonly<Record<string, string>> = {
 };
 
 const asBinding: DecodeAs = { kind: 'Binding', groupVersion: 'v1', definition: 'core.v1.Binding' };
-const asEviction: DecodeAs = { kind: 'Eviction', groupVersion: 'policy/v1', definition: 'policy.v1.Eviction' };
+const asEviction: DecodeAs = {
+  kind: 'Eviction',
+  groupVersion: 'policy/v1',
+  definition: 'policy.v1.Eviction',
+};
 const asTokenRequest: DecodeAs = {
   kind: 'TokenRequest',
   groupVersion: 'authentication.k8s.io/v1',
@@ -63,7 +68,8 @@ export class CoreHandlers implements KindHandlers {
     const review = this.parts.reviews.answer(request, target.resource);
     if (review !== undefined) return at(review);
     if (info.group !== '') return undefined;
-    if (info.resource === 'bindings' && info.verb === 'create') return this.bindByName(request, target);
+    if (info.resource === 'bindings' && info.verb === 'create')
+      return this.bindByName(request, target);
     if (
       info.resource === 'componentstatuses' &&
       (info.verb === 'get' || info.verb === 'list') &&
@@ -81,14 +87,20 @@ export class CoreHandlers implements KindHandlers {
     return yield* bindPod(
       this.parts.pods,
       request,
-      { resource: podResource, namespace: target.namespace, name: binding.metadata.name, subresource: '' },
+      {
+        resource: podResource,
+        namespace: target.namespace,
+        name: binding.metadata.name,
+        subresource: '',
+      },
       binding,
     );
   }
 
   private *components(request: ApiRequest, { resource, name }: Target): Task<HttpResponse> {
     const { listWatch, components } = this.parts;
-    if (request.info.verb === 'get') return listWatch.answerOne(request, resource, yield* components.get(name));
+    if (request.info.verb === 'get')
+      return listWatch.answerOne(request, resource, yield* components.get(name));
     return listWatch.answerList(request, resource, yield* components.list());
   }
 
@@ -96,7 +108,11 @@ export class CoreHandlers implements KindHandlers {
     const prefix = target.resource.declaration.storagePrefix;
     if (prefix === 'jobs') warnOfPods(request);
     if (prefix === 'priorityclasses' && /^system-(node|cluster)-critical$/.test(target.name))
-      throw forbidden(target.resource.declaration, target.name, 'this is a system priority class and cannot be deleted');
+      throw forbidden(
+        target.resource.declaration,
+        target.name,
+        'this is a system priority class and cannot be deleted',
+      );
     if (prefix === definitionsPrefix) return this.deleteDefinition(request, target);
     return prefix === 'namespaces' ? this.deleteNamespace(request, target) : undefined;
   }
@@ -106,7 +122,8 @@ export class CoreHandlers implements KindHandlers {
     const { store } = this.parts;
     const options = readDeleteOptions(request);
     const existing = yield* store.get(target);
-    if (existing.metadata.deletionTimestamp === undefined) return yield* store.markNamespaceTerminating(request, target, options);
+    if (existing.metadata.deletionTimestamp === undefined)
+      return yield* store.markNamespaceTerminating(request, target, options);
     return ((specOf(existing)['finalizers'] ?? []) as readonly string[]).length > 0
       ? existing
       : yield* store.delete(request, target, options);
@@ -119,7 +136,9 @@ export class CoreHandlers implements KindHandlers {
     const existing = yield* store.get(target);
     if (existing.metadata.deletionTimestamp === undefined && !request.dryRun)
       return yield* store.markDefinitionTerminating(request, target, options);
-    return (existing.metadata.finalizers ?? []).length > 0 || request.dryRun ? existing : yield* store.delete(request, target, options);
+    return (existing.metadata.finalizers ?? []).length > 0 || request.dryRun
+      ? existing
+      : yield* store.delete(request, target, options);
   }
 
   *subresource(request: ApiRequest, target: Target): Task<HttpResponse | StreamReply> {
@@ -128,13 +147,23 @@ export class CoreHandlers implements KindHandlers {
     switch (subresource) {
       case 'binding':
         if (verb !== 'create') throw methodNotAllowed();
-        return yield* bindPod(pods, request, target, decodeValue(request, target.resource, readBody(request, asBinding.kind), asBinding));
+        return yield* bindPod(
+          pods,
+          request,
+          target,
+          decodeValue(request, target.resource, readBody(request, asBinding.kind), asBinding),
+        );
       case 'token':
         if (verb !== 'create') throw methodNotAllowed();
         return yield* tokens.create(
           request,
           target,
-          decodeValue(request, target.resource, readBody(request, asTokenRequest.kind) ?? {}, asTokenRequest),
+          decodeValue(
+            request,
+            target.resource,
+            readBody(request, asTokenRequest.kind) ?? {},
+            asTokenRequest,
+          ),
         );
       case 'approval':
         return yield* handler.part(request, target, 'none', (next, existing) =>
@@ -142,7 +171,10 @@ export class CoreHandlers implements KindHandlers {
             {
               ...existing,
               metadata: next.metadata,
-              status: { ...fieldsOf(existing['status']), conditions: fieldsOf(next['status'])['conditions'] ?? [] },
+              status: {
+                ...fieldsOf(existing['status']),
+                conditions: fieldsOf(next['status'])['conditions'] ?? [],
+              },
             },
             existing,
             formatTime(host.clock.wallMs()),
@@ -162,7 +194,12 @@ export class CoreHandlers implements KindHandlers {
     switch (subresource) {
       case 'eviction':
         if (verb !== 'create') throw methodNotAllowed();
-        return yield* evictPod(pods, request, target, decodeValue(request, resource, readBody(request, asEviction.kind), asEviction));
+        return yield* evictPod(
+          pods,
+          request,
+          target,
+          decodeValue(request, resource, readBody(request, asEviction.kind), asEviction),
+        );
       case 'log':
         if (verb !== 'get') throw methodNotAllowed();
         return yield* pods.log(request, target);
@@ -177,7 +214,10 @@ export class CoreHandlers implements KindHandlers {
           : yield* pods.workloadProxy(request, target);
       case 'finalize':
         return yield* handler.part(request, target, 'none', (next, existing) =>
-          withSpec({ ...existing, metadata: next.metadata }, { finalizers: specOf(next)['finalizers'] ?? [] }),
+          withSpec(
+            { ...existing, metadata: next.metadata },
+            { finalizers: specOf(next)['finalizers'] ?? [] },
+          ),
         );
       case 'ephemeralcontainers':
         if (!isPod) throw resourceNotFound();
@@ -197,7 +237,8 @@ export class CoreHandlers implements KindHandlers {
 
 function warnOfPods(request: ApiRequest): void {
   const { propagationPolicy, orphanDependents } = readDeleteOptions(request);
-  if (propagationPolicy === undefined && orphanDependents === undefined) request.warnings.push(orphanedJobPodsWarning);
+  if (propagationPolicy === undefined && orphanDependents === undefined)
+    request.warnings.push(orphanedJobPodsWarning);
 }
 
 /** Wraps a finished response in a task. */

@@ -1,4 +1,5 @@
-// Decodes a request body into the kind that the path names. Format, type and field errors match the real server's.
+// Decodes a request body into the kind that the path names. Format, type and field errors match the
+// real server's.
 import { hasDuplicateFields, orderOfFields } from '#api/meta/json-duplicates.ts';
 import { parseJson } from '#api/meta/parse-json.ts';
 import { duplicateKeysProblem } from '#api/yaml/duplicate-keys.ts';
@@ -10,14 +11,26 @@ import type { ApiRequest } from '../registry/request.ts';
 import type { ServedResource } from '../registry/resources.ts';
 import { badRequest, unsupportedMediaType } from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
-import { checkCustomIdentity, checkIdentity, checkReadable, missingKind, noIdentity, unrecognized } from './identity.ts';
+import {
+  checkCustomIdentity,
+  checkIdentity,
+  checkReadable,
+  missingKind,
+  noIdentity,
+  unrecognized,
+} from './identity.ts';
 
 const textTypes: readonly string[] = ['application/json', 'application/yaml'];
 const acceptedTypes: readonly string[] = [...textTypes, 'application/vnd.kubernetes.protobuf'];
 
-/** The body as a plain value. JSON and converted protobuf arrive already parsed; text is parsed here. */
+/**
+ * The body as a plain value. JSON and converted protobuf arrive already parsed; text is parsed
+ * here.
+ */
 export function readBody(request: ApiRequest, kind: string, accepted = acceptedTypes): unknown {
-  const type = ((request.http.headers['content-type'] || 'application/json').split(';')[0] as string).trim();
+  const type = (
+    (request.http.headers['content-type'] || 'application/json').split(';')[0] as string
+  ).trim();
   if (!accepted.includes(type)) throw unsupportedMediaType(accepted.join(', '));
   const { body } = request.http;
   if (body instanceof UnreadableBody) throw badRequest(unreadable(body, kind));
@@ -26,7 +39,13 @@ export function readBody(request: ApiRequest, kind: string, accepted = acceptedT
     return type.includes('yaml') ? parseYaml(body) : parseJson(body);
   } catch (error) {
     const { message } = error as Error;
-    throw unrecognized(kind, type.includes('yaml') ? `error converting YAML to JSON: ${message}` : `${noIdentity}${message}`, body);
+    throw unrecognized(
+      kind,
+      type.includes('yaml')
+        ? `error converting YAML to JSON: ${message}`
+        : `${noIdentity}${message}`,
+      body,
+    );
   }
 }
 
@@ -34,12 +53,23 @@ export function decodeBody(request: ApiRequest, resource: ServedResource): Store
   const { declaration } = resource;
   return withDefaults(
     resource,
-    decodeValue(request, resource, readBody(request, declaration.kind, declaration.custom === undefined ? acceptedTypes : textTypes)),
+    decodeValue(
+      request,
+      resource,
+      readBody(
+        request,
+        declaration.kind,
+        declaration.custom === undefined ? acceptedTypes : textTypes,
+      ),
+    ),
   );
 }
 
 /** The message of upstream's `transformDecodeError`. */
-function unreadable({ start, problem, apiVersion, kind }: UnreadableBody, expected: string): string {
+function unreadable(
+  { start, problem, apiVersion, kind }: UnreadableBody,
+  expected: string,
+): string {
   if (kind !== '')
     return `${kind} in version "${apiVersion.slice(apiVersion.indexOf('/') + 1)}" cannot be handled as a ${expected}: ${problem}`;
   const hex = start
@@ -60,7 +90,10 @@ export interface DecodeAs {
   readonly definition: string;
 }
 
-/** Strict decoding errors go to `report` if it is given. Otherwise the request's fieldValidation handles them. */
+/**
+ * Strict decoding errors go to `report` if it is given. Otherwise the request's fieldValidation
+ * handles them.
+ */
 export function decodeValue(
   request: ApiRequest,
   resource: ServedResource,
@@ -79,18 +112,24 @@ export function decodeValue(
   const version = groupVersion.slice(groupVersion.indexOf('/') + 1);
   const isNamed = given.kind === kind && given.apiVersion === groupVersion;
   if (!isNamed) {
-    if (resource.declaration.custom === undefined || as !== undefined) checkIdentity(given, kind, groupVersion);
+    if (resource.declaration.custom === undefined || as !== undefined)
+      checkIdentity(given, kind, groupVersion);
     else checkCustomIdentity(given, resource, () => withoutKind(request, kind, version, text()));
   }
   const typed = isNamed ? value : { ...given, kind, apiVersion: groupVersion };
   const decoded = decodeKind(typed, resource.declaration, as?.definition);
-  if (decoded.error !== undefined) throw badRequest(`${kind} in version "${version}" cannot be handled as a ${kind}: ${decoded.error}`);
+  if (decoded.error !== undefined)
+    throw badRequest(
+      `${kind} in version "${version}" cannot be handled as a ${kind}: ${decoded.error}`,
+    );
   if (report === undefined)
     reportStrict(
       request,
       kind,
       version,
-      typeof request.http.body === 'string' ? withDuplicates(request, request.http.body, decoded.strict, resource) : decoded.strict,
+      typeof request.http.body === 'string'
+        ? withDuplicates(request, request.http.body, decoded.strict, resource)
+        : decoded.strict,
     );
   else report(decoded.strict);
   const object = decoded.object as StoredObject;
@@ -98,7 +137,12 @@ export function decodeValue(
 }
 
 /** The error for a body without kind; its wording depends on fieldValidation. */
-function withoutKind({ fieldValidation }: ApiRequest, kind: string, version: string, body: string): ApiError {
+function withoutKind(
+  { fieldValidation }: ApiRequest,
+  kind: string,
+  version: string,
+  body: string,
+): ApiError {
   const problem = missingKind(body);
   return fieldValidation === 'Ignore'
     ? badRequest(`${kind} in version "${version}" cannot be handled as a ${kind}: ${problem}`)
@@ -119,23 +163,33 @@ function withDuplicates(
     if (!hasDuplicateFields(body)) return strict;
     const fields = orderOfFields(body);
     // Custom resources are read as they are first, and by their schema then.
-    return declaration.custom === undefined ? fields.inOrder(strict) : [...fields.problems, ...strict];
+    return declaration.custom === undefined
+      ? fields.inOrder(strict)
+      : [...fields.problems, ...strict];
   }
   const problem = duplicateKeysProblem(body);
   return problem === undefined ? strict : [problem, ...strict];
 }
 
-function reportStrict(request: ApiRequest, kind: string, version: string, strict: readonly string[]): void {
+function reportStrict(
+  request: ApiRequest,
+  kind: string,
+  version: string,
+  strict: readonly string[],
+): void {
   if (strict.length === 0 || request.fieldValidation === 'Ignore') return;
   if (request.fieldValidation === 'Strict')
-    throw badRequest(`${kind} in version "${version}" cannot be handled as a ${kind}: strict decoding error: ${strict.join(', ')}`);
+    throw badRequest(
+      `${kind} in version "${version}" cannot be handled as a ${kind}: strict decoding error: ${strict.join(', ')}`,
+    );
   addStrictWarnings(request, strict);
 }
 
 /** Adds one warning per problem. The YAML parser reports several in one text, a line each. */
 export function addStrictWarnings({ warnings }: ApiRequest, strict: readonly string[]): void {
   for (const text of strict) {
-    const [, lines] = /^(?:error converting YAML to JSON: )?yaml: unmarshal errors:\n([^]*)$/.exec(text) ?? [];
+    const [, lines] =
+      /^(?:error converting YAML to JSON: )?yaml: unmarshal errors:\n([^]*)$/.exec(text) ?? [];
     for (const each of lines === undefined ? [text] : lines.split('\n').map((line) => line.trim()))
       if (!warnings.includes(each)) warnings.push(each);
   }

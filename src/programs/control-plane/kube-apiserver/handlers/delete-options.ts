@@ -17,8 +17,12 @@ export function readDeleteOptions(request: ApiRequest): DeleteOptions {
   const dryRun = query.all('dryRun').filter((value) => value !== '');
   return definedFields({
     gracePeriodSeconds: grace === undefined ? undefined : Number(grace),
-    propagationPolicy: policy === undefined ? undefined : (policy as NonNullable<DeleteOptions['propagationPolicy']>),
-    orphanDependents: query.get('orphanDependents') === undefined ? undefined : query.bool('orphanDependents'),
+    propagationPolicy:
+      policy === undefined
+        ? undefined
+        : (policy as NonNullable<DeleteOptions['propagationPolicy']>),
+    orphanDependents:
+      query.get('orphanDependents') === undefined ? undefined : query.bool('orphanDependents'),
     dryRun: nonEmpty(dryRun),
   });
 }

@@ -8,8 +8,15 @@ import type { ServedResource } from '../registry/resources.ts';
 import { invalidObject } from '../registry/target.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 
-/** The existing pod with the containers that `next` asks for. Throws 422 as validation.ValidatePodEphemeralContainersUpdate does. */
-export function withEphemeralContainers(resource: ServedResource, next: StoredObject, existing: StoredObject): StoredObject {
+/**
+ * The existing pod with the containers that `next` asks for. Throws 422 as
+ * validation.ValidatePodEphemeralContainersUpdate does.
+ */
+export function withEphemeralContainers(
+  resource: ServedResource,
+  next: StoredObject,
+  existing: StoredObject,
+): StoredObject {
   const wanted = (specOf(next)['ephemeralContainers'] ?? []) as readonly EphemeralContainer[];
   const before = (specOf(existing)['ephemeralContainers'] ?? []) as readonly EphemeralContainer[];
   // Do not add an empty list: it would make the pod's next update look like a spec change.
@@ -28,21 +35,29 @@ export function withEphemeralContainers(resource: ServedResource, next: StoredOb
     const field = `spec.ephemeralContainers[${index}]`;
     const name = container.name ?? '';
     if (name === '') errors.push(required(`${field}.name`));
-    else if (seen.has(name) || others.includes(name)) errors.push({ type: 'Duplicate', field: `${field}.name`, value: name, detail: '' });
+    else if (seen.has(name) || others.includes(name))
+      errors.push({ type: 'Duplicate', field: `${field}.name`, value: name, detail: '' });
     if ((container.image ?? '') === '') errors.push(required(`${field}.image`));
     const target = container.targetContainerName;
-    if (target && !others.includes(target)) errors.push(notFound(`${field}.targetContainerName`, target));
+    if (target && !others.includes(target))
+      errors.push(notFound(`${field}.targetContainerName`, target));
     seen.add(name);
   });
   for (const container of before) {
     const now = after.find((each) => each.name === container.name);
     if (now === undefined)
       errors.push(
-        forbidden('spec.ephemeralContainers', `existing ephemeral containers ${JSON.stringify(container.name)} may not be removed\n`),
+        forbidden(
+          'spec.ephemeralContainers',
+          `existing ephemeral containers ${JSON.stringify(container.name)} may not be removed\n`,
+        ),
       );
     else if (!sameJson(now, container))
       errors.push(
-        forbidden('spec.ephemeralContainers', `existing ephemeral containers ${JSON.stringify(container.name)} may not be changed\n`),
+        forbidden(
+          'spec.ephemeralContainers',
+          `existing ephemeral containers ${JSON.stringify(container.name)} may not be changed\n`,
+        ),
       );
   }
   if (errors.length > 0) throw invalidObject(resource, existing.metadata.name, errors);

@@ -11,7 +11,8 @@ import { badRequest, invalid } from '../status.ts';
 
 export const noIdentity = "couldn't get version/kind; json parse error: ";
 /** The Go struct for apiVersion and kind, as it appears in errors. */
-export const identityStruct = 'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
+export const identityStruct =
+  'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
 const shownBytes = 30;
 export const missingKind = (body: string): string => `Object 'Kind' is missing in '${body}'`;
 
@@ -50,7 +51,9 @@ function unreadableIdentity(value: unknown): string | undefined {
       return `${noIdentity}json: cannot unmarshal ${jsonKindOf(text)} into Go struct field .${field} of type string`;
   }
   const givenVersion = ((value as RawIdentity).apiVersion ?? '') as string;
-  return givenVersion.split('/').length > 2 ? `unexpected GroupVersion string: ${givenVersion}` : undefined;
+  return givenVersion.split('/').length > 2
+    ? `unexpected GroupVersion string: ${givenVersion}`
+    : undefined;
 }
 
 /** For built-in kinds, apiVersion and kind default to the path's and must match it. */
@@ -63,7 +66,9 @@ export function checkIdentity(given: RawIdentity, kind: string, groupVersion: st
     throw badRequest(
       `${givenKind} in version "${givenVersion.slice(givenVersion.indexOf('/') + 1)}" cannot be handled as a ${kind}: ${problem}`,
     );
-  throw badRequest(`the API version in the data (${givenVersion}) does not match the expected API version (${groupVersion})`);
+  throw badRequest(
+    `the API version in the data (${givenVersion}) does not match the expected API version (${groupVersion})`,
+  );
 }
 
 /** Custom resources must state apiVersion and kind. `missing` builds the error if they do not. */
@@ -77,25 +82,47 @@ export function checkCustomIdentity(
   const givenVersion = (given.apiVersion ?? '') as string;
   if (kind === '') throw missing();
   if (givenVersion !== groupVersion && !isPatched)
-    throw badRequest(`the API version in the data (${givenVersion}) does not match the expected API version (${groupVersion})`);
+    throw badRequest(
+      `the API version in the data (${givenVersion}) does not match the expected API version (${groupVersion})`,
+    );
   const problems: FieldError[] = [];
-  if (kind !== declaration.kind) problems.push(invalidField('kind', kind, `must be ${declaration.kind}`));
-  if (givenVersion !== groupVersion) problems.push(invalidField('apiVersion', givenVersion, `must be ${groupVersion}`));
+  if (kind !== declaration.kind)
+    problems.push(invalidField('kind', kind, `must be ${declaration.kind}`));
+  if (givenVersion !== groupVersion)
+    problems.push(invalidField('apiVersion', givenVersion, `must be ${groupVersion}`));
   const name = given.metadata?.name;
-  if (problems.length > 0) throw invalid(groupOf(givenVersion), kind, typeof name === 'string' ? name : '', problems, formatFieldError);
+  if (problems.length > 0)
+    throw invalid(
+      groupOf(givenVersion),
+      kind,
+      typeof name === 'string' ? name : '',
+      problems,
+      formatFieldError,
+    );
 }
 
 /** Go's conversion error between the two kinds; undefined for another version of the same kind. */
-function otherKindProblem(givenVersion: string, givenKind: string, expected: string, kind: string): string | undefined {
+function otherKindProblem(
+  givenVersion: string,
+  givenKind: string,
+  expected: string,
+  kind: string,
+): string | undefined {
   const isSameGroup = groupOf(givenVersion) === groupOf(expected);
-  if (givenKind === kind && (isSameGroup || (kind === 'Event' && findKindDefinition(givenVersion, kind) !== undefined))) return undefined;
-  if (findKindDefinition(givenVersion, givenKind) === undefined) return unregisteredKind(givenVersion, givenKind);
+  if (
+    givenKind === kind &&
+    (isSameGroup || (kind === 'Event' && findKindDefinition(givenVersion, kind) !== undefined))
+  )
+    return undefined;
+  if (findKindDefinition(givenVersion, givenKind) === undefined)
+    return unregisteredKind(givenVersion, givenKind);
   const home = kind === 'Event' ? '' : groupOf(expected);
   const groupName = home === '' ? 'core' : (home.split('.')[0] as string);
   return `converting (${givenVersion.slice(givenVersion.indexOf('/') + 1)}.${givenKind}) to (${groupName}.${kind}): unknown conversion`;
 }
 
-const groupOf = (groupVersion: string): string => groupVersion.slice(0, Math.max(0, groupVersion.indexOf('/')));
+const groupOf = (groupVersion: string): string =>
+  groupVersion.slice(0, Math.max(0, groupVersion.indexOf('/')));
 /** The error of Go's scheme, which is named after the source line that creates it. */
 export const unregisteredKind = (apiVersion: string, kind: string): string =>
   `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)} in scheme "pkg/api/legacyscheme/scheme.go:30"`;

@@ -1,4 +1,5 @@
-// Lists and watches, answered from the watch cache. A list without resource version first makes sure that the cache is as new as etcd.
+// Lists and watches, answered from the watch cache. A list without resource version first makes
+// sure that the cache is as new as etcd.
 import type { KindDeclaration } from '#api/contract.ts';
 import type { ListMeta } from '#api/meta/object.ts';
 import type { Host } from '#kernel/host.ts';
@@ -14,7 +15,16 @@ import type { Storage } from '../storage/storage.ts';
 import type { StoredObject, WatchCache } from '../storage/watch-cache.ts';
 import type { WatchHub } from '../storage/watch-hub.ts';
 import { historicalStart, anyRevision, tooOld, writeToken } from './continue-token.ts';
-import { includeObjectOf, jsonHeaders, metadataOf, negotiate, respond, shape, tableOf, type ResponseFormat } from './negotiate.ts';
+import {
+  includeObjectOf,
+  jsonHeaders,
+  metadataOf,
+  negotiate,
+  respond,
+  shape,
+  tableOf,
+  type ResponseFormat,
+} from './negotiate.ts';
 import { readListOptions } from './list-options.ts';
 import { selectServed, matching } from './select-objects.ts';
 import { readSelection, type Selection } from './selection.ts';
@@ -49,7 +59,8 @@ export class ListWatch {
     const selection = readSelection(request.info, resource);
     const cache = this.watchCaches.cache(resource.declaration.storagePrefix);
     const from = historicalStart(options);
-    if (from !== undefined) return yield* this.listAtRevision(request, resource, selection, form, options.limit, from);
+    if (from !== undefined)
+      return yield* this.listAtRevision(request, resource, selection, form, options.limit, from);
     yield* this.makeFresh(cache, options.resourceVersion, resource);
     const { revision } = cache;
     const objects = yield* selectServed(cache, resource, selection);
@@ -60,12 +71,21 @@ export class ListWatch {
   }
 
   /** Objects that are computed, not stored. */
-  answerList(request: ApiRequest, resource: ServedResource, objects: readonly StoredObject[]): HttpResponse {
+  answerList(
+    request: ApiRequest,
+    resource: ServedResource,
+    objects: readonly StoredObject[],
+  ): HttpResponse {
     return this.page(request, resource, negotiate(request.http.headers['accept']), objects, 0, 0);
   }
   answerOne(request: ApiRequest, resource: ServedResource, object: StoredObject): HttpResponse {
     const form = negotiate(request.http.headers['accept']);
-    return respond(200, shape(resource, object, form, includeObjectOf(request), this.host.clock.wallMs()), form, request.warnings);
+    return respond(
+      200,
+      shape(resource, object, form, includeObjectOf(request), this.host.clock.wallMs()),
+      form,
+      request.warnings,
+    );
   }
 
   /** The objects that a deletecollection selects, in key order, and their list response. */
@@ -77,7 +97,17 @@ export class ListWatch {
     const cache = this.watchCaches.cache(resource.declaration.storagePrefix);
     yield* this.makeFresh(cache, '', resource);
     const objects = yield* selectServed(cache, resource, readSelection(request.info, resource));
-    return { objects, answer: this.page(request, resource, negotiate(request.http.headers['accept']), objects, cache.revision, 0) };
+    return {
+      objects,
+      answer: this.page(
+        request,
+        resource,
+        negotiate(request.http.headers['accept']),
+        objects,
+        cache.revision,
+        0,
+      ),
+    };
   }
 
   private *makeFresh(cache: WatchCache, wanted: string, resource: ServedResource): Task<void> {
@@ -86,7 +116,8 @@ export class ListWatch {
       if (unreadable !== undefined) throw unreadable;
       // The cache is not ready. Query etcd, so that the client gets etcd's error.
       yield* this.storage.etcd.range({ key: cache.prefix, limit: 1, countOnly: true }, 10_000);
-      if (!(yield* cache.waitReady(freshTimeoutMs))) throw serverTimeout(resource.declaration, 'list');
+      if (!(yield* cache.waitReady(freshTimeoutMs)))
+        throw serverTimeout(resource.declaration, 'list');
     }
     if (wanted === '0') return;
     const revision = wanted === '' ? yield* this.currentRevision(cache) : Number(wanted);
@@ -101,7 +132,8 @@ export class ListWatch {
   }
 
   private *currentRevision(cache: WatchCache): Task<number> {
-    return (yield* this.storage.etcd.range({ key: cache.prefix, limit: 1, keysOnly: true })).header.revision;
+    return (yield* this.storage.etcd.range({ key: cache.prefix, limit: 1, keysOnly: true })).header
+      .revision;
   }
 
   /** Reads a page from etcd at an older revision, which the cache no longer has. */
@@ -114,7 +146,8 @@ export class ListWatch {
     from: { revision: number; after: string },
   ): Task<HttpResponse> {
     const cache = this.watchCaches.cache(resource.declaration.storagePrefix);
-    const prefix = selection.namespace === '' ? cache.prefix : `${cache.prefix}${selection.namespace}/`;
+    const prefix =
+      selection.namespace === '' ? cache.prefix : `${cache.prefix}${selection.namespace}/`;
     const start = from.after === '' ? prefix : `${cache.prefix}${from.after}\0`;
     let answer;
     try {
@@ -132,11 +165,23 @@ export class ListWatch {
     const revision = from.revision === anyRevision ? answer.header.revision : from.revision;
     const objects = answer.kvs.map((kv): StoredObject => {
       const object = kv.value as StoredObject;
-      return { ...object, metadata: { ...object.metadata, resourceVersion: String(kv.modRevision) } };
+      return {
+        ...object,
+        metadata: { ...object.metadata, resourceVersion: String(kv.modRevision) },
+      };
     });
     const { matches } = selection;
     const inPlace = objects.filter((object) =>
-      cache.selects({ ...selection, matches: undefined, fromRevision: 0, send: () => undefined, end: () => undefined }, object),
+      cache.selects(
+        {
+          ...selection,
+          matches: undefined,
+          fromRevision: 0,
+          send: () => undefined,
+          end: () => undefined,
+        },
+        object,
+      ),
     );
     const selected = matches === undefined ? inPlace : yield* matching(resource, inPlace, matches);
     yield* convertVersions(resource, limit > 0 ? selected.slice(0, limit) : selected, 'served');
@@ -157,48 +202,91 @@ export class ListWatch {
     if (limit > 0 && objects.length > limit) {
       shown = objects.slice(0, limit);
       const last = shown.at(-1) as StoredObject;
-      const after = resource.declaration.namespaced ? `${last.metadata.namespace ?? ''}/${last.metadata.name}` : last.metadata.name;
+      const after = resource.declaration.namespaced
+        ? `${last.metadata.namespace ?? ''}/${last.metadata.name}`
+        : last.metadata.name;
       // remainingItemCount is set only without selectors, because etcd counts all keys.
       const whole =
-        selection === undefined || (selection.matches === undefined && selection.name === undefined && selection.node === undefined);
-      metadata = { ...metadata, continue: writeToken(revision, after), ...(whole ? { remainingItemCount: objects.length - limit } : {}) };
+        selection === undefined ||
+        (selection.matches === undefined &&
+          selection.name === undefined &&
+          selection.node === undefined);
+      metadata = {
+        ...metadata,
+        continue: writeToken(revision, after),
+        ...(whole ? { remainingItemCount: objects.length - limit } : {}),
+      };
     }
-    const items = resource.fromStorage === undefined ? shown : shown.map((object) => fromStorageForm(resource, object));
+    const items =
+      resource.fromStorage === undefined
+        ? shown
+        : shown.map((object) => fromStorageForm(resource, object));
     const { declaration, groupVersion } = resource;
     if (form.kind === 'table')
       return respond(
         200,
-        tableOf(resource, items, metadata, { includeObject: includeObjectOf(request) }, this.host.clock.wallMs()),
+        tableOf(
+          resource,
+          items,
+          metadata,
+          { includeObject: includeObjectOf(request) },
+          this.host.clock.wallMs(),
+        ),
         form,
         request.warnings,
       );
     if (form.kind === 'metadata')
       return respond(
         200,
-        { kind: 'PartialObjectMetadataList', apiVersion: 'meta.k8s.io/v1', metadata, items: items.map(metadataOf) },
+        {
+          kind: 'PartialObjectMetadataList',
+          apiVersion: 'meta.k8s.io/v1',
+          metadata,
+          items: items.map(metadataOf),
+        },
         form,
         request.warnings,
       );
     // Lists of custom resources are maps, not structs: they keep empty fields.
     if (declaration.custom !== undefined) metadata = { continue: '', ...metadata };
-    return respond(200, { kind: listKindOf(declaration), apiVersion: groupVersion, metadata, items }, form, request.warnings);
+    return respond(
+      200,
+      { kind: listKindOf(declaration), apiVersion: groupVersion, metadata, items },
+      form,
+      request.warnings,
+    );
   }
 
   // ---------------------------------------------------------------- watch
 
   *watch(request: ApiRequest, resource: ServedResource): Task<StreamReply> {
     const form = negotiate(request.http.headers['accept']);
-    if (form.yaml) throw notAcceptable('application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch');
-    const { resourceVersion, initial, bookmarks, timeoutSeconds } = readListOptions(request.info.query, true);
+    if (form.yaml)
+      throw notAcceptable(
+        'application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch',
+      );
+    const { resourceVersion, initial, bookmarks, timeoutSeconds } = readListOptions(
+      request.info.query,
+      true,
+    );
     const selected = readSelection(request.info, resource);
-    const whole: Selection = request.info.name !== '' && selected.name === undefined ? { ...selected, name: request.info.name } : selected;
+    const whole: Selection =
+      request.info.name !== '' && selected.name === undefined
+        ? { ...selected, name: request.info.name }
+        : selected;
     // With a conversion webhook, the selector is applied after conversion.
     const selection = resource.prepare === undefined ? whole : { ...whole, matches: undefined };
     const cache = this.watchCaches.cache(resource.declaration.storagePrefix);
-    if (!cache.ready && !(yield* cache.waitReady(freshTimeoutMs))) throw serverTimeout(resource.declaration, 'watch');
+    if (!cache.ready && !(yield* cache.waitReady(freshTimeoutMs)))
+      throw serverTimeout(resource.declaration, 'watch');
     if (initial === true) yield* this.makeFresh(cache, resourceVersion, resource);
-    const wanted = resourceVersion === '' && initial === false ? yield* this.currentRevision(cache) : Number(resourceVersion);
-    const timeoutMs = (timeoutSeconds > 0 ? timeoutSeconds : minWatchSeconds * (1 + this.host.random.next())) * 1000;
+    const wanted =
+      resourceVersion === '' && initial === false
+        ? yield* this.currentRevision(cache)
+        : Number(resourceVersion);
+    const timeoutMs =
+      (timeoutSeconds > 0 ? timeoutSeconds : minWatchSeconds * (1 + this.host.random.next())) *
+      1000;
     const open: WatchOptions = {
       request,
       resource,
@@ -211,6 +299,9 @@ export class ListWatch {
       bookmarks,
       timeoutMs,
     };
-    return { response: { status: 200, headers: jsonHeaders }, run: (stream) => this.streams.run(stream, open) };
+    return {
+      response: { status: 200, headers: jsonHeaders },
+      run: (stream) => this.streams.run(stream, open),
+    };
   }
 }

@@ -5,7 +5,10 @@ import { checkLogOptions } from './log-options.ts';
 
 function check(text: string): string {
   try {
-    checkLogOptions(new Query(text.split('&').map((pair) => pair.split('=') as [string, string])), 'web');
+    checkLogOptions(
+      new Query(text.split('&').map((pair) => pair.split('=') as [string, string])),
+      'web',
+    );
     return 'fine';
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
@@ -19,7 +22,10 @@ describe('log options', () => {
     ['tailLines=-1', 'tailLines: Invalid value: -1: must be greater than or equal to 0'],
     ['limitBytes=0', 'limitBytes: Invalid value: 0: must be greater than 0'],
     ['sinceSeconds=0', 'sinceSeconds: Invalid value: 0: must be greater than 0'],
-    ['sinceSeconds=3&sinceTime=2026-01-01T00:00:00Z', ': Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified'],
+    [
+      'sinceSeconds=3&sinceTime=2026-01-01T00:00:00Z',
+      ': Forbidden: at most one of `sinceTime` or `sinceSeconds` may be specified',
+    ],
     ['tailLines=few', 'strconv.ParseInt: parsing "few": invalid syntax'],
   ])('%s', (query, expected) => expect(check(query)).toBe(expected));
 });

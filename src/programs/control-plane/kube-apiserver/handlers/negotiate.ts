@@ -35,10 +35,14 @@ export function errorFormat(accept: string | undefined): ResponseFormat {
   return accept?.includes('yaml') === true ? (parseAccept(accept) ?? plain) : plain;
 }
 
-/** For answers that are neither stored nor listed: they have no Table and no metadata to be reduced to. */
+/**
+ * For answers that are neither stored nor listed: they have no Table and no metadata to be reduced
+ * to.
+ */
 export function requirePlain(accept: string | undefined): void {
   if (accept === undefined || accept === '' || accept === 'application/json') return;
-  if (accept.split(',').every((part) => parseAccept(part)?.kind !== 'plain')) throw notAcceptable(accepted);
+  if (accept.split(',').every((part) => parseAccept(part)?.kind !== 'plain'))
+    throw notAcceptable(accepted);
 }
 
 const transforms: Readonly<Record<string, 'table' | 'metadata'>> = {
@@ -56,17 +60,23 @@ function parseAccept(accept: string): ResponseFormat | undefined {
     const as = parameters.find((each) => each.startsWith('as='))?.slice(3);
     const version = parameters.find((each) => each.startsWith('v='))?.slice(2);
     const yaml = type === 'application/yaml';
-    if (type !== 'application/json' && !yaml && type !== '*/*' && type !== 'application/*') continue;
+    if (type !== 'application/json' && !yaml && type !== '*/*' && type !== 'application/*')
+      continue;
     if (as === undefined) return { kind: 'plain', yaml, aggregated: false };
     const kind = transforms[as];
     if (kind !== undefined && version === 'v1') return { kind, yaml, aggregated: false };
-    if (kind !== undefined && version === 'v1beta1') return { kind, yaml, aggregated: false, metaVersion: version };
-    if (as === 'APIGroupDiscoveryList' && version === 'v2') return { kind: 'plain', yaml, aggregated: true };
+    if (kind !== undefined && version === 'v1beta1')
+      return { kind, yaml, aggregated: false, metaVersion: version };
+    if (as === 'APIGroupDiscoveryList' && version === 'v2')
+      return { kind: 'plain', yaml, aggregated: true };
   }
   return undefined;
 }
 
-/** Responses are authenticated, so proxies must not cache them (apiserver's filters/cachecontrol.go). */
+/**
+ * Responses are authenticated, so proxies must not cache them (apiserver's
+ * filters/cachecontrol.go).
+ */
 const uncached = { 'cache-control': 'no-cache, private' };
 export const jsonHeaders = { ...uncached, 'content-type': 'application/json' };
 const yamlHeaders = { ...uncached, 'content-type': 'application/yaml' };
@@ -74,11 +84,18 @@ const yamlHeaders = { ...uncached, 'content-type': 'application/yaml' };
 /** The plain text 404 for a path without a handler. */
 export const noSuchPage: HttpResponse = {
   status: 404,
-  headers: { ...uncached, 'content-type': 'text/plain; charset=utf-8', 'x-content-type-options': 'nosniff' },
+  headers: {
+    ...uncached,
+    'content-type': 'text/plain; charset=utf-8',
+    'x-content-type-options': 'nosniff',
+  },
   body: '404 page not found\n',
 };
 
-/** Sets the requested meta.k8s.io version on a Table or partial metadata, and on the objects inside it. */
+/**
+ * Sets the requested meta.k8s.io version on a Table or partial metadata, and on the objects inside
+ * it.
+ */
 export function inMetaVersion<T>(form: ResponseFormat, body: T): T {
   if (form.metaVersion === undefined || !isMeta(body)) return body;
   const apiVersion = `meta.k8s.io/${form.metaVersion}`;
@@ -93,16 +110,28 @@ export function inMetaVersion<T>(form: ResponseFormat, body: T): T {
   };
 }
 
-function isMeta(
-  body: unknown,
-): body is { readonly apiVersion: string; readonly rows?: readonly { readonly object: unknown }[]; readonly items?: readonly unknown[] } {
-  return (body as { readonly apiVersion?: unknown } | null | undefined)?.apiVersion === 'meta.k8s.io/v1';
+function isMeta(body: unknown): body is {
+  readonly apiVersion: string;
+  readonly rows?: readonly { readonly object: unknown }[];
+  readonly items?: readonly unknown[];
+} {
+  return (
+    (body as { readonly apiVersion?: unknown } | null | undefined)?.apiVersion === 'meta.k8s.io/v1'
+  );
 }
 
-export function respond(status: number, body: unknown, form: ResponseFormat = plain, warnings: readonly string[] = []): HttpResponse {
+export function respond(
+  status: number,
+  body: unknown,
+  form: ResponseFormat = plain,
+  warnings: readonly string[] = [],
+): HttpResponse {
   let headers: Readonly<Record<string, string>> = form.yaml ? yamlHeaders : jsonHeaders;
   if (warnings.length > 0)
-    headers = { ...headers, warning: [...new Set(warnings)].map((text) => `299 - ${JSON.stringify(text)}`).join(', ') };
+    headers = {
+      ...headers,
+      warning: [...new Set(warnings)].map((text) => `299 - ${JSON.stringify(text)}`).join(', '),
+    };
   const versioned = inMetaVersion(form, body);
   return { status, headers, body: form.yaml ? printYaml(versioned) : versioned };
 }
@@ -135,7 +164,10 @@ export function tableOf(
           priority: column.priority,
         }))
       : null,
-    rows: (declaration.compareRows === undefined ? objects : objects.toSorted(declaration.compareRows)).map((object) => ({
+    rows: (declaration.compareRows === undefined
+      ? objects
+      : objects.toSorted(declaration.compareRows)
+    ).map((object) => ({
       cells: declaration.row(object, wallMs) as readonly Json[],
       object: rowObject(object, options.includeObject),
     })),
@@ -166,7 +198,11 @@ export function shape(
   return tableOf(
     resource,
     [object],
-    { ...(object.metadata.resourceVersion === undefined ? {} : { resourceVersion: object.metadata.resourceVersion }) },
+    {
+      ...(object.metadata.resourceVersion === undefined
+        ? {}
+        : { resourceVersion: object.metadata.resourceVersion }),
+    },
     { includeObject },
     wallMs,
   );

@@ -33,9 +33,18 @@ export class NonResource {
     const health = /^\/(healthz|livez|readyz)(?:\/|$)/.exec(path);
     if (health !== null) {
       const which = health[1] as Probe;
-      const answer = yield* answerHealth(which, this.parts.checks[which], info.query, path, this.health);
+      const answer = yield* answerHealth(
+        which,
+        this.parts.checks[which],
+        info.query,
+        path,
+        this.health,
+      );
       if (which === 'readyz' && path === '/readyz')
-        this.parts.onReadiness?.(answer.status === 200, typeof answer.body === 'string' ? answer.body : '');
+        this.parts.onReadiness?.(
+          answer.status === 200,
+          typeof answer.body === 'string' ? answer.body : '',
+        );
       return answer;
     }
     if (http.method !== 'GET' && http.method !== 'HEAD') return noSuchPage;
@@ -48,7 +57,10 @@ export class NonResource {
       const response = respond(200, document, form);
       return {
         ...response,
-        headers: { ...response.headers, 'content-type': 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' },
+        headers: {
+          ...response.headers,
+          'content-type': 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList',
+        },
       };
     });
   }

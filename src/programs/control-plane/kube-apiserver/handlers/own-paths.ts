@@ -1,4 +1,5 @@
-// Non-resource paths specific to kube-apiserver: service account issuer discovery, and the state of priority and fairness.
+// Non-resource paths specific to kube-apiserver: service account issuer discovery, and the state of
+// priority and fairness.
 import type { HttpResponse } from '#wire/http.ts';
 import type { Config } from '../config.ts';
 import { respond } from './negotiate.ts';
@@ -11,10 +12,17 @@ interface Parts {
   readonly priorityLevels: () => string;
 }
 
-export function answerOwnPath(path: string, { config, accountKeys, priorityLevels }: Parts): HttpResponse | undefined {
+export function answerOwnPath(
+  path: string,
+  { config, accountKeys, priorityLevels }: Parts,
+): HttpResponse | undefined {
   switch (path) {
     case '/debug/api_priority_and_fairness/dump_priority_levels':
-      return { status: 200, headers: { 'content-type': 'text/plain; charset=utf-8' }, body: priorityLevels() };
+      return {
+        status: 200,
+        headers: { 'content-type': 'text/plain; charset=utf-8' },
+        body: priorityLevels(),
+      };
     case '/.well-known/openid-configuration':
       return respond(200, {
         issuer: config.serviceAccountIssuer,
@@ -25,11 +33,22 @@ export function answerOwnPath(path: string, { config, accountKeys, priorityLevel
       });
     case '/openid/v1/jwks':
       return {
-        ...respond(200, { keys: accountKeys.map((key) => ({ use: 'sig', kty: 'simulated', kid: key, alg: 'RS256', key })) }),
+        ...respond(200, {
+          keys: accountKeys.map((key) => ({
+            use: 'sig',
+            kty: 'simulated',
+            kid: key,
+            alg: 'RS256',
+            key,
+          })),
+        }),
         headers: { 'content-type': 'application/jwk-set+json' },
       };
     case '/':
-      return respond(200, pathsWith(['/.well-known/openid-configuration', '/api', '/api/v1', '/openid/v1/jwks']));
+      return respond(
+        200,
+        pathsWith(['/.well-known/openid-configuration', '/api', '/api/v1', '/openid/v1/jwks']),
+      );
     default:
       return undefined;
   }

@@ -13,7 +13,10 @@ const deployment = {
   spec: {
     replicas: 1,
     selector: { matchLabels: { app: 'web' } },
-    template: { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'c', image: 'nginx:1.27' }] } },
+    template: {
+      metadata: { labels: { app: 'web' } },
+      spec: { containers: [{ name: 'c', image: 'nginx:1.27' }] },
+    },
   },
 };
 const merge = 'application/merge-patch+json';
@@ -29,29 +32,47 @@ interface Answer {
   readonly warnings: readonly string[];
 }
 
-function* patch(client: ApiClient, type: string, body: string, fieldValidation = 'Strict'): Task<Answer> {
+function* patch(
+  client: ApiClient,
+  type: string,
+  body: string,
+  fieldValidation = 'Strict',
+): Task<Answer> {
   const manager = type === apply ? '&fieldManager=me' : '';
   try {
-    const { status, headers } = yield* client.raw('PATCH', `${path}?fieldValidation=${fieldValidation}${manager}`, {
-      body,
-      headers: { 'content-type': type },
-    });
+    const { status, headers } = yield* client.raw(
+      'PATCH',
+      `${path}?fieldValidation=${fieldValidation}${manager}`,
+      {
+        body,
+        headers: { 'content-type': type },
+      },
+    );
     const warnings = [...(headers['warning'] ?? '').matchAll(/299 - "((?:[^"\\]|\\.)*)"/g)].map(
       (each) => JSON.parse(`"${each[1] as string}"`) as string,
     );
     return { code: status, reason: '', message: '', details: undefined, warnings };
   } catch (error) {
     if (!isApiError(error)) throw error;
-    return { code: error.code, reason: error.reason, message: error.message, details: error.status.details, warnings: [] };
+    return {
+      code: error.code,
+      reason: error.reason,
+      message: error.message,
+      details: error.status.details,
+      warnings: [],
+    };
   }
 }
 
 /** The answers to all of them, of one Deployment that none of them changes. */
-function answers(...patches: readonly (readonly [type: string, body: string, fieldValidation?: string])[]): readonly Answer[] {
+function answers(
+  ...patches: readonly (readonly [type: string, body: string, fieldValidation?: string])[]
+): readonly Answer[] {
   return startTestApiserver().run(function* (client) {
     yield* client.create(apps, 'default', deployment);
     const found: Answer[] = [];
-    for (const [type, body, validation] of patches) found.push(yield* patch(client, type, body, validation));
+    for (const [type, body, validation] of patches)
+      found.push(yield* patch(client, type, body, validation));
     return found;
   }) as readonly Answer[];
 }
@@ -69,10 +90,19 @@ describe('a strict patch with unknown or duplicate fields', () => {
       /^ "" is invalid: patch: Invalid value: "\{\\"kind\\":\\"Deployment\\",\\"apiVersion\\":\\"apps\/v1\\",\\"metadata\\":\{\\"name\\":\\"web\\"/,
     );
     const causes = (
-      answer?.details as { readonly causes: readonly { readonly reason: string; readonly message: string; readonly field: string }[] }
+      answer?.details as {
+        readonly causes: readonly {
+          readonly reason: string;
+          readonly message: string;
+          readonly field: string;
+        }[];
+      }
     ).causes;
-    expect(causes.map(({ reason, field }) => [reason, field])).toEqual([['FieldValueInvalid', 'patch']]);
-    const order = (text: string): readonly string[] => (text.split('strict decoding error: ')[1] ?? '').split(', ').sort();
+    expect(causes.map(({ reason, field }) => [reason, field])).toEqual([
+      ['FieldValueInvalid', 'patch'],
+    ]);
+    const order = (text: string): readonly string[] =>
+      (text.split('strict decoding error: ')[1] ?? '').split(', ').sort();
     expect(order(causes[0]?.message ?? '')).toEqual(order(problems));
     expect(causes[0]?.message).toContain(
       'strict decoding error: duplicate field "spec.paused", duplicate field "spec.template.spec.containers[0].image", unknown field',
@@ -112,7 +142,11 @@ describe('a strict patch with unknown or duplicate fields', () => {
       [strategic, '{"spec":{"b":1,"a":1}}', 'Warn'],
       [json, '[{"op":"add","path":"/spec/x","value":1,"foo":2}]', 'Warn'],
       [merge, twice, 'Ignore'],
-      [apply, 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  labels:\n    a: b\n    a: b\n  name: web\n  name: web\n', 'Warn'],
+      [
+        apply,
+        'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  labels:\n    a: b\n    a: b\n  name: web\n  name: web\n',
+        'Warn',
+      ],
     );
     expect(merged?.warnings.toSorted()).toEqual([
       'duplicate field "spec.paused"',
@@ -120,14 +154,26 @@ describe('a strict patch with unknown or duplicate fields', () => {
       'unknown field "spec.template.spec.containers[0].odd"',
       'unknown field "spec.unknown"',
     ]);
-    expect(merging).toMatchObject({ code: 200, warnings: ['unknown field "spec.a"', 'unknown field "spec.b"'] });
-    expect(operations?.warnings).toEqual(['json patch unknown field "[0].foo"', 'unknown field "spec.x"']);
+    expect(merging).toMatchObject({
+      code: 200,
+      warnings: ['unknown field "spec.a"', 'unknown field "spec.b"'],
+    });
+    expect(operations?.warnings).toEqual([
+      'json patch unknown field "[0].foo"',
+      'unknown field "spec.x"',
+    ]);
     expect(ignored).toMatchObject({ code: 200, warnings: [] });
-    expect(applied).toMatchObject({ code: 200, warnings: ['line 6: key "a" already set in map', 'line 8: key "name" already set in map'] });
+    expect(applied).toMatchObject({
+      code: 200,
+      warnings: ['line 6: key "a" already set in map', 'line 8: key "name" already set in map'],
+    });
   });
 
   it('is a bad request when it is applied', () => {
-    const [answer] = answers([apply, 'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  name: web\n']);
+    const [answer] = answers([
+      apply,
+      'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\n  name: web\n',
+    ]);
     expect(answer).toMatchObject({
       code: 400,
       reason: 'BadRequest',
@@ -147,7 +193,9 @@ describe('a patch whose result cannot be read', () => {
       [merge, '{"kind":"Other"}'],
     );
     expect(found.map((each) => each.code)).toEqual([422, 422, 422, 422, 422]);
-    expect(found[0]?.message).toMatch(/": json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32$/);
+    expect(found[0]?.message).toMatch(
+      /": json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32$/,
+    );
     expect(found.slice(1, 4).map((each) => each.message)).toEqual([
       ' "" is invalid: patch: Invalid value: "map[spec:map[replicas:two]]": unrecognized type: int32',
       ' "" is invalid: patch: Invalid value: "map[spec:map[template:x]]": cannot restore struct from: string',

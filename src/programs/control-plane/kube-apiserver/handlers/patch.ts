@@ -12,7 +12,11 @@ import type { PatchSchema } from '#api/meta/patch/schema.ts';
 import { typedProblems, typedProblemText } from '#api/meta/patch/typed-check.ts';
 import type { JsonObject } from '#api/meta/patch/values.ts';
 import { applyMergePatch } from '#api/meta/patch/merge-patch.ts';
-import { applyStrategicPatch, MissingMergeKey, StrategicPatchError } from '#api/meta/patch/strategic.ts';
+import {
+  applyStrategicPatch,
+  MissingMergeKey,
+  StrategicPatchError,
+} from '#api/meta/patch/strategic.ts';
 import { formatTime } from '#api/meta/time.ts';
 import { duplicateKeysProblem } from '#api/yaml/duplicate-keys.ts';
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
@@ -20,7 +24,13 @@ import { ApiError } from '#client/api-error.ts';
 import { patchSchemaOf } from '../kind-registry.ts';
 import type { ApiRequest } from '../registry/request.ts';
 import type { ServedResource } from '../registry/resources.ts';
-import { badRequest, conflict, tooLargeRequest, unknownError, unsupportedMediaType } from '../status.ts';
+import {
+  badRequest,
+  conflict,
+  tooLargeRequest,
+  unknownError,
+  unsupportedMediaType,
+} from '../status.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { addStrictWarnings, decodeValue } from './decode.ts';
 import { decodePatched, type PatchErrorStyle } from './patched.ts';
@@ -38,13 +48,23 @@ const accepted =
 /** Only an apply patch is parsed before its object is looked up. */
 export function readPatch(request: ApiRequest, resource: ServedResource, wallMs: number): Patch {
   const type = (request.http.headers['content-type'] ?? '').split(';')[0] as string;
-  if (!acceptedOf(resource).split(', ').includes(type)) throw unsupportedMediaType(acceptedOf(resource));
+  if (!acceptedOf(resource).split(', ').includes(type))
+    throw unsupportedMediaType(acceptedOf(resource));
   if (type.startsWith('application/apply')) return compilePatch(request, resource, type, wallMs);
   let patch: Patch | undefined;
-  return { isApply: false, change: (existing) => (patch ??= compilePatch(request, resource, type, wallMs)).change(existing) };
+  return {
+    isApply: false,
+    change: (existing) =>
+      (patch ??= compilePatch(request, resource, type, wallMs)).change(existing),
+  };
 }
 
-function compilePatch(request: ApiRequest, resource: ServedResource, type: string, wallMs: number): Patch {
+function compilePatch(
+  request: ApiRequest,
+  resource: ServedResource,
+  type: string,
+  wallMs: number,
+): Patch {
   const body = parseBody(request.http.body, type);
   const schema = patchSchemaOf(resource.declaration);
   // Custom resources are Go maps, so their keys are printed in alphabetical order.
@@ -68,10 +88,16 @@ function compilePatch(request: ApiRequest, resource: ServedResource, type: strin
       return {
         isApply: false,
         change: (existing) =>
-          decodePatched(request, resource, applyMergePatch(existing as unknown as Json, body as Json), existing, {
-            strict: duplicateFields(request),
-            shown,
-          }),
+          decodePatched(
+            request,
+            resource,
+            applyMergePatch(existing as unknown as Json, body as Json),
+            existing,
+            {
+              strict: duplicateFields(request),
+              shown,
+            },
+          ),
       };
     case 'application/strategic-merge-patch+json':
       if (schema === undefined) throw unsupportedMediaType(acceptedOf(resource));
@@ -101,7 +127,12 @@ function compilePatch(request: ApiRequest, resource: ServedResource, type: strin
   }
 }
 
-function compileApply(request: ApiRequest, resource: ServedResource, body: unknown, wallMs: number): Patch {
+function compileApply(
+  request: ApiRequest,
+  resource: ServedResource,
+  body: unknown,
+  wallMs: number,
+): Patch {
   const schema = patchSchemaOf(resource.declaration);
   const manager = request.info.query.get('fieldManager') ?? '';
   const force = request.info.query.bool('force');
@@ -113,15 +144,20 @@ function compileApply(request: ApiRequest, resource: ServedResource, body: unkno
     ...(reset === undefined ? {} : { reset }),
   };
   const applied = decodeApplied(request, resource, body ?? {}, schema);
-  if (((body as { readonly metadata?: ObjectMeta | null }).metadata?.managedFields ?? null) !== null)
+  if (
+    ((body as { readonly metadata?: ObjectMeta | null }).metadata?.managedFields ?? null) !== null
+  )
     throw badRequest('metadata.managedFields must be nil');
   const keysTwice =
-    request.fieldValidation !== 'Ignore' && typeof request.http.body === 'string' ? duplicateKeysProblem(request.http.body) : undefined;
+    request.fieldValidation !== 'Ignore' && typeof request.http.body === 'string'
+      ? duplicateKeysProblem(request.http.body)
+      : undefined;
   const twice = keysTwice === undefined ? undefined : `error converting YAML to JSON: ${keysTwice}`;
   const apply = (live: StoredObject | undefined): StoredObject => {
     const result = applyServerSide(live as ApiObject | undefined, applied, schema, writer, force);
     if ('object' in result) {
-      if (twice !== undefined && request.fieldValidation === 'Strict') throw badRequest(`error strict decoding YAML: ${twice}`);
+      if (twice !== undefined && request.fieldValidation === 'Strict')
+        throw badRequest(`error strict decoding YAML: ${twice}`);
       if (twice !== undefined) addStrictWarnings(request, [twice]);
       const whole = decodeValue(request, resource, result.object, undefined, () => undefined);
       return manager === 'kubectl' ? withLastApplied(whole, body as ApiObject) : whole;
@@ -134,7 +170,11 @@ function compileApply(request: ApiRequest, resource: ServedResource, body: unkno
       message: result.message,
       reason: 'Conflict',
       details: {
-        causes: result.conflicts.map((each) => ({ reason: 'FieldManagerConflict', message: each.message, field: each.field })),
+        causes: result.conflicts.map((each) => ({
+          reason: 'FieldManagerConflict',
+          message: each.message,
+          field: each.field,
+        })),
       },
       code: 409,
     });
@@ -154,10 +194,17 @@ function compileApply(request: ApiRequest, resource: ServedResource, body: unkno
 
 /** Custom resources have no strategic merge. */
 const acceptedOf = ({ declaration }: ServedResource): string =>
-  declaration.custom === undefined ? accepted : accepted.replace('application/strategic-merge-patch+json, ', '');
+  declaration.custom === undefined
+    ? accepted
+    : accepted.replace('application/strategic-merge-patch+json, ', '');
 
 /** An applied object must match the schema, regardless of fieldValidation. */
-function decodeApplied(request: ApiRequest, resource: ServedResource, body: unknown, schema: PatchSchema | undefined): StoredObject {
+function decodeApplied(
+  request: ApiRequest,
+  resource: ServedResource,
+  body: unknown,
+  schema: PatchSchema | undefined,
+): StoredObject {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {
     const scalarType = typeof body === 'boolean' ? 'bool' : typeof body;
     const jsonType = Array.isArray(body) ? 'array' : scalarType;
@@ -168,13 +215,22 @@ function decodeApplied(request: ApiRequest, resource: ServedResource, body: unkn
   const { apiVersion, kind } = body as { readonly apiVersion?: unknown; readonly kind?: unknown };
   const text = typeof apiVersion === 'string' ? apiVersion : '';
   const [group, version] = (text.includes('/') ? text : `/${text}`).split('/');
-  if (typeof body === 'object' && body !== null && (apiVersion !== resource.groupVersion || kind !== resource.declaration.kind))
-    throw badRequest(`invalid object type: ${group ?? ''}/${version ?? ''}, Kind=${typeof kind === 'string' ? kind : ''}`);
+  if (
+    typeof body === 'object' &&
+    body !== null &&
+    (apiVersion !== resource.groupVersion || kind !== resource.declaration.kind)
+  )
+    throw badRequest(
+      `invalid object type: ${group ?? ''}/${version ?? ''}, Kind=${typeof kind === 'string' ? kind : ''}`,
+    );
   const problems =
     schema !== undefined && typeof body === 'object' && body !== null && !Array.isArray(body)
       ? typedProblems(body as JsonObject, schema)
       : [];
-  const { namespace = '', name = '' } = ((body as JsonObject)['metadata'] ?? {}) as { readonly namespace?: string; readonly name?: string };
+  const { namespace = '', name = '' } = ((body as JsonObject)['metadata'] ?? {}) as {
+    readonly namespace?: string;
+    readonly name?: string;
+  };
   if (problems.length > 0)
     throw unknownError(
       `failed to create typed patch object (${namespace}/${name}; ${resource.groupVersion.replace(/^[^/]*$/, '/$&')}, Kind=${resource.declaration.kind}): ${typedProblemText(problems)}`,
@@ -183,11 +239,16 @@ function decodeApplied(request: ApiRequest, resource: ServedResource, body: unkn
   return withoutAddedZeros(read, { metadata: read.metadata, ...body }) as StoredObject;
 }
 
-/** Removes the zero values that decoding added, so that the applier owns only the fields it sent. */
+/**
+ * Removes the zero values that decoding added, so that the applier owns only the fields it sent.
+ */
 function withoutAddedZeros(read: unknown, given: unknown): unknown {
-  if (typeof read !== 'object' || read === null || typeof given !== 'object' || given === null) return read;
+  if (typeof read !== 'object' || read === null || typeof given !== 'object' || given === null)
+    return read;
   if (Array.isArray(read))
-    return Array.isArray(given) && given.length === read.length ? read.map((each, index) => withoutAddedZeros(each, given[index])) : read;
+    return Array.isArray(given) && given.length === read.length
+      ? read.map((each, index) => withoutAddedZeros(each, given[index]))
+      : read;
   const givenFields = given as Readonly<Record<string, unknown>>;
   return Object.fromEntries(
     Object.entries(read)
@@ -208,7 +269,12 @@ function asText(result: object): string {
 
 /** The duplicate fields in the text of a merge patch. */
 function duplicateFields({ http, fieldValidation }: ApiRequest): readonly string[] {
-  if (fieldValidation === 'Ignore' || typeof http.body !== 'string' || !hasDuplicateFields(http.body)) return [];
+  if (
+    fieldValidation === 'Ignore' ||
+    typeof http.body !== 'string' ||
+    !hasDuplicateFields(http.body)
+  )
+    return [];
   return orderOfFields(http.body).problems;
 }
 
@@ -218,10 +284,13 @@ const maxOperations = 10_000;
 function readOperations({ fieldValidation }: ApiRequest, body: unknown): Json {
   const isStrict = fieldValidation !== 'Ignore';
   const refuse = (value: unknown, into: string): never => {
-    throw badRequest(`${isStrict ? 'error decoding patch: ' : ''}json: cannot unmarshal ${jsonKindOf(value)} into Go ${into}`);
+    throw badRequest(
+      `${isStrict ? 'error decoding patch: ' : ''}json: cannot unmarshal ${jsonKindOf(value)} into Go ${into}`,
+    );
   };
   if (body === null) return [];
-  if (!Array.isArray(body)) return refuse(body, `value of type ${isStrict ? '[]handlers.jsonPatchOp' : 'jsonpatch.Patch'}`);
+  if (!Array.isArray(body))
+    return refuse(body, `value of type ${isStrict ? '[]handlers.jsonPatchOp' : 'jsonpatch.Patch'}`);
   for (const each of body as readonly unknown[]) {
     if (each === null) continue;
     if (typeof each !== 'object' || Array.isArray(each))
@@ -232,7 +301,9 @@ function readOperations({ fieldValidation }: ApiRequest, body: unknown): Json {
     }
   }
   if (body.length > maxOperations)
-    throw tooLargeRequest(`The allowed maximum operations in a JSON patch is ${maxOperations}, got ${body.length}`);
+    throw tooLargeRequest(
+      `The allowed maximum operations in a JSON patch is ${maxOperations}, got ${body.length}`,
+    );
   return body as Json;
 }
 
@@ -247,14 +318,24 @@ function strictOperations(request: ApiRequest, body: unknown): readonly string[]
           .map((name) => `unknown field "[${index}].${name}"`),
   );
   const { body: text } = request.http;
-  const problems = typeof text === 'string' && hasDuplicateFields(text) ? orderOfFields(text).inOrder(unknown) : unknown;
+  const problems =
+    typeof text === 'string' && hasDuplicateFields(text)
+      ? orderOfFields(text).inOrder(unknown)
+      : unknown;
   return problems.map((each) => `json patch ${each}`);
 }
 
 const operationFields: ReadonlySet<string> = new Set(['op', 'path', 'from', 'value']);
 
-/** A strategic merge does not go through JSON upstream, so its errors are worded differently, sorted, and quote the patch. */
-function strategicErrorStyle(request: ApiRequest, { declaration }: ServedResource, body: unknown): PatchErrorStyle {
+/**
+ * A strategic merge does not go through JSON upstream, so its errors are worded differently,
+ * sorted, and quote the patch.
+ */
+function strategicErrorStyle(
+  request: ApiRequest,
+  { declaration }: ServedResource,
+  body: unknown,
+): PatchErrorStyle {
   return {
     strict: duplicateFields(request),
     shown: () => goValue(body),
@@ -269,8 +350,13 @@ function parseBody(body: unknown, type: string): unknown {
   try {
     return type.endsWith('yaml') ? parseYaml(body ?? '') : parseJson(body ?? '');
   } catch (error) {
-    if (type.endsWith('yaml')) throw badRequest(`error decoding YAML: error converting YAML to JSON: ${(error as Error).message}`);
-    throw badRequest(`${type.startsWith('application/strategic') ? '' : 'error decoding patch: '}${(error as Error).message}`);
+    if (type.endsWith('yaml'))
+      throw badRequest(
+        `error decoding YAML: error converting YAML to JSON: ${(error as Error).message}`,
+      );
+    throw badRequest(
+      `${type.startsWith('application/strategic') ? '' : 'error decoding patch: '}${(error as Error).message}`,
+    );
   }
 }
 
@@ -278,7 +364,9 @@ function parseBody(body: unknown, type: string): unknown {
 function requireObject(body: unknown, before = ''): void {
   if (typeof body === 'object' && body !== null && !Array.isArray(body)) return;
   const kind = body === null ? 'null' : jsonKindOf(body);
-  throw badRequest(`${before}json: cannot unmarshal ${kind} into Go value of type map[string]interface {}`);
+  throw badRequest(
+    `${before}json: cannot unmarshal ${kind} into Go value of type map[string]interface {}`,
+  );
 }
 
 /** A JSON patch that does not apply: the real server does not say why. */

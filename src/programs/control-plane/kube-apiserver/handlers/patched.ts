@@ -1,4 +1,5 @@
-// Decodes the result of a patch. Errors are reported for the field "patch" (apiserver's endpoints/handlers/patch.go).
+// Decodes the result of a patch. Errors are reported for the field "patch" (apiserver's
+// endpoints/handlers/patch.go).
 import { invalid } from '#api/validation/field-error.ts';
 import { decodeKind, formatFieldError } from '../kind-registry.ts';
 import type { ApiRequest } from '../registry/request.ts';
@@ -32,23 +33,34 @@ export function decodePatched(
   words: PatchErrorStyle,
 ): StoredObject {
   const refuse = (problem: string): never => {
-    throw invalidObject('', '', '', [invalid('patch', words.shown(value as object), problem)], formatFieldError);
+    throw invalidObject(
+      '',
+      '',
+      '',
+      [invalid('patch', words.shown(value as object), problem)],
+      formatFieldError,
+    );
   };
   if (typeof value !== 'object' || value === null || Array.isArray(value))
-    return refuse(`json: cannot unmarshal ${Array.isArray(value) ? 'array' : typeof value} into Go value of type ${identityStruct}`);
+    return refuse(
+      `json: cannot unmarshal ${Array.isArray(value) ? 'array' : typeof value} into Go value of type ${identityStruct}`,
+    );
   const { declaration, groupVersion } = resource;
   const given = value as Fields;
   const changed: Record<string, unknown> = {};
   const kept: Record<string, unknown> = {};
   for (const field in given) {
-    const same = given[field] === known[field] && typeof given[field] === 'object' && given[field] !== null;
+    const same =
+      given[field] === known[field] && typeof given[field] === 'object' && given[field] !== null;
     (same ? kept : changed)[field] = given[field];
   }
   if (kept['metadata'] !== undefined) changed['metadata'] = kept['metadata'];
-  if (declaration.custom !== undefined) checkCustomIdentity(given, resource, () => refuse(missingKind(words.shown(given))), true);
+  if (declaration.custom !== undefined)
+    checkCustomIdentity(given, resource, () => refuse(missingKind(words.shown(given))), true);
   else if (words.ofPathsKind !== true) {
     const { kind = declaration.kind, apiVersion = groupVersion } = given;
-    if (kind !== declaration.kind || apiVersion !== groupVersion) refuse(unregisteredKind(String(apiVersion), String(kind)));
+    if (kind !== declaration.kind || apiVersion !== groupVersion)
+      refuse(unregisteredKind(String(apiVersion), String(kind)));
   }
   changed['kind'] = declaration.kind;
   changed['apiVersion'] = groupVersion;
@@ -60,5 +72,8 @@ export function decodePatched(
     else if (strict.length > 0) refuse(`strict decoding error: ${strict.join(', ')}`);
   }
   const object = { ...(decoded.object as StoredObject), ...kept };
-  return withDefaults(resource, object.metadata === undefined ? { ...object, metadata: { name: '' } } : object);
+  return withDefaults(
+    resource,
+    object.metadata === undefined ? { ...object, metadata: { name: '' } } : object,
+  );
 }

@@ -23,7 +23,8 @@ const pods = { group: '', resource: 'pods' };
 
 function withDisruption(pod: StoredObject, wallMs: number): StoredObject {
   const status = fieldsOf(pod['status']);
-  const observed = pod.metadata.generation === undefined ? {} : { observedGeneration: pod.metadata.generation };
+  const observed =
+    pod.metadata.generation === undefined ? {} : { observedGeneration: pod.metadata.generation };
   const condition: Condition = {
     type: 'DisruptionTarget',
     status: 'True',
@@ -34,13 +35,22 @@ function withDisruption(pod: StoredObject, wallMs: number): StoredObject {
   return {
     ...pod,
     status: merged(status, {
-      conditions: setCondition((status['conditions'] ?? []) as readonly Condition[], condition, formatTime(wallMs)),
+      conditions: setCondition(
+        (status['conditions'] ?? []) as readonly Condition[],
+        condition,
+        formatTime(wallMs),
+      ),
     }),
   };
 }
 
 /** Assigns the node. Fails if the pod is already bound or is being deleted. */
-function assignNode(pod: StoredObject, node: string, binding: StoredObject, wallMs: number): StoredObject {
+function assignNode(
+  pod: StoredObject,
+  node: string,
+  binding: StoredObject,
+  wallMs: number,
+): StoredObject {
   if (pod.metadata.deletionTimestamp !== undefined)
     throw conflict(
       { group: '', resource: 'pods/binding' },
@@ -65,7 +75,8 @@ function assignNode(pod: StoredObject, node: string, binding: StoredObject, wall
   let next = withSpec(pod, { nodeName: node });
   const meta: { labels?: object; annotations?: object } = {};
   if (Object.keys(labels).length > 0) meta.labels = { ...pod.metadata.labels, ...labels };
-  if (binding.metadata.annotations !== undefined) meta.annotations = { ...pod.metadata.annotations, ...binding.metadata.annotations };
+  if (binding.metadata.annotations !== undefined)
+    meta.annotations = { ...pod.metadata.annotations, ...binding.metadata.annotations };
   if (meta.labels !== undefined || meta.annotations !== undefined) next = withMeta(next, meta);
   // Clear the nomination and the reason why the pod was unschedulable.
   const { nominatedNodeName: _past, ...status } = fieldsOf(pod['status']);
@@ -77,7 +88,9 @@ function assignNode(pod: StoredObject, node: string, binding: StoredObject, wall
       status: 'True',
       lastProbeTime: null,
       lastTransitionTime: time,
-      ...(pod.metadata.generation === undefined ? {} : { observedGeneration: pod.metadata.generation }),
+      ...(pod.metadata.generation === undefined
+        ? {}
+        : { observedGeneration: pod.metadata.generation }),
     } as unknown as Condition,
     time,
   );
@@ -93,7 +106,12 @@ interface PodWriteParts {
 }
 
 /** Throws 409 Conflict if the pod has a node already. */
-export function* bindPod(parts: PodWriteParts, request: ApiRequest, target: Target, binding: StoredObject): Task<HttpResponse> {
+export function* bindPod(
+  parts: PodWriteParts,
+  request: ApiRequest,
+  target: Target,
+  binding: StoredObject,
+): Task<HttpResponse> {
   const to = fieldsOf(binding['target']);
   const node = String(to['name'] ?? '');
   if (node === '' || (to['kind'] !== undefined && to['kind'] !== '' && to['kind'] !== 'Node'))
@@ -102,7 +120,10 @@ export function* bindPod(parts: PodWriteParts, request: ApiRequest, target: Targ
     admissionRequest(request, { ...target, subresource: 'binding' }, 'CREATE', binding, undefined),
     request,
   );
-  yield* parts.admission.validate(admissionRequest(request, { ...target, subresource: 'binding' }, 'CREATE', admitted, undefined), request);
+  yield* parts.admission.validate(
+    admissionRequest(request, { ...target, subresource: 'binding' }, 'CREATE', admitted, undefined),
+    request,
+  );
   const uid = binding.metadata.uid;
   yield* parts.store.update(
     request,
@@ -122,36 +143,68 @@ export function* bindPod(parts: PodWriteParts, request: ApiRequest, target: Targ
 }
 
 /** Throws 429 Too Many Requests if a PodDisruptionBudget forbids the eviction. */
-export function* evictPod(parts: PodWriteParts, request: ApiRequest, target: Target, eviction: StoredObject): Task<HttpResponse> {
+export function* evictPod(
+  parts: PodWriteParts,
+  request: ApiRequest,
+  target: Target,
+  eviction: StoredObject,
+): Task<HttpResponse> {
   const options = fieldsOf(eviction['deleteOptions']) as DeleteOptions;
-  yield* parts.admission.validate(admissionRequest(request, target, 'CREATE', eviction, undefined), request);
+  yield* parts.admission.validate(
+    admissionRequest(request, target, 'CREATE', eviction, undefined),
+    request,
+  );
   const pod = yield* parts.store.get(target);
   const phase = fieldsOf(pod['status'])['phase'];
   // Finished, pending and terminating pods do not count against a disruption budget.
-  const free = phase === 'Succeeded' || phase === 'Failed' || phase === 'Pending' || pod.metadata.deletionTimestamp !== undefined;
+  const free =
+    phase === 'Succeeded' ||
+    phase === 'Failed' ||
+    phase === 'Pending' ||
+    pod.metadata.deletionTimestamp !== undefined;
   if (!free) yield* takeFromBudget(parts, request, target, pod);
   // Set the DisruptionTarget condition first. A Job's pod failure policy reads it.
   if (!request.dryRun)
-    yield* parts.store.update(request, target, (now) => withDisruption(now, parts.host.clock.wallMs()), {
-      prepare: 'none',
-      skipAdmission: true,
-    });
+    yield* parts.store.update(
+      request,
+      target,
+      (now) => withDisruption(now, parts.host.clock.wallMs()),
+      {
+        prepare: 'none',
+        skipAdmission: true,
+      },
+    );
   yield* parts.store.delete(request, target, {
     ...options,
-    preconditions: { ...options.preconditions, ...(pod.metadata.uid === undefined ? {} : { uid: pod.metadata.uid }) },
+    preconditions: {
+      ...options.preconditions,
+      ...(pod.metadata.uid === undefined ? {} : { uid: pod.metadata.uid }),
+    },
   });
   return respond(201, success());
 }
 
-function* takeFromBudget(parts: PodWriteParts, request: ApiRequest, target: Target, pod: StoredObject): Task<void> {
+function* takeFromBudget(
+  parts: PodWriteParts,
+  request: ApiRequest,
+  target: Target,
+  pod: StoredObject,
+): Task<void> {
   const cache = parts.watchCaches.cache('poddisruptionbudgets');
   yield* cache.waitReady(3000);
   const budgets = cache
     .list(target.namespace)
-    .filter((each) => matchesLabelSelector(specOf(each)['selector'] as LabelSelector | undefined, pod.metadata.labels ?? {}));
+    .filter((each) =>
+      matchesLabelSelector(
+        specOf(each)['selector'] as LabelSelector | undefined,
+        pod.metadata.labels ?? {},
+      ),
+    );
   if (budgets.length === 0) return;
   if (budgets.length > 1)
-    throw unknownError('This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.');
+    throw unknownError(
+      'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.',
+    );
   const name = (budgets[0] as StoredObject).metadata.name;
   const key = keyFor('poddisruptionbudgets', target.namespace, name);
   for (let attempt = 0; attempt < 10; attempt++) {
@@ -166,19 +219,34 @@ function* takeFromBudget(parts: PodWriteParts, request: ApiRequest, target: Targ
     const healthy = Number(status['currentHealthy'] ?? 0);
     const desired = Number(status['desiredHealthy'] ?? 0);
     // A pod that is not ready does not count for the budget.
-    if (!ready && (spec['unhealthyPodEvictionPolicy'] === 'AlwaysAllow' || (healthy >= desired && desired > 0))) return;
+    if (
+      !ready &&
+      (spec['unhealthyPodEvictionPolicy'] === 'AlwaysAllow' || (healthy >= desired && desired > 0))
+    )
+      return;
     const refuse = (detail: string, retryAfterSeconds = 0): ApiError =>
-      tooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", retryAfterSeconds, [
-        { reason: 'DisruptionBudget', message: detail },
-      ]);
+      tooManyRequests(
+        "Cannot evict pod as it would violate the pod's disruption budget.",
+        retryAfterSeconds,
+        [{ reason: 'DisruptionBudget', message: detail }],
+      );
     if (Number(status['observedGeneration'] ?? 0) < (budget.metadata.generation ?? 0))
       throw refuse(`The disruption budget ${name} is still being processed by the server.`, 10);
-    if (allowed <= 0) throw refuse(`The disruption budget ${name} needs ${desired} healthy pods and has ${healthy} currently`);
+    if (allowed <= 0)
+      throw refuse(
+        `The disruption budget ${name} needs ${desired} healthy pods and has ${healthy} currently`,
+      );
     if (request.dryRun) return;
-    const disrupted = { ...fieldsOf(status['disruptedPods']), [pod.metadata.name]: formatTime(parts.host.clock.wallMs()) };
+    const disrupted = {
+      ...fieldsOf(status['disruptedPods']),
+      [pod.metadata.name]: formatTime(parts.host.clock.wallMs()),
+    };
     const written = yield* parts.storage.write(
       key,
-      { ...budget, status: { ...status, disruptionsAllowed: allowed - 1, disruptedPods: disrupted } },
+      {
+        ...budget,
+        status: { ...status, disruptionsAllowed: allowed - 1, disruptedPods: disrupted },
+      },
       Number(budget.metadata.resourceVersion),
     );
     if (written.ok) return;

@@ -15,7 +15,14 @@ import type { Config } from '../config.ts';
 import type { ApiRequest } from '../registry/request.ts';
 import type { RestStore } from '../registry/rest-store.ts';
 import { type Target, admissionRequest } from '../registry/target.ts';
-import { badRequest, internalError, notFound, refusedByKubelet, serviceUnavailable, unknownError } from '../status.ts';
+import {
+  badRequest,
+  internalError,
+  notFound,
+  refusedByKubelet,
+  serviceUnavailable,
+  unknownError,
+} from '../status.ts';
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
@@ -29,7 +36,12 @@ const streamFlags: ReadonlyMap<string, string> = new Map([
   ['stderr', 'error'],
   ['tty', 'tty'],
 ]);
-const logFlags: ReadonlySet<string> = new Set(['follow', 'previous', 'timestamps', 'insecureSkipTLSVerifyBackend']);
+const logFlags: ReadonlySet<string> = new Set([
+  'follow',
+  'previous',
+  'timestamps',
+  'insecureSkipTLSVerifyBackend',
+]);
 
 export class PodSubresources {
   readonly host: Host;
@@ -69,7 +81,10 @@ export class PodSubresources {
     const { query: given } = request.info;
     const query = given.entries
       .filter(([name]) => name !== 'container' && !(logFlags.has(name) && !given.bool(name)))
-      .map(([name, value]): readonly [string, string] => [name, logFlags.has(name) ? 'true' : value]);
+      .map(([name, value]): readonly [string, string] => [
+        name,
+        logFlags.has(name) ? 'true' : value,
+      ]);
     return yield* this.proxy(
       node,
       'GET',
@@ -80,23 +95,42 @@ export class PodSubresources {
     );
   }
 
-  *exec(request: ApiRequest, target: Target, what: 'exec' | 'attach'): Task<HttpResponse | StreamReply> {
+  *exec(
+    request: ApiRequest,
+    target: Target,
+    what: 'exec' | 'attach',
+  ): Task<HttpResponse | StreamReply> {
     const pod = yield* this.store.get(target);
-    yield* this.admitConnect(request, target, what === 'exec' ? 'PodExecOptions' : 'PodAttachOptions');
+    yield* this.admitConnect(
+      request,
+      target,
+      what === 'exec' ? 'PodExecOptions' : 'PodAttachOptions',
+    );
     const container = this.chooseContainer(pod, request.info.query.get('container') ?? '');
     const phase = fieldsOf(pod['status'])['phase'];
     if (phase === 'Succeeded' || phase === 'Failed')
-      throw badRequest(`cannot exec into a container in a completed pod; current phase is ${String(phase)}`);
+      throw badRequest(
+        `cannot exec into a container in a completed pod; current phase is ${String(phase)}`,
+      );
     const node = nodeOf(pod);
     if (node === '') throw badRequest(`pod ${target.name} does not have a host assigned`);
     // The kubelet uses other parameter names and expects only the requested streams.
-    const query = request.info.query.entries.flatMap(([name, value]): readonly (readonly [string, string])[] => {
-      if (name === 'container') return [];
-      const flag = streamFlags.get(name);
-      if (flag === undefined) return [[name, value]];
-      return request.info.query.bool(name) ? [[flag, '1']] : [];
-    });
-    return yield* this.proxy(node, 'POST', `/${what}/${target.namespace}/${target.name}/${container}`, query, '', true);
+    const query = request.info.query.entries.flatMap(
+      ([name, value]): readonly (readonly [string, string])[] => {
+        if (name === 'container') return [];
+        const flag = streamFlags.get(name);
+        if (flag === undefined) return [[name, value]];
+        return request.info.query.bool(name) ? [[flag, '1']] : [];
+      },
+    );
+    return yield* this.proxy(
+      node,
+      'POST',
+      `/${what}/${target.namespace}/${target.name}/${container}`,
+      query,
+      '',
+      true,
+    );
   }
 
   *portForward(request: ApiRequest, target: Target): Task<HttpResponse | StreamReply> {
@@ -104,13 +138,21 @@ export class PodSubresources {
     yield* this.admitConnect(request, target, 'PodPortForwardOptions');
     const node = nodeOf(pod);
     if (node === '') throw badRequest(`pod ${target.name} does not have a host assigned`);
-    return yield* this.proxy(node, 'POST', `/portForward/${target.namespace}/${target.name}`, request.info.query.entries, '', true);
+    return yield* this.proxy(
+      node,
+      'POST',
+      `/portForward/${target.namespace}/${target.name}`,
+      request.info.query.entries,
+      '',
+      true,
+    );
   }
 
   /** A stream is admitted by its options, as an object of their own kind. */
   private *admitConnect(request: ApiRequest, target: Target, kind: string): Task<void> {
     const { query } = request.info;
-    const flag = (name: string): object => (query.get(name) === undefined ? {} : { [name]: query.bool(name) });
+    const flag = (name: string): object =>
+      query.get(name) === undefined ? {} : { [name]: query.bool(name) };
     const container = query.get('container');
     const command = query.all('command');
     const options = {
@@ -123,7 +165,10 @@ export class PodSubresources {
       ...flag('tty'),
       ...definedFields({ container, command: nonEmpty(command) }),
     };
-    yield* this.admission.validate(admissionRequest(request, target, 'CONNECT', options as StoredObject, undefined), request);
+    yield* this.admission.validate(
+      admissionRequest(request, target, 'CONNECT', options as StoredObject, undefined),
+      request,
+    );
   }
 
   /** nodes/proxy: the kubelet, or by a plain HTTP request another port of the node. */
@@ -131,7 +176,8 @@ export class PodSubresources {
     const { scheme, name, port } = splitSchemeNamePort('node', target.name);
     const kubelet = this.kubeletAddress(name);
     const [ip, kubeletPort] = kubelet.split(':');
-    if (port !== '' && port !== kubeletPort) return yield* this.plainProxy(request, scheme, `${ip}:${port}`);
+    if (port !== '' && port !== kubeletPort)
+      return yield* this.plainProxy(request, scheme, `${ip}:${port}`);
     return yield* this.proxy(
       name,
       request.http.method,
@@ -147,8 +193,10 @@ export class PodSubresources {
     const kind = target.resource.declaration.resource === 'pods' ? 'pod' : 'service';
     const { scheme, name, port } = splitSchemeNamePort(kind, target.name);
     const object = yield* this.store.get({ ...target, name });
-    const address = kind === 'pod' ? this.podEndpoint(object, port) : this.serviceEndpoint(object, port);
-    if (address === undefined) throw serviceUnavailable(`no endpoints available for service "${name}"`);
+    const address =
+      kind === 'pod' ? this.podEndpoint(object, port) : this.serviceEndpoint(object, port);
+    if (address === undefined)
+      throw serviceUnavailable(`no endpoints available for service "${name}"`);
     return yield* this.plainProxy(request, scheme, address);
   }
 
@@ -157,13 +205,26 @@ export class PodSubresources {
     const suffix = `${info.rest}${info.path.endsWith('/') ? '/' : ''}`;
     // Relative links of the root page would miss the proxy's path without its last slash.
     if (suffix === '' && (asked.method === 'GET' || asked.method === 'HEAD'))
-      return { status: 301, headers: { location: `${info.path}/${queryText(info.query.entries)}` } };
+      return {
+        status: 301,
+        headers: { location: `${info.path}/${queryText(info.query.entries)}` },
+      };
     // Like upstream's proxy transport, do not verify the backend's certificate.
-    const http = new HttpClient(this.host, address, { family: 'data', dialTimeoutMs: 10_000, ...(scheme === 'https' ? { tls: {} } : {}) });
+    const http = new HttpClient(this.host, address, {
+      family: 'data',
+      dialTimeoutMs: 10_000,
+      ...(scheme === 'https' ? { tls: {} } : {}),
+    });
     try {
       const { method, headers, body } = asked;
       const response = yield* http.call(
-        { method, path: suffix === '' ? '/' : suffix, query: info.query.entries, headers, ...(body === undefined ? {} : { body }) },
+        {
+          method,
+          path: suffix === '' ? '/' : suffix,
+          query: info.query.entries,
+          headers,
+          ...(body === undefined ? {} : { body }),
+        },
         { timeoutMs: 30_000 },
       );
       return rewriteLinks(response, info.path.slice(0, info.path.length - suffix.length));
@@ -177,20 +238,32 @@ export class PodSubresources {
 
   private podEndpoint(pod: StoredObject, port: string): string | undefined {
     const ip = String(fieldsOf(pod['status'])['podIP'] ?? '');
-    const first = ((specOf(pod)['containers'] ?? []) as readonly Fields[]).flatMap((each) => (each['ports'] ?? []) as readonly Fields[])[0];
-    return ip === '' ? undefined : `${ip}:${port === '' ? String(first?.['containerPort'] ?? 80) : port}`;
+    const first = ((specOf(pod)['containers'] ?? []) as readonly Fields[]).flatMap(
+      (each) => (each['ports'] ?? []) as readonly Fields[],
+    )[0];
+    return ip === ''
+      ? undefined
+      : `${ip}:${port === '' ? String(first?.['containerPort'] ?? 80) : port}`;
   }
 
   private serviceEndpoint(service: StoredObject, port: string): string | undefined {
     const ports = (specOf(service)['ports'] ?? []) as readonly Fields[];
-    const chosen = ports.find((each) => port === '' || each['name'] === port || String(each['port']) === port);
+    const chosen = ports.find(
+      (each) => port === '' || each['name'] === port || String(each['port']) === port,
+    );
     const slices = this.watchCaches.cache('endpointslices').list(service.metadata.namespace ?? '');
     for (const slice of slices) {
       if (slice.metadata.labels?.['kubernetes.io/service-name'] !== service.metadata.name) continue;
-      const target = ((slice['ports'] ?? []) as readonly Fields[]).find((each) => (each['name'] ?? '') === (chosen?.['name'] ?? ''));
-      const ready = ((slice['endpoints'] ?? []) as readonly Fields[]).filter((each) => fieldsOf(each['conditions'])['ready'] !== false);
+      const target = ((slice['ports'] ?? []) as readonly Fields[]).find(
+        (each) => (each['name'] ?? '') === (chosen?.['name'] ?? ''),
+      );
+      const ready = ((slice['endpoints'] ?? []) as readonly Fields[]).filter(
+        (each) => fieldsOf(each['conditions'])['ready'] !== false,
+      );
       if (target === undefined || ready.length === 0) continue;
-      const addresses = (ready[this.host.random.below(ready.length)] as Fields)['addresses'] as readonly string[];
+      const addresses = (ready[this.host.random.below(ready.length)] as Fields)[
+        'addresses'
+      ] as readonly string[];
       return `${addresses[0] ?? ''}:${String(target['port'])}`;
     }
     return undefined;
@@ -198,20 +271,26 @@ export class PodSubresources {
 
   private chooseContainer(pod: StoredObject, wanted: string): string {
     const spec = specOf(pod);
-    const names = (list: string): string[] => ((spec[list] ?? []) as readonly Fields[]).map((each) => String(each['name']));
+    const names = (list: string): string[] =>
+      ((spec[list] ?? []) as readonly Fields[]).map((each) => String(each['name']));
     const main = names('containers');
     const all = [...main, ...names('initContainers'), ...names('ephemeralContainers')];
     if (wanted !== '') {
-      if (!all.includes(wanted)) throw badRequest(`container ${wanted} is not valid for pod ${pod.metadata.name}`);
+      if (!all.includes(wanted))
+        throw badRequest(`container ${wanted} is not valid for pod ${pod.metadata.name}`);
       return wanted;
     }
     if (main.length === 1) return main[0] as string;
-    if (main.length === 0) throw badRequest(`a container name must be specified for pod ${pod.metadata.name}`);
+    if (main.length === 0)
+      throw badRequest(`a container name must be specified for pod ${pod.metadata.name}`);
     const byDefault = pod.metadata.annotations?.['kubectl.kubernetes.io/default-container'];
     if (byDefault !== undefined && main.includes(byDefault)) return byDefault;
     const inits = names('initContainers');
-    const initChoices = inits.length > 0 ? ` or one of the init containers: [${inits.join(' ')}]` : '';
-    throw badRequest(`a container name must be specified for pod ${pod.metadata.name}, choose one of: [${main.join(' ')}]${initChoices}`);
+    const initChoices =
+      inits.length > 0 ? ` or one of the init containers: [${inits.join(' ')}]` : '';
+    throw badRequest(
+      `a container name must be specified for pod ${pod.metadata.name}, choose one of: [${main.join(' ')}]${initChoices}`,
+    );
   }
 
   private *proxy(
@@ -232,15 +311,24 @@ export class PodSubresources {
           family: 'kubelet',
           dialTimeoutMs: 30_000,
           keepAlive: { idleMs: 30_000, timeoutMs: 15_000 },
-          // Even a host name is dialled by its address here, but the certificate must fit what a real server would dial.
-          ...definedFields({ serverName: this.config.kubeletPreferredAddressTypes[0]?.endsWith('IP') ? undefined : node }),
+          // Even a host name is dialled by its address here, but the certificate must fit what a
+          // real server would dial.
+          ...definedFields({
+            serverName: this.config.kubeletPreferredAddressTypes[0]?.endsWith('IP')
+              ? undefined
+              : node,
+          }),
         })),
       );
     let upstream: HttpStream;
     try {
       const open = () => client.open({ method, path, query }, { note: `${method} ${path}` });
       // A kept connection is reset if the node has rebooted since. Dial again.
-      upstream = (yield* ignoring((error) => error instanceof NetworkError && error.code === 'ECONNRESET', open())) ?? (yield* open());
+      upstream =
+        (yield* ignoring(
+          (error) => error instanceof NetworkError && error.code === 'ECONNRESET',
+          open(),
+        )) ?? (yield* open());
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
       const verb = method.slice(0, 1) + method.slice(1).toLowerCase();
@@ -250,16 +338,21 @@ export class PodSubresources {
     }
     const { response } = upstream;
     if (response.status < 200 || response.status > 206) {
-      const text = typeof response.body === 'string' ? response.body.trim() : JSON.stringify(response.body ?? '');
+      const text =
+        typeof response.body === 'string'
+          ? response.body.trim()
+          : JSON.stringify(response.body ?? '');
       upstream.close();
       if (response.status === 500) throw internalError(text);
       if (response.status === 400) throw badRequest(text);
       if (response.status === 404) throw notFoundText(text);
-      if (response.status === 401 || response.status === 403) throw refusedByKubelet(response.status, text);
+      if (response.status === 401 || response.status === 403)
+        throw refusedByKubelet(response.status, text);
       throw unknownError(text, response.status);
     }
     const headers = contentType === '' ? response.headers : { 'content-type': contentType };
-    if (!upstream.open && response.body !== undefined) return { status: response.status, headers, body: response.body };
+    if (!upstream.open && response.body !== undefined)
+      return { status: response.status, headers, body: response.body };
     if (!streaming) {
       const parts: unknown[] = response.body === undefined ? [] : [response.body];
       for (;;) {
@@ -267,11 +360,19 @@ export class PodSubresources {
         if (part === undefined) break;
         parts.push(part);
       }
-      return { status: response.status, headers, body: parts.every((part) => typeof part === 'string') ? parts.join('') : parts };
+      return {
+        status: response.status,
+        headers,
+        body: parts.every((part) => typeof part === 'string') ? parts.join('') : parts,
+      };
     }
     const { host } = this;
     return {
-      response: { status: response.status, headers, ...(response.body === undefined ? {} : { body: response.body }) },
+      response: {
+        status: response.status,
+        headers,
+        ...(response.body === undefined ? {} : { body: response.body }),
+      },
       *run(stream) {
         try {
           // Either side may end the stream.
@@ -287,15 +388,23 @@ export class PodSubresources {
     const node = this.watchCaches.get('minions', '', name);
     if (node === undefined) throw notFound({ group: '', resource: 'nodes' }, name);
     const status = fieldsOf(node['status']);
-    const addresses = (status['addresses'] ?? []) as readonly { readonly type: string; readonly address: string }[];
-    const port = Number(fieldsOf(fieldsOf(status['daemonEndpoints'])['kubeletEndpoint'])['Port'] ?? 10250);
+    const addresses = (status['addresses'] ?? []) as readonly {
+      readonly type: string;
+      readonly address: string;
+    }[];
+    const port = Number(
+      fieldsOf(fieldsOf(status['daemonEndpoints'])['kubeletEndpoint'])['Port'] ?? 10250,
+    );
     for (const type of this.config.kubeletPreferredAddressTypes) {
       const found = addresses.find((each) => each.type === type);
       // Host names of machines are not in any name server here: addresses are used.
       if (found !== undefined && type.endsWith('IP')) return `${found.address}:${port}`;
     }
     const internal = addresses.find((each) => each.type === 'InternalIP');
-    if (internal === undefined) throw internalError(`no preferred addresses found; known addresses: ${JSON.stringify(addresses)}`);
+    if (internal === undefined)
+      throw internalError(
+        `no preferred addresses found; known addresses: ${JSON.stringify(addresses)}`,
+      );
     return `${internal.address}:${port}`;
   }
 }
@@ -314,7 +423,10 @@ function* copy(from: HttpStream, to: HttpStream): Task<void> {
   }
 }
 
-/** Parses a proxy target: `name`, `name:port` or `scheme:name:port`. Missing parts are empty. Throws 400. */
+/**
+ * Parses a proxy target: `name`, `name:port` or `scheme:name:port`. Missing parts are empty. Throws
+ * 400.
+ */
 function splitSchemeNamePort(
   kind: 'node' | 'pod' | 'service',
   id: string,

@@ -1,4 +1,5 @@
-// Updates of pods/resize: they may change the CPU and memory of existing containers, but not the pod's QoS class.
+// Updates of pods/resize: they may change the CPU and memory of existing containers, but not the
+// pod's QoS class.
 import { goDiff } from '#api/core/go-dump.ts';
 import { podQosClass } from '#api/core/pod-qos.ts';
 import type { Container, Pod, PodSpec } from '#api/generated/core-v1.ts';
@@ -11,38 +12,70 @@ import { notSimulated } from '#api/limits/not-simulated.ts';
 
 type Amounts = Readonly<Record<string, string>>;
 
-/** The existing pod with the resources that `next` asks for. Throws 422 as validation.ValidatePodResize does. */
-export function resized(resource: ServedResource, next: StoredObject, existing: StoredObject, warnings: string[]): StoredObject {
+/**
+ * The existing pod with the resources that `next` asks for. Throws 422 as
+ * validation.ValidatePodResize does.
+ */
+export function resized(
+  resource: ServedResource,
+  next: StoredObject,
+  existing: StoredObject,
+  warnings: string[],
+): StoredObject {
   const old = existing as unknown as Pod;
   const before = old.spec.containers;
   const asked = (next as unknown as Pod).spec.containers ?? [];
-  const othersOf = ({ spec }: Pod) => [spec.resources ?? {}, ...(spec.initContainers ?? []).map(({ resources }) => resources ?? {})];
+  const othersOf = ({ spec }: Pod) => [
+    spec.resources ?? {},
+    ...(spec.initContainers ?? []).map(({ resources }) => resources ?? {}),
+  ];
   if (!sameJson(othersOf(next as unknown as Pod), othersOf(old)))
-    warnings.push(notSimulated("resizing init containers or a pod's own resources", 'They stay as they were.'));
+    warnings.push(
+      notSimulated("resizing init containers or a pod's own resources", 'They stay as they were.'),
+    );
   const refuse = (errors: FieldErrors): void => {
     if (errors.length > 0) throw invalidObject(resource, old.metadata.name, errors);
   };
   // Everything but the resources stays as it was, whatever was sent.
   const containers = asked.map(({ name, resources }, index) =>
-    withResources(before.find((each) => each.name === name) ?? { ...(before[index] as Container), name }, resources),
+    withResources(
+      before.find((each) => each.name === name) ?? { ...(before[index] as Container), name },
+      resources,
+    ),
   );
   const pod = { ...old, spec: { ...old.spec, containers } };
-  const errors: FieldErrors = [...(resource.declaration.validate(pod as never, () => undefined) as FieldErrors)];
+  const errors: FieldErrors = [
+    ...(resource.declaration.validate(pod as never, () => undefined) as FieldErrors),
+  ];
   const qos = old.status?.qosClass ?? podQosClass(old.spec);
-  if (podQosClass(pod.spec) !== qos) errors.push(invalid('spec', qos, 'Pod QOS Class may not change as a result of resizing'));
+  if (podQosClass(pod.spec) !== qos)
+    errors.push(invalid('spec', qos, 'Pod QOS Class may not change as a result of resizing'));
   if (containers.length !== before.length)
-    refuse([...errors, forbidden('spec.containers', 'containers may not be added or removed on resize')]);
+    refuse([
+      ...errors,
+      forbidden('spec.containers', 'containers may not be added or removed on resize'),
+    ]);
   const moved = before.flatMap(({ name }, index) =>
     containers[index]?.name === name
       ? []
-      : [forbidden(`spec.containers[${index}].name`, 'containers may not be renamed or reordered on resize')],
+      : [
+          forbidden(
+            `spec.containers[${index}].name`,
+            'containers may not be renamed or reordered on resize',
+          ),
+        ],
   );
   if (moved.length > 0) refuse([...errors, ...moved]);
   before.forEach(({ resources }, index) => {
     for (const list of ['requests', 'limits'] as const) {
       const left = containers[index]?.resources?.[list] ?? {};
       if (Object.keys(resources?.[list] ?? {}).some((name) => left[name] === undefined))
-        errors.push(forbidden(`spec.containers[${index}].resources.${list}`, `resource ${list} cannot be removed`));
+        errors.push(
+          forbidden(
+            `spec.containers[${index}].resources.${list}`,
+            `resource ${list} cannot be removed`,
+          ),
+        );
     }
   });
   const fixed: PodSpec = {
@@ -52,7 +85,12 @@ export function resized(resource: ServedResource, next: StoredObject, existing: 
     ),
   };
   if (!sameJson(fixed, old.spec))
-    errors.push(forbidden('spec', `only cpu and memory resources are mutable\n${goDiff('PodSpec', old.spec, fixed)}`));
+    errors.push(
+      forbidden(
+        'spec',
+        `only cpu and memory resources are mutable\n${goDiff('PodSpec', old.spec, fixed)}`,
+      ),
+    );
   refuse(errors);
   return pod as unknown as StoredObject;
 }
@@ -62,13 +100,27 @@ function withResources(container: Container, resources: Container['resources']):
   return resources === undefined ? rest : { ...rest, resources };
 }
 
-/** The requested resources with CPU and memory reset to their old values, to detect other changes. */
-function withOldCpuAndMemory(resources: Container['resources'], old: Container['resources']): Container['resources'] {
+/**
+ * The requested resources with CPU and memory reset to their old values, to detect other changes.
+ */
+function withOldCpuAndMemory(
+  resources: Container['resources'],
+  old: Container['resources'],
+): Container['resources'] {
   const munged = (next: Amounts | undefined, before: Amounts | undefined): Amounts => {
     const { cpu: _c, memory: _m, ...others } = next ?? {};
-    return { ...others, ...Object.fromEntries(Object.entries(before ?? {}).filter(([name]) => name === 'cpu' || name === 'memory')) };
+    return {
+      ...others,
+      ...Object.fromEntries(
+        Object.entries(before ?? {}).filter(([name]) => name === 'cpu' || name === 'memory'),
+      ),
+    };
   };
-  const lists = (['limits', 'requests'] as const).map((list) => [list, munged(resources?.[list], old?.[list])] as const);
-  const filled = Object.fromEntries(lists.filter(([list, amounts]) => Object.keys(amounts).length > 0 || old?.[list] !== undefined));
+  const lists = (['limits', 'requests'] as const).map(
+    (list) => [list, munged(resources?.[list], old?.[list])] as const,
+  );
+  const filled = Object.fromEntries(
+    lists.filter(([list, amounts]) => Object.keys(amounts).length > 0 || old?.[list] !== undefined),
+  );
   return Object.keys(filled).length === 0 && old === undefined ? undefined : { ...old, ...filled };
 }

@@ -1,4 +1,5 @@
-// The review kinds, which are answered but not stored: self subject, access, rules and token reviews.
+// The review kinds, which are answered but not stored: self subject, access, rules and token
+// reviews.
 import type { KindDeclaration } from '#api/contract.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -59,7 +60,12 @@ export class Reviews {
     return undefined;
   }
 
-  private accessReview(request: ApiRequest, body: Fields, declaration: KindDeclaration, user: User): HttpResponse {
+  private accessReview(
+    request: ApiRequest,
+    body: Fields,
+    declaration: KindDeclaration,
+    user: User,
+  ): HttpResponse {
     this.check(body, declaration);
     const spec = fieldsOf(body['spec']);
     const resource = spec['resourceAttributes'] as Fields | undefined;
@@ -80,13 +86,24 @@ export class Reviews {
       namespace: text(resource, 'namespace'),
       name: text(resource, 'name'),
       path: text(path, 'path'),
-      ...(typeof selector['rawSelector'] === 'string' ? { fieldSelector: selector['rawSelector'] } : {}),
+      ...(typeof selector['rawSelector'] === 'string'
+        ? { fieldSelector: selector['rawSelector'] }
+        : {}),
     };
     const decision = this.authorizer.authorize(attributes);
-    const status = { allowed: decision.allowed, ...(decision.reason === '' ? {} : { reason: decision.reason }) };
+    const status = {
+      allowed: decision.allowed,
+      ...(decision.reason === '' ? {} : { reason: decision.reason }),
+    };
     return respond(
       201,
-      { kind: declaration.kind, apiVersion: 'authorization.k8s.io/v1', metadata: metadataOf(body), spec, status },
+      {
+        kind: declaration.kind,
+        apiVersion: 'authorization.k8s.io/v1',
+        metadata: metadataOf(body),
+        spec,
+        status,
+      },
       undefined,
       request.warnings,
     );
@@ -94,7 +111,8 @@ export class Reviews {
 
   private check(body: Fields, declaration: KindDeclaration): void {
     const errors = declaration.validate(body as unknown as ApiObject);
-    if (errors.length > 0) throw invalid(declaration.group, declaration.kind, '', errors, formatFieldError);
+    if (errors.length > 0)
+      throw invalid(declaration.group, declaration.kind, '', errors, formatFieldError);
   }
 
   private rulesReview(body: Fields, user: User): HttpResponse {
@@ -102,7 +120,10 @@ export class Reviews {
     if (namespace === '') throw badRequest('no namespace on request');
     const rules = this.authorizer.rulesFor(user, namespace);
     // The node authorizer cannot list its rules.
-    const problem = nodeNameOf(user) === undefined ? undefined : 'node authorizer does not support user rule resolution';
+    const problem =
+      nodeNameOf(user) === undefined
+        ? undefined
+        : 'node authorizer does not support user rule resolution';
     const status = {
       resourceRules: rules
         .filter((rule) => (rule.resources ?? []).length > 0)
@@ -135,9 +156,19 @@ export class Reviews {
     const answer = this.authenticator.authenticateToken(token, audiences);
     const status =
       'user' in answer
-        ? { authenticated: true, user: userInfo(answer.user), ...(answer.audiences === undefined ? {} : { audiences: answer.audiences }) }
+        ? {
+            authenticated: true,
+            user: userInfo(answer.user),
+            ...(answer.audiences === undefined ? {} : { audiences: answer.audiences }),
+          }
         : { user: {}, error: answer.problem };
-    return respond(201, { kind: 'TokenReview', apiVersion: 'authentication.k8s.io/v1', metadata: metadataOf(body), spec, status });
+    return respond(201, {
+      kind: 'TokenReview',
+      apiVersion: 'authentication.k8s.io/v1',
+      metadata: metadataOf(body),
+      spec,
+      status,
+    });
   }
 }
 

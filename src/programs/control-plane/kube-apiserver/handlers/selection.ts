@@ -11,7 +11,10 @@ export interface Selection {
   readonly namespace: string;
   readonly name: string | undefined;
   readonly node: string | undefined;
-  /** The remaining predicate on a stored object, if any. With a conversion webhook, the object must be converted first. */
+  /**
+   * The remaining predicate on a stored object, if any. With a conversion webhook, the object must
+   * be converted first.
+   */
   readonly matches: ((object: StoredObject) => boolean) | undefined;
 }
 
@@ -35,16 +38,34 @@ export function readSelection(info: RequestInfo, resource: ServedResource): Sele
   let namespace = declaration.namespaced ? info.namespace : '';
   let node: string | undefined;
   const rest: { readonly field: string; readonly value: string; readonly equal: boolean }[] = [];
-  const known = fields.some((term) => term.field !== 'metadata.name' && term.field !== 'metadata.namespace')
+  const known = fields.some(
+    (term) => term.field !== 'metadata.name' && term.field !== 'metadata.namespace',
+  )
     ? selectableNames(resource)
     : undefined;
   for (const term of fields) {
     if (term.field === 'metadata.name' && term.equal && name === undefined) name = term.value;
-    else if (term.field === 'metadata.namespace' && term.equal && namespace === '' && declaration.namespaced) namespace = term.value;
+    else if (
+      term.field === 'metadata.namespace' &&
+      term.equal &&
+      namespace === '' &&
+      declaration.namespaced
+    )
+      namespace = term.value;
     else {
-      if (term.field !== 'metadata.name' && term.field !== 'metadata.namespace' && known?.has(term.field) !== true)
+      if (
+        term.field !== 'metadata.name' &&
+        term.field !== 'metadata.namespace' &&
+        known?.has(term.field) !== true
+      )
         throw badRequest(unknownField(resource, term.field));
-      if (term.field === 'spec.nodeName' && term.equal && node === undefined && declaration.storagePrefix === 'pods' && term.value !== '')
+      if (
+        term.field === 'spec.nodeName' &&
+        term.equal &&
+        node === undefined &&
+        declaration.storagePrefix === 'pods' &&
+        term.value !== ''
+      )
         node = term.value;
       else rest.push(term);
     }
@@ -63,7 +84,8 @@ export function readSelection(info: RequestInfo, resource: ServedResource): Sele
     node,
     matches: (object) =>
       (!hasLabels || matchesSelector(labels, seen(object).metadata.labels)) &&
-      (rest.length === 0 || matchesFields(rest, fieldValues(resource, fromStorageForm(resource, object)))),
+      (rest.length === 0 ||
+        matchesFields(rest, fieldValues(resource, fromStorageForm(resource, object)))),
   };
 }
 
@@ -89,7 +111,14 @@ function selectableNames(resource: ServedResource): ReadonlySet<string> {
   }
 }
 
-function fieldValues(resource: ServedResource, object: StoredObject): Readonly<Record<string, string>> {
+function fieldValues(
+  resource: ServedResource,
+  object: StoredObject,
+): Readonly<Record<string, string>> {
   const own = resource.declaration.selectableFields?.(object) ?? {};
-  return { 'metadata.name': object.metadata.name, 'metadata.namespace': object.metadata.namespace ?? '', ...own };
+  return {
+    'metadata.name': object.metadata.name,
+    'metadata.namespace': object.metadata.namespace ?? '',
+    ...own,
+  };
 }

@@ -1,4 +1,5 @@
-// serviceaccounts/token: a signed, expiring token, bound to a pod (and through it to a node), a secret or a node.
+// serviceaccounts/token: a signed, expiring token, bound to a pod (and through it to a node), a
+// secret or a node.
 import { merged } from '#api/meta/merged.ts';
 import { formatTime } from '#api/meta/time.ts';
 import type { ApiError } from '#client/api-error.ts';
@@ -54,16 +55,24 @@ export class TokenRequests {
     this.watchCaches = parts.watchCaches;
     this.admission = parts.admission;
     const file = parts.config.serviceAccountSigningKeyFile;
-    this.privateKey = file === undefined ? undefined : decodePrivateKey(parts.host.disk.readText(file) ?? '');
+    this.privateKey =
+      file === undefined ? undefined : decodePrivateKey(parts.host.disk.readText(file) ?? '');
   }
 
   *create(request: ApiRequest, target: Target, body: unknown): Task<HttpResponse> {
-    if (this.privateKey === undefined) throw internalError('service account token signing is not configured');
+    if (this.privateKey === undefined)
+      throw internalError('service account token signing is not configured');
     const account = yield* this.store.get(target, '0');
     const given = fieldsOf(body);
     const spec = fieldsOf(given['spec']);
     yield* this.admission.validate(
-      admissionRequest(request, target, 'CREATE', { metadata: { name: target.name }, ...given } as StoredObject, undefined),
+      admissionRequest(
+        request,
+        target,
+        'CREATE',
+        { metadata: { name: target.name }, ...given } as StoredObject,
+        undefined,
+      ),
       request,
     );
     const audiences = (spec['audiences'] ?? []) as readonly string[];
@@ -79,11 +88,15 @@ export class TokenRequests {
       );
     if (!(seconds >= minSeconds)) throw refuse('may not specify a duration less than 10 minutes');
     if (seconds > maxSeconds) throw refuse('may not specify a duration larger than 2^32 seconds');
-    const ref = spec['boundObjectRef'] === undefined || spec['boundObjectRef'] === null ? undefined : fieldsOf(spec['boundObjectRef']);
+    const ref =
+      spec['boundObjectRef'] === undefined || spec['boundObjectRef'] === null
+        ? undefined
+        : fieldsOf(spec['boundObjectRef']);
     const bound = ref === undefined ? {} : yield* this.bind(target, ref);
     const nowSeconds = Math.floor(this.host.clock.wallMs() / 1000);
     let warnAfter: number | undefined;
-    // Pod tokens of 3607 s are extended to a year for old clients. The `warnafter` claim keeps the requested expiry.
+    // Pod tokens of 3607 s are extended to a year for old clients. The `warnafter` claim keeps the
+    // requested expiry.
     if (ref?.['kind'] === 'Pod' && seconds === 3607 && audiences.length === 0) {
       warnAfter = nowSeconds + seconds;
       seconds = yearSeconds;
@@ -107,8 +120,15 @@ export class TokenRequests {
     const answer = {
       kind: 'TokenRequest',
       apiVersion: 'authentication.k8s.io/v1',
-      metadata: { name: target.name, namespace: target.namespace, creationTimestamp: formatTime(this.host.clock.wallMs()) },
-      spec: merged(spec, { audiences: aud, expirationSeconds: Number(spec['expirationSeconds'] ?? 3600) }),
+      metadata: {
+        name: target.name,
+        namespace: target.namespace,
+        creationTimestamp: formatTime(this.host.clock.wallMs()),
+      },
+      spec: merged(spec, {
+        audiences: aud,
+        expirationSeconds: Number(spec['expirationSeconds'] ?? 3600),
+      }),
       status: { token, expirationTimestamp: formatTime((warnAfter ?? claims.exp) * 1000) },
     };
     return respond(201, answer, undefined, request.warnings);
@@ -121,11 +141,16 @@ export class TokenRequests {
     const kind = String(ref['kind']);
     const name = String(ref['name']);
     const plural = ref['apiVersion'] === 'v1' ? bindableResources.get(kind) : undefined;
-    if (plural === undefined) throw badRequest(`cannot bind token to object of type ${String(ref['apiVersion'] ?? '')}, Kind=${kind}`);
+    if (plural === undefined)
+      throw badRequest(
+        `cannot bind token to object of type ${String(ref['apiVersion'] ?? '')}, Kind=${kind}`,
+      );
     const prefix = plural === 'nodes' ? 'minions' : plural;
     const namespace = plural === 'nodes' ? '' : target.namespace;
     // The cache may not yet have an object that was just created.
-    const found = this.watchCaches.get(prefix, namespace, name) ?? (yield* this.storage.get(keyFor(prefix, namespace, name)));
+    const found =
+      this.watchCaches.get(prefix, namespace, name) ??
+      (yield* this.storage.get(keyFor(prefix, namespace, name)));
     if (found === undefined) throw notFound({ group: '', resource: plural }, name);
     const own: BoundObject = { name, uid: found.metadata.uid ?? '' };
     const uid = ref['uid'];
@@ -143,6 +168,12 @@ export class TokenRequests {
     if (kind === 'Node') return { node: own };
     const nodeName = String(specOf(found)['nodeName'] ?? '');
     if (nodeName === '') return { pod: own };
-    return { pod: own, node: { name: nodeName, uid: this.watchCaches.get('minions', '', nodeName)?.metadata.uid ?? '' } };
+    return {
+      pod: own,
+      node: {
+        name: nodeName,
+        uid: this.watchCaches.get('minions', '', nodeName)?.metadata.uid ?? '',
+      },
+    };
   }
 }

@@ -1,4 +1,5 @@
-// Open watches: sends the initial or missed objects, then each change of the watch cache, and bookmarks.
+// Open watches: sends the initial or missed objects, then each change of the watch cache, and
+// bookmarks.
 import { ApiError } from '#client/api-error.ts';
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -8,9 +9,21 @@ import type { ApiRequest } from '../registry/request.ts';
 import type { ServedResource } from '../registry/resources.ts';
 import { convertVersions, fromStorageForm } from '../registry/storage-version.ts';
 import { expired } from '../status.ts';
-import { deliver, type CacheChange, type StoredObject, type WatchCache, type Watcher } from '../storage/watch-cache.ts';
+import {
+  deliver,
+  type CacheChange,
+  type StoredObject,
+  type WatchCache,
+  type Watcher,
+} from '../storage/watch-cache.ts';
 import type { WatchHub } from '../storage/watch-hub.ts';
-import { includeObjectOf, inMetaVersion, metadataOf, tableOf, type ResponseFormat } from './negotiate.ts';
+import {
+  includeObjectOf,
+  inMetaVersion,
+  metadataOf,
+  tableOf,
+  type ResponseFormat,
+} from './negotiate.ts';
 import { selectServed } from './select-objects.ts';
 import type { Selection } from './selection.ts';
 
@@ -41,24 +54,39 @@ export class WatchStreams {
   *run(stream: HttpStream, options: WatchOptions): Task<void> {
     const { cache, selection, resource, request } = options;
     const described =
-      resource.groupVersion === 'v1' ? resource.declaration.resource : `${resource.declaration.resource}.${resource.declaration.group}`;
+      resource.groupVersion === 'v1'
+        ? resource.declaration.resource
+        : `${resource.declaration.resource}.${resource.declaration.group}`;
     const encode = this.encoder(options);
-    const send = (type: string, object: unknown, cause: number): void => stream.send({ type, object, cause }, type);
+    const send = (type: string, object: unknown, cause: number): void =>
+      stream.send({ type, object, cause }, type);
     // With a conversion webhook, events queue up here until they are converted.
-    const waiting = resource.prepare === undefined ? undefined : this.host.tasks.mailbox<CacheChange>();
+    const waiting =
+      resource.prepare === undefined ? undefined : this.host.tasks.mailbox<CacheChange>();
     const watcher: Watcher = {
       fromRevision: options.fromRevision,
       ...selection,
       send: (type, object, change) => {
-        if (waiting === undefined) stream.send({ type, object: encode(object), cause: change.cause }, `${type} ${object.metadata.name}`);
+        if (waiting === undefined)
+          stream.send(
+            { type, object: encode(object), cause: change.cause },
+            `${type} ${object.metadata.name}`,
+          );
         else waiting.put(change, change.cause);
       },
       end: () => stream.close(),
     };
-    this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.watch-opened', resource: described, user: request.user.name });
+    this.host.trace.emit<ApiserverEvent>({
+      type: 'apiserver.watch-opened',
+      resource: described,
+      user: request.user.name,
+    });
     if (options.initial) {
       const { revision } = cache;
-      const objects = yield* selectServed(cache, resource, { ...selection, matches: options.matches });
+      const objects = yield* selectServed(cache, resource, {
+        ...selection,
+        matches: options.matches,
+      });
       yield* convertVersions(resource, objects, 'served');
       for (const object of objects) send('ADDED', encode(object), 0);
       watcher.fromRevision = revision;
@@ -66,11 +94,18 @@ export class WatchStreams {
       for (const change of cache.since(revision) ?? [])
         if (cache.transition(watcher, change) !== undefined) waiting?.put(change, change.cause);
       watcher.fromRevision = cache.revision;
-      if (options.bookmarks) send('BOOKMARK', inMetaVersion(options.form, this.bookmark(options, cache.revision, true)), 0);
+      if (options.bookmarks)
+        send(
+          'BOOKMARK',
+          inMetaVersion(options.form, this.bookmark(options, cache.revision, true)),
+          0,
+        );
     } else {
       const missed = cache.since(options.fromRevision);
       if (missed === undefined) {
-        const status = expired(`too old resource version: ${options.fromRevision} (${cache.oldestRevision})`).status;
+        const status = expired(
+          `too old resource version: ${options.fromRevision} (${cache.oldestRevision})`,
+        ).status;
         send('ERROR', status, 0);
         return;
       }
@@ -83,11 +118,20 @@ export class WatchStreams {
       watcher.fromRevision = Math.max(options.fromRevision, cache.revision);
     }
     const converting =
-      waiting === undefined ? undefined : this.host.tasks.spawn('watch conversion', this.convertEvents(stream, options, waiting, encode));
+      waiting === undefined
+        ? undefined
+        : this.host.tasks.spawn(
+            'watch conversion',
+            this.convertEvents(stream, options, waiting, encode),
+          );
     const remove = cache.addWatcher(watcher);
     const bookmark = (): void => {
       if (cache.revision > watcher.fromRevision)
-        send('BOOKMARK', inMetaVersion(options.form, this.bookmark(options, cache.revision, false)), 0);
+        send(
+          'BOOKMARK',
+          inMetaVersion(options.form, this.bookmark(options, cache.revision, false)),
+          0,
+        );
     };
     if (options.bookmarks) this.keepBookmarking(bookmark);
     try {
@@ -102,7 +146,11 @@ export class WatchStreams {
       remove();
       converting?.cancel();
       this.bookmarkSenders.delete(bookmark);
-      this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.watch-closed', resource: described, user: request.user.name });
+      this.host.trace.emit<ApiserverEvent>({
+        type: 'apiserver.watch-closed',
+        resource: described,
+        user: request.user.name,
+      });
     }
   }
 
@@ -116,9 +164,16 @@ export class WatchStreams {
     for (;;) {
       const change = yield* waiting.take();
       if (change === undefined) return;
-      let next: { readonly type: CacheChange['type']; readonly object: StoredObject; readonly cause: number } | undefined;
+      let next:
+        | {
+            readonly type: CacheChange['type'];
+            readonly object: StoredObject;
+            readonly cause: number;
+          }
+        | undefined;
       try {
-        const seen = change.previous === undefined ? [change.object] : [change.previous, change.object];
+        const seen =
+          change.previous === undefined ? [change.object] : [change.previous, change.object];
         yield* convertVersions(resource, seen, 'served');
         const watcher: Watcher = {
           ...selection,
@@ -133,24 +188,32 @@ export class WatchStreams {
         yield* convertVersions(resource, [next.object], 'served');
       } catch (error) {
         if (!(error instanceof ApiError)) throw error;
-        // Like upstream, end the watch if its objects cannot be converted. The client then lists again.
+        // Like upstream, end the watch if its objects cannot be converted. The client then lists
+        // again.
         stream.send({ type: 'ERROR', object: error.status, cause: change.cause }, 'ERROR');
         return stream.close();
       }
-      stream.send({ type: next.type, object: encode(next.object), cause: next.cause }, `${next.type} ${next.object.metadata.name}`);
+      stream.send(
+        { type: next.type, object: encode(next.object), cause: next.cause },
+        `${next.type} ${next.object.metadata.name}`,
+      );
     }
   }
 
   private encoder(options: WatchOptions): (object: StoredObject) => unknown {
     const encode = this.plainEncoder(options);
-    return options.form.metaVersion === undefined ? encode : (object) => inMetaVersion(options.form, encode(object));
+    return options.form.metaVersion === undefined
+      ? encode
+      : (object) => inMetaVersion(options.form, encode(object));
   }
 
   private plainEncoder(options: WatchOptions): (object: StoredObject) => unknown {
     const { resource, form, request } = options;
     const include = includeObjectOf(request);
     if (form.kind === 'plain')
-      return resource.fromStorage === undefined ? (object) => object : (object) => fromStorageForm(resource, object);
+      return resource.fromStorage === undefined
+        ? (object) => object
+        : (object) => fromStorageForm(resource, object);
     if (form.kind === 'metadata') return metadataOf;
     let first = true;
     return (object) => {
@@ -180,9 +243,15 @@ export class WatchStreams {
         apiVersion: 'meta.k8s.io/v1',
         metadata: { resourceVersion: String(revision) },
         columnDefinitions: null,
-        rows: [{ cells: [], object: { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata } }],
+        rows: [
+          {
+            cells: [],
+            object: { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata },
+          },
+        ],
       };
-    if (options.form.kind === 'metadata') return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
+    if (options.form.kind === 'metadata')
+      return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
     return { kind: declaration.kind, apiVersion: groupVersion, metadata };
   }
 

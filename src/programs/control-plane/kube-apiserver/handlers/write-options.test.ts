@@ -14,7 +14,10 @@ const web = {
   spec: {
     replicas: 2,
     selector: { matchLabels: { app: 'web' } },
-    template: { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'c', image: 'nginx' }] } },
+    template: {
+      metadata: { labels: { app: 'web' } },
+      spec: { containers: [{ name: 'c', image: 'nginx' }] },
+    },
   },
 };
 const apply = (
@@ -43,14 +46,25 @@ describe('a write', () => {
         query: Readonly<Record<string, string>>,
         type = 'application/json',
       ): Task<void> {
-        told.push(yield* verdict(() => client.raw(method, at, { body, query, headers: { 'content-type': type } }), withStatus));
+        told.push(
+          yield* verdict(
+            () => client.raw(method, at, { body, query, headers: { 'content-type': type } }),
+            withStatus,
+          ),
+        );
       };
       yield* ask('POST', path, web, { fieldValidation: 'Loud' });
       yield* ask('POST', path, web, { fieldManager: 'x'.repeat(129) });
       yield* ask('PUT', `${path}/web`, web, { dryRun: 'Some' });
       yield* ask('PATCH', `${path}/web`, {}, { force: 'true' }, 'application/merge-patch+json');
       yield* ask('PATCH', `${path}/web`, { a: 1 }, {}, 'application/json-patch+json');
-      yield* ask('PATCH', `${path}/web`, { apiVersion: 'v1', kind: 'Deployment' }, { fieldManager: 'me' }, 'application/apply-patch+yaml');
+      yield* ask(
+        'PATCH',
+        `${path}/web`,
+        { apiVersion: 'v1', kind: 'Deployment' },
+        { fieldManager: 'me' },
+        'application/apply-patch+yaml',
+      );
       yield* ask(
         'PATCH',
         `${path}/new`,
@@ -92,16 +106,23 @@ describe('a write', () => {
         spec: { replicas: 9 },
         status: { conditions: [{ type: 'Told', status: 'True' }] },
       });
-      const scale = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata: { name: 'web' }, spec: { replicas: 3 } };
+      const scale = {
+        apiVersion: 'autoscaling/v1',
+        kind: 'Scale',
+        metadata: { name: 'web' },
+        spec: { replicas: 3 },
+      };
       const refused = yield* verdict(() => apply(client, 'web/scale', 'scaler', scale));
       yield* apply(client, 'web/scale', 'scaler', scale, { force: 'true' });
       const { metadata } = yield* client.get(deployments, 'default', 'web');
-      const owners = (metadata.managedFields ?? []).map(({ manager, operation, subresource, fieldsV1 }) => {
-        const fields = fieldsV1 as Readonly<Record<string, Readonly<Record<string, unknown>>>>;
-        return `${manager} ${operation} ${subresource ?? '-'} ${Object.keys(fields)
-          .map((part) => `${part}(${Object.keys(fields[part] ?? {}).join(' ')})`)
-          .join(' ')}`;
-      });
+      const owners = (metadata.managedFields ?? []).map(
+        ({ manager, operation, subresource, fieldsV1 }) => {
+          const fields = fieldsV1 as Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+          return `${manager} ${operation} ${subresource ?? '-'} ${Object.keys(fields)
+            .map((part) => `${part}(${Object.keys(fields[part] ?? {}).join(' ')})`)
+            .join(' ')}`;
+        },
+      );
       return { refused, owners: owners.sort() };
     });
     expect(result).toEqual({
@@ -122,12 +143,20 @@ describe('a write', () => {
         ...web,
         metadata: { ...made.metadata, managedFields: undefined, labels: { a: 'b' } },
       } as unknown as ApiObject);
-      return ((yield* client.get(deployments, 'default', 'web')).metadata.managedFields ?? []).map(({ fieldsV1 }) =>
-        Object.keys((fieldsV1 as Readonly<Record<string, object>>)['f:spec'] ?? {}),
+      return ((yield* client.get(deployments, 'default', 'web')).metadata.managedFields ?? []).map(
+        ({ fieldsV1 }) =>
+          Object.keys((fieldsV1 as Readonly<Record<string, object>>)['f:spec'] ?? {}),
       );
     });
     expect(result).toEqual([
-      ['f:progressDeadlineSeconds', 'f:replicas', 'f:revisionHistoryLimit', 'f:selector', 'f:strategy', 'f:template'],
+      [
+        'f:progressDeadlineSeconds',
+        'f:replicas',
+        'f:revisionHistoryLimit',
+        'f:selector',
+        'f:strategy',
+        'f:template',
+      ],
     ]);
   });
 
@@ -137,15 +166,24 @@ describe('a write', () => {
       const resources = { requests: { cpu: '1' } };
       yield* client.create(deployments, 'default', {
         ...web,
-        spec: { ...web.spec, template: { ...web.spec.template, spec: { containers: [{ name: 'c', image: 'nginx', resources }] } } },
+        spec: {
+          ...web.spec,
+          template: {
+            ...web.spec.template,
+            spec: { containers: [{ name: 'c', image: 'nginx', resources }] },
+          },
+        },
       } as ApiObject);
-      const [entry] = (yield* client.get(deployments, 'default', 'web')).metadata.managedFields ?? [];
+      const [entry] =
+        (yield* client.get(deployments, 'default', 'web')).metadata.managedFields ?? [];
       const {
         'f:spec': {
           'f:template': { 'f:spec': pod },
         },
       } = entry?.fieldsV1 as unknown as {
-        readonly 'f:spec': { readonly 'f:template': { readonly 'f:spec': { readonly 'f:containers': object } } };
+        readonly 'f:spec': {
+          readonly 'f:template': { readonly 'f:spec': { readonly 'f:containers': object } };
+        };
       };
       return pod['f:containers'];
     });
@@ -170,10 +208,18 @@ describe('a write', () => {
         metadata: { name: 'web' },
         spec: { clusterIP: '10.96.0.77', ports: [{ port: 80 }] },
       } as ApiObject);
-      const sameAfter = function* (at: string, change: (object: Readonly<Record<string, unknown>>) => unknown): Task<boolean> {
+      const sameAfter = function* (
+        at: string,
+        change: (object: Readonly<Record<string, unknown>>) => unknown,
+      ): Task<boolean> {
         const { body } = yield* client.raw('GET', at);
-        const written = yield* client.raw('PUT', at, { body: change(body as Readonly<Record<string, unknown>>) });
-        return (written.body as ApiObject).metadata.resourceVersion === (body as ApiObject).metadata.resourceVersion;
+        const written = yield* client.raw('PUT', at, {
+          body: change(body as Readonly<Record<string, unknown>>),
+        });
+        return (
+          (written.body as ApiObject).metadata.resourceVersion ===
+          (body as ApiObject).metadata.resourceVersion
+        );
       };
       const event = {
         apiVersion: 'events.k8s.io/v1',
@@ -187,7 +233,11 @@ describe('a write', () => {
         reason: 'r',
         type: 'Normal',
       };
-      yield* client.create({ group: 'events.k8s.io', version: 'v1', resource: 'events' }, 'default', event as ApiObject);
+      yield* client.create(
+        { group: 'events.k8s.io', version: 'v1', resource: 'events' },
+        'default',
+        event as ApiObject,
+      );
       return [
         yield* sameAfter('/apis/networking.k8s.io/v1/ipaddresses/10.96.0.77', (object) => object),
         yield* sameAfter('/apis/events.k8s.io/v1/namespaces/default/events/e', (object) => ({

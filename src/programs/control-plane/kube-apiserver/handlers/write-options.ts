@@ -1,4 +1,5 @@
-// Validates write options like apimachinery's ValidateCreateOptions, ValidatePatchOptions and their siblings.
+// Validates write options like apimachinery's ValidateCreateOptions, ValidatePatchOptions and their
+// siblings.
 import {
   forbidden,
   formatFieldError,
@@ -22,7 +23,12 @@ const kinds: Readonly<Record<string, string>> = {
 const policies: readonly string[] = ['Foreground', 'Background', 'Orphan'];
 const validations: readonly string[] = ['', 'Ignore', 'Strict', 'Warn'];
 /** Subresources whose query and body are forwarded to a backend. */
-const forwardedSubresources: ReadonlySet<string> = new Set(['proxy', 'exec', 'attach', 'portforward']);
+const forwardedSubresources: ReadonlySet<string> = new Set([
+  'proxy',
+  'exec',
+  'attach',
+  'portforward',
+]);
 const maxManagerLength = 128;
 
 /** Throws 422 for invalid options. A delete can also request a dry run in its body. */
@@ -42,8 +48,10 @@ function validateWrite({ info: { verb, query }, http }: ApiRequest): FieldErrors
   const manager = query.get('fieldManager') ?? '';
   if (verb === 'patch') {
     const isApply = (http.headers['content-type'] ?? '').startsWith('application/apply-patch+yaml');
-    if (isApply && manager === '') errors.push(required('fieldManager', 'is required for apply patch'));
-    if (!isApply && query.get('force') !== undefined) errors.push(forbidden('force', 'may not be specified for non-apply patch'));
+    if (isApply && manager === '')
+      errors.push(required('fieldManager', 'is required for apply patch'));
+    if (!isApply && query.get('force') !== undefined)
+      errors.push(forbidden('force', 'may not be specified for non-apply patch'));
   }
   if (manager.length > maxManagerLength) errors.push(tooLong('fieldManager', maxManagerLength));
   let at = 0;
@@ -60,15 +68,35 @@ function validateWrite({ info: { verb, query }, http }: ApiRequest): FieldErrors
   }
   checkDryRun(errors, query.all('dryRun'));
   const validation = query.get('fieldValidation') ?? '';
-  if (!validations.includes(validation)) errors.push(notSupported('fieldValidation', validation, validations));
+  if (!validations.includes(validation))
+    errors.push(notSupported('fieldValidation', validation, validations));
   return errors;
 }
 
-function validateDelete({ propagationPolicy, orphanDependents, dryRun }: DeleteOptions): FieldErrors {
+function validateDelete({
+  propagationPolicy,
+  orphanDependents,
+  dryRun,
+}: DeleteOptions): FieldErrors {
   const errors: FieldErrors = [];
-  if (orphanDependents !== undefined && orphanDependents !== null && propagationPolicy !== undefined && propagationPolicy !== null)
-    errors.push(invalidField('propagationPolicy', propagationPolicy, 'orphanDependents and deletionPropagation cannot be both set'));
-  if (propagationPolicy !== undefined && propagationPolicy !== null && !policies.includes(propagationPolicy))
+  if (
+    orphanDependents !== undefined &&
+    orphanDependents !== null &&
+    propagationPolicy !== undefined &&
+    propagationPolicy !== null
+  )
+    errors.push(
+      invalidField(
+        'propagationPolicy',
+        propagationPolicy,
+        'orphanDependents and deletionPropagation cannot be both set',
+      ),
+    );
+  if (
+    propagationPolicy !== undefined &&
+    propagationPolicy !== null &&
+    !policies.includes(propagationPolicy)
+  )
     errors.push(notSupported('propagationPolicy', propagationPolicy, [...policies, 'nil']));
   checkDryRun(errors, dryRun ?? []);
   return errors;

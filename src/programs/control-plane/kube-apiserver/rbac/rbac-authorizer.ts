@@ -1,4 +1,5 @@
-// RBAC: which rules reach this user, through cluster role bindings everywhere and role bindings in a namespace.
+// RBAC: which rules reach this user, through cluster role bindings everywhere and role bindings in
+// a namespace.
 import type { PolicyRule, RoleBinding, Subject } from '#api/generated/rbac-v1.ts';
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import type { WatchCache } from '../storage/watch-cache.ts';
@@ -17,7 +18,9 @@ export interface Attributes {
   readonly fieldSelector?: string | undefined;
 }
 
-export type Decision = { readonly allowed: true; readonly reason: string } | { readonly allowed: false; readonly reason: string };
+export type Decision =
+  | { readonly allowed: true; readonly reason: string }
+  | { readonly allowed: false; readonly reason: string };
 interface SubjectBinding {
   readonly binding: RoleBinding;
   readonly subject: Subject;
@@ -52,15 +55,20 @@ export class RbacAuthorizer {
   authorize(attributes: Attributes): Decision {
     const { user } = attributes;
     const problems: string[] = [];
-    for (const each of this.reach(user, '')) if (ruleAllows(each.rule, attributes)) return { allowed: true, reason: each.why };
+    for (const each of this.reach(user, ''))
+      if (ruleAllows(each.rule, attributes)) return { allowed: true, reason: each.why };
     if (attributes.namespace !== '')
       for (const each of this.reach(user, attributes.namespace))
         if (ruleAllows(each.rule, attributes)) return { allowed: true, reason: each.why };
     problems.push(...this.missingRoles(user, ''));
-    if (attributes.namespace !== '') problems.push(...this.missingRoles(user, attributes.namespace));
+    if (attributes.namespace !== '')
+      problems.push(...this.missingRoles(user, attributes.namespace));
     return {
       allowed: false,
-      reason: problems.length === 0 ? '' : `RBAC: ${problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`}`,
+      reason:
+        problems.length === 0
+          ? ''
+          : `RBAC: ${problems.length === 1 ? problems[0] : `[${problems.join(', ')}]`}`,
     };
   }
 
@@ -80,7 +88,9 @@ export class RbacAuthorizer {
         const { binding, subject } = filed;
         const rules = this.rulesOf(binding) ?? [];
         const where =
-          namespace === '' ? `ClusterRoleBinding "${binding.metadata.name}"` : `RoleBinding "${binding.metadata.name}/${namespace}"`;
+          namespace === ''
+            ? `ClusterRoleBinding "${binding.metadata.name}"`
+            : `RoleBinding "${binding.metadata.name}/${namespace}"`;
         const subjectText =
           subject.kind === 'ServiceAccount'
             ? `ServiceAccount "${subject.name}/${subject.namespace ?? namespace}"`
@@ -97,7 +107,10 @@ export class RbacAuthorizer {
   private missingRoles(user: User, namespace: string): string[] {
     return this.bindingsFor(user, namespace)
       .filter((filed) => this.rulesOf(filed.binding) === undefined)
-      .map(({ binding }) => `${binding.roleRef.kind.toLowerCase()}.rbac.authorization.k8s.io "${binding.roleRef.name}" not found`);
+      .map(
+        ({ binding }) =>
+          `${binding.roleRef.kind.toLowerCase()}.rbac.authorization.k8s.io "${binding.roleRef.name}" not found`,
+      );
   }
 
   private rulesOf(binding: RoleBinding): readonly PolicyRule[] | undefined {
@@ -106,7 +119,9 @@ export class RbacAuthorizer {
       kind === 'ClusterRole'
         ? this.clusterRoles.get(`/registry/clusterroles/${name}`)
         : this.roles.get(`/registry/roles/${binding.metadata.namespace ?? ''}/${name}`);
-    return role === undefined ? undefined : ((role as { rules?: readonly PolicyRule[] | null }).rules ?? []);
+    return role === undefined
+      ? undefined
+      : ((role as { rules?: readonly PolicyRule[] | null }).rules ?? []);
   }
 
   private bindingsFor(user: User, namespace: string): readonly SubjectBinding[] {
@@ -115,18 +130,24 @@ export class RbacAuthorizer {
     const found: SubjectBinding[] = [...(index.get(`User ${user.name}`) ?? [])];
     for (const group of user.groups) found.push(...(index.get(`Group ${group}`) ?? []));
     const account = serviceAccountOf(user.name);
-    if (account !== undefined) found.push(...(index.get(`ServiceAccount ${account.namespace}/${account.name}`) ?? []));
+    if (account !== undefined)
+      found.push(...(index.get(`ServiceAccount ${account.namespace}/${account.name}`) ?? []));
     return found;
   }
 
   private refresh(): void {
-    const generation = this.clusterBindings.generation + this.bindings.generation + this.clusterRoles.generation + this.roles.generation;
+    const generation =
+      this.clusterBindings.generation +
+      this.bindings.generation +
+      this.clusterRoles.generation +
+      this.roles.generation;
     if (generation === this.generation) return;
     this.generation = generation;
     this.memo = new Map();
     this.clusterIndex = new Map();
     this.namespaceIndex = new Map();
-    for (const object of this.clusterBindings.values()) indexBinding(this.clusterIndex, object as unknown as RoleBinding, '');
+    for (const object of this.clusterBindings.values())
+      indexBinding(this.clusterIndex, object as unknown as RoleBinding, '');
     for (const object of this.bindings.values()) {
       const namespace = object.metadata.namespace ?? '';
       let index = this.namespaceIndex.get(namespace);
@@ -136,7 +157,11 @@ export class RbacAuthorizer {
   }
 }
 
-function indexBinding(index: Map<string, SubjectBinding[]>, binding: RoleBinding, namespace: string): void {
+function indexBinding(
+  index: Map<string, SubjectBinding[]>,
+  binding: RoleBinding,
+  namespace: string,
+): void {
   for (const subject of binding.subjects ?? []) {
     const key =
       subject.kind === 'ServiceAccount'
@@ -155,10 +180,16 @@ export function ruleAllows(rule: PolicyRule, attributes: Attributes): boolean {
   if (!has(rule.verbs, attributes.verb)) return false;
   if (!attributes.isResource)
     return (rule.nonResourceURLs ?? []).some(
-      (url) => url === '*' || url === attributes.path || (url.endsWith('*') && attributes.path.startsWith(url.slice(0, -1))),
+      (url) =>
+        url === '*' ||
+        url === attributes.path ||
+        (url.endsWith('*') && attributes.path.startsWith(url.slice(0, -1))),
     );
   if (!has(rule.apiGroups, attributes.group) || rule.resources === undefined) return false;
-  const combined = attributes.subresource === '' ? attributes.resource : `${attributes.resource}/${attributes.subresource}`;
+  const combined =
+    attributes.subresource === ''
+      ? attributes.resource
+      : `${attributes.resource}/${attributes.subresource}`;
   const resources = rule.resources;
   if (
     !resources.includes('*') &&
@@ -166,5 +197,9 @@ export function ruleAllows(rule: PolicyRule, attributes: Attributes): boolean {
     !(attributes.subresource !== '' && resources.includes(`*/${attributes.subresource}`))
   )
     return false;
-  return rule.resourceNames === undefined || rule.resourceNames.length === 0 || rule.resourceNames.includes(attributes.name);
+  return (
+    rule.resourceNames === undefined ||
+    rule.resourceNames.length === 0 ||
+    rule.resourceNames.includes(attributes.name)
+  );
 }

@@ -1,4 +1,5 @@
-// Guards writes of roles and bindings: without `escalate` or `bind`, users can grant only permissions that they hold.
+// Guards writes of roles and bindings: without `escalate` or `bind`, users can grant only
+// permissions that they hold.
 import type { PolicyRule } from '#api/generated/rbac-v1.ts';
 import type { Task } from '#kernel/task.ts';
 import type { KindHooks } from '../registry/kind-hooks.ts';
@@ -18,7 +19,8 @@ const fullAuthority: readonly PolicyRule[] = [
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ];
 type Rules = readonly PolicyRule[] | null | undefined;
-const rulesOf = (role: StoredObject | undefined): readonly PolicyRule[] => (role?.['rules'] as Rules) ?? [];
+const rulesOf = (role: StoredObject | undefined): readonly PolicyRule[] =>
+  (role?.['rules'] as Rules) ?? [];
 
 export class RoleGuard {
   constructor(
@@ -27,37 +29,84 @@ export class RoleGuard {
   ) {}
 
   /** For Role and ClusterRole. */
-  readonly roles: KindHooks = { authorize: (request, target, object, old) => this.checkRole(request, target, object, old) };
+  readonly roles: KindHooks = {
+    authorize: (request, target, object, old) => this.checkRole(request, target, object, old),
+  };
   /** For RoleBinding and ClusterRoleBinding. */
-  readonly bindings: KindHooks = { authorize: (request, target, object, old) => this.checkBinding(request, target, object, old) };
+  readonly bindings: KindHooks = {
+    authorize: (request, target, object, old) => this.checkBinding(request, target, object, old),
+  };
 
-  private *checkRole(request: ApiRequest, target: Target, role: StoredObject, old: StoredObject | undefined): Task<void> {
+  private *checkRole(
+    request: ApiRequest,
+    target: Target,
+    role: StoredObject,
+    old: StoredObject | undefined,
+  ): Task<void> {
     const { resource } = target.resource.declaration;
-    if (isExempt(request) || onlyMetadata(role, old) || this.may(request, 'escalate', resource, target.namespace, role.metadata.name))
+    if (
+      isExempt(request) ||
+      onlyMetadata(role, old) ||
+      this.may(request, 'escalate', resource, target.namespace, role.metadata.name)
+    )
       return;
     const held = this.authorizer.rulesFor(request.user, target.namespace);
     const problem = escalationProblem(request.user, held, rulesOf(role));
     if (problem !== undefined) throw forbidden({ group, resource }, role.metadata.name, problem);
     // An aggregation rule can collect any permission, so it requires full authority.
-    if (role['aggregationRule'] !== undefined && escalationProblem(request.user, held, fullAuthority) !== undefined)
-      throw forbidden({ group, resource }, role.metadata.name, 'must have cluster-admin privileges to use the aggregationRule');
+    if (
+      role['aggregationRule'] !== undefined &&
+      escalationProblem(request.user, held, fullAuthority) !== undefined
+    )
+      throw forbidden(
+        { group, resource },
+        role.metadata.name,
+        'must have cluster-admin privileges to use the aggregationRule',
+      );
   }
 
-  private *checkBinding(request: ApiRequest, target: Target, binding: StoredObject, old: StoredObject | undefined): Task<void> {
+  private *checkBinding(
+    request: ApiRequest,
+    target: Target,
+    binding: StoredObject,
+    old: StoredObject | undefined,
+  ): Task<void> {
     const { resource } = target.resource.declaration;
     if (isExempt(request) || onlyMetadata(binding, old)) return;
     const ref = (binding['roleRef'] ?? {}) as { readonly kind?: string; readonly name?: string };
     const roles = ref.kind === 'ClusterRole' ? 'clusterroles' : 'roles';
     const name = ref.name ?? '';
     if (this.may(request, 'bind', roles, target.namespace, name)) return;
-    const role = yield* this.storage.get(keyFor(roles, roles === 'roles' ? target.namespace : '', name));
+    const role = yield* this.storage.get(
+      keyFor(roles, roles === 'roles' ? target.namespace : '', name),
+    );
     if (role === undefined) throw notFound({ group, resource: roles }, name);
-    const problem = escalationProblem(request.user, this.authorizer.rulesFor(request.user, target.namespace), rulesOf(role));
+    const problem = escalationProblem(
+      request.user,
+      this.authorizer.rulesFor(request.user, target.namespace),
+      rulesOf(role),
+    );
     if (problem !== undefined) throw forbidden({ group, resource }, binding.metadata.name, problem);
   }
 
-  private may({ user }: ApiRequest, verb: string, resource: string, namespace: string, name: string): boolean {
-    return this.authorizer.authorize({ user, verb, isResource: true, group, resource, subresource: '', namespace, name, path: '' }).allowed;
+  private may(
+    { user }: ApiRequest,
+    verb: string,
+    resource: string,
+    namespace: string,
+    name: string,
+  ): boolean {
+    return this.authorizer.authorize({
+      user,
+      verb,
+      isResource: true,
+      group,
+      resource,
+      subresource: '',
+      namespace,
+      name,
+      path: '',
+    }).allowed;
   }
 }
 

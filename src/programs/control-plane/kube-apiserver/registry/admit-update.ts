@@ -1,4 +1,5 @@
-// Everything that may change or reject an update before it is written: defaults, admission, validation.
+// Everything that may change or reject an update before it is written: defaults, admission,
+// validation.
 import { computeWarnings } from '#api/warnings/warnings.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Host } from '#kernel/host.ts';
@@ -16,9 +17,15 @@ import { type Target, nameOf, invalidObject, admissionRequest, storageKey } from
 import { dropGatedFields } from '#api/limits/find-fields.ts';
 
 export interface UpdateOptions {
-  /** Builds the object if it does not exist. An apply always creates; a PUT only for kinds that allow it. */
+  /**
+   * Builds the object if it does not exist. An apply always creates; a PUT only for kinds that
+   * allow it.
+   */
   readonly createWhenMissing?: (() => StoredObject) | undefined;
-  /** Which part of the declaration prepares the object: the whole, its status, or nothing (the caller did). */
+  /**
+   * Which part of the declaration prepares the object: the whole, its status, or nothing (the
+   * caller did).
+   */
   readonly prepare: 'main' | 'status' | 'none';
   readonly skipAdmission?: boolean;
   /** Sets fields that clients may not: the deletion marks. */
@@ -51,14 +58,24 @@ interface Update {
   readonly options: UpdateOptions;
 }
 
-/** Returns the object to store. Throws ApiError if a precondition, validation or an admission plugin rejects it. */
+/**
+ * Returns the object to store. Throws ApiError if a precondition, validation or an admission plugin
+ * rejects it.
+ */
 export function* admitUpdate(update: Update, given: StoredObject): Task<StoredObject> {
   const { admission, request, target, existing, options } = update;
   checkIdentity(update, given);
-  let next = keepSystemFields(withoutDuplicateOwners(given, request), existing, options.prepare !== 'none');
-  next = yield* options.prepare === 'none' ? prepareSubresource(update, next) : prepareObject(update, next);
+  let next = keepSystemFields(
+    withoutDuplicateOwners(given, request),
+    existing,
+    options.prepare !== 'none',
+  );
+  next = yield* options.prepare === 'none'
+    ? prepareSubresource(update, next)
+    : prepareObject(update, next);
   if (options.finish !== undefined) next = options.finish(next);
-  if (options.skipAdmission !== true) yield* admission.validate(admissionRequest(request, target, 'UPDATE', next, existing), request);
+  if (options.skipAdmission !== true)
+    yield* admission.validate(admissionRequest(request, target, 'UPDATE', next, existing), request);
   return next;
 }
 
@@ -66,23 +83,40 @@ export function* admitUpdate(update: Update, given: StoredObject): Task<StoredOb
 function checkIdentity({ request, target, existing }: Update, given: StoredObject): void {
   const { declaration } = target.resource;
   const of = nameOf(target);
-  const { uid, resourceVersion: wanted = '', deletionTimestamp, deletionGracePeriodSeconds: grace } = given.metadata;
+  const {
+    uid,
+    resourceVersion: wanted = '',
+    deletionTimestamp,
+    deletionGracePeriodSeconds: grace,
+  } = given.metadata;
   // The real server answers 500 here; this one reports the client's mistake as 400.
-  if (!/^\d*$/.test(wanted)) throw badRequest(`strconv.ParseUint: parsing ${JSON.stringify(wanted)}: invalid syntax`);
-  if (Number(wanted) !== 0 && wanted !== existing.metadata.resourceVersion) throw conflict(of, target.name);
+  if (!/^\d*$/.test(wanted))
+    throw badRequest(`strconv.ParseUint: parsing ${JSON.stringify(wanted)}: invalid syntax`);
+  if (Number(wanted) !== 0 && wanted !== existing.metadata.resourceVersion)
+    throw conflict(of, target.name);
   if (Number(wanted) === 0 && wantsVersion(declaration))
     throw invalid(
       declaration.group,
       declaration.resource,
       target.name,
-      [{ type: 'Invalid', field: 'metadata.resourceVersion', value: 0, detail: 'must be specified for an update' }],
+      [
+        {
+          type: 'Invalid',
+          field: 'metadata.resourceVersion',
+          value: 0,
+          detail: 'must be specified for an update',
+        },
+      ],
       formatFieldError,
     );
   const immutable = (field: string, value: string | number): ApiError =>
-    invalidObject(target.resource, target.name, [{ type: 'Invalid', field: `metadata.${field}`, value, detail: 'field is immutable' }]);
+    invalidObject(target.resource, target.name, [
+      { type: 'Invalid', field: `metadata.${field}`, value, detail: 'field is immutable' },
+    ]);
   if (deletionTimestamp !== undefined && existing.metadata.deletionTimestamp === undefined)
     throw immutable('deletionTimestamp', deletionTimestamp);
-  if (grace !== undefined && grace !== existing.metadata.deletionGracePeriodSeconds) throw immutable('deletionGracePeriodSeconds', grace);
+  if (grace !== undefined && grace !== existing.metadata.deletionGracePeriodSeconds)
+    throw immutable('deletionGracePeriodSeconds', grace);
   if (uid !== undefined && uid !== '' && uid !== existing.metadata.uid)
     throw request.info.verb === 'patch'
       ? immutable('uid', uid)
@@ -93,20 +127,31 @@ function checkIdentity({ request, target, existing }: Update, given: StoredObjec
         );
 }
 
-function* prepareObject({ host, admission, hooks, request, target, existing, options }: Update, given: StoredObject): Task<StoredObject> {
+function* prepareObject(
+  { host, admission, hooks, request, target, existing, options }: Update,
+  given: StoredObject,
+): Task<StoredObject> {
   const { declaration } = target.resource;
   let next = given;
-  const prepareFirst = options.prepare === 'status' ? declaration.prepareForStatusUpdate : undefined;
+  const prepareFirst =
+    options.prepare === 'status' ? declaration.prepareForStatusUpdate : undefined;
   if (prepareFirst !== undefined) next = prepareFirst(next, existing) as StoredObject;
   if (options.prepare === 'main') next = declaration.defaults(next) as StoredObject;
-  if (options.skipAdmission !== true) next = yield* admission.mutate(admissionRequest(request, target, 'UPDATE', next, existing), request);
-  if (hooks?.authorize !== undefined && options.skipAdmission !== true) yield* hooks.authorize(request, target, next, existing);
+  if (options.skipAdmission !== true)
+    next = yield* admission.mutate(
+      admissionRequest(request, target, 'UPDATE', next, existing),
+      request,
+    );
+  if (hooks?.authorize !== undefined && options.skipAdmission !== true)
+    yield* hooks.authorize(request, target, next, existing);
   if (options.prepare === 'main') next = dropGatedFields(next);
-  if (options.prepare === 'main') next = (declaration.prepareForUpdate?.(next, existing) ?? next) as StoredObject;
+  if (options.prepare === 'main')
+    next = (declaration.prepareForUpdate?.(next, existing) ?? next) as StoredObject;
   const errors =
     options.prepare === 'main'
       ? [
-          ...(declaration.validateUpdate?.(next, existing, (text) => request.warnings.push(text)) ?? declaration.validate(next)),
+          ...(declaration.validateUpdate?.(next, existing, (text) => request.warnings.push(text)) ??
+            declaration.validate(next)),
           ...(hooks?.validate?.(next, existing) ?? []),
         ]
       : [];
@@ -117,13 +162,26 @@ function* prepareObject({ host, admission, hooks, request, target, existing, opt
   return next;
 }
 
-/** For a subresource that the caller has merged: mutating admission, and the kind's checks of that part. */
-function* prepareSubresource({ admission, request, target, existing, options }: Update, merged: StoredObject): Task<StoredObject> {
+/**
+ * For a subresource that the caller has merged: mutating admission, and the kind's checks of that
+ * part.
+ */
+function* prepareSubresource(
+  { admission, request, target, existing, options }: Update,
+  merged: StoredObject,
+): Task<StoredObject> {
   if (options.skipAdmission === true) return merged;
-  const next = yield* admission.mutate(admissionRequest(request, target, 'UPDATE', merged, existing), request);
+  const next = yield* admission.mutate(
+    admissionRequest(request, target, 'UPDATE', merged, existing),
+    request,
+  );
   const errors =
-    target.resource.declaration.validateSubresourceUpdate?.(target.subresource, next, existing, (text) => request.warnings.push(text)) ??
-    [];
+    target.resource.declaration.validateSubresourceUpdate?.(
+      target.subresource,
+      next,
+      existing,
+      (text) => request.warnings.push(text),
+    ) ?? [];
   if (errors.length > 0) throw invalidObject(target.resource, target.name, errors);
   return next;
 }

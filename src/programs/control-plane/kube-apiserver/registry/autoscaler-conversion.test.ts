@@ -2,7 +2,11 @@ import { describe, expect, it } from 'vitest';
 import type { StoredObject } from '../storage/watch-cache.ts';
 import { autoscalerFromStorage, autoscalerToStorage } from './autoscaler-conversion.ts';
 
-const rules = { stabilizationWindowSeconds: 0, selectPolicy: 'Max', policies: [{ type: 'Pods', value: 4, periodSeconds: 15 }] };
+const rules = {
+  stabilizationWindowSeconds: 0,
+  selectPolicy: 'Max',
+  policies: [{ type: 'Pods', value: 4, periodSeconds: 15 }],
+};
 const scaler = {
   apiVersion: 'autoscaling/v2',
   kind: 'HorizontalPodAutoscaler',
@@ -12,12 +16,22 @@ const scaler = {
     minReplicas: 1,
     maxReplicas: 5,
     metrics: [
-      { type: 'Resource', resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '100Mi' } } },
+      {
+        type: 'Resource',
+        resource: { name: 'memory', target: { type: 'AverageValue', averageValue: '100Mi' } },
+      },
       {
         type: 'ContainerResource',
-        containerResource: { name: 'cpu', container: 'app', target: { type: 'Utilization', averageUtilization: 60 } },
+        containerResource: {
+          name: 'cpu',
+          container: 'app',
+          target: { type: 'Utilization', averageUtilization: 60 },
+        },
       },
-      { type: 'Pods', pods: { metric: { name: 'packets' }, target: { type: 'AverageValue', averageValue: '1k' } } },
+      {
+        type: 'Pods',
+        pods: { metric: { name: 'packets' }, target: { type: 'AverageValue', averageValue: '1k' } },
+      },
       {
         type: 'Object',
         object: {
@@ -41,7 +55,10 @@ const scaler = {
           target: { type: 'AverageValue', averageValue: '30' },
         },
       },
-      { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } },
+      {
+        type: 'Resource',
+        resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } },
+      },
     ],
     behavior: { scaleUp: rules, scaleDown: { ...rules, tolerance: '50m' } },
   },
@@ -50,7 +67,10 @@ const scaler = {
     desiredReplicas: 2,
     currentMetrics: [
       { type: '' },
-      { type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: 20, averageValue: '40m' } } },
+      {
+        type: 'Resource',
+        resource: { name: 'cpu', current: { averageUtilization: 20, averageValue: '40m' } },
+      },
     ],
     conditions: [
       {
@@ -73,7 +93,11 @@ describe('autoscalers as v1', () => {
       maxReplicas: 5,
       targetCPUUtilizationPercentage: 50,
     });
-    expect(old['status']).toEqual({ currentReplicas: 2, desiredReplicas: 2, currentCPUUtilizationPercentage: 20 });
+    expect(old['status']).toEqual({
+      currentReplicas: 2,
+      desiredReplicas: 2,
+      currentCPUUtilizationPercentage: 20,
+    });
     const { annotations = {} } = old.metadata;
     expect(annotations['autoscaling.alpha.kubernetes.io/current-metrics']).toBe(
       '[{"type":""},{"type":"Resource","resource":{"name":"cpu","currentAverageUtilization":20,"currentAverageValue":"40m"}}]',
@@ -99,7 +123,12 @@ describe('autoscalers as v1', () => {
     } as unknown as StoredObject) as unknown as { spec: object; status: object };
     expect(spec).toEqual({
       maxReplicas: 3,
-      metrics: [{ type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } } }],
+      metrics: [
+        {
+          type: 'Resource',
+          resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 80 } },
+        },
+      ],
     });
     expect(status).toEqual({ desiredReplicas: 0, currentMetrics: null });
   });

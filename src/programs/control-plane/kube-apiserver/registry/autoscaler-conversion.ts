@@ -1,5 +1,5 @@
-// Autoscalers are served as v1 and v2 and stored as v2. Fields that v1 lacks are kept in annotations, as in
-// pkg/apis/autoscaling/v1/conversion.go: a client of v1 loses nothing.
+// Autoscalers are served as v1 and v2 and stored as v2. Fields that v1 lacks are kept in
+// annotations, as in pkg/apis/autoscaling/v1/conversion.go: a client of v1 loses nothing.
 import type {
   HorizontalPodAutoscalerSpec,
   HorizontalPodAutoscalerStatus,
@@ -34,15 +34,27 @@ export function autoscalerToStorage(object: StoredObject): StoredObject {
     [kept.behavior]: behavior,
     ...annotations
   } = object.metadata.annotations ?? {};
-  const { targetCPUUtilizationPercentage: target, ...spec } = fieldsOf(object['spec']) as unknown as OldSpec;
-  const { currentCPUUtilizationPercentage: current, currentReplicas = 0, ...status } = fieldsOf(object['status']) as unknown as OldStatus;
+  const { targetCPUUtilizationPercentage: target, ...spec } = fieldsOf(
+    object['spec'],
+  ) as unknown as OldSpec;
+  const {
+    currentCPUUtilizationPercentage: current,
+    currentReplicas = 0,
+    ...status
+  } = fieldsOf(object['status']) as unknown as OldStatus;
   const metrics = [
-    ...read<readonly Fields[]>(others, []).map((metric) => metricFrom(metric, 'target') as unknown as MetricSpec),
-    ...(target === undefined ? [] : [cpu('target', { type: 'Utilization', averageUtilization: target })]),
+    ...read<readonly Fields[]>(others, []).map(
+      (metric) => metricFrom(metric, 'target') as unknown as MetricSpec,
+    ),
+    ...(target === undefined
+      ? []
+      : [cpu('target', { type: 'Utilization', averageUtilization: target })]),
   ];
   const cpuOnly = current === undefined ? null : [cpu('current', { averageUtilization: current })];
   const currentMetrics =
-    currents === undefined ? cpuOnly : read<readonly Fields[]>(currents, []).map((metric) => metricFrom(metric, 'current'));
+    currents === undefined
+      ? cpuOnly
+      : read<readonly Fields[]>(currents, []).map((metric) => metricFrom(metric, 'current'));
   const { annotations: _annotations, ...metadata } = object.metadata;
   return {
     ...object,
@@ -50,10 +62,18 @@ export function autoscalerToStorage(object: StoredObject): StoredObject {
     metadata: Object.keys(annotations).length === 0 ? metadata : { ...metadata, annotations },
     spec: {
       ...spec,
-      metrics: metrics.length === 0 ? [cpu('target', { type: 'Utilization', averageUtilization: 80 })] : metrics,
+      metrics:
+        metrics.length === 0
+          ? [cpu('target', { type: 'Utilization', averageUtilization: 80 })]
+          : metrics,
       ...(behavior === undefined
         ? {}
-        : { behavior: renamed(read<unknown>(behavior, {}), (name) => name.charAt(0).toLowerCase() + name.slice(1)) }),
+        : {
+            behavior: renamed(
+              read<unknown>(behavior, {}),
+              (name) => name.charAt(0).toLowerCase() + name.slice(1),
+            ),
+          }),
     },
     status: {
       ...status,
@@ -66,7 +86,11 @@ export function autoscalerToStorage(object: StoredObject): StoredObject {
 }
 
 export function autoscalerFromStorage(object: StoredObject): StoredObject {
-  const { metrics = [], behavior, ...spec } = fieldsOf(object['spec']) as unknown as HorizontalPodAutoscalerSpec;
+  const {
+    metrics = [],
+    behavior,
+    ...spec
+  } = fieldsOf(object['spec']) as unknown as HorizontalPodAutoscalerSpec;
   const {
     currentMetrics,
     conditions = [],
@@ -74,16 +98,26 @@ export function autoscalerFromStorage(object: StoredObject): StoredObject {
     currentReplicas = 0,
     ...status
   } = fieldsOf(object['status']) as unknown as HorizontalPodAutoscalerStatus;
-  const isCpu = ({ type, resource }: MetricSpec | MetricStatus): boolean => type === 'Resource' && resource?.name === 'cpu';
-  const others = metrics.filter((metric) => !isCpu(metric) || metric.resource?.target.averageUtilization === undefined);
+  const isCpu = ({ type, resource }: MetricSpec | MetricStatus): boolean =>
+    type === 'Resource' && resource?.name === 'cpu';
+  const others = metrics.filter(
+    (metric) => !isCpu(metric) || metric.resource?.target.averageUtilization === undefined,
+  );
   const target = metrics.find(isCpu)?.resource?.target.averageUtilization;
   const current = currentMetrics?.find(isCpu)?.resource?.current.averageUtilization;
   const extraAnnotations: Record<string, string> = {};
-  if (others.length > 0) extraAnnotations[kept.metrics] = JSON.stringify(others.map((metric) => metricTo(metric, 'target')));
+  if (others.length > 0)
+    extraAnnotations[kept.metrics] = JSON.stringify(
+      others.map((metric) => metricTo(metric, 'target')),
+    );
   if ((currentMetrics ?? []).length > 0)
-    extraAnnotations[kept.currentMetrics] = JSON.stringify(currentMetrics?.map((metric) => metricTo(metric, 'current')));
+    extraAnnotations[kept.currentMetrics] = JSON.stringify(
+      currentMetrics?.map((metric) => metricTo(metric, 'current')),
+    );
   if (behavior !== undefined)
-    extraAnnotations[kept.behavior] = JSON.stringify(renamed(behavior, (name) => name.charAt(0).toUpperCase() + name.slice(1)));
+    extraAnnotations[kept.behavior] = JSON.stringify(
+      renamed(behavior, (name) => name.charAt(0).toUpperCase() + name.slice(1)),
+    );
   if (conditions.length > 0)
     extraAnnotations[kept.conditions] = JSON.stringify(
       conditions.map(({ type, status: holds, lastTransitionTime, reason, message }) => ({
@@ -100,9 +134,17 @@ export function autoscalerFromStorage(object: StoredObject): StoredObject {
     metadata:
       Object.keys(extraAnnotations).length === 0
         ? object.metadata
-        : { ...object.metadata, annotations: { ...object.metadata.annotations, ...extraAnnotations } },
+        : {
+            ...object.metadata,
+            annotations: { ...object.metadata.annotations, ...extraAnnotations },
+          },
     spec: { ...spec, ...(target === undefined ? {} : { targetCPUUtilizationPercentage: target }) },
-    status: { ...status, currentReplicas, desiredReplicas, ...(current === undefined ? {} : { currentCPUUtilizationPercentage: current }) },
+    status: {
+      ...status,
+      currentReplicas,
+      desiredReplicas,
+      ...(current === undefined ? {} : { currentCPUUtilizationPercentage: current }),
+    },
   };
 }
 
@@ -113,7 +155,11 @@ const cpu = (side: 'target' | 'current', amount: object): MetricSpec =>
 function read<T>(text: string | undefined, otherwise: T): T {
   try {
     const value = text === undefined ? otherwise : (JSON.parse(text) as T);
-    return typeof value === 'object' && value !== null && Array.isArray(value) === Array.isArray(otherwise) ? value : otherwise;
+    return typeof value === 'object' &&
+      value !== null &&
+      Array.isArray(value) === Array.isArray(otherwise)
+      ? value
+      : otherwise;
   } catch {
     return otherwise;
   }
@@ -142,7 +188,9 @@ function metricTo(metric: MetricSpec | MetricStatus, side: 'target' | 'current')
     metric: about,
     describedObject,
     [side]: amount,
-  } = fieldsOf(metric[source]) as Fields & { readonly metric?: { readonly name: string; readonly selector?: object } };
+  } = fieldsOf(metric[source]) as Fields & {
+    readonly metric?: { readonly name: string; readonly selector?: object };
+  };
   const { averageUtilization, averageValue, value } = fieldsOf(amount);
   const fields = {
     target: describedObject,
@@ -154,7 +202,10 @@ function metricTo(metric: MetricSpec | MetricStatus, side: 'target' | 'current')
     [`${side}Value`]: value ?? (source === 'object' ? '0' : undefined),
     container,
   };
-  return { type: metric.type, [source]: Object.fromEntries(Object.entries(fields).filter(([, each]) => each !== undefined)) };
+  return {
+    type: metric.type,
+    [source]: Object.fromEntries(Object.entries(fields).filter(([, each]) => each !== undefined)),
+  };
 }
 
 function metricFrom(metric: Fields, side: 'target' | 'current'): Fields {
@@ -172,11 +223,18 @@ function metricFrom(metric: Fields, side: 'target' | 'current'): Fields {
   };
   const named =
     old['metricName'] === undefined
-      ? { name: old['name'], ...(old['container'] === undefined ? {} : { container: old['container'] }) }
+      ? {
+          name: old['name'],
+          ...(old['container'] === undefined ? {} : { container: old['container'] }),
+        }
       : { metric: { name: old['metricName'], ...(selector === undefined ? {} : { selector }) } };
   return {
     type: metric['type'],
-    [source]: { ...(source === 'object' ? { describedObject: old['target'] } : {}), ...named, [side]: amount },
+    [source]: {
+      ...(source === 'object' ? { describedObject: old['target'] } : {}),
+      ...named,
+      [side]: amount,
+    },
   };
 }
 

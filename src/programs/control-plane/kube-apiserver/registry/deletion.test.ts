@@ -8,11 +8,28 @@ const pod = (
   metadata: object = {},
   spec: object = { nodeName: 'n1', terminationGracePeriodSeconds: 30 },
   phase = 'Running',
-): StoredObject => ({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web', generation: 1, ...metadata }, spec, status: { phase } });
-const claim = (metadata: object = {}): StoredObject => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'web', ...metadata } });
+): StoredObject => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'web', generation: 1, ...metadata },
+  spec,
+  status: { phase },
+});
+const claim = (metadata: object = {}): StoredObject => ({
+  apiVersion: 'v1',
+  kind: 'ConfigMap',
+  metadata: { name: 'web', ...metadata },
+});
 
 describe('decideDeletion', () => {
-  const rows: readonly [string, StoredObject, string, DeleteOptions, object | undefined, boolean][] = [
+  const rows: readonly [
+    string,
+    StoredObject,
+    string,
+    DeleteOptions,
+    object | undefined,
+    boolean,
+  ][] = [
     [
       'a running pod gets its grace period',
       pod(),
@@ -37,7 +54,14 @@ describe('decideDeletion', () => {
       { deletionGracePeriodSeconds: 0 },
       true,
     ],
-    ['grace 0 goes at once', pod(), 'pods', { gracePeriodSeconds: 0 }, { deletionGracePeriodSeconds: 0 }, true],
+    [
+      'grace 0 goes at once',
+      pod(),
+      'pods',
+      { gracePeriodSeconds: 0 },
+      { deletionGracePeriodSeconds: 0 },
+      true,
+    ],
     [
       'a longer grace period is ignored',
       pod({ deletionTimestamp: '2026-01-01T00:00:30Z', deletionGracePeriodSeconds: 30 }),
@@ -60,7 +84,11 @@ describe('decideDeletion', () => {
       claim({ finalizers: ['x/y'] }),
       'configmaps',
       {},
-      { deletionTimestamp: '2026-01-01T00:00:00Z', deletionGracePeriodSeconds: 0, finalizers: ['x/y'] },
+      {
+        deletionTimestamp: '2026-01-01T00:00:00Z',
+        deletionGracePeriodSeconds: 0,
+        finalizers: ['x/y'],
+      },
       false,
     ],
     [
@@ -71,10 +99,38 @@ describe('decideDeletion', () => {
       { finalizers: ['foregroundDeletion'] },
       false,
     ],
-    ['orphan is a finalizer', claim(), 'configmaps', { propagationPolicy: 'Orphan' }, { finalizers: ['orphan'] }, false],
-    ['a ReplicationController leaves its pods alone', claim(), 'replicationcontrollers', {}, { finalizers: ['orphan'] }, false],
-    ['unless it is told otherwise', claim(), 'replicationcontrollers', { propagationPolicy: 'Background' }, undefined, true],
-    ['in whatever form', claim(), 'replicationcontrollers', { orphanDependents: false }, undefined, true],
+    [
+      'orphan is a finalizer',
+      claim(),
+      'configmaps',
+      { propagationPolicy: 'Orphan' },
+      { finalizers: ['orphan'] },
+      false,
+    ],
+    [
+      'a ReplicationController leaves its pods alone',
+      claim(),
+      'replicationcontrollers',
+      {},
+      { finalizers: ['orphan'] },
+      false,
+    ],
+    [
+      'unless it is told otherwise',
+      claim(),
+      'replicationcontrollers',
+      { propagationPolicy: 'Background' },
+      undefined,
+      true,
+    ],
+    [
+      'in whatever form',
+      claim(),
+      'replicationcontrollers',
+      { orphanDependents: false },
+      undefined,
+      true,
+    ],
     [
       'or has been told before',
       claim({ finalizers: ['foregroundDeletion'] }),
@@ -83,7 +139,14 @@ describe('decideDeletion', () => {
       { finalizers: ['foregroundDeletion'] },
       false,
     ],
-    ['events have no dependants', claim(), 'events', { propagationPolicy: 'Foreground' }, undefined, true],
+    [
+      'events have no dependants',
+      claim(),
+      'events',
+      { propagationPolicy: 'Foreground' },
+      undefined,
+      true,
+    ],
   ];
   it.each(rows)('%s', (_, object, resource, options, metadata, remove) => {
     const step = decideDeletion(object, resource, '', options, nowMs);
@@ -102,10 +165,20 @@ describe('isDeletable', () => {
     ['a pod in its grace period', pod({ ...gone, deletionGracePeriodSeconds: 30 }), 'pods', false],
     [
       'a namespace with its finalizer',
-      { ...claim({ deletionTimestamp: '2026-01-01T00:00:00Z' }), spec: { finalizers: ['kubernetes'] } },
+      {
+        ...claim({ deletionTimestamp: '2026-01-01T00:00:00Z' }),
+        spec: { finalizers: ['kubernetes'] },
+      },
       'namespaces',
       false,
     ],
-    ['a namespace without', { ...claim({ deletionTimestamp: '2026-01-01T00:00:00Z' }), spec: {} }, 'namespaces', true],
-  ] as const)('%s', (_, object, prefix, deletable) => expect(isDeletable(object as StoredObject, prefix)).toBe(deletable));
+    [
+      'a namespace without',
+      { ...claim({ deletionTimestamp: '2026-01-01T00:00:00Z' }), spec: {} },
+      'namespaces',
+      true,
+    ],
+  ] as const)('%s', (_, object, prefix, deletable) =>
+    expect(isDeletable(object as StoredObject, prefix)).toBe(deletable),
+  );
 });

@@ -1,4 +1,5 @@
-// Decides what a deletion does to an object: at once, after a grace period, or when its finalizers are gone. Pure.
+// Decides what a deletion does to an object: at once, after a grace period, or when its finalizers
+// are gone. Pure.
 import { formatTime, parseTime } from '#api/meta/time.ts';
 import { definitionsPrefix } from '../apiextensions/terminating.ts';
 import { conflict, notFound } from '../status.ts';
@@ -19,16 +20,28 @@ export interface DeletionStep {
 
 /** Kinds that do not support garbage collection. */
 const withoutGarbageCollection = new Set(['events', 'events.events.k8s.io']);
-/** Kinds that orphan their dependents by default, as they did before the garbage collector existed. */
+/**
+ * Kinds that orphan their dependents by default, as they did before the garbage collector existed.
+ */
 const orphaning = new Set(['replicationcontrollers', 'jobs.batch']);
 
-export function decideDeletion(object: StoredObject, resource: string, group: string, options: DeleteOptions, nowMs: number): DeletionStep {
+export function decideDeletion(
+  object: StoredObject,
+  resource: string,
+  group: string,
+  options: DeleteOptions,
+  nowMs: number,
+): DeletionStep {
   const grace = decideGrace(object, resource, group, options, nowMs);
   if (grace === 'pending') return { update: undefined, remove: false };
   const name = group === '' ? resource : `${resource}.${group}`;
   const present = object.metadata.finalizers ?? [];
-  const finalizers = withoutGarbageCollection.has(name) ? present : decideFinalizers(present, options, orphaning.has(name));
-  const changed = finalizers !== object.metadata.finalizers && !(finalizers.length === 0 && object.metadata.finalizers === undefined);
+  const finalizers = withoutGarbageCollection.has(name)
+    ? present
+    : decideFinalizers(present, options, orphaning.has(name));
+  const changed =
+    finalizers !== object.metadata.finalizers &&
+    !(finalizers.length === 0 && object.metadata.finalizers === undefined);
   const base = changed ? withMeta(object, { finalizers }) : object;
   if (grace === 'none') {
     if (finalizers.length === 0) return { update: undefined, remove: true };
@@ -37,9 +50,14 @@ export function decideDeletion(object: StoredObject, resource: string, group: st
   const metadata = {
     deletionTimestamp: grace.deletionTimestamp,
     deletionGracePeriodSeconds: grace.seconds,
-    ...(grace.first && (object.metadata.generation ?? 0) > 0 ? { generation: (object.metadata.generation ?? 0) + 1 } : {}),
+    ...(grace.first && (object.metadata.generation ?? 0) > 0
+      ? { generation: (object.metadata.generation ?? 0) + 1 }
+      : {}),
   };
-  return { update: withMeta(base, metadata), remove: finalizers.length === 0 && grace.seconds === 0 };
+  return {
+    update: withMeta(base, metadata),
+    remove: finalizers.length === 0 && grace.seconds === 0,
+  };
 }
 
 function markDeleting(object: StoredObject, nowMs: number): StoredObject {
@@ -47,15 +65,28 @@ function markDeleting(object: StoredObject, nowMs: number): StoredObject {
   const metadata = {
     deletionTimestamp: deletionTimestamp ?? formatTime(nowMs),
     deletionGracePeriodSeconds: 0,
-    ...(deletionTimestamp === undefined && (generation ?? 0) > 0 ? { generation: (generation ?? 0) + 1 } : {}),
+    ...(deletionTimestamp === undefined && (generation ?? 0) > 0
+      ? { generation: (generation ?? 0) + 1 }
+      : {}),
   };
   return withMeta(object, metadata);
 }
 
-type Grace = 'none' | 'pending' | { readonly deletionTimestamp: string; readonly seconds: number; readonly first: boolean };
+type Grace =
+  | 'none'
+  | 'pending'
+  | { readonly deletionTimestamp: string; readonly seconds: number; readonly first: boolean };
 
-/** rest.BeforeDelete: only pods have a grace period; a period that has begun may only be shortened. */
-function decideGrace(object: StoredObject, resource: string, group: string, options: DeleteOptions, nowMs: number): Grace {
+/**
+ * rest.BeforeDelete: only pods have a grace period; a period that has begun may only be shortened.
+ */
+function decideGrace(
+  object: StoredObject,
+  resource: string,
+  group: string,
+  options: DeleteOptions,
+  nowMs: number,
+): Grace {
   const { deletionTimestamp, deletionGracePeriodSeconds } = object.metadata;
   if (deletionTimestamp !== undefined) {
     // A grace period of 0 means that an earlier delete did not finish. Remove the object now.
@@ -64,14 +95,27 @@ function decideGrace(object: StoredObject, resource: string, group: string, opti
     if (wanted === undefined) return 'pending';
     if (wanted >= deletionGracePeriodSeconds) return 'pending';
     const startedMs = (parseTime(deletionTimestamp) ?? nowMs) - deletionGracePeriodSeconds * 1000;
-    return { deletionTimestamp: formatTime(startedMs + wanted * 1000), seconds: wanted, first: false };
+    return {
+      deletionTimestamp: formatTime(startedMs + wanted * 1000),
+      seconds: wanted,
+      first: false,
+    };
   }
   if (resource !== 'pods' || group !== '') return 'none';
   const spec = specOf(object);
-  let seconds = options.gracePeriodSeconds ?? (spec['terminationGracePeriodSeconds'] as number | undefined) ?? 0;
+  let seconds =
+    options.gracePeriodSeconds ??
+    (spec['terminationGracePeriodSeconds'] as number | undefined) ??
+    0;
   if (seconds < 0) seconds = 1;
   const phase = fieldsOf(object['status'])['phase'];
-  if (spec['nodeName'] === undefined || spec['nodeName'] === '' || phase === 'Failed' || phase === 'Succeeded') seconds = 0;
+  if (
+    spec['nodeName'] === undefined ||
+    spec['nodeName'] === '' ||
+    phase === 'Failed' ||
+    phase === 'Succeeded'
+  )
+    seconds = 0;
   return { deletionTimestamp: formatTime(nowMs + seconds * 1000), seconds, first: true };
 }
 
@@ -91,18 +135,24 @@ function decideFinalizers(
   const next = [...rest];
   if (orphan) next.push(orphanFinalizer);
   if (foreground) next.push(foregroundFinalizer);
-  return next.length === has.length && next.every((each, index) => each === has[index]) ? has : next;
+  return next.length === has.length && next.every((each, index) => each === has[index])
+    ? has
+    : next;
 }
 
 /** Whether an update removed the last thing that a deleted object was waiting for. */
 export function isDeletable(object: StoredObject, storagePrefix: string): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds, finalizers } = object.metadata;
   if (deletionTimestamp === undefined || (finalizers ?? []).length > 0) return false;
-  if (storagePrefix === 'namespaces') return ((specOf(object)['finalizers'] ?? []) as readonly string[]).length === 0;
+  if (storagePrefix === 'namespaces')
+    return ((specOf(object)['finalizers'] ?? []) as readonly string[]).length === 0;
   return storagePrefix === definitionsPrefix || deletionGracePeriodSeconds === 0;
 }
 
-/** Returns `object`. Throws NotFound if it is missing, and Conflict if a precondition of the deletion fails. */
+/**
+ * Returns `object`. Throws NotFound if it is missing, and Conflict if a precondition of the
+ * deletion fails.
+ */
 export function requireDeletable(
   target: Target,
   object: StoredObject | undefined,
@@ -113,5 +163,9 @@ export function requireDeletable(
   const mismatch = findFailedPrecondition(object, options, isMarked);
   if (mismatch === undefined) return object;
   // Only in this error does upstream name the kind instead of the resource.
-  throw conflict({ group: nameOf(target).group, resource: target.resource.declaration.kind }, target.name, mismatch);
+  throw conflict(
+    { group: nameOf(target).group, resource: target.resource.declaration.kind },
+    target.name,
+    mismatch,
+  );
 }

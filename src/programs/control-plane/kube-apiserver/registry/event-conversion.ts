@@ -3,7 +3,11 @@ import type { StoredObject } from '../storage/watch-cache.ts';
 import type { Fields } from '../admission/plugin.ts';
 
 /** Renames the listed top-level fields and keeps the others. */
-function rename(object: StoredObject, apiVersion: string, pairs: readonly (readonly [string, string])[]): StoredObject {
+function rename(
+  object: StoredObject,
+  apiVersion: string,
+  pairs: readonly (readonly [string, string])[],
+): StoredObject {
   const out: Record<string, unknown> = {};
   const names = new Map(pairs.map(([from, to]) => [from, to]));
   for (const [field, value] of Object.entries(object)) out[names.get(field) ?? field] = value;
@@ -21,8 +25,14 @@ const eventFields: readonly (readonly [string, string])[] = [
   ['deprecatedCount', 'count'],
 ];
 
-/** Fields that core events always have. events.k8s.io omits them when empty, except for the source. */
-const withRequiredFields = ({ deprecatedSource = {}, reportingController = '', reportingInstance = '' }: StoredObject): Fields => ({
+/**
+ * Fields that core events always have. events.k8s.io omits them when empty, except for the source.
+ */
+const withRequiredFields = ({
+  deprecatedSource = {},
+  reportingController = '',
+  reportingInstance = '',
+}: StoredObject): Fields => ({
   deprecatedSource,
   reportingController,
   reportingInstance,
@@ -37,10 +47,16 @@ function countedSeries({ series }: StoredObject, countMode: 'always' | 'if any')
 }
 
 export const eventToStorage = (event: StoredObject): StoredObject =>
-  rename({ ...event, ...withRequiredFields(event), ...countedSeries(event, 'if any') }, 'v1', eventFields);
+  rename(
+    { ...event, ...withRequiredFields(event), ...countedSeries(event, 'if any') },
+    'v1',
+    eventFields,
+  );
 
 export function eventFromStorage(event: StoredObject): StoredObject {
-  const compacted = Object.fromEntries(Object.entries(event).filter((each) => !isLeftOut(each))) as unknown as StoredObject;
+  const compacted = Object.fromEntries(
+    Object.entries(event).filter((each) => !isLeftOut(each)),
+  ) as unknown as StoredObject;
   return rename(
     { ...compacted, ...countedSeries(event, 'always') },
     'events.k8s.io/v1',

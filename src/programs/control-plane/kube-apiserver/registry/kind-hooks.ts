@@ -7,14 +7,28 @@ import type { Target } from './target.ts';
 
 /** Kind-specific steps of the generic registry, e.g. allocating addresses and ports. */
 export interface KindHooks {
-  /** Extra authorization, after mutation and before validation as in the real server. Throws to deny. */
-  authorize?(request: ApiRequest, target: Target, object: StoredObject, old: StoredObject | undefined): Task<void>;
+  /**
+   * Extra authorization, after mutation and before validation as in the real server. Throws to
+   * deny.
+   */
+  authorize?(
+    request: ApiRequest,
+    target: Target,
+    object: StoredObject,
+    old: StoredObject | undefined,
+  ): Task<void>;
   /** Validation that needs more than `api/` provides. */
   validate?(object: StoredObject, old: StoredObject | undefined): readonly FieldError[];
   /** Adds data from the request to the object, e.g. the user. */
   prepare?(request: ApiRequest, object: StoredObject): StoredObject;
-  /** Completes a new object (e.g. with a cluster IP). `undo` releases the allocation if the write fails. */
-  beforeCreate?(object: StoredObject, dryRun: boolean): Task<{ readonly object: StoredObject; readonly undo?: () => Task<void> }>;
+  /**
+   * Completes a new object (e.g. with a cluster IP). `undo` releases the allocation if the write
+   * fails.
+   */
+  beforeCreate?(
+    object: StoredObject,
+    dryRun: boolean,
+  ): Task<{ readonly object: StoredObject; readonly undo?: () => Task<void> }>;
   beforeUpdate?(
     object: StoredObject,
     old: StoredObject,

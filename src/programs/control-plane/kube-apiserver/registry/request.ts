@@ -10,7 +10,10 @@ export interface ApiRequest {
   readonly info: RequestInfo;
   readonly user: User;
   readonly dryRun: boolean;
-  /** The manager for managedFields: the fieldManager parameter, else the beginning of the user agent. */
+  /**
+   * The manager for managedFields: the fieldManager parameter, else the beginning of the user
+   * agent.
+   */
   readonly fieldManager: string;
   readonly fieldValidation: 'Strict' | 'Warn' | 'Ignore';
   /** Texts for Warning headers. */
@@ -26,7 +29,8 @@ export function createApiRequest(http: HttpRequest, info: RequestInfo, user: Use
     info,
     user,
     dryRun: info.query.all('dryRun').includes('All'),
-    fieldManager: info.query.get('fieldManager') || nameOfAgent(http.headers['user-agent'] ?? '') || 'unknown',
+    fieldManager:
+      info.query.get('fieldManager') || nameOfAgent(http.headers['user-agent'] ?? '') || 'unknown',
     fieldValidation: validation === 'Strict' || validation === 'Ignore' ? validation : 'Warn',
     warnings: [],
     annotations: new Map(),

@@ -1,4 +1,5 @@
-// The table of served resources by path, with their conversions to and from the storage version. It can change at run time.
+// The table of served resources by path, with their conversions to and from the storage version. It
+// can change at run time.
 import type { KindDeclaration } from '#api/contract.ts';
 import type { Task } from '#kernel/task.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
@@ -10,7 +11,10 @@ export interface ServedResource {
   /** When objects are kept in another version than this one. */
   readonly fromStorage?: (object: StoredObject) => StoredObject;
   readonly toStorage?: (object: StoredObject) => StoredObject;
-  /** Calls the conversion webhook. Must run before the two functions above are used on these objects. */
+  /**
+   * Calls the conversion webhook. Must run before the two functions above are used on these
+   * objects.
+   */
   readonly prepare?: (objects: readonly StoredObject[], to: 'served' | 'stored') => Task<void>;
   /** Its CRD is being deleted, so creation is rejected. */
   readonly terminating?: boolean;
@@ -50,7 +54,8 @@ export class ResourceTable {
   }
 
   hasGroupVersion(group: string, version: string): boolean {
-    for (const each of this.byPath.values()) if (each.declaration.group === group && each.declaration.version === version) return true;
+    for (const each of this.byPath.values())
+      if (each.declaration.group === group && each.declaration.version === version) return true;
     return false;
   }
 }

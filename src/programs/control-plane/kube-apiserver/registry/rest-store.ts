@@ -1,4 +1,5 @@
-// The generic registry: create, read, update and delete objects of any kind, with the rules that all kinds share. Writes are optimistic.
+// The generic registry: create, read, update and delete objects of any kind, with the rules that
+// all kinds share. Writes are optimistic.
 import type { Status } from '#api/meta/object.ts';
 import { generatedName } from '#api/meta/names.ts';
 import { formatTime } from '#api/meta/time.ts';
@@ -8,7 +9,15 @@ import type { Host, Random } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Admission } from '../admission/plugin.ts';
 import type { ApiserverEvent } from '../events.ts';
-import { alreadyExists, badRequest, generateNameConflict, notFound, resourceVersionTooLarge, success, plainError } from '../status.ts';
+import {
+  alreadyExists,
+  badRequest,
+  generateNameConflict,
+  notFound,
+  resourceVersionTooLarge,
+  success,
+  plainError,
+} from '../status.ts';
 import { keyFor, type WatchCaches } from '../storage/watch-caches.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { StoredObject } from '../storage/watch-cache.ts';
@@ -18,7 +27,13 @@ import { decideDeletion, isDeletable, requireDeletable } from './deletion.ts';
 import { type KindHooks, createOnUpdate, returnsDeleted, isShortLived } from './kind-hooks.ts';
 import { sameValue, withMeta, type ApiRequest, type DeleteOptions } from './request.ts';
 import { computeWarnings } from '#api/warnings/warnings.ts';
-import { asIfStored, convertVersions, fromStorageForm, readStorageForm, toStorageVersion } from './storage-version.ts';
+import {
+  asIfStored,
+  convertVersions,
+  fromStorageForm,
+  readStorageForm,
+  toStorageVersion,
+} from './storage-version.ts';
 import { ownMetadata, withoutDuplicateOwners, withoutName } from './system-metadata.ts';
 import {
   findFailedPrecondition,
@@ -31,7 +46,8 @@ import {
   storageKey,
 } from './target.ts';
 import { dropGatedFields } from '#api/limits/find-fields.ts';
-const isTerminating = (object: StoredObject | undefined): boolean => object?.metadata.deletionTimestamp !== undefined;
+const isTerminating = (object: StoredObject | undefined): boolean =>
+  object?.metadata.deletionTimestamp !== undefined;
 
 /** The stored object on which a write builds. One from the watch cache may be stale. */
 interface WriteBase {
@@ -78,17 +94,30 @@ export class RestStore {
     const generated = given.metadata.name === undefined || given.metadata.name === '';
     // Mutating admission sees only generateName, not the generated name.
     if (generated) object = withoutName(object);
-    if (declaration.namespaced) yield* this.admission.prepare(admissionRequest(request, target, 'CREATE', object, undefined), request);
+    if (declaration.namespaced)
+      yield* this.admission.prepare(
+        admissionRequest(request, target, 'CREATE', object, undefined),
+        request,
+      );
     const sent = object;
     object = declaration.defaults(object) as StoredObject;
     const filled = filledFields(sent, object);
-    if (filled.length > 0) this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.mutated', plugin: 'defaults', changes: filled });
-    object = yield* this.admission.mutate(admissionRequest(request, target, 'CREATE', object, undefined), request);
+    if (filled.length > 0)
+      this.host.trace.emit<ApiserverEvent>({
+        type: 'apiserver.mutated',
+        plugin: 'defaults',
+        changes: filled,
+      });
+    object = yield* this.admission.mutate(
+      admissionRequest(request, target, 'CREATE', object, undefined),
+      request,
+    );
     if (generated) object = withMeta(object, { name: object.metadata.name ?? name });
     const hooks = this.hooks.get(declaration.storagePrefix);
     if (hooks?.authorize !== undefined) yield* hooks.authorize(request, target, object, undefined);
     object = dropGatedFields(object);
-    object = (declaration.prepareForCreate?.(object, (text) => request.warnings.push(text)) ?? object) as StoredObject;
+    object = (declaration.prepareForCreate?.(object, (text) => request.warnings.push(text)) ??
+      object) as StoredObject;
     if (hooks?.prepare !== undefined) object = hooks.prepare(request, object);
     for (let attempt = 0; ; attempt++) {
       const errors = [
@@ -96,35 +125,55 @@ export class RestStore {
         ...(hooks?.validate?.(object, undefined) ?? []),
       ];
       if (errors.length > 0) throw invalidObject(target.resource, object.metadata.name, errors);
-      if (declaration.custom === undefined) request.warnings.push(...computeWarnings(declaration.kind, object, undefined));
+      if (declaration.custom === undefined)
+        request.warnings.push(...computeWarnings(declaration.kind, object, undefined));
       this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.validated', kind: declaration.kind });
-      yield* this.admission.validate(admissionRequest(request, target, 'CREATE', object, undefined), request);
-      const key = keyFor(declaration.storagePrefix, declaration.namespaced ? target.namespace : '', object.metadata.name);
+      yield* this.admission.validate(
+        admissionRequest(request, target, 'CREATE', object, undefined),
+        request,
+      );
+      const key = keyFor(
+        declaration.storagePrefix,
+        declaration.namespaced ? target.namespace : '',
+        object.metadata.name,
+      );
       // Upstream's storage layer refuses this, so admission comes first and a dry run passes.
       if (!request.dryRun && Number(given.metadata?.resourceVersion) > 0)
         throw plainError('resourceVersion should not be set on objects to be created');
-      const completed = yield* this.complete(target, (hooks) => hooks.beforeCreate?.(object, request.dryRun), object);
+      const completed = yield* this.complete(
+        target,
+        (hooks) => hooks.beforeCreate?.(object, request.dryRun),
+        object,
+      );
       if (request.dryRun) {
         const current = yield* this.storage.get(key);
-        if (current !== undefined) throw alreadyExists(of, object.metadata.name, isTerminating(current));
+        if (current !== undefined)
+          throw alreadyExists(of, object.metadata.name, isTerminating(current));
         return asIfStored(target.resource, completed.object);
       }
       yield* convertVersions(target.resource, [completed.object], 'stored');
       const stored = toStorageVersion(target.resource, completed.object);
-      const lease = this.eventLease !== undefined && isShortLived(declaration.storagePrefix) ? yield* this.eventLease() : undefined;
+      const lease =
+        this.eventLease !== undefined && isShortLived(declaration.storagePrefix)
+          ? yield* this.eventLease()
+          : undefined;
       const written = yield* this.storage.write(key, stored, 0, lease);
       if (written.ok) return yield* readStorageForm(target.resource, written.object);
       if (completed.undo !== undefined) yield* completed.undo();
-      if (!generated) throw alreadyExists(of, object.metadata.name, isTerminating(yield* this.storage.get(key)));
+      if (!generated)
+        throw alreadyExists(of, object.metadata.name, isTerminating(yield* this.storage.get(key)));
       if (attempt >= 7) throw generateNameConflict(of, object.metadata.name);
-      object = withMeta(object, { name: this.generateName(target, object.metadata.generateName ?? '') });
+      object = withMeta(object, {
+        name: this.generateName(target, object.metadata.generateName ?? ''),
+      });
     }
   }
 
   private fillSystemFields(given: StoredObject, target: Target): StoredObject {
     const { declaration } = target.resource;
     const rest = ownMetadata(given.metadata ?? {});
-    const name = rest.name || (rest.generateName ? this.generateName(target, rest.generateName) : '');
+    const name =
+      rest.name || (rest.generateName ? this.generateName(target, rest.generateName) : '');
     return {
       ...given,
       metadata: {
@@ -142,15 +191,22 @@ export class RestStore {
     return generatedName(base, (bound) => random.below(bound));
   }
 
-  /** An Event's name holds the time, so it would be a new subject each time, which the world must remember. */
+  /**
+   * An Event's name holds the time, so it would be a new subject each time, which the world must
+   * remember.
+   */
   private randomFor(what: 'name' | 'uid', { resource, namespace }: Target, name: string): Random {
     const { storagePrefix } = resource.declaration;
-    return isShortLived(storagePrefix) ? this.host.random : this.host.randomFor(`${what} ${storagePrefix}/${namespace}/${name}`);
+    return isShortLived(storagePrefix)
+      ? this.host.random
+      : this.host.randomFor(`${what} ${storagePrefix}/${namespace}/${name}`);
   }
 
   private *complete(
     target: Target,
-    run: (hooks: KindHooks) => Task<{ readonly object: StoredObject; readonly undo?: () => Task<void> }> | undefined,
+    run: (
+      hooks: KindHooks,
+    ) => Task<{ readonly object: StoredObject; readonly undo?: () => Task<void> }> | undefined,
     object: StoredObject,
   ): Task<{ readonly object: StoredObject; readonly undo?: () => Task<void> }> {
     const hooks = this.hooks.get(target.resource.declaration.storagePrefix);
@@ -182,7 +238,10 @@ export class RestStore {
 
   // ---------------------------------------------------------------- update
 
-  /** `change` builds the new object from the existing one, in the requested version. It is called again after a conflict. */
+  /**
+   * `change` builds the new object from the existing one, in the requested version. It is called
+   * again after a conflict.
+   */
   *update(
     request: ApiRequest,
     target: Target,
@@ -205,14 +264,20 @@ export class RestStore {
       }
       base = latest;
     }
-    if (options.createWhenMissing === undefined || target.subresource !== '') throw notFound(nameOf(target), target.name);
-    return { object: yield* this.create(request, target, options.createWhenMissing()), created: true };
+    if (options.createWhenMissing === undefined || target.subresource !== '')
+      throw notFound(nameOf(target), target.name);
+    return {
+      object: yield* this.create(request, target, options.createWhenMissing()),
+      created: true,
+    };
   }
 
   /** Prefers the watch cache. Only etcd can say that the object does not exist. */
   private *readBase(target: Target): Task<WriteBase> {
-    // Upstream has no cache for Events. Ours is filled only when somebody lists or watches them: a pod makes five.
-    if (isShortLived(target.resource.declaration.storagePrefix)) return yield* this.readEtcd(target);
+    // Upstream has no cache for Events. Ours is filled only when somebody lists or watches them: a
+    // pod makes five.
+    if (isShortLived(target.resource.declaration.storagePrefix))
+      return yield* this.readEtcd(target);
     const cache = this.watchCaches.cache(target.resource.declaration.storagePrefix);
     const object = cache.ready ? cache.get(storageKey(target)) : undefined;
     return object === undefined ? yield* this.readEtcd(target) : { object, isFromEtcd: false };
@@ -267,28 +332,57 @@ export class RestStore {
     const stored = toStorageVersion(resource, next);
     if (sameValue(stored, current) && !this.storage.etcd.encryption?.isStale(storageKey(target)))
       return { outcome: 'unchanged', object: existing };
-    const written = yield* this.storage.write(storageKey(target), stored, Number(current.metadata.resourceVersion));
-    if (written.ok) return { outcome: 'done', object: yield* readStorageForm(resource, written.object) };
+    const written = yield* this.storage.write(
+      storageKey(target),
+      stored,
+      Number(current.metadata.resourceVersion),
+    );
+    if (written.ok)
+      return { outcome: 'done', object: yield* readStorageForm(resource, written.object) };
     if (undo !== undefined) yield* undo();
     return { outcome: 'conflict', current: written.current };
   }
 
   // ---------------------------------------------------------------- delete
 
-  *delete(request: ApiRequest, target: Target, options: DeleteOptions): Task<StoredObject | Status> {
+  *delete(
+    request: ApiRequest,
+    target: Target,
+    options: DeleteOptions,
+  ): Task<StoredObject | Status> {
     const { resource } = target;
     const key = storageKey(target);
     const dryRun = request.dryRun || (options.dryRun?.includes('All') ?? false);
     let base = yield* this.readBase(target);
-    if (base.object !== undefined && !base.isFromEtcd && findFailedPrecondition(base.object, options, false) !== undefined)
+    if (
+      base.object !== undefined &&
+      !base.isFromEtcd &&
+      findFailedPrecondition(base.object, options, false) !== undefined
+    )
       base = { object: yield* this.storage.get(key), isFromEtcd: true };
     let current = requireDeletable(target, base.object, options, false);
-    yield* this.admission.validate(admissionRequest(request, target, 'DELETE', undefined, current), request);
+    yield* this.admission.validate(
+      admissionRequest(request, target, 'DELETE', undefined, current),
+      request,
+    );
     for (;;) {
-      const step = decideDeletion(current, resource.declaration.resource, resource.declaration.group, options, this.host.clock.wallMs());
-      if (dryRun) return step.remove ? this.deletedAnswer(target, current) : yield* readStorageForm(resource, step.update ?? current);
+      const step = decideDeletion(
+        current,
+        resource.declaration.resource,
+        resource.declaration.group,
+        options,
+        this.host.clock.wallMs(),
+      );
+      if (dryRun)
+        return step.remove
+          ? this.deletedAnswer(target, current)
+          : yield* readStorageForm(resource, step.update ?? current);
       if (step.update !== undefined && !sameValue(step.update, current)) {
-        const written = yield* this.storage.write(key, step.update, Number(current.metadata.resourceVersion));
+        const written = yield* this.storage.write(
+          key,
+          step.update,
+          Number(current.metadata.resourceVersion),
+        );
         if (!written.ok) {
           current = requireDeletable(target, written.current, options, false);
           continue;
@@ -298,15 +392,26 @@ export class RestStore {
       if (!step.remove) return yield* readStorageForm(resource, current);
       const removed = yield* this.storage.remove(key, current);
       if (removed.ok) return yield* this.finishDelete(target, removed.object);
-      if (step.update !== undefined) return yield* this.removeMarked(target, removed.current, options);
+      if (step.update !== undefined)
+        return yield* this.removeMarked(target, removed.current, options);
       current = requireDeletable(target, removed.current, options, false);
     }
   }
 
-  /** Retries the removal of an object that this request has already marked. It succeeds, too, if another client removes it first. */
-  private *removeMarked(target: Target, current: StoredObject | undefined, options: DeleteOptions): Task<StoredObject | Status> {
+  /**
+   * Retries the removal of an object that this request has already marked. It succeeds, too, if
+   * another client removes it first.
+   */
+  private *removeMarked(
+    target: Target,
+    current: StoredObject | undefined,
+    options: DeleteOptions,
+  ): Task<StoredObject | Status> {
     while (current !== undefined) {
-      const removed = yield* this.storage.remove(storageKey(target), requireDeletable(target, current, options, true));
+      const removed = yield* this.storage.remove(
+        storageKey(target),
+        requireDeletable(target, current, options, true),
+      );
       if (removed.ok) return yield* this.finishDelete(target, removed.object);
       current = removed.current;
     }
@@ -319,19 +424,38 @@ export class RestStore {
   }
 
   /** A namespace is first marked; its controller empties it and then takes its finalizer away. */
-  *markNamespaceTerminating(request: ApiRequest, target: Target, options: DeleteOptions): Task<StoredObject> {
-    yield* this.admission.validate(admissionRequest(request, target, 'DELETE', undefined, yield* this.get(target)), request);
+  *markNamespaceTerminating(
+    request: ApiRequest,
+    target: Target,
+    options: DeleteOptions,
+  ): Task<StoredObject> {
+    yield* this.admission.validate(
+      admissionRequest(request, target, 'DELETE', undefined, yield* this.get(target)),
+      request,
+    );
     return yield* this.mark(request, target, options, (namespace) => ({
-      ...withMeta(namespace, { deletionTimestamp: namespace.metadata.deletionTimestamp ?? formatTime(this.host.clock.wallMs()) }),
+      ...withMeta(namespace, {
+        deletionTimestamp:
+          namespace.metadata.deletionTimestamp ?? formatTime(this.host.clock.wallMs()),
+      }),
       status: { ...(namespace['status'] as object | undefined), phase: 'Terminating' },
     }));
   }
 
   /** Marks a CRD as terminating. It is removed once its objects are gone. */
-  *markDefinitionTerminating(request: ApiRequest, target: Target, options: DeleteOptions): Task<StoredObject> {
-    yield* this.admission.validate(admissionRequest(request, target, 'DELETE', undefined, yield* this.get(target)), request);
+  *markDefinitionTerminating(
+    request: ApiRequest,
+    target: Target,
+    options: DeleteOptions,
+  ): Task<StoredObject> {
+    yield* this.admission.validate(
+      admissionRequest(request, target, 'DELETE', undefined, yield* this.get(target)),
+      request,
+    );
     const now = formatTime(this.host.clock.wallMs());
-    return yield* this.mark(request, target, options, (definition) => terminatingDefinition(definition, now));
+    return yield* this.mark(request, target, options, (definition) =>
+      terminatingDefinition(definition, now),
+    );
   }
 
   private *mark(
@@ -340,8 +464,13 @@ export class RestStore {
     options: DeleteOptions,
     finish: (object: StoredObject) => StoredObject,
   ): Task<StoredObject> {
-    const check = (existing: StoredObject): StoredObject => checkPreconditions(target, existing, options);
-    return (yield* this.update(request, target, check, { prepare: 'none', skipAdmission: true, finish })).object;
+    const check = (existing: StoredObject): StoredObject =>
+      checkPreconditions(target, existing, options);
+    return (yield* this.update(request, target, check, {
+      prepare: 'none',
+      skipAdmission: true,
+      finish,
+    })).object;
   }
 
   private deletedAnswer(target: Target, object: StoredObject): StoredObject | Status {
@@ -365,8 +494,12 @@ export class RestStore {
 /** The names of the spec fields that defaulting added, for display. */
 function filledFields(before: StoredObject, after: StoredObject): readonly string[] {
   if (before === after) return [];
-  const was = ((before as { readonly spec?: unknown }).spec ?? {}) as Readonly<Record<string, unknown>>;
-  const newSpec = ((after as { readonly spec?: unknown }).spec ?? {}) as Readonly<Record<string, unknown>>;
+  const was = ((before as { readonly spec?: unknown }).spec ?? {}) as Readonly<
+    Record<string, unknown>
+  >;
+  const newSpec = ((after as { readonly spec?: unknown }).spec ?? {}) as Readonly<
+    Record<string, unknown>
+  >;
   return Object.keys(newSpec)
     .filter((key) => was[key] !== newSpec[key])
     .map((key) => `spec.${key}`);

@@ -1,4 +1,5 @@
-// Cluster IPs and node ports of Services. Creating an IPAddress object allocates an address; node ports are booked in one bitmap.
+// Cluster IPs and node ports of Services. Creating an IPAddress object allocates an address; node
+// ports are booked in one bitmap.
 import type { ServiceCIDR } from '#api/generated/networking-v1.ts';
 import { decodeBase64Bytes, encodeBase64Bytes } from '#api/meta/base64.ts';
 import type { FieldError } from '#api/contract.ts';
@@ -43,7 +44,10 @@ export class ServiceAddresses implements KindHooks {
     this.ports = config.serviceNodePortRange;
   }
 
-  *beforeCreate(service: StoredObject, dryRun: boolean): Task<{ readonly object: StoredObject; readonly undo?: Undo }> {
+  *beforeCreate(
+    service: StoredObject,
+    dryRun: boolean,
+  ): Task<{ readonly object: StoredObject; readonly undo?: Undo }> {
     checkFamilies(service);
     const undos: Undo[] = [];
     const undo: Undo = function* () {
@@ -60,7 +64,11 @@ export class ServiceAddresses implements KindHooks {
     }
   }
 
-  *beforeUpdate(service: StoredObject, old: StoredObject, dryRun: boolean): Task<{ readonly object: StoredObject; readonly undo?: Undo }> {
+  *beforeUpdate(
+    service: StoredObject,
+    old: StoredObject,
+    dryRun: boolean,
+  ): Task<{ readonly object: StoredObject; readonly undo?: Undo }> {
     checkFamilies(service);
     const undos: Undo[] = [];
     const wasExternal = specOf(old)['type'] === 'ExternalName';
@@ -68,7 +76,10 @@ export class ServiceAddresses implements KindHooks {
     let object = isExternal ? withoutTrafficPolicy(service) : service;
     if (!isExternal && !wasExternal && specOf(service)['clusterIP'] === undefined) {
       // An update that leaves the address out keeps it.
-      object = withSpec(object, { clusterIP: specOf(old)['clusterIP'], clusterIPs: specOf(old)['clusterIPs'] });
+      object = withSpec(object, {
+        clusterIP: specOf(old)['clusterIP'],
+        clusterIPs: specOf(old)['clusterIPs'],
+      });
     }
     if (!isExternal && wasExternal) object = yield* this.assignAddress(object, dryRun, undos);
     if (isExternal && !wasExternal && !dryRun) yield* this.releaseAddress(old);
@@ -81,7 +92,8 @@ export class ServiceAddresses implements KindHooks {
     if (!dryRun) {
       const kept = new Set(nodePortsOf(object));
       const gone = nodePortsOf(old).filter((port) => !kept.has(port));
-      if (gone.length > 0) yield* this.changePorts((used) => gone.forEach((port) => used.delete(port)));
+      if (gone.length > 0)
+        yield* this.changePorts((used) => gone.forEach((port) => used.delete(port)));
     }
     return {
       object,
@@ -94,12 +106,17 @@ export class ServiceAddresses implements KindHooks {
   *afterDelete(service: StoredObject): Task<void> {
     yield* this.releaseAddress(service);
     const ports = nodePortsOf(service);
-    if (ports.length > 0) yield* this.changePorts((used) => ports.forEach((port) => used.delete(port)));
+    if (ports.length > 0)
+      yield* this.changePorts((used) => ports.forEach((port) => used.delete(port)));
   }
 
   // ---------------------------------------------------------------- cluster IPs
 
-  private *assignAddress(service: StoredObject, dryRun: boolean, undos: Undo[]): Task<StoredObject> {
+  private *assignAddress(
+    service: StoredObject,
+    dryRun: boolean,
+    undos: Undo[],
+  ): Task<StoredObject> {
     const spec = specOf(service);
     if (spec['type'] === 'ExternalName') return withoutTrafficPolicy(service);
     const wanted = spec['clusterIP'] as string | undefined;
@@ -112,7 +129,14 @@ export class ServiceAddresses implements KindHooks {
           '',
           'Service',
           service.metadata.name,
-          [{ type: 'Invalid', field: 'spec.clusterIPs', value: [wanted], detail: `failed to allocate IP ${wanted}: ${problem}` }],
+          [
+            {
+              type: 'Invalid',
+              field: 'spec.clusterIPs',
+              value: [wanted],
+              detail: `failed to allocate IP ${wanted}: ${problem}`,
+            },
+          ],
           formatFieldError,
         );
       address = wanted;
@@ -121,14 +145,25 @@ export class ServiceAddresses implements KindHooks {
     return withSpec(service, { clusterIP: address, clusterIPs: [address], ...familiesOf(spec) });
   }
 
-  /** The default ServiceCIDR, and those added since. The server's flag counts only until the default one is stored. */
+  /**
+   * The default ServiceCIDR, and those added since. The server's flag counts only until the default
+   * one is stored.
+   */
   private ranges(): readonly Cidr[] {
     const added = this.cidrs
       .list('')
-      .filter(({ metadata }) => metadata.deletionTimestamp === undefined) as readonly unknown[] as readonly ServiceCIDR[];
-    const ready = added.filter(({ status }) => findCondition(status?.conditions, 'Ready')?.status === 'True');
-    const first = added.find(({ metadata }) => metadata.name === 'kubernetes')?.spec.cidrs ?? [this.cidr];
-    return [...new Set([...first, ...ready.flatMap(({ spec }) => spec.cidrs ?? [])])].flatMap((cidr) => parseCidr(cidr) ?? []);
+      .filter(
+        ({ metadata }) => metadata.deletionTimestamp === undefined,
+      ) as readonly unknown[] as readonly ServiceCIDR[];
+    const ready = added.filter(
+      ({ status }) => findCondition(status?.conditions, 'Ready')?.status === 'True',
+    );
+    const first = added.find(({ metadata }) => metadata.name === 'kubernetes')?.spec.cidrs ?? [
+      this.cidr,
+    ];
+    return [...new Set([...first, ...ready.flatMap(({ spec }) => spec.cidrs ?? [])])].flatMap(
+      (cidr) => parseCidr(cidr) ?? [],
+    );
   }
 
   private *anyAddress(service: StoredObject, dryRun: boolean): Task<string> {
@@ -140,7 +175,11 @@ export class ServiceAddresses implements KindHooks {
   }
 
   /** From the upper band first, so that addresses named by hand find room in the lower one. */
-  private *anyAddressOf({ base, size }: Cidr, service: StoredObject, dryRun: boolean): Task<string | undefined> {
+  private *anyAddressOf(
+    { base, size }: Cidr,
+    service: StoredObject,
+    dryRun: boolean,
+  ): Task<string | undefined> {
     const band = size <= 16 ? 1 : Math.min(Math.max(16, Math.floor(size / 16)), 256);
     for (const [from, count] of [
       [band, size - band - 1],
@@ -159,8 +198,13 @@ export class ServiceAddresses implements KindHooks {
     return undefined;
   }
 
-  private *tryAddress(service: StoredObject, address: string, dryRun: boolean): Task<string | undefined> {
-    if (!/^\d+\.\d+\.\d+\.\d+$/.test(address)) return `the provided IP (${address}) is not a valid IP`;
+  private *tryAddress(
+    service: StoredObject,
+    address: string,
+    dryRun: boolean,
+  ): Task<string | undefined> {
+    if (!/^\d+\.\d+\.\d+\.\d+$/.test(address))
+      return `the provided IP (${address}) is not a valid IP`;
     const number = parseIpv4(address) ?? -1;
     if (!this.ranges().some(({ base, size }) => number > base && number < base + size - 1))
       return dryRun
@@ -174,12 +218,26 @@ export class ServiceAddresses implements KindHooks {
         name: address,
         uid: randomUuid(this.host.random),
         creationTimestamp: formatTime(this.host.clock.wallMs()),
-        labels: { 'ipaddress.kubernetes.io/ip-family': 'IPv4', 'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io' },
+        labels: {
+          'ipaddress.kubernetes.io/ip-family': 'IPv4',
+          'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io',
+        },
       },
-      spec: { parentRef: { resource: 'services', namespace: service.metadata.namespace ?? '', name: service.metadata.name } },
+      spec: {
+        parentRef: {
+          resource: 'services',
+          namespace: service.metadata.namespace ?? '',
+          name: service.metadata.name,
+        },
+      },
     };
-    if (dryRun) return (yield* this.storage.get(key)) === undefined ? undefined : 'provided IP is already allocated';
-    return (yield* this.storage.write(key, object, 0)).ok ? undefined : 'provided IP is already allocated';
+    if (dryRun)
+      return (yield* this.storage.get(key)) === undefined
+        ? undefined
+        : 'provided IP is already allocated';
+    return (yield* this.storage.write(key, object, 0)).ok
+      ? undefined
+      : 'provided IP is already allocated';
   }
 
   private *releaseAddress(service: StoredObject): Task<void> {
@@ -193,13 +251,25 @@ export class ServiceAddresses implements KindHooks {
 
   // ---------------------------------------------------------------- node ports
 
-  private *assignPorts(service: StoredObject, old: StoredObject | undefined, dryRun: boolean, undos: Undo[]): Task<StoredObject> {
+  private *assignPorts(
+    service: StoredObject,
+    old: StoredObject | undefined,
+    dryRun: boolean,
+    undos: Undo[],
+  ): Task<StoredObject> {
     const spec = specOf(service);
     const type = spec['type'];
     const ports = portsOf(service);
-    const wanted = type === 'NodePort' || (type === 'LoadBalancer' && spec['allocateLoadBalancerNodePorts'] !== false);
+    const wanted =
+      type === 'NodePort' ||
+      (type === 'LoadBalancer' && spec['allocateLoadBalancerNodePorts'] !== false);
     if (!wanted) {
-      if (old === undefined || type === 'LoadBalancer' || !ports.some((port) => port.nodePort !== undefined)) return service;
+      if (
+        old === undefined ||
+        type === 'LoadBalancer' ||
+        !ports.some((port) => port.nodePort !== undefined)
+      )
+        return service;
       // The new type has no node ports, so drop them.
       return withSpec(service, { ports: ports.map(({ nodePort: _nodePort, ...rest }) => rest) });
     }
@@ -209,12 +279,19 @@ export class ServiceAddresses implements KindHooks {
       if (port.nodePort !== undefined && port.nodePort !== 0) return port;
       // Ports are matched by name, even if their other fields changed.
       const same = oldPorts.find(
-        (each) => (each.name ?? '') === (port.name ?? '') && (each.port === healthPort) === (port.port === healthPort),
+        (each) =>
+          (each.name ?? '') === (port.name ?? '') &&
+          (each.port === healthPort) === (port.port === healthPort),
       )?.nodePort;
-      return same === undefined || ports.some((each) => each.nodePort === same) ? port : { ...port, nodePort: same };
+      return same === undefined || ports.some((each) => each.nodePort === same)
+        ? port
+        : { ...port, nodePort: same };
     });
-    const needs = kept.filter((port) => port.nodePort === undefined || port.nodePort === 0 || !had.has(port.nodePort));
-    if (needs.length === 0) return kept.some((port, index) => port !== ports[index]) ? withPorts(service, kept) : service;
+    const needs = kept.filter(
+      (port) => port.nodePort === undefined || port.nodePort === 0 || !had.has(port.nodePort),
+    );
+    if (needs.length === 0)
+      return kept.some((port, index) => port !== ports[index]) ? withPorts(service, kept) : service;
     let assigned: readonly Port[] = kept;
     const taken: number[] = [];
     const decide = (used: Set<number>): void => {
@@ -246,7 +323,14 @@ export class ServiceAddresses implements KindHooks {
               '',
               'Service',
               service.metadata.name,
-              [{ type: 'Invalid', field: `spec.ports[${index}].nodePort`, value: given, detail: 'provided port is already allocated' }],
+              [
+                {
+                  type: 'Invalid',
+                  field: `spec.ports[${index}].nodePort`,
+                  value: given,
+                  detail: 'provided port is already allocated',
+                },
+              ],
               formatFieldError,
             );
           taken.push(given);
@@ -268,10 +352,21 @@ export class ServiceAddresses implements KindHooks {
     return withPorts(service, assigned);
   }
 
-  /** Allocates the health check node port, where load balancers ask whether a node has endpoints. */
-  private *assignHealthPort(service: StoredObject, dryRun: boolean, undos: Undo[]): Task<StoredObject> {
+  /**
+   * Allocates the health check node port, where load balancers ask whether a node has endpoints.
+   */
+  private *assignHealthPort(
+    service: StoredObject,
+    dryRun: boolean,
+    undos: Undo[],
+  ): Task<StoredObject> {
     const { type, externalTrafficPolicy, healthCheckNodePort } = specOf(service);
-    if (type !== 'LoadBalancer' || externalTrafficPolicy !== 'Local' || (healthCheckNodePort ?? 0) !== 0) return service;
+    if (
+      type !== 'LoadBalancer' ||
+      externalTrafficPolicy !== 'Local' ||
+      (healthCheckNodePort ?? 0) !== 0
+    )
+      return service;
     let chosen = 0;
     yield* this.changePorts((used) => {
       chosen = this.anyPort(service, used, []);
@@ -285,7 +380,11 @@ export class ServiceAddresses implements KindHooks {
     return this.host.randomFor(`${what} of service ${metadata.namespace}/${metadata.name}`);
   }
 
-  private anyPort(service: StoredObject, used: ReadonlySet<number>, taken: readonly number[]): number {
+  private anyPort(
+    service: StoredObject,
+    used: ReadonlySet<number>,
+    taken: readonly number[],
+  ): number {
     const [low, high] = this.ports;
     const size = high - low + 1;
     const band = size <= 16 ? 0 : Math.min(Math.max(16, Math.floor(size / 32)), 128);
@@ -312,7 +411,11 @@ export class ServiceAddresses implements KindHooks {
         range: `${this.ports[0]}-${this.ports[1]}`,
         data: this.writePorts(used),
       };
-      const written = yield* this.storage.write(key, next, Number(current?.metadata.resourceVersion ?? 0));
+      const written = yield* this.storage.write(
+        key,
+        next,
+        Number(current?.metadata.resourceVersion ?? 0),
+      );
       if (written.ok) return;
       current = written.current ?? (yield* this.storage.get(key));
     }
@@ -322,7 +425,9 @@ export class ServiceAddresses implements KindHooks {
     const used = new Set<number>();
     const bytes = decodeBase64Bytes(String(fieldsOf(object)['data'] ?? '')) ?? [];
     bytes.forEach((byte, index) => {
-      for (let bit = 0; bit < 8; bit++) if ((byte & (1 << bit)) !== 0) used.add(this.ports[0] + (bytes.length - 1 - index) * 8 + bit);
+      for (let bit = 0; bit < 8; bit++)
+        if ((byte & (1 << bit)) !== 0)
+          used.add(this.ports[0] + (bytes.length - 1 - index) * 8 + bit);
     });
     return used;
   }
@@ -356,12 +461,19 @@ function checkFamilies(service: StoredObject): void {
   const spec = specOf(service);
   if (spec['type'] === 'ExternalName' || isSelectorless(spec)) return;
   const errors: FieldError[] = [];
-  const refuse = (field: string, value: string, detail: string): unknown => errors.push({ type: 'Invalid', field, value, detail });
+  const refuse = (field: string, value: string, detail: string): unknown =>
+    errors.push({ type: 'Invalid', field, value, detail });
   if (spec['ipFamilyPolicy'] === 'RequireDualStack')
-    refuse('spec.ipFamilyPolicy', 'RequireDualStack', 'this cluster is not configured for dual-stack services');
+    refuse(
+      'spec.ipFamilyPolicy',
+      'RequireDualStack',
+      'this cluster is not configured for dual-stack services',
+    );
   for (const [index, family] of ((spec['ipFamilies'] ?? []) as readonly string[]).entries())
-    if (family !== 'IPv4') refuse(`spec.ipFamilies[${index}]`, family, 'not configured on this cluster');
-  if (errors.length > 0) throw invalid('', 'Service', service.metadata.name, errors, formatFieldError);
+    if (family !== 'IPv4')
+      refuse(`spec.ipFamilies[${index}]`, family, 'not configured on this cluster');
+  if (errors.length > 0)
+    throw invalid('', 'Service', service.metadata.name, errors, formatFieldError);
 }
 
 function familiesOf(spec: Fields): Fields {
@@ -398,7 +510,9 @@ function withPorts(service: StoredObject, ports: readonly Port[]): StoredObject 
 
 function nodePortsOf(service: StoredObject | undefined): number[] {
   const spec = specOf(service);
-  const ports = ((spec['ports'] ?? []) as readonly Port[]).map((port) => port.nodePort ?? 0).filter((port) => port !== 0);
+  const ports = ((spec['ports'] ?? []) as readonly Port[])
+    .map((port) => port.nodePort ?? 0)
+    .filter((port) => port !== 0);
   const health = spec['healthCheckNodePort'];
   return typeof health === 'number' && health !== 0 ? [...ports, health] : ports;
 }

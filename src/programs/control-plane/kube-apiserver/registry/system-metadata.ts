@@ -8,7 +8,11 @@ type Metadata = StoredObject['metadata'] & { readonly selfLink?: string };
 
 /** Metadata without the deletion marks, which only the server may set. */
 function withoutDeletionMarks(metadata: Metadata): StoredObject['metadata'] {
-  if (metadata.deletionTimestamp === undefined && metadata.deletionGracePeriodSeconds === undefined && metadata.selfLink === undefined)
+  if (
+    metadata.deletionTimestamp === undefined &&
+    metadata.deletionGracePeriodSeconds === undefined &&
+    metadata.selfLink === undefined
+  )
     return metadata;
   const { deletionTimestamp: _a, deletionGracePeriodSeconds: _b, selfLink: _c, ...rest } = metadata;
   return rest;
@@ -22,7 +26,11 @@ export function ownMetadata(metadata: Metadata): StoredObject['metadata'] {
 }
 
 const kept = ['namespace', 'uid', 'creationTimestamp', 'generateName'] as const;
-const trailingFields = ['resourceVersion', 'deletionTimestamp', 'deletionGracePeriodSeconds'] as const;
+const trailingFields = [
+  'resourceVersion',
+  'deletionTimestamp',
+  'deletionGracePeriodSeconds',
+] as const;
 
 export function withoutName(object: StoredObject): StoredObject {
   const { name: _name, ...metadata } = object.metadata;
@@ -30,14 +38,20 @@ export function withoutName(object: StoredObject): StoredObject {
 }
 
 /** Restores the fields that no update may change: name, uid, creation time and deletion marks. */
-export function keepSystemFields(given: StoredObject, existing: StoredObject, keepGeneration: boolean): StoredObject {
+export function keepSystemFields(
+  given: StoredObject,
+  existing: StoredObject,
+  keepGeneration: boolean,
+): StoredObject {
   const old = existing.metadata;
   const metadata: Mutable<StoredObject['metadata']> = { ...withoutDeletionMarks(given.metadata) };
   metadata.name = old.name;
-  for (const field of kept) if (old[field] !== undefined) (metadata as Record<string, unknown>)[field] = old[field];
+  for (const field of kept)
+    if (old[field] !== undefined) (metadata as Record<string, unknown>)[field] = old[field];
   if (keepGeneration && old.generation !== undefined) metadata.generation = old.generation;
   else if (keepGeneration && metadata.generation !== undefined) delete metadata.generation;
-  for (const field of trailingFields) if (old[field] !== undefined) (metadata as Record<string, unknown>)[field] = old[field];
+  for (const field of trailingFields)
+    if (old[field] !== undefined) (metadata as Record<string, unknown>)[field] = old[field];
   return { ...given, metadata };
 }
 
@@ -45,7 +59,10 @@ export function keepSystemFields(given: StoredObject, existing: StoredObject, ke
 export function withoutDuplicateOwners(object: StoredObject, request: ApiRequest): StoredObject {
   const owners = object.metadata.ownerReferences;
   if (owners === undefined || owners.length < 2) return object;
-  const isRepeated = owners.map((owner, index) => owners.findIndex((each) => each.uid === owner.uid && sameJson(each, owner)) < index);
+  const isRepeated = owners.map(
+    (owner, index) =>
+      owners.findIndex((each) => each.uid === owner.uid && sameJson(each, owner)) < index,
+  );
   const uids = owners.filter((_, index) => isRepeated[index]).map(({ uid }) => uid);
   if (uids.length === 0) return object;
   request.warnings.push(

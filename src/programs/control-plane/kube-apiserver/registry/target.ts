@@ -18,15 +18,24 @@ export interface Target {
   readonly subresource: string;
 }
 
-export const nameOf = (target: Pick<Target, 'resource'>): ResourceName => target.resource.declaration;
+export const nameOf = (target: Pick<Target, 'resource'>): ResourceName =>
+  target.resource.declaration;
 
-export function invalidObject(resource: ServedResource, name: string, errors: readonly FieldError[]): ApiError {
+export function invalidObject(
+  resource: ServedResource,
+  name: string,
+  errors: readonly FieldError[],
+): ApiError {
   const { group, kind } = resource.declaration;
   return invalid(group, kind, name, errors, formatFieldError);
 }
 
 /** For namespaces and CRDs, whose deletion has its own code and its own message. */
-export function checkPreconditions(target: Target, object: StoredObject, { preconditions }: DeleteOptions): StoredObject {
+export function checkPreconditions(
+  target: Target,
+  object: StoredObject,
+  { preconditions }: DeleteOptions,
+): StoredObject {
   for (const [key, name] of [
     ['uid', 'UID'],
     ['resourceVersion', 'ResourceVersion'],
@@ -42,7 +51,10 @@ export function checkPreconditions(target: Target, object: StoredObject, { preco
   return object;
 }
 
-export function detailsOf(target: Target, object: StoredObject | undefined): NonNullable<Status['details']> {
+export function detailsOf(
+  target: Target,
+  object: StoredObject | undefined,
+): NonNullable<Status['details']> {
   const { group, resource } = target.resource.declaration;
   const uid = object?.metadata.uid;
   return { name: target.name, ...omitEmpty({ group }), kind: resource, ...definedFields({ uid }) };
@@ -74,10 +86,17 @@ export function admissionRequest(
 
 export function storageKey(target: Target): string {
   const { declaration } = target.resource;
-  return keyFor(declaration.storagePrefix, declaration.namespaced ? target.namespace : '', target.name);
+  return keyFor(
+    declaration.storagePrefix,
+    declaration.namespaced ? target.namespace : '',
+    target.name,
+  );
 }
 
-/** The message of the delete precondition that does not hold. `isMarked`: this request has changed the object's resourceVersion itself. */
+/**
+ * The message of the delete precondition that does not hold. `isMarked`: this request has changed
+ * the object's resourceVersion itself.
+ */
 export function findFailedPrecondition(
   { metadata }: StoredObject,
   { preconditions }: DeleteOptions,
@@ -86,7 +105,9 @@ export function findFailedPrecondition(
   const { uid = '', resourceVersion } = preconditions ?? {};
   const differs = (field: string, wanted: string, stored = ''): string =>
     `the ${field} in the precondition (${wanted}) does not match the ${field} in record (${stored}). The object might have been`;
-  if (uid !== '' && uid !== metadata.uid) return `${differs('UID', uid, metadata.uid)} deleted and then recreated`;
-  if (resourceVersion === undefined || resourceVersion === metadata.resourceVersion || isMarked) return undefined;
+  if (uid !== '' && uid !== metadata.uid)
+    return `${differs('UID', uid, metadata.uid)} deleted and then recreated`;
+  if (resourceVersion === undefined || resourceVersion === metadata.resourceVersion || isMarked)
+    return undefined;
   return `${differs('ResourceVersion', resourceVersion, metadata.resourceVersion)} modified`;
 }

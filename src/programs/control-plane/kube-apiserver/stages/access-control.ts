@@ -15,7 +15,10 @@ export interface AccessControl {
   impersonate?(user: User, http: HttpRequest): User | undefined;
 }
 
-export const ownAccessControl = (authenticator: Authenticator, authorizer: Authorizer): AccessControl => ({
+export const ownAccessControl = (
+  authenticator: Authenticator,
+  authorizer: Authorizer,
+): AccessControl => ({
   *authenticate(http, peer) {
     return authenticator.authenticate(http, peer);
   },

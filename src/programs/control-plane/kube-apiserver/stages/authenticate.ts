@@ -1,19 +1,33 @@
-// Authentication: client certificate, then bearer token, then anonymous. An invalid credential gets 401.
+// Authentication: client certificate, then bearer token, then anonymous. An invalid credential gets
+// 401.
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import { decodeBase64 } from '#api/meta/base64.ts';
 import { parseTime } from '#api/meta/time.ts';
 import type { Host } from '#kernel/host.ts';
 import type { HttpRequest } from '#wire/http.ts';
 import type { Peer } from '#wire/http-server.ts';
-import { decodeToken, legacyIssuer, type LegacyClaims, type TokenClaims } from '#wire/service-account-token.ts';
-import { decodePrivateKey, decodePublicKey, loadCertificates, publicKeyOf, verifyPeer } from '#wire/tls-handshake.ts';
+import {
+  decodeToken,
+  legacyIssuer,
+  type LegacyClaims,
+  type TokenClaims,
+} from '#wire/service-account-token.ts';
+import {
+  decodePrivateKey,
+  decodePublicKey,
+  loadCertificates,
+  publicKeyOf,
+  verifyPeer,
+} from '#wire/tls-handshake.ts';
 import type { Certificate } from '#wire/tls.ts';
 import type { Config } from '../config.ts';
 import type { WatchCaches } from '../storage/watch-caches.ts';
 import { anonymous, authenticatedGroup, serviceAccountUser, type User } from './user.ts';
 
 /** `audiences` are those that both the token and the request name. */
-export type Authentication = { readonly user: User; readonly audiences?: readonly string[] } | { readonly problem: string };
+export type Authentication =
+  | { readonly user: User; readonly audiences?: readonly string[] }
+  | { readonly problem: string };
 
 export class Authenticator {
   private readonly clientCas: readonly Certificate[];
@@ -27,30 +41,42 @@ export class Authenticator {
     private readonly config: Config,
     private readonly watchCaches: WatchCaches,
   ) {
-    this.clientCas = config.clientCaFile === undefined ? [] : loadCertificates(host, config.clientCaFile);
+    this.clientCas =
+      config.clientCaFile === undefined ? [] : loadCertificates(host, config.clientCaFile);
     this.publicKeys = loadPublicKeys(host, config);
-    if (config.tokenAuthFile !== undefined) this.loadStaticTokens(host.disk.readText(config.tokenAuthFile) ?? '');
+    if (config.tokenAuthFile !== undefined)
+      this.loadStaticTokens(host.disk.readText(config.tokenAuthFile) ?? '');
   }
 
   authenticate(request: HttpRequest, peer: Peer): Authentication {
     let problem: string | undefined;
     const { certificate } = peer;
     if (certificate !== undefined) {
-      problem = verifyPeer(certificate, { trust: this.clientCas, wallMs: this.host.clock.wallMs(), usage: 'client auth' });
+      problem = verifyPeer(certificate, {
+        trust: this.clientCas,
+        wallMs: this.host.clock.wallMs(),
+        usage: 'client auth',
+      });
       if (problem === undefined) return { user: this.certificateUser(certificate) };
     }
     const header = request.headers['authorization'];
-    if (header !== undefined && /^bearer /i.test(header)) return this.authenticateToken(header.slice(7).trim());
+    if (header !== undefined && /^bearer /i.test(header))
+      return this.authenticateToken(header.slice(7).trim());
     if (problem !== undefined) return { problem };
     return this.config.anonymousAuth ? { user: anonymous } : { problem: 'no credentials' };
   }
 
   /** TokenReview uses this too. */
-  authenticateToken(token: string, audiences: readonly string[] = this.config.apiAudiences): Authentication {
+  authenticateToken(
+    token: string,
+    audiences: readonly string[] = this.config.apiAudiences,
+  ): Authentication {
     const known = this.staticTokens.get(token);
     if (known !== undefined) return { user: known };
-    if (this.claims.has(token) || token.split('.').length === 3) return this.authenticateServiceAccount(token, audiences);
-    if (this.config.enableBootstrapTokenAuth && /^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token)) return this.authenticateBootstrapToken(token);
+    if (this.claims.has(token) || token.split('.').length === 3)
+      return this.authenticateServiceAccount(token, audiences);
+    if (this.config.enableBootstrapTokenAuth && /^[a-z0-9]{6}\.[a-z0-9]{16}$/.test(token))
+      return this.authenticateBootstrapToken(token);
     return { problem: 'invalid bearer token' };
   }
 
@@ -61,7 +87,9 @@ export class Authenticator {
       user = {
         name: commonName,
         groups: [...organizations, authenticatedGroup],
-        extra: { 'authentication.kubernetes.io/credential-id': [`X509SHA256=${certificate.signature}`] },
+        extra: {
+          'authentication.kubernetes.io/credential-id': [`X509SHA256=${certificate.signature}`],
+        },
         method: 'certificate',
       };
       this.certificateUsers.set(certificate, user);
@@ -77,24 +105,45 @@ export class Authenticator {
       if (this.claims.size > 5000) this.claims.delete(this.claims.keys().next().value as string);
       this.claims.set(token, claims);
     }
-    if (claims.iss === legacyIssuer) return this.authenticateLegacy(token, claims as LegacyClaims, audiences);
+    if (claims.iss === legacyIssuer)
+      return this.authenticateLegacy(token, claims as LegacyClaims, audiences);
     return this.authenticateBound(claims as TokenClaims, audiences);
   }
 
   /** A legacy token is valid as long as its Secret exists and contains it. */
-  private authenticateLegacy(token: string, claims: LegacyClaims, audiences: readonly string[]): Authentication {
-    if (!this.config.apiAudiences.some((audience) => audiences.includes(audience))) return { problem: 'invalid bearer token' };
+  private authenticateLegacy(
+    token: string,
+    claims: LegacyClaims,
+    audiences: readonly string[],
+  ): Authentication {
+    if (!this.config.apiAudiences.some((audience) => audiences.includes(audience)))
+      return { problem: 'invalid bearer token' };
     const namespace = claims['kubernetes.io/serviceaccount/namespace'];
     const name = claims['kubernetes.io/serviceaccount/service-account.name'];
     const uid = claims['kubernetes.io/serviceaccount/service-account.uid'];
-    const secret = this.watchCaches.get('secrets', namespace, claims['kubernetes.io/serviceaccount/secret.name']);
-    const held = (secret as { data?: Readonly<Record<string, string>> } | undefined)?.data?.['token'];
-    if (secret === undefined || secret.metadata.deletionTimestamp !== undefined || decodeBase64(held ?? '') !== token)
+    const secret = this.watchCaches.get(
+      'secrets',
+      namespace,
+      claims['kubernetes.io/serviceaccount/secret.name'],
+    );
+    const held = (secret as { data?: Readonly<Record<string, string>> } | undefined)?.data?.[
+      'token'
+    ];
+    if (
+      secret === undefined ||
+      secret.metadata.deletionTimestamp !== undefined ||
+      decodeBase64(held ?? '') !== token
+    )
       return { problem: '[invalid bearer token, Token has been invalidated]' };
     const account = this.watchCaches.get('serviceaccounts', namespace, name);
-    if (account === undefined) return { problem: `[invalid bearer token, serviceaccounts ${JSON.stringify(name)} not found]` };
+    if (account === undefined)
+      return {
+        problem: `[invalid bearer token, serviceaccounts ${JSON.stringify(name)} not found]`,
+      };
     if (account.metadata.uid !== uid)
-      return { problem: `[invalid bearer token, ServiceAccount UID (${account.metadata.uid ?? ''}) does not match claim (${uid})]` };
+      return {
+        problem: `[invalid bearer token, ServiceAccount UID (${account.metadata.uid ?? ''}) does not match claim (${uid})]`,
+      };
     return {
       user: serviceAccountUser(namespace, name, uid),
       audiences: this.config.apiAudiences.filter((audience) => audiences.includes(audience)),
@@ -104,8 +153,10 @@ export class Authenticator {
   private authenticateBound(claims: TokenClaims, audiences: readonly string[]): Authentication {
     const nowSeconds = this.host.clock.wallMs() / 1000;
     if (claims.iss !== this.config.serviceAccountIssuer) return { problem: 'invalid bearer token' };
-    if (nowSeconds > claims.exp) return { problem: '[invalid bearer token, service account token has expired]' };
-    if (nowSeconds < claims.nbf - 60) return { problem: '[invalid bearer token, service account token is not valid yet]' };
+    if (nowSeconds > claims.exp)
+      return { problem: '[invalid bearer token, service account token has expired]' };
+    if (nowSeconds < claims.nbf - 60)
+      return { problem: '[invalid bearer token, service account token is not valid yet]' };
     if (!claims.aud.some((audience) => audiences.includes(audience)))
       return {
         problem: `[invalid bearer token, token audiences ${JSON.stringify(claims.aud)} is invalid for the target audiences ${JSON.stringify(audiences)}]`,
@@ -113,7 +164,10 @@ export class Authenticator {
     const bound = claims['kubernetes.io'];
     const { namespace } = bound;
     const account = this.watchCaches.get('serviceaccounts', namespace, bound.serviceaccount.name);
-    if (account === undefined) return { problem: `[invalid bearer token, serviceaccounts "${bound.serviceaccount.name}" not found]` };
+    if (account === undefined)
+      return {
+        problem: `[invalid bearer token, serviceaccounts "${bound.serviceaccount.name}" not found]`,
+      };
     if (account.metadata.uid !== bound.serviceaccount.uid)
       return { problem: '[invalid bearer token, service account UID does not match claim]' };
     if (bound.pod !== undefined) {
@@ -125,7 +179,11 @@ export class Authenticator {
       if (deleted !== undefined && this.host.clock.wallMs() > deleted + 60_000)
         return { problem: '[invalid bearer token, service account token has been invalidated]' };
     }
-    if (bound.secret !== undefined && this.watchCaches.get('secrets', namespace, bound.secret.name)?.metadata.uid !== bound.secret.uid)
+    if (
+      bound.secret !== undefined &&
+      this.watchCaches.get('secrets', namespace, bound.secret.name)?.metadata.uid !==
+        bound.secret.uid
+    )
       return { problem: '[invalid bearer token, service account token has been invalidated]' };
     return {
       user: boundUser(claims),
@@ -146,7 +204,8 @@ export class Authenticator {
     )
       return { problem: 'invalid bearer token' };
     const expiration = parseTime(field('expiration'));
-    if (expiration !== undefined && expiration < this.host.clock.wallMs()) return { problem: 'invalid bearer token' };
+    if (expiration !== undefined && expiration < this.host.clock.wallMs())
+      return { problem: 'invalid bearer token' };
     const groups = field('auth-extra-groups')
       .split(',')
       .filter((group) => group !== '');
@@ -190,12 +249,19 @@ function loadPublicKeys(host: Host, config: Config): readonly string[] {
 }
 
 const boundUser = memoizeByIdentity(({ jti, 'kubernetes.io': bound }: TokenClaims): User => {
-  const extra: Record<string, readonly string[]> = { 'authentication.kubernetes.io/credential-id': [`JTI=${jti}`] };
+  const extra: Record<string, readonly string[]> = {
+    'authentication.kubernetes.io/credential-id': [`JTI=${jti}`],
+  };
   for (const kind of ['pod', 'node'] as const) {
     const object = bound[kind];
     if (object === undefined) continue;
     extra[`authentication.kubernetes.io/${kind}-name`] = [object.name];
     extra[`authentication.kubernetes.io/${kind}-uid`] = [object.uid];
   }
-  return serviceAccountUser(bound.namespace, bound.serviceaccount.name, bound.serviceaccount.uid, extra);
+  return serviceAccountUser(
+    bound.namespace,
+    bound.serviceaccount.name,
+    bound.serviceaccount.uid,
+    extra,
+  );
 });

@@ -1,4 +1,5 @@
-// Authorization. The group system:masters may do everything; then the modes of --authorization-mode are asked in order.
+// Authorization. The group system:masters may do everything; then the modes of --authorization-mode
+// are asked in order.
 import type { PolicyRule } from '#api/generated/rbac-v1.ts';
 import type { ApiError } from '#client/api-error.ts';
 import type { Config } from '../config.ts';
@@ -26,7 +27,8 @@ export class Authorizer {
     for (const mode of this.modes) {
       if (mode === 'AlwaysAllow') return { allowed: true, reason: '' };
       if (mode !== 'Node' && mode !== 'RBAC') continue;
-      const decision = mode === 'Node' ? this.node.authorize(attributes) : this.rbac.authorize(attributes);
+      const decision =
+        mode === 'Node' ? this.node.authorize(attributes) : this.rbac.authorize(attributes);
       if (decision?.allowed === true) return decision;
       if (decision !== undefined && decision.reason !== '') reasons.push(decision.reason);
     }
@@ -58,7 +60,8 @@ export function attributesOf(user: User, info: RequestInfo): Attributes {
 export function forbiddenFor(attributes: Attributes, reason: string): ApiError {
   const { user, verb, group, resource, subresource, namespace, name, path } = attributes;
   const tail = reason === '' ? '' : `: ${reason}`;
-  if (!attributes.isResource) return forbiddenPath(`User "${user.name}" cannot ${verb} path "${path}"${tail}`);
+  if (!attributes.isResource)
+    return forbiddenPath(`User "${user.name}" cannot ${verb} path "${path}"${tail}`);
   const full = subresource === '' ? resource : `${resource}/${subresource}`;
   const where = namespace === '' ? ' at the cluster scope' : ` in the namespace "${namespace}"`;
   return forbidden(

@@ -1,10 +1,17 @@
-// Impersonation by the Impersonate-* headers. The user, each group, the uid and each extra value need their own permission.
+// Impersonation by the Impersonate-* headers. The user, each group, the uid and each extra value
+// need their own permission.
 import type { HttpRequest } from '#wire/http.ts';
 import { percentDecode } from '#wire/url-text.ts';
 import { internalError } from '../status.ts';
 import type { Attributes } from '../rbac/rbac-authorizer.ts';
 import { forbiddenFor, type Authorizer } from './authorize.ts';
-import { anonymous, authenticatedGroup, serviceAccountOf, unauthenticatedGroup, type User } from './user.ts';
+import {
+  anonymous,
+  authenticatedGroup,
+  serviceAccountOf,
+  unauthenticatedGroup,
+  type User,
+} from './user.ts';
 
 const extraPrefix = 'impersonate-extra-';
 
@@ -23,12 +30,16 @@ const listOf = (header: string | undefined): readonly string[] =>
 
 /** Returns undefined if the request has no impersonation headers. */
 function readImpersonation({ headers }: HttpRequest): Wanted | undefined {
-  const extra: Record<string, readonly string[]> = Object.create(null) as Record<string, readonly string[]>;
+  const extra: Record<string, readonly string[]> = Object.create(null) as Record<
+    string,
+    readonly string[]
+  >;
   let found = false;
   for (const name in headers) {
     if (!name.startsWith('impersonate-')) continue;
     found = true;
-    if (name.startsWith(extraPrefix)) extra[percentDecode(name.slice(extraPrefix.length))] = listOf(headers[name]);
+    if (name.startsWith(extraPrefix))
+      extra[percentDecode(name.slice(extraPrefix.length))] = listOf(headers[name]);
   }
   return found
     ? {
@@ -41,10 +52,15 @@ function readImpersonation({ headers }: HttpRequest): Wanted | undefined {
 }
 
 /** The user to act as, or undefined without impersonation. Throws if it is not allowed. */
-export function impersonated(user: User, http: HttpRequest, authorizer: Authorizer): User | undefined {
+export function impersonated(
+  user: User,
+  http: HttpRequest,
+  authorizer: Authorizer,
+): User | undefined {
   const wanted = readImpersonation(http);
   if (wanted === undefined) return undefined;
-  if (wanted.user === '') throw internalError('requested groups, uid or extra fields without impersonating a user');
+  if (wanted.user === '')
+    throw internalError('requested groups, uid or extra fields without impersonating a user');
   const check = (what: Pick<Attributes, 'resource' | 'name'> & Partial<Attributes>): void => {
     const attributes: Attributes = {
       user,
@@ -64,14 +80,27 @@ export function impersonated(user: User, http: HttpRequest, authorizer: Authoriz
   else check({ resource: 'serviceaccounts', namespace: account.namespace, name: account.name });
   for (const name of wanted.groups) check({ resource: 'groups', name });
   for (const [key, values] of Object.entries(wanted.extra))
-    for (const name of values) check({ group: 'authentication.k8s.io', resource: 'userextras', subresource: key, name });
-  if (wanted.uid !== '') check({ group: 'authentication.k8s.io', resource: 'uids', name: wanted.uid });
-  const implied = account === undefined ? [] : ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`];
+    for (const name of values)
+      check({ group: 'authentication.k8s.io', resource: 'userextras', subresource: key, name });
+  if (wanted.uid !== '')
+    check({ group: 'authentication.k8s.io', resource: 'uids', name: wanted.uid });
+  const implied =
+    account === undefined
+      ? []
+      : ['system:serviceaccounts', `system:serviceaccounts:${account.namespace}`];
   const groups = withImplicitGroup(wanted.user, wanted.groups.length > 0 ? wanted.groups : implied);
-  return { name: wanted.user, ...(wanted.uid === '' ? {} : { uid: wanted.uid }), groups, extra: wanted.extra, method: 'impersonation' };
+  return {
+    name: wanted.user,
+    ...(wanted.uid === '' ? {} : { uid: wanted.uid }),
+    groups,
+    extra: wanted.extra,
+    method: 'impersonation',
+  };
 }
 
-/** Adds the authenticated (or, for anonymous, unauthenticated) group unless one of them is given. */
+/**
+ * Adds the authenticated (or, for anonymous, unauthenticated) group unless one of them is given.
+ */
 function withImplicitGroup(user: string, groups: readonly string[]): readonly string[] {
   if (groups.includes(authenticatedGroup) || groups.includes(unauthenticatedGroup)) return groups;
   return [...groups, user === anonymous.name ? unauthenticatedGroup : authenticatedGroup];

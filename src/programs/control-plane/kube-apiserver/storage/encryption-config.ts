@@ -17,16 +17,24 @@ const encryptionFile: KnownFile = {
   apiVersion: 'apiserver.config.k8s.io/v1',
   kind: 'EncryptionConfiguration',
   simulated: `resources[].resources:list resources[].providers[].identity:map ${ciphers
-    .map((cipher) => `resources[].providers[].${cipher}.keys[].name resources[].providers[].${cipher}.keys[].secret`)
+    .map(
+      (cipher) =>
+        `resources[].providers[].${cipher}.keys[].name resources[].providers[].${cipher}.keys[].secret`,
+    )
     .join(' ')}`,
   others: 'resources[].providers[].kms:map',
 };
 
 type ProviderEntry = { readonly identity?: object; readonly kms?: object } & {
-  readonly [cipher in Cipher]?: { readonly keys?: readonly { readonly name?: string; readonly secret?: string }[] };
+  readonly [cipher in Cipher]?: {
+    readonly keys?: readonly { readonly name?: string; readonly secret?: string }[];
+  };
 };
 interface EncryptionFile {
-  readonly resources?: readonly { readonly resources?: readonly string[]; readonly providers?: readonly ProviderEntry[] }[];
+  readonly resources?: readonly {
+    readonly resources?: readonly string[];
+    readonly providers?: readonly ProviderEntry[];
+  }[];
 }
 
 /** Adds to `gaps` what it ignores. */
@@ -34,18 +42,29 @@ export function readEncryption(host: Host, path: string | undefined, gaps: strin
   const byResource = new Map<string, readonly Provider[]>();
   if (!path) return new Encryption(host, byResource);
   try {
-    const text = readRequiredFile(host, path, `error while loading file: error reading encryption provider configuration file "${path}": `);
+    const text = readRequiredFile(
+      host,
+      path,
+      `error while loading file: error reading encryption provider configuration file "${path}": `,
+    );
     const file = readSettingsFile<EncryptionFile>(encryptionFile, text);
     if (file.strictError !== undefined)
-      throw new PlainError(`error decoding encryption provider configuration file "${path}": ${file.strictError}`);
+      throw new PlainError(
+        `error decoding encryption provider configuration file "${path}": ${file.strictError}`,
+      );
     gaps.push(...file.gaps);
     file.values.resources?.forEach(({ resources = [], providers = [] }, index) => {
-      const own = providers.flatMap((entry, at) => readProviders(entry, `resources[${index}].providers[${at}]`));
+      const own = providers.flatMap((entry, at) =>
+        readProviders(entry, `resources[${index}].providers[${at}]`),
+      );
       for (const resource of resources) {
         if (!simulatedResources.includes(resource))
-          gaps.push(`encryption of ${resource} (only ${simulatedResources.join(' and ')} are encrypted)`);
+          gaps.push(
+            `encryption of ${resource} (only ${simulatedResources.join(' and ')} are encrypted)`,
+          );
         for (const each of simulatedResources)
-          if (each === resource || wildcards.includes(resource)) byResource.set(each, [...(byResource.get(each) ?? []), ...own]);
+          if (each === resource || wildcards.includes(resource))
+            byResource.set(each, [...(byResource.get(each) ?? []), ...own]);
       }
     });
     return new Encryption(host, byResource);
@@ -58,15 +77,19 @@ export function readEncryption(host: Host, path: string | undefined, gaps: strin
 /** One provider for each key. */
 function readProviders(entry: ProviderEntry, path: string): readonly Provider[] {
   if (Object.keys(entry).length !== 1)
-    throw new PlainError(`${path}: Invalid value: must contain exactly one of the providers kms, aesgcm, aescbc, secretbox and identity`);
+    throw new PlainError(
+      `${path}: Invalid value: must contain exactly one of the providers kms, aesgcm, aescbc, secretbox and identity`,
+    );
   if (entry.identity !== undefined) return ['identity'];
   const cipher = ciphers.find((each) => entry[each] !== undefined);
   if (cipher === undefined) return [];
   const keys = entry[cipher]?.keys ?? [];
-  if (keys.length === 0) throw new PlainError(`${path}.${cipher}.keys: Required value: at least one keys is required`);
+  if (keys.length === 0)
+    throw new PlainError(`${path}.${cipher}.keys: Required value: at least one keys is required`);
   return keys.map(({ name, secret = '' }, index) => {
     const at = `${path}.${cipher}.keys[${index}]`;
-    if (!name) throw new PlainError(`${at}.name: Required value: name is a mandatory field for a key`);
+    if (!name)
+      throw new PlainError(`${at}.name: Required value: name is a mandatory field for a key`);
     const key = decodeBase64Bytes(secret);
     const invalid = `${at}.secret: Invalid value: "REDACTED"`;
     if (key === undefined) throw new PlainError(`${invalid}: secrets must be base64 encoded`);

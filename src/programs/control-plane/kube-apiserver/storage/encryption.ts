@@ -1,4 +1,5 @@
-// Encryption at rest. The prefixes, the order of providers and the failures are upstream's. The cipher is a toy, like our TLS (decision 432).
+// Encryption at rest. The prefixes, the order of providers and the failures are upstream's. The
+// cipher is a toy, like our TLS (decision 432).
 import { sha256 } from '@noble/hashes/sha2.js';
 import { decodeBase64Bytes, decodeUtf8, encodeBase64Bytes, encodeUtf8 } from '#api/meta/base64.ts';
 import type { Host } from '#kernel/host.ts';
@@ -22,7 +23,10 @@ export class Encryption {
     private readonly byResource: ReadonlyMap<string, readonly Provider[]> = new Map(),
   ) {}
 
-  /** An update that changes nothing must still write such a key. That is how `kubectl replace` encrypts old Secrets. */
+  /**
+   * An update that changes nothing must still write such a key. That is how `kubectl replace`
+   * encrypts old Secrets.
+   */
   isStale(key: string): boolean {
     return this.stale.has(key);
   }
@@ -31,7 +35,10 @@ export class Encryption {
     const [provider = 'identity'] = this.providersOf(key) ?? [];
     if (provider === 'identity') return value;
     const nonce = Array.from({ length: nonceBytes }, () => this.host.random.below(256));
-    return provider.prefix + encodeBase64Bytes([...nonce, ...mask(encodeUtf8(JSON.stringify(value)), provider.key, nonce)]);
+    return (
+      provider.prefix +
+      encodeBase64Bytes([...nonce, ...mask(encodeUtf8(JSON.stringify(value)), provider.key, nonce)])
+    );
   }
 
   /** Throws UnreadableError. */
@@ -39,31 +46,46 @@ export class Encryption {
     const providers = this.providersOf(key);
     const sealed = typeof value === 'string' && value.startsWith('k8s:enc:') ? value : undefined;
     if (value === undefined || (providers === undefined && sealed === undefined)) return value;
-    const fail = (why: string) => new UnreadableError('Unknown', `Internal error occurred: unable to transform key "${key}": ${why}`);
-    const provider = providers?.find((each) => (each === 'identity' ? sealed === undefined : sealed?.startsWith(each.prefix)));
+    const fail = (why: string) =>
+      new UnreadableError(
+        'Unknown',
+        `Internal error occurred: unable to transform key "${key}": ${why}`,
+      );
+    const provider = providers?.find((each) =>
+      each === 'identity' ? sealed === undefined : sealed?.startsWith(each.prefix),
+    );
     if (provider === undefined)
       throw fail(
-        (providers ?? ['identity']).includes('identity') ? 'identity transformer tried to read encrypted data' : 'no matching prefix found',
+        (providers ?? ['identity']).includes('identity')
+          ? 'identity transformer tried to read encrypted data'
+          : 'no matching prefix found',
       );
     if (provider === providers?.[0]) this.stale.delete(key);
     else this.stale.add(key);
     if (provider === 'identity' || sealed === undefined) return value;
     const bytes = decodeBase64Bytes(sealed.slice(provider.prefix.length)) ?? [];
     try {
-      return JSON.parse(decodeUtf8(mask(bytes.slice(nonceBytes), provider.key, bytes.slice(0, nonceBytes))));
+      return JSON.parse(
+        decodeUtf8(mask(bytes.slice(nonceBytes), provider.key, bytes.slice(0, nonceBytes))),
+      );
     } catch {
       throw fail('invalid padding on input');
     }
   }
 
   private providersOf(key: string): readonly Provider[] | undefined {
-    const providers = this.byResource.size === 0 ? undefined : this.byResource.get(key.split('/')[2] ?? '');
+    const providers =
+      this.byResource.size === 0 ? undefined : this.byResource.get(key.split('/')[2] ?? '');
     return providers?.length === 0 ? undefined : providers;
   }
 }
 
 /** Masking twice gives the bytes back. */
-function mask(bytes: readonly number[], key: readonly number[], nonce: readonly number[]): number[] {
+function mask(
+  bytes: readonly number[],
+  key: readonly number[],
+  nonce: readonly number[],
+): number[] {
   let block: Uint8Array = Uint8Array.from([...key, ...nonce]);
   return bytes.map((byte, index) => {
     if (index % blockBytes === 0) block = sha256(block);

@@ -1,4 +1,5 @@
-// Speaks etcd's RPCs to the members of --etcd-servers: one at a time, the next one when it cannot be reached.
+// Speaks etcd's RPCs to the members of --etcd-servers: one at a time, the next one when it cannot
+// be reached.
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -52,10 +53,18 @@ export class EtcdClient {
 
   *range(request: RangeRequest, timeoutMs?: number): Task<RangeResponse> {
     const beganMs = this.host.clock.nowMs();
-    const answer = (yield* this.call('KV/Range', request, `Range ${request.key}`, true, timeoutMs)) as RangeResponse;
+    const answer = (yield* this.call(
+      'KV/Range',
+      request,
+      `Range ${request.key}`,
+      true,
+      timeoutMs,
+    )) as RangeResponse;
     const read = request.rangeEnd === undefined ? 'get' : 'list';
     this.measure(request.countOnly === true ? 'count' : read, request.key, beganMs);
-    return request.keysOnly === true ? answer : { ...answer, kvs: answer.kvs.map((kv) => this.open(kv)) };
+    return request.keysOnly === true
+      ? answer
+      : { ...answer, kvs: answer.kvs.map((kv) => this.open(kv)) };
   }
   /** Decrypts the value. Throws UnreadableError. */
   open(kv: KeyValue): KeyValue {
@@ -77,13 +86,23 @@ export class EtcdClient {
     return (yield* this.call('KV/Put', request, `Put ${request.key}`, false)) as PutResponse;
   }
   *deleteRange(request: DeleteRangeRequest): Task<DeleteRangeResponse> {
-    return (yield* this.call('KV/DeleteRange', request, `Delete ${request.key}`, false)) as DeleteRangeResponse;
+    return (yield* this.call(
+      'KV/DeleteRange',
+      request,
+      `Delete ${request.key}`,
+      false,
+    )) as DeleteRangeResponse;
   }
   *compact(request: CompactionRequest): Task<void> {
     yield* this.call('KV/Compact', request, `Compact ${request.revision}`, false);
   }
   *leaseGrant(ttlSeconds: number): Task<string> {
-    const answer = (yield* this.call('Lease/LeaseGrant', { ttl: ttlSeconds }, 'LeaseGrant', false)) as { readonly id: string };
+    const answer = (yield* this.call(
+      'Lease/LeaseGrant',
+      { ttl: ttlSeconds },
+      'LeaseGrant',
+      false,
+    )) as { readonly id: string };
     return answer.id;
   }
 
@@ -116,7 +135,13 @@ export class EtcdClient {
     this.answered.observe((this.host.clock.nowMs() - beganMs) / 1000, `${operation}\n${type}`);
   }
 
-  private *call(method: string, body: unknown, note: string, isRead: boolean, timeoutMs = 60_000): Task<unknown> {
+  private *call(
+    method: string,
+    body: unknown,
+    note: string,
+    isRead: boolean,
+    timeoutMs = 60_000,
+  ): Task<unknown> {
     const deadlineMs = this.host.clock.nowMs() + timeoutMs;
     for (let tries = 1; ; tries++) {
       const { client, endpoint } = this.pick();
@@ -124,15 +149,23 @@ export class EtcdClient {
       if (leftMs <= 0) throw new EtcdError('DeadlineExceeded', 'context deadline exceeded');
       let response;
       try {
-        response = yield* client.call({ method: 'POST', path: `/etcdserverpb.${method}`, body }, { timeoutMs: leftMs, note });
+        response = yield* client.call(
+          { method: 'POST', path: `/etcdserverpb.${method}`, body },
+          { timeoutMs: leftMs, note },
+        );
       } catch (error) {
         if (!(error instanceof NetworkError)) throw error;
         this.noteState(endpoint, false, error.message);
         this.rotate();
         if (error.code === 'ETIMEDOUT' && error.message.startsWith('context'))
           throw new EtcdError('DeadlineExceeded', 'context deadline exceeded');
-        // A write whose connection broke may have happened, so retry a write only if it was never sent.
-        const mayRetry = isRead || error.code === 'ECONNREFUSED' || error.code === 'EHOSTUNREACH' || error.code === 'ENETUNREACH';
+        // A write whose connection broke may have happened, so retry a write only if it was never
+        // sent.
+        const mayRetry =
+          isRead ||
+          error.code === 'ECONNREFUSED' ||
+          error.code === 'EHOSTUNREACH' ||
+          error.code === 'ENETUNREACH';
         if (!mayRetry || tries >= this.clients.length) throw unavailable(error, endpoint);
         continue;
       }
@@ -153,11 +186,17 @@ export class EtcdClient {
     const error = body as Partial<RpcError> | string | undefined;
     if (typeof error === 'object' && error !== null && error.message !== undefined)
       return new EtcdError(error.code ?? 'Unknown', error.message);
-    return new EtcdError('Unknown', typeof error === 'string' ? error : 'etcdserver: unknown error');
+    return new EtcdError(
+      'Unknown',
+      typeof error === 'string' ? error : 'etcdserver: unknown error',
+    );
   }
 
   private pick(): { client: HttpClient; endpoint: string } {
-    return { client: this.clients[this.current] as HttpClient, endpoint: this.endpoints[this.current] as string };
+    return {
+      client: this.clients[this.current] as HttpClient,
+      endpoint: this.endpoints[this.current] as string,
+    };
   }
 
   private rotate(): void {
@@ -167,7 +206,12 @@ export class EtcdClient {
   private noteState(endpoint: string, connected: boolean, message: string): void {
     if (this.connected === connected) return;
     this.connected = connected;
-    this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.etcd', endpoint, state: connected ? 'connected' : 'lost', message });
+    this.host.trace.emit<ApiserverEvent>({
+      type: 'apiserver.etcd',
+      endpoint,
+      state: connected ? 'connected' : 'lost',
+      message,
+    });
   }
 }
 
@@ -181,10 +225,15 @@ export function* reachEtcd(host: Host, etcd: EtcdClient): Task<boolean> {
       return true;
     } catch (error) {
       if (!(error instanceof EtcdError)) throw error;
-      if (error.message !== logged) host.output.error(`grpc: addrConn.createTransport failed to connect. Err: ${error.message}\n`);
+      if (error.message !== logged)
+        host.output.error(
+          `grpc: addrConn.createTransport failed to connect. Err: ${error.message}\n`,
+        );
       logged = error.message;
       if (host.clock.nowMs() >= deadlineMs) {
-        host.output.error('Error creating leases: error creating storage factory: context deadline exceeded\n');
+        host.output.error(
+          'Error creating leases: error creating storage factory: context deadline exceeded\n',
+        );
         return false;
       }
       yield* host.clock.sleep(1000);
@@ -194,7 +243,10 @@ export function* reachEtcd(host: Host, etcd: EtcdClient): Task<boolean> {
 
 function unavailable(error: NetworkError, endpoint: string): EtcdError {
   if (error.code === 'ECONNRESET')
-    return new EtcdError('Unavailable', `rpc error: code = Unavailable desc = error reading from server: ${error.message}`);
+    return new EtcdError(
+      'Unavailable',
+      `rpc error: code = Unavailable desc = error reading from server: ${error.message}`,
+    );
   if (error.message.startsWith('dial'))
     return new EtcdError(
       'Unavailable',

@@ -1,4 +1,5 @@
-// Reads and optimistic writes of single keys. A write names its base revision and fails if the key has changed since; the caller retries.
+// Reads and optimistic writes of single keys. A write names its base revision and fails if the key
+// has changed since; the caller retries.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Compare, KeyValue, TxnResponse } from '#wire/etcd-rpc.ts';
@@ -31,13 +32,24 @@ export class Storage {
     return kv === undefined ? undefined : withRevision(kv.value, kv.modRevision);
   }
 
-  /** Writes when the key is still at `basedOn` (0: does not exist). Otherwise returns the current object. */
+  /**
+   * Writes when the key is still at `basedOn` (0: does not exist). Otherwise returns the current
+   * object.
+   */
   *write(key: string, value: StoredObject, basedOn: number, lease?: string): Task<WriteResult> {
     const stored = toStored(value);
     const answer = yield* this.etcd.txn(
       {
         compare: [{ key, target: 'MOD', result: 'EQUAL', value: basedOn }],
-        success: [{ put: { key, value: this.etcd.encryption?.seal(key, stored) ?? stored, ...(lease === undefined ? {} : { lease }) } }],
+        success: [
+          {
+            put: {
+              key,
+              value: this.etcd.encryption?.seal(key, stored) ?? stored,
+              ...(lease === undefined ? {} : { lease }),
+            },
+          },
+        ],
         failure: basedOn === 0 ? [] : [{ range: { key } }],
       },
       `Txn put ${key}`,
@@ -45,27 +57,40 @@ export class Storage {
     if (!answer.succeeded) return { ok: false, current: this.found(answer) };
     const revision = answer.header.revision;
     assert(revision > basedOn, 'a write is not newer than the version that it replaces');
-    this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.stored', key, revision, change: basedOn === 0 ? 'create' : 'update' });
+    this.host.trace.emit<ApiserverEvent>({
+      type: 'apiserver.stored',
+      key,
+      revision,
+      change: basedOn === 0 ? 'create' : 'update',
+    });
     if (basedOn === 0 && key.startsWith('/registry/networkpolicies/'))
       this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.network-policy', key });
     return { ok: true, object: withRevision(stored, revision), revision };
   }
 
   *remove(key: string, basedOn: StoredObject): Task<WriteResult> {
-    const compare: Compare[] = [{ key, target: 'MOD', result: 'EQUAL', value: Number(basedOn.metadata.resourceVersion) }];
+    const compare: Compare[] = [
+      { key, target: 'MOD', result: 'EQUAL', value: Number(basedOn.metadata.resourceVersion) },
+    ];
     const answer = yield* this.etcd.txn(
       { compare, success: [{ deleteRange: { key } }], failure: [{ range: { key } }] },
       `Txn delete ${key}`,
     );
     if (!answer.succeeded) return { ok: false, current: this.found(answer) };
     const revision = answer.header.revision;
-    this.host.trace.emit<ApiserverEvent>({ type: 'apiserver.stored', key, revision, change: 'delete' });
+    this.host.trace.emit<ApiserverEvent>({
+      type: 'apiserver.stored',
+      key,
+      revision,
+      change: 'delete',
+    });
     return { ok: true, object: withRevision(toStored(basedOn), revision), revision };
   }
 
   private found(answer: TxnResponse): StoredObject | undefined {
     const first = answer.responses[0];
-    const kv: KeyValue | undefined = first !== undefined && 'range' in first ? first.range.kvs[0] : undefined;
+    const kv: KeyValue | undefined =
+      first !== undefined && 'range' in first ? first.range.kvs[0] : undefined;
     return kv === undefined ? undefined : withRevision(this.etcd.open(kv).value, kv.modRevision);
   }
 }

@@ -1,5 +1,6 @@
-// One collection (an etcd key prefix) in memory, kept by one etcd watch: answers reads at a revision and fans changes out to watchers.
-// Watchers are indexed by their selector (one name, one node, one namespace, or all), so that a change meets only those it may concern.
+// One collection (an etcd key prefix) in memory, kept by one etcd watch: answers reads at a
+// revision and fans changes out to watchers. Watchers are indexed by their selector (one name, one
+// node, one namespace, or all), so that a change meets only those it may concern.
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task, Waiter } from '#kernel/task.ts';
@@ -58,7 +59,10 @@ export class WatchCache {
   private readonly readyWaiters = new Set<Waiter>();
   private freshWaiters: { readonly revision: number; readonly waiter: Waiter }[] = [];
   watcherCount = 0;
-  /** Inside this server: called after each change with its key, or without one when everything is new. */
+  /**
+   * Inside this server: called after each change with its key, or without one when everything is
+   * new.
+   */
   private readonly listeners: ((key: string | undefined) => void)[] = [];
 
   constructor(
@@ -83,7 +87,9 @@ export class WatchCache {
 
   /** Resource version of every object, by key. */
   revisions(): ReadonlyMap<string, number> {
-    return new Map([...this.objects].map(([key, object]) => [key, Number(object.metadata.resourceVersion)]));
+    return new Map(
+      [...this.objects].map(([key, object]) => [key, Number(object.metadata.resourceVersion)]),
+    );
   }
 
   /** Everything, or a namespace, in key order. */
@@ -136,7 +142,14 @@ export class WatchCache {
     const previous = this.objects.get(key);
     const object = withRevision(value, revision);
     this.store(key, object, previous);
-    this.publish({ type: previous === undefined ? 'ADDED' : 'MODIFIED', key, revision, object, previous, cause });
+    this.publish({
+      type: previous === undefined ? 'ADDED' : 'MODIFIED',
+      key,
+      revision,
+      object,
+      previous,
+      cause,
+    });
   }
 
   remove(key: string, revision: number, cause: number): void {
@@ -146,7 +159,14 @@ export class WatchCache {
       return;
     }
     this.store(key, undefined, previous);
-    this.publish({ type: 'DELETED', key, revision, object: withRevision(previous, revision), previous, cause });
+    this.publish({
+      type: 'DELETED',
+      key,
+      revision,
+      object: withRevision(previous, revision),
+      previous,
+      cause,
+    });
   }
 
   /** Nothing else happened here up to this revision. */
@@ -156,7 +176,11 @@ export class WatchCache {
     this.wakeFresh();
   }
 
-  private store(key: string, object: StoredObject | undefined, previous: StoredObject | undefined): void {
+  private store(
+    key: string,
+    object: StoredObject | undefined,
+    previous: StoredObject | undefined,
+  ): void {
     if (object === undefined) this.objects.delete(key);
     else this.objects.set(key, object);
     const namespace = (object ?? previous)?.metadata.namespace;
@@ -192,7 +216,10 @@ export class WatchCache {
 
   private *untilReady(): Task<void> {
     while (!this.ready)
-      yield { arm: (waiter) => void this.readyWaiters.add(waiter), disarm: (waiter) => void this.readyWaiters.delete(waiter) };
+      yield {
+        arm: (waiter) => void this.readyWaiters.add(waiter),
+        disarm: (waiter) => void this.readyWaiters.delete(waiter),
+      };
   }
 
   /** Waits until everything up to `revision` is in; false after `timeoutMs`. */
@@ -275,7 +302,8 @@ export class WatchCache {
       const after = this.nodeOf(change.object);
       const before = change.previous === undefined ? after : this.nodeOf(change.previous);
       if (after !== '') this.collect(targets, this.watchers.get(`node ${after}`), change);
-      if (before !== '' && before !== after) this.collect(targets, this.watchers.get(`node ${before}`), change);
+      if (before !== '' && before !== after)
+        this.collect(targets, this.watchers.get(`node ${before}`), change);
     }
     if (targets.length === 0) return;
     if (change.cause !== 0) this.host.trace.follow(change.cause);
@@ -289,7 +317,11 @@ export class WatchCache {
     for (const { watcher, type } of targets) deliver(watcher, type, change);
   }
 
-  private collect(targets: { watcher: Watcher; type: CacheChange['type'] }[], set: Set<Watcher> | undefined, change: CacheChange): void {
+  private collect(
+    targets: { watcher: Watcher; type: CacheChange['type'] }[],
+    set: Set<Watcher> | undefined,
+    change: CacheChange,
+  ): void {
     if (set === undefined) return;
     for (const watcher of set) {
       const type = this.transition(watcher, change);
@@ -297,7 +329,10 @@ export class WatchCache {
     }
   }
 
-  /** The event type for a watcher with a selector. An object that starts or stops matching is ADDED or DELETED. */
+  /**
+   * The event type for a watcher with a selector. An object that starts or stops matching is ADDED
+   * or DELETED.
+   */
   transition(watcher: Watcher, change: CacheChange): CacheChange['type'] | undefined {
     if (change.revision <= watcher.fromRevision) return undefined;
     const was = change.previous !== undefined && this.selects(watcher, change.previous);
@@ -314,10 +349,17 @@ export class WatchCache {
   }
 }
 
-/** A watcher that loses sight of an object gets its last visible state, with the revision of the change. */
+/**
+ * A watcher that loses sight of an object gets its last visible state, with the revision of the
+ * change.
+ */
 export function deliver(watcher: Watcher, type: CacheChange['type'], change: CacheChange): void {
   const leaving = type === 'DELETED' && change.type !== 'DELETED';
-  watcher.send(type, leaving ? withRevision(change.previous, change.revision) : change.object, change);
+  watcher.send(
+    type,
+    leaving ? withRevision(change.previous, change.revision) : change.object,
+    change,
+  );
 }
 
 function placeOf(watcher: Watcher): string {
@@ -326,7 +368,12 @@ function placeOf(watcher: Watcher): string {
   return watcher.namespace === '' ? '*' : `ns ${watcher.namespace}`;
 }
 
-function file(index: Map<string, Map<string, StoredObject>>, value: string, key: string, object: StoredObject | undefined): void {
+function file(
+  index: Map<string, Map<string, StoredObject>>,
+  value: string,
+  key: string,
+  object: StoredObject | undefined,
+): void {
   let map = index.get(value);
   if (object === undefined) {
     map?.delete(key);

@@ -1,8 +1,10 @@
-// The watch caches by storage prefix. The server reads roles, namespaces, service accounts and pods from them.
+// The watch caches by storage prefix. The server reads roles, namespaces, service accounts and pods
+// from them.
 import type { WatchCache, StoredObject } from './watch-cache.ts';
 import type { WatchHub } from './watch-hub.ts';
 
-const nodeOfPod = (pod: StoredObject): string => (pod as { readonly spec?: { readonly nodeName?: string } }).spec?.nodeName ?? '';
+const nodeOfPod = (pod: StoredObject): string =>
+  (pod as { readonly spec?: { readonly nodeName?: string } }).spec?.nodeName ?? '';
 
 export class WatchCaches {
   private readonly known = new Map<string, WatchCache>();
@@ -13,7 +15,10 @@ export class WatchCaches {
   cache(storagePrefix: string): WatchCache {
     let cache = this.known.get(storagePrefix);
     if (cache === undefined) {
-      cache = this.hub.cache(`/registry/${storagePrefix}/`, storagePrefix === 'pods' ? nodeOfPod : undefined);
+      cache = this.hub.cache(
+        `/registry/${storagePrefix}/`,
+        storagePrefix === 'pods' ? nodeOfPod : undefined,
+      );
       this.known.set(storagePrefix, cache);
     }
     return cache;
@@ -25,5 +30,7 @@ export class WatchCaches {
 }
 
 export function keyFor(storagePrefix: string, namespace: string, name: string): string {
-  return namespace === '' ? `/registry/${storagePrefix}/${name}` : `/registry/${storagePrefix}/${namespace}/${name}`;
+  return namespace === ''
+    ? `/registry/${storagePrefix}/${name}`
+    : `/registry/${storagePrefix}/${namespace}/${name}`;
 }

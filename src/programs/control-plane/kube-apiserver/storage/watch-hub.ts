@@ -1,4 +1,5 @@
-// Feeds all watch caches from one etcd watch stream. Resumes it after a disconnect, and relists after a compaction.
+// Feeds all watch caches from one etcd watch stream. Resumes it after a disconnect, and relists
+// after a compaction.
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -67,7 +68,9 @@ export class WatchHub {
         if (!(error instanceof EtcdError)) throw error;
         if (error instanceof UnreadableError) {
           this.unreadable.set(cache, error);
-          this.host.output.error(`cacher (${cache.prefix}): unexpected ListAndWatch error: ${error.message}; reinitializing...\n`);
+          this.host.output.error(
+            `cacher (${cache.prefix}): unexpected ListAndWatch error: ${error.message}; reinitializing...\n`,
+          );
         }
         yield* this.host.clock.sleep(pauseMs);
         pauseMs = Math.min(pauseMs * 2, 5000);
@@ -81,7 +84,12 @@ export class WatchHub {
     const cache = this.caches[id] as WatchCache;
     stream.send(
       {
-        create: { watchId: id, key: cache.prefix, rangeEnd: endOf(cache.prefix), startRevision: cache.revision + 1 },
+        create: {
+          watchId: id,
+          key: cache.prefix,
+          rangeEnd: endOf(cache.prefix),
+          startRevision: cache.revision + 1,
+        },
       } satisfies WatchRequest,
       `watch ${cache.prefix}`,
     );
@@ -141,13 +149,19 @@ export class WatchHub {
         for (const event of response.events) {
           const { kv } = event;
           if (kv.modRevision <= cache.revision) {
-            // One revision may change several keys (a transaction); an older one was seen before the stream broke.
-            if (kv.modRevision < cache.revision || !this.changesCache(cache, kv.key, kv.modRevision, event.type)) continue;
+            // One revision may change several keys (a transaction); an older one was seen before
+            // the stream broke.
+            if (
+              kv.modRevision < cache.revision ||
+              !this.changesCache(cache, kv.key, kv.modRevision, event.type)
+            )
+              continue;
           }
           if (event.type !== 'PUT') cache.remove(kv.key, kv.modRevision, event.cause);
           else if (!this.tryPut(response.watchId, kv, event.cause)) return true;
         }
-        if (response.events.length === 0 && response.created !== true) cache.advance(response.header.revision);
+        if (response.events.length === 0 && response.created !== true)
+          cache.advance(response.header.revision);
       }
     } catch (error) {
       if (error instanceof NetworkError) return true;
@@ -173,9 +187,16 @@ export class WatchHub {
     this.host.tasks.spawn(`cache ${cache.prefix}`, this.fill(id));
   }
 
-  private changesCache(cache: WatchCache, key: string, revision: number, type: 'PUT' | 'DELETE'): boolean {
+  private changesCache(
+    cache: WatchCache,
+    key: string,
+    revision: number,
+    type: 'PUT' | 'DELETE',
+  ): boolean {
     const known = cache.get(key);
-    return type === 'DELETE' ? known !== undefined : known === undefined || Number(known.metadata.resourceVersion) < revision;
+    return type === 'DELETE'
+      ? known !== undefined
+      : known === undefined || Number(known.metadata.resourceVersion) < revision;
   }
 }
 

@@ -4,8 +4,16 @@ import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Any } from './any.ts';
 
-export const definitions: ResourceRef = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' };
-export const crontabs = (version = 'v1'): ResourceRef => ({ group: 'stable.example.com', version, resource: 'crontabs' });
+export const definitions: ResourceRef = {
+  group: 'apiextensions.k8s.io',
+  version: 'v1',
+  resource: 'customresourcedefinitions',
+};
+export const crontabs = (version = 'v1'): ResourceRef => ({
+  group: 'stable.example.com',
+  version,
+  resource: 'crontabs',
+});
 
 const schema = {
   type: 'object',
@@ -33,19 +41,26 @@ const schema = {
         tags: { type: 'array', 'x-kubernetes-list-type': 'set', items: { type: 'string' } },
         labels: { type: 'object', additionalProperties: { type: 'string' } },
         anything: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true },
-        fixed: { type: 'string', 'x-kubernetes-validations': [{ rule: 'self == oldSelf', message: 'is fixed' }] },
+        fixed: {
+          type: 'string',
+          'x-kubernetes-validations': [{ rule: 'self == oldSelf', message: 'is fixed' }],
+        },
       },
       'x-kubernetes-validations': [
         { rule: '!has(self.replicas) || self.replicas != 7', message: 'seven is unlucky' },
         {
           rule: "!has(self.mode) || self.mode != 'fast' || (has(self.replicas) && self.replicas > 1)",
-          messageExpression: "'fast needs two, not %d'.format([has(self.replicas) ? self.replicas : 0])",
+          messageExpression:
+            "'fast needs two, not %d'.format([has(self.replicas) ? self.replicas : 0])",
           fieldPath: '.replicas',
           reason: 'FieldValueRequired',
         },
       ],
     },
-    status: { type: 'object', properties: { replicas: { type: 'integer' }, phase: { type: 'string', maxLength: 5 } } },
+    status: {
+      type: 'object',
+      properties: { replicas: { type: 'integer' }, phase: { type: 'string', maxLength: 5 } },
+    },
   },
 };
 export const version = (name: string, more: object = {}): object => ({
@@ -53,7 +68,10 @@ export const version = (name: string, more: object = {}): object => ({
   served: true,
   storage: false,
   schema: { openAPIV3Schema: schema },
-  subresources: { status: {}, scale: { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas' } },
+  subresources: {
+    status: {},
+    scale: { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.replicas' },
+  },
   ...more,
 });
 export const definition = (more: object = {}, names: object = {}): Any => ({
@@ -63,13 +81,26 @@ export const definition = (more: object = {}, names: object = {}): Any => ({
   spec: {
     group: 'stable.example.com',
     scope: 'Namespaced',
-    names: { plural: 'crontabs', kind: 'CronTab', shortNames: ['ct'], categories: ['all'], ...names },
+    names: {
+      plural: 'crontabs',
+      kind: 'CronTab',
+      shortNames: ['ct'],
+      categories: ['all'],
+      ...names,
+    },
     versions: [version('v1', { storage: true }), version('v2')],
     ...more,
   },
 });
 export const ofSpec = (spec: object): Any =>
-  definition({ versions: [version('v1', { storage: true, schema: { openAPIV3Schema: { type: 'object', properties: { spec } } } })] });
+  definition({
+    versions: [
+      version('v1', {
+        storage: true,
+        schema: { openAPIV3Schema: { type: 'object', properties: { spec } } },
+      }),
+    ],
+  });
 export const crontab = (name: string, spec: object, more: object = {}): Any => ({
   apiVersion: 'stable.example.com/v1',
   kind: 'CronTab',

@@ -1,8 +1,17 @@
-// An etcd of one member in memory, for tests of the API server alone: ranges, transactions, watches, leases that never end.
+// An etcd of one member in memory, for tests of the API server alone: ranges, transactions,
+// watches, leases that never end.
 import { ascending } from '#api/meta/order.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import type { Compare, KeyValue, RequestOp, ResponseOp, TxnRequest, WatchedEvent, WatchRequest } from '#wire/etcd-rpc.ts';
+import type {
+  Compare,
+  KeyValue,
+  RequestOp,
+  ResponseOp,
+  TxnRequest,
+  WatchedEvent,
+  WatchRequest,
+} from '#wire/etcd-rpc.ts';
 import type { HttpStream } from '#wire/http-client.ts';
 import { serveHttp } from '#wire/http-server.ts';
 
@@ -15,7 +24,12 @@ export const fakeEtcd: Program = {
   *main(host: Host): Task<number> {
     const keys = new Map<string, KeyValue>();
     const log: Event[] = [];
-    const watchers = new Set<{ id: number; key: string; end: string | undefined; stream: HttpStream }>();
+    const watchers = new Set<{
+      id: number;
+      key: string;
+      end: string | undefined;
+      stream: HttpStream;
+    }>();
     let revision = 1;
     let compacted = 0;
     let leases = 0;
@@ -24,7 +38,13 @@ export const fakeEtcd: Program = {
       if (end === undefined) return key === from;
       return end === '\0' ? key >= from : key >= from && key < end;
     };
-    const range = (r: { key: string; rangeEnd?: string; revision?: number; limit?: number; countOnly?: boolean }) => {
+    const range = (r: {
+      key: string;
+      rangeEnd?: string;
+      revision?: number;
+      limit?: number;
+      countOnly?: boolean;
+    }) => {
       let view = keys;
       if (r.revision !== undefined && r.revision > 0 && r.revision < revision) {
         view = new Map();
@@ -34,9 +54,16 @@ export const fakeEtcd: Program = {
           else view.delete(event.kv.key);
         }
       }
-      const found = [...view.values()].filter((kv) => inside(kv.key, r.key, r.rangeEnd)).sort((a, b) => ascending(a.key, b.key));
+      const found = [...view.values()]
+        .filter((kv) => inside(kv.key, r.key, r.rangeEnd))
+        .sort((a, b) => ascending(a.key, b.key));
       const limited = r.limit !== undefined && r.limit > 0 ? found.slice(0, r.limit) : found;
-      return { header: header(), kvs: r.countOnly === true ? [] : limited, more: limited.length < found.length, count: found.length };
+      return {
+        header: header(),
+        kvs: r.countOnly === true ? [] : limited,
+        more: limited.length < found.length,
+        count: found.length,
+      };
     };
     const holds = (c: Compare): boolean => {
       const kv = keys.get(c.key);
@@ -50,7 +77,8 @@ export const fakeEtcd: Program = {
     const emit = (event: Event): void => {
       log.push(event);
       for (const each of watchers)
-        if (inside(event.kv.key, each.key, each.end)) each.stream.send({ header: header(), watchId: each.id, events: [event] });
+        if (inside(event.kv.key, each.key, each.end))
+          each.stream.send({ header: header(), watchId: each.id, events: [event] });
     };
     const apply = (op: RequestOp): ResponseOp => {
       if ('range' in op) return { range: range(op.range) };
@@ -72,7 +100,12 @@ export const fakeEtcd: Program = {
         const gone = range(op.deleteRange).kvs;
         for (const kv of gone) {
           keys.delete(kv.key);
-          emit({ type: 'DELETE', kv: { ...kv, value: undefined, modRevision: revision }, cause: host.trace.cause, revision });
+          emit({
+            type: 'DELETE',
+            kv: { ...kv, value: undefined, modRevision: revision },
+            cause: host.trace.cause,
+            revision,
+          });
         }
         return { deleteRange: { header: header(), deleted: gone.length, prevKvs: [] } };
       }
@@ -90,11 +123,17 @@ export const fakeEtcd: Program = {
       const ok = (value: unknown) => ({ status: 200, headers: {}, body: value });
       switch (request.path.split('.').at(-1)) {
         case 'KV/Range':
-          if ((body as { revision?: number }).revision !== undefined && ((body as { revision: number }).revision ?? 0) < compacted)
+          if (
+            (body as { revision?: number }).revision !== undefined &&
+            ((body as { revision: number }).revision ?? 0) < compacted
+          )
             return {
               status: 400,
               headers: {},
-              body: { code: 'OutOfRange', message: 'etcdserver: mvcc: required revision has been compacted' },
+              body: {
+                code: 'OutOfRange',
+                message: 'etcdserver: mvcc: required revision has been compacted',
+              },
             };
           return ok(range(body));
         case 'KV/Txn': {
@@ -118,14 +157,29 @@ export const fakeEtcd: Program = {
           return {
             response: { status: 200, headers: {} },
             *run(stream: HttpStream): Task<void> {
-              const mine: { id: number; key: string; end: string | undefined; stream: HttpStream }[] = [];
+              const mine: {
+                id: number;
+                key: string;
+                end: string | undefined;
+                stream: HttpStream;
+              }[] = [];
               try {
                 for (;;) {
                   const message = (yield* stream.receive()) as WatchRequest | undefined;
                   if (message === undefined) return;
                   if ('create' in message) {
-                    const watcher = { id: message.create.watchId ?? 0, key: message.create.key, end: message.create.rangeEnd, stream };
-                    stream.send({ header: header(), watchId: watcher.id, created: true, events: [] });
+                    const watcher = {
+                      id: message.create.watchId ?? 0,
+                      key: message.create.key,
+                      end: message.create.rangeEnd,
+                      stream,
+                    };
+                    stream.send({
+                      header: header(),
+                      watchId: watcher.id,
+                      created: true,
+                      events: [],
+                    });
                     for (const event of log)
                       if (
                         event.revision >= (message.create.startRevision ?? revision + 1) &&
@@ -134,7 +188,8 @@ export const fakeEtcd: Program = {
                         stream.send({ header: header(), watchId: watcher.id, events: [event] });
                     watchers.add(watcher);
                     mine.push(watcher);
-                  } else if ('progress' in message) stream.send({ header: header(), watchId: -1, events: [] });
+                  } else if ('progress' in message)
+                    stream.send({ header: header(), watchId: -1, events: [] });
                 }
               } finally {
                 for (const each of mine) watchers.delete(each);
@@ -142,7 +197,11 @@ export const fakeEtcd: Program = {
             },
           };
         default:
-          return { status: 404, headers: {}, body: { code: 'Unknown', message: `no ${request.path}` } };
+          return {
+            status: 404,
+            headers: {},
+            body: { code: 'Unknown', message: `no ${request.path}` },
+          };
       }
     });
     return 0;

@@ -1,4 +1,5 @@
-// The test environment of this program: a machine with etcd, API servers and certificates, and a client.
+// The test environment of this program: a machine with etcd, API servers and certificates, and a
+// client.
 import '#api/cel/provide.ts';
 import { createApiClient, type ClosableApiClient } from '#client/rest-client.ts';
 import { ApiError } from '#client/api-error.ts';
@@ -6,16 +7,28 @@ import { createWorld } from '#kernel/create-world.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { TraceEvent, World } from '#kernel/world.ts';
-import { encodeCertificate, encodePrivateKey, encodePublicKey, issueCertificate, publicKeyOf } from '#wire/tls-handshake.ts';
+import {
+  encodeCertificate,
+  encodePrivateKey,
+  encodePublicKey,
+  issueCertificate,
+  publicKeyOf,
+} from '#wire/tls-handshake.ts';
 import type { KeyPair, TlsIdentity } from '#wire/tls.ts';
 import { kubeApiserver } from '../main.ts';
 import { fakeEtcd } from './fake-etcd.ts';
 
 const epochMs = 1_767_225_600_000;
 let serial = 1;
-const countingRandom = { hex: (digits: number): string => (serial++).toString(16).padStart(digits, '0') };
+const countingRandom = {
+  hex: (digits: number): string => (serial++).toString(16).padStart(digits, '0'),
+};
 const times = { notBeforeMs: epochMs - 1000, notAfterMs: epochMs + 365 * 86_400_000 };
-export const ca = issueCertificate(countingRandom, { commonName: 'kubernetes', isCa: true, ...times });
+export const ca = issueCertificate(countingRandom, {
+  commonName: 'kubernetes',
+  isCa: true,
+  ...times,
+});
 /** A serving certificate of a neighbour, as files. */
 export const servingFiles = (
   commonName: string,
@@ -27,23 +40,45 @@ export const servingFiles = (
     { commonName, dnsNames: names, ipAddresses: addresses, usages: ['server auth'], ...times },
     ca,
   );
-  return { certificate: encodeCertificate(pair.certificate), key: encodePrivateKey(pair.privateKey) };
+  return {
+    certificate: encodeCertificate(pair.certificate),
+    key: encodePrivateKey(pair.privateKey),
+  };
 };
 const serving = (ip: string): KeyPair =>
   issueCertificate(
     countingRandom,
-    { commonName: 'kube-apiserver', ipAddresses: [ip, '127.0.0.1', '10.96.0.1'], usages: ['server auth'], ...times },
+    {
+      commonName: 'kube-apiserver',
+      ipAddresses: [ip, '127.0.0.1', '10.96.0.1'],
+      usages: ['server auth'],
+      ...times,
+    },
     ca,
   );
 export const clientIdentity = (commonName: string, ...organizations: string[]): TlsIdentity => ({
-  own: issueCertificate(countingRandom, { commonName, organizations, usages: ['client auth'], ...times }, ca),
+  own: issueCertificate(
+    countingRandom,
+    { commonName, organizations, usages: ['client auth'], ...times },
+    ca,
+  ),
   trust: [ca.certificate],
 });
 /** One whose certificate ends so soon after the world's beginning. */
-export const shortLivedIdentity = (validMs: number, commonName: string, ...organizations: string[]): TlsIdentity => ({
+export const shortLivedIdentity = (
+  validMs: number,
+  commonName: string,
+  ...organizations: string[]
+): TlsIdentity => ({
   own: issueCertificate(
     countingRandom,
-    { commonName, organizations, usages: ['client auth'], ...times, notAfterMs: times.notBeforeMs + validMs },
+    {
+      commonName,
+      organizations,
+      usages: ['client auth'],
+      ...times,
+      notAfterMs: times.notBeforeMs + validMs,
+    },
     ca,
   ),
   trust: [ca.certificate],
@@ -54,7 +89,10 @@ export const accountKey = 'service account key';
 export interface TestApiserver {
   readonly world: World;
   readonly events: TraceEvent[];
-  /** Runs a task as a client program on the laptop until it ends; gives what it returned, or the message of the ApiError it threw. */
+  /**
+   * Runs a task as a client program on the laptop until it ends; gives what it returned, or the
+   * message of the ApiError it threw.
+   */
   run<T>(
     main: (client: ClosableApiClient, host: Host) => Task<T>,
     options?: { tls?: TlsIdentity; server?: string; maxMs?: number },
@@ -107,7 +145,13 @@ export function startTestApiserver(
   });
   const events: TraceEvent[] = [];
   world.onTrace((event) => events.push(event));
-  world.addMachine({ name: 'etcd', address: '10.0.0.9', units: [{ program: 'etcd', args: realEtcdArgs }] }).powerOn();
+  world
+    .addMachine({
+      name: 'etcd',
+      address: '10.0.0.9',
+      units: [{ program: 'etcd', args: realEtcdArgs }],
+    })
+    .powerOn();
   for (let i = 1; i <= servers; i++) {
     const ip = `10.0.0.${i}`;
     const own = serving(ip);
@@ -134,10 +178,24 @@ export function startTestApiserver(
       '/pki/sa.key': encodePrivateKey(accountKey),
       '/pki/sa.pub': encodePublicKey(publicKeyOf(accountKey)),
     };
-    world.addMachine({ name: `m${i}`, address: ip, units: [{ program: 'kube-apiserver', args }], files }).powerOn();
+    world
+      .addMachine({
+        name: `m${i}`,
+        address: ip,
+        units: [{ program: 'kube-apiserver', args }],
+        files,
+      })
+      .powerOn();
   }
   for (const { name, address, program, args, files } of neighbours)
-    world.addMachine({ name, address, units: [{ program: program.name, args: [...args] }], files: { ...files } }).powerOn();
+    world
+      .addMachine({
+        name,
+        address,
+        units: [{ program: program.name, args: [...args] }],
+        files: { ...files },
+      })
+      .powerOn();
   world.addMachine({ name: 'laptop', address: '10.0.0.100' }).powerOn();
   world.run(world.nowMs + 5000);
   return {

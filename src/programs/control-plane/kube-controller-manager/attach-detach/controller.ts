@@ -1,5 +1,6 @@
-// Creates a VolumeAttachment for each CSI volume that a scheduled pod needs, and deletes it once the node no longer uses the volume.
-// Source: kubernetes pkg/controller/volume/attachdetach/reconciler.
+// Creates a VolumeAttachment for each CSI volume that a scheduled pod needs, and deletes it once
+// the node no longer uses the volume. Source: kubernetes
+// pkg/controller/volume/attachdetach/reconciler.
 import type { Node, PersistentVolume, Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { sameJson } from '#api/meta/equality.ts';
@@ -10,7 +11,9 @@ import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { claimsOf } from '../shared/pods.ts';
 
-/** A node that is not ready may still be writing. Its volumes are detached by force after this time. */
+/**
+ * A node that is not ready may still be writing. Its volumes are detached by force after this time.
+ */
 const maxWaitForUnmountMs = 360_000;
 /** The queue's only key: one pass compares all attachments with all pods. */
 const all = 'volumes';
@@ -39,18 +42,31 @@ export function startAttachDetachController(context: ControllerContext): void {
   /** Both by the attachment's name. */
   const unwantedSinceMs = new Map<string, number>();
   const lastMessages = new Map<string, string>();
-  const volumeOf = ({ spec }: VolumeAttachment): PersistentVolume | undefined => volumes.get(spec.source?.persistentVolumeName ?? '');
+  const volumeOf = ({ spec }: VolumeAttachment): PersistentVolume | undefined =>
+    volumes.get(spec.source?.persistentVolumeName ?? '');
 
   function findWanted(): ReadonlyMap<string, Wanted> {
     const wanted = new Map<string, Wanted>();
     for (const pod of pods.list()) {
       const node = pod.spec.nodeName ?? '';
-      if (nodes.get(node) === undefined || pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') continue;
+      if (
+        nodes.get(node) === undefined ||
+        pod.status?.phase === 'Succeeded' ||
+        pod.status?.phase === 'Failed'
+      )
+        continue;
       for (const claim of claimsOf(pod)) {
-        const volume = volumes.get(claims.get(`${pod.metadata.namespace}/${claim}`)?.spec.volumeName ?? '');
+        const volume = volumes.get(
+          claims.get(`${pod.metadata.namespace}/${claim}`)?.spec.volumeName ?? '',
+        );
         if (volume?.spec.csi === undefined) continue;
         const name = attachmentName(volume.spec.csi, node);
-        wanted.set(name, { volume, csi: volume.spec.csi, node, pods: [...(wanted.get(name)?.pods ?? []), pod] });
+        wanted.set(name, {
+          volume,
+          csi: volume.spec.csi,
+          node,
+          pods: [...(wanted.get(name)?.pods ?? []), pod],
+        });
       }
     }
     return wanted;
@@ -60,8 +76,12 @@ export function startAttachDetachController(context: ControllerContext): void {
     const { name } = attachment.metadata;
     const node = nodes.get(attachment.spec.nodeName);
     const csi = volumeOf(attachment)?.spec.csi;
-    const isInUse = csi !== undefined && node?.status?.volumesInUse?.includes(uniqueVolumeName(csi)) === true;
-    if (isInUse && node.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') !== true) {
+    const isInUse =
+      csi !== undefined && node?.status?.volumesInUse?.includes(uniqueVolumeName(csi)) === true;
+    if (
+      isInUse &&
+      node.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') !== true
+    ) {
       const sinceMs = unwantedSinceMs.get(name) ?? context.nowMs();
       unwantedSinceMs.set(name, sinceMs);
       const leftMs = sinceMs + maxWaitForUnmountMs - context.nowMs();
@@ -83,18 +103,27 @@ export function startAttachDetachController(context: ControllerContext): void {
       lastMessages.set(name, message);
       const reason = type === 'Normal' ? 'SuccessfulAttachVolume' : 'FailedAttachVolume';
       for (const pod of users)
-        if (pod.status?.phase === 'Pending') recorder.event({ ...pod, apiVersion: 'v1', kind: 'Pod' }, type, reason, message);
+        if (pod.status?.phase === 'Pending')
+          recorder.event({ ...pod, apiVersion: 'v1', kind: 'Pod' }, type, reason, message);
     };
     const subject = `for volume "${volume.metadata.name}"`;
     const own = attachments.get(name);
     if (own !== undefined) {
       if (isAttached(own)) record('Normal', `AttachVolume.Attach succeeded ${subject} `);
       else if (own.status?.attachError !== undefined)
-        record('Warning', `AttachVolume.Attach failed ${subject} : ${own.status.attachError.message}`);
+        record(
+          'Warning',
+          `AttachVolume.Attach failed ${subject} : ${own.status.attachError.message}`,
+        );
       return;
     }
-    const other = known.find(({ spec }) => spec.source?.persistentVolumeName === volume.metadata.name);
-    if (other !== undefined && volume.spec.accessModes?.some((mode) => mode.endsWith('Many')) !== true) {
+    const other = known.find(
+      ({ spec }) => spec.source?.persistentVolumeName === volume.metadata.name,
+    );
+    if (
+      other !== undefined &&
+      volume.spec.accessModes?.some((mode) => mode.endsWith('Many')) !== true
+    ) {
       const holders = wanted.get(other.metadata.name)?.pods.map(({ metadata }) => metadata.name);
       const why =
         holders === undefined
@@ -102,7 +131,11 @@ export function startAttachDetachController(context: ControllerContext): void {
           : `used by pod(s) ${holders.join(', ')}`;
       return record('Warning', `Multi-Attach error ${subject} Volume is already ${why}`);
     }
-    const spec = { attacher: csi.driver, nodeName: node, source: { persistentVolumeName: volume.metadata.name } };
+    const spec = {
+      attacher: csi.driver,
+      nodeName: node,
+      source: { persistentVolumeName: volume.metadata.name },
+    };
     known.push(
       yield* client.create(refs.volumeAttachments, '', {
         apiVersion: 'storage.k8s.io/v1',
@@ -126,7 +159,14 @@ export function startAttachDetachController(context: ControllerContext): void {
       )
     )
       return;
-    yield* client.patch(refs.nodes, '', metadata.name, mergePatch, { status: { volumesAttached } }, { subresource: 'status' });
+    yield* client.patch(
+      refs.nodes,
+      '',
+      metadata.name,
+      mergePatch,
+      { status: { volumesAttached } },
+      { subresource: 'status' },
+    );
   }
 
   function* reconcile(): Task<void> {
@@ -134,7 +174,9 @@ export function startAttachDetachController(context: ControllerContext): void {
     const known = [...attachments.list()];
     for (const name of wanted.keys()) unwantedSinceMs.delete(name);
     for (const name of lastMessages.keys()) if (!wanted.has(name)) lastMessages.delete(name);
-    for (const each of known) if (!wanted.has(each.metadata.name) && each.metadata.deletionTimestamp === undefined) yield* detach(each);
+    for (const each of known)
+      if (!wanted.has(each.metadata.name) && each.metadata.deletionTimestamp === undefined)
+        yield* detach(each);
     for (const [name, each] of wanted) yield* attach(name, each, wanted, known);
     for (const node of nodes.list()) yield* reportAttached(node);
   }

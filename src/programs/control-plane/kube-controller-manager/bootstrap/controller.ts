@@ -9,15 +9,20 @@ import type { Task } from '#kernel/task.ts';
 import { signClusterInfo } from '#wire/bootstrap-signature.ts';
 import type { ControllerContext } from '../shared/context.ts';
 
-type Secret = ApiObject & { readonly type?: string; readonly data?: Readonly<Record<string, string>> };
+type Secret = ApiObject & {
+  readonly type?: string;
+  readonly data?: Readonly<Record<string, string>>;
+};
 type ConfigMap = ApiObject & { readonly data?: Readonly<Record<string, string>> };
 
 const tokenType = 'bootstrap.kubernetes.io/token';
 const infoKey = 'kube-public/cluster-info';
 const prefix = 'jws-kubeconfig-';
 
-const isToken = (object: ApiObject): boolean => (object as Secret).type === tokenType && object.metadata.namespace === 'kube-system';
-const field = (secret: Secret, name: string): string => decodeBase64(secret.data?.[name] ?? '') ?? '';
+const isToken = (object: ApiObject): boolean =>
+  (object as Secret).type === tokenType && object.metadata.namespace === 'kube-system';
+const field = (secret: Secret, name: string): string =>
+  decodeBase64(secret.data?.[name] ?? '') ?? '';
 
 function expiresMs(secret: Secret): number | undefined {
   return parseTime(field(secret, 'expiration'));
@@ -32,7 +37,8 @@ export function startBootstrapSigner(context: ControllerContext): void {
     if (isToken(object)) queue.add(infoKey);
   });
   maps.onChange(({ object }) => {
-    if (object.metadata.name === 'cluster-info' && object.metadata.namespace === 'kube-public') queue.add(infoKey);
+    if (object.metadata.name === 'cluster-info' && object.metadata.namespace === 'kube-public')
+      queue.add(infoKey);
   });
 
   function* reconcile(): Task<void> {
@@ -55,14 +61,25 @@ export function startBootstrapSigner(context: ControllerContext): void {
     )
       return;
     try {
-      yield* client.update<ConfigMap>(refs.configMaps, 'kube-public', { ...info, apiVersion: 'v1', kind: 'ConfigMap', data });
+      yield* client.update<ConfigMap>(refs.configMaps, 'kube-public', {
+        ...info,
+        apiVersion: 'v1',
+        kind: 'ConfigMap',
+        data,
+      });
     } catch (error) {
       if (isConflict(error)) throw new RetryError('cluster-info changed meanwhile');
       if (!isNotFound(error)) throw error;
     }
   }
 
-  context.start({ name: 'bootstrap-signer', queue, workers: 1, watches: [secrets, maps], reconcile });
+  context.start({
+    name: 'bootstrap-signer',
+    queue,
+    workers: 1,
+    watches: [secrets, maps],
+    reconcile,
+  });
 }
 
 export function startTokenCleaner(context: ControllerContext): void {
@@ -70,7 +87,8 @@ export function startTokenCleaner(context: ControllerContext): void {
   const secrets = context.informer(refs.secrets);
   const queue = context.queue('token_cleaner');
   secrets.onChange(({ type, object }) => {
-    if (type !== 'delete' && isToken(object)) queue.add(`${object.metadata.namespace ?? ''}/${object.metadata.name}`);
+    if (type !== 'delete' && isToken(object))
+      queue.add(`${object.metadata.namespace ?? ''}/${object.metadata.name}`);
   });
 
   function* reconcile(key: string): Task<void> {

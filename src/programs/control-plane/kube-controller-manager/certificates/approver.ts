@@ -1,9 +1,17 @@
-// Approves kubelet client certificate requests from authorized requesters: a bootstrap token for a node, or a node for itself.
+// Approves kubelet client certificate requests from authorized requesters: a bootstrap token for a
+// node, or a node for itself.
 import { parseSigningRequest } from '#api/certificates/request-facts.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { condition, hasCondition, kubeletClientProblem, kubeletClientSigner, putStatus, type SigningRequest } from './request.ts';
+import {
+  condition,
+  hasCondition,
+  kubeletClientProblem,
+  kubeletClientSigner,
+  putStatus,
+  type SigningRequest,
+} from './request.ts';
 
 const name = 'certificatesigningrequest-approving-controller';
 
@@ -25,7 +33,11 @@ export function startCertificateApprover(context: ControllerContext): void {
     )
       return;
     const facts = parseSigningRequest(request.spec.request);
-    if (typeof facts === 'string' || kubeletClientProblem(facts, request.spec.usages ?? []) !== undefined) return;
+    if (
+      typeof facts === 'string' ||
+      kubeletClientProblem(facts, request.spec.usages ?? []) !== undefined
+    )
+      return;
     const own = request.spec.username === facts.commonName;
     const subresource = own ? 'selfnodeclient' : 'nodeclient';
     if (!(yield* mayAsk(request, subresource))) {
@@ -38,7 +50,10 @@ export function startCertificateApprover(context: ControllerContext): void {
     const message = `Auto approving ${own ? 'self ' : ''}kubelet client certificate after SubjectAccessReview.`;
     yield* putStatus(client, request, 'approval', {
       ...request.status,
-      conditions: [...(request.status?.conditions ?? []), condition('Approved', 'AutoApproved', message, context.now())],
+      conditions: [
+        ...(request.status?.conditions ?? []),
+        condition('Approved', 'AutoApproved', message, context.now()),
+      ],
     });
     context.decided(name, key, 'approved', { says: 'message', message: message });
   }
@@ -54,10 +69,20 @@ export function startCertificateApprover(context: ControllerContext): void {
     const review = {
       apiVersion: 'authorization.k8s.io/v1',
       kind: 'SubjectAccessReview',
-      spec: { user: spec.username, uid: spec.uid, groups: spec.groups, extra: spec.extra, resourceAttributes },
+      spec: {
+        user: spec.username,
+        uid: spec.uid,
+        groups: spec.groups,
+        extra: spec.extra,
+        resourceAttributes,
+      },
     };
-    const answer = yield* client.raw('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', { body: review });
-    return (answer.body as { readonly status?: { readonly allowed?: boolean } }).status?.allowed === true;
+    const answer = yield* client.raw('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', {
+      body: review,
+    });
+    return (
+      (answer.body as { readonly status?: { readonly allowed?: boolean } }).status?.allowed === true
+    );
   }
 
   context.start({ name, queue, workers: 5, watches: [requests], reconcile });

@@ -28,13 +28,43 @@ const server = ['server auth', 'digital signature'];
 describe('signers', () => {
   it.each([
     ['kubernetes.io/kube-apiserver-client', ['client auth'], {}, undefined],
-    ['kubernetes.io/kube-apiserver-client', ['server auth'], {}, 'invalid usage for client certificate: server auth'],
-    ['kubernetes.io/kube-apiserver-client', ['digital signature'], {}, 'missing required usage for client certificate: client auth'],
+    [
+      'kubernetes.io/kube-apiserver-client',
+      ['server auth'],
+      {},
+      'invalid usage for client certificate: server auth',
+    ],
+    [
+      'kubernetes.io/kube-apiserver-client',
+      ['digital signature'],
+      {},
+      'missing required usage for client certificate: client auth',
+    ],
     ['kubernetes.io/kube-apiserver-client-kubelet', client, {}, undefined],
-    ['kubernetes.io/kube-apiserver-client-kubelet', server, {}, 'usages did not match [client auth digital signature key encipherment]'],
-    ['kubernetes.io/kube-apiserver-client-kubelet', client, { organizations: ['x'] }, 'subject organization is not system:nodes'],
-    ['kubernetes.io/kube-apiserver-client-kubelet', client, { commonName: 'n1' }, 'subject common name does not begin with system:node:'],
-    ['kubernetes.io/kube-apiserver-client-kubelet', client, { dnsNames: ['a'] }, 'DNS subjectAltNames are not allowed'],
+    [
+      'kubernetes.io/kube-apiserver-client-kubelet',
+      server,
+      {},
+      'usages did not match [client auth digital signature key encipherment]',
+    ],
+    [
+      'kubernetes.io/kube-apiserver-client-kubelet',
+      client,
+      { organizations: ['x'] },
+      'subject organization is not system:nodes',
+    ],
+    [
+      'kubernetes.io/kube-apiserver-client-kubelet',
+      client,
+      { commonName: 'n1' },
+      'subject common name does not begin with system:node:',
+    ],
+    [
+      'kubernetes.io/kube-apiserver-client-kubelet',
+      client,
+      { dnsNames: ['a'] },
+      'DNS subjectAltNames are not allowed',
+    ],
     ['kubernetes.io/kubelet-serving', server, { ipAddresses: ['10.0.0.1'] }, undefined],
     ['kubernetes.io/kubelet-serving', server, {}, 'DNS or IP subjectAltName is required'],
     ['kubernetes.io/legacy-unknown', [], { organizations: [] }, undefined],
@@ -50,7 +80,10 @@ describe('old requests', () => {
   const decided = (type: string, certificate = ''): SigningRequest => ({
     ...request('x'),
     metadata: { name: 'a', creationTimestamp: at(0) },
-    status: { certificate, conditions: type === '' ? [] : [{ type, status: 'True', lastUpdateTime: at(0) }] },
+    status: {
+      certificate,
+      conditions: type === '' ? [] : [{ type, status: 'True', lastUpdateTime: at(0) }],
+    },
   });
   it.each([
     ['', 23 * hour, undefined],
@@ -59,7 +92,11 @@ describe('old requests', () => {
     ['Denied', hour + 1000, 'denied an hour ago'],
     ['Failed', hour + 1000, 'failed an hour ago'],
     ['Approved', 30 * hour, undefined],
-  ] as const)('%s after %d ms: %s', (type, ms, why) => expect(deletionReason(decided(type), 1_767_225_600_000 + ms)).toBe(why));
+  ] as const)('%s after %d ms: %s', (type, ms, why) =>
+    expect(deletionReason(decided(type), 1_767_225_600_000 + ms)).toBe(why),
+  );
   it('signed ones an hour after their approval', () =>
-    expect(deletionReason(decided('Approved', 'eA=='), 1_767_225_600_000 + hour + 1000)).toBe('approved an hour ago'));
+    expect(deletionReason(decided('Approved', 'eA=='), 1_767_225_600_000 + hour + 1000)).toBe(
+      'approved an hour ago',
+    ));
 });

@@ -1,5 +1,5 @@
-// Deletes old requests: decided ones an hour after the decision, undecided ones after a day, signed ones at once when their certificate
-// expired.
+// Deletes old requests: decided ones an hour after the decision, undecided ones after a day, signed
+// ones at once when their certificate expired.
 import { decodeBase64 } from '#api/meta/base64.ts';
 import { parseTime } from '#api/meta/time.ts';
 import { ApiError } from '#client/api-error.ts';
@@ -14,17 +14,29 @@ const hourMs = 3_600_000;
 
 /** The reason to delete the request now, or undefined. */
 export function deletionReason(request: SigningRequest, wallMs: number): string | undefined {
-  const olderThan = (time: string | undefined, ms: number): boolean => wallMs - (parseTime(time) ?? wallMs) > ms;
+  const olderThan = (time: string | undefined, ms: number): boolean =>
+    wallMs - (parseTime(time) ?? wallMs) > ms;
   const certificate = request.status?.certificate ?? '';
-  if (certificate !== '' && decodeCertificates(decodeBase64(certificate) ?? '').some(({ notAfterMs }) => notAfterMs < wallMs))
+  if (
+    certificate !== '' &&
+    decodeCertificates(decodeBase64(certificate) ?? '').some(
+      ({ notAfterMs }) => notAfterMs < wallMs,
+    )
+  )
     return 'its certificate expired';
   for (const type of ['Approved', 'Denied', 'Failed'] as const) {
     const decided = conditionOf(request, type);
-    if (decided !== undefined && (type !== 'Approved' || certificate !== '') && olderThan(decided.lastUpdateTime, hourMs))
+    if (
+      decided !== undefined &&
+      (type !== 'Approved' || certificate !== '') &&
+      olderThan(decided.lastUpdateTime, hourMs)
+    )
       return `${type.toLowerCase()} an hour ago`;
   }
   const open = (request.status?.conditions ?? []).length === 0;
-  return open && olderThan(request.metadata.creationTimestamp, 24 * hourMs) ? 'nobody decided for a day' : undefined;
+  return open && olderThan(request.metadata.creationTimestamp, 24 * hourMs)
+    ? 'nobody decided for a day'
+    : undefined;
 }
 
 export function startCertificateCleaner(context: ControllerContext): void {

@@ -1,6 +1,10 @@
-// A CertificateSigningRequest as its controllers see it, and the rules of the signers of kubernetes.io.
+// A CertificateSigningRequest as its controllers see it, and the rules of the signers of
+// kubernetes.io.
 import type { RequestFacts } from '#api/certificates/request-facts.ts';
-import type { CertificateSigningRequest, CertificateSigningRequestCondition } from '#api/generated/certificates-v1.ts';
+import type {
+  CertificateSigningRequest,
+  CertificateSigningRequestCondition,
+} from '#api/generated/certificates-v1.ts';
 import { isConflict } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { RetryError } from '#client/controller.ts';
@@ -14,14 +18,22 @@ const kubeletServingSigner = 'kubernetes.io/kubelet-serving';
 const clientSigner = 'kubernetes.io/kube-apiserver-client';
 const legacySigner = 'kubernetes.io/legacy-unknown';
 
-export const hasCondition = (request: SigningRequest, type: 'Approved' | 'Denied' | 'Failed'): boolean =>
-  conditionOf(request, type) !== undefined;
+export const hasCondition = (
+  request: SigningRequest,
+  type: 'Approved' | 'Denied' | 'Failed',
+): boolean => conditionOf(request, type) !== undefined;
 export const conditionOf = (
   request: SigningRequest,
   type: 'Approved' | 'Denied' | 'Failed',
-): CertificateSigningRequestCondition | undefined => request.status?.conditions?.find((condition) => condition.type === type);
+): CertificateSigningRequestCondition | undefined =>
+  request.status?.conditions?.find((condition) => condition.type === type);
 
-export function condition(type: 'Approved' | 'Failed', reason: string, message: string, now: string): CertificateSigningRequestCondition {
+export function condition(
+  type: 'Approved' | 'Failed',
+  reason: string,
+  message: string,
+  now: string,
+): CertificateSigningRequestCondition {
   return { type, status: 'True', reason, message, lastUpdateTime: now, lastTransitionTime: now };
 }
 
@@ -33,20 +45,32 @@ export function* putStatus(
   status: NonNullable<SigningRequest['status']>,
 ): Task<void> {
   try {
-    yield* client.subresource<SigningRequest>('PUT', refs.signingRequests, '', request.metadata.name, subresource, {
-      ...request,
-      apiVersion: 'certificates.k8s.io/v1',
-      kind: 'CertificateSigningRequest',
-      status,
-    });
+    yield* client.subresource<SigningRequest>(
+      'PUT',
+      refs.signingRequests,
+      '',
+      request.metadata.name,
+      subresource,
+      {
+        ...request,
+        apiVersion: 'certificates.k8s.io/v1',
+        kind: 'CertificateSigningRequest',
+        status,
+      },
+    );
   } catch (error) {
     if (isConflict(error)) throw new RetryError('changed meanwhile');
     throw error;
   }
 }
 
-/** The signer's reason to reject a request. undefined means valid; false means an unknown signer. */
-export function signerProblem(request: SigningRequest, facts: RequestFacts): string | undefined | false {
+/**
+ * The signer's reason to reject a request. undefined means valid; false means an unknown signer.
+ */
+export function signerProblem(
+  request: SigningRequest,
+  facts: RequestFacts,
+): string | undefined | false {
   const usages = request.spec.usages ?? [];
   switch (request.spec.signerName) {
     case kubeletServingSigner:
@@ -62,29 +86,39 @@ export function signerProblem(request: SigningRequest, facts: RequestFacts): str
   }
 }
 
-const isInNodesGroup = ({ organizations }: RequestFacts): boolean => organizations.length === 1 && organizations[0] === 'system:nodes';
+const isInNodesGroup = ({ organizations }: RequestFacts): boolean =>
+  organizations.length === 1 && organizations[0] === 'system:nodes';
 const isNode = ({ commonName }: RequestFacts): boolean => commonName.startsWith('system:node:');
 const wrongOrganization = 'subject organization is not system:nodes';
 const wrongName = 'subject common name does not begin with system:node:';
 
 /** The usages must be those (key encipherment is an RSA key's). */
-function usageProblem(usages: readonly string[], purpose: 'client auth' | 'server auth'): string | undefined {
+function usageProblem(
+  usages: readonly string[],
+  purpose: 'client auth' | 'server auth',
+): string | undefined {
   const wanted = ['digital signature', 'key encipherment', purpose].sort();
   const given = new Set(usages);
   const extra = [...given].filter((usage) => !wanted.includes(usage));
   const missing = wanted.filter((usage) => usage !== 'key encipherment' && !given.has(usage));
-  return extra.length === 0 && missing.length === 0 ? undefined : `usages did not match [${wanted.join(' ')}]`;
+  return extra.length === 0 && missing.length === 0
+    ? undefined
+    : `usages did not match [${wanted.join(' ')}]`;
 }
 
 function servingProblem(facts: RequestFacts, usages: readonly string[]): string | undefined {
   if (!isInNodesGroup(facts)) return wrongOrganization;
-  if (facts.dnsNames.length === 0 && facts.ipAddresses.length === 0) return 'DNS or IP subjectAltName is required';
+  if (facts.dnsNames.length === 0 && facts.ipAddresses.length === 0)
+    return 'DNS or IP subjectAltName is required';
   if (facts.emailAddresses.length > 0) return 'Email subjectAltNames are not allowed';
   if (facts.uris.length > 0) return 'URI subjectAltNames are not allowed';
   return usageProblem(usages, 'server auth') ?? (isNode(facts) ? undefined : wrongName);
 }
 
-export function kubeletClientProblem(facts: RequestFacts, usages: readonly string[]): string | undefined {
+export function kubeletClientProblem(
+  facts: RequestFacts,
+  usages: readonly string[],
+): string | undefined {
   if (!isInNodesGroup(facts)) return wrongOrganization;
   if (facts.dnsNames.length > 0) return 'DNS subjectAltNames are not allowed';
   if (facts.emailAddresses.length > 0) return 'Email subjectAltNames are not allowed';
@@ -94,7 +128,12 @@ export function kubeletClientProblem(facts: RequestFacts, usages: readonly strin
 }
 
 function clientProblem(usages: readonly string[]): string | undefined {
-  const odd = usages.find((usage) => usage !== 'digital signature' && usage !== 'key encipherment' && usage !== 'client auth');
+  const odd = usages.find(
+    (usage) =>
+      usage !== 'digital signature' && usage !== 'key encipherment' && usage !== 'client auth',
+  );
   if (odd !== undefined) return `invalid usage for client certificate: ${odd}`;
-  return usages.includes('client auth') ? undefined : 'missing required usage for client certificate: client auth';
+  return usages.includes('client auth')
+    ? undefined
+    : 'missing required usage for client certificate: client auth';
 }

@@ -1,4 +1,5 @@
-// Approved requests to the signers of kubernetes.io get their certificate from the cluster's authority, or the reason why they get none.
+// Approved requests to the signers of kubernetes.io get their certificate from the cluster's
+// authority, or the reason why they get none.
 import { encodeBase64 } from '#api/meta/base64.ts';
 import { parseSigningRequest, type RequestFacts } from '#api/certificates/request-facts.ts';
 import { refs } from '#client/resources.ts';
@@ -6,12 +7,21 @@ import type { Task } from '#kernel/task.ts';
 import { encodeCertificate, issueCertificate, loadKeyPair } from '#wire/tls-handshake.ts';
 import type { KeyPair } from '#wire/tls.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { condition, hasCondition, putStatus, signerProblem, type SigningRequest } from './request.ts';
+import {
+  condition,
+  hasCondition,
+  putStatus,
+  signerProblem,
+  type SigningRequest,
+} from './request.ts';
 
 const name = 'certificatesigningrequest-signing-controller';
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
-/** Certificates are backdated for lagging clocks. Those shorter than eight hours still get their full lifetime. */
+/**
+ * Certificates are backdated for lagging clocks. Those shorter than eight hours still get their
+ * full lifetime.
+ */
 const backdateMs = 5 * minuteMs;
 const shortMs = 8 * hourMs;
 
@@ -40,7 +50,10 @@ export function startCertificateSigner(context: ControllerContext): void {
     if (problem !== undefined) {
       yield* putStatus(client, request, 'status', {
         ...request.status,
-        conditions: [...(request.status?.conditions ?? []), condition('Failed', 'SignerValidationFailure', problem, context.now())],
+        conditions: [
+          ...(request.status?.conditions ?? []),
+          condition('Failed', 'SignerValidationFailure', problem, context.now()),
+        ],
       });
       context.decided(name, key, 'failed', { says: 'message', message: problem });
       return;
@@ -51,21 +64,40 @@ export function startCertificateSigner(context: ControllerContext): void {
       ...request.status,
       certificate: encodeBase64(encodeCertificate(issue(request, facts, authority).certificate)),
     });
-    context.decided(name, key, 'signed', { says: 'message', message: `certificate for ${JSON.stringify(facts.commonName)}` });
+    context.decided(name, key, 'signed', {
+      says: 'message',
+      message: `certificate for ${JSON.stringify(facts.commonName)}`,
+    });
   }
 
   function issue({ spec }: SigningRequest, facts: RequestFacts, authority: KeyPair): KeyPair {
     const wallMs = context.wallMs();
     const maxMs = context.flags.durationMs('cluster-signing-duration', 8760 * hourMs);
-    const lifeMs = spec.expirationSeconds === undefined ? maxMs : Math.min(maxMs, Math.max(10 * minuteMs, spec.expirationSeconds * 1000));
+    const lifeMs =
+      spec.expirationSeconds === undefined
+        ? maxMs
+        : Math.min(maxMs, Math.max(10 * minuteMs, spec.expirationSeconds * 1000));
     const usages = (spec.usages ?? []).filter(
-      (usage): usage is 'client auth' | 'server auth' => usage === 'client auth' || usage === 'server auth',
+      (usage): usage is 'client auth' | 'server auth' =>
+        usage === 'client auth' || usage === 'server auth',
     );
     const { commonName, organizations, dnsNames, ipAddresses, publicKey } = facts;
-    const notAfterMs = Math.min(wallMs + (lifeMs < shortMs ? lifeMs : lifeMs - backdateMs), authority.certificate.notAfterMs);
+    const notAfterMs = Math.min(
+      wallMs + (lifeMs < shortMs ? lifeMs : lifeMs - backdateMs),
+      authority.certificate.notAfterMs,
+    );
     return issueCertificate(
       context.host.random,
-      { commonName, organizations, dnsNames, ipAddresses, publicKey, usages, notBeforeMs: wallMs - backdateMs, notAfterMs },
+      {
+        commonName,
+        organizations,
+        dnsNames,
+        ipAddresses,
+        publicKey,
+        usages,
+        notBeforeMs: wallMs - backdateMs,
+        notAfterMs,
+      },
       authority,
     );
   }
@@ -73,7 +105,11 @@ export function startCertificateSigner(context: ControllerContext): void {
   function readAuthority(): KeyPair | undefined {
     const { flags, host } = context;
     try {
-      return loadKeyPair(host, flags.get('cluster-signing-cert-file') ?? '', flags.get('cluster-signing-key-file') ?? '');
+      return loadKeyPair(
+        host,
+        flags.get('cluster-signing-cert-file') ?? '',
+        flags.get('cluster-signing-key-file') ?? '',
+      );
     } catch {
       // Without the flags, requests stay approved and are never issued.
       return undefined;

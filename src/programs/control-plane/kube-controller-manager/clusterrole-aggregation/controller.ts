@@ -1,4 +1,5 @@
-// ClusterRoles with an aggregation rule (admin, edit, view) get the rules of all roles that its selectors match.
+// ClusterRoles with an aggregation rule (admin, edit, view) get the rules of all roles that its
+// selectors match.
 import { ascending } from '#api/meta/order.ts';
 import type { ClusterRole, PolicyRule } from '#api/generated/rbac-v1.ts';
 import { canonicalText } from '#api/meta/hash.ts';
@@ -13,7 +14,8 @@ export function startClusterRoleAggregationController(context: ControllerContext
   const roles = context.informer(refs.clusterRoles);
   const queue = context.queue('ClusterRoleAggregator');
   roles.onChange(() => {
-    for (const role of roles.list()) if (role.aggregationRule !== undefined) queue.add(role.metadata.name);
+    for (const role of roles.list())
+      if (role.aggregationRule !== undefined) queue.add(role.metadata.name);
   });
 
   function* reconcile(name: string): Task<void> {
@@ -24,8 +26,13 @@ export function startClusterRoleAggregationController(context: ControllerContext
     for (const selector of role.aggregationRule.clusterRoleSelectors ?? []) {
       const matching = roles
         .list()
-        .filter(({ metadata }) => metadata.name !== name && matchesSelector(toSelector(selector), metadata.labels));
-      for (const other of matching.sort((left, right) => ascending(left.metadata.name, right.metadata.name))) {
+        .filter(
+          ({ metadata }) =>
+            metadata.name !== name && matchesSelector(toSelector(selector), metadata.labels),
+        );
+      for (const other of matching.sort((left, right) =>
+        ascending(left.metadata.name, right.metadata.name),
+      )) {
         for (const rule of other.rules ?? []) {
           const text = canonicalText(rule);
           if (!seen.has(text)) rules.push(rule);
@@ -45,5 +52,11 @@ export function startClusterRoleAggregationController(context: ControllerContext
     );
   }
 
-  context.start({ name: 'clusterrole-aggregation', queue, workers: 5, watches: [roles], reconcile });
+  context.start({
+    name: 'clusterrole-aggregation',
+    queue,
+    workers: 5,
+    watches: [roles],
+    reconcile,
+  });
 }

@@ -37,11 +37,20 @@ export function startCronJobController(context: ControllerContext): void {
     yield* cleanUp(cron, mine);
     // A Job missing from status.active may mean that the cached CronJob is stale, so read it again.
     if (mine.some((job) => isMissingFromStatus(cron as CronJob, job)))
-      cron = yield* client.get<CronJob>(refs.cronJobs, cron.metadata.namespace ?? '', cron.metadata.name);
+      cron = yield* client.get<CronJob>(
+        refs.cronJobs,
+        cron.metadata.namespace ?? '',
+        cron.metadata.name,
+      );
     let status = yield* noteJobs(cron, mine);
     const schedule = parseSchedule(cron.spec.schedule);
     if ('problem' in schedule) {
-      recorder.event(named(cron), 'Warning', 'UnparseableSchedule', `unparseable schedule: ${cron.spec.schedule}`);
+      recorder.event(
+        named(cron),
+        'Warning',
+        'UnparseableSchedule',
+        `unparseable schedule: ${cron.spec.schedule}`,
+      );
       return yield* write(cron, status);
     }
     if (cron.spec.suspend === true) return yield* write(cron, status);
@@ -52,7 +61,12 @@ export function startCronJobController(context: ControllerContext): void {
     if (due === undefined) return yield* write(cron, status);
     const deadline = cron.spec.startingDeadlineSeconds;
     if (deadline !== undefined && due + deadline * 1000 < nowMs) {
-      recorder.event(named(cron), 'Warning', 'MissSchedule', `Missed scheduled time to start a job: ${rfc1123(formatTime(due))}`);
+      recorder.event(
+        named(cron),
+        'Warning',
+        'MissSchedule',
+        `Missed scheduled time to start a job: ${rfc1123(formatTime(due))}`,
+      );
       return yield* write(cron, status);
     }
     const active = status.active ?? [];
@@ -71,12 +85,19 @@ export function startCronJobController(context: ControllerContext): void {
     }
     const created = yield* createJob(cron, due);
     if (created !== undefined)
-      status = { ...status, active: [...(status.active ?? []), referenceTo(created)], lastScheduleTime: formatTime(due) };
+      status = {
+        ...status,
+        active: [...(status.active ?? []), referenceTo(created)],
+        lastScheduleTime: formatTime(due),
+      };
     yield* write(cron, status);
   }
 
   function mostRecentDue(cron: CronJob, schedule: Schedule, nowMs: number): number | undefined {
-    let fromMs = parseTime(cron.status?.lastScheduleTime) ?? parseTime(cron.metadata.creationTimestamp) ?? nowMs;
+    let fromMs =
+      parseTime(cron.status?.lastScheduleTime) ??
+      parseTime(cron.metadata.creationTimestamp) ??
+      nowMs;
     const deadline = cron.spec.startingDeadlineSeconds;
     if (deadline !== undefined) fromMs = Math.max(fromMs, nowMs - deadline * 1000);
     let found: number | undefined;
@@ -109,8 +130,13 @@ export function startCronJobController(context: ControllerContext): void {
       metadata: {
         name,
         namespace,
-        ...(jobTemplate.metadata?.labels === undefined ? {} : { labels: jobTemplate.metadata.labels }),
-        annotations: { ...jobTemplate.metadata?.annotations, [scheduledAnnotation]: formatTime(dueMs) },
+        ...(jobTemplate.metadata?.labels === undefined
+          ? {}
+          : { labels: jobTemplate.metadata.labels }),
+        annotations: {
+          ...jobTemplate.metadata?.annotations,
+          [scheduledAnnotation]: formatTime(dueMs),
+        },
         ownerReferences: [ownerRef(cron, 'batch/v1', 'CronJob')],
       },
       spec: jobTemplate.spec,
@@ -139,7 +165,9 @@ export function startCronJobController(context: ControllerContext): void {
     }
   }
 
-  /** Removes finished and missing Jobs from status.active. An unexpected Job only causes an event. */
+  /**
+   * Removes finished and missing Jobs from status.active. An unexpected Job only causes an event.
+   */
   function* noteJobs(cron: CronJob, mine: readonly Job[]): Task<NonNullable<CronJob['status']>> {
     let { active = [], lastSuccessfulTime } = cron.status ?? {};
     for (const job of mine) {
@@ -153,7 +181,8 @@ export function startCronJobController(context: ControllerContext): void {
       if (!isFinished(job)) continue;
       // Only a completed Job has a completion time.
       const at = job.status?.completionTime;
-      if (at !== undefined && (lastSuccessfulTime === undefined || at > lastSuccessfulTime)) lastSuccessfulTime = at;
+      if (at !== undefined && (lastSuccessfulTime === undefined || at > lastSuccessfulTime))
+        lastSuccessfulTime = at;
       if (!active.some(({ uid }) => uid === job.metadata.uid)) continue;
       active = active.filter(({ uid }) => uid !== job.metadata.uid);
       recorder.event(
@@ -187,11 +216,15 @@ export function startCronJobController(context: ControllerContext): void {
     ] as const) {
       const finished = mine.filter(
         (job) =>
-          job.status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') === true &&
-          job.metadata.deletionTimestamp === undefined,
+          job.status?.conditions?.some(
+            (condition) => condition.type === type && condition.status === 'True',
+          ) === true && job.metadata.deletionTimestamp === undefined,
       );
-      finished.sort((left, right) => ascending(left.status?.startTime ?? '', right.status?.startTime ?? ''));
-      for (const { metadata } of finished.slice(0, Math.max(0, finished.length - limit))) yield* deleteJob(cron, metadata.name);
+      finished.sort((left, right) =>
+        ascending(left.status?.startTime ?? '', right.status?.startTime ?? ''),
+      );
+      for (const { metadata } of finished.slice(0, Math.max(0, finished.length - limit)))
+        yield* deleteJob(cron, metadata.name);
     }
   }
 
@@ -210,7 +243,10 @@ export function startCronJobController(context: ControllerContext): void {
 
   function* write(cron: CronJob, status: NonNullable<CronJob['status']>): Task<void> {
     if (canonicalText(status) === canonicalText(cron.status ?? {})) return;
-    yield* client.updateStatus(refs.cronJobs, cron.metadata.namespace ?? '', { ...named(cron), status });
+    yield* client.updateStatus(refs.cronJobs, cron.metadata.namespace ?? '', {
+      ...named(cron),
+      status,
+    });
   }
 
   context.start({
@@ -236,6 +272,10 @@ function referenceTo({ metadata }: Job): ObjectReference {
     apiVersion: 'batch/v1',
     kind: 'Job',
     name: metadata.name,
-    ...definedFields({ namespace: metadata.namespace, uid: metadata.uid, resourceVersion: metadata.resourceVersion }),
+    ...definedFields({
+      namespace: metadata.namespace,
+      uid: metadata.uid,
+      resourceVersion: metadata.resourceVersion,
+    }),
   };
 }

@@ -79,7 +79,9 @@ export function startDaemonSetController(context: ControllerContext): void {
       const before = old === undefined ? undefined : decidePlacement(spec, old);
       if (
         type === 'delete' ||
-        (before === undefined ? now.shouldRun : before.shouldRun !== now.shouldRun || before.shouldContinue !== now.shouldContinue)
+        (before === undefined
+          ? now.shouldRun
+          : before.shouldRun !== now.shouldRun || before.shouldContinue !== now.shouldContinue)
       )
         queue.add(keyOf(set));
     }
@@ -93,12 +95,19 @@ export function startDaemonSetController(context: ControllerContext): void {
       return;
     }
     if (Object.keys(set.spec.selector).length === 0) {
-      recorder.event(named(set), 'Warning', 'SelectingAll', 'This daemon set is selecting all pods. A non-empty selector is required.');
+      recorder.event(
+        named(set),
+        'Warning',
+        'SelectingAll',
+        'This daemon set is selecting all pods. A non-empty selector is required.',
+      );
       return;
     }
     if (set.metadata.deletionTimestamp !== undefined) return;
     const reference = ownerRef(set, apiVersion, 'DaemonSet');
-    const history = revisions.byIndex('owner', set.metadata.uid ?? '').filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+    const history = revisions
+      .byIndex('owner', set.metadata.uid ?? '')
+      .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
     const current = yield* currentRevision({
       client,
       owner: set,
@@ -111,7 +120,8 @@ export function startDaemonSetController(context: ControllerContext): void {
     });
     const hash = current.metadata.labels?.[hashLabel] ?? '';
     const isUpdated = (pod: Pod): boolean =>
-      pod.metadata.labels?.[hashLabel] === hash || pod.metadata.labels?.[generationLabel] === String(templateGeneration(set));
+      pod.metadata.labels?.[hashLabel] === hash ||
+      pod.metadata.labels?.[generationLabel] === String(templateGeneration(set));
     const mine = yield* claimObjects<Pod>({
       client,
       ref: refs.pods,
@@ -125,16 +135,26 @@ export function startDaemonSetController(context: ControllerContext): void {
     if (expectations.satisfied(key)) {
       failed = yield* manage(key, set, mine, hash, isUpdated);
       // Continue the rolling update only when no creation or deletion is pending.
-      const isRolling = (set.spec.updateStrategy?.type ?? 'RollingUpdate') === 'RollingUpdate' && !mine.every(isUpdated);
+      const isRolling =
+        (set.spec.updateStrategy?.type ?? 'RollingUpdate') === 'RollingUpdate' &&
+        !mine.every(isUpdated);
       if (failed === undefined && isRolling && expectations.satisfied(key)) {
-        const plan = decideUpdate(set, nodes.list(), groupByNode(mine), isUpdated, context.wallMs());
+        const plan = decideUpdate(
+          set,
+          nodes.list(),
+          groupByNode(mine),
+          isUpdated,
+          context.wallMs(),
+        );
         failed = yield* carryOut(key, set, plan.create, plan.remove, hash);
       }
     }
     if (history.length > 0) {
       const live = (revision: ControllerRevision): boolean =>
         revision.metadata.name === current.metadata.name ||
-        mine.some((pod) => pod.metadata.labels?.[hashLabel] === revision.metadata.labels?.[hashLabel]);
+        mine.some(
+          (pod) => pod.metadata.labels?.[hashLabel] === revision.metadata.labels?.[hashLabel],
+        );
       yield* truncateHistory(client, history, live, set.spec.revisionHistoryLimit ?? 10);
     }
     yield* writeStatus(key, set, isUpdated);
@@ -149,8 +169,15 @@ export function startDaemonSetController(context: ControllerContext): void {
     isUpdated: (pod: Pod) => boolean,
   ): Task<Error | undefined> {
     const surge =
-      (set.spec.updateStrategy?.rollingUpdate?.maxSurge ?? 0) !== 0 && set.spec.updateStrategy?.rollingUpdate?.maxSurge !== '0%';
-    const plan = decidePods(set.spec.template.spec, nodes.list(), groupByNode(mine), surge, isUpdated);
+      (set.spec.updateStrategy?.rollingUpdate?.maxSurge ?? 0) !== 0 &&
+      set.spec.updateStrategy?.rollingUpdate?.maxSurge !== '0%';
+    const plan = decidePods(
+      set.spec.template.spec,
+      nodes.list(),
+      groupByNode(mine),
+      surge,
+      isUpdated,
+    );
     const remove = [...plan.remove];
     for (const pod of plan.failed) {
       const node = nodeOf(pod);
@@ -160,7 +187,10 @@ export function startDaemonSetController(context: ControllerContext): void {
         queue.addAfter(key, known.nextMs - nowMs);
         continue;
       }
-      const afterMs = Math.min(known === undefined ? failedBackoffMs : known.afterMs * 2, 15 * 60_000);
+      const afterMs = Math.min(
+        known === undefined ? failedBackoffMs : known.afterMs * 2,
+        15 * 60_000,
+      );
       failures.set(`${key}/${node}`, { afterMs, nextMs: nowMs + afterMs });
       recorder.event(
         named(set),
@@ -183,12 +213,20 @@ export function startDaemonSetController(context: ControllerContext): void {
     const creating = create.slice(0, burst);
     const removing = remove.slice(0, burst);
     if (creating.length === 0 && removing.length === 0) return undefined;
-    context.decided('daemonset', key, 'sync', { says: 'nodes', creating: creating.length, removing: removing.length });
+    context.decided('daemonset', key, 'sync', {
+      says: 'nodes',
+      creating: creating.length,
+      removing: removing.length,
+    });
     expectations.expectBoth(key, creating.length, removing.map(keyOf));
     const reference = ownerRef(set, apiVersion, 'DaemonSet');
     const template = podTemplate(set, hash);
     const made = yield* slowStart(host, 'create pod', creating.length, (index) =>
-      control.create({ ...template, spec: pinToNode(template.spec, creating[index] ?? '') }, named(set), reference),
+      control.create(
+        { ...template, spec: pinToNode(template.spec, creating[index] ?? '') },
+        named(set),
+        reference,
+      ),
     );
     if (made.done < creating.length) expectations.created(key, creating.length - made.done);
     function* drop(pod: Pod): Task<void> {
@@ -209,7 +247,11 @@ export function startDaemonSetController(context: ControllerContext): void {
       ...template,
       metadata: {
         ...template.metadata,
-        labels: { ...template.metadata?.labels, [generationLabel]: String(templateGeneration(set)), [hashLabel]: hash },
+        labels: {
+          ...template.metadata?.labels,
+          [generationLabel]: String(templateGeneration(set)),
+          [hashLabel]: hash,
+        },
       },
       spec: addDaemonTolerations(template.spec),
     };
@@ -221,12 +263,17 @@ export function startDaemonSetController(context: ControllerContext): void {
     const minReadySeconds = set.spec.minReadySeconds ?? 0;
     if (minReadySeconds > 0 && status.numberReady !== (status.numberAvailable ?? 0)) {
       const soonest = Math.min(
-        ...mine.map((pod) => availableInMs(pod, minReadySeconds, context.wallMs())).filter((wait) => wait > 0 && Number.isFinite(wait)),
+        ...mine
+          .map((pod) => availableInMs(pod, minReadySeconds, context.wallMs()))
+          .filter((wait) => wait > 0 && Number.isFinite(wait)),
       );
       if (Number.isFinite(soonest)) queue.addAfter(key, soonest);
     }
     if (canonicalText(status) === canonicalText(set.status ?? {})) return;
-    yield* client.updateStatus(refs.daemonSets, set.metadata.namespace ?? '', { ...named(set), status });
+    yield* client.updateStatus(refs.daemonSets, set.metadata.namespace ?? '', {
+      ...named(set),
+      status,
+    });
   }
 
   context.start({
@@ -243,5 +290,7 @@ function named(set: DaemonSet): DaemonSet {
 }
 
 function templateGeneration(set: DaemonSet): number {
-  return Number(set.metadata.annotations?.[templateGenerationAnnotation] ?? set.metadata.generation ?? 0);
+  return Number(
+    set.metadata.annotations?.[templateGenerationAnnotation] ?? set.metadata.generation ?? 0,
+  );
 }

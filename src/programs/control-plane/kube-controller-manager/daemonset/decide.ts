@@ -1,4 +1,5 @@
-// Which nodes should run a DaemonSet's pod, which pods to create or delete, and which old pods an update may replace now. Pure.
+// Which nodes should run a DaemonSet's pod, which pods to create or delete, and which old pods an
+// update may replace now. Pure.
 import { ascending } from '#api/meta/order.ts';
 import { merged } from '#api/meta/merged.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
@@ -20,11 +21,21 @@ export function addDaemonTolerations(spec: PodSpec): PodSpec {
     { key: 'node.kubernetes.io/pid-pressure', operator: 'Exists', effect: 'NoSchedule' },
     { key: 'node.kubernetes.io/unschedulable', operator: 'Exists', effect: 'NoSchedule' },
     ...(spec.hostNetwork === true
-      ? [{ key: 'node.kubernetes.io/network-unavailable', operator: 'Exists', effect: 'NoSchedule' } as const]
+      ? [
+          {
+            key: 'node.kubernetes.io/network-unavailable',
+            operator: 'Exists',
+            effect: 'NoSchedule',
+          } as const,
+        ]
       : []),
   ];
   const kept = (spec.tolerations ?? []).filter(
-    (old) => !added.some((fresh) => fresh.key === old.key && fresh.effect === old.effect && fresh.operator === old.operator),
+    (old) =>
+      !added.some(
+        (fresh) =>
+          fresh.key === old.key && fresh.effect === old.effect && fresh.operator === old.operator,
+      ),
   );
   return { ...spec, tolerations: [...kept, ...added] };
 }
@@ -42,7 +53,10 @@ export function pinToNode(spec: PodSpec, node: string): PodSpec {
   return merged(spec, {
     affinity: {
       ...spec.affinity,
-      nodeAffinity: { ...nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms } },
+      nodeAffinity: {
+        ...nodeAffinity,
+        requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms },
+      },
     },
   });
 }
@@ -65,13 +79,18 @@ const placementsOf = memoizeByIdentity((template: PodSpec) => {
 function computePlacement(spec: PodSpec, node: Node): Placement {
   const notOnThisNode = { shouldRun: false, shouldContinue: false };
   if ((spec.nodeName ?? '') !== '' && spec.nodeName !== node.metadata.name) return notOnThisNode;
-  if (requiredNodes(spec)?.(node.metadata.name, node.metadata.labels ?? {}) === false) return notOnThisNode;
-  const tolerated = (taint: Taint): boolean => (spec.tolerations ?? []).some((toleration) => toleratesTaint(toleration, taint));
+  if (requiredNodes(spec)?.(node.metadata.name, node.metadata.labels ?? {}) === false)
+    return notOnThisNode;
+  const tolerated = (taint: Taint): boolean =>
+    (spec.tolerations ?? []).some((toleration) => toleratesTaint(toleration, taint));
   const untolerated = (node.spec?.taints ?? [])
     .filter(({ effect }) => effect === 'NoExecute' || effect === 'NoSchedule')
     .filter((taint) => !tolerated(taint));
   if (untolerated.length === 0) return { shouldRun: true, shouldContinue: true };
-  return { shouldRun: false, shouldContinue: untolerated.every(({ effect }) => effect !== 'NoExecute') };
+  return {
+    shouldRun: false,
+    shouldContinue: untolerated.every(({ effect }) => effect !== 'NoExecute'),
+  };
 }
 
 export interface NodePlan {
@@ -84,8 +103,11 @@ export interface NodePlan {
 /** The pod's node or, if it is not scheduled yet, the node that its affinity names. */
 export function nodeOf(pod: Pod): string {
   if ((pod.spec.nodeName ?? '') !== '') return pod.spec.nodeName ?? '';
-  for (const { matchFields } of pod.spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []) {
-    const pin = matchFields?.find(({ key, operator }) => key === 'metadata.name' && operator === 'In');
+  for (const { matchFields } of pod.spec.affinity?.nodeAffinity
+    ?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []) {
+    const pin = matchFields?.find(
+      ({ key, operator }) => key === 'metadata.name' && operator === 'In',
+    );
     if (pin?.values?.[0] !== undefined) return pin.values[0];
   }
   return '';
@@ -117,7 +139,8 @@ export function decidePods(
     const here = byNode.get(name) ?? [];
     const { shouldRun, shouldContinue } = decidePlacement(template, node);
     // Almost always, the node has its one pod and nothing is to be done.
-    if (shouldContinue && here.length === 1 && !here.some(isTerminal) && !here.some(isTerminating)) continue;
+    if (shouldContinue && here.length === 1 && !here.some(isTerminal) && !here.some(isTerminating))
+      continue;
     const live = here.filter((pod) => !isTerminating(pod));
     // With surge, a terminating pod does not block its successor.
     if (shouldRun && (surge ? live : here).length === 0) create.push(name);
@@ -131,13 +154,17 @@ export function decidePods(
     const isSurging = surge && running.length === 2 && running.filter(isUpdated).length === 1;
     if (isSurging) continue;
     // Keep only the oldest pod.
-    running.sort((left, right) => ascending(left.metadata.creationTimestamp ?? '', right.metadata.creationTimestamp ?? ''));
+    running.sort((left, right) =>
+      ascending(left.metadata.creationTimestamp ?? '', right.metadata.creationTimestamp ?? ''),
+    );
     remove.push(...running.slice(1));
   }
   const names = new Set(nodes.map(({ metadata }) => metadata.name));
   // Remove unscheduled pods whose node no longer exists.
   for (const [name, pods] of byNode)
-    if (!names.has(name)) for (const pod of pods) if ((pod.spec.nodeName ?? '') === '' && !isTerminating(pod)) remove.push(pod);
+    if (!names.has(name))
+      for (const pod of pods)
+        if ((pod.spec.nodeName ?? '') === '' && !isTerminating(pod)) remove.push(pod);
   return { create, remove, failed };
 }
 
@@ -146,7 +173,10 @@ export interface UpdatePlan {
   readonly create: readonly string[];
 }
 
-/** Rolling update: deletes old pods up to maxUnavailable. Unavailable pods go first and do not count. */
+/**
+ * Rolling update: deletes old pods up to maxUnavailable. Unavailable pods go first and do not
+ * count.
+ */
 export function decideUpdate(
   set: DaemonSet,
   nodes: readonly Node[],
@@ -195,7 +225,10 @@ export function decideUpdate(
     const room = Math.max(0, surge - surging - create.length);
     return { remove: done, create: [...create, ...candidates.slice(0, room).map(nodeOf)] };
   }
-  return { remove: [...free, ...candidates.slice(0, Math.max(0, unavailableLimit - unavailable))], create: [] };
+  return {
+    remove: [...free, ...candidates.slice(0, Math.max(0, unavailableLimit - unavailable))],
+    create: [],
+  };
 }
 
 export function computeStatus(
@@ -237,7 +270,14 @@ export function computeStatus(
     desiredNumberScheduled: desired,
     numberReady: ready,
     ...definedFields({ observedGeneration: set.metadata.generation }),
-    ...omitEmpty({ updatedNumberScheduled: updated, numberAvailable: available, numberUnavailable: unavailable }),
-    ...definedFields({ collisionCount: set.status?.collisionCount, conditions: set.status?.conditions }),
+    ...omitEmpty({
+      updatedNumberScheduled: updated,
+      numberAvailable: available,
+      numberUnavailable: unavailable,
+    }),
+    ...definedFields({
+      collisionCount: set.status?.collisionCount,
+      conditions: set.status?.conditions,
+    }),
   };
 }

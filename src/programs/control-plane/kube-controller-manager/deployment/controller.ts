@@ -1,4 +1,5 @@
-// The Deployment controller: makes a ReplicaSet per template and moves replicas from the old ones to the new one.
+// The Deployment controller: makes a ReplicaSet per template and moves replicas from the old ones
+// to the new one.
 import type { ReplicaSet } from '#api/generated/apps-v1.ts';
 import { matchesSelector, toSelector } from '#api/meta/labels.ts';
 import { keyOf } from '#client/informer.ts';
@@ -31,7 +32,8 @@ export function startDeploymentController(context: ControllerContext): void {
     if (before !== undefined && before !== key) queue.add(before);
     if (type !== 'delete' && controllerOf(object) === undefined) {
       for (const deployment of deployments.list(object.metadata.namespace)) {
-        if (matchesSelector(toSelector(deployment.spec.selector), object.metadata.labels)) queue.add(keyOf(deployment));
+        if (matchesSelector(toSelector(deployment.spec.selector), object.metadata.labels))
+          queue.add(keyOf(deployment));
       }
     }
   });
@@ -44,7 +46,11 @@ export function startDeploymentController(context: ControllerContext): void {
     const key = set === undefined ? undefined : keyOfOwner(set);
     const deployment = key === undefined ? undefined : deployments.get(key);
     if (key === undefined || deployment === undefined || isRollingUpdate(deployment)) return;
-    if (sets.byIndex('owner', deployment.metadata.uid ?? '').every((each) => pods.byIndex('owner', each.metadata.uid ?? '').length === 0))
+    if (
+      sets
+        .byIndex('owner', deployment.metadata.uid ?? '')
+        .every((each) => pods.byIndex('owner', each.metadata.uid ?? '').length === 0)
+    )
       queue.add(key);
   });
 

@@ -1,4 +1,5 @@
-// Decides a Deployment's next step: surge and unavailability, proportional scaling and history cleanup. Pure.
+// Decides a Deployment's next step: surge and unavailability, proportional scaling and history
+// cleanup. Pure.
 import type { Deployment, ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { PodTemplateSpec } from '#api/generated/core-v1.ts';
 import { canonicalText } from '#api/meta/hash.ts';
@@ -31,18 +32,26 @@ export function replicasOf(object: Deployment | ReplicaSet): number {
   return object.spec.replicas ?? 1;
 }
 
-/** Percentages of the wanted replicas: surge is rounded up, unavailability down, and they are never both zero. */
+/**
+ * Percentages of the wanted replicas: surge is rounded up, unavailability down, and they are never
+ * both zero.
+ */
 export function computeFenceposts(deployment: Deployment): Fenceposts {
   if (!isRollingUpdate(deployment)) return { surge: 0, unavailable: 0 };
   const replicas = replicasOf(deployment);
-  const { maxSurge = '25%', maxUnavailable = '25%' } = deployment.spec.strategy?.rollingUpdate ?? {};
+  const { maxSurge = '25%', maxUnavailable = '25%' } =
+    deployment.spec.strategy?.rollingUpdate ?? {};
   const surge = scaled(maxSurge, replicas, Math.ceil);
   const unavailable = scaled(maxUnavailable, replicas, Math.floor);
   const either = surge === 0 && unavailable === 0 ? 1 : unavailable;
   return { surge, unavailable: Math.min(either, replicas) };
 }
 
-export function scaled(value: number | string, total: number, round: (value: number) => number): number {
+export function scaled(
+  value: number | string,
+  total: number,
+  round: (value: number) => number,
+): number {
   if (typeof value === 'number') return value;
   return round((Number(value.replace('%', '')) * total) / 100);
 }
@@ -67,13 +76,21 @@ function withoutHash(template: PodTemplateSpec): object {
   return {
     spec: template.spec,
     labels,
-    annotations: annotations !== undefined && Object.keys(annotations).length > 0 ? annotations : undefined,
+    annotations:
+      annotations !== undefined && Object.keys(annotations).length > 0 ? annotations : undefined,
   };
 }
 
-/** The oldest of those with the Deployment's template: a rollback finds its old ReplicaSet again. */
-export function findNewReplicaSet(deployment: Deployment, sets: readonly ReplicaSet[]): ReplicaSet | undefined {
-  return [...sets].sort(byCreation).find((set) => sameTemplate(set.spec.template, deployment.spec.template));
+/**
+ * The oldest of those with the Deployment's template: a rollback finds its old ReplicaSet again.
+ */
+export function findNewReplicaSet(
+  deployment: Deployment,
+  sets: readonly ReplicaSet[],
+): ReplicaSet | undefined {
+  return [...sets]
+    .sort(byCreation)
+    .find((set) => sameTemplate(set.spec.template, deployment.spec.template));
 }
 
 function byCreation(left: ReplicaSet, right: ReplicaSet): number {
@@ -91,7 +108,10 @@ function bySizeNewer(left: ReplicaSet, right: ReplicaSet): number {
   return replicasOf(right) - replicasOf(left) || byCreation(right, left);
 }
 
-export function sum(sets: readonly (ReplicaSet | undefined)[], of: (set: ReplicaSet) => number): number {
+export function sum(
+  sets: readonly (ReplicaSet | undefined)[],
+  of: (set: ReplicaSet) => number,
+): number {
   return sets.reduce((total, set) => total + (set === undefined ? 0 : of(set)), 0);
 }
 
@@ -99,7 +119,9 @@ export const availableOf = (set: ReplicaSet): number => set.status?.availableRep
 export const actualOf = (set: ReplicaSet): number => set.status?.replicas ?? 0;
 
 export function maxRevision(sets: readonly ReplicaSet[]): bigint {
-  return sets.map(revisionOf).reduce((highest, revision) => (revision > highest ? revision : highest), 0n);
+  return sets
+    .map(revisionOf)
+    .reduce((highest, revision) => (revision > highest ? revision : highest), 0n);
 }
 
 /** An int64 upstream: an adopted ReplicaSet may bring a number that no double holds. */
@@ -115,7 +137,10 @@ export function compare(one: bigint, other: bigint): number {
   return ascending(one, other);
 }
 
-/** Annotations that a ReplicaSet takes over from its Deployment, with its revision; `undefined` when nothing changes. */
+/**
+ * Annotations that a ReplicaSet takes over from its Deployment, with its revision; `undefined` when
+ * nothing changes.
+ */
 export function computeSetAnnotations(
   deployment: Deployment,
   set: ReplicaSet | undefined,
@@ -124,13 +149,15 @@ export function computeSetAnnotations(
 ): Readonly<Record<string, string>> | undefined {
   const before = set?.metadata.annotations ?? {};
   const next: Record<string, string> = { ...before };
-  for (const [name, value] of Object.entries(deployment.metadata.annotations ?? {})) if (!ownAnnotations.has(name)) next[name] = value;
+  for (const [name, value] of Object.entries(deployment.metadata.annotations ?? {}))
+    if (!ownAnnotations.has(name)) next[name] = value;
   const oldRevision = before[revisionAnnotation];
   if (parseRevision(oldRevision) < newRevision) {
     next[revisionAnnotation] = String(newRevision);
     if (oldRevision !== undefined) {
       const history = before[revisionHistoryAnnotation];
-      next[revisionHistoryAnnotation] = history === undefined ? oldRevision : [...history.split(','), oldRevision].join(',');
+      next[revisionHistoryAnnotation] =
+        history === undefined ? oldRevision : [...history.split(','), oldRevision].join(',');
     }
   }
   if (replicas) Object.assign(next, replicasAnnotations(deployment));
@@ -145,7 +172,11 @@ export function replicasAnnotations(deployment: Deployment): Readonly<Record<str
 }
 
 /** How big the new ReplicaSet should be now. */
-export function computeNewReplicas(deployment: Deployment, all: readonly ReplicaSet[], current: number): number {
+export function computeNewReplicas(
+  deployment: Deployment,
+  all: readonly ReplicaSet[],
+  current: number,
+): number {
   const wanted = replicasOf(deployment);
   if (!isRollingUpdate(deployment)) return wanted;
   const most = wanted + computeFenceposts(deployment).surge;
@@ -159,7 +190,10 @@ export interface Scale {
   readonly replicas: number;
 }
 
-/** Scales down the old ReplicaSets in one step of a rolling update: first their unhealthy pods, then as many as maxUnavailable allows. */
+/**
+ * Scales down the old ReplicaSets in one step of a rolling update: first their unhealthy pods, then
+ * as many as maxUnavailable allows.
+ */
 export function decideOldScales(
   deployment: Deployment,
   all: readonly ReplicaSet[],
@@ -197,11 +231,19 @@ export function decideOldScales(
     sizes.set(set, size - count);
     left -= count;
   }
-  return sorted.filter((set) => sizes.get(set) !== replicasOf(set)).map((set) => ({ set, replicas: sizes.get(set) ?? 0 }));
+  return sorted
+    .filter((set) => sizes.get(set) !== replicasOf(set))
+    .map((set) => ({ set, replicas: sizes.get(set) ?? 0 }));
 }
 
-/** The Deployment was scaled in the middle of a rollout: every active ReplicaSet gets its share of the difference. */
-export function decideProportionalScales(deployment: Deployment, all: readonly ReplicaSet[]): readonly Scale[] {
+/**
+ * The Deployment was scaled in the middle of a rollout: every active ReplicaSet gets its share of
+ * the difference.
+ */
+export function decideProportionalScales(
+  deployment: Deployment,
+  all: readonly ReplicaSet[],
+): readonly Scale[] {
   const total = sum(all, replicasOf);
   const wanted = replicasOf(deployment);
   const allowed = wanted > 0 ? wanted + computeFenceposts(deployment).surge : 0;
@@ -211,9 +253,12 @@ export function decideProportionalScales(deployment: Deployment, all: readonly R
   let added = 0;
   const sizes = sorted.map((set) => {
     const before =
-      Number(set.metadata.annotations?.[maxReplicasAnnotation] ?? deployment.status?.replicas ?? total) ||
+      Number(
+        set.metadata.annotations?.[maxReplicasAnnotation] ?? deployment.status?.replicas ?? total,
+      ) ||
       (deployment.status?.replicas ?? total);
-    const share = before === 0 ? 0 : roundHalfAway((replicasOf(set) * allowed) / before) - replicasOf(set);
+    const share =
+      before === 0 ? 0 : roundHalfAway((replicasOf(set) * allowed) / before) - replicasOf(set);
     const left = toAdd - added;
     const part = toAdd > 0 ? Math.min(share, left) : Math.max(share, left);
     added += part;
@@ -229,16 +274,24 @@ function roundHalfAway(value: number): number {
 }
 
 /** Old, empty, quiet ReplicaSets beyond the limit, oldest first. */
-export function decideCleanup(deployment: Deployment, olds: readonly ReplicaSet[]): readonly ReplicaSet[] {
+export function decideCleanup(
+  deployment: Deployment,
+  olds: readonly ReplicaSet[],
+): readonly ReplicaSet[] {
   const limit = deployment.spec.revisionHistoryLimit ?? 2147483647;
   if (limit === 2147483647) return [];
   const alive = olds.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   const count = alive.length - limit;
   if (count <= 0) return [];
-  const sorted = [...alive].sort((left, right) => compare(revisionOf(left), revisionOf(right)) || byCreation(left, right));
+  const sorted = [...alive].sort(
+    (left, right) => compare(revisionOf(left), revisionOf(right)) || byCreation(left, right),
+  );
   return sorted
     .slice(0, count)
     .filter(
-      (set) => actualOf(set) === 0 && replicasOf(set) === 0 && (set.metadata.generation ?? 0) <= (set.status?.observedGeneration ?? 0),
+      (set) =>
+        actualOf(set) === 0 &&
+        replicasOf(set) === 0 &&
+        (set.metadata.generation ?? 0) <= (set.status?.observedGeneration ?? 0),
     );
 }

@@ -1,4 +1,5 @@
-// One reconcile of a Deployment: finds or creates its ReplicaSet, moves replicas and updates the status.
+// One reconcile of a Deployment: finds or creates its ReplicaSet, moves replicas and updates the
+// status.
 import type { Deployment, DeploymentStatus, ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
@@ -48,7 +49,11 @@ export interface Dependencies {
 
 export const apiVersion = 'apps/v1';
 
-export const named = <T extends Deployment | ReplicaSet>(object: T, kind = 'Deployment'): T => ({ ...object, apiVersion, kind });
+export const named = <T extends Deployment | ReplicaSet>(object: T, kind = 'Deployment'): T => ({
+  ...object,
+  apiVersion,
+  kind,
+});
 
 /** The state of one reconcile. */
 export class Rollout {
@@ -77,35 +82,51 @@ export class Rollout {
 
   *statusOnly(): Task<void> {
     yield* this.findNew(false);
-    yield* this.writeStatus(computeStatus(this.deployment, this.all, this.newSet, this.dependencies.context.now()));
+    yield* this.writeStatus(
+      computeStatus(this.deployment, this.all, this.newSet, this.dependencies.context.now()),
+    );
   }
 
   /** Records pause and resume, so that the progress deadline does not run meanwhile. */
   *notePaused(): Task<void> {
     const { deployment } = this;
     const condition = findCondition(deployment.status?.conditions, 'Progressing');
-    if (!hasProgressDeadline(deployment) || condition?.reason === 'ProgressDeadlineExceeded') return;
+    if (!hasProgressDeadline(deployment) || condition?.reason === 'ProgressDeadlineExceeded')
+      return;
     const pausedBefore = condition?.reason === 'DeploymentPaused';
     const paused = deployment.spec.paused === true;
     const now = this.dependencies.context.now();
     if (paused && !pausedBefore)
-      yield* this.noteCondition(newCondition('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused', now));
+      yield* this.noteCondition(
+        newCondition('Progressing', 'Unknown', 'DeploymentPaused', 'Deployment is paused', now),
+      );
     else if (!paused && pausedBefore)
-      yield* this.noteCondition(newCondition('Progressing', 'Unknown', 'DeploymentResumed', 'Deployment is resumed', now));
+      yield* this.noteCondition(
+        newCondition('Progressing', 'Unknown', 'DeploymentResumed', 'Deployment is resumed', now),
+      );
   }
 
   private *noteCondition(condition: ReturnType<typeof newCondition>): Task<void> {
-    this.deployment = yield* this.dependencies.client.updateStatus<Deployment>(refs.deployments, this.namespace, {
-      ...named(this.deployment),
-      status: setDeploymentCondition(this.deployment.status ?? {}, condition),
-    });
+    this.deployment = yield* this.dependencies.client.updateStatus<Deployment>(
+      refs.deployments,
+      this.namespace,
+      {
+        ...named(this.deployment),
+        status: setDeploymentCondition(this.deployment.status ?? {}, condition),
+      },
+    );
   }
 
   isScaling(): boolean {
     this.newSet = findNewReplicaSet(this.deployment, this.sets);
     for (const set of this.all) {
       const desired = set.metadata.annotations?.[desiredReplicasAnnotation];
-      if (replicasOf(set) > 0 && desired !== undefined && Number(desired) !== replicasOf(this.deployment)) return true;
+      if (
+        replicasOf(set) > 0 &&
+        desired !== undefined &&
+        Number(desired) !== replicasOf(this.deployment)
+      )
+        return true;
     }
     return false;
   }
@@ -115,28 +136,34 @@ export class Rollout {
     yield* this.findNew(false);
     yield* this.scaleAll();
     if (this.deployment.spec.paused === true) yield* this.cleanup();
-    yield* this.writeStatus(computeStatus(this.deployment, this.all, this.newSet, this.dependencies.context.now()));
+    yield* this.writeStatus(
+      computeStatus(this.deployment, this.all, this.newSet, this.dependencies.context.now()),
+    );
   }
 
   private *scaleAll(): Task<void> {
     const active = this.all.filter((set) => replicasOf(set) > 0);
-    const newest = () => this.newSet ?? this.oldSets.toSorted((a, b) => compare(revisionOf(b), revisionOf(a)))[0];
+    const newest = () =>
+      this.newSet ?? this.oldSets.toSorted((a, b) => compare(revisionOf(b), revisionOf(a)))[0];
     const only = active.length > 1 ? undefined : (active[0] ?? newest());
     if (only !== undefined) {
-      if (replicasOf(only) !== replicasOf(this.deployment)) yield* this.scale(only, replicasOf(this.deployment));
+      if (replicasOf(only) !== replicasOf(this.deployment))
+        yield* this.scale(only, replicasOf(this.deployment));
       return;
     }
     const saturated =
       this.newSet !== undefined &&
       replicasOf(this.newSet) === replicasOf(this.deployment) &&
-      Number(this.newSet.metadata.annotations?.[desiredReplicasAnnotation]) === replicasOf(this.deployment) &&
+      Number(this.newSet.metadata.annotations?.[desiredReplicasAnnotation]) ===
+        replicasOf(this.deployment) &&
       (this.newSet.status?.availableReplicas ?? 0) === replicasOf(this.deployment);
     if (saturated) {
       for (const old of this.oldSets) if (replicasOf(old) > 0) yield* this.scale(old, 0);
       return;
     }
     if (!isRollingUpdate(this.deployment)) return;
-    for (const { set, replicas } of decideProportionalScales(this.deployment, active)) yield* this.scale(set, replicas);
+    for (const { set, replicas } of decideProportionalScales(this.deployment, active))
+      yield* this.scale(set, replicas);
   }
 
   *roll(): Task<void> {
@@ -144,7 +171,10 @@ export class Rollout {
     const { newSet } = this;
     if (newSet === undefined) return;
     const size = replicasOf(newSet);
-    const wanted = size > replicasOf(this.deployment) ? replicasOf(this.deployment) : computeNewReplicas(this.deployment, this.all, size);
+    const wanted =
+      size > replicasOf(this.deployment)
+        ? replicasOf(this.deployment)
+        : computeNewReplicas(this.deployment, this.all, size);
     if (wanted !== size) {
       yield* this.scale(newSet, wanted);
       return yield* this.rolloutStatus();
@@ -165,7 +195,9 @@ export class Rollout {
     }
     // Wait until all old pods have stopped.
     const oldPods = this.oldSets.some((set) =>
-      this.dependencies.pods.byIndex('owner', set.metadata.uid ?? '').some((pod) => !isTerminal(pod)),
+      this.dependencies.pods
+        .byIndex('owner', set.metadata.uid ?? '')
+        .some((pod) => !isTerminal(pod)),
     );
     if (oldPods) return yield* this.rolloutStatus();
     yield* this.findNew(true);
@@ -186,11 +218,18 @@ export class Rollout {
       const minReadySeconds = this.deployment.spec.minReadySeconds ?? 0;
       if (annotations !== undefined || (existing.spec.minReadySeconds ?? 0) !== minReadySeconds) {
         const { minReadySeconds: _old, ...spec } = existing.spec;
-        this.newSet = yield* this.dependencies.client.update<ReplicaSet>(refs.replicaSets, this.namespace, {
-          ...named(existing, 'ReplicaSet'),
-          metadata: { ...existing.metadata, ...(annotations === undefined ? {} : { annotations }) },
-          spec: { ...spec, ...(minReadySeconds === 0 ? {} : { minReadySeconds }) },
-        });
+        this.newSet = yield* this.dependencies.client.update<ReplicaSet>(
+          refs.replicaSets,
+          this.namespace,
+          {
+            ...named(existing, 'ReplicaSet'),
+            metadata: {
+              ...existing.metadata,
+              ...(annotations === undefined ? {} : { annotations }),
+            },
+            spec: { ...spec, ...(minReadySeconds === 0 ? {} : { minReadySeconds }) },
+          },
+        );
         return;
       }
       yield* this.noteFound(existing);
@@ -203,7 +242,10 @@ export class Rollout {
     const revision = existing.metadata.annotations?.[revisionAnnotation] ?? '0';
     const needsRevision = this.deployment.metadata.annotations?.[revisionAnnotation] !== revision;
     let { status } = this.deployment;
-    if (hasProgressDeadline(this.deployment) && findCondition(status?.conditions, 'Progressing') === undefined) {
+    if (
+      hasProgressDeadline(this.deployment) &&
+      findCondition(status?.conditions, 'Progressing') === undefined
+    ) {
       status = setDeploymentCondition(
         status ?? {},
         newCondition(
@@ -215,7 +257,8 @@ export class Rollout {
         ),
       );
     }
-    if (needsRevision || status !== this.deployment.status) yield* this.writeDeployment(revision, status);
+    if (needsRevision || status !== this.deployment.status)
+      yield* this.writeDeployment(revision, status);
   }
 
   private *createNew(olds: readonly ReplicaSet[], revision: bigint): Task<void> {
@@ -223,7 +266,10 @@ export class Rollout {
     const { template } = deployment.spec;
     const hash = computePodTemplateHash(template, deployment.status?.collisionCount);
     const labels = { ...template.metadata?.labels, 'pod-template-hash': hash };
-    const selector = { ...deployment.spec.selector, matchLabels: { ...deployment.spec.selector.matchLabels, 'pod-template-hash': hash } };
+    const selector = {
+      ...deployment.spec.selector,
+      matchLabels: { ...deployment.spec.selector.matchLabels, 'pod-template-hash': hash },
+    };
     const name = `${deployment.metadata.name}-${hash}`;
     const draft: ReplicaSet = {
       apiVersion,
@@ -237,7 +283,9 @@ export class Rollout {
       },
       spec: {
         replicas: 0,
-        ...((deployment.spec.minReadySeconds ?? 0) === 0 ? {} : { minReadySeconds: deployment.spec.minReadySeconds ?? 0 }),
+        ...((deployment.spec.minReadySeconds ?? 0) === 0
+          ? {}
+          : { minReadySeconds: deployment.spec.minReadySeconds ?? 0 }),
         selector,
         template: { ...template, metadata: { ...template.metadata, labels } },
       },
@@ -246,26 +294,45 @@ export class Rollout {
     const wanted: ReplicaSet = { ...draft, spec: { ...draft.spec, replicas } };
     let existed = false;
     try {
-      this.newSet = yield* this.dependencies.client.create(refs.replicaSets, this.namespace, wanted);
+      this.newSet = yield* this.dependencies.client.create(
+        refs.replicaSets,
+        this.namespace,
+        wanted,
+      );
     } catch (error) {
       existed = isAlreadyExists(error);
       if (!existed) {
         yield* this.failedCreate(name, error);
         throw error;
       }
-      const other = yield* this.dependencies.client.get<ReplicaSet>(refs.replicaSets, this.namespace, name);
-      if (controllerOf(other)?.uid === deployment.metadata.uid && findNewReplicaSet(deployment, [other]) !== undefined) this.newSet = other;
+      const other = yield* this.dependencies.client.get<ReplicaSet>(
+        refs.replicaSets,
+        this.namespace,
+        name,
+      );
+      if (
+        controllerOf(other)?.uid === deployment.metadata.uid &&
+        findNewReplicaSet(deployment, [other]) !== undefined
+      )
+        this.newSet = other;
       else {
         // Two templates with one hash: count the collision, and the next hash differs.
         yield* this.dependencies.client.updateStatus(refs.deployments, this.namespace, {
           ...named(deployment),
-          status: { ...deployment.status, collisionCount: (deployment.status?.collisionCount ?? 0) + 1 },
+          status: {
+            ...deployment.status,
+            collisionCount: (deployment.status?.collisionCount ?? 0) + 1,
+          },
         });
         throw error;
       }
     }
     if (!existed) {
-      this.dependencies.context.decided('deployment', keyOf(deployment), 'create', { says: 'new-set', name, replicas });
+      this.dependencies.context.decided('deployment', keyOf(deployment), 'create', {
+        says: 'new-set',
+        name,
+        replicas,
+      });
       if (replicas > 0)
         this.dependencies.recorder.event(
           named(deployment),
@@ -279,10 +346,19 @@ export class Rollout {
     if (!existed && hasProgressDeadline(deployment))
       status = setDeploymentCondition(
         status ?? {},
-        newCondition('Progressing', 'True', 'NewReplicaSetCreated', `Created new replica set "${name}"`, this.dependencies.context.now()),
+        newCondition(
+          'Progressing',
+          'True',
+          'NewReplicaSetCreated',
+          `Created new replica set "${name}"`,
+          this.dependencies.context.now(),
+        ),
       );
     const newRevision = created.metadata.annotations?.[revisionAnnotation] ?? String(revision);
-    if (this.deployment.metadata.annotations?.[revisionAnnotation] !== newRevision || status !== this.deployment.status)
+    if (
+      this.deployment.metadata.annotations?.[revisionAnnotation] !== newRevision ||
+      status !== this.deployment.status
+    )
       yield* this.writeDeployment(newRevision, status);
   }
 
@@ -291,20 +367,36 @@ export class Rollout {
     const message = `Failed to create new replica set "${name}": ${error instanceof Error ? error.message : String(error)}`;
     const status = setDeploymentCondition(
       this.deployment.status ?? {},
-      newCondition('Progressing', 'False', 'ReplicaSetCreateError', message, this.dependencies.context.now()),
+      newCondition(
+        'Progressing',
+        'False',
+        'ReplicaSetCreateError',
+        message,
+        this.dependencies.context.now(),
+      ),
     );
     if (status !== this.deployment.status)
-      yield* this.dependencies.client.updateStatus(refs.deployments, this.namespace, { ...named(this.deployment), status });
+      yield* this.dependencies.client.updateStatus(refs.deployments, this.namespace, {
+        ...named(this.deployment),
+        status,
+      });
   }
 
-  /** The revision and the condition are written through the status subresource, which keeps annotations too. */
+  /**
+   * The revision and the condition are written through the status subresource, which keeps
+   * annotations too.
+   */
   private *writeDeployment(revision: string, status: DeploymentStatus | undefined): Task<void> {
     const annotations = { ...this.deployment.metadata.annotations, [revisionAnnotation]: revision };
-    this.deployment = yield* this.dependencies.client.updateStatus<Deployment>(refs.deployments, this.namespace, {
-      ...named(this.deployment),
-      metadata: { ...this.deployment.metadata, annotations },
-      ...(status === undefined ? {} : { status }),
-    });
+    this.deployment = yield* this.dependencies.client.updateStatus<Deployment>(
+      refs.deployments,
+      this.namespace,
+      {
+        ...named(this.deployment),
+        metadata: { ...this.deployment.metadata, annotations },
+        ...(status === undefined ? {} : { status }),
+      },
+    );
   }
 
   private *scale(set: ReplicaSet, replicas: number): Task<void> {
@@ -312,11 +404,15 @@ export class Rollout {
     const annotations = { ...set.metadata.annotations, ...replicasAnnotations(this.deployment) };
     const annotated = canonicalText(annotations) !== canonicalText(set.metadata.annotations ?? {});
     if (from === replicas && !annotated) return;
-    const updated = yield* this.dependencies.client.update<ReplicaSet>(refs.replicaSets, this.namespace, {
-      ...named(set, 'ReplicaSet'),
-      metadata: { ...set.metadata, annotations },
-      spec: { ...set.spec, replicas },
-    });
+    const updated = yield* this.dependencies.client.update<ReplicaSet>(
+      refs.replicaSets,
+      this.namespace,
+      {
+        ...named(set, 'ReplicaSet'),
+        metadata: { ...set.metadata, annotations },
+        spec: { ...set.spec, replicas },
+      },
+    );
     if (set.metadata.uid === this.newSet?.metadata.uid) this.newSet = updated;
     else this.replaceOld(updated);
     if (from === replicas) return;
@@ -343,7 +439,10 @@ export class Rollout {
 
   private *cleanup(): Task<void> {
     for (const set of decideCleanup(this.deployment, this.oldSets)) {
-      yield* ignoring(isNotFound, this.dependencies.client.delete(refs.replicaSets, this.namespace, set.metadata.name));
+      yield* ignoring(
+        isNotFound,
+        this.dependencies.client.delete(refs.replicaSets, this.namespace, set.metadata.name),
+      );
     }
   }
 
@@ -366,9 +465,13 @@ export class Rollout {
 
   private *writeStatus(status: DeploymentStatus): Task<void> {
     if (canonicalText(status) === canonicalText(this.deployment.status ?? {})) return;
-    this.deployment = yield* this.dependencies.client.updateStatus<Deployment>(refs.deployments, this.namespace, {
-      ...named(this.deployment),
-      status,
-    });
+    this.deployment = yield* this.dependencies.client.updateStatus<Deployment>(
+      refs.deployments,
+      this.namespace,
+      {
+        ...named(this.deployment),
+        status,
+      },
+    );
   }
 }

@@ -1,5 +1,11 @@
-// Computes a Deployment's status and its Available, Progressing and ReplicaFailure conditions. Pure.
-import type { Deployment, DeploymentCondition, DeploymentStatus, ReplicaSet } from '#api/generated/apps-v1.ts';
+// Computes a Deployment's status and its Available, Progressing and ReplicaFailure conditions.
+// Pure.
+import type {
+  Deployment,
+  DeploymentCondition,
+  DeploymentStatus,
+  ReplicaSet,
+} from '#api/generated/apps-v1.ts';
 import { findCondition, removeCondition } from '#api/meta/conditions.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { parseTime } from '#api/meta/time.ts';
@@ -40,15 +46,25 @@ function isTimedOut(deployment: Deployment, status: DeploymentStatus, wallMs: nu
   return from + (deployment.spec.progressDeadlineSeconds ?? 600) * 1000 < wallMs;
 }
 
-/** Replaces the condition; its lastTransitionTime stays while its status does. As upstream, an equal one is not touched at all. */
-export function setDeploymentCondition(status: DeploymentStatus, condition: DeploymentCondition): DeploymentStatus {
+/**
+ * Replaces the condition; its lastTransitionTime stays while its status does. As upstream, an equal
+ * one is not touched at all.
+ */
+export function setDeploymentCondition(
+  status: DeploymentStatus,
+  condition: DeploymentCondition,
+): DeploymentStatus {
   const old = findCondition(status.conditions, condition.type);
-  if (old !== undefined && old.status === condition.status && old.reason === condition.reason) return status;
+  if (old !== undefined && old.status === condition.status && old.reason === condition.reason)
+    return status;
   const next =
     old !== undefined && old.status === condition.status && old.lastTransitionTime !== undefined
       ? { ...condition, lastTransitionTime: old.lastTransitionTime }
       : condition;
-  return { ...status, conditions: [...(status.conditions ?? []).filter(({ type }) => type !== condition.type), next] };
+  return {
+    ...status,
+    conditions: [...(status.conditions ?? []).filter(({ type }) => type !== condition.type), next],
+  };
 }
 
 export function newCondition(
@@ -85,18 +101,33 @@ export function computeStatus(
     ...(all.every((set) => set.status?.terminatingReplicas !== undefined)
       ? { terminatingReplicas: sum(all, (set) => set.status?.terminatingReplicas ?? 0) }
       : {}),
-    ...definedFields({ collisionCount: deployment.status?.collisionCount, conditions: deployment.status?.conditions }),
+    ...definedFields({
+      collisionCount: deployment.status?.collisionCount,
+      conditions: deployment.status?.conditions,
+    }),
   };
   const { unavailable: allowed } = computeFenceposts(deployment);
   status =
     available >= replicasOf(deployment) - allowed
       ? setDeploymentCondition(
           status,
-          newCondition('Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.', now),
+          newCondition(
+            'Available',
+            'True',
+            'MinimumReplicasAvailable',
+            'Deployment has minimum availability.',
+            now,
+          ),
         )
       : setDeploymentCondition(
           status,
-          newCondition('Available', 'False', 'MinimumReplicasUnavailable', 'Deployment does not have minimum availability.', now),
+          newCondition(
+            'Available',
+            'False',
+            'MinimumReplicasUnavailable',
+            'Deployment does not have minimum availability.',
+            now,
+          ),
         );
   return status;
 }
@@ -111,14 +142,20 @@ export function computeRolloutStatus(
 ): DeploymentStatus {
   let status = computeStatus(deployment, all, newSet, now);
   const current = findCondition(deployment.status?.conditions, 'Progressing');
-  if (!hasProgressDeadline(deployment)) status = { ...status, conditions: removeCondition(status.conditions, 'Progressing') };
-  else if (!(status.replicas === status.updatedReplicas && current?.reason === 'NewReplicaSetAvailable')) {
+  if (!hasProgressDeadline(deployment))
+    status = { ...status, conditions: removeCondition(status.conditions, 'Progressing') };
+  else if (!(
+    status.replicas === status.updatedReplicas && current?.reason === 'NewReplicaSetAvailable'
+  )) {
     if (isComplete(deployment, status)) {
       const message =
         newSet === undefined
           ? `Deployment "${deployment.metadata.name}" has successfully progressed.`
           : `ReplicaSet "${newSet.metadata.name}" has successfully progressed.`;
-      status = setDeploymentCondition(status, newCondition('Progressing', 'True', 'NewReplicaSetAvailable', message, now));
+      status = setDeploymentCondition(
+        status,
+        newCondition('Progressing', 'True', 'NewReplicaSetAvailable', message, now),
+      );
     } else if (isProgressing(deployment, status)) {
       const message =
         newSet === undefined
@@ -130,13 +167,19 @@ export function computeRolloutStatus(
         current?.status === 'True' && current.lastTransitionTime !== undefined
           ? { ...condition, lastTransitionTime: current.lastTransitionTime }
           : condition;
-      status = { ...status, conditions: [...removeCondition(status.conditions, 'Progressing'), kept] };
+      status = {
+        ...status,
+        conditions: [...removeCondition(status.conditions, 'Progressing'), kept],
+      };
     } else if (isTimedOut(deployment, status, wallMs)) {
       const message =
         newSet === undefined
           ? `Deployment "${deployment.metadata.name}" has timed out progressing.`
           : `ReplicaSet "${newSet.metadata.name}" has timed out progressing.`;
-      status = setDeploymentCondition(status, newCondition('Progressing', 'False', 'ProgressDeadlineExceeded', message, now));
+      status = setDeploymentCondition(
+        status,
+        newCondition('Progressing', 'False', 'ProgressDeadlineExceeded', message, now),
+      );
     }
   }
   const failure = replicaFailure(all, newSet, now);
@@ -144,31 +187,51 @@ export function computeRolloutStatus(
   else
     status = {
       ...status,
-      ...(status.conditions === undefined ? {} : { conditions: removeCondition(status.conditions, 'ReplicaFailure') }),
+      ...(status.conditions === undefined
+        ? {}
+        : { conditions: removeCondition(status.conditions, 'ReplicaFailure') }),
     };
   return status;
 }
 
-function replicaFailure(all: readonly ReplicaSet[], newSet: ReplicaSet | undefined, now: string): DeploymentCondition | undefined {
+function replicaFailure(
+  all: readonly ReplicaSet[],
+  newSet: ReplicaSet | undefined,
+  now: string,
+): DeploymentCondition | undefined {
   const ordered = newSet === undefined ? all : [newSet, ...all.filter((set) => set !== newSet)];
   for (const set of ordered) {
     const found = findCondition(set.status?.conditions, 'ReplicaFailure');
     if (found !== undefined)
       return {
-        ...newCondition('ReplicaFailure', found.status, found.reason ?? '', found.message ?? '', now),
+        ...newCondition(
+          'ReplicaFailure',
+          found.status,
+          found.reason ?? '',
+          found.message ?? '',
+          now,
+        ),
         ...(found.lastTransitionTime === undefined
           ? {}
-          : { lastTransitionTime: found.lastTransitionTime, lastUpdateTime: found.lastTransitionTime }),
+          : {
+              lastTransitionTime: found.lastTransitionTime,
+              lastUpdateTime: found.lastTransitionTime,
+            }),
       };
   }
   return undefined;
 }
 
 /** Time until the progress deadline must be checked; undefined if it is not running. */
-export function progressCheckInMs(deployment: Deployment, status: DeploymentStatus, wallMs: number): number | undefined {
+export function progressCheckInMs(
+  deployment: Deployment,
+  status: DeploymentStatus,
+  wallMs: number,
+): number | undefined {
   const condition = findCondition(deployment.status?.conditions, 'Progressing');
   if (!hasProgressDeadline(deployment) || condition === undefined) return undefined;
-  if (isComplete(deployment, status) || condition.reason === 'ProgressDeadlineExceeded') return undefined;
+  if (isComplete(deployment, status) || condition.reason === 'ProgressDeadlineExceeded')
+    return undefined;
   const from = parseTime(condition.lastUpdateTime) ?? wallMs;
   const after = from + (deployment.spec.progressDeadlineSeconds ?? 600) * 1000 - wallMs;
   return after < 1000 ? 0 : after + 1000;

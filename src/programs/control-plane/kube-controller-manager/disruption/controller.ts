@@ -31,15 +31,19 @@ export function startDisruptionController(context: ControllerContext): void {
     if (type !== 'delete') queue.add(keyOf(object));
   });
   pods.onChange(({ object }) => {
-    for (const budget of budgets.list(object.metadata.namespace)) if (covers(budget, object)) queue.add(keyOf(budget));
+    for (const budget of budgets.list(object.metadata.namespace))
+      if (covers(budget, object)) queue.add(keyOf(budget));
   });
 
   function* reconcile(key: string): Task<void> {
     yield* context.workOn(budgets.get(key)?.status?.expectedPods ?? 0);
     const budget = budgets.get(key);
     if (budget === undefined) return;
-    const covered = pods.list(budget.metadata.namespace).filter((pod) => covers(budget, pod) && isActive(pod));
-    if (covered.length === 0) recorder.event(named(budget), 'Normal', 'NoPods', 'No matching pods found');
+    const covered = pods
+      .list(budget.metadata.namespace)
+      .filter((pod) => covers(budget, pod) && isActive(pod));
+    if (covered.length === 0)
+      recorder.event(named(budget), 'Normal', 'NoPods', 'No matching pods found');
     const { expected, desired, unmanaged } = expectedPods(budget, covered);
     if (unmanaged.length > 0)
       recorder.event(
@@ -65,11 +69,15 @@ export function startDisruptionController(context: ControllerContext): void {
         queue.addAfter(key, atMs + evictionTimeoutMs - context.wallMs() + 1);
       }
     }
-    const healthy = covered.filter((pod) => isReady(pod) && disrupted[pod.metadata.name] === undefined).length;
+    const healthy = covered.filter(
+      (pod) => isReady(pod) && disrupted[pod.metadata.name] === undefined,
+    ).length;
     const allowed = expected <= 0 ? 0 : Math.max(0, healthy - desired);
     const conditions = setCondition(
       budget.status?.conditions,
-      allowed > 0 ? condition('True', 'SufficientPods', budget) : condition('False', 'InsufficientPods', budget),
+      allowed > 0
+        ? condition('True', 'SufficientPods', budget)
+        : condition('False', 'InsufficientPods', budget),
       context.now(),
     );
     const status = {
@@ -82,13 +90,20 @@ export function startDisruptionController(context: ControllerContext): void {
       conditions,
     };
     if (canonicalText(status) === canonicalText(budget.status ?? {})) return;
-    yield* client.updateStatus(refs.budgets, budget.metadata.namespace ?? '', { ...named(budget), status });
+    yield* client.updateStatus(refs.budgets, budget.metadata.namespace ?? '', {
+      ...named(budget),
+      status,
+    });
   }
 
   function expectedPods(
     budget: PodDisruptionBudget,
     covered: readonly Pod[],
-  ): { readonly expected: number; readonly desired: number; readonly unmanaged: readonly string[] } {
+  ): {
+    readonly expected: number;
+    readonly desired: number;
+    readonly unmanaged: readonly string[];
+  } {
     const { minAvailable, maxUnavailable } = budget.spec ?? {};
     if (maxUnavailable === undefined && typeof minAvailable === 'number')
       return { expected: covered.length, desired: minAvailable, unmanaged: [] };
@@ -105,21 +120,39 @@ export function startDisruptionController(context: ControllerContext): void {
     }
     const expected = [...scales.values()].reduce((sum, replicas) => sum + replicas, 0);
     if (maxUnavailable !== undefined)
-      return { expected, desired: Math.max(0, expected - scaled(maxUnavailable, expected, Math.ceil)), unmanaged };
+      return {
+        expected,
+        desired: Math.max(0, expected - scaled(maxUnavailable, expected, Math.ceil)),
+        unmanaged,
+      };
     return { expected, desired: scaled(minAvailable ?? 0, expected, Math.ceil), unmanaged };
   }
 
-  /** The scale of the pod's controller. For a ReplicaSet it uses the owning Deployment, which may be in a rollout. */
-  function scaleOf(pod: Pod, kind: string, name: string): { readonly uid: string; readonly replicas: number } | undefined {
+  /**
+   * The scale of the pod's controller. For a ReplicaSet it uses the owning Deployment, which may be
+   * in a rollout.
+   */
+  function scaleOf(
+    pod: Pod,
+    kind: string,
+    name: string,
+  ): { readonly uid: string; readonly replicas: number } | undefined {
     const namespace = pod.metadata.namespace ?? '';
-    const of = (object: Deployment | ReplicaSet | ReplicationController | StatefulSet | undefined) =>
-      object === undefined ? undefined : { uid: object.metadata.uid ?? '', replicas: object.spec?.replicas ?? 1 };
+    const of = (
+      object: Deployment | ReplicaSet | ReplicationController | StatefulSet | undefined,
+    ) =>
+      object === undefined
+        ? undefined
+        : { uid: object.metadata.uid ?? '', replicas: object.spec?.replicas ?? 1 };
     if (kind === 'StatefulSet') return of(statefulSets.get(`${namespace}/${name}`));
-    if (kind === 'ReplicationController') return of(replicationControllers.get(`${namespace}/${name}`));
+    if (kind === 'ReplicationController')
+      return of(replicationControllers.get(`${namespace}/${name}`));
     if (kind !== 'ReplicaSet') return undefined;
     const set = replicaSets.get(`${namespace}/${name}`);
     const owner = set === undefined ? undefined : controllerOf(set);
-    return owner?.kind === 'Deployment' ? of(deployments.get(`${namespace}/${owner.name}`)) : of(set);
+    return owner?.kind === 'Deployment'
+      ? of(deployments.get(`${namespace}/${owner.name}`))
+      : of(set);
   }
 
   context.start({
@@ -135,13 +168,19 @@ function covers(budget: PodDisruptionBudget, pod: Pod): boolean {
   return matchesSelector(toSelector(budget.spec?.selector), pod.metadata.labels);
 }
 
-function condition(status: 'True' | 'False', reason: string, budget: PodDisruptionBudget): Condition {
+function condition(
+  status: 'True' | 'False',
+  reason: string,
+  budget: PodDisruptionBudget,
+): Condition {
   return {
     type: 'DisruptionAllowed',
     status,
     reason,
     message: '',
-    ...(budget.metadata.generation === undefined ? {} : { observedGeneration: budget.metadata.generation }),
+    ...(budget.metadata.generation === undefined
+      ? {}
+      : { observedGeneration: budget.metadata.generation }),
   };
 }
 

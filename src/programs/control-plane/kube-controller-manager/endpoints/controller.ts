@@ -3,7 +3,12 @@ import { sameJson } from '#api/meta/equality.ts';
 import type { Endpoints } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import { headlessLabel } from '#api/meta/well-known.ts';
-import { ignoring, isAlreadyExists, isNamespaceTerminating, isNotFound } from '#client/api-error.ts';
+import {
+  ignoring,
+  isAlreadyExists,
+  isNamespaceTerminating,
+  isNotFound,
+} from '#client/api-error.ts';
 import { RetryError } from '#client/controller.ts';
 import { keyOf } from '#client/informer.ts';
 import { refs } from '#client/resources.ts';
@@ -42,13 +47,19 @@ export function startEndpointsController(context: ControllerContext): void {
       return;
     }
     if (!selectsPods(service) || service.spec.type === 'ExternalName') return;
-    const mine = pods.list(namespace).filter((pod) => matchesMap(service.spec.selector, pod.metadata.labels));
+    const mine = pods
+      .list(namespace)
+      .filter((pod) => matchesMap(service.spec.selector, pod.metadata.labels));
     const all = computeSubsets(service, mine);
     const subsets = truncateSubsets(all);
-    const { [overCapacity]: oldMark, ...annotations }: Record<string, string> = existing?.metadata.annotations ?? {};
+    const { [overCapacity]: oldMark, ...annotations }: Record<string, string> =
+      existing?.metadata.annotations ?? {};
     if (subsets !== all) annotations[overCapacity] = 'truncated';
     const annotate = times.annotate(key, service, mine);
-    const labels: Record<string, string> = { ...service.metadata.labels, [managedBy]: 'endpoint-controller' };
+    const labels: Record<string, string> = {
+      ...service.metadata.labels,
+      [managedBy]: 'endpoint-controller',
+    };
     if (service.spec.clusterIP === 'None') labels[headlessLabel] = '';
     else delete labels[headlessLabel];
     if (
@@ -62,7 +73,13 @@ export function startEndpointsController(context: ControllerContext): void {
       ...existing,
       apiVersion: 'v1',
       kind: 'Endpoints',
-      metadata: { ...existing?.metadata, name, namespace, labels, annotations: annotate(annotations) },
+      metadata: {
+        ...existing?.metadata,
+        name,
+        namespace,
+        labels,
+        annotations: annotate(annotations),
+      },
       subsets,
     };
     try {

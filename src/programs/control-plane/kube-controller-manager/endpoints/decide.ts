@@ -1,5 +1,11 @@
 // The older list of a Service's endpoints: ports grouped by the addresses that serve them. Pure.
-import type { Pod, Service, EndpointAddress, EndpointPort, EndpointSubset } from '#api/generated/core-v1.ts';
+import type {
+  Pod,
+  Service,
+  EndpointAddress,
+  EndpointPort,
+  EndpointSubset,
+} from '#api/generated/core-v1.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import { canonicalText } from '#api/meta/hash.ts';
 import { ascending } from '#api/meta/order.ts';
@@ -24,32 +30,50 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
   const byPort = new Map<string, Group>();
   for (const pod of pods) {
     const ip = addressOf(pod, family);
-    if (ip === undefined || !canBeEndpoint(pod) || (isTerminating(pod) && service.spec.publishNotReadyAddresses !== true)) continue;
+    if (
+      ip === undefined ||
+      !canBeEndpoint(pod) ||
+      (isTerminating(pod) && service.spec.publishNotReadyAddresses !== true)
+    )
+      continue;
     const address: EndpointAddress = {
       ip,
       ...definedFields({ hostname: hostnameFor(pod, service), nodeName: pod.spec.nodeName }),
-      targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
+      targetRef: {
+        kind: 'Pod',
+        namespace: pod.metadata.namespace ?? '',
+        name: pod.metadata.name,
+        uid: pod.metadata.uid ?? '',
+      },
     };
     const put = (key: string, ports: EndpointPort[]): void => {
       let group = byPort.get(key);
       if (group === undefined) byPort.set(key, (group = { ports, ready: [], notReady: [] }));
-      (service.spec.publishNotReadyAddresses === true || isReady(pod) ? group.ready : group.notReady).push(address);
+      (service.spec.publishNotReadyAddresses === true || isReady(pod)
+        ? group.ready
+        : group.notReady
+      ).push(address);
     };
     if ((service.spec.ports ?? []).length === 0 && service.spec.clusterIP === 'None') put('', []);
     for (const port of service.spec.ports ?? []) {
       const { name, protocol = 'TCP', appProtocol } = port;
       const number = findPort(pod, port);
       if (number !== undefined)
-        put(`${name}/${number}`, [{ ...omitEmpty({ name }), port: number, protocol, ...definedFields({ appProtocol }) }]);
+        put(`${name}/${number}`, [
+          { ...omitEmpty({ name }), port: number, protocol, ...definedFields({ appProtocol }) },
+        ]);
     }
   }
   const groups: Group[] = [];
   for (const group of byPort.values()) {
-    const same = groups.find(({ ready, notReady }) => sameItems(ready, group.ready) && sameItems(notReady, group.notReady));
+    const same = groups.find(
+      ({ ready, notReady }) => sameItems(ready, group.ready) && sameItems(notReady, group.notReady),
+    );
     if (same === undefined) groups.push(group);
     else same.ports.push(...group.ports);
   }
-  const byIp = (left: EndpointAddress, right: EndpointAddress): number => ascending(left.ip, right.ip);
+  const byIp = (left: EndpointAddress, right: EndpointAddress): number =>
+    ascending(left.ip, right.ip);
   return groups
     .map(({ ports, ready, notReady }) =>
       omitEmpty({
@@ -61,7 +85,10 @@ export function computeSubsets(service: Service, pods: readonly Pod[]): readonly
     .sort((left, right) => ascending(canonicalText(left), canonicalText(right)));
 }
 
-/** Cuts the subsets to 1,000 addresses, ready ones first and each subset in proportion. Returns `subsets` itself if they fit. */
+/**
+ * Cuts the subsets to 1,000 addresses, ready ones first and each subset in proportion. Returns
+ * `subsets` itself if they fit.
+ */
 export function truncateSubsets(subsets: readonly EndpointSubset[]): readonly EndpointSubset[] {
   const ready = subsets.map(({ addresses = [] }) => addresses);
   const notReady = subsets.map(({ notReadyAddresses = [] }) => notReadyAddresses);
@@ -69,13 +96,16 @@ export function truncateSubsets(subsets: readonly EndpointSubset[]): readonly En
   const keptReady = cutTo(capacity, ready);
   const keptNotReady = cutTo(capacity - countAll(keptReady), notReady);
   return subsets
-    .map(({ ports }, at) => omitEmpty({ addresses: keptReady[at], notReadyAddresses: keptNotReady[at], ports }))
+    .map(({ ports }, at) =>
+      omitEmpty({ addresses: keptReady[at], notReadyAddresses: keptNotReady[at], ports }),
+    )
     .filter(({ addresses, notReadyAddresses }) => (addresses ?? notReadyAddresses) !== undefined);
 }
 
 type AddressLists = readonly (readonly EndpointAddress[])[];
 
-const countAll = (lists: AddressLists): number => lists.reduce((sum, { length }) => sum + length, 0);
+const countAll = (lists: AddressLists): number =>
+  lists.reduce((sum, { length }) => sum + length, 0);
 
 function cutTo(limit: number, lists: AddressLists): AddressLists {
   const total = Math.max(1, countAll(lists));
@@ -89,7 +119,9 @@ function cutTo(limit: number, lists: AddressLists): AddressLists {
 
 export function hostnameFor(pod: Pod, service: Service): string | undefined {
   const { hostname = '', subdomain } = pod.spec;
-  return hostname !== '' && subdomain === service.metadata.name && pod.metadata.namespace === service.metadata.namespace
+  return hostname !== '' &&
+    subdomain === service.metadata.name &&
+    pod.metadata.namespace === service.metadata.namespace
     ? hostname
     : undefined;
 }

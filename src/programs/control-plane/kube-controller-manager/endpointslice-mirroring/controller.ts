@@ -1,10 +1,16 @@
-// Mirrors the manually managed Endpoints of a Service without a selector into EndpointSlices, which kube-proxy reads.
+// Mirrors the manually managed Endpoints of a Service without a selector into EndpointSlices, which
+// kube-proxy reads.
 import type { EndpointAddress } from '#api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { canonicalText } from '#api/meta/hash.ts';
 import { serviceNameLabel, sliceManagerLabel } from '#api/meta/well-known.ts';
-import { ignoring, isAlreadyExists, isNamespaceTerminating, isNotFound } from '#client/api-error.ts';
+import {
+  ignoring,
+  isAlreadyExists,
+  isNamespaceTerminating,
+  isNotFound,
+} from '#client/api-error.ts';
 import { keyOf } from '#client/informer.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
@@ -30,7 +36,9 @@ export function startEndpointSliceMirroringController(context: ControllerContext
     const { namespace, name } = splitKey(key);
     const source = endpoints.get(key);
     const service = services.get(key);
-    const existing = slices.byIndex('service', key).filter(({ metadata }) => metadata.labels?.[sliceManagerLabel] === manager);
+    const existing = slices
+      .byIndex('service', key)
+      .filter(({ metadata }) => metadata.labels?.[sliceManagerLabel] === manager);
     const annotations = source?.metadata.annotations ?? {};
     const mirrors =
       source !== undefined &&
@@ -42,7 +50,11 @@ export function startEndpointSliceMirroringController(context: ControllerContext
       for (const slice of existing) yield* remove(slice);
       return;
     }
-    const labels = { ...source.metadata.labels, [serviceNameLabel]: name, [sliceManagerLabel]: manager };
+    const labels = {
+      ...source.metadata.labels,
+      [serviceNameLabel]: name,
+      [sliceManagerLabel]: manager,
+    };
     const left = [...existing];
     for (const subset of source.subsets ?? []) {
       const ports = (subset.ports ?? []).map((port) => ({ ...port, name: port.name ?? '' }));
@@ -50,7 +62,9 @@ export function startEndpointSliceMirroringController(context: ControllerContext
         ...(subset.addresses ?? []).map((address) => endpointOf(address, true)),
         ...(subset.notReadyAddresses ?? []).map((address) => endpointOf(address, false)),
       ].slice(0, 1000);
-      const at = left.findIndex((slice) => canonicalText(slice.ports ?? []) === canonicalText(ports));
+      const at = left.findIndex(
+        (slice) => canonicalText(slice.ports ?? []) === canonicalText(ports),
+      );
       const old = at < 0 ? undefined : left.splice(at, 1)[0];
       if (
         old !== undefined &&
@@ -68,7 +82,14 @@ export function startEndpointSliceMirroringController(context: ControllerContext
             generateName: `${name}-`,
             namespace,
             ownerReferences: [
-              { apiVersion: 'v1', kind: 'Endpoints', name, uid: source.metadata.uid ?? '', controller: true, blockOwnerDeletion: true },
+              {
+                apiVersion: 'v1',
+                kind: 'Endpoints',
+                name,
+                uid: source.metadata.uid ?? '',
+                controller: true,
+                blockOwnerDeletion: true,
+              },
             ],
           }),
           labels,
@@ -88,13 +109,25 @@ export function startEndpointSliceMirroringController(context: ControllerContext
   }
 
   function* remove({ metadata }: EndpointSlice): Task<void> {
-    yield* ignoring(isNotFound, client.delete(refs.endpointSlices, metadata.namespace ?? '', metadata.name));
+    yield* ignoring(
+      isNotFound,
+      client.delete(refs.endpointSlices, metadata.namespace ?? '', metadata.name),
+    );
   }
 
-  context.start({ name: 'endpointslice-mirroring', queue, workers: 5, watches: [endpoints, services, slices], reconcile });
+  context.start({
+    name: 'endpointslice-mirroring',
+    queue,
+    workers: 5,
+    watches: [endpoints, services, slices],
+    reconcile,
+  });
 }
 
-function endpointOf({ ip, hostname, nodeName, targetRef }: EndpointAddress, ready: boolean): Endpoint {
+function endpointOf(
+  { ip, hostname, nodeName, targetRef }: EndpointAddress,
+  ready: boolean,
+): Endpoint {
   return {
     addresses: [ip],
     conditions: { ready },

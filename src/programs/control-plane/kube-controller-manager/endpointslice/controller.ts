@@ -1,4 +1,5 @@
-// The EndpointSlice controller: lists each Service's pods in the slices that kube-proxy and CoreDNS read.
+// The EndpointSlice controller: lists each Service's pods in the slices that kube-proxy and CoreDNS
+// read.
 import { sameJson } from '#api/meta/equality.ts';
 import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
@@ -24,7 +25,10 @@ export function startEndpointSliceController(context: ControllerContext): void {
   const slices = context.informer(refs.endpointSlices);
   const queue = context.queue('endpoint_slice', { baseDelayMs: 1000, maxDelayMs: 100_000 });
   const times = new TriggerTimes();
-  /** Latest resource version that we wrote, per slice: an older one in the cache means that the cache is behind. */
+  /**
+   * Latest resource version that we wrote, per slice: an older one in the cache means that the
+   * cache is behind.
+   */
   const written = new Map<string, Map<string, number>>();
 
   services.onChange(({ object }) => queue.add(keyOf(object)));
@@ -40,7 +44,13 @@ export function startEndpointSliceController(context: ControllerContext): void {
         queue.add(service);
       }
     } else if (ours === undefined || version > ours) {
-      if (type === 'update' && old !== undefined && sameJson(old.endpoints, object.endpoints) && sameJson(old.ports, object.ports)) return;
+      if (
+        type === 'update' &&
+        old !== undefined &&
+        sameJson(old.endpoints, object.endpoints) &&
+        sameJson(old.ports, object.ports)
+      )
+        return;
       queue.add(service);
     }
   });
@@ -57,7 +67,11 @@ export function startEndpointSliceController(context: ControllerContext): void {
     if (!selectsPods(service) || service.spec.type === 'ExternalName') return;
     const existing = slices
       .byIndex('service', key)
-      .filter(({ metadata }) => metadata.labels?.[sliceManagerLabel] === manager && metadata.deletionTimestamp === undefined);
+      .filter(
+        ({ metadata }) =>
+          metadata.labels?.[sliceManagerLabel] === manager &&
+          metadata.deletionTimestamp === undefined,
+      );
     const ours = written.get(key) ?? new Map<string, number>();
     for (const [name, version] of ours) {
       const cached = slices.get(`${namespace}/${name}`);
@@ -71,11 +85,14 @@ export function startEndpointSliceController(context: ControllerContext): void {
     };
     if (service.spec.clusterIP === 'None') labels[headlessLabel] = '';
     else delete labels[headlessLabel];
-    const mine = pods.list(namespace).filter((pod) => matchesMap(service.spec.selector, pod.metadata.labels));
+    const mine = pods
+      .list(namespace)
+      .filter((pod) => matchesMap(service.spec.selector, pod.metadata.labels));
     const groups = computeGroups(service, mine, (name) => nodes.get(name));
     const changes = decideSlices(service, groups, existing, labels);
     const annotate = times.annotate(key, service, mine);
-    const remember = (slice: EndpointSlice): void => void ours.set(slice.metadata.name, Number(slice.metadata.resourceVersion ?? 0));
+    const remember = (slice: EndpointSlice): void =>
+      void ours.set(slice.metadata.name, Number(slice.metadata.resourceVersion ?? 0));
     written.set(key, ours);
     try {
       for (const { addressType, ports, endpoints } of changes.create) {

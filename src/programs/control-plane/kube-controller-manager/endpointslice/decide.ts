@@ -1,5 +1,5 @@
-// EndpointSlices of a Service: every endpoint with its conditions, a hundred to a slice. Existing slices are kept as they are where
-// possible. Pure.
+// EndpointSlices of a Service: every endpoint with its conditions, a hundred to a slice. Existing
+// slices are kept as they are where possible. Pure.
 import { sameJson } from '#api/meta/equality.ts';
 import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice, EndpointPort } from '#api/generated/discovery-v1.ts';
@@ -18,7 +18,11 @@ export interface PortGroup {
 }
 
 /** Endpoints grouped by the ports they serve: pods may name a port differently. */
-export function computeGroups(service: Service, pods: readonly Pod[], node: (name: string) => Node | undefined): readonly PortGroup[] {
+export function computeGroups(
+  service: Service,
+  pods: readonly Pod[],
+  node: (name: string) => Node | undefined,
+): readonly PortGroup[] {
   const groups = new Map<string, PortGroup>();
   const publishAll = service.spec.publishNotReadyAddresses === true;
   for (const addressType of service.spec.ipFamilies ?? ['IPv4']) {
@@ -47,8 +51,17 @@ export function computeGroups(service: Service, pods: readonly Pod[], node: (nam
         addresses: [address],
         conditions: { ready: publishAll || (serving && !terminating), serving, terminating },
         ...definedFields({ hostname: hostnameFor(pod, service), nodeName: nodeName || undefined }),
-        targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
-        ...definedFields({ zone, hints: publishAll || (serving && !terminating) ? hintsFor(service, nodeName, zone) : undefined }),
+        targetRef: {
+          kind: 'Pod',
+          namespace: pod.metadata.namespace ?? '',
+          name: pod.metadata.name,
+          uid: pod.metadata.uid ?? '',
+        },
+        ...definedFields({
+          zone,
+          hints:
+            publishAll || (serving && !terminating) ? hintsFor(service, nodeName, zone) : undefined,
+        }),
       });
     }
   }
@@ -56,22 +69,34 @@ export function computeGroups(service: Service, pods: readonly Pod[], node: (nam
 }
 
 /** Tells kube-proxy whose traffic a ready endpoint should take. */
-function hintsFor({ spec }: Service, nodeName: string, zone: string | undefined): Endpoint['hints'] {
+function hintsFor(
+  { spec }: Service,
+  nodeName: string,
+  zone: string | undefined,
+): Endpoint['hints'] {
   if (spec.trafficDistribution === undefined) return undefined;
   const hints = definedFields({
-    forNodes: spec.trafficDistribution === 'PreferSameNode' && nodeName !== '' ? [{ name: nodeName }] : undefined,
+    forNodes:
+      spec.trafficDistribution === 'PreferSameNode' && nodeName !== ''
+        ? [{ name: nodeName }]
+        : undefined,
     forZones: zone ? [{ name: zone }] : undefined,
   });
   return Object.keys(hints).length === 0 ? undefined : hints;
 }
 
 export interface SliceChanges {
-  readonly create: readonly (Omit<PortGroup, 'endpoints'> & { readonly endpoints: readonly Endpoint[] })[];
+  readonly create: readonly (Omit<PortGroup, 'endpoints'> & {
+    readonly endpoints: readonly Endpoint[];
+  })[];
   readonly update: readonly EndpointSlice[];
   readonly remove: readonly EndpointSlice[];
 }
 
-/** Changes as few slices as possible: endpoints stay in their slice, new ones fill up slices that change anyway. */
+/**
+ * Changes as few slices as possible: endpoints stay in their slice, new ones fill up slices that
+ * change anyway.
+ */
 export function decideSlices(
   service: Service,
   groups: readonly PortGroup[],
@@ -81,14 +106,17 @@ export function decideSlices(
   const create: SliceChanges['create'][number][] = [];
   const update: EndpointSlice[] = [];
   const remove: EndpointSlice[] = [];
-  const wanted = new Map(groups.map((group) => [group.addressType + canonicalText(group.ports), group]));
+  const wanted = new Map(
+    groups.map((group) => [group.addressType + canonicalText(group.ports), group]),
+  );
   const byGroup = new Map<string, EndpointSlice[]>();
   for (const slice of existing) {
     const key = slice.addressType + canonicalText(slice.ports ?? []);
     if (wanted.has(key)) byGroup.set(key, [...(byGroup.get(key) ?? []), slice]);
     else remove.push(slice);
   }
-  for (const [key, group] of wanted) reconcileGroup(group, byGroup.get(key) ?? [], labels, create, update, remove);
+  for (const [key, group] of wanted)
+    reconcileGroup(group, byGroup.get(key) ?? [], labels, create, update, remove);
   if (groups.length === 0) keepPlaceholders(service, existing, labels, create, update, remove);
   // Rather than deleting one and making another, the one is rewritten.
   for (let at = 0; at < remove.length;) {
@@ -100,7 +128,13 @@ export function decideSlices(
     }
     const [made] = create.splice(next, 1);
     remove.splice(at, 1);
-    if (made !== undefined) update.push({ ...old, metadata: { ...old.metadata, labels }, endpoints: made.endpoints, ports: made.ports });
+    if (made !== undefined)
+      update.push({
+        ...old,
+        metadata: { ...old.metadata, labels },
+        endpoints: made.endpoints,
+        ports: made.ports,
+      });
   }
   return { create, update, remove };
 }
@@ -115,14 +149,26 @@ function keepPlaceholders(
   remove: EndpointSlice[],
 ): void {
   for (const addressType of service.spec.ipFamilies ?? ['IPv4']) {
-    const kept = existing.find((slice) => slice.addressType === addressType && slice.metadata.deletionTimestamp === undefined);
+    const kept = existing.find(
+      (slice) =>
+        slice.addressType === addressType && slice.metadata.deletionTimestamp === undefined,
+    );
     if (kept === undefined) {
       create.push({ addressType, ports: [], endpoints: [] });
       continue;
     }
     remove.splice(remove.indexOf(kept), 1);
-    if ((kept.endpoints ?? []).length > 0 || (kept.ports ?? []).length > 0 || !sameJson(kept.metadata.labels ?? {}, labels)) {
-      update.push({ ...kept, metadata: { ...kept.metadata, labels }, endpoints: null, ports: null });
+    if (
+      (kept.endpoints ?? []).length > 0 ||
+      (kept.ports ?? []).length > 0 ||
+      !sameJson(kept.metadata.labels ?? {}, labels)
+    ) {
+      update.push({
+        ...kept,
+        metadata: { ...kept.metadata, labels },
+        endpoints: null,
+        ports: null,
+      });
     }
   }
 }
@@ -153,13 +199,20 @@ function reconcileGroup(
       // The revisions of a slice share their unchanged endpoints.
       endpoints.push(isSame ? old : now);
     }
-    if (endpoints.length === 0 && (slice.endpoints ?? []).length > 0 && slices.length > 1) remove.push(slice);
-    else kept.push({ slice, endpoints, changed: changed || !sameJson(slice.metadata.labels ?? {}, labels) });
+    if (endpoints.length === 0 && (slice.endpoints ?? []).length > 0 && slices.length > 1)
+      remove.push(slice);
+    else
+      kept.push({
+        slice,
+        endpoints,
+        changed: changed || !sameJson(slice.metadata.labels ?? {}, labels),
+      });
   }
   const rest = [...waiting.values()];
   // First fill the slices that change anyway, then the fullest slice with room for the rest.
   for (const entry of kept) {
-    if (entry.changed) entry.endpoints.push(...rest.splice(0, maxEndpointsPerSlice - entry.endpoints.length));
+    if (entry.changed)
+      entry.endpoints.push(...rest.splice(0, maxEndpointsPerSlice - entry.endpoints.length));
   }
   while (rest.length > 0) {
     const sliceWithRoom =
@@ -169,14 +222,24 @@ function reconcileGroup(
             .filter(({ endpoints }) => endpoints.length + rest.length <= maxEndpointsPerSlice)
             .sort((left, right) => right.endpoints.length - left.endpoints.length)[0];
     if (sliceWithRoom === undefined)
-      create.push({ addressType: group.addressType, ports: group.ports, endpoints: rest.splice(0, maxEndpointsPerSlice) });
+      create.push({
+        addressType: group.addressType,
+        ports: group.ports,
+        endpoints: rest.splice(0, maxEndpointsPerSlice),
+      });
     else {
       sliceWithRoom.endpoints.push(...rest.splice(0));
       sliceWithRoom.changed = true;
     }
   }
   for (const { slice, endpoints, changed } of kept)
-    if (changed) update.push({ ...slice, metadata: { ...slice.metadata, labels }, endpoints, ports: group.ports });
+    if (changed)
+      update.push({
+        ...slice,
+        metadata: { ...slice.metadata, labels },
+        endpoints,
+        ports: group.ports,
+      });
 }
 
 function endpointKey({ addresses, targetRef }: Endpoint): string {

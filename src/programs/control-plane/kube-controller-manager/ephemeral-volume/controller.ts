@@ -1,4 +1,5 @@
-// Creates the claims of generic ephemeral volumes. Each is named after its pod and volume, and is owned by the pod.
+// Creates the claims of generic ephemeral volumes. Each is named after its pod and volume, and is
+// owned by the pod.
 import type { PersistentVolumeClaimTemplate, Pod } from '#api/generated/core-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { isAlreadyExists, isNamespaceTerminating } from '#client/api-error.ts';
@@ -22,7 +23,8 @@ export function startEphemeralVolumeController(context: ControllerContext): void
   });
   claims.onChange(({ type, object }) => {
     const owner = object.metadata.ownerReferences?.find(({ kind }) => kind === 'Pod');
-    if (type === 'delete' && owner !== undefined) queue.add(`${object.metadata.namespace ?? ''}/${owner.name}`);
+    if (type === 'delete' && owner !== undefined)
+      queue.add(`${object.metadata.namespace ?? ''}/${owner.name}`);
   });
 
   function* reconcile(key: string): Task<void> {
@@ -32,7 +34,8 @@ export function startEphemeralVolumeController(context: ControllerContext): void
     for (const [volume, template] of templatesOf(pod)) {
       const claimName = `${pod.metadata.name}-${volume}`;
       const known = claims.get(`${namespace}/${claimName}`);
-      if (known?.metadata.ownerReferences?.some(({ uid }) => uid === pod.metadata.uid) === true) continue;
+      if (known?.metadata.ownerReferences?.some(({ uid }) => uid === pod.metadata.uid) === true)
+        continue;
       if (known !== undefined) {
         recorder.event(
           { ...pod, apiVersion: 'v1', kind: 'Pod' },
@@ -54,7 +57,11 @@ export function startEphemeralVolumeController(context: ControllerContext): void
           },
           spec: template.spec,
         });
-        context.decided(name, key, 'create', { says: 'create', kind: 'PersistentVolumeClaim', name: claimName });
+        context.decided(name, key, 'create', {
+          says: 'create',
+          kind: 'PersistentVolumeClaim',
+          name: claimName,
+        });
       } catch (error) {
         if (!isAlreadyExists(error) && !isNamespaceTerminating(error)) throw error;
       }
@@ -64,10 +71,15 @@ export function startEphemeralVolumeController(context: ControllerContext): void
   context.start({ name, queue, workers: 1, watches: [pods, claims], reconcile });
 }
 
-function templatesOf({ spec }: Pod): readonly (readonly [volume: string, template: PersistentVolumeClaimTemplate])[] {
+function templatesOf({
+  spec,
+}: Pod): readonly (readonly [volume: string, template: PersistentVolumeClaimTemplate])[] {
   return (spec.volumes ?? []).flatMap((volume) => {
-    const template = (volume['ephemeral'] as { readonly volumeClaimTemplate?: PersistentVolumeClaimTemplate } | undefined)
-      ?.volumeClaimTemplate;
+    const template = (
+      volume['ephemeral'] as
+        | { readonly volumeClaimTemplate?: PersistentVolumeClaimTemplate }
+        | undefined
+    )?.volumeClaimTemplate;
     return template === undefined ? [] : [[volume.name, template] as const];
   });
 }

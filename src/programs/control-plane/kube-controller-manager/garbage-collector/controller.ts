@@ -1,4 +1,5 @@
-// The garbage collector: deletes objects whose last owner is gone, and completes foreground and orphan deletions.
+// The garbage collector: deletes objects whose last owner is gone, and completes foreground and
+// orphan deletions.
 import type { ApiObject } from '#api/meta/object.ts';
 import { ApiError, ignoring, isConflict, isNotFound, isRequestError } from '#client/api-error.ts';
 import type { ResourceRef } from '#client/contract.ts';
@@ -8,7 +9,13 @@ import type { Task } from '#kernel/task.ts';
 import { runConcurrently } from '../shared/batch.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { apiVersionOf, discover } from '../shared/discovery.ts';
-import { decideCollection, foregroundFinalizer, orphanFinalizer, OwnerGraph, type GraphNode } from './graph.ts';
+import {
+  decideCollection,
+  foregroundFinalizer,
+  orphanFinalizer,
+  OwnerGraph,
+  type GraphNode,
+} from './graph.ts';
 
 const discoveryPeriodMs = 30_000;
 
@@ -17,11 +24,17 @@ export function startGarbageCollector(context: ControllerContext): void {
   const client = context.client('generic-garbage-collector', { qps: 2 });
   const removing = context.queue('garbage_collector_attempt_to_delete');
   const orphaning = context.queue('garbage_collector_attempt_to_orphan');
-  const graph = new OwnerGraph({ attemptToDelete: ({ uid }) => removing.add(uid), attemptToOrphan: ({ uid }) => orphaning.add(uid) });
+  const graph = new OwnerGraph({
+    attemptToDelete: ({ uid }) => removing.add(uid),
+    attemptToOrphan: ({ uid }) => orphaning.add(uid),
+  });
   /** `group/resource` that are watched. */
   const monitored = new Map<string, ResourceRef>();
 
-  /** Watches every kind that can be listed and deleted; new ones (of custom resources) as discovery shows them. */
+  /**
+   * Watches every kind that can be listed and deleted; new ones (of custom resources) as discovery
+   * shows them.
+   */
   function* monitorKinds(): Task<void> {
     for (;;) {
       try {
@@ -31,7 +44,11 @@ export function startGarbageCollector(context: ControllerContext): void {
           const key = `${resource.group}/${resource.resource}`;
           if (monitored.has(key) || resource.resource === 'events') continue;
           if (!['delete', 'list', 'watch'].every((verb) => resource.verbs.includes(verb))) continue;
-          const ref: ResourceRef = { group: resource.group, version: resource.version, resource: resource.resource };
+          const ref: ResourceRef = {
+            group: resource.group,
+            version: resource.version,
+            resource: resource.resource,
+          };
           monitored.set(key, ref);
           context.informer(ref).onChange(({ type, object }) => {
             if (type === 'delete') graph.forget(object.metadata.uid ?? '');
@@ -65,14 +82,17 @@ export function startGarbageCollector(context: ControllerContext): void {
     const resource = node.ref ?? (yield* context.kinds.find(node.apiVersion, node.kind));
     if (node.ref !== undefined) yield* context.kinds.find(node.apiVersion, node.kind);
     // The kind's CRD may be newer than the last discovery, so retry.
-    if (resource === undefined) throw new RetryError(`unable to get REST mapping for ${node.apiVersion}/${node.kind}`);
+    if (resource === undefined)
+      throw new RetryError(`unable to get REST mapping for ${node.apiVersion}/${node.kind}`);
     let latest = yield* read(resource, node);
     if (latest === undefined || latest.metadata.uid !== uid) {
-      // The informer will report the deletion, except for a virtual node, which only came from a wrong reference.
+      // The informer will report the deletion, except for a virtual node, which only came from a
+      // wrong reference.
       if (node.virtual) graph.forget(uid);
       return;
     }
-    // Retry until the informer has seen this owner. If it were deleted before its kind is watched, it would stay in the graph forever.
+    // Retry until the informer has seen this owner. If it were deleted before its kind is watched,
+    // it would stay in the graph forever.
     if (node.virtual) throw new RetryError('not observed yet');
     if (node.deletingDependents) return yield* finishForeground(node, resource, latest);
     const owners = latest.metadata.ownerReferences ?? [];
@@ -86,14 +106,23 @@ export function startGarbageCollector(context: ControllerContext): void {
       else if (state === 'waiting') waiting.push(owner.uid);
       else solid.push(owner.uid);
     }
-    const verdict = decideCollection({ solid, dangling, waiting }, node.dependents.size > 0, latest.metadata.finalizers ?? []);
+    const verdict = decideCollection(
+      { solid, dangling, waiting },
+      node.dependents.size > 0,
+      latest.metadata.finalizers ?? [],
+    );
     if (verdict.kind === 'keep') return;
     if (verdict.kind === 'drop-owners') {
       yield* dropOwners(resource, latest, verdict.uids);
       return;
     }
-    if (verdict.policy === 'Foreground' && waiting.length > 0 && [...node.dependents].some((dependent) => dependent.deletingDependents)) {
-      // Owners and dependents may wait for each other in a cycle. Break it by no longer blocking this object's owners.
+    if (
+      verdict.policy === 'Foreground' &&
+      waiting.length > 0 &&
+      [...node.dependents].some((dependent) => dependent.deletingDependents)
+    ) {
+      // Owners and dependents may wait for each other in a cycle. Break it by no longer blocking
+      // this object's owners.
       latest = yield* patchMetadata(resource, latest, {
         metadata: {
           resourceVersion: latest.metadata.resourceVersion,
@@ -102,7 +131,10 @@ export function startGarbageCollector(context: ControllerContext): void {
       });
       if (latest === undefined) return;
     }
-    context.decided('garbage-collector', `${node.namespace}/${node.name}`, 'delete', { says: 'no-owner', kind: node.kind });
+    context.decided('garbage-collector', `${node.namespace}/${node.name}`, 'delete', {
+      says: 'no-owner',
+      kind: node.kind,
+    });
     try {
       const options = {
         kind: 'DeleteOptions',
@@ -110,7 +142,9 @@ export function startGarbageCollector(context: ControllerContext): void {
         propagationPolicy: verdict.policy,
         preconditions: {
           uid,
-          ...(latest.metadata.resourceVersion === undefined ? {} : { resourceVersion: latest.metadata.resourceVersion }),
+          ...(latest.metadata.resourceVersion === undefined
+            ? {}
+            : { resourceVersion: latest.metadata.resourceVersion }),
         },
       };
       yield* client.delete(resource, node.namespace, node.name, options);
@@ -121,24 +155,40 @@ export function startGarbageCollector(context: ControllerContext): void {
     }
   }
 
-  function* ownerState(node: GraphNode, uid: string, apiVersion: string, kind: string, name: string): Task<'absent' | 'waiting' | 'solid'> {
+  function* ownerState(
+    node: GraphNode,
+    uid: string,
+    apiVersion: string,
+    kind: string,
+    name: string,
+  ): Task<'absent' | 'waiting' | 'solid'> {
     if (graph.isAbsent(uid)) return 'absent';
     const resource = yield* context.kinds.find(apiVersion, kind);
-    if (resource === undefined) throw new RetryError(`unable to get REST mapping for ${apiVersion}/${kind}`);
-    const owner = yield* read(resource, { namespace: resource.namespaced ? node.namespace : '', name });
+    if (resource === undefined)
+      throw new RetryError(`unable to get REST mapping for ${apiVersion}/${kind}`);
+    const owner = yield* read(resource, {
+      namespace: resource.namespaced ? node.namespace : '',
+      name,
+    });
     if (owner === undefined || owner.metadata.uid !== uid) {
       graph.noteAbsent(uid);
       return 'absent';
     }
-    return owner.metadata.deletionTimestamp !== undefined && (owner.metadata.finalizers ?? []).includes(foregroundFinalizer)
+    return owner.metadata.deletionTimestamp !== undefined &&
+      (owner.metadata.finalizers ?? []).includes(foregroundFinalizer)
       ? 'waiting'
       : 'solid';
   }
 
-  function* finishForeground(node: GraphNode, resource: ResourceRef, latest: ApiObject): Task<void> {
+  function* finishForeground(
+    node: GraphNode,
+    resource: ResourceRef,
+    latest: ApiObject,
+  ): Task<void> {
     const blocking = graph.blockingDependents(node);
     if (blocking.length === 0) return yield* removeFinalizer(resource, latest, foregroundFinalizer);
-    for (const dependent of blocking) if (!dependent.deletingDependents) removing.add(dependent.uid);
+    for (const dependent of blocking)
+      if (!dependent.deletingDependents) removing.add(dependent.uid);
   }
 
   function* attemptToOrphan(uid: string): Task<void> {
@@ -152,14 +202,23 @@ export function startGarbageCollector(context: ControllerContext): void {
     );
     if (errors[0] !== undefined) throw errors[0];
     const latest = yield* read(ref, node);
-    if (latest !== undefined && latest.metadata.uid === uid) yield* removeFinalizer(ref, latest, orphanFinalizer);
+    if (latest !== undefined && latest.metadata.uid === uid)
+      yield* removeFinalizer(ref, latest, orphanFinalizer);
   }
 
   function* letGo(dependent: GraphNode, owner: string): Task<void> {
     if (dependent.ref === undefined) return;
-    const patch = { metadata: { ownerReferences: [{ $patch: 'delete', uid: owner }], uid: dependent.uid } };
+    const patch = {
+      metadata: { ownerReferences: [{ $patch: 'delete', uid: owner }], uid: dependent.uid },
+    };
     try {
-      yield* client.patch(dependent.ref, dependent.namespace, dependent.name, strategicPatch, patch);
+      yield* client.patch(
+        dependent.ref,
+        dependent.namespace,
+        dependent.name,
+        strategicPatch,
+        patch,
+      );
     } catch (error) {
       if (isNotFound(error)) return;
       // Custom resources know no strategic merge.
@@ -169,24 +228,50 @@ export function startGarbageCollector(context: ControllerContext): void {
     }
   }
 
-  function* dropOwners(resource: ResourceRef, object: ApiObject, uids: readonly string[]): Task<void> {
+  function* dropOwners(
+    resource: ResourceRef,
+    object: ApiObject,
+    uids: readonly string[],
+  ): Task<void> {
     const kept = (object.metadata.ownerReferences ?? []).filter(({ uid }) => !uids.includes(uid));
-    const patch = { metadata: { resourceVersion: object.metadata.resourceVersion, ownerReferences: kept.length === 0 ? null : kept } };
+    const patch = {
+      metadata: {
+        resourceVersion: object.metadata.resourceVersion,
+        ownerReferences: kept.length === 0 ? null : kept,
+      },
+    };
     yield* patchMetadata(resource, object, patch);
   }
 
-  function* removeFinalizer(resource: ResourceRef, object: ApiObject, finalizer: string): Task<void> {
+  function* removeFinalizer(
+    resource: ResourceRef,
+    object: ApiObject,
+    finalizer: string,
+  ): Task<void> {
     const finalizers = object.metadata.finalizers ?? [];
     if (!finalizers.includes(finalizer)) return;
     const kept = finalizers.filter((other) => other !== finalizer);
     yield* patchMetadata(resource, object, {
-      metadata: { resourceVersion: object.metadata.resourceVersion, finalizers: kept.length === 0 ? null : kept },
+      metadata: {
+        resourceVersion: object.metadata.resourceVersion,
+        finalizers: kept.length === 0 ? null : kept,
+      },
     });
   }
 
-  function* patchMetadata(resource: ResourceRef, { metadata }: ApiObject, patch: object): Task<ApiObject | undefined> {
+  function* patchMetadata(
+    resource: ResourceRef,
+    { metadata }: ApiObject,
+    patch: object,
+  ): Task<ApiObject | undefined> {
     try {
-      return yield* client.patch(resource, metadata.namespace ?? '', metadata.name, mergePatch, patch);
+      return yield* client.patch(
+        resource,
+        metadata.namespace ?? '',
+        metadata.name,
+        mergePatch,
+        patch,
+      );
     } catch (error) {
       if (isNotFound(error)) return undefined;
       if (isConflict(error)) throw new RetryError('changed meanwhile');
@@ -203,6 +288,18 @@ export function startGarbageCollector(context: ControllerContext): void {
 
   const workers = context.flags.number('concurrent-gc-syncs', 20);
   context.host.tasks.spawn('garbage-collector discovery', monitorKinds());
-  context.start({ name: 'garbage-collector', queue: removing, workers, watches: [], reconcile: attemptToDelete });
-  context.start({ name: 'garbage-collector', queue: orphaning, workers, watches: [], reconcile: attemptToOrphan });
+  context.start({
+    name: 'garbage-collector',
+    queue: removing,
+    workers,
+    watches: [],
+    reconcile: attemptToDelete,
+  });
+  context.start({
+    name: 'garbage-collector',
+    queue: orphaning,
+    workers,
+    watches: [],
+    reconcile: attemptToOrphan,
+  });
 }

@@ -1,4 +1,5 @@
-// The ownership graph: all objects by uid, with edges from dependents to owners. Reports the nodes to check after each change.
+// The ownership graph: all objects by uid, with edges from dependents to owners. Reports the nodes
+// to check after each change.
 import type { ApiObject, OwnerReference } from '#api/meta/object.ts';
 import type { ResourceRef } from '#client/contract.ts';
 
@@ -144,7 +145,8 @@ export class OwnerGraph {
     const added = owners.filter(({ uid }) => !before.some((owner) => owner.uid === uid));
     const unblocked = owners.filter(
       ({ uid, blockOwnerDeletion }) =>
-        blockOwnerDeletion !== true && before.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true),
+        blockOwnerDeletion !== true &&
+        before.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true),
     );
     node.owners = owners;
     this.link(node, added);
@@ -176,9 +178,16 @@ export type Verdict =
   | { readonly kind: 'drop-owners'; readonly uids: readonly string[] }
   | { readonly kind: 'delete'; readonly policy: 'Background' | 'Foreground' | 'Orphan' };
 
-/** Keeps the object while one owner exists that is not itself waiting for its dependents to be deleted. */
+/**
+ * Keeps the object while one owner exists that is not itself waiting for its dependents to be
+ * deleted.
+ */
 export function decideCollection(
-  owners: { readonly solid: readonly string[]; readonly dangling: readonly string[]; readonly waiting: readonly string[] },
+  owners: {
+    readonly solid: readonly string[];
+    readonly dangling: readonly string[];
+    readonly waiting: readonly string[];
+  },
   hasDependents: boolean,
   finalizers: readonly string[],
 ): Verdict {

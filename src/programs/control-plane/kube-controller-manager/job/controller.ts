@@ -1,4 +1,5 @@
-// The Job controller: runs pods until enough of them have succeeded. Every pod carries a finalizer until it has been counted.
+// The Job controller: runs pods until enough of them have succeeded. Every pod carries a finalizer
+// until it has been counted.
 import type { Job, JobCondition } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
@@ -14,7 +15,15 @@ import { Expectations } from '../shared/expectations.ts';
 import { controllerOf, ownerFinder, ownerRef } from '../shared/objects.ts';
 import { PodControl } from '../shared/pod-control.ts';
 import { isTerminating } from '../shared/pods.ts';
-import { countEnded, countPods, decideOutcome, isFinished, isManagedElsewhere, isTracked, trackingFinalizer } from './decide.ts';
+import {
+  countEnded,
+  countPods,
+  decideOutcome,
+  isFinished,
+  isManagedElsewhere,
+  isTracked,
+  trackingFinalizer,
+} from './decide.ts';
 import { apiVersion, JobPods, named } from './job-pods.ts';
 import { condition, JobTally } from './job-tally.ts';
 
@@ -39,10 +48,12 @@ export function startJobController(context: ControllerContext): void {
     const key = keyOf(object);
     if (type === 'delete') {
       expectations.forget(key);
-      for (const pod of pods.byIndex('owner', object.metadata.uid ?? '')) if (isTracked(pod)) queue.add(`orphan:${keyOf(pod)}`);
+      for (const pod of pods.byIndex('owner', object.metadata.uid ?? ''))
+        if (isTracked(pod)) queue.add(`orphan:${keyOf(pod)}`);
       return;
     }
-    if (type === 'update' && old?.metadata.generation === object.metadata.generation) queue.addAfter(key, batchMs);
+    if (type === 'update' && old?.metadata.generation === object.metadata.generation)
+      queue.addAfter(key, batchMs);
     else queue.add(key);
   });
   pods.onChange(({ type, object, old }) => {
@@ -54,7 +65,9 @@ export function startJobController(context: ControllerContext): void {
       if (
         type !== 'delete' &&
         isTracked(object) &&
-        (owner === undefined ? !otherOwners.some((each) => wouldAdopt(jobs.get(each), object)) : owner.kind === 'Job')
+        (owner === undefined
+          ? !otherOwners.some((each) => wouldAdopt(jobs.get(each), object))
+          : owner.kind === 'Job')
       )
         queue.add(`orphan:${keyOf(object)}`);
       return;
@@ -63,7 +76,8 @@ export function startJobController(context: ControllerContext): void {
     if (type === 'delete' || (isTerminating(object) && (old === undefined || !isTerminating(old))))
       expectations.deleted(key, keyOf(object));
     const finished = object.status?.phase !== old?.status?.phase;
-    if (type === 'add' || type === 'delete' || finished) queue.addAfter(key, type === 'update' ? batchMs : 1);
+    if (type === 'add' || type === 'delete' || finished)
+      queue.addAfter(key, type === 'update' ? batchMs : 1);
     else queue.addAfter(key, batchMs);
   });
 
@@ -91,7 +105,11 @@ export function startJobController(context: ControllerContext): void {
     let count = countPods(job, mine);
     let startTime = job.status?.startTime;
     if (startTime === undefined && job.spec.suspend !== true) startTime = context.now();
-    let ending = decideOutcome(startTime === undefined ? job : { ...job, status: { ...job.status, startTime } }, count, context.wallMs());
+    let ending = decideOutcome(
+      startTime === undefined ? job : { ...job, status: { ...job.status, startTime } },
+      count,
+      context.wallMs(),
+    );
     let conditions: readonly JobCondition[] = job.status?.conditions ?? [];
     let active = count.active.length;
     let { terminating, ready } = count;
@@ -108,7 +126,10 @@ export function startJobController(context: ControllerContext): void {
       else {
         count = countEnded(count, mine, ending);
         if (findCondition(conditions, type) === undefined)
-          conditions = [...conditions, condition(context.now(), type, 'True', ending.reason, ending.message)];
+          conditions = [
+            ...conditions,
+            condition(context.now(), type, 'True', ending.reason, ending.message),
+          ];
       }
     } else {
       const deadline = job.spec.activeDeadlineSeconds;
@@ -122,11 +143,17 @@ export function startJobController(context: ControllerContext): void {
       }
       const suspended = findCondition(conditions, 'Suspended');
       if (job.spec.suspend === true && suspended?.status !== 'True') {
-        conditions = replace(conditions, condition(context.now(), 'Suspended', 'True', 'JobSuspended', 'Job suspended'));
+        conditions = replace(
+          conditions,
+          condition(context.now(), 'Suspended', 'True', 'JobSuspended', 'Job suspended'),
+        );
         recorder.event(named(job), 'Normal', 'Suspended', 'Job suspended');
         startTime = undefined;
       } else if (job.spec.suspend !== true && suspended?.status === 'True') {
-        conditions = replace(conditions, condition(context.now(), 'Suspended', 'False', 'JobResumed', 'Job resumed'));
+        conditions = replace(
+          conditions,
+          condition(context.now(), 'Suspended', 'False', 'JobResumed', 'Job resumed'),
+        );
         recorder.event(named(job), 'Normal', 'Resumed', 'Job resumed');
         startTime = context.now();
       }
@@ -139,11 +166,23 @@ export function startJobController(context: ControllerContext): void {
   function* releaseOrphan(key: string): Task<void> {
     const pod = pods.get(key);
     const owner = pod === undefined ? undefined : controllerOf(pod);
-    if (pod === undefined || !isTracked(pod) || ownerKey(pod) !== undefined || (owner !== undefined && owner.kind !== 'Job')) return;
+    if (
+      pod === undefined ||
+      !isTracked(pod) ||
+      ownerKey(pod) !== undefined ||
+      (owner !== undefined && owner.kind !== 'Job')
+    )
+      return;
     yield* jobPods.removeFinalizer(pod);
   }
 
-  context.start({ name: 'job', queue, workers: context.flags.number('concurrent-job-syncs', 5), watches: [jobs, pods], reconcile });
+  context.start({
+    name: 'job',
+    queue,
+    workers: context.flags.number('concurrent-job-syncs', 5),
+    watches: [jobs, pods],
+    reconcile,
+  });
 }
 
 function replace(conditions: readonly JobCondition[], next: JobCondition): readonly JobCondition[] {

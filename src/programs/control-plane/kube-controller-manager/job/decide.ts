@@ -11,7 +11,9 @@ export const indexAnnotation = 'batch.kubernetes.io/job-completion-index';
 export const failureCountAnnotation = 'batch.kubernetes.io/job-index-failure-count';
 
 export function isFinished(job: Job): boolean {
-  return (job.status?.conditions ?? []).some(({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True');
+  return (job.status?.conditions ?? []).some(
+    ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
+  );
 }
 
 /** Whether spec.managedBy names another controller. */
@@ -70,7 +72,10 @@ export interface Count {
   readonly succeeded: number;
   readonly failed: number;
   readonly succeededIndexes: ReadonlySet<number>;
-  /** Given up: their back-off limit is exceeded, or a FailIndex rule matched. Empty without backoffLimitPerIndex. */
+  /**
+   * Given up: their back-off limit is exceeded, or a FailIndex rule matched. Empty without
+   * backoffLimitPerIndex.
+   */
   readonly failedIndexes: ReadonlySet<number>;
 }
 
@@ -82,12 +87,15 @@ export function countPods(job: Job, pods: readonly Pod[]): Count {
   let ready = 0;
   let terminating = 0;
   const completions = job.spec.completions ?? 0;
-  const succeededIndexes = new Set([...parseIndexes(job.status?.completedIndexes)].filter((index) => index < completions));
+  const succeededIndexes = new Set(
+    [...parseIndexes(job.status?.completedIndexes)].filter((index) => index < completions),
+  );
   const uncounted = new Set([
     ...(job.status?.uncountedTerminatedPods?.succeeded ?? []),
     ...(job.status?.uncountedTerminatedPods?.failed ?? []),
   ]);
-  const onlyFailed = job.spec.podReplacementPolicy === 'Failed' || job.spec.podFailurePolicy !== undefined;
+  const onlyFailed =
+    job.spec.podReplacementPolicy === 'Failed' || job.spec.podFailurePolicy !== undefined;
   for (const pod of pods) {
     if (isTerminating(pod) && !isTerminal(pod)) terminating++;
     if (!isTerminal(pod) && !isTerminating(pod)) {
@@ -101,7 +109,8 @@ export function countPods(job: Job, pods: readonly Pod[]): Count {
       (matchingRule(job, pod)?.action === 'Ignore' ? newIgnored : newFailed).push(pod);
   }
   if (isIndexed(job))
-    for (const pod of newSucceeded) if (indexOf(pod) >= 0 && indexOf(pod) < completions) succeededIndexes.add(indexOf(pod));
+    for (const pod of newSucceeded)
+      if (indexOf(pod) >= 0 && indexOf(pod) < completions) succeededIndexes.add(indexOf(pod));
   const already = job.status?.succeeded ?? 0;
   const waiting = job.status?.uncountedTerminatedPods;
   return {
@@ -111,7 +120,9 @@ export function countPods(job: Job, pods: readonly Pod[]): Count {
     newSucceeded,
     newFailed,
     newIgnored,
-    succeeded: isIndexed(job) ? succeededIndexes.size : already + newSucceeded.length + (waiting?.succeeded?.length ?? 0),
+    succeeded: isIndexed(job)
+      ? succeededIndexes.size
+      : already + newSucceeded.length + (waiting?.succeeded?.length ?? 0),
     failed: (job.status?.failed ?? 0) + newFailed.length + (waiting?.failed?.length ?? 0),
     succeededIndexes,
     failedIndexes: findFailedIndexes(job, pods, succeededIndexes),
@@ -126,7 +137,11 @@ export function countEnded(count: Count, pods: readonly Pod[], { type }: JobOutc
   return { ...count, newFailed: [...count.newFailed, ...left], failed: count.failed + left.length };
 }
 
-function findFailedIndexes(job: Job, pods: readonly Pod[], succeeded: ReadonlySet<number>): ReadonlySet<number> {
+function findFailedIndexes(
+  job: Job,
+  pods: readonly Pod[],
+  succeeded: ReadonlySet<number>,
+): ReadonlySet<number> {
   const limit = job.spec.backoffLimitPerIndex;
   if (limit === undefined) return new Set();
   const failed = parseIndexes(job.status?.failedIndexes);
@@ -134,31 +149,52 @@ function findFailedIndexes(job: Job, pods: readonly Pod[], succeeded: ReadonlySe
     const index = indexOf(pod);
     if (pod.status?.phase !== 'Failed' || index < 0 || succeeded.has(index)) continue;
     const action = matchingRule(job, pod)?.action;
-    if (action === 'FailIndex' || (action !== 'Ignore' && failuresBefore(pod) >= limit)) failed.add(index);
+    if (action === 'FailIndex' || (action !== 'Ignore' && failuresBefore(pod) >= limit))
+      failed.add(index);
   }
   return failed;
 }
 
-const failuresBefore = (pod: Pod): number => Number(pod.metadata.annotations?.[failureCountAnnotation] ?? 0) || 0;
+const failuresBefore = (pod: Pod): number =>
+  Number(pod.metadata.annotations?.[failureCountAnnotation] ?? 0) || 0;
 
-/** How often an index has failed so far, as its last failed pod tells; ignored failures do not count. */
-export function failuresOf(job: Job, pods: readonly Pod[], index: number): { readonly count: number; readonly lastMs: number } {
+/**
+ * How often an index has failed so far, as its last failed pod tells; ignored failures do not
+ * count.
+ */
+export function failuresOf(
+  job: Job,
+  pods: readonly Pod[],
+  index: number,
+): { readonly count: number; readonly lastMs: number } {
   let count = 0;
   let lastMs = -Infinity;
   for (const pod of pods) {
     if (indexOf(pod) !== index || pod.status?.phase !== 'Failed') continue;
-    count = Math.max(count, failuresBefore(pod) + (matchingRule(job, pod)?.action === 'Ignore' ? 0 : 1));
+    count = Math.max(
+      count,
+      failuresBefore(pod) + (matchingRule(job, pod)?.action === 'Ignore' ? 0 : 1),
+    );
     lastMs = Math.max(lastMs, finishedMs(pod) ?? -Infinity);
   }
   return { count, lastMs };
 }
 
 /** An index is tried again 10 s, 20 s, ... after its last failure. */
-export function indexBackoffLeftMs({ count, lastMs }: { readonly count: number; readonly lastMs: number }, wallMs: number): number {
-  return count === 0 ? 0 : Math.max(0, lastMs + Math.min(10_000 * 2 ** Math.min(count - 1, 6), 600_000) - wallMs);
+export function indexBackoffLeftMs(
+  { count, lastMs }: { readonly count: number; readonly lastMs: number },
+  wallMs: number,
+): number {
+  return count === 0
+    ? 0
+    : Math.max(0, lastMs + Math.min(10_000 * 2 ** Math.min(count - 1, 6), 600_000) - wallMs);
 }
 
-export type JobOutcome = { readonly type: 'Complete' | 'Failed'; readonly reason: string; readonly message: string };
+export type JobOutcome = {
+  readonly type: 'Complete' | 'Failed';
+  readonly reason: string;
+  readonly message: string;
+};
 
 /** Whether the Job is over, and why. */
 export function decideOutcome(job: Job, count: Count, wallMs: number): JobOutcome | undefined {
@@ -167,15 +203,40 @@ export function decideOutcome(job: Job, count: Count, wallMs: number): JobOutcom
   const startedMs = parseTime(job.status?.startTime);
   const deadline = job.spec.activeDeadlineSeconds;
   const limit = job.spec.backoffLimit ?? 6;
-  if (job.spec.backoffLimitPerIndex === undefined && (count.failed > limit || restartsBeyond(job, count.active)))
-    return { type: 'Failed', reason: 'BackoffLimitExceeded', message: 'Job has reached the specified backoff limit' };
-  if (deadline !== undefined && startedMs !== undefined && job.spec.suspend !== true && wallMs - startedMs >= deadline * 1000)
-    return { type: 'Failed', reason: 'DeadlineExceeded', message: 'Job was active longer than specified deadline' };
+  if (
+    job.spec.backoffLimitPerIndex === undefined &&
+    (count.failed > limit || restartsBeyond(job, count.active))
+  )
+    return {
+      type: 'Failed',
+      reason: 'BackoffLimitExceeded',
+      message: 'Job has reached the specified backoff limit',
+    };
+  if (
+    deadline !== undefined &&
+    startedMs !== undefined &&
+    job.spec.suspend !== true &&
+    wallMs - startedMs >= deadline * 1000
+  )
+    return {
+      type: 'Failed',
+      reason: 'DeadlineExceeded',
+      message: 'Job was active longer than specified deadline',
+    };
   const byIndexes = decideByIndexes(job, count);
   if (byIndexes !== undefined) return byIndexes;
   const { completions } = job.spec;
-  const done = completions === undefined ? count.succeeded > 0 && count.active.length === 0 : count.succeeded >= completions;
-  return done ? { type: 'Complete', reason: 'CompletionsReached', message: 'Reached expected number of succeeded pods' } : undefined;
+  const done =
+    completions === undefined
+      ? count.succeeded > 0 && count.active.length === 0
+      : count.succeeded >= completions;
+  return done
+    ? {
+        type: 'Complete',
+        reason: 'CompletionsReached',
+        message: 'Reached expected number of succeeded pods',
+      }
+    : undefined;
 }
 
 /** The outcome that an earlier reconcile recorded. It is final, however the remaining pods end. */
@@ -200,8 +261,12 @@ function decideByIndexes(job: Job, count: Count): JobOutcome | undefined {
   if (failedIndexes.size > 0 && failedIndexes.size + succeededIndexes.size >= completions)
     return { type: 'Failed', reason: 'FailedIndexes', message: 'Job has failed indexes' };
   for (const [at, rule] of (successPolicy?.rules ?? []).entries()) {
-    const wanted = rule.succeededIndexes === undefined ? undefined : parseIndexes(rule.succeededIndexes);
-    const met = wanted === undefined ? succeededIndexes.size : [...wanted].filter((index) => succeededIndexes.has(index)).length;
+    const wanted =
+      rule.succeededIndexes === undefined ? undefined : parseIndexes(rule.succeededIndexes);
+    const met =
+      wanted === undefined
+        ? succeededIndexes.size
+        : [...wanted].filter((index) => succeededIndexes.has(index)).length;
     if (met >= (rule.succeededCount ?? wanted?.size ?? Infinity))
       return { type: 'Complete', reason: 'SuccessPolicy', message: `Matched rules at index ${at}` };
   }
@@ -213,18 +278,31 @@ function restartsBeyond(job: Job, active: readonly Pod[]): boolean {
   if (job.spec.template.spec.restartPolicy !== 'OnFailure') return false;
   let restarts = 0;
   for (const { status } of active)
-    for (const { restartCount } of [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])])
+    for (const { restartCount } of [
+      ...(status?.initContainerStatuses ?? []),
+      ...(status?.containerStatuses ?? []),
+    ])
       restarts += restartCount ?? 0;
   const limit = job.spec.backoffLimit ?? 6;
   return limit === 0 ? restarts > 0 : restarts >= limit;
 }
 
-function matchingRule(job: Job, pod: Pod): { readonly action: string; readonly detail: string; readonly rule: number } | undefined {
+function matchingRule(
+  job: Job,
+  pod: Pod,
+): { readonly action: string; readonly detail: string; readonly rule: number } | undefined {
   for (const [index, rule] of (job.spec.podFailurePolicy?.rules ?? []).entries()) {
     const codes = rule.onExitCodes;
-    for (const { name, state } of codes === undefined ? [] : (pod.status?.containerStatuses ?? [])) {
+    for (const { name, state } of codes === undefined
+      ? []
+      : (pod.status?.containerStatuses ?? [])) {
       const code = state?.terminated?.exitCode;
-      if (codes === undefined || code === undefined || code === 0 || (codes.containerName !== undefined && codes.containerName !== name))
+      if (
+        codes === undefined ||
+        code === undefined ||
+        code === 0 ||
+        (codes.containerName !== undefined && codes.containerName !== name)
+      )
         continue;
       if (codes.values.includes(code) === (codes.operator === 'In'))
         return {
@@ -250,7 +328,11 @@ function decideByFailurePolicy(job: Job, count: Count): JobOutcome | undefined {
   for (const pod of count.newFailed) {
     const match = matchingRule(job, pod);
     if (match?.action === 'FailJob')
-      return { type: 'Failed', reason: 'PodFailurePolicy', message: `${match.detail} matching FailJob rule at index ${match.rule}` };
+      return {
+        type: 'Failed',
+        reason: 'PodFailurePolicy',
+        message: `${match.detail} matching FailJob rule at index ${match.rule}`,
+      };
   }
   return undefined;
 }
@@ -260,18 +342,30 @@ export function computeWantedActive(job: Job, count: Count): number {
   if (job.spec.suspend === true) return 0;
   const parallelism = job.spec.parallelism ?? 1;
   const { completions } = job.spec;
-  if (completions === undefined) return count.succeeded > 0 ? Math.min(count.active.length, parallelism) : parallelism;
+  if (completions === undefined)
+    return count.succeeded > 0 ? Math.min(count.active.length, parallelism) : parallelism;
   return Math.min(completions - count.succeeded - count.failedIndexes.size, parallelism);
 }
 
 /** The lowest indexes that have neither succeeded nor a pod at work. */
-export function firstIndexes(job: Job, count: Count, pods: readonly Pod[], wanted: number): readonly number[] {
+export function firstIndexes(
+  job: Job,
+  count: Count,
+  pods: readonly Pod[],
+  wanted: number,
+): readonly number[] {
   const busy = new Set(
-    pods.filter((pod) => !isTerminal(pod) && (!isTerminating(pod) || job.spec.podReplacementPolicy === 'Failed')).map(indexOf),
+    pods
+      .filter(
+        (pod) =>
+          !isTerminal(pod) && (!isTerminating(pod) || job.spec.podReplacementPolicy === 'Failed'),
+      )
+      .map(indexOf),
   );
   const found: number[] = [];
   for (let index = 0; index < (job.spec.completions ?? 0) && found.length < wanted; index++) {
-    if (!count.succeededIndexes.has(index) && !count.failedIndexes.has(index) && !busy.has(index)) found.push(index);
+    if (!count.succeededIndexes.has(index) && !count.failedIndexes.has(index) && !busy.has(index))
+      found.push(index);
   }
   return found;
 }
@@ -281,7 +375,8 @@ export function backoffLeftMs(pods: readonly Pod[], wallMs: number): number {
   const finishes: number[] = [];
   let lastSuccess = -Infinity;
   for (const pod of pods) {
-    if (pod.status?.phase === 'Succeeded') lastSuccess = Math.max(lastSuccess, finishedMs(pod) ?? -Infinity);
+    if (pod.status?.phase === 'Succeeded')
+      lastSuccess = Math.max(lastSuccess, finishedMs(pod) ?? -Infinity);
     if (pod.status?.phase === 'Failed') finishes.push(finishedMs(pod) ?? wallMs);
   }
   const failures = finishes.filter((at) => at > lastSuccess);

@@ -47,7 +47,11 @@ export class JobPods {
     job: Job,
     mine: readonly Pod[],
     count: Count,
-  ): Task<{ readonly created: number; readonly deleted: number; readonly error: Error | undefined }> {
+  ): Task<{
+    readonly created: number;
+    readonly deleted: number;
+    readonly error: Error | undefined;
+  }> {
     const wanted = Math.max(0, computeWantedActive(job, count));
     const surplus = count.active.length - wanted;
     if (surplus > 0) {
@@ -55,12 +59,14 @@ export class JobPods {
       const rank = (pod: Pod): number => (pod.status?.phase === 'Running' ? 1 : 0);
       const sorted = [...count.active].sort(
         (left, right) =>
-          rank(left) - rank(right) || ascending(right.metadata.creationTimestamp ?? '', left.metadata.creationTimestamp ?? ''),
+          rank(left) - rank(right) ||
+          ascending(right.metadata.creationTimestamp ?? '', left.metadata.creationTimestamp ?? ''),
       );
       const errors = yield* this.removeAll(key, job, sorted.slice(0, surplus));
       return { created: 0, deleted: surplus - errors.length, error: errors[0] };
     }
-    const replaceWhenFailed = job.spec.podReplacementPolicy === 'Failed' || job.spec.podFailurePolicy !== undefined;
+    const replaceWhenFailed =
+      job.spec.podReplacementPolicy === 'Failed' || job.spec.podFailurePolicy !== undefined;
     let missing = wanted - count.active.length - (replaceWhenFailed ? count.terminating : 0);
     if (missing <= 0) return { created: 0, deleted: 0, error: undefined };
     const isPerIndex = job.spec.backoffLimitPerIndex !== undefined;
@@ -69,7 +75,9 @@ export class JobPods {
       this.queue.addAfter(key, waitMs);
       return { created: 0, deleted: 0, error: undefined };
     }
-    let indexes = isIndexed(job) ? firstIndexes(job, count, mine, isPerIndex ? Infinity : missing) : [];
+    let indexes = isIndexed(job)
+      ? firstIndexes(job, count, mine, isPerIndex ? Infinity : missing)
+      : [];
     if (isPerIndex) indexes = this.readyIndexes(key, job, mine, indexes).slice(0, missing);
     if (isIndexed(job)) missing = indexes.length;
     if (missing === 0) return { created: 0, deleted: 0, error: undefined };
@@ -81,7 +89,9 @@ export class JobPods {
       const index = indexes[at];
       const template = podTemplate(job, index);
       return this.control.create(
-        isPerIndex && index !== undefined ? withFailureCount(template, failuresOf(job, mine, index).count) : template,
+        isPerIndex && index !== undefined
+          ? withFailureCount(template, failuresOf(job, mine, index).count)
+          : template,
         named(job),
         reference,
         index === undefined ? `${job.metadata.name}-` : `${job.metadata.name}-${index}-`,
@@ -92,7 +102,12 @@ export class JobPods {
   }
 
   /** The indexes that are not in backoff. Requeues the Job for the earliest of the others. */
-  private readyIndexes(key: string, job: Job, mine: readonly Pod[], indexes: readonly number[]): readonly number[] {
+  private readyIndexes(
+    key: string,
+    job: Job,
+    mine: readonly Pod[],
+    indexes: readonly number[],
+  ): readonly number[] {
     let soonestMs = Infinity;
     const ready = indexes.filter((index) => {
       const leftMs = indexBackoffLeftMs(failuresOf(job, mine, index), this.context.wallMs());
@@ -114,7 +129,10 @@ export class JobPods {
     );
   }
 
-  /** Deletes a finished Job's pods but keeps their finalizers until they are counted. Returns the errors. */
+  /**
+   * Deletes a finished Job's pods but keeps their finalizers until they are counted. Returns the
+   * errors.
+   */
   *endAll(job: Job, list: readonly Pod[]): Task<readonly Error[]> {
     return yield* runConcurrently(
       this.context.host,
@@ -131,8 +149,22 @@ export class JobPods {
   *removeFinalizer(pod: Pod): Task<void> {
     const finalizers = pod.metadata.finalizers ?? [];
     if (!finalizers.includes(trackingFinalizer)) return;
-    const patch = { metadata: { uid: pod.metadata.uid, '$deleteFromPrimitiveList/finalizers': [trackingFinalizer] } };
-    yield* ignoring(isNotFound, this.client.patch(refs.pods, pod.metadata.namespace ?? '', pod.metadata.name, strategicPatch, patch));
+    const patch = {
+      metadata: {
+        uid: pod.metadata.uid,
+        '$deleteFromPrimitiveList/finalizers': [trackingFinalizer],
+      },
+    };
+    yield* ignoring(
+      isNotFound,
+      this.client.patch(
+        refs.pods,
+        pod.metadata.namespace ?? '',
+        pod.metadata.name,
+        strategicPatch,
+        patch,
+      ),
+    );
   }
 
   private *remove(key: string, job: Job, pod: Pod): Task<void> {
@@ -149,18 +181,29 @@ export class JobPods {
 function withFailureCount(template: PodTemplateSpec, count: number): PodTemplateSpec {
   return {
     ...template,
-    metadata: { ...template.metadata, annotations: { ...template.metadata?.annotations, [failureCountAnnotation]: String(count) } },
+    metadata: {
+      ...template.metadata,
+      annotations: { ...template.metadata?.annotations, [failureCountAnnotation]: String(count) },
+    },
   };
 }
 
 function podTemplate(job: Job, index: number | undefined): PodTemplateSpec {
   const { template } = job.spec;
-  const finalizers = [...(template.metadata?.finalizers ?? []).filter((finalizer) => finalizer !== trackingFinalizer), trackingFinalizer];
+  const finalizers = [
+    ...(template.metadata?.finalizers ?? []).filter((finalizer) => finalizer !== trackingFinalizer),
+    trackingFinalizer,
+  ];
   if (index === undefined) return { ...template, metadata: { ...template.metadata, finalizers } };
-  const env = { name: 'JOB_COMPLETION_INDEX', valueFrom: { fieldRef: { fieldPath: `metadata.labels['${indexAnnotation}']` } } };
+  const env = {
+    name: 'JOB_COMPLETION_INDEX',
+    valueFrom: { fieldRef: { fieldPath: `metadata.labels['${indexAnnotation}']` } },
+  };
   const withIndex = (containers: PodTemplateSpec['spec']['containers']) =>
     containers.map((container) =>
-      (container.env ?? []).some(({ name }) => name === env.name) ? container : { ...container, env: [...(container.env ?? []), env] },
+      (container.env ?? []).some(({ name }) => name === env.name)
+        ? container
+        : { ...container, env: [...(container.env ?? []), env] },
     );
   return {
     ...template,
@@ -174,7 +217,9 @@ function podTemplate(job: Job, index: number | undefined): PodTemplateSpec {
       ...template.spec,
       hostname: template.spec.hostname ?? `${job.metadata.name}-${index}`,
       containers: withIndex(template.spec.containers),
-      ...(template.spec.initContainers === undefined ? {} : { initContainers: withIndex(template.spec.initContainers) }),
+      ...(template.spec.initContainers === undefined
+        ? {}
+        : { initContainers: withIndex(template.spec.initContainers) }),
     },
   };
 }

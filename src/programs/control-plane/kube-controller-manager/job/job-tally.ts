@@ -1,4 +1,5 @@
-// Counts a Job's finished pods in its status, in steps that never count a pod twice even after a crash.
+// Counts a Job's finished pods in its status, in steps that never count a pod twice even after a
+// crash.
 import type { Job, JobCondition, JobStatus } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
@@ -22,7 +23,10 @@ export class JobTally {
     private readonly pods: JobPods,
   ) {}
 
-  /** Counts finished pods, removes their finalizers, and writes the status; the last condition only when no pod is left running. */
+  /**
+   * Counts finished pods, removes their finalizers, and writes the status; the last condition only
+   * when no pod is left running.
+   */
   *track(
     job: Job,
     count: Count,
@@ -37,12 +41,16 @@ export class JobTally {
   ): Task<void> {
     let { conditions } = now;
     const indexed = isIndexed(job);
-    // Pods that are killed because the Job is over count as failed; those not finished yet are waited for.
+    // Pods that are killed because the Job is over count as failed; those not finished yet are
+    // waited for.
     const over = ending !== undefined && now.active === 0 && now.terminating === 0;
     let completionTime = job.status?.completionTime;
     const leaving: Pod[] = [...count.newSucceeded, ...count.newFailed, ...count.newIgnored];
     if (over) {
-      conditions = [...conditions, condition(this.context.now(), ending.type, 'True', ending.reason, ending.message)];
+      conditions = [
+        ...conditions,
+        condition(this.context.now(), ending.type, 'True', ending.reason, ending.message),
+      ];
       if (ending.type === 'Complete') {
         completionTime = this.context.now();
         this.recorder.event(named(job), 'Normal', 'Completed', 'Job completed');
@@ -50,26 +58,39 @@ export class JobTally {
     }
     const completedIndexes = formatIndexes(count.succeededIndexes);
     const status: JobStatus = {
-      ...definedFields({ conditions: nonEmpty(conditions), startTime: now.startTime, completionTime, active: now.active || undefined }),
+      ...definedFields({
+        conditions: nonEmpty(conditions),
+        startTime: now.startTime,
+        completionTime,
+        active: now.active || undefined,
+      }),
       terminating: now.terminating,
       ready: now.ready,
       ...definedFields({
         succeeded: count.succeeded || undefined,
         failed: count.failed || undefined,
         completedIndexes: indexed && completedIndexes !== '' ? completedIndexes : undefined,
-        failedIndexes: job.spec.backoffLimitPerIndex === undefined ? undefined : formatIndexes(count.failedIndexes),
+        failedIndexes:
+          job.spec.backoffLimitPerIndex === undefined
+            ? undefined
+            : formatIndexes(count.failedIndexes),
       }),
       uncountedTerminatedPods: {},
     };
     if (leaving.length > 0) {
-      // Record the uids, then remove the finalizers, then add to the counts. A crash in between counts no pod twice.
-      const uids = (list: readonly Pod[]): readonly string[] => list.map(({ metadata }) => metadata.uid ?? '');
+      // Record the uids, then remove the finalizers, then add to the counts. A crash in between
+      // counts no pod twice.
+      const uids = (list: readonly Pod[]): readonly string[] =>
+        list.map(({ metadata }) => metadata.uid ?? '');
       const before = job.status ?? {};
       const noted: JobStatus = {
         ...status,
         ...(conditions === now.conditions ? {} : { conditions: now.conditions }),
         ...definedFields({ succeeded: before.succeeded, failed: before.failed }),
-        uncountedTerminatedPods: omitEmpty({ succeeded: uids(count.newSucceeded), failed: uids(count.newFailed) }),
+        uncountedTerminatedPods: omitEmpty({
+          succeeded: uids(count.newSucceeded),
+          failed: uids(count.newFailed),
+        }),
       };
       const { completionTime: _later, ...interimStatus } = noted;
       const updated = yield* this.write(job, interimStatus);
@@ -87,7 +108,10 @@ export class JobTally {
 
   private *write(job: Job, status: JobStatus): Task<Job> {
     try {
-      return yield* this.client.updateStatus<Job>(refs.jobs, job.metadata.namespace ?? '', { ...named(job), status });
+      return yield* this.client.updateStatus<Job>(refs.jobs, job.metadata.namespace ?? '', {
+        ...named(job),
+        status,
+      });
     } catch (error) {
       if (isConflict(error)) throw new RetryError('job changed');
       if (isNotFound(error)) return job;
@@ -96,6 +120,12 @@ export class JobTally {
   }
 }
 
-export function condition(now: string, type: string, status: 'True' | 'False', reason: string, message: string): JobCondition {
+export function condition(
+  now: string,
+  type: string,
+  status: 'True' | 'False',
+  reason: string,
+  message: string,
+): JobCondition {
   return { type, status, lastProbeTime: now, lastTransitionTime: now, reason, message };
 }

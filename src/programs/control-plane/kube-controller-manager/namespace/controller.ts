@@ -1,4 +1,5 @@
-// Deletes everything in a namespace that is being deleted, kind by kind, and then removes its finalizer.
+// Deletes everything in a namespace that is being deleted, kind by kind, and then removes its
+// finalizer.
 import type { Pod, Namespace } from '#api/generated/core-v1.ts';
 import { setCondition, type Condition } from '#api/meta/conditions.ts';
 import { canonicalText } from '#api/meta/hash.ts';
@@ -27,7 +28,8 @@ export function startNamespaceController(context: ControllerContext): void {
   const queue = context.queue('namespace');
   namespaces.onChange(({ type, object }) => {
     // A little later, so that other API servers have heard of it too and refuse to create.
-    if (type !== 'delete' && object.metadata.deletionTimestamp !== undefined) queue.addAfter(object.metadata.name, 5000);
+    if (type !== 'delete' && object.metadata.deletionTimestamp !== undefined)
+      queue.addAfter(object.metadata.name, 5000);
   });
 
   function* reconcile(name: string): Task<void> {
@@ -42,13 +44,18 @@ export function startNamespaceController(context: ControllerContext): void {
     }
     if (namespace.metadata.deletionTimestamp === undefined) return;
     if (namespace.status?.phase !== 'Terminating')
-      namespace = yield* client.updateStatus(refs.namespaces, '', { ...namespace, status: { ...namespace.status, phase: 'Terminating' } });
+      namespace = yield* client.updateStatus(refs.namespaces, '', {
+        ...namespace,
+        status: { ...namespace.status, phase: 'Terminating' },
+      });
     if (!(namespace.spec?.finalizers ?? []).includes('kubernetes')) return;
 
-    const passedSeconds = (context.wallMs() - (parseTime(namespace.metadata.deletionTimestamp) ?? 0)) / 1000;
+    const passedSeconds =
+      (context.wallMs() - (parseTime(namespace.metadata.deletionTimestamp) ?? 0)) / 1000;
     const remains: RemainingObjects[] = [];
     const failures: string[] = [];
-    // Delete pods first, and nothing else while one remains (KEP 5080), so that their configuration and network policies outlive them.
+    // Delete pods first, and nothing else while one remains (KEP 5080), so that their configuration
+    // and network policies outlive them.
     for (const resource of podsFirst(yield* discover(client, true))) {
       if (!resource.namespaced || !resource.verbs.includes('delete')) continue;
       if (remains.length > 0 && remains[0]?.kind === 'pods.') break;
@@ -64,10 +71,15 @@ export function startNamespaceController(context: ControllerContext): void {
     if (failures.length > 0) throw new RetryError(failures.join('; '));
     if (remains.length > 0) {
       // Like upstream, retry after half the estimate plus a second.
-      queue.addAfter(name, (Math.floor(Math.max(...remains.map(({ seconds }) => seconds)) / 2) + 1) * 1000);
+      queue.addAfter(
+        name,
+        (Math.floor(Math.max(...remains.map(({ seconds }) => seconds)) / 2) + 1) * 1000,
+      );
       return;
     }
-    const finalizers = (namespace.spec?.finalizers ?? []).filter((finalizer) => finalizer !== 'kubernetes');
+    const finalizers = (namespace.spec?.finalizers ?? []).filter(
+      (finalizer) => finalizer !== 'kubernetes',
+    );
     yield* ignoring(
       isNotFound,
       client.subresource('PUT', refs.namespaces, '', name, 'finalize', {
@@ -79,12 +91,18 @@ export function startNamespaceController(context: ControllerContext): void {
     );
   }
 
-  function* deleteAll(resource: Discovered, namespace: string, passedSeconds: number): Task<RemainingObjects | undefined> {
+  function* deleteAll(
+    resource: Discovered,
+    namespace: string,
+    passedSeconds: number,
+  ): Task<RemainingObjects | undefined> {
     const path = collectionPath(resource, namespace);
     if (resource.verbs.includes('deletecollection')) {
       const before = yield* list(resource, namespace);
       if (before.items.length === 0) return undefined;
-      yield* client.raw('DELETE', path, { body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' } });
+      yield* client.raw('DELETE', path, {
+        body: { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy: 'Background' },
+      });
     } else {
       for (const { metadata } of (yield* list(resource, namespace)).items) {
         yield* ignoring(
@@ -100,7 +118,10 @@ export function startNamespaceController(context: ControllerContext): void {
     const left = yield* list(resource, namespace);
     if (left.items.length === 0) return undefined;
     const finalizers = left.items.flatMap(({ metadata }) => metadata.finalizers ?? []);
-    const grace = resource.group === '' && resource.resource === 'pods' ? longestGrace(left.items as readonly Pod[]) : 0;
+    const grace =
+      resource.group === '' && resource.resource === 'pods'
+        ? longestGrace(left.items as readonly Pod[])
+        : 0;
     const finalizerSeconds = finalizers.length > 0 ? 15 : 0;
     const seconds = grace > passedSeconds ? grace : finalizerSeconds;
     return {
@@ -115,11 +136,16 @@ export function startNamespaceController(context: ControllerContext): void {
     return yield* client.list<ApiObject>(resource, namespace);
   }
 
-  function* writeConditions(namespace: Namespace, remains: readonly RemainingObjects[], failures: readonly string[]): Task<Namespace> {
+  function* writeConditions(
+    namespace: Namespace,
+    remains: readonly RemainingObjects[],
+    failures: readonly string[],
+  ): Task<Namespace> {
     const now = context.now();
     const held = remains.filter(({ finalizers }) => finalizers.length > 0);
     const counts = new Map<string, number>();
-    for (const { finalizers } of held) for (const finalizer of finalizers) counts.set(finalizer, (counts.get(finalizer) ?? 0) + 1);
+    for (const { finalizers } of held)
+      for (const finalizer of finalizers) counts.set(finalizer, (counts.get(finalizer) ?? 0) + 1);
     const wanted: readonly Condition[] = [
       {
         type: 'NamespaceDeletionDiscoveryFailure',
@@ -156,7 +182,12 @@ export function startNamespaceController(context: ControllerContext): void {
               .sort()
               .join(', ')}`,
           }
-        : { type: 'NamespaceContentRemaining', status: 'False', reason: 'ContentRemoved', message: 'All content successfully removed' },
+        : {
+            type: 'NamespaceContentRemaining',
+            status: 'False',
+            reason: 'ContentRemoved',
+            message: 'All content successfully removed',
+          },
       held.length > 0
         ? {
             type: 'NamespaceFinalizersRemaining',
@@ -176,7 +207,8 @@ export function startNamespaceController(context: ControllerContext): void {
     ];
     let conditions: readonly Condition[] = namespace.status?.conditions ?? [];
     for (const condition of wanted) conditions = setCondition(conditions, condition, now);
-    if (canonicalText(conditions) === canonicalText(namespace.status?.conditions ?? [])) return namespace;
+    if (canonicalText(conditions) === canonicalText(namespace.status?.conditions ?? []))
+      return namespace;
     try {
       return yield* client.updateStatus<Namespace>(refs.namespaces, '', {
         ...namespace,
@@ -200,7 +232,9 @@ export function startNamespaceController(context: ControllerContext): void {
 }
 
 function longestGrace(pods: readonly Pod[]): number {
-  const running = pods.filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed');
+  const running = pods.filter(
+    ({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed',
+  );
   return Math.max(0, ...running.map(({ spec }) => Number(spec.terminationGracePeriodSeconds ?? 0)));
 }
 

@@ -42,7 +42,10 @@ export class CidrSet {
     const range = parseCidr(cidr);
     if (range === undefined) return [];
     const first = Math.max(0, Math.floor((range.base - this.base) / this.pieceSize));
-    const last = Math.min(this.count - 1, Math.floor((range.base + range.size - 1 - this.base) / this.pieceSize));
+    const last = Math.min(
+      this.count - 1,
+      Math.floor((range.base + range.size - 1 - this.base) / this.pieceSize),
+    );
     return Array.from({ length: Math.max(0, last - first + 1) }, (_, index) => first + index);
   }
 }

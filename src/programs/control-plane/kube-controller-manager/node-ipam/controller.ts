@@ -53,7 +53,9 @@ export function startNodeIpamController(context: ControllerContext): void {
     }
     given.set(name, cidr);
     try {
-      yield* client.patch(refs.nodes, '', name, strategicPatch, { spec: { podCIDR: cidr, podCIDRs: [cidr] } });
+      yield* client.patch(refs.nodes, '', name, strategicPatch, {
+        spec: { podCIDR: cidr, podCIDRs: [cidr] },
+      });
     } catch (error) {
       range.release(cidr);
       given.delete(name);

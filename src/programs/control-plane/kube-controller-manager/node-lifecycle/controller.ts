@@ -1,4 +1,5 @@
-// Monitors nodes. When a node stops reporting, it and its pods become not ready, and taints block new pods and evict the existing ones.
+// Monitors nodes. When a node stops reporting, it and its pods become not ready, and taints block
+// new pods and evict the existing ones.
 import type { Node } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -7,7 +8,12 @@ import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { changeTaints, withTaints } from '../shared/taints.ts';
-import { computeSilentConditions, decideNoScheduleTaints, observeHealth, type NodeHealth } from './decide.ts';
+import {
+  computeSilentConditions,
+  decideNoScheduleTaints,
+  observeHealth,
+  type NodeHealth,
+} from './decide.ts';
 import { NodeEviction } from './eviction.ts';
 import { PodsNotReady } from './pods-not-ready.ts';
 
@@ -39,7 +45,12 @@ export function startNodeLifecycleController(context: ControllerContext): void {
   nodes.onChange(({ type, object, old }) => {
     const { name } = object.metadata;
     if (type === 'delete') return;
-    if (old !== undefined && old.status?.conditions === object.status?.conditions && old.spec === object.spec) return;
+    if (
+      old !== undefined &&
+      old.status?.conditions === object.status?.conditions &&
+      old.spec === object.spec
+    )
+      return;
     queue.add(name);
   });
   const podsNotReady = new PodsNotReady(context, client, recorder, nodes, pods);
@@ -66,25 +77,41 @@ export function startNodeLifecycleController(context: ControllerContext): void {
       known.delete(name);
       health.delete(name);
       eviction.forget(name);
-      recorder.event(nodeRef(name, undefined), 'Normal', 'RemovingNode', `Node ${name} event: Removing Node ${name} from Controller`);
+      recorder.event(
+        nodeRef(name, undefined),
+        'Normal',
+        'RemovingNode',
+        `Node ${name} event: Removing Node ${name} from Controller`,
+      );
     }
     for (const node of all) {
       const { name } = node.metadata;
       if (!known.has(name)) {
         known.add(name);
-        recorder.event(nodeRef(name, node), 'Normal', 'RegisteredNode', `Node ${name} event: Registered Node ${name} in Controller`);
+        recorder.event(
+          nodeRef(name, node),
+          'Normal',
+          'RegisteredNode',
+          `Node ${name} event: Registered Node ${name} in Controller`,
+        );
         eviction.enter(node);
       }
       yield* monitorOne(node);
     }
     if (!(yield* eviction.updateZones(all))) return;
     // The full disruption is over: give every node a new grace period.
-    for (const [name, data] of health) health.set(name, { ...data, probeMs: context.nowMs(), readyTransitionMs: context.nowMs() });
+    for (const [name, data] of health)
+      health.set(name, { ...data, probeMs: context.nowMs(), readyTransitionMs: context.nowMs() });
   }
 
   function* monitorOne(node: Node): Task<void> {
     const { name } = node.metadata;
-    const observed = observeHealth(health.get(name), node, leases.get(`kube-node-lease/${name}`)?.spec?.renewTime, context.nowMs());
+    const observed = observeHealth(
+      health.get(name),
+      node,
+      leases.get(`kube-node-lease/${name}`)?.spec?.renewTime,
+      context.nowMs(),
+    );
     health.set(name, observed);
     const ready = findCondition(node.status?.conditions, 'Ready');
     const silentMs = context.nowMs() - observed.probeMs;
@@ -101,7 +128,11 @@ export function startNodeLifecycleController(context: ControllerContext): void {
             kind: 'Node',
             status: { ...node.status, conditions },
           });
-          health.set(name, { ...observed, conditions: current.status?.conditions ?? conditions, readyTransitionMs: context.nowMs() });
+          health.set(name, {
+            ...observed,
+            conditions: current.status?.conditions ?? conditions,
+            readyTransitionMs: context.nowMs(),
+          });
         } catch (error) {
           if (!isRequestError(error)) throw error;
           return;
@@ -112,7 +143,12 @@ export function startNodeLifecycleController(context: ControllerContext): void {
     if (now === undefined) return;
     yield* eviction.consider(current, now.status);
     if (now.status !== 'True' && (seenReady.get(name) ?? ready?.status) === 'True') {
-      recorder.event(nodeRef(name, node), 'Normal', 'NodeNotReady', `Node ${name} status is now: NodeNotReady`);
+      recorder.event(
+        nodeRef(name, node),
+        'Normal',
+        'NodeNotReady',
+        `Node ${name} status is now: NodeNotReady`,
+      );
       yield* podsNotReady.markAll(name);
     }
     seenReady.set(name, now.status);

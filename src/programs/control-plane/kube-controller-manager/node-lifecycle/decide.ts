@@ -3,7 +3,9 @@ import type { Node, NodeCondition, Taint } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { notReadyTaint, unreachableTaint } from '#api/meta/well-known.ts';
 
-/** A node's last observed health, timed by the controller's clock because the node's is not trusted. */
+/**
+ * A node's last observed health, timed by the controller's clock because the node's is not trusted.
+ */
 export interface NodeHealth {
   /** When a sign of life was last seen. */
   readonly probeMs: number;
@@ -14,10 +16,16 @@ export interface NodeHealth {
 
 const watched = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
-export function observeHealth(before: NodeHealth | undefined, node: Node, leaseRenewTime: string | undefined, nowMs: number): NodeHealth {
+export function observeHealth(
+  before: NodeHealth | undefined,
+  node: Node,
+  leaseRenewTime: string | undefined,
+  nowMs: number,
+): NodeHealth {
   const conditions = node.status?.conditions ?? [];
   const ready = findCondition(conditions, 'Ready');
-  if (before === undefined) return { probeMs: nowMs, readyTransitionMs: nowMs, conditions, leaseRenewTime };
+  if (before === undefined)
+    return { probeMs: nowMs, readyTransitionMs: nowMs, conditions, leaseRenewTime };
   const readyBefore = findCondition(before.conditions, 'Ready');
   let { probeMs, readyTransitionMs } = before;
   if ((readyBefore === undefined) !== (ready === undefined)) probeMs = readyTransitionMs = nowMs;
@@ -25,12 +33,24 @@ export function observeHealth(before: NodeHealth | undefined, node: Node, leaseR
     probeMs = nowMs;
     if (readyBefore?.lastTransitionTime !== ready.lastTransitionTime) readyTransitionMs = nowMs;
   }
-  if (leaseRenewTime !== undefined && (before.leaseRenewTime === undefined || before.leaseRenewTime < leaseRenewTime)) probeMs = nowMs;
-  return { probeMs, readyTransitionMs, conditions, leaseRenewTime: leaseRenewTime ?? before.leaseRenewTime };
+  if (
+    leaseRenewTime !== undefined &&
+    (before.leaseRenewTime === undefined || before.leaseRenewTime < leaseRenewTime)
+  )
+    probeMs = nowMs;
+  return {
+    probeMs,
+    readyTransitionMs,
+    conditions,
+    leaseRenewTime: leaseRenewTime ?? before.leaseRenewTime,
+  };
 }
 
 /** Sets a silent node's conditions to Unknown. Returns undefined if they already are. */
-export function computeSilentConditions(node: Node, now: string): readonly NodeCondition[] | undefined {
+export function computeSilentConditions(
+  node: Node,
+  now: string,
+): readonly NodeCondition[] | undefined {
   const conditions = node.status?.conditions ?? [];
   let changed = false;
   const next = conditions.map((condition) => {
@@ -57,7 +77,11 @@ export function computeSilentConditions(node: Node, now: string): readonly NodeC
   return changed || missing.length > 0 ? [...next, ...missing] : undefined;
 }
 
-const conditionTaints: readonly { readonly type: string; readonly status: string; readonly key: string }[] = [
+const conditionTaints: readonly {
+  readonly type: string;
+  readonly status: string;
+  readonly key: string;
+}[] = [
   { type: 'Ready', status: 'False', key: notReadyTaint },
   { type: 'Ready', status: 'Unknown', key: unreachableTaint },
   { type: 'MemoryPressure', status: 'True', key: 'node.kubernetes.io/memory-pressure' },
@@ -68,15 +92,22 @@ const conditionTaints: readonly { readonly type: string; readonly status: string
 const unschedulable = 'node.kubernetes.io/unschedulable';
 
 /** The NoSchedule taints to add and remove to match the node's conditions. */
-export function decideNoScheduleTaints(node: Node, now: string): { readonly add: readonly Taint[]; readonly remove: readonly Taint[] } {
+export function decideNoScheduleTaints(
+  node: Node,
+  now: string,
+): { readonly add: readonly Taint[]; readonly remove: readonly Taint[] } {
   const wanted = conditionTaints
     .filter(({ type, status }) => findCondition(node.status?.conditions, type)?.status === status)
     .map(({ key }) => key);
   if (node.spec?.unschedulable === true) wanted.push(unschedulable);
   const managed = [...conditionTaints.map(({ key }) => key), unschedulable];
-  const present = (node.spec?.taints ?? []).filter(({ key, effect }) => effect === 'NoSchedule' && managed.includes(key));
+  const present = (node.spec?.taints ?? []).filter(
+    ({ key, effect }) => effect === 'NoSchedule' && managed.includes(key),
+  );
   return {
-    add: wanted.filter((key) => !present.some((taint) => taint.key === key)).map((key) => ({ key, effect: 'NoSchedule', timeAdded: now })),
+    add: wanted
+      .filter((key) => !present.some((taint) => taint.key === key))
+      .map((key) => ({ key, effect: 'NoSchedule', timeAdded: now })),
     remove: present.filter(({ key }) => !wanted.includes(key)),
   };
 }
@@ -93,8 +124,8 @@ export function computeZoneState(ready: readonly string[], unhealthyThreshold: n
 }
 
 /**
- * Evictions per second in a zone. In a partial disruption a large zone slows down and a small one stops, because the control plane may be
- * the one cut off.
+ * Evictions per second in a zone. In a partial disruption a large zone slows down and a small one
+ * stops, because the control plane may be the one cut off.
  */
 export function computeEvictionRate(
   state: ZoneState,

@@ -1,4 +1,5 @@
-// NoExecute taints of nodes that are not ready: put on at the rate that their zone allows, taken back at once.
+// NoExecute taints of nodes that are not ready: put on at the rate that their zone allows, taken
+// back at once.
 import type { Node, Taint } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { notReadyTaint, unreachableTaint } from '#api/meta/well-known.ts';
@@ -68,7 +69,8 @@ export class NodeEviction {
     const wanted = ready === 'False' ? notReadyTaint : unreachableTaint;
     const other = ready === 'False' ? unreachableTaint : notReadyTaint;
     const taints = node.spec?.taints ?? [];
-    const has = (key: string): boolean => taints.some((taint) => taint.key === key && taint.effect === 'NoExecute');
+    const has = (key: string): boolean =>
+      taints.some((taint) => taint.key === key && taint.effect === 'NoExecute');
     if (has(other)) yield* attempt(this.swap(name, wanted, other));
     else if (!has(wanted) && !zone.waiting.has(name)) {
       zone.waiting.add(name);
@@ -87,22 +89,31 @@ export class NodeEviction {
       if (list === undefined) byZone.set(zone, [status]);
       else list.push(status);
     }
-    const states = new Map([...byZone].map(([zone, ready]) => [zone, computeZoneState(ready, limits.threshold)]));
-    const allFull = states.size > 0 && [...states.values()].every((state) => state === 'FullDisruption');
-    const wasAllFull = zones.size > 0 && [...zones.values()].every(({ state }) => state === 'FullDisruption');
+    const states = new Map(
+      [...byZone].map(([zone, ready]) => [zone, computeZoneState(ready, limits.threshold)]),
+    );
+    const allFull =
+      states.size > 0 && [...states.values()].every((state) => state === 'FullDisruption');
+    const wasAllFull =
+      zones.size > 0 && [...zones.values()].every(({ state }) => state === 'FullDisruption');
     if (allFull && !wasAllFull) {
-      // No node is ready: the controller itself is probably cut off. Stop evicting and remove the taints.
+      // No node is ready: the controller itself is probably cut off. Stop evicting and remove the
+      // taints.
       for (const node of all) {
         const stale = evictingTaints(node);
-        if (stale.length > 0) yield* attempt(changeTaints(this.client, node.metadata.name, withTaints([], stale)));
+        if (stale.length > 0)
+          yield* attempt(changeTaints(this.client, node.metadata.name, withTaints([], stale)));
       }
     }
     for (const [name, state] of states) {
       const zone = zones.get(name);
       if (zone === undefined) continue;
-      if (zone.state !== state) this.context.emit({ type: 'controller.zone-state', zone: name, state });
+      if (zone.state !== state)
+        this.context.emit({ type: 'controller.zone-state', zone: name, state });
       zone.state = state;
-      zone.rate = allFull ? 0 : computeEvictionRate(state, byZone.get(name)?.length ?? 0, limits.rates);
+      zone.rate = allFull
+        ? 0
+        : computeEvictionRate(state, byZone.get(name)?.length ?? 0, limits.rates);
     }
     return wasAllFull && !allFull;
   }
@@ -133,12 +144,20 @@ export class NodeEviction {
     const node = this.nodes.get(name);
     const ready = findCondition(node?.status?.conditions, 'Ready')?.status;
     if (node === undefined || ready === undefined || ready === 'True') return;
-    const taint: Taint = { key: ready === 'False' ? notReadyTaint : unreachableTaint, effect: 'NoExecute', timeAdded: this.context.now() };
+    const taint: Taint = {
+      key: ready === 'False' ? notReadyTaint : unreachableTaint,
+      effect: 'NoExecute',
+      timeAdded: this.context.now(),
+    };
     yield* attempt(changeTaints(this.client, name, withTaints([taint], [])));
   }
 
   private *swap(name: string, wanted: string, other: string): Task<void> {
-    yield* changeTaints(this.client, name, withTaints([{ key: wanted, effect: 'NoExecute', timeAdded: this.context.now() }], []));
+    yield* changeTaints(
+      this.client,
+      name,
+      withTaints([{ key: wanted, effect: 'NoExecute', timeAdded: this.context.now() }], []),
+    );
     yield* changeTaints(this.client, name, withTaints([], [{ key: other, effect: 'NoExecute' }]));
   }
 
@@ -148,7 +167,13 @@ export class NodeEviction {
     if (zone === undefined)
       this.zones.set(
         name,
-        (zone = { state: 'Initial', waiting: new Set(), rate: this.limits.rates.normal, tokens: 1, filledMs: this.context.nowMs() }),
+        (zone = {
+          state: 'Initial',
+          waiting: new Set(),
+          rate: this.limits.rates.normal,
+          tokens: 1,
+          filledMs: this.context.nowMs(),
+        }),
       );
     return zone;
   }
@@ -156,7 +181,8 @@ export class NodeEviction {
 
 function evictingTaints(node: Node): readonly Taint[] {
   return (node.spec?.taints ?? []).filter(
-    ({ key, effect }) => effect === 'NoExecute' && (key === notReadyTaint || key === unreachableTaint),
+    ({ key, effect }) =>
+      effect === 'NoExecute' && (key === notReadyTaint || key === unreachableTaint),
   );
 }
 

@@ -23,7 +23,8 @@ export class PodsNotReady {
     // A pod that arrives on a node that is not ready is not ready either.
     pods.onChange(({ type, object, old }) => {
       const node = object.spec.nodeName ?? '';
-      if (type === 'delete' || node === '' || (old !== undefined && old.spec.nodeName === node)) return;
+      if (type === 'delete' || node === '' || (old !== undefined && old.spec.nodeName === node))
+        return;
       if (this.isUnready(node)) this.queue.add(keyOf(object));
     });
   }
@@ -46,7 +47,9 @@ export class PodsNotReady {
     const ready = findCondition(pod.status?.conditions, 'Ready');
     if (ready?.status !== 'True') return;
     const conditions = (pod.status?.conditions ?? []).map((condition): Condition =>
-      condition.type === 'Ready' ? { ...condition, status: 'False', lastTransitionTime: this.context.now() } : condition,
+      condition.type === 'Ready'
+        ? { ...condition, status: 'False', lastTransitionTime: this.context.now() }
+        : condition,
     );
     try {
       yield* this.client.updateStatus<Pod>(refs.pods, pod.metadata.namespace ?? '', {
@@ -61,6 +64,11 @@ export class PodsNotReady {
       this.queue.addRateLimited(keyOf(pod));
       return;
     }
-    this.recorder.event({ ...pod, apiVersion: 'v1', kind: 'Pod' }, 'Warning', 'NodeNotReady', 'Node is not ready');
+    this.recorder.event(
+      { ...pod, apiVersion: 'v1', kind: 'Pod' },
+      'Warning',
+      'NodeNotReady',
+      'Node is not ready',
+    );
   }
 }

@@ -1,6 +1,11 @@
-// Binds claims to existing volumes and updates their status. It does not provision: such claims wait for their class's provisioner and,
-// with WaitForFirstConsumer, for the scheduler.
-import type { PersistentVolume, PersistentVolumeClaim, Pod, PersistentVolumeStatus } from '#api/generated/core-v1.ts';
+// Binds claims to existing volumes and updates their status. It does not provision: such claims
+// wait for their class's provisioner and, with WaitForFirstConsumer, for the scheduler.
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+  PersistentVolumeStatus,
+} from '#api/generated/core-v1.ts';
 import type { StorageClass } from '#api/generated/storage-v1.ts';
 import {
   bindCompleted,
@@ -36,15 +41,22 @@ export function startPersistentVolumeBinder(context: ControllerContext): void {
   const queue = context.queue('claims');
   const classes = context.informer(refs.storageClasses);
   const pods = context.informer(refs.pods);
-  const binder = new Binder(context, client, context.recorder('persistentvolume-controller', client), { claims, volumes, classes, pods });
+  const binder = new Binder(
+    context,
+    client,
+    context.recorder('persistentvolume-controller', client),
+    { claims, volumes, classes, pods },
+  );
   claims.onChange(({ type, object }) => {
     if (type !== 'delete') queue.add(`claim/${keyOf(object)}`);
-    if (object.spec.volumeName !== undefined && object.spec.volumeName !== '') queue.add(`volume/${object.spec.volumeName}`);
+    if (object.spec.volumeName !== undefined && object.spec.volumeName !== '')
+      queue.add(`volume/${object.spec.volumeName}`);
   });
   volumes.onChange(({ type, object }) => {
     if (type !== 'delete') queue.add(`volume/${object.metadata.name}`);
     for (const claim of claims.list())
-      if (claim.status?.phase !== 'Bound' || claim.spec.volumeName === object.metadata.name) queue.add(`claim/${keyOf(claim)}`);
+      if (claim.status?.phase !== 'Bound' || claim.spec.volumeName === object.metadata.name)
+        queue.add(`claim/${keyOf(claim)}`);
   });
   // Changes of classes and pods do not enqueue claims, so resync the pending ones periodically.
   context.start({
@@ -52,11 +64,18 @@ export function startPersistentVolumeBinder(context: ControllerContext): void {
     periodMs: 15_000,
     watches: [claims],
     *reconcile() {
-      for (const claim of claims.list()) if (claim.status?.phase === 'Pending') queue.add(`claim/${keyOf(claim)}`);
+      for (const claim of claims.list())
+        if (claim.status?.phase === 'Pending') queue.add(`claim/${keyOf(claim)}`);
     },
   });
   // One at a time: two claims must not reach for the same volume.
-  context.start({ name, queue, workers: 1, watches: [claims, volumes, classes, pods], reconcile: (key) => binder.reconcile(key) });
+  context.start({
+    name,
+    queue,
+    workers: 1,
+    watches: [claims, volumes, classes, pods],
+    reconcile: (key) => binder.reconcile(key),
+  });
 }
 
 interface BinderInformers {
@@ -92,55 +111,108 @@ class Binder {
     const claim = this.known.claims.get(key);
     if (claim === undefined) return;
     if (claim.metadata.annotations?.[bindCompleted] !== undefined) {
-      if (this.known.volumes.get(claim.spec.volumeName ?? '') === undefined) return yield* this.lose(claim);
+      if (this.known.volumes.get(claim.spec.volumeName ?? '') === undefined)
+        return yield* this.lose(claim);
     } else if (claim.metadata.deletionTimestamp !== undefined) return;
     const { volumeName = '' } = claim.spec;
     const storageClassName = classNameOf(claim);
     const storageClass = this.known.classes.get(storageClassName);
     const waits = storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
-    const volume = volumeName === '' ? findVolume(claim, this.known.volumes.list(), { waits }) : this.namedVolume(claim, volumeName);
+    const volume =
+      volumeName === ''
+        ? findVolume(claim, this.known.volumes.list(), { waits })
+        : this.namedVolume(claim, volumeName);
     if (volume !== undefined) return yield* this.bind(volume, claim);
     // A default class that appears later is given to the claims that still wait.
-    const assigned = volumeName === '' ? defaultClassFor(claim, this.known.classes.list()) : undefined;
+    const assigned =
+      volumeName === '' ? defaultClassFor(claim, this.known.classes.list()) : undefined;
     if (assigned !== undefined) {
-      const withClass = claimNamed({ ...claim, spec: { ...claim.spec, storageClassName: assigned } });
-      return void (yield* this.client.update<PersistentVolumeClaim>(refs.claims, claim.metadata.namespace ?? '', withClass));
+      const withClass = claimNamed({
+        ...claim,
+        spec: { ...claim.spec, storageClassName: assigned },
+      });
+      return void (yield* this.client.update<PersistentVolumeClaim>(
+        refs.claims,
+        claim.metadata.namespace ?? '',
+        withClass,
+      ));
     }
     let latest = claim;
     if (volumeName !== '')
-      this.context.decided(name, key, 'wait', { says: 'message', message: `volume ${volumeName} is not there or not free` });
-    else if (waits && claim.metadata.annotations?.[selectedNode] === undefined) this.recordEvent(claim, 'Normal', ...this.awaited(claim));
+      this.context.decided(name, key, 'wait', {
+        says: 'message',
+        message: `volume ${volumeName} is not there or not free`,
+      });
+    else if (waits && claim.metadata.annotations?.[selectedNode] === undefined)
+      this.recordEvent(claim, 'Normal', ...this.awaited(claim));
     else if (storageClassName === '')
-      this.recordEvent(claim, 'Normal', 'FailedBinding', 'no persistent volumes available for this claim and no storage class is set');
+      this.recordEvent(
+        claim,
+        'Normal',
+        'FailedBinding',
+        'no persistent volumes available for this claim and no storage class is set',
+      );
     else if (storageClass === undefined)
-      this.recordEvent(claim, 'Warning', 'ProvisioningFailed', `storageclass.storage.k8s.io "${storageClassName}" not found`);
+      this.recordEvent(
+        claim,
+        'Warning',
+        'ProvisioningFailed',
+        `storageclass.storage.k8s.io "${storageClassName}" not found`,
+      );
     else if (storageClass.provisioner !== noProvisioner)
-      latest = yield* this.callProvisioner(claim, migratedDrivers.get(storageClass.provisioner) ?? storageClass.provisioner);
-    if (latest.status?.phase !== 'Pending') yield* this.writeClaimStatus(latest, { phase: 'Pending' });
+      latest = yield* this.callProvisioner(
+        claim,
+        migratedDrivers.get(storageClass.provisioner) ?? storageClass.provisioner,
+      );
+    if (latest.status?.phase !== 'Pending')
+      yield* this.writeClaimStatus(latest, { phase: 'Pending' });
   }
 
-  private recordEvent(claim: PersistentVolumeClaim, type: 'Normal' | 'Warning', reason: string, message: string): void {
+  private recordEvent(
+    claim: PersistentVolumeClaim,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message: string,
+  ): void {
     this.recorder.event(claimNamed(claim), type, reason, message);
   }
 
   private *lose(claim: PersistentVolumeClaim): Task<void> {
     if (claim.status?.phase === 'Lost') return;
     const lost = claim.spec.volumeName ? 'its' : 'reference to';
-    this.recordEvent(claim, 'Warning', 'ClaimLost', `Bound claim has lost ${lost} PersistentVolume. Data on the volume is lost!`);
+    this.recordEvent(
+      claim,
+      'Warning',
+      'ClaimLost',
+      `Bound claim has lost ${lost} PersistentVolume. Data on the volume is lost!`,
+    );
     yield* this.writeClaimStatus(claim, { phase: 'Lost' });
   }
 
   /** The volume that a claim asks for by name, if it may have it. */
-  private namedVolume(claim: PersistentVolumeClaim, volumeName: string): PersistentVolume | undefined {
+  private namedVolume(
+    claim: PersistentVolumeClaim,
+    volumeName: string,
+  ): PersistentVolume | undefined {
     const volume = this.known.volumes.get(volumeName);
     if (volume === undefined || isReservedFor(volume, claim)) return volume;
     if (volume.spec.claimRef !== undefined) {
-      this.recordEvent(claim, 'Warning', 'FailedBinding', `volume "${volumeName}" already bound to a different claim.`);
+      this.recordEvent(
+        claim,
+        'Warning',
+        'FailedBinding',
+        `volume "${volumeName}" already bound to a different claim.`,
+      );
       return undefined;
     }
     const mismatch = mismatchOf(volume, claim);
     if (mismatch === undefined) return volume;
-    this.recordEvent(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${volumeName}": ${mismatch}`);
+    this.recordEvent(
+      claim,
+      'Warning',
+      'VolumeMismatch',
+      `Cannot bind to requested volume "${volumeName}": ${mismatch}`,
+    );
     return undefined;
   }
 
@@ -148,8 +220,11 @@ class Binder {
   private awaited(claim: PersistentVolumeClaim): readonly [reason: string, message: string] {
     const waiting = this.known.pods
       .list(claim.metadata.namespace)
-      .filter((pod) => (pod.spec.nodeName ?? '') === '' && claimsOf(pod).includes(claim.metadata.name));
-    if (waiting.length === 0) return ['WaitForFirstConsumer', 'waiting for first consumer to be created before binding'];
+      .filter(
+        (pod) => (pod.spec.nodeName ?? '') === '' && claimsOf(pod).includes(claim.metadata.name),
+      );
+    if (waiting.length === 0)
+      return ['WaitForFirstConsumer', 'waiting for first consumer to be created before binding'];
     return [
       'WaitForPodScheduled',
       `waiting for pod${waiting.length > 1 ? 's' : ''} ${waiting.map(({ metadata }) => metadata.name).join(',')} to be scheduled`,
@@ -157,7 +232,10 @@ class Binder {
   }
 
   /** Annotates the claim with the provisioner's name, which provisioners watch for. */
-  private *callProvisioner(claim: PersistentVolumeClaim, provisioner: string): Task<PersistentVolumeClaim> {
+  private *callProvisioner(
+    claim: PersistentVolumeClaim,
+    provisioner: string,
+  ): Task<PersistentVolumeClaim> {
     const called = {
       'volume.beta.kubernetes.io/storage-provisioner': provisioner,
       'volume.kubernetes.io/storage-provisioner': provisioner,
@@ -167,7 +245,13 @@ class Binder {
       latest = yield* this.client.update<PersistentVolumeClaim>(
         refs.claims,
         claim.metadata.namespace ?? '',
-        claimNamed({ ...claim, metadata: { ...claim.metadata, annotations: { ...claim.metadata.annotations, ...called } } }),
+        claimNamed({
+          ...claim,
+          metadata: {
+            ...claim.metadata,
+            annotations: { ...claim.metadata.annotations, ...called },
+          },
+        }),
       );
     }
     this.recordEvent(
@@ -209,14 +293,21 @@ class Binder {
     }
     yield* this.writePhase(kept, 'Bound');
     let bound = claim;
-    if (claim.spec.volumeName !== kept.metadata.name || claim.metadata.annotations?.[bindCompleted] === undefined) {
-      const own = claim.spec.volumeName === kept.metadata.name ? {} : { [boundByController]: 'yes' };
+    if (
+      claim.spec.volumeName !== kept.metadata.name ||
+      claim.metadata.annotations?.[bindCompleted] === undefined
+    ) {
+      const own =
+        claim.spec.volumeName === kept.metadata.name ? {} : { [boundByController]: 'yes' };
       bound = yield* this.client.update<PersistentVolumeClaim>(
         refs.claims,
         claim.metadata.namespace ?? '',
         claimNamed({
           ...claim,
-          metadata: { ...claim.metadata, annotations: { ...claim.metadata.annotations, [bindCompleted]: 'yes', ...own } },
+          metadata: {
+            ...claim.metadata,
+            annotations: { ...claim.metadata.annotations, [bindCompleted]: 'yes', ...own },
+          },
           spec: { ...claim.spec, volumeName: kept.metadata.name },
         }),
       );
@@ -225,14 +316,25 @@ class Binder {
       ...bound.status,
       phase: 'Bound',
       accessModes: kept.spec.accessModes ?? [],
-      // A volume that grows later is larger than its file system until the kubelet reports the new capacity.
-      capacity: (bound.status?.phase === 'Bound' ? bound.status.capacity : undefined) ?? kept.spec.capacity ?? {},
+      // A volume that grows later is larger than its file system until the kubelet reports the new
+      // capacity.
+      capacity:
+        (bound.status?.phase === 'Bound' ? bound.status.capacity : undefined) ??
+        kept.spec.capacity ??
+        {},
     });
   }
 
-  private *writeClaimStatus(claim: PersistentVolumeClaim, status: NonNullable<PersistentVolumeClaim['status']>): Task<void> {
+  private *writeClaimStatus(
+    claim: PersistentVolumeClaim,
+    status: NonNullable<PersistentVolumeClaim['status']>,
+  ): Task<void> {
     if (canonicalText(claim.status ?? {}) !== canonicalText(status))
-      yield* this.client.updateStatus<PersistentVolumeClaim>(refs.claims, claim.metadata.namespace ?? '', claimNamed({ ...claim, status }));
+      yield* this.client.updateStatus<PersistentVolumeClaim>(
+        refs.claims,
+        claim.metadata.namespace ?? '',
+        claimNamed({ ...claim, status }),
+      );
   }
 
   // ---------------------------------------------------------------- volumes
@@ -241,12 +343,16 @@ class Binder {
     const volume = this.known.volumes.get(volumeName);
     if (volume === undefined) return;
     const { claimRef } = volume.spec;
-    if (claimRef?.uid === undefined || claimRef.uid === '') return yield* this.writePhase(volume, 'Available');
+    if (claimRef?.uid === undefined || claimRef.uid === '')
+      return yield* this.writePhase(volume, 'Available');
     const claim = yield* this.claimOf(volume);
     if (claim === undefined) return yield* this.release(volume);
     if (claim.spec.volumeName === volumeName) return yield* this.writePhase(volume, 'Bound');
     // The claim is bound to another volume. Undo this controller's own reservation.
-    if ((claim.spec.volumeName ?? '') !== '' && volume.metadata.annotations?.[boundByController] !== undefined) {
+    if (
+      (claim.spec.volumeName ?? '') !== '' &&
+      volume.metadata.annotations?.[boundByController] !== undefined
+    ) {
       const { claimRef: _gone, ...spec } = volume.spec;
       const { [boundByController]: _own, ...annotations } = volume.metadata.annotations;
       yield* this.client.update<PersistentVolume>(
@@ -263,7 +369,11 @@ class Binder {
     const cached = this.known.claims.get(`${namespace}/${claimName}`);
     if (cached !== undefined && isReservedFor(volume, cached)) return cached;
     try {
-      const fresh = yield* this.client.get<PersistentVolumeClaim>(refs.claims, namespace, claimName);
+      const fresh = yield* this.client.get<PersistentVolumeClaim>(
+        refs.claims,
+        namespace,
+        claimName,
+      );
       return isReservedFor(volume, fresh) ? fresh : undefined;
     } catch (error) {
       if (isNotFound(error)) return undefined;
@@ -273,16 +383,22 @@ class Binder {
 
   private *release(volume: PersistentVolume): Task<void> {
     if (volume.status?.phase !== 'Failed') yield* this.writePhase(volume, 'Released');
-    if (volume.metadata.deletionTimestamp !== undefined || volume.status?.phase !== 'Released') return;
+    if (volume.metadata.deletionTimestamp !== undefined || volume.status?.phase !== 'Released')
+      return;
     const reclaim = decideReclaim(volume);
-    if (reclaim.kind === 'delete') yield* this.client.delete(refs.volumes, '', volume.metadata.name);
+    if (reclaim.kind === 'delete')
+      yield* this.client.delete(refs.volumes, '', volume.metadata.name);
     if (reclaim.kind === 'fail') {
       this.recorder.event(volumeNamed(volume), 'Warning', 'VolumeFailedDelete', reclaim.message);
       yield* this.writePhase(volume, 'Failed', reclaim.message);
     }
   }
 
-  private *writePhase(volume: PersistentVolume, phase: NonNullable<PersistentVolumeStatus['phase']>, message?: string): Task<void> {
+  private *writePhase(
+    volume: PersistentVolume,
+    phase: NonNullable<PersistentVolumeStatus['phase']>,
+    message?: string,
+  ): Task<void> {
     if (volume.status?.phase === phase) return;
     const { message: _old, ...status } = volume.status ?? {};
     yield* this.client.updateStatus<PersistentVolume>(
@@ -290,11 +406,24 @@ class Binder {
       '',
       volumeNamed({
         ...volume,
-        status: { ...status, phase, lastPhaseTransitionTime: this.context.now(), ...(message === undefined ? {} : { message }) },
+        status: {
+          ...status,
+          phase,
+          lastPhaseTransitionTime: this.context.now(),
+          ...(message === undefined ? {} : { message }),
+        },
       }),
     );
   }
 }
 
-const claimNamed = (claim: PersistentVolumeClaim): PersistentVolumeClaim => ({ ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' });
-const volumeNamed = (volume: PersistentVolume): PersistentVolume => ({ ...volume, apiVersion: 'v1', kind: 'PersistentVolume' });
+const claimNamed = (claim: PersistentVolumeClaim): PersistentVolumeClaim => ({
+  ...claim,
+  apiVersion: 'v1',
+  kind: 'PersistentVolumeClaim',
+});
+const volumeNamed = (volume: PersistentVolume): PersistentVolume => ({
+  ...volume,
+  apiVersion: 'v1',
+  kind: 'PersistentVolume',
+});

@@ -2,11 +2,19 @@
 import type { PersistentVolume } from '#api/generated/core-v1.ts';
 import { provisionedByAnnotation } from '#api/meta/well-known.ts';
 
-export type Reclaim = { readonly kind: 'keep' | 'delete' } | { readonly kind: 'fail'; readonly message: string };
+export type Reclaim =
+  | { readonly kind: 'keep' | 'delete' }
+  | { readonly kind: 'fail'; readonly message: string };
 
-/** The only built-in deleter is hostPath, under /tmp. An external provisioner deletes its own volumes. */
+/**
+ * The only built-in deleter is hostPath, under /tmp. An external provisioner deletes its own
+ * volumes.
+ */
 export function decideReclaim({ metadata, spec }: PersistentVolume): Reclaim {
-  if (spec.persistentVolumeReclaimPolicy !== 'Delete' || metadata.annotations?.[provisionedByAnnotation] !== undefined)
+  if (
+    spec.persistentVolumeReclaimPolicy !== 'Delete' ||
+    metadata.annotations?.[provisionedByAnnotation] !== undefined
+  )
     return { kind: 'keep' };
   const { hostPath } = spec;
   if (hostPath === undefined)
@@ -16,5 +24,8 @@ export function decideReclaim({ metadata, spec }: PersistentVolume): Reclaim {
     };
   return /^\/tmp\/./.test(hostPath.path)
     ? { kind: 'delete' }
-    : { kind: 'fail', message: `host_path deleter only supports /tmp/.+ but received provided ${hostPath.path}` };
+    : {
+        kind: 'fail',
+        message: `host_path deleter only supports /tmp/.+ but received provided ${hostPath.path}`,
+      };
 }

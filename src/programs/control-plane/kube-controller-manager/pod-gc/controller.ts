@@ -1,4 +1,5 @@
-// Deletes leftover pods: finished ones beyond a limit, pods of nodes that are gone, pods deleted before they had a node.
+// Deletes leftover pods: finished ones beyond a limit, pods of nodes that are gone, pods deleted
+// before they had a node.
 import { ascending } from '#api/meta/order.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -31,13 +32,16 @@ export function startPodGcController(context: ControllerContext): void {
       for (const pod of oldest.slice(0, surplus)) yield* collect(pod, undefined);
     }
     yield* sweepOrphans(all);
-    for (const pod of all) if (isTerminating(pod) && (pod.spec.nodeName ?? '') === '') yield* collect(pod, undefined);
+    for (const pod of all)
+      if (isTerminating(pod) && (pod.spec.nodeName ?? '') === '') yield* collect(pod, undefined);
     // Force-delete terminating pods on nodes with the out-of-service taint.
     for (const pod of all) {
       if (!isTerminating(pod)) continue;
       const node = nodes.get(pod.spec.nodeName ?? '');
-      const out = node?.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') === true;
-      const ready = node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+      const out =
+        node?.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') === true;
+      const ready =
+        node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
       if (out && !ready) yield* collect(pod, undefined);
     }
   }
@@ -56,7 +60,8 @@ export function startPodGcController(context: ControllerContext): void {
         continue;
       }
       if (context.nowMs() - since < quarantineMs || (yield* exists(name))) continue;
-      for (const pod of pods.byIndex('node', name)) yield* collect(pod, 'PodGC: node no longer exists');
+      for (const pod of pods.byIndex('node', name))
+        yield* collect(pod, 'PodGC: node no longer exists');
     }
   }
 
@@ -78,7 +83,16 @@ export function startPodGcController(context: ControllerContext): void {
         const after =
           reason === undefined
             ? before
-            : setCondition(before, { type: 'DisruptionTarget', status: 'True', reason: 'DeletionByPodGC', message: reason }, context.now());
+            : setCondition(
+                before,
+                {
+                  type: 'DisruptionTarget',
+                  status: 'True',
+                  reason: 'DeletionByPodGC',
+                  message: reason,
+                },
+                context.now(),
+              );
         const added = after.filter((condition) => !before.includes(condition));
         yield* client.patch<ApiObject>(
           refs.pods,

@@ -1,5 +1,5 @@
-// The horizontal pod autoscaler: every 15 seconds it asks how much the pods of a target use, and scales the target. Events and conditions
-// as in pkg/controller/podautoscaler.
+// The horizontal pod autoscaler: every 15 seconds it asks how much the pods of a target use, and
+// scales the target. Events and conditions as in pkg/controller/podautoscaler.
 import type { Scale } from '#api/generated/autoscaling-v1.ts';
 import type {
   HorizontalPodAutoscaler,
@@ -32,7 +32,10 @@ interface PodMetricsList {
     readonly metadata: { readonly name: string };
     readonly timestamp: string;
     readonly window: string;
-    readonly containers: readonly { readonly name: string; readonly usage: Readonly<Record<string, string>> }[];
+    readonly containers: readonly {
+      readonly name: string;
+      readonly usage: Readonly<Record<string, string>>;
+    }[];
   }[];
 }
 
@@ -43,8 +46,15 @@ export function startPodAutoscaler(context: ControllerContext): void {
   // A constant delay: every autoscaler is requeued after one period, also after a failure.
   const queue = context.queue(name, { baseDelayMs: periodMs, maxDelayMs: periodMs });
   const client = context.client('horizontal-pod-autoscaler');
-  const autoscaler = new PodAutoscaler(context, client, context.recorder('horizontal-pod-autoscaler', client), pods);
-  scalers.onChange(({ type, object }) => (type === 'delete' ? autoscaler.forget(keyOf(object)) : queue.addRateLimited(keyOf(object))));
+  const autoscaler = new PodAutoscaler(
+    context,
+    client,
+    context.recorder('horizontal-pod-autoscaler', client),
+    pods,
+  );
+  scalers.onChange(({ type, object }) =>
+    type === 'delete' ? autoscaler.forget(keyOf(object)) : queue.addRateLimited(keyOf(object)),
+  );
   context.start({
     name,
     queue,
@@ -58,7 +68,9 @@ export function startPodAutoscaler(context: ControllerContext): void {
   });
 }
 
-/** A metric's proposal, or its failure. `reason` and `message` go into the event and the condition. */
+/**
+ * A metric's proposal, or its failure. `reason` and `message` go into the event and the condition.
+ */
 type Measured =
   | { readonly proposal: Proposal; readonly called: string; readonly status: MetricStatus }
   | { readonly reason: string; readonly message: string; readonly what: string };
@@ -78,8 +90,19 @@ class Draft {
     this.status = { ...this.status, ...change };
   }
 
-  setCondition(type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited', holds: boolean, reason: string, message: string): void {
-    this.set({ conditions: setCondition(this.status.conditions, { type, status: holds ? 'True' : 'False', reason, message }, this.now) });
+  setCondition(
+    type: 'AbleToScale' | 'ScalingActive' | 'ScalingLimited',
+    holds: boolean,
+    reason: string,
+    message: string,
+  ): void {
+    this.set({
+      conditions: setCondition(
+        this.status.conditions,
+        { type, status: holds ? 'True' : 'False', reason, message },
+        this.now,
+      ),
+    });
   }
 }
 
@@ -102,7 +125,10 @@ class PodAutoscaler {
     const draft = new Draft(scaler, this.context.now());
     const problem = yield* this.follow(scaler, draft);
     if (canonicalText(draft.status) !== canonicalText(scaler.status ?? {}))
-      yield* this.client.updateStatus(refs.podAutoscalers, scaler.metadata.namespace ?? '', { ...named(scaler), status: draft.status });
+      yield* this.client.updateStatus(refs.podAutoscalers, scaler.metadata.namespace ?? '', {
+        ...named(scaler),
+        status: draft.status,
+      });
     if (problem !== undefined) throw new RetryError(problem);
   }
 
@@ -124,7 +150,13 @@ class PodAutoscaler {
         throw new RetryError(
           `no matches for kind "${kind}" in group "${apiVersion.includes('/') ? apiVersion.slice(0, apiVersion.indexOf('/')) : ''}"`,
         );
-      scale = yield* this.client.subresource<Scale>('GET', ref, namespace, scaleTargetRef.name, 'scale');
+      scale = yield* this.client.subresource<Scale>(
+        'GET',
+        ref,
+        namespace,
+        scaleTargetRef.name,
+        'scale',
+      );
     } catch (error) {
       const message = this.warn(scaler, 'FailedGetScale', refusalText(error));
       draft.setCondition(
@@ -135,7 +167,12 @@ class PodAutoscaler {
       );
       return message;
     }
-    draft.setCondition('AbleToScale', true, 'SucceededGetScale', "the HPA controller was able to get the target's current scale");
+    draft.setCondition(
+      'AbleToScale',
+      true,
+      'SucceededGetScale',
+      "the HPA controller was able to get the target's current scale",
+    );
     const current = scale.spec?.replicas ?? 0;
     const key = keyOf(scaler);
     let history = this.histories.get(key);
@@ -143,7 +180,10 @@ class PodAutoscaler {
       this.histories.set(
         key,
         (history = new ScalingHistory(
-          this.context.flags.durationMs('horizontal-pod-autoscaler-downscale-stabilization', 300_000),
+          this.context.flags.durationMs(
+            'horizontal-pod-autoscaler-downscale-stabilization',
+            300_000,
+          ),
           current,
           nowMs,
         )),
@@ -152,9 +192,16 @@ class PodAutoscaler {
     let why = '';
     let currentMetrics: readonly MetricStatus[] = [];
     if (current === 0)
-      draft.setCondition('ScalingActive', false, 'ScalingDisabled', 'scaling is disabled since the replica count of the target is zero');
-    else if (current > maxReplicas) [desired, why] = [maxReplicas, 'Current number of replicas above Spec.MaxReplicas'];
-    else if (current < minReplicas) [desired, why] = [minReplicas, 'Current number of replicas below Spec.MinReplicas'];
+      draft.setCondition(
+        'ScalingActive',
+        false,
+        'ScalingDisabled',
+        'scaling is disabled since the replica count of the target is zero',
+      );
+    else if (current > maxReplicas)
+      [desired, why] = [maxReplicas, 'Current number of replicas above Spec.MaxReplicas'];
+    else if (current < minReplicas)
+      [desired, why] = [minReplicas, 'Current number of replicas below Spec.MinReplicas'];
     else {
       const asked = yield* this.ask(scaler, scale, current, draft);
       currentMetrics = asked.statuses;
@@ -163,14 +210,22 @@ class PodAutoscaler {
         return this.warn(scaler, 'FailedComputeMetricsReplicas', asked.problem);
       }
       why = asked.replicas > current ? `${asked.called} above target` : 'All metrics below target';
-      const { replicas, ableToScale, limited, isLimited } = history.limit(scaler.spec, current, asked.replicas, nowMs);
+      const { replicas, ableToScale, limited, isLimited } = history.limit(
+        scaler.spec,
+        current,
+        asked.replicas,
+        nowMs,
+      );
       draft.setCondition('AbleToScale', true, ...ableToScale);
       draft.setCondition('ScalingLimited', isLimited, ...limited);
       desired = replicas;
     }
     if (desired !== current) {
       try {
-        yield* this.client.subresource('PUT', ref, namespace, scaleTargetRef.name, 'scale', { ...scale, spec: { replicas: desired } });
+        yield* this.client.subresource('PUT', ref, namespace, scaleTargetRef.name, 'scale', {
+          ...scale,
+          spec: { replicas: desired },
+        });
       } catch (error) {
         const message = refusalText(error);
         draft.setCondition(
@@ -180,10 +235,19 @@ class PodAutoscaler {
           `the HPA controller was unable to update the target scale: ${message}`,
         );
         draft.set({ currentReplicas: current });
-        return this.warn(scaler, 'FailedRescale', `New size: ${desired}; reason: ${why}; error: ${message}`);
+        return this.warn(
+          scaler,
+          'FailedRescale',
+          `New size: ${desired}; reason: ${why}; error: ${message}`,
+        );
       }
       const message = `New size: ${desired}; reason: ${why}`;
-      draft.setCondition('AbleToScale', true, 'SucceededRescale', `the HPA controller was able to update the target scale to ${desired}`);
+      draft.setCondition(
+        'AbleToScale',
+        true,
+        'SucceededRescale',
+        `the HPA controller was able to update the target scale to ${desired}`,
+      );
       draft.set({ lastScaleTime: this.context.now() });
       this.recorder.event(named(scaler), 'Normal', 'SuccessfulRescale', message);
       this.context.decided(name, key, 'scale', { says: 'message', message });
@@ -200,24 +264,39 @@ class PodAutoscaler {
     current: number,
     draft: Draft,
   ): Task<
-    { readonly statuses: readonly MetricStatus[] } & ({ readonly replicas: number; readonly called: string } | { readonly problem: string })
+    { readonly statuses: readonly MetricStatus[] } & (
+      | { readonly replicas: number; readonly called: string }
+      | { readonly problem: string }
+    )
   > {
-    const refuse = (reason: string, message: string): { readonly statuses: readonly MetricStatus[]; readonly problem: string } => {
+    const refuse = (
+      reason: string,
+      message: string,
+    ): { readonly statuses: readonly MetricStatus[]; readonly problem: string } => {
       draft.setCondition('ScalingActive', false, reason, message);
       return { statuses: [], problem: message };
     };
     const text = scale.status?.selector ?? '';
     if (text === '') {
       this.warn(scaler, 'SelectorRequired', 'selector is required');
-      return { ...refuse('InvalidSelector', "the HPA target's scale is missing a selector"), problem: 'selector is required' };
+      return {
+        ...refuse('InvalidSelector', "the HPA target's scale is missing a selector"),
+        problem: 'selector is required',
+      };
     }
     const { selector, problem } = parseSelector(text);
     if (selector === undefined)
       return refuse(
         'InvalidSelector',
-        this.warn(scaler, 'InvalidSelector', `couldn't convert selector into a corresponding internal selector object: ${problem}`),
+        this.warn(
+          scaler,
+          'InvalidSelector',
+          `couldn't convert selector into a corresponding internal selector object: ${problem}`,
+        ),
       );
-    const pods = this.pods.list(scaler.metadata.namespace).filter(({ metadata }) => matchesSelector(selector, metadata.labels));
+    const pods = this.pods
+      .list(scaler.metadata.namespace)
+      .filter(({ metadata }) => matchesSelector(selector, metadata.labels));
     const statuses: MetricStatus[] = [];
     const failed: Extract<Measured, { reason: string }>[] = [];
     let most: { replicas: number; called: string } | undefined;
@@ -237,7 +316,12 @@ class PodAutoscaler {
     const [first] = failed;
     // While some metrics fail, scaling up is allowed but scaling down is not.
     if (first !== undefined && (most === undefined || most.replicas < current)) {
-      draft.setCondition('ScalingActive', false, first.reason, `the HPA was unable to compute the replica count: ${first.message}`);
+      draft.setCondition(
+        'ScalingActive',
+        false,
+        first.reason,
+        `the HPA was unable to compute the replica count: ${first.message}`,
+      );
       return {
         statuses,
         problem: `invalid metrics (${failed.length} invalid out of ${scaler.spec.metrics?.length ?? 0}), first error is: ${first.what}: ${first.message}`,
@@ -267,13 +351,24 @@ class PodAutoscaler {
     const refuse = (why: string): Measured => ({
       reason: container === '' ? 'FailedGetResourceMetric' : 'FailedGetContainerResourceMetric',
       message: `failed to get ${source.name} utilization: ${why}`,
-      what: container === '' ? `failed to get ${source.name} resource metric value` : `failed to get ${container} container metric value`,
+      what:
+        container === ''
+          ? `failed to get ${source.name} resource metric value`
+          : `failed to get ${container} container metric value`,
     });
-    const metrics = yield* this.usage(scaler.metadata.namespace ?? '', selector, source.name, container);
-    if (typeof metrics === 'string') return refuse(`unable to get metrics for resource ${source.name}: ${metrics}`);
+    const metrics = yield* this.usage(
+      scaler.metadata.namespace ?? '',
+      selector,
+      source.name,
+      container,
+    );
+    if (typeof metrics === 'string')
+      return refuse(`unable to get metrics for resource ${source.name}: ${metrics}`);
     const { scaleUp, scaleDown } = scaler.spec.behavior ?? {};
     const tolerance = (given: string | undefined): number =>
-      given === undefined ? flags.number('horizontal-pod-autoscaler-tolerance', 0.1) : milliValue(given) / 1000;
+      given === undefined
+        ? flags.number('horizontal-pod-autoscaler-tolerance', 0.1)
+        : milliValue(given) / 1000;
     const proposal = proposeReplicas({
       currentReplicas,
       pods,
@@ -281,10 +376,17 @@ class PodAutoscaler {
       resource: source.name,
       container,
       target: targetOf(source.target),
-      isNear: (ratio) => ratio >= 1 - tolerance(scaleDown?.tolerance) && ratio <= 1 + tolerance(scaleUp?.tolerance),
+      isNear: (ratio) =>
+        ratio >= 1 - tolerance(scaleDown?.tolerance) && ratio <= 1 + tolerance(scaleUp?.tolerance),
       wallMs: this.context.wallMs(),
-      initializationMs: flags.durationMs('horizontal-pod-autoscaler-cpu-initialization-period', 300_000),
-      readinessDelayMs: flags.durationMs('horizontal-pod-autoscaler-initial-readiness-delay', 30_000),
+      initializationMs: flags.durationMs(
+        'horizontal-pod-autoscaler-cpu-initialization-period',
+        300_000,
+      ),
+      readinessDelayMs: flags.durationMs(
+        'horizontal-pod-autoscaler-initial-readiness-delay',
+        30_000,
+      ),
     });
     if (typeof proposal === 'string') return refuse(proposal);
     const current = {
@@ -300,27 +402,42 @@ class PodAutoscaler {
       status:
         container === ''
           ? { type: 'Resource', resource: { name: source.name, current } }
-          : { type: 'ContainerResource', containerResource: { name: source.name, container, current } },
+          : {
+              type: 'ContainerResource',
+              containerResource: { name: source.name, container, current },
+            },
     };
   }
 
   /** The pods' usage from metrics-server, or an error message. */
-  private *usage(namespace: string, selector: string, resource: string, container: string): Task<ReadonlyMap<string, PodMetric> | string> {
+  private *usage(
+    namespace: string,
+    selector: string,
+    resource: string,
+    container: string,
+  ): Task<ReadonlyMap<string, PodMetric> | string> {
     let list: PodMetricsList;
     try {
-      list = (yield* this.client.raw('GET', `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods`, {
-        query: { labelSelector: selector },
-      })).body as PodMetricsList;
+      list = (yield* this.client.raw(
+        'GET',
+        `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods`,
+        {
+          query: { labelSelector: selector },
+        },
+      )).body as PodMetricsList;
     } catch (error) {
       const text = refusalText(error);
-      const requestHint = /^the server (?:could not find|is currently unable)/.test(text) ? ' (get pods.metrics.k8s.io)' : '';
+      const requestHint = /^the server (?:could not find|is currently unable)/.test(text)
+        ? ' (get pods.metrics.k8s.io)'
+        : '';
       return `unable to fetch metrics from resource metrics API: ${text}${requestHint}`;
     }
     if (list.items.length === 0) return 'no metrics returned from resource metrics API';
     const found = new Map<string, PodMetric>();
     for (const { metadata, timestamp, window, containers } of list.items) {
       const counted = containers.filter((each) => container === '' || each.name === container);
-      if (counted.length === 0 || counted.some(({ usage }) => usage[resource] === undefined)) continue;
+      if (counted.length === 0 || counted.some(({ usage }) => usage[resource] === undefined))
+        continue;
       found.set(metadata.name, {
         atMs: parseTime(timestamp) ?? 0,
         windowMs: parseDuration(window) ?? 0,
@@ -341,14 +458,23 @@ const targetOf = ({
   averageValue,
   averageUtilization = 0,
 }: MetricTarget): { readonly utilization: number } | { readonly average: number } =>
-  averageValue === undefined ? { utilization: averageUtilization } : { average: milliValue(averageValue) };
+  averageValue === undefined
+    ? { utilization: averageUtilization }
+    : { average: milliValue(averageValue) };
 
-/** Custom and external metrics need an adapter, and none is simulated. Returns the error of a cluster without one. */
+/**
+ * Custom and external metrics need an adapter, and none is simulated. Returns the error of a
+ * cluster without one.
+ */
 function missingAdapterError({ type, pods, object, external }: MetricSpec): Measured {
   const api = external === undefined ? 'custom' : 'external';
   const missing = `unable to fetch metrics from ${api} metrics API: no ${api} metrics API (${api}.metrics.k8s.io) registered`;
   if (external !== undefined)
-    return { reason: 'FailedGetExternalMetric', what: `failed to get external metric ${external.metric.name}`, message: missing };
+    return {
+      reason: 'FailedGetExternalMetric',
+      what: `failed to get external metric ${external.metric.name}`,
+      message: missing,
+    };
   if (object !== undefined)
     return {
       reason: 'FailedGetObjectMetric',

@@ -8,7 +8,11 @@ const spec = (more: Partial<HorizontalPodAutoscalerSpec> = {}): HorizontalPodAut
   maxReplicas: 20,
   ...more,
 });
-const policy = (type: string, value: number, periodSeconds = 60): { type: string; value: number; periodSeconds: number } => ({
+const policy = (
+  type: string,
+  value: number,
+  periodSeconds = 60,
+): { type: string; value: number; periodSeconds: number } => ({
   type,
   value,
   periodSeconds,
@@ -20,7 +24,12 @@ function follow(from: number, proposals: readonly number[], given = spec()): rea
   let current = from;
   return proposals.map((wanted, at) => {
     const nowMs = (at + 1) * 15_000;
-    const { replicas, ableToScale, limited, isLimited } = history.limit(given, current, wanted, nowMs);
+    const { replicas, ableToScale, limited, isLimited } = history.limit(
+      given,
+      current,
+      wanted,
+      nowMs,
+    );
     if (replicas !== current) history.note(current, replicas, nowMs);
     current = replicas;
     return `${replicas} ${ableToScale[0]} ${limited[0]} ${isLimited}`;
@@ -53,7 +62,11 @@ describe('limits of scaling', () => {
       spec({
         behavior: {
           scaleUp: { stabilizationWindowSeconds: 0, selectPolicy, policies },
-          scaleDown: { stabilizationWindowSeconds: 0, selectPolicy: 'Max', policies: [policy('Percent', 50)] },
+          scaleDown: {
+            stabilizationWindowSeconds: 0,
+            selectPolicy: 'Max',
+            policies: [policy('Percent', 50)],
+          },
         },
       });
     expect(follow(4, [20, 20, 20, 20, 20], rules('Max'))).toEqual([
@@ -65,13 +78,24 @@ describe('limits of scaling', () => {
     ]);
     expect(follow(4, [20], rules('Min'))).toEqual(['6 ReadyForNewScale ScaleUpLimit true']);
     expect(follow(4, [20], rules('Disabled'))).toEqual(['4 ReadyForNewScale ScaleUpLimit true']);
-    expect(follow(12, [3, 3], rules('Max'))).toEqual(['6 ReadyForNewScale ScaleDownLimit true', '6 ReadyForNewScale ScaleDownLimit true']);
+    expect(follow(12, [3, 3], rules('Max'))).toEqual([
+      '6 ReadyForNewScale ScaleDownLimit true',
+      '6 ReadyForNewScale ScaleDownLimit true',
+    ]);
   });
 
   it('waits for the lowest proposal of a window on the way up', () => {
     const behavior = {
-      scaleUp: { stabilizationWindowSeconds: 40, selectPolicy: 'Max', policies: [policy('Pods', 50)] },
-      scaleDown: { stabilizationWindowSeconds: 0, selectPolicy: 'Max', policies: [policy('Pods', 50)] },
+      scaleUp: {
+        stabilizationWindowSeconds: 40,
+        selectPolicy: 'Max',
+        policies: [policy('Pods', 50)],
+      },
+      scaleDown: {
+        stabilizationWindowSeconds: 0,
+        selectPolicy: 'Max',
+        policies: [policy('Pods', 50)],
+      },
     };
     expect(follow(3, [9, 9, 9], spec({ behavior }))).toEqual([
       '3 ScaleUpStabilized DesiredWithinRange false',

@@ -1,5 +1,9 @@
-// Limits on scaling: stabilization windows, rates and bounds, as in pkg/controller/podautoscaler/horizontal.go.
-import type { HorizontalPodAutoscalerSpec, HPAScalingRules } from '#api/generated/autoscaling-v2.ts';
+// Limits on scaling: stabilization windows, rates and bounds, as in
+// pkg/controller/podautoscaler/horizontal.go.
+import type {
+  HorizontalPodAutoscalerSpec,
+  HPAScalingRules,
+} from '#api/generated/autoscaling-v2.ts';
 
 /** A condition's reason and message. */
 type ReasonAndMessage = readonly [reason: string, message: string];
@@ -19,11 +23,26 @@ interface Change {
 }
 
 const ready: ReasonAndMessage = ['ReadyForNewScale', 'recommended size matches current size'];
-const within: ReasonAndMessage = ['DesiredWithinRange', 'the desired count is within the acceptable range'];
-const tooMany: ReasonAndMessage = ['TooManyReplicas', 'the desired replica count is more than the maximum replica count'];
-const tooFew: ReasonAndMessage = ['TooFewReplicas', 'the desired replica count is less than the minimum replica count'];
-const tooFast: ReasonAndMessage = ['ScaleUpLimit', 'the desired replica count is increasing faster than the maximum scale rate'];
-const tooFastDown: ReasonAndMessage = ['ScaleDownLimit', 'the desired replica count is decreasing faster than the maximum scale rate'];
+const within: ReasonAndMessage = [
+  'DesiredWithinRange',
+  'the desired count is within the acceptable range',
+];
+const tooMany: ReasonAndMessage = [
+  'TooManyReplicas',
+  'the desired replica count is more than the maximum replica count',
+];
+const tooFew: ReasonAndMessage = [
+  'TooFewReplicas',
+  'the desired replica count is less than the minimum replica count',
+];
+const tooFast: ReasonAndMessage = [
+  'ScaleUpLimit',
+  'the desired replica count is increasing faster than the maximum scale rate',
+];
+const tooFastDown: ReasonAndMessage = [
+  'ScaleDownLimit',
+  'the desired replica count is decreasing faster than the maximum scale rate',
+];
 const scaleDownStabilized: ReasonAndMessage = [
   'ScaleDownStabilized',
   'recent recommendations were higher than current one, applying the highest recent recommendation',
@@ -48,18 +67,31 @@ export class ScalingHistory {
     this.proposals = [{ atMs: nowMs, replicas }];
   }
 
-  limit({ behavior, minReplicas = 1, maxReplicas }: HorizontalPodAutoscalerSpec, current: number, wanted: number, nowMs: number): Limited {
+  limit(
+    { behavior, minReplicas = 1, maxReplicas }: HorizontalPodAutoscalerSpec,
+    current: number,
+    wanted: number,
+    nowMs: number,
+  ): Limited {
     const { scaleUp, scaleDown } = behavior ?? {};
     const stabilized = this.stabilize(
       current,
       wanted,
       (scaleUp?.stabilizationWindowSeconds ?? 0) * 1000,
-      scaleDown?.stabilizationWindowSeconds === undefined ? this.windowMs : scaleDown.stabilizationWindowSeconds * 1000,
+      scaleDown?.stabilizationWindowSeconds === undefined
+        ? this.windowMs
+        : scaleDown.stabilizationWindowSeconds * 1000,
       behavior !== undefined,
       nowMs,
     );
-    const fastest = behavior === undefined ? Math.max(2 * current, 4) : Math.max(current, this.rateLimit(current, scaleUp ?? {}, 1, nowMs));
-    const slowest = behavior === undefined ? 0 : Math.min(current, this.rateLimit(current, scaleDown ?? {}, -1, nowMs));
+    const fastest =
+      behavior === undefined
+        ? Math.max(2 * current, 4)
+        : Math.max(current, this.rateLimit(current, scaleUp ?? {}, 1, nowMs));
+    const slowest =
+      behavior === undefined
+        ? 0
+        : Math.min(current, this.rateLimit(current, scaleDown ?? {}, -1, nowMs));
     const heldBack = wanted >= current ? scaleUpStabilized : scaleDownStabilized;
     const ableToScale = stabilized === wanted ? ready : heldBack;
     const answer = (replicas: number, limited: ReasonAndMessage): Limited => ({
@@ -83,12 +115,20 @@ export class ScalingHistory {
   note(from: number, to: number, nowMs: number): void {
     const change = { atMs: nowMs, by: Math.abs(to - from) };
     // No policy looks back further than half an hour.
-    const kept = (changes: readonly Change[]): readonly Change[] => changes.filter(({ atMs }) => atMs > nowMs - 1_800_000);
+    const kept = (changes: readonly Change[]): readonly Change[] =>
+      changes.filter(({ atMs }) => atMs > nowMs - 1_800_000);
     if (to > from) this.ups = [...kept(this.ups), change];
     else this.downs = [...kept(this.downs), change];
   }
 
-  private stabilize(current: number, wanted: number, upMs: number, downMs: number, bothWays: boolean, nowMs: number): number {
+  private stabilize(
+    current: number,
+    wanted: number,
+    upMs: number,
+    downMs: number,
+    bothWays: boolean,
+    nowMs: number,
+  ): number {
     let lowest = wanted;
     let highest = wanted;
     for (const { atMs, replicas } of this.proposals) {
@@ -96,12 +136,20 @@ export class ScalingHistory {
       if (atMs > nowMs - downMs) highest = Math.max(highest, replicas);
     }
     const longest = Math.max(upMs, downMs);
-    this.proposals = [...this.proposals.filter(({ atMs }) => atMs >= nowMs - longest), { atMs: nowMs, replicas: wanted }];
+    this.proposals = [
+      ...this.proposals.filter(({ atMs }) => atMs >= nowMs - longest),
+      { atMs: nowMs, replicas: wanted },
+    ];
     return bothWays ? Math.min(Math.max(current, lowest), highest) : highest;
   }
 
   /** The replica limit that the scaling policies allow. `direction` is 1 for up, -1 for down. */
-  private rateLimit(current: number, { selectPolicy, policies = [] }: HPAScalingRules, direction: 1 | -1, nowMs: number): number {
+  private rateLimit(
+    current: number,
+    { selectPolicy, policies = [] }: HPAScalingRules,
+    direction: 1 | -1,
+    nowMs: number,
+  ): number {
     if (selectPolicy === 'Disabled') return current;
     const since = (changes: readonly Change[], seconds: number): number =>
       changes.reduce((sum, { atMs, by }) => (atMs > nowMs - seconds * 1000 ? sum + by : sum), 0);

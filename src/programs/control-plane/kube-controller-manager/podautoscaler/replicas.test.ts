@@ -15,13 +15,22 @@ interface State {
   readonly deleted?: boolean;
 }
 
-const ago = (seconds: number): string => new Date(nowMs - seconds * 1000).toISOString().replace('.000', '');
+const ago = (seconds: number): string =>
+  new Date(nowMs - seconds * 1000).toISOString().replace('.000', '');
 
 function question(states: readonly State[], more: Partial<Question> = {}): Question {
   const metrics = new Map<string, PodMetric>();
   const pods = states.map(
     (
-      { uses, phase = 'Running', ready = 'True', startedSecondsAgo = 1800, readySecondsAgo = startedSecondsAgo, deleted = false, ...state },
+      {
+        uses,
+        phase = 'Running',
+        ready = 'True',
+        startedSecondsAgo = 1800,
+        readySecondsAgo = startedSecondsAgo,
+        deleted = false,
+        ...state
+      },
       at,
     ): Pod => {
       if (uses !== undefined) metrics.set(`p${at}`, { atMs: nowMs, windowMs: 15_000, value: uses });
@@ -33,7 +42,10 @@ function question(states: readonly State[], more: Partial<Question> = {}): Quest
           containers: [
             {
               name: 'c',
-              resources: 'request' in state && state.request === undefined ? {} : { requests: { cpu: state.request ?? '200m' } },
+              resources:
+                'request' in state && state.request === undefined
+                  ? {}
+                  : { requests: { cpu: state.request ?? '200m' } },
             },
           ],
         },
@@ -62,10 +74,27 @@ function question(states: readonly State[], more: Partial<Question> = {}): Quest
 
 describe('replicas for a measured use', () => {
   it.each<[string, readonly State[], unknown, Partial<Question>?]>([
-    ['more when pods use more than the target', [{ uses: 610 }], { replicas: 7, average: 610, utilization: 305 }],
-    ['fewer when they use less', [{ uses: 20 }, { uses: 20 }, { uses: 20 }, { uses: 20 }], { replicas: 1, average: 20, utilization: 10 }],
-    ['as many while the difference is small', [{ uses: 105 }, { uses: 110 }], { replicas: 2, average: 107, utilization: 53 }],
-    ['by an average value', [{ uses: 300 }, { uses: 100 }], { replicas: 4, average: 200 }, { target: { average: 100 } }],
+    [
+      'more when pods use more than the target',
+      [{ uses: 610 }],
+      { replicas: 7, average: 610, utilization: 305 },
+    ],
+    [
+      'fewer when they use less',
+      [{ uses: 20 }, { uses: 20 }, { uses: 20 }, { uses: 20 }],
+      { replicas: 1, average: 20, utilization: 10 },
+    ],
+    [
+      'as many while the difference is small',
+      [{ uses: 105 }, { uses: 110 }],
+      { replicas: 2, average: 107, utilization: 53 },
+    ],
+    [
+      'by an average value',
+      [{ uses: 300 }, { uses: 100 }],
+      { replicas: 4, average: 200 },
+      { target: { average: 100 } },
+    ],
     [
       'an unready pod is idle where there are to be more',
       [{ uses: 300 }, { uses: 300 }, { phase: 'Pending' }],
@@ -76,7 +105,11 @@ describe('replicas for a measured use', () => {
       [{ uses: 40 }, { uses: 40 }, {}],
       { replicas: 3, average: 40, utilization: 20 },
     ],
-    ['a pod that is going does not count', [{ uses: 100 }, { uses: 900, deleted: true }], { replicas: 2, average: 100, utilization: 50 }],
+    [
+      'a pod that is going does not count',
+      [{ uses: 100 }, { uses: 900, deleted: true }],
+      { replicas: 2, average: 100, utilization: 50 },
+    ],
     [
       'the cpu of a start is no load',
       [{ uses: 900, startedSecondsAgo: 20, readySecondsAgo: 10 }],
@@ -88,7 +121,11 @@ describe('replicas for a measured use', () => {
       { replicas: 9, average: 900 },
       { resource: 'memory', target: { average: 100 } },
     ],
-    ['nothing without a request', [{ uses: 900, request: undefined }], 'missing request for cpu in container c of Pod p0'],
+    [
+      'nothing without a request',
+      [{ uses: 900, request: undefined }],
+      'missing request for cpu in container c of Pod p0',
+    ],
     ['nothing without pods', [], 'no pods returned by selector while calculating replica count'],
   ])('%s', (_, states, expected, more) => {
     expect(proposeReplicas(question(states, more))).toEqual(expected);

@@ -1,4 +1,5 @@
-// Computes the number of replicas from measured usage, like the replica calculator of pkg/controller/podautoscaler.
+// Computes the number of replicas from measured usage, like the replica calculator of
+// pkg/controller/podautoscaler.
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { milliValue } from '#api/meta/quantity.ts';
@@ -51,22 +52,31 @@ export function proposeReplicas(question: Question): Proposal | string {
   const { ratio, ...known } = measured;
   const stay = { ...known, replicas: currentReplicas };
   const withUnready = unready.length > 0 && ratio > 1;
-  if (!withUnready && missing.length === 0) return isNear(ratio) ? stay : { ...known, replicas: Math.ceil(ratio * ready.size) };
-  // Assume conservative values for pods without metrics: busy when scaling down, idle when scaling up.
+  if (!withUnready && missing.length === 0)
+    return isNear(ratio) ? stay : { ...known, replicas: Math.ceil(ratio * ready.size) };
+  // Assume conservative values for pods without metrics: busy when scaling down, idle when scaling
+  // up.
   const assumedUsage = new Map(ready);
   for (const name of missing)
     if (ratio !== 1) {
       if (ratio > 1) assumedUsage.set(name, 0);
       else if ('utilization' in target)
-        assumedUsage.set(name, Math.trunc(((requests?.get(name) ?? 0) * Math.max(100, target.utilization)) / 100));
+        assumedUsage.set(
+          name,
+          Math.trunc(((requests?.get(name) ?? 0) * Math.max(100, target.utilization)) / 100),
+        );
       else assumedUsage.set(name, target.average);
     }
   if (withUnready) for (const name of unready) assumedUsage.set(name, 0);
   const again = measure(assumedUsage, requests, target);
   if (typeof again === 'string') return again;
-  if (isNear(again.ratio) || (ratio < 1 && again.ratio > 1) || (ratio > 1 && again.ratio < 1)) return stay;
+  if (isNear(again.ratio) || (ratio < 1 && again.ratio > 1) || (ratio > 1 && again.ratio < 1))
+    return stay;
   const replicas = Math.ceil(again.ratio * assumedUsage.size);
-  return (again.ratio < 1 && replicas > currentReplicas) || (again.ratio > 1 && replicas < currentReplicas) ? stay : { ...known, replicas };
+  return (again.ratio < 1 && replicas > currentReplicas) ||
+    (again.ratio > 1 && replicas < currentReplicas)
+    ? stay
+    : { ...known, replicas };
 }
 
 interface Groups {
@@ -86,19 +96,25 @@ function groupPods(question: Question): Groups {
     if (deletionTimestamp !== undefined || pod.status?.phase === 'Failed') continue;
     if (pod.status?.phase === 'Pending') unready.push(name);
     else if (metric === undefined) missing.push(name);
-    else if (question.resource === 'cpu' && !isCpuSampleUsable(pod, metric, question)) unready.push(name);
+    else if (question.resource === 'cpu' && !isCpuSampleUsable(pod, metric, question))
+      unready.push(name);
     else ready.set(name, metric.value);
   }
   return { ready, unready, missing };
 }
 
 /** The cpu that a pod uses while it starts is not its load. */
-function isCpuSampleUsable(pod: Pod, metric: PodMetric, { wallMs, initializationMs, readinessDelayMs }: Question): boolean {
+function isCpuSampleUsable(
+  pod: Pod,
+  metric: PodMetric,
+  { wallMs, initializationMs, readinessDelayMs }: Question,
+): boolean {
   const condition = findCondition(pod.status?.conditions, 'Ready');
   const startedMs = parseTime(pod.status?.startTime);
   if (condition === undefined || startedMs === undefined) return false;
   const sinceMs = parseTime(condition.lastTransitionTime) ?? 0;
-  if (startedMs + initializationMs > wallMs) return condition.status !== 'False' && metric.atMs >= sinceMs + metric.windowMs;
+  if (startedMs + initializationMs > wallMs)
+    return condition.status !== 'False' && metric.atMs >= sinceMs + metric.windowMs;
   return condition.status !== 'False' || startedMs + readinessDelayMs <= sinceMs;
 }
 
@@ -106,17 +122,22 @@ function isCpuSampleUsable(pod: Pod, metric: PodMetric, { wallMs, initialization
 function requestsOf({ pods, resource, container }: Question): ReadonlyMap<string, number> | string {
   const found = new Map<string, number>();
   for (const { metadata, spec } of pods) {
-    const whole = (spec['resources'] as { readonly requests?: Readonly<Record<string, string>> } | undefined)?.requests?.[resource];
+    const whole = (
+      spec['resources'] as { readonly requests?: Readonly<Record<string, string>> } | undefined
+    )?.requests?.[resource];
     if (whole !== undefined && container === '') {
       found.set(metadata.name, milliValue(whole));
       continue;
     }
-    const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
+    const sidecars = (spec.initContainers ?? []).filter(
+      ({ restartPolicy }) => restartPolicy === 'Always',
+    );
     let sum = 0;
     for (const { name, resources } of [...spec.containers, ...sidecars]) {
       if (container !== '' && container !== name) continue;
       const request = resources?.requests?.[resource];
-      if (request === undefined) return `missing request for ${resource} in container ${name} of Pod ${metadata.name}`;
+      if (request === undefined)
+        return `missing request for ${resource} in container ${name} of Pod ${metadata.name}`;
       sum += milliValue(request);
     }
     found.set(metadata.name, sum);

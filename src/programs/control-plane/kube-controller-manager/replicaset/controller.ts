@@ -1,7 +1,14 @@
-// The ReplicaSet controller; with other settings, the ReplicationController's. Keeps as many pods as declared.
+// The ReplicaSet controller; with other settings, the ReplicationController's. Keeps as many pods
+// as declared.
 import type { ReplicaSet, ReplicaSetStatus } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { mapToSelector, matchesSelector, toSelector, type Selector, type Labels } from '#api/meta/labels.ts';
+import {
+  mapToSelector,
+  matchesSelector,
+  toSelector,
+  type Selector,
+  type Labels,
+} from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { isConflict, isNamespaceTerminating, isNotFound } from '#client/api-error.ts';
 import { RetryError } from '#client/controller.ts';
@@ -38,7 +45,8 @@ const replicaSet: ReplicatedKind = {
 const replicationController: ReplicatedKind = {
   kind: 'ReplicationController',
   apiVersion: 'v1',
-  // Read as a ReplicaSet: the controller sees no difference but the form of the selector, and selectorOf knows both.
+  // Read as a ReplicaSet: the controller sees no difference but the form of the selector, and
+  // selectorOf knows both.
   ref: v1('replicationcontrollers'),
   controller: 'replicationcontroller',
   queue: 'replicationmanager',
@@ -63,7 +71,9 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
   const expectations = new Expectations(() => context.nowMs());
 
   const ownerKey = ownerFinder(flavour.kind, sets);
-  const others = formerAndFutureOwners<ReplicaSet, Pod>(sets, ownerKey, (set, pod) => matches(selectorOf(set), pod));
+  const others = formerAndFutureOwners<ReplicaSet, Pod>(sets, ownerKey, (set, pod) =>
+    matches(selectorOf(set), pod),
+  );
 
   sets.onChange(({ type, object }) => {
     if (type === 'delete') expectations.forget(keyOf(object));
@@ -85,12 +95,14 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
       }
       return;
     }
-    if (old !== undefined && isTerminating(object) && !isTerminating(old) && key !== undefined) expectations.deleted(key, keyOf(object));
+    if (old !== undefined && isTerminating(object) && !isTerminating(old) && key !== undefined)
+      expectations.deleted(key, keyOf(object));
     if (key !== undefined) {
       queue.add(key);
       const minReadySeconds = sets.get(key)?.spec.minReadySeconds ?? 0;
       // The pod became ready: sync again after minReadySeconds.
-      if (old !== undefined && !isReady(old) && isReady(object) && minReadySeconds > 0) queue.addAfter(key, minReadySeconds * 1000 + 1000);
+      if (old !== undefined && !isReady(old) && isReady(object) && minReadySeconds > 0)
+        queue.addAfter(key, minReadySeconds * 1000 + 1000);
     }
   });
 
@@ -137,7 +149,10 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
     });
     const updated = yield* writeStatus(set, status);
     if (failed !== undefined && !isNamespaceTerminating(failed)) throw failed;
-    if (minReadySeconds > 0 && (updated.status?.readyReplicas ?? 0) !== (updated.status?.availableReplicas ?? 0)) {
+    if (
+      minReadySeconds > 0 &&
+      (updated.status?.readyReplicas ?? 0) !== (updated.status?.availableReplicas ?? 0)
+    ) {
       let soonest = Infinity;
       for (const pod of mine) {
         const wait = availableInMs(pod, minReadySeconds, context.wallMs());
@@ -153,7 +168,12 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
     mine: readonly Pod[],
   ): Task<{ readonly reason: 'FailedCreate' | 'FailedDelete'; readonly error: Error } | undefined> {
     const wanted = set.spec.replicas ?? 1;
-    const difference = decideReplicas(wanted, mine, mine.length > wanted ? relatedPods(set) : [], context.wallMs());
+    const difference = decideReplicas(
+      wanted,
+      mine,
+      mine.length > wanted ? relatedPods(set) : [],
+      context.wallMs(),
+    );
     if (difference.kind === 'none') return undefined;
     const reference = ownerRef(set, flavour.apiVersion, flavour.kind);
     const owner = { ...set, apiVersion: flavour.apiVersion, kind: flavour.kind };
@@ -161,12 +181,18 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
       const { count } = difference;
       context.decided(flavour.controller, key, 'create', { says: 'too-few', count, wanted });
       expectations.expectCreations(key, count);
-      const { done, error } = yield* slowStart(host, 'create pod', count, () => control.create(set.spec.template, owner, reference));
+      const { done, error } = yield* slowStart(host, 'create pod', count, () =>
+        control.create(set.spec.template, owner, reference),
+      );
       // Lower the expectations by the creations that did not happen.
       if (done < count) expectations.created(key, count - done);
       return error === undefined ? undefined : { reason: 'FailedCreate', error };
     }
-    context.decided(flavour.controller, key, 'delete', { says: 'too-many', count: difference.pods.length, wanted });
+    context.decided(flavour.controller, key, 'delete', {
+      says: 'too-many',
+      count: difference.pods.length,
+      wanted,
+    });
     expectations.expectDeletions(key, difference.pods.map(keyOf));
     function* remove(pod: Pod): Task<void> {
       try {
@@ -184,7 +210,9 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
   function relatedPods(set: ReplicaSet): readonly Pod[] {
     const owner = controllerOf(set);
     if (owner === undefined) return pods.byIndex('owner', set.metadata.uid ?? '');
-    return sets.byIndex('owner', owner.uid).flatMap((sibling) => pods.byIndex('owner', sibling.metadata.uid ?? ''));
+    return sets
+      .byIndex('owner', owner.uid)
+      .flatMap((sibling) => pods.byIndex('owner', sibling.metadata.uid ?? ''));
   }
 
   function* writeStatus(set: ReplicaSet, status: ReplicaSetStatus): Task<ReplicaSet> {
@@ -210,7 +238,9 @@ function start(context: ControllerContext, flavour: ReplicatedKind): void {
   }
 
   function selectorOf(set: ReplicaSet): Selector {
-    return flavour.kind === 'ReplicaSet' ? toSelector(set.spec.selector) : mapToSelector(set.spec.selector as Labels);
+    return flavour.kind === 'ReplicaSet'
+      ? toSelector(set.spec.selector)
+      : mapToSelector(set.spec.selector as Labels);
   }
 
   context.start({

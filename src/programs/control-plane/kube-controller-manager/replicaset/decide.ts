@@ -1,10 +1,23 @@
-// Pure decisions for ReplicaSets and ReplicationControllers: how many pods to create, which to delete, and the resulting status.
+// Pure decisions for ReplicaSets and ReplicationControllers: how many pods to create, which to
+// delete, and the resulting status.
 import type { ReplicaSetStatus } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { findCondition, removeCondition, setCondition, type Condition } from '#api/meta/conditions.ts';
+import {
+  findCondition,
+  removeCondition,
+  setCondition,
+  type Condition,
+} from '#api/meta/conditions.ts';
 import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
-import { compareForDeletion, isActive, isAvailable, isReady, isTerminal, isTerminating } from '../shared/pods.ts';
+import {
+  compareForDeletion,
+  isActive,
+  isAvailable,
+  isReady,
+  isTerminal,
+  isTerminating,
+} from '../shared/pods.ts';
 
 /** At most this many pods are created or deleted in one go. */
 const burstReplicas = 500;
@@ -14,8 +27,16 @@ export type Difference =
   | { readonly kind: 'create'; readonly count: number }
   | { readonly kind: 'delete'; readonly pods: readonly Pod[] };
 
-/** `related` are the pods of all ReplicaSets of the same Deployment. Among equally ready pods, those on crowded nodes are deleted first. */
-export function decideReplicas(wanted: number, pods: readonly Pod[], related: readonly Pod[], wallMs: number): Difference {
+/**
+ * `related` are the pods of all ReplicaSets of the same Deployment. Among equally ready pods, those
+ * on crowded nodes are deleted first.
+ */
+export function decideReplicas(
+  wanted: number,
+  pods: readonly Pod[],
+  related: readonly Pod[],
+  wallMs: number,
+): Difference {
   const active = pods.filter(isActive);
   const difference = active.length - wanted;
   if (difference === 0) return { kind: 'none' };
@@ -23,11 +44,15 @@ export function decideReplicas(wanted: number, pods: readonly Pod[], related: re
   const count = Math.min(difference, burstReplicas);
   if (count === active.length) return { kind: 'delete', pods: active };
   const perNode = new Map<string, number>();
-  for (const pod of related) if (isActive(pod)) perNode.set(pod.spec.nodeName ?? '', (perNode.get(pod.spec.nodeName ?? '') ?? 0) + 1);
+  for (const pod of related)
+    if (isActive(pod))
+      perNode.set(pod.spec.nodeName ?? '', (perNode.get(pod.spec.nodeName ?? '') ?? 0) + 1);
   const podsOnSameNode = (pod: Pod): number => perNode.get(pod.spec.nodeName ?? '') ?? 0;
   return {
     kind: 'delete',
-    pods: [...active].sort((left, right) => compareForDeletion(left, right, podsOnSameNode, wallMs)).slice(0, count),
+    pods: [...active]
+      .sort((left, right) => compareForDeletion(left, right, podsOnSameNode, wallMs))
+      .slice(0, count),
   };
 }
 
@@ -38,7 +63,9 @@ export interface StatusInput {
   readonly generation: number | undefined;
   readonly old: ReplicaSetStatus | undefined;
   /** The error of the last batch of creations or deletions. */
-  readonly failure: { readonly reason: 'FailedCreate' | 'FailedDelete'; readonly message: string } | undefined;
+  readonly failure:
+    | { readonly reason: 'FailedCreate' | 'FailedDelete'; readonly message: string }
+    | undefined;
   /** The current time, in milliseconds since 1970 and as an API timestamp. */
   readonly wallMs: number;
   readonly now: string;
@@ -73,7 +100,11 @@ export function computeStatus(input: StatusInput): ReplicaSetStatus {
   else if (failure === undefined) conditions = removeCondition(conditions, 'ReplicaFailure');
   return {
     replicas,
-    ...omitEmpty({ fullyLabeledReplicas: labeled, readyReplicas: ready, availableReplicas: available }),
+    ...omitEmpty({
+      fullyLabeledReplicas: labeled,
+      readyReplicas: ready,
+      availableReplicas: available,
+    }),
     ...definedFields({
       terminatingReplicas: input.countTerminating ? terminating : undefined,
       observedGeneration: input.generation,

@@ -1,5 +1,13 @@
-// Recomputes a namespace's usage for its ResourceQuotas. Admission adds usage on writes; this controller corrects it.
-import type { ContainerStatus, ResourceQuota, PersistentVolumeClaim, PodSpec, Service, Pod } from '#api/generated/core-v1.ts';
+// Recomputes a namespace's usage for its ResourceQuotas. Admission adds usage on writes; this
+// controller corrects it.
+import type {
+  ContainerStatus,
+  ResourceQuota,
+  PersistentVolumeClaim,
+  PodSpec,
+  Service,
+  Pod,
+} from '#api/generated/core-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import { canonicalText } from '#api/meta/hash.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -21,20 +29,31 @@ const discoveryPeriodMs = 30_000;
 /** The node gave a running container other resources. */
 function wasResized(before: Pod, after: Pod): boolean {
   const old = new Map(
-    (before.status?.containerStatuses as readonly ContainerStatus[] | undefined)?.map((each) => [each.name, each.resources]),
+    (before.status?.containerStatuses as readonly ContainerStatus[] | undefined)?.map((each) => [
+      each.name,
+      each.resources,
+    ]),
   );
-  return ((after.status?.containerStatuses ?? []) as readonly ContainerStatus[]).some(({ name, resources }) => {
-    const had = old.get(name);
-    return had !== undefined && !sameJson(had, resources);
-  });
+  return ((after.status?.containerStatuses ?? []) as readonly ContainerStatus[]).some(
+    ({ name, resources }) => {
+      const had = old.get(name);
+      return had !== undefined && !sameJson(had, resources);
+    },
+  );
 }
 
-/** Whether an update frees quota or moves the object to another quota. Admission has already counted increases. */
+/**
+ * Whether an update frees quota or moves the object to another quota. Admission has already counted
+ * increases.
+ */
 function changesUsage(name: string, old: ApiObject, object: ApiObject): boolean {
   if (name === 'pods') {
     const [before, after] = [old as Pod, object as Pod];
     if (isTerminal(after) && !isTerminal(before)) return true;
-    return isTerminating(before.spec as PodSpec) !== isTerminating(after.spec as PodSpec) || wasResized(before, after);
+    return (
+      isTerminating(before.spec as PodSpec) !== isTerminating(after.spec as PodSpec) ||
+      wasResized(before, after)
+    );
   }
   if (name === 'services') return (old as Service).spec?.type !== (object as Service).spec?.type;
   if (name !== 'persistentvolumeclaims') return false;
@@ -53,12 +72,17 @@ export function startResourceQuotaController(context: ControllerContext): void {
   /** The countable resources from discovery, keyed like `deployments.apps`. */
   let known: ReadonlyMap<string, ResourceRef> = new Map();
   const copies = new Map<string, RunningInformer>();
-  // Recount only when the spec changes. A recount after admission's status update would miss the object that is not stored yet.
+  // Recount only when the spec changes. A recount after admission's status update would miss the
+  // object that is not stored yet.
   quotas.onChange(({ type, object, old }) => {
-    if (type !== 'delete' && (old === undefined || !sameJson(old.spec, object.spec))) queue.add(keyOf(object));
+    if (type !== 'delete' && (old === undefined || !sameJson(old.spec, object.spec)))
+      queue.add(keyOf(object));
   });
 
-  /** The informer for a counted resource. Freed usage triggers a recount; admission counts added usage. */
+  /**
+   * The informer for a counted resource. Freed usage triggers a recount; admission counts added
+   * usage.
+   */
   function copyOf(group: string, resource: string): RunningInformer | undefined {
     const name = group === '' ? resource : `${resource}.${group}`;
     const ref = known.get(name);
@@ -90,10 +114,21 @@ export function startResourceQuotaController(context: ControllerContext): void {
     }
     const status = { hard, used };
     if (canonicalText(quota.status ?? {}) === canonicalText(status)) return;
-    yield* client.updateStatus(refs.resourceQuotas, namespace, { ...quota, apiVersion: 'v1', kind: 'ResourceQuota', status });
+    yield* client.updateStatus(refs.resourceQuotas, namespace, {
+      ...quota,
+      apiVersion: 'v1',
+      kind: 'ResourceQuota',
+      status,
+    });
   }
 
-  function total(quota: ResourceQuota, group: string, resource: string, objects: readonly ApiObject[], name: string): Quantity {
+  function total(
+    quota: ResourceQuota,
+    group: string,
+    resource: string,
+    objects: readonly ApiObject[],
+    name: string,
+  ): Quantity {
     let sum: Quantity | undefined;
     for (const object of objects) {
       const value = isInScopes(quota.spec, group, resource, object)
@@ -109,10 +144,19 @@ export function startResourceQuotaController(context: ControllerContext): void {
     for (;;) {
       try {
         const found = (yield* discover(client, true)).filter(
-          ({ namespaced, verbs, resource }) => namespaced && verbs.includes('list') && verbs.includes('watch') && !resource.includes('/'),
+          ({ namespaced, verbs, resource }) =>
+            namespaced &&
+            verbs.includes('list') &&
+            verbs.includes('watch') &&
+            !resource.includes('/'),
         );
         const before = known;
-        known = new Map(found.map((each) => [each.group === '' ? each.resource : `${each.resource}.${each.group}`, each]));
+        known = new Map(
+          found.map((each) => [
+            each.group === '' ? each.resource : `${each.resource}.${each.group}`,
+            each,
+          ]),
+        );
         for (const name of [...copies.keys()]) {
           const ref = before.get(name);
           if (known.has(name) || ref === undefined) continue;

@@ -11,7 +11,9 @@ const description =
 
 export function startRootCaPublisher(context: ControllerContext): void {
   const client = context.client('root-ca-cert-publisher');
-  const authority = context.host.disk.readText(context.flags.get('root-ca-file') ?? '/etc/kubernetes/pki/ca.crt') ?? '';
+  const authority =
+    context.host.disk.readText(context.flags.get('root-ca-file') ?? '/etc/kubernetes/pki/ca.crt') ??
+    '';
   const namespaces = context.informer(refs.namespaces);
   const maps = context.informer(refs.configMaps);
   const queue = context.queue('root_ca_cert_publisher');
@@ -24,7 +26,9 @@ export function startRootCaPublisher(context: ControllerContext): void {
   });
 
   function* reconcile(namespace: string): Task<void> {
-    const found = namespaces.get(namespace) as { readonly status?: { readonly phase?: string } } | undefined;
+    const found = namespaces.get(namespace) as
+      | { readonly status?: { readonly phase?: string } }
+      | undefined;
     if (found === undefined || found.status?.phase === 'Terminating') return;
     const existing = maps.get(`${namespace}/${name}`);
     if (existing?.data?.['ca.crt'] === authority) return;
@@ -35,7 +39,10 @@ export function startRootCaPublisher(context: ControllerContext): void {
         ...existing?.metadata,
         name,
         namespace,
-        annotations: { ...existing?.metadata.annotations, 'kubernetes.io/description': description },
+        annotations: {
+          ...existing?.metadata.annotations,
+          'kubernetes.io/description': description,
+        },
       },
       data: { 'ca.crt': authority },
     };
@@ -47,5 +54,11 @@ export function startRootCaPublisher(context: ControllerContext): void {
     }
   }
 
-  context.start({ name: 'root-ca-cert-publisher', queue, workers: 1, watches: [namespaces, maps], reconcile });
+  context.start({
+    name: 'root-ca-cert-publisher',
+    queue,
+    workers: 1,
+    watches: [namespaces, maps],
+    reconcile,
+  });
 }

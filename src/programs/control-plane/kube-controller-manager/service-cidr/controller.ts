@@ -21,7 +21,8 @@ export function startServiceCidrController(context: ControllerContext): void {
   const addresses = context.informer(refs.ipAddresses);
   const queue = context.queue(name);
   const leaving = (): void => {
-    for (const { metadata } of ranges.list()) if (metadata.deletionTimestamp !== undefined) queue.add(metadata.name);
+    for (const { metadata } of ranges.list())
+      if (metadata.deletionTimestamp !== undefined) queue.add(metadata.name);
   };
   ranges.onChange(({ type, object }) => {
     queue.add(object.metadata.name);
@@ -32,13 +33,16 @@ export function startServiceCidrController(context: ControllerContext): void {
   const holding = (cidr: string): readonly string[] =>
     ranges
       .list()
-      .filter(({ spec }) => (spec.cidrs ?? []).some((each) => holds(parseCidr(each), parseCidr(cidr))))
+      .filter(({ spec }) =>
+        (spec.cidrs ?? []).some((each) => holds(parseCidr(each), parseCidr(cidr))),
+      )
       .map(({ metadata }) => metadata.name);
   /** Other ranges have all its addresses, or no Service has one that only this range has. */
   const isFree = ({ metadata: { name: own }, spec }: ServiceCIDR): boolean => {
     if ((spec.cidrs ?? []).every((cidr) => holding(cidr).some((each) => each !== own))) return true;
     return !addresses.list().some(({ metadata }) => {
-      if (metadata.labels?.['ipaddress.kubernetes.io/managed-by'] !== 'ipallocator.k8s.io') return false;
+      if (metadata.labels?.['ipaddress.kubernetes.io/managed-by'] !== 'ipallocator.k8s.io')
+        return false;
       const holders = holding(`${metadata.name}/${metadata.name.includes(':') ? 128 : 32}`);
       return holders.length === 1 && holders[0] === own;
     });
@@ -56,21 +60,34 @@ export function startServiceCidrController(context: ControllerContext): void {
   function* settle(range: ServiceCIDR): Task<void> {
     const finalizers = range.metadata.finalizers ?? [];
     const withFinalizers = (next: readonly string[]): Task<ServiceCIDR> =>
-      client.update(refs.serviceCidrs, '', { ...range, metadata: { ...range.metadata, finalizers: next } });
+      client.update(refs.serviceCidrs, '', {
+        ...range,
+        metadata: { ...range.metadata, finalizers: next },
+      });
     if (range.metadata.deletionTimestamp === undefined) {
-      const kept = finalizers.includes(finalizer) ? range : yield* withFinalizers([...finalizers, finalizer]);
-      return yield* say(kept, { type: 'Ready', status: 'True', reason: '', message: 'Kubernetes Service CIDR is ready' });
+      const kept = finalizers.includes(finalizer)
+        ? range
+        : yield* withFinalizers([...finalizers, finalizer]);
+      return yield* say(kept, {
+        type: 'Ready',
+        status: 'True',
+        reason: '',
+        message: 'Kubernetes Service CIDR is ready',
+      });
     }
     if (!isFree(range))
       return yield* say(range, {
         type: 'Ready',
         status: 'False',
         reason: 'Terminating',
-        message: 'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR',
+        message:
+          'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR',
       });
-    const leftMs = graceMs - (context.wallMs() - (parseTime(range.metadata.deletionTimestamp) ?? 0));
+    const leftMs =
+      graceMs - (context.wallMs() - (parseTime(range.metadata.deletionTimestamp) ?? 0));
     if (leftMs > 0) queue.addAfter(range.metadata.name, leftMs);
-    else if (finalizers.includes(finalizer)) yield* withFinalizers(finalizers.filter((each) => each !== finalizer));
+    else if (finalizers.includes(finalizer))
+      yield* withFinalizers(finalizers.filter((each) => each !== finalizer));
   }
 
   function* reconcile(key: string): Task<void> {
@@ -88,6 +105,12 @@ export function startServiceCidrController(context: ControllerContext): void {
 }
 
 function holds(outer: Cidr | undefined, inner: Cidr | undefined): boolean {
-  if (outer === undefined || inner === undefined || outer.ip.family !== inner.ip.family || outer.prefix > inner.prefix) return false;
+  if (
+    outer === undefined ||
+    inner === undefined ||
+    outer.ip.family !== inner.ip.family ||
+    outer.prefix > inner.prefix
+  )
+    return false;
   return maskIp(outer.ip, outer.prefix).bits === maskIp(inner.ip, outer.prefix).bits;
 }

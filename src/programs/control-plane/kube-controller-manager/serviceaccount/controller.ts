@@ -19,14 +19,31 @@ export function startServiceAccountController(context: ControllerContext): void 
   });
 
   function* reconcile(namespace: string): Task<void> {
-    const found = namespaces.get(namespace) as { readonly status?: { readonly phase?: string } } | undefined;
-    if (found === undefined || found.status?.phase === 'Terminating' || accounts.get(`${namespace}/${name}`) !== undefined) return;
+    const found = namespaces.get(namespace) as
+      | { readonly status?: { readonly phase?: string } }
+      | undefined;
+    if (
+      found === undefined ||
+      found.status?.phase === 'Terminating' ||
+      accounts.get(`${namespace}/${name}`) !== undefined
+    )
+      return;
     try {
-      yield* client.create(refs.serviceAccounts, namespace, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace } });
+      yield* client.create(refs.serviceAccounts, namespace, {
+        apiVersion: 'v1',
+        kind: 'ServiceAccount',
+        metadata: { name, namespace },
+      });
     } catch (error) {
       if (!isAlreadyExists(error) && !isNamespaceTerminating(error)) throw error;
     }
   }
 
-  context.start({ name: 'serviceaccount', queue, workers: 1, watches: [namespaces, accounts], reconcile });
+  context.start({
+    name: 'serviceaccount',
+    queue,
+    workers: 1,
+    watches: [namespaces, accounts],
+    reconcile,
+  });
 }

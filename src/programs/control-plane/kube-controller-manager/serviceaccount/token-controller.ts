@@ -1,5 +1,5 @@
-// Secrets of type kubernetes.io/service-account-token: each gets a token that does not end, the authority's certificate and its namespace,
-// for as long as its account lives.
+// Secrets of type kubernetes.io/service-account-token: each gets a token that does not end, the
+// authority's certificate and its namespace, for as long as its account lives.
 import type { Secret } from '#api/generated/core-v1.ts';
 import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -21,7 +21,8 @@ const uidAnnotation = 'kubernetes.io/service-account.uid';
 export function startServiceAccountTokenController(context: ControllerContext): void {
   const { flags, host } = context;
   const file = flags.get('service-account-private-key-file');
-  const privateKey = file === undefined ? undefined : decodePrivateKey(host.disk.readText(file) ?? '');
+  const privateKey =
+    file === undefined ? undefined : decodePrivateKey(host.disk.readText(file) ?? '');
   // Without the key there is nothing to sign with, and the loop does not run.
   if (privateKey === undefined) return;
   const authority = host.disk.readText(flags.get('root-ca-file') ?? '') ?? '';
@@ -39,22 +40,37 @@ export function startServiceAccountTokenController(context: ControllerContext): 
     secrets
       .list(account.metadata.namespace)
       .filter(
-        (secret) => secret.type === tokenType && secret.metadata.annotations?.[serviceAccountNameAnnotation] === account.metadata.name,
+        (secret) =>
+          secret.type === tokenType &&
+          secret.metadata.annotations?.[serviceAccountNameAnnotation] === account.metadata.name,
       );
 
   function* reconcile(key: string): Task<void> {
     const secret = secrets.get(key);
-    if (secret === undefined || secret.type !== tokenType || secret.metadata.deletionTimestamp !== undefined) return;
+    if (
+      secret === undefined ||
+      secret.type !== tokenType ||
+      secret.metadata.deletionTimestamp !== undefined
+    )
+      return;
     const { namespace } = splitKey(key);
     const name = secret.metadata.annotations?.[serviceAccountNameAnnotation] ?? '';
     const account = yield* liveAccount(namespace, name);
     const wantedUid = secret.metadata.annotations?.[uidAnnotation];
     try {
-      if (account === undefined || (wantedUid !== undefined && wantedUid !== '' && wantedUid !== account.metadata.uid)) {
+      if (
+        account === undefined ||
+        (wantedUid !== undefined && wantedUid !== '' && wantedUid !== account.metadata.uid)
+      ) {
         yield* context.root.delete(refs.secrets, namespace, secret.metadata.name, {
-          ...(secret.metadata.uid === undefined ? {} : { preconditions: { uid: secret.metadata.uid } }),
+          ...(secret.metadata.uid === undefined
+            ? {}
+            : { preconditions: { uid: secret.metadata.uid } }),
         });
-        context.decided(controller, key, 'deleted', { says: 'message', message: `service account ${JSON.stringify(name)} is not there` });
+        context.decided(controller, key, 'deleted', {
+          says: 'message',
+          message: `service account ${JSON.stringify(name)} is not there`,
+        });
       } else yield* complete(secret, account, namespace);
     } catch (error) {
       if (isConflict(error)) throw new RetryError('changed meanwhile');
@@ -79,13 +95,18 @@ export function startServiceAccountTokenController(context: ControllerContext): 
       namespace: encodeBase64(namespace),
       token: data['token'] ?? encodeBase64(newToken(secret, name, uid, namespace)),
     };
-    const same = Object.entries(whole).every(([key, value]) => data[key] === value) && secret.metadata.annotations?.[uidAnnotation] === uid;
+    const same =
+      Object.entries(whole).every(([key, value]) => data[key] === value) &&
+      secret.metadata.annotations?.[uidAnnotation] === uid;
     if (same || decodeBase64(whole.token) === undefined) return;
     yield* context.root.update<Secret>(refs.secrets, namespace, {
       ...secret,
       apiVersion: 'v1',
       kind: 'Secret',
-      metadata: { ...secret.metadata, annotations: { ...secret.metadata.annotations, [uidAnnotation]: uid } },
+      metadata: {
+        ...secret.metadata,
+        annotations: { ...secret.metadata.annotations, [uidAnnotation]: uid },
+      },
       data: whole,
     });
     context.decided(controller, keyOf(secret), 'completed', {

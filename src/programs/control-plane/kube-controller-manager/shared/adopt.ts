@@ -1,4 +1,5 @@
-// Which objects belong to a controller: those that name it, and orphans that its selector matches (they are adopted; strays are released).
+// Which objects belong to a controller: those that name it, and orphans that its selector matches
+// (they are adopted; strays are released).
 import { matchesSelector, type Selector } from '#api/meta/labels.ts';
 import type { ApiObject, OwnerReference } from '#api/meta/object.ts';
 import { isNotFound, isInvalid } from '#client/api-error.ts';
@@ -22,7 +23,10 @@ export interface Claim<T extends ApiObject> {
   readonly finalizer?: string;
 }
 
-/** The other owners that a change concerns: the previous owner and, for an orphan, every owner that `matches` it. */
+/**
+ * The other owners that a change concerns: the previous owner and, for an orphan, every owner that
+ * `matches` it.
+ */
 export function formerAndFutureOwners<O extends ApiObject, T extends ApiObject>(
   owners: Pick<Informer<O>, 'list'>,
   ownerKey: (object: T) => string | undefined,
@@ -32,7 +36,12 @@ export function formerAndFutureOwners<O extends ApiObject, T extends ApiObject>(
     const before = old === undefined ? undefined : ownerKey(old);
     const keys = before !== undefined && before !== ownerKey(object) ? [before] : [];
     if (controllerOf(object) !== undefined) return keys;
-    if (old !== undefined && old.metadata.labels === object.metadata.labels && controllerOf(old) === undefined) return keys;
+    if (
+      old !== undefined &&
+      old.metadata.labels === object.metadata.labels &&
+      controllerOf(old) === undefined
+    )
+      return keys;
     return [
       ...keys,
       ...owners
@@ -55,7 +64,10 @@ export function* claimObjects<T extends ApiObject>(claim: Claim<T>): Task<readon
   if (deleting) return claimed;
   const orphans = informer
     .byIndex('owner', `orphan/${namespace}`)
-    .filter(({ metadata }) => metadata.deletionTimestamp === undefined && matchesSelector(selector, metadata.labels));
+    .filter(
+      ({ metadata }) =>
+        metadata.deletionTimestamp === undefined && matchesSelector(selector, metadata.labels),
+    );
   if (orphans.length === 0) return claimed;
   // The cache may be stale. A deleted or terminating owner must not adopt.
   const fresh = yield* client.get(claim.ownerRef, namespace, owner.metadata.name);
@@ -64,13 +76,21 @@ export function* claimObjects<T extends ApiObject>(claim: Claim<T>): Task<readon
       `original ${reference.kind} ${namespace}/${owner.metadata.name} is gone: got uid ${fresh.metadata.uid ?? ''}, wanted ${owner.metadata.uid ?? ''}`,
     );
   if (fresh.metadata.deletionTimestamp !== undefined)
-    throw new RetryError(`${namespace}/${owner.metadata.name} has just been deleted at ${fresh.metadata.deletionTimestamp}`);
+    throw new RetryError(
+      `${namespace}/${owner.metadata.name} has just been deleted at ${fresh.metadata.deletionTimestamp}`,
+    );
   for (const object of orphans) {
     const patch = {
-      metadata: { ownerReferences: [reference], uid: object.metadata.uid, ...(finalizer === undefined ? {} : { finalizers: [finalizer] }) },
+      metadata: {
+        ownerReferences: [reference],
+        uid: object.metadata.uid,
+        ...(finalizer === undefined ? {} : { finalizers: [finalizer] }),
+      },
     };
     try {
-      claimed.push(yield* client.patch<T>(ref, namespace, object.metadata.name, strategicPatch, patch));
+      claimed.push(
+        yield* client.patch<T>(ref, namespace, object.metadata.name, strategicPatch, patch),
+      );
     } catch (error) {
       if (!isNotFound(error)) throw error;
     }
@@ -78,7 +98,10 @@ export function* claimObjects<T extends ApiObject>(claim: Claim<T>): Task<readon
   return claimed;
 }
 
-function* release<T extends ApiObject>({ client, ref, reference, finalizer }: Claim<T>, object: T): Task<void> {
+function* release<T extends ApiObject>(
+  { client, ref, reference, finalizer }: Claim<T>,
+  object: T,
+): Task<void> {
   if (object.metadata.deletionTimestamp !== undefined) return;
   const patch = {
     metadata: {
@@ -88,7 +111,13 @@ function* release<T extends ApiObject>({ client, ref, reference, finalizer }: Cl
     },
   };
   try {
-    yield* client.patch(ref, object.metadata.namespace ?? '', object.metadata.name, strategicPatch, patch);
+    yield* client.patch(
+      ref,
+      object.metadata.namespace ?? '',
+      object.metadata.name,
+      strategicPatch,
+      patch,
+    );
   } catch (error) {
     // Gone, or it has another uid by now: nothing to release.
     if (!isNotFound(error) && !isInvalid(error)) throw error;

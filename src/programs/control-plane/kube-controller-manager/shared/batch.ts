@@ -4,7 +4,11 @@ import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 
 /** Runs all of them side by side; returns the errors of those that failed. */
-export function* runConcurrently(host: Host, name: string, tasks: readonly Task<void>[]): Task<readonly Error[]> {
+export function* runConcurrently(
+  host: Host,
+  name: string,
+  tasks: readonly Task<void>[],
+): Task<readonly Error[]> {
   const errors: Error[] = [];
   const handles = tasks.map((task) => host.tasks.spawn(name, guarded(task, errors)));
   for (const handle of handles) yield* handle.join();
@@ -20,7 +24,10 @@ function* guarded(task: Task<void>, errors: Error[]): Task<void> {
   }
 }
 
-/** Sends requests in batches of 1, 2, 4, 8..., so that an error common to all of them shows after only a few. */
+/**
+ * Sends requests in batches of 1, 2, 4, 8..., so that an error common to all of them shows after
+ * only a few.
+ */
 export function* slowStart(
   host: Host,
   name: string,

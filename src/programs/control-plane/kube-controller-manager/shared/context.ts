@@ -1,9 +1,14 @@
-// The context of every controller: shared informers, a client for its service account, queues and tracing.
+// The context of every controller: shared informers, a client for its service account, queues and
+// tracing.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { formatTime } from '#api/meta/time.ts';
 import type { ApiClient, ResourceRef, WorkQueue } from '#client/contract.ts';
-import { runController, type PeriodicController, type QueueController } from '#client/controller.ts';
+import {
+  runController,
+  type PeriodicController,
+  type QueueController,
+} from '#client/controller.ts';
 import { createEventRecorder, type EventRecorder } from '#client/event-recorder.ts';
 import type { Flags } from '#client/flags.ts';
 import { startInformer, type RunningInformer } from '#client/informer.ts';
@@ -31,7 +36,9 @@ const indexers: Readonly<Record<string, Indexers>> = {
   jobs: { owner: byOwner },
   resourceclaims: { owner: byOwner },
   endpointslices: {
-    service: (slice) => [`${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`],
+    service: (slice) => [
+      `${slice.metadata.namespace ?? ''}/${slice.metadata.labels?.['kubernetes.io/service-name'] ?? ''}`,
+    ],
   },
 };
 
@@ -60,21 +67,34 @@ export class ControllerContext {
     let informer = this.informers.get(key);
     if (informer === undefined) {
       const own = indexers[ref.resource];
-      informer = startInformer<ApiObject>(this.host, this.root, ref, own === undefined ? {} : { indexers: own });
+      informer = startInformer<ApiObject>(
+        this.host,
+        this.root,
+        ref,
+        own === undefined ? {} : { indexers: own },
+      );
       this.informers.set(key, informer);
     }
     return informer as unknown as RunningInformer<T>;
   }
 
-  /** Stops the informer of a resource that is no longer served. A later request creates a new one. */
+  /**
+   * Stops the informer of a resource that is no longer served. A later request creates a new one.
+   */
   forget(ref: Pick<ResourceRef, 'group' | 'resource'>): void {
     const key = `${ref.group}/${ref.resource}`;
     this.informers.get(key)?.stop();
     this.informers.delete(key);
   }
 
-  /** A client that acts as this service account of kube-system. `pace` multiplies --kube-api-qps and --kube-api-burst. */
-  client(account: string, pace: { readonly qps?: number; readonly burst?: number } = {}): ApiClient {
+  /**
+   * A client that acts as this service account of kube-system. `pace` multiplies --kube-api-qps and
+   * --kube-api-burst.
+   */
+  client(
+    account: string,
+    pace: { readonly qps?: number; readonly burst?: number } = {},
+  ): ApiClient {
     let client = this.clients.get(account);
     if (client === undefined) {
       const limit = new RateLimit(
@@ -103,7 +123,10 @@ export class ControllerContext {
   /** Runs the controller until the process ends. A queue has 5 workers by default. */
   start(controller: QueueController | PeriodicController): void {
     const { host } = this;
-    host.tasks.spawn(controller.name, runController(host, 'queue' in controller ? this.withTracing(controller) : controller));
+    host.tasks.spawn(
+      controller.name,
+      runController(host, 'queue' in controller ? this.withTracing(controller) : controller),
+    );
   }
 
   private withTracing(controller: QueueController): QueueController {
@@ -112,7 +135,8 @@ export class ControllerContext {
       workers: 5,
       ...controller,
       onStart: () => this.emit({ type: 'controller.started', controller: name }),
-      onError: (key, { message }) => this.emit({ type: 'controller.retry', controller: name, key, message }),
+      onError: (key, { message }) =>
+        this.emit({ type: 'controller.retry', controller: name, key, message }),
       reconcile: (key) => {
         this.emit({ type: 'controller.reconcile', controller: name, key });
         this.host.usage.cpuMs += 0.3;
@@ -121,7 +145,10 @@ export class ControllerContext {
     };
   }
 
-  /** Sleeps for the CPU time of a sync over this many objects, so that changes arriving meanwhile are handled together. */
+  /**
+   * Sleeps for the CPU time of a sync over this many objects, so that changes arriving meanwhile
+   * are handled together.
+   */
   *workOn(objects: number): Task<void> {
     if (objects > 100) yield* this.host.clock.sleep(objects / 10);
   }

@@ -23,9 +23,13 @@ interface Aggregated {
   }[];
 }
 
-const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json';
+const accept =
+  'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json';
 
-/** Two GETs, as client-go's discovery makes them. `preferredOnly`: each resource once, in its group's preferred version. */
+/**
+ * Two GETs, as client-go's discovery makes them. `preferredOnly`: each resource once, in its
+ * group's preferred version.
+ */
 export function* discover(client: ApiClient, preferredOnly: boolean): Task<readonly Discovered[]> {
   const found: Discovered[] = [];
   for (const path of ['/api', '/apis']) {
@@ -68,7 +72,8 @@ export class KindMap {
   ) {}
 
   note(found: readonly Discovered[]): void {
-    for (const resource of found) this.byKind.set(`${apiVersionOf(resource)} ${resource.kind}`, resource);
+    for (const resource of found)
+      this.byKind.set(`${apiVersionOf(resource)} ${resource.kind}`, resource);
   }
 
   *find(apiVersion: string, kind: string): Task<Discovered | undefined> {

@@ -1,5 +1,5 @@
-// The creations and deletions that a controller has requested but not yet observed. Until then its cache is stale, and reconciling would
-// repeat them.
+// The creations and deletions that a controller has requested but not yet observed. Until then its
+// cache is stale, and reconciling would repeat them.
 interface Expected {
   creations: number;
   readonly deletions: Set<string>;
@@ -15,7 +15,11 @@ export class Expectations {
 
   satisfied(key: string): boolean {
     const entry = this.expected.get(key);
-    return entry === undefined || (entry.creations <= 0 && entry.deletions.size === 0) || this.nowMs() - entry.sinceMs > expireAfterMs;
+    return (
+      entry === undefined ||
+      (entry.creations <= 0 && entry.deletions.size === 0) ||
+      this.nowMs() - entry.sinceMs > expireAfterMs
+    );
   }
 
   expectCreations(key: string, count: number): void {

@@ -3,15 +3,23 @@ import type { ApiObject, OwnerReference } from '#api/meta/object.ts';
 
 export function splitKey(key: string): { readonly namespace: string; readonly name: string } {
   const slash = key.indexOf('/');
-  return slash < 0 ? { namespace: '', name: key } : { namespace: key.slice(0, slash), name: key.slice(slash + 1) };
+  return slash < 0
+    ? { namespace: '', name: key }
+    : { namespace: key.slice(0, slash), name: key.slice(slash + 1) };
 }
 
 export function controllerOf(object: ApiObject): OwnerReference | undefined {
   return object.metadata.ownerReferences?.find(({ controller }) => controller === true);
 }
 
-/** Returns a function that finds the key of an object's controlling `kind`. A newer owner of the same name does not count. */
-export function ownerFinder(kind: string, owners: { get(key: string): ApiObject | undefined }): (object: ApiObject) => string | undefined {
+/**
+ * Returns a function that finds the key of an object's controlling `kind`. A newer owner of the
+ * same name does not count.
+ */
+export function ownerFinder(
+  kind: string,
+  owners: { get(key: string): ApiObject | undefined },
+): (object: ApiObject) => string | undefined {
   return (object) => {
     const owner = controllerOf(object);
     if (owner?.kind !== kind) return undefined;
@@ -21,5 +29,12 @@ export function ownerFinder(kind: string, owners: { get(key: string): ApiObject 
 }
 
 export function ownerRef(owner: ApiObject, apiVersion: string, kind: string): OwnerReference {
-  return { apiVersion, kind, name: owner.metadata.name, uid: owner.metadata.uid ?? '', controller: true, blockOwnerDeletion: true };
+  return {
+    apiVersion,
+    kind,
+    name: owner.metadata.name,
+    uid: owner.metadata.uid ?? '',
+    controller: true,
+    blockOwnerDeletion: true,
+  };
 }

@@ -14,15 +14,34 @@ export class PodControl {
     private readonly recorder: EventRecorder,
   ) {}
 
-  *create(template: PodTemplateSpec, owner: ApiObject, reference: OwnerReference, generateName = `${owner.metadata.name}-`): Task<void> {
+  *create(
+    template: PodTemplateSpec,
+    owner: ApiObject,
+    reference: OwnerReference,
+    generateName = `${owner.metadata.name}-`,
+  ): Task<void> {
     const namespace = owner.metadata.namespace ?? '';
     try {
-      const created = yield* this.client.create(refs.pods, namespace, podFromTemplate(template, namespace, reference, generateName));
-      this.recorder.event(owner, 'Normal', 'SuccessfulCreate', `Created pod: ${created.metadata.name}`);
+      const created = yield* this.client.create(
+        refs.pods,
+        namespace,
+        podFromTemplate(template, namespace, reference, generateName),
+      );
+      this.recorder.event(
+        owner,
+        'Normal',
+        'SuccessfulCreate',
+        `Created pod: ${created.metadata.name}`,
+      );
     } catch (error) {
       // Creation always fails in a terminating namespace, so record no event.
       if (!isNamespaceTerminating(error))
-        this.recorder.event(owner, 'Warning', 'FailedCreate', `Error creating: ${error instanceof Error ? error.message : String(error)}`);
+        this.recorder.event(
+          owner,
+          'Warning',
+          'FailedCreate',
+          `Error creating: ${error instanceof Error ? error.message : String(error)}`,
+        );
       throw error;
     }
   }
@@ -33,14 +52,24 @@ export class PodControl {
       yield* this.client.delete(refs.pods, namespace, name);
     } catch (error) {
       if (isNotFound(error)) throw error;
-      this.recorder.event(owner, 'Warning', 'FailedDelete', `Error deleting: ${error instanceof Error ? error.message : String(error)}`);
+      this.recorder.event(
+        owner,
+        'Warning',
+        'FailedDelete',
+        `Error deleting: ${error instanceof Error ? error.message : String(error)}`,
+      );
       throw error;
     }
     this.recorder.event(owner, 'Normal', 'SuccessfulDelete', `Deleted pod: ${name}`);
   }
 }
 
-export function podFromTemplate(template: PodTemplateSpec, namespace: string, reference: OwnerReference, generateName: string): Pod {
+export function podFromTemplate(
+  template: PodTemplateSpec,
+  namespace: string,
+  reference: OwnerReference,
+  generateName: string,
+): Pod {
   const { labels, annotations, finalizers } = template.metadata ?? {};
   return {
     apiVersion: 'v1',

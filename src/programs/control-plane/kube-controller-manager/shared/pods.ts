@@ -36,14 +36,25 @@ export function availableInMs(pod: Pod, minReadySeconds: number, wallMs: number)
 }
 
 /** The order in which surplus pods are deleted: the least useful first. */
-export function compareForDeletion(left: Pod, right: Pod, podsOnSameNode: (pod: Pod) => number, wallMs: number): number {
+export function compareForDeletion(
+  left: Pod,
+  right: Pod,
+  podsOnSameNode: (pod: Pod) => number,
+  wallMs: number,
+): number {
   const assigned = (pod: Pod): number => ((pod.spec.nodeName ?? '') === '' ? 0 : 1);
   const phase = (pod: Pod): number =>
-    ({ Pending: 0, Unknown: 1, Running: 2, Succeeded: 0, Failed: 0 })[pod.status?.phase ?? 'Pending'] ?? 0;
+    ({ Pending: 0, Unknown: 1, Running: 2, Succeeded: 0, Failed: 0 })[
+      pod.status?.phase ?? 'Pending'
+    ] ?? 0;
   const ready = (pod: Pod): number => (isReady(pod) ? 1 : 0);
-  const cost = (pod: Pod): number => Number(pod.metadata.annotations?.['controller.kubernetes.io/pod-deletion-cost'] ?? 0) || 0;
+  const cost = (pod: Pod): number =>
+    Number(pod.metadata.annotations?.['controller.kubernetes.io/pod-deletion-cost'] ?? 0) || 0;
   const restarts = (pod: Pod): number =>
-    (pod.status?.containerStatuses ?? []).reduce((most, { restartCount }) => Math.max(most, restartCount ?? 0), 0);
+    (pod.status?.containerStatuses ?? []).reduce(
+      (most, { restartCount }) => Math.max(most, restartCount ?? 0),
+      0,
+    );
   for (const rank of [assigned, phase, ready, cost]) {
     const difference = rank(left) - rank(right);
     if (difference !== 0) return difference;
@@ -51,7 +62,8 @@ export function compareForDeletion(left: Pod, right: Pod, podsOnSameNode: (pod: 
   const byPodsOnNode = podsOnSameNode(right) - podsOnSameNode(left);
   if (byPodsOnNode !== 0) return byPodsOnNode;
   if (isReady(left) && isReady(right)) {
-    const age = logarithmicAge(readySince(left), wallMs) - logarithmicAge(readySince(right), wallMs);
+    const age =
+      logarithmicAge(readySince(left), wallMs) - logarithmicAge(readySince(right), wallMs);
     if (age !== 0) return age;
   }
   const byRestarts = restarts(right) - restarts(left);
@@ -67,7 +79,10 @@ function readySince(pod: Pod): number | undefined {
   return parseTime(findCondition(pod.status?.conditions, 'Ready')?.lastTransitionTime);
 }
 
-/** Ages are compared on a log2 scale, so that among pods of similar age the newest is not always the one deleted. */
+/**
+ * Ages are compared on a log2 scale, so that among pods of similar age the newest is not always the
+ * one deleted.
+ */
 function logarithmicAge(since: number | undefined, wallMs: number): number {
   if (since === undefined) return 0;
   let nanoseconds = (wallMs - since) * 1e6;
@@ -80,7 +95,9 @@ function logarithmicAge(since: number | undefined, wallMs: number): number {
   return power;
 }
 
-/** Names of the claims that a pod mounts; those of its ephemeral volumes are named `<pod>-<volume>`. */
+/**
+ * Names of the claims that a pod mounts; those of its ephemeral volumes are named `<pod>-<volume>`.
+ */
 export function claimsOf(pod: Pod): readonly string[] {
   return (pod.spec.volumes ?? []).flatMap((volume) => {
     const mounted = volume['persistentVolumeClaim'] as { readonly claimName: string } | undefined;

@@ -1,4 +1,5 @@
-// Client-side throttling: a bucket of `burst` requests that refills with `qps` a second. Each controller's client has its own.
+// Client-side throttling: a bucket of `burst` requests that refills with `qps` a second. Each
+// controller's client has its own.
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 

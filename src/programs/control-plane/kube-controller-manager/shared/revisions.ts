@@ -13,8 +13,13 @@ export function byRevision(left: ControllerRevision, right: ControllerRevision):
   return left.revision - right.revision;
 }
 
-/** A strategic merge patch that restores the template. Clients compare its bytes, so keys are in Go's order. */
-function templateData(template: PodTemplateSpec): { readonly spec: { readonly template: PodTemplateSpec } } {
+/**
+ * A strategic merge patch that restores the template. Clients compare its bytes, so keys are in
+ * Go's order.
+ */
+function templateData(template: PodTemplateSpec): {
+  readonly spec: { readonly template: PodTemplateSpec };
+} {
   return JSON.parse(canonicalText({ spec: { template: { ...template, $patch: 'replace' } } })) as {
     readonly spec: { readonly template: PodTemplateSpec };
   };
@@ -36,7 +41,10 @@ export interface RevisionRequest {
   readonly annotations?: Readonly<Record<string, string>> | undefined;
 }
 
-/** The revision of the current template. Reuses a matching old one under the newest number, or creates one. */
+/**
+ * The revision of the current template. Reuses a matching old one under the newest number, or
+ * creates one.
+ */
 export function* currentRevision(request: RevisionRequest): Task<ControllerRevision> {
   const { client, owner, template, existing } = request;
   const namespace = owner.metadata.namespace ?? '';
@@ -86,6 +94,9 @@ export function* truncateHistory(
 ): Task<void> {
   const unused = revisions.filter((revision) => !isLive(revision)).sort(byRevision);
   for (const { metadata } of unused.slice(0, Math.max(0, unused.length - limit))) {
-    yield* ignoring(isNotFound, client.delete(refs.controllerRevisions, metadata.namespace ?? '', metadata.name));
+    yield* ignoring(
+      isNotFound,
+      client.delete(refs.controllerRevisions, metadata.namespace ?? '', metadata.name),
+    );
   }
 }

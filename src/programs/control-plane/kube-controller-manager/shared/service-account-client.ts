@@ -1,10 +1,18 @@
-// An API client that acts as a controller's own service account (--use-service-account-credentials): it asks for a token when it is first
-// used, and again before that one ends. All controllers share one connection, as client-go's transports do.
+// An API client that acts as a controller's own service account
+// (--use-service-account-credentials): it asks for a token when it is first used, and again before
+// that one ends. All controllers share one connection, as client-go's transports do.
 import type { TokenRequest } from '#api/generated/authentication-v1.ts';
 import type { ApiObject, ListOf, Status } from '#api/meta/object.ts';
 import { parseTime } from '#api/meta/time.ts';
 import { ApiError, isNotFound, isUnauthorized } from '#client/api-error.ts';
-import type { ApiClient, ApiStream, PatchType, RawResponse, RequestOptions, ResourceRef } from '#client/contract.ts';
+import type {
+  ApiClient,
+  ApiStream,
+  PatchType,
+  RawResponse,
+  RequestOptions,
+  ResourceRef,
+} from '#client/contract.ts';
 import { refs } from '#client/resources.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -29,24 +37,50 @@ export class ServiceAccountClient implements ApiClient {
     private readonly limit: RateLimit,
   ) {}
 
-  *get<T extends ApiObject>(ref: ResourceRef, ns: string, name: string, options?: RequestOptions): Task<T> {
+  *get<T extends ApiObject>(
+    ref: ResourceRef,
+    ns: string,
+    name: string,
+    options?: RequestOptions,
+  ): Task<T> {
     return yield* this.as(options, (signed) => this.anonymous.get<T>(ref, ns, name, signed));
   }
 
-  *list<T extends ApiObject>(ref: ResourceRef, ns: string, options?: RequestOptions): Task<ListOf<T>> {
+  *list<T extends ApiObject>(
+    ref: ResourceRef,
+    ns: string,
+    options?: RequestOptions,
+  ): Task<ListOf<T>> {
     return yield* this.as(options, (signed) => this.anonymous.list<T>(ref, ns, signed));
   }
 
-  *create<T extends ApiObject>(ref: ResourceRef, ns: string, object: T, options?: RequestOptions): Task<T> {
+  *create<T extends ApiObject>(
+    ref: ResourceRef,
+    ns: string,
+    object: T,
+    options?: RequestOptions,
+  ): Task<T> {
     return yield* this.as(options, (signed) => this.anonymous.create(ref, ns, object, signed));
   }
 
-  *update<T extends ApiObject>(ref: ResourceRef, ns: string, object: T, options?: RequestOptions): Task<T> {
+  *update<T extends ApiObject>(
+    ref: ResourceRef,
+    ns: string,
+    object: T,
+    options?: RequestOptions,
+  ): Task<T> {
     return yield* this.as(options, (signed) => this.anonymous.update(ref, ns, object, signed));
   }
 
-  *updateStatus<T extends ApiObject>(ref: ResourceRef, ns: string, object: T, options?: RequestOptions): Task<T> {
-    return yield* this.as(options, (signed) => this.anonymous.updateStatus(ref, ns, object, signed));
+  *updateStatus<T extends ApiObject>(
+    ref: ResourceRef,
+    ns: string,
+    object: T,
+    options?: RequestOptions,
+  ): Task<T> {
+    return yield* this.as(options, (signed) =>
+      this.anonymous.updateStatus(ref, ns, object, signed),
+    );
   }
 
   *patch<T extends ApiObject>(
@@ -57,11 +91,21 @@ export class ServiceAccountClient implements ApiClient {
     patch: unknown,
     options?: RequestOptions & { readonly subresource?: string },
   ): Task<T> {
-    return yield* this.as(options, (signed) => this.anonymous.patch<T>(ref, ns, name, type, patch, signed));
+    return yield* this.as(options, (signed) =>
+      this.anonymous.patch<T>(ref, ns, name, type, patch, signed),
+    );
   }
 
-  *delete(ref: ResourceRef, ns: string, name: string, deleteOptions?: object, options?: RequestOptions): Task<ApiObject | Status> {
-    return yield* this.as(options, (signed) => this.anonymous.delete(ref, ns, name, deleteOptions, signed));
+  *delete(
+    ref: ResourceRef,
+    ns: string,
+    name: string,
+    deleteOptions?: object,
+    options?: RequestOptions,
+  ): Task<ApiObject | Status> {
+    return yield* this.as(options, (signed) =>
+      this.anonymous.delete(ref, ns, name, deleteOptions, signed),
+    );
   }
 
   *subresource<T>(
@@ -73,23 +117,39 @@ export class ServiceAccountClient implements ApiClient {
     body?: unknown,
     options?: RequestOptions,
   ): Task<T> {
-    return yield* this.as(options, (signed) => this.anonymous.subresource<T>(method, ref, ns, name, subresource, body, signed));
+    return yield* this.as(options, (signed) =>
+      this.anonymous.subresource<T>(method, ref, ns, name, subresource, body, signed),
+    );
   }
 
-  *raw(method: string, path: string, options?: RequestOptions & { readonly body?: unknown }): Task<RawResponse> {
+  *raw(
+    method: string,
+    path: string,
+    options?: RequestOptions & { readonly body?: unknown },
+  ): Task<RawResponse> {
     return yield* this.as(options, (signed) => this.anonymous.raw(method, path, signed));
   }
 
-  *stream(method: string, path: string, options?: RequestOptions & { readonly body?: unknown }): Task<ApiStream> {
+  *stream(
+    method: string,
+    path: string,
+    options?: RequestOptions & { readonly body?: unknown },
+  ): Task<ApiStream> {
     return yield* this.as(options, (signed) => this.anonymous.stream(method, path, signed));
   }
 
-  private *as<T, O extends RequestOptions>(options: O | undefined, request: (signed: O) => Task<T>): Task<T> {
+  private *as<T, O extends RequestOptions>(
+    options: O | undefined,
+    request: (signed: O) => Task<T>,
+  ): Task<T> {
     yield* this.limit.take();
     for (let attempt = 0; ; attempt++) {
       const header = yield* this.token();
       try {
-        return yield* request({ ...options, headers: { ...options?.headers, ...header } } as unknown as O);
+        return yield* request({
+          ...options,
+          headers: { ...options?.headers, ...header },
+        } as unknown as O);
       } catch (error) {
         if (attempt > 0 || !isUnauthorized(error)) throw error;
         this.header = undefined;
@@ -98,7 +158,11 @@ export class ServiceAccountClient implements ApiClient {
   }
 
   private *token(): Task<{ readonly authorization: string }> {
-    while (this.asking) yield { arm: (waiter) => void this.waiting.push(() => waiter.wake(undefined)), disarm: () => {} };
+    while (this.asking)
+      yield {
+        arm: (waiter) => void this.waiting.push(() => waiter.wake(undefined)),
+        disarm: () => {},
+      };
     if (this.header !== undefined && this.host.clock.nowMs() < this.renewAtMs) return this.header;
     this.asking = true;
     try {
@@ -110,8 +174,17 @@ export class ServiceAccountClient implements ApiClient {
         metadata: {},
         spec: { audiences: [], expirationSeconds: tokenSeconds },
       };
-      const answer = yield* this.root.subresource<TokenRequest>('POST', refs.serviceAccounts, namespace, this.account, 'token', request);
-      const endsMs = parseTime(answer.status?.expirationTimestamp) ?? this.host.clock.wallMs() + tokenSeconds * 1000;
+      const answer = yield* this.root.subresource<TokenRequest>(
+        'POST',
+        refs.serviceAccounts,
+        namespace,
+        this.account,
+        'token',
+        request,
+      );
+      const endsMs =
+        parseTime(answer.status?.expirationTimestamp) ??
+        this.host.clock.wallMs() + tokenSeconds * 1000;
       this.renewAtMs = nowMs + (endsMs - this.host.clock.wallMs()) * 0.8;
       return (this.header = { authorization: `Bearer ${answer.status?.token}` });
     } finally {

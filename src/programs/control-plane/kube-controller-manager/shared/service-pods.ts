@@ -1,4 +1,5 @@
-// Shared by Endpoints and EndpointSlices: which pods stand behind a Service, on which ports, and in what state.
+// Shared by Endpoints and EndpointSlices: which pods stand behind a Service, on which ports, and in
+// what state.
 import { sameJson } from '#api/meta/equality.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
@@ -11,22 +12,34 @@ export function selectsPods(service: Service): boolean {
   return Object.keys(service.spec.selector ?? {}).length > 0;
 }
 
-/** The number a service port leads to on this pod; undefined when the pod has no port of that name. */
-export function findPort(pod: Pod, port: NonNullable<Service['spec']['ports']>[number]): number | undefined {
+/**
+ * The number a service port leads to on this pod; undefined when the pod has no port of that name.
+ */
+export function findPort(
+  pod: Pod,
+  port: NonNullable<Service['spec']['ports']>[number],
+): number | undefined {
   const target = port.targetPort ?? port.port;
   if (typeof target === 'number') return target;
   if (/^\d+$/.test(target)) return Number(target);
-  const sidecars = (pod.spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
+  const sidecars = (pod.spec.initContainers ?? []).filter(
+    ({ restartPolicy }) => restartPolicy === 'Always',
+  );
   for (const container of [...pod.spec.containers, ...sidecars]) {
     for (const each of container.ports ?? [])
-      if (each.name === target && (each.protocol ?? 'TCP') === (port.protocol ?? 'TCP')) return each.containerPort;
+      if (each.name === target && (each.protocol ?? 'TCP') === (port.protocol ?? 'TCP'))
+        return each.containerPort;
   }
   return undefined;
 }
 
 export function addressOf(pod: Pod, family: string): string | undefined {
-  const addresses = pod.status?.podIPs?.map(({ ip }) => ip) ?? (pod.status?.podIP === undefined ? [] : [pod.status.podIP]);
-  return addresses.find((address) => address !== '' && address.includes(':') === (family === 'IPv6'));
+  const addresses =
+    pod.status?.podIPs?.map(({ ip }) => ip) ??
+    (pod.status?.podIP === undefined ? [] : [pod.status.podIP]);
+  return addresses.find(
+    (address) => address !== '' && address.includes(':') === (family === 'IPv6'),
+  );
 }
 
 /** Pods that may be an endpoint: not finished, with an address. */
@@ -34,15 +47,25 @@ export function canBeEndpoint(pod: Pod): boolean {
   return !isTerminal(pod) && (pod.status?.podIP ?? '') !== '';
 }
 
-/** Queues the Services of a namespace whose selector the pod matches, when something changed that an endpoint shows. */
-export function watchPods(pods: Informer<Pod>, services: Informer<Service>, queue: WorkQueue): void {
+/**
+ * Queues the Services of a namespace whose selector the pod matches, when something changed that an
+ * endpoint shows.
+ */
+export function watchPods(
+  pods: Informer<Pod>,
+  services: Informer<Service>,
+  queue: WorkQueue,
+): void {
   const wake = (pod: Pod): void => {
     for (const service of services.list(pod.metadata.namespace))
-      if (selectsPods(service) && matchesMap(service.spec.selector, pod.metadata.labels)) queue.add(keyOf(service));
+      if (selectsPods(service) && matchesMap(service.spec.selector, pod.metadata.labels))
+        queue.add(keyOf(service));
   };
   pods.onChange(({ object, old }) => {
     if (old === undefined) return wake(object);
-    const labels = old.metadata.labels !== object.metadata.labels && !sameJson(old.metadata.labels ?? {}, object.metadata.labels ?? {});
+    const labels =
+      old.metadata.labels !== object.metadata.labels &&
+      !sameJson(old.metadata.labels ?? {}, object.metadata.labels ?? {});
     if (!labels && !changesEndpoint(old, object)) return;
     wake(object);
     if (labels) wake(old);
@@ -63,19 +86,28 @@ function changesEndpoint(old: Pod, pod: Pod): boolean {
 
 const triggerTime = 'endpoints.kubernetes.io/last-change-trigger-time';
 
-/** Tracks the last-change-trigger-time: the earliest pod readiness change or Service creation not seen before. */
+/**
+ * Tracks the last-change-trigger-time: the earliest pod readiness change or Service creation not
+ * seen before.
+ */
 export class TriggerTimes {
   private readonly seen = new Map<string, ReadonlyMap<string, string>>();
 
-  /** Sets the trigger time annotation, or removes it if there is no trigger. Deleted pods are not triggers. */
+  /**
+   * Sets the trigger time annotation, or removes it if there is no trigger. Deleted pods are not
+   * triggers.
+   */
   annotate(
     key: string,
     service: Service,
     pods: readonly Pod[],
-  ): (annotations: Readonly<Record<string, string>> | undefined) => Readonly<Record<string, string>> {
+  ): (
+    annotations: Readonly<Record<string, string>> | undefined,
+  ) => Readonly<Record<string, string>> {
     const before = this.seen.get(key);
     const now = new Map([['', service.metadata.creationTimestamp ?? '']]);
-    for (const { metadata, status } of pods) now.set(metadata.name, findCondition(status?.conditions, 'Ready')?.lastTransitionTime ?? '');
+    for (const { metadata, status } of pods)
+      now.set(metadata.name, findCondition(status?.conditions, 'Ready')?.lastTransitionTime ?? '');
     this.seen.set(key, now);
     // Times of one form sort as texts.
     const [first] =
@@ -85,7 +117,8 @@ export class TriggerTimes {
             .filter(([name, time]) => time > (before.get(name) ?? ''))
             .map(([, time]) => time)
             .sort();
-    return ({ [triggerTime]: _old, ...rest } = {}) => (first === undefined ? rest : { ...rest, [triggerTime]: first });
+    return ({ [triggerTime]: _old, ...rest } = {}) =>
+      first === undefined ? rest : { ...rest, [triggerTime]: first };
   }
 
   /** How many pods the Service had at its last sync. */

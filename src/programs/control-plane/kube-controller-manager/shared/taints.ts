@@ -5,20 +5,38 @@ import { isConflict } from '#client/api-error.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 
-export function toleratesTaint({ key = '', operator = 'Equal', value = '', effect = '' }: Toleration, taint: Taint): boolean {
+export function toleratesTaint(
+  { key = '', operator = 'Equal', value = '', effect = '' }: Toleration,
+  taint: Taint,
+): boolean {
   if (effect !== '' && effect !== taint.effect) return false;
   if (key !== '' && key !== taint.key) return false;
-  return operator === 'Exists' || ((operator === 'Equal' || operator === '') && value === (taint.value ?? ''));
+  return (
+    operator === 'Exists' ||
+    ((operator === 'Equal' || operator === '') && value === (taint.value ?? ''))
+  );
 }
 
 function sameTaint(one: Taint, other: Taint): boolean {
   return one.key === other.key && one.effect === other.effect;
 }
 
-/** Reads the node (the server's cache will do), changes its taints, and patches; retries after a conflict. */
-export function* changeTaints(client: ApiClient, name: string, change: (taints: readonly Taint[]) => readonly Taint[]): Task<void> {
+/**
+ * Reads the node (the server's cache will do), changes its taints, and patches; retries after a
+ * conflict.
+ */
+export function* changeTaints(
+  client: ApiClient,
+  name: string,
+  change: (taints: readonly Taint[]) => readonly Taint[],
+): Task<void> {
   for (let attempt = 0; ; attempt++) {
-    const node = yield* client.get<Node>(refs.nodes, '', name, attempt === 0 ? { query: { resourceVersion: '0' } } : {});
+    const node = yield* client.get<Node>(
+      refs.nodes,
+      '',
+      name,
+      attempt === 0 ? { query: { resourceVersion: '0' } } : {},
+    );
     const before = node.spec?.taints ?? [];
     const after = change(before);
     if (after === before) return;
@@ -34,7 +52,10 @@ export function* changeTaints(client: ApiClient, name: string, change: (taints: 
   }
 }
 
-export function withTaints(add: readonly Taint[], remove: readonly Taint[]): (taints: readonly Taint[]) => readonly Taint[] {
+export function withTaints(
+  add: readonly Taint[],
+  remove: readonly Taint[],
+): (taints: readonly Taint[]) => readonly Taint[] {
   return (taints) => {
     const kept = taints.filter((taint) => !remove.some((other) => sameTaint(taint, other)));
     const fresh = add.filter((taint) => !kept.some((other) => sameTaint(taint, other)));

@@ -16,7 +16,13 @@ import { controllerOf, ownerFinder, ownerRef } from '../shared/objects.ts';
 import { podFromTemplate } from '../shared/pod-control.ts';
 import { availableInMs } from '../shared/pods.ts';
 import { byRevision, currentRevision, truncateHistory } from '../shared/revisions.ts';
-import { computeStatus, decideClaimOwner, decideSteps, revisionLabel, revisionOf } from './decide.ts';
+import {
+  computeStatus,
+  decideClaimOwner,
+  decideSteps,
+  revisionLabel,
+  revisionOf,
+} from './decide.ts';
 
 const apiVersion = 'apps/v1';
 
@@ -45,7 +51,9 @@ export function startStatefulSetController(context: ControllerContext): void {
     const set = sets.get(key);
     if (set === undefined || set.metadata.deletionTimestamp !== undefined) return;
     const reference = ownerRef(set, apiVersion, 'StatefulSet');
-    const history = revisions.byIndex('owner', set.metadata.uid ?? '').filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+    const history = revisions
+      .byIndex('owner', set.metadata.uid ?? '')
+      .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
     const update = yield* currentRevision({
       client,
       owner: set,
@@ -53,10 +61,14 @@ export function startStatefulSetController(context: ControllerContext): void {
       template: set.spec.template,
       existing: history,
       collisionCount: set.status?.collisionCount,
-      labels: (hash) => ({ ...set.spec.template.metadata?.labels, 'controller.kubernetes.io/hash': hash }),
+      labels: (hash) => ({
+        ...set.spec.template.metadata?.labels,
+        'controller.kubernetes.io/hash': hash,
+      }),
       annotations: set.metadata.annotations,
     });
-    const current = history.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? update;
+    const current =
+      history.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? update;
     const names = { current: current.metadata.name, update: update.metadata.name };
     const mine = yield* claimObjects<Pod>({
       client,
@@ -70,7 +82,13 @@ export function startStatefulSetController(context: ControllerContext): void {
     for (const pod of mine) yield* assignClaims(set, pod, reference);
     // The cache may not have the pod that we have just made, or still have the one we deleted.
     for (const step of decideSteps(set, mine, names, context.wallMs())) {
-      if (step.kind === 'create') yield* create(set, step.ordinal, step.revision, step.revision === names.update ? update : current);
+      if (step.kind === 'create')
+        yield* create(
+          set,
+          step.ordinal,
+          step.revision,
+          step.revision === names.update ? update : current,
+        );
       else yield* remove(set, step.pod, step.why);
     }
     const live = [...pods.byIndex('owner', set.metadata.uid ?? '')];
@@ -86,15 +104,25 @@ export function startStatefulSetController(context: ControllerContext): void {
     const minReadySeconds = set.spec.minReadySeconds ?? 0;
     if (minReadySeconds > 0 && (status.readyReplicas ?? 0) !== status.availableReplicas) {
       const soonest = Math.min(
-        ...live.map((pod) => availableInMs(pod, minReadySeconds, context.wallMs())).filter((wait) => wait > 0 && Number.isFinite(wait)),
+        ...live
+          .map((pod) => availableInMs(pod, minReadySeconds, context.wallMs()))
+          .filter((wait) => wait > 0 && Number.isFinite(wait)),
       );
       if (Number.isFinite(soonest)) queue.addAfter(key, soonest);
     }
     if (canonicalText(status) === canonicalText(set.status ?? {})) return;
-    yield* client.updateStatus(refs.statefulSets, set.metadata.namespace ?? '', { ...named(set), status });
+    yield* client.updateStatus(refs.statefulSets, set.metadata.namespace ?? '', {
+      ...named(set),
+      status,
+    });
   }
 
-  function* create(set: StatefulSet, ordinal: number, revision: string, from: ControllerRevision): Task<void> {
+  function* create(
+    set: StatefulSet,
+    ordinal: number,
+    revision: string,
+    from: ControllerRevision,
+  ): Task<void> {
     const name = `${set.metadata.name}-${ordinal}`;
     const namespace = set.metadata.namespace ?? '';
     const template = templateOf(set, from);
@@ -105,7 +133,12 @@ export function startStatefulSetController(context: ControllerContext): void {
       name: claim.name,
       persistentVolumeClaim: { claimName: `${claim.name}-${name}` },
     }));
-    const volumes = [...claimed, ...(made.spec.volumes ?? []).filter((volume) => !claimed.some((claim) => claim.name === volume.name))];
+    const volumes = [
+      ...claimed,
+      ...(made.spec.volumes ?? []).filter(
+        (volume) => !claimed.some((claim) => claim.name === volume.name),
+      ),
+    ];
     const pod: Pod = {
       ...made,
       metadata: {
@@ -118,15 +151,23 @@ export function startStatefulSetController(context: ControllerContext): void {
           'apps.kubernetes.io/pod-index': String(ordinal),
         },
       },
-      spec: { ...made.spec, ...omitEmpty({ volumes }), hostname: name, ...omitEmpty({ subdomain: set.spec.serviceName }) },
+      spec: {
+        ...made.spec,
+        ...omitEmpty({ volumes }),
+        hostname: name,
+        ...omitEmpty({ subdomain: set.spec.serviceName }),
+      },
     };
     try {
       yield* createClaims(set, pod, decideClaimOwner(set, pod, reference));
       yield* client.create(refs.pods, namespace, pod);
     } catch (error) {
       if (isAlreadyExists(error)) {
-        // Either the pod is ours and the cache is behind, or it has another owner and we wait for its deletion.
-        if (controllerOf(yield* client.get<Pod>(refs.pods, namespace, name))?.uid === set.metadata.uid)
+        // Either the pod is ours and the cache is behind, or it has another owner and we wait for
+        // its deletion.
+        if (
+          controllerOf(yield* client.get<Pod>(refs.pods, namespace, name))?.uid === set.metadata.uid
+        )
           throw new RetryError(`pods "${name}" already exists`);
       }
       recorder.event(
@@ -138,7 +179,12 @@ export function startStatefulSetController(context: ControllerContext): void {
       throw error;
     }
     context.decided('statefulset', keyOf(set), 'create', { says: 'create', kind: 'Pod', name });
-    recorder.event(named(set), 'Normal', 'SuccessfulCreate', `create Pod ${name} in StatefulSet ${set.metadata.name} successful`);
+    recorder.event(
+      named(set),
+      'Normal',
+      'SuccessfulCreate',
+      `create Pod ${name} in StatefulSet ${set.metadata.name} successful`,
+    );
   }
 
   /** Sets the claims' owner by persistentVolumeClaimRetentionPolicy. */
@@ -148,8 +194,12 @@ export function startStatefulSetController(context: ControllerContext): void {
       const claim = claims.get(`${namespace}/${metadata.name}-${pod.metadata.name}`);
       if (claim === undefined) continue;
       const { ownerReferences = [] } = claim.metadata;
-      const others = ownerReferences.filter(({ uid }) => uid !== set.metadata.uid && uid !== pod.metadata.uid);
-      const owner = others.some(({ controller }) => controller === true) ? undefined : decideClaimOwner(set, pod, reference);
+      const others = ownerReferences.filter(
+        ({ uid }) => uid !== set.metadata.uid && uid !== pod.metadata.uid,
+      );
+      const owner = others.some(({ controller }) => controller === true)
+        ? undefined
+        : decideClaimOwner(set, pod, reference);
       const wanted = owner === undefined ? others : [...others, owner];
       if (canonicalText(wanted) !== canonicalText(ownerReferences))
         yield* client.update(refs.claims, namespace, {
@@ -161,7 +211,11 @@ export function startStatefulSetController(context: ControllerContext): void {
     }
   }
 
-  function* createClaims(set: StatefulSet, { metadata: { name: podName } }: Pod, owner: OwnerReference | undefined): Task<void> {
+  function* createClaims(
+    set: StatefulSet,
+    { metadata: { name: podName } }: Pod,
+    owner: OwnerReference | undefined,
+  ): Task<void> {
     const namespace = set.metadata.namespace ?? '';
     const owned = owner === undefined ? {} : { ownerReferences: [owner] };
     for (const template of set.spec.volumeClaimTemplates ?? []) {
@@ -208,7 +262,12 @@ export function startStatefulSetController(context: ControllerContext): void {
       );
       throw error;
     }
-    recorder.event(named(set), 'Normal', 'SuccessfulDelete', `delete Pod ${name} in StatefulSet ${set.metadata.name} successful`);
+    recorder.event(
+      named(set),
+      'Normal',
+      'SuccessfulDelete',
+      `delete Pod ${name} in StatefulSet ${set.metadata.name} successful`,
+    );
   }
 
   context.start({

@@ -1,4 +1,5 @@
-// A StatefulSet's next single step: its pods have names and an order, and are changed one at a time. Pure.
+// A StatefulSet's next single step: its pods have names and an order, and are changed one at a
+// time. Pure.
 import type { StatefulSet, StatefulSetStatus } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
@@ -19,8 +20,15 @@ function isInRange(set: StatefulSet, pod: Pod): boolean {
   return ordinal >= 0 && ordinal < (set.spec.replicas ?? 1);
 }
 
-/** The owner of a pod's claims by the retention policy: the set, the pod that is being scaled away, or none. */
-export function decideClaimOwner(set: StatefulSet, pod: Pod, own: OwnerReference): OwnerReference | undefined {
+/**
+ * The owner of a pod's claims by the retention policy: the set, the pod that is being scaled away,
+ * or none.
+ */
+export function decideClaimOwner(
+  set: StatefulSet,
+  pod: Pod,
+  own: OwnerReference,
+): OwnerReference | undefined {
   const { whenDeleted, whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {};
   if (whenScaled === 'Delete' && !isInRange(set, pod)) return ownerRef(pod, 'v1', 'Pod');
   return whenDeleted === 'Delete' ? own : undefined;
@@ -41,7 +49,8 @@ function revisionForNew(set: StatefulSet, revisions: Revisions, ordinal: number)
   const start = set.spec.ordinals?.start ?? 0;
   // With OnDelete, a deleted pod is recreated at the new revision.
   if (set.spec.updateStrategy?.type === 'OnDelete') return revisions.update;
-  if (partition === undefined && ordinal < start + (set.status?.currentReplicas ?? 0)) return revisions.current;
+  if (partition === undefined && ordinal < start + (set.status?.currentReplicas ?? 0))
+    return revisions.current;
   if (partition !== undefined && ordinal < start + partition) return revisions.current;
   return revisions.update;
 }
@@ -49,10 +58,23 @@ function revisionForNew(set: StatefulSet, revisions: Revisions, ordinal: number)
 export type Step =
   | { readonly kind: 'create'; readonly ordinal: number; readonly revision: string }
   /** `why`: for the trace. */
-  | { readonly kind: 'delete'; readonly pod: Pod; readonly why: 'ended' | 'surplus' | 'old'; readonly recreate?: boolean };
+  | {
+      readonly kind: 'delete';
+      readonly pod: Pod;
+      readonly why: 'ended' | 'surplus' | 'old';
+      readonly recreate?: boolean;
+    };
 
-/** The next steps. Ordered sets wait for each pod to be ready (or gone) before the next; parallel ones do all at once. */
-export function decideSteps(set: StatefulSet, pods: readonly Pod[], revisions: Revisions, wallMs: number): readonly Step[] {
+/**
+ * The next steps. Ordered sets wait for each pod to be ready (or gone) before the next; parallel
+ * ones do all at once.
+ */
+export function decideSteps(
+  set: StatefulSet,
+  pods: readonly Pod[],
+  revisions: Revisions,
+  wallMs: number,
+): readonly Step[] {
   const replicas = set.spec.replicas ?? 1;
   const start = set.spec.ordinals?.start ?? 0;
   const parallel = set.spec.podManagementPolicy === 'Parallel';
@@ -69,8 +91,10 @@ export function decideSteps(set: StatefulSet, pods: readonly Pod[], revisions: R
   const steps: Step[] = [];
   for (let ordinal = start; ordinal < start + replicas; ordinal++) {
     const pod = byOrdinal.get(ordinal);
-    if (pod === undefined) steps.push({ kind: 'create', ordinal, revision: revisionForNew(set, revisions, ordinal) });
-    else if (isTerminal(pod) && !isTerminating(pod)) steps.push({ kind: 'delete', pod, why: 'ended', recreate: true });
+    if (pod === undefined)
+      steps.push({ kind: 'create', ordinal, revision: revisionForNew(set, revisions, ordinal) });
+    else if (isTerminal(pod) && !isTerminating(pod))
+      steps.push({ kind: 'delete', pod, why: 'ended', recreate: true });
     else if (isTerminating(pod) || !isAvailable(pod, minReadySeconds, wallMs)) {
       if (parallel) continue;
       return steps;
@@ -86,7 +110,13 @@ export function decideSteps(set: StatefulSet, pods: readonly Pod[], revisions: R
       if (parallel) continue;
       return steps;
     }
-    if (!parallel && unhealthy !== undefined && unhealthy !== pod && !isAvailable(pod, minReadySeconds, wallMs)) return steps;
+    if (
+      !parallel &&
+      unhealthy !== undefined &&
+      unhealthy !== pod &&
+      !isAvailable(pod, minReadySeconds, wallMs)
+    )
+      return steps;
     if (!parallel && unhealthy !== undefined && unhealthy !== pod) return steps;
     steps.push({ kind: 'delete', pod, why: 'surplus' });
     if (!parallel) return steps;
@@ -96,22 +126,35 @@ export function decideSteps(set: StatefulSet, pods: readonly Pod[], revisions: R
 }
 
 /** Rolling update, from the highest number down to the partition; an unhealthy pod stops it. */
-function decideUpdate(set: StatefulSet, byOrdinal: ReadonlyMap<number, Pod>, revisions: Revisions, wallMs: number): readonly Step[] {
+function decideUpdate(
+  set: StatefulSet,
+  byOrdinal: ReadonlyMap<number, Pod>,
+  revisions: Revisions,
+  wallMs: number,
+): readonly Step[] {
   const replicas = set.spec.replicas ?? 1;
   const start = set.spec.ordinals?.start ?? 0;
   const { partition = 0 } = set.spec.updateStrategy?.rollingUpdate ?? {};
-  const isHealthy = (pod: Pod): boolean => !isTerminating(pod) && isAvailable(pod, set.spec.minReadySeconds ?? 0, wallMs);
+  const isHealthy = (pod: Pod): boolean =>
+    !isTerminating(pod) && isAvailable(pod, set.spec.minReadySeconds ?? 0, wallMs);
   for (let ordinal = start + replicas - 1; ordinal >= start + partition; ordinal--) {
     const pod = byOrdinal.get(ordinal);
     if (pod === undefined) return [];
     if (revisionOf(pod) !== revisions.update && !isTerminating(pod))
-      return isHealthy(pod) && ![...byOrdinal.values()].every(isHealthy) ? [] : [{ kind: 'delete', pod, why: 'old' }];
+      return isHealthy(pod) && ![...byOrdinal.values()].every(isHealthy)
+        ? []
+        : [{ kind: 'delete', pod, why: 'old' }];
     if (!isHealthy(pod)) return [];
   }
   return [];
 }
 
-export function computeStatus(set: StatefulSet, pods: readonly Pod[], revisions: Revisions, wallMs: number): StatefulSetStatus {
+export function computeStatus(
+  set: StatefulSet,
+  pods: readonly Pod[],
+  revisions: Revisions,
+  wallMs: number,
+): StatefulSetStatus {
   const minReadySeconds = set.spec.minReadySeconds ?? 0;
   let replicas = 0;
   let ready = 0;

@@ -29,15 +29,26 @@ export function startTaintEvictionController(context: ControllerContext): void {
 
   nodes.onChange(({ type, object, old }) => {
     if (type !== 'delete' && old !== undefined && old.spec === object.spec) return;
-    if (noExecuteTaints(object).length > 0 || (old !== undefined && noExecuteTaints(old).length > 0)) queue.add(object.metadata.name);
+    if (
+      noExecuteTaints(object).length > 0 ||
+      (old !== undefined && noExecuteTaints(old).length > 0)
+    )
+      queue.add(object.metadata.name);
   });
   pods.onChange(({ type, object, old }) => {
     const key = keyOf(object);
     if (type === 'delete') return void cancel(key);
     const node = object.spec.nodeName ?? '';
-    if (node === '' || (old !== undefined && old.spec.nodeName === node && old.spec.tolerations === object.spec.tolerations)) return;
+    if (
+      node === '' ||
+      (old !== undefined &&
+        old.spec.nodeName === node &&
+        old.spec.tolerations === object.spec.tolerations)
+    )
+      return;
     const found = nodes.get(node);
-    if (found !== undefined && noExecuteTaints(found).length > 0) planEviction(object, noExecuteTaints(found));
+    if (found !== undefined && noExecuteTaints(found).length > 0)
+      planEviction(object, noExecuteTaints(found));
   });
 
   function* reconcile(name: string): Task<void> {
@@ -85,12 +96,23 @@ export function startTaintEvictionController(context: ControllerContext): void {
   }
 
   function cancelWithEvent(key: string): void {
-    if (cancel(key)) recorder.event(podRef(key), 'Normal', 'TaintManagerEviction', `Cancelling deletion of Pod ${key}`);
+    if (cancel(key))
+      recorder.event(
+        podRef(key),
+        'Normal',
+        'TaintManagerEviction',
+        `Cancelling deletion of Pod ${key}`,
+      );
   }
 
   function* evictLater(key: string, afterMs: number): Task<void> {
     if (afterMs > 0) yield* host.clock.sleep(afterMs);
-    recorder.event(podRef(key), 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${key}`);
+    recorder.event(
+      podRef(key),
+      'Normal',
+      'TaintManagerEviction',
+      `Marking for deletion Pod ${key}`,
+    );
     for (let attempt = 0; attempt < attempts; attempt++) {
       try {
         yield* evict(key);
@@ -111,13 +133,18 @@ export function startTaintEvictionController(context: ControllerContext): void {
       status: 'True',
       reason: 'DeletionByTaintManager',
       message: 'Taint manager: deleting due to NoExecute taint',
-      ...(pod.metadata.generation === undefined ? {} : { observedGeneration: pod.metadata.generation }),
+      ...(pod.metadata.generation === undefined
+        ? {}
+        : { observedGeneration: pod.metadata.generation }),
     };
     const before = pod.status?.conditions ?? [];
     const after = setCondition(before, condition, context.now());
     const added = after.find(({ type }) => type === 'DisruptionTarget');
     const patch = { metadata: { uid: pod.metadata.uid }, status: { conditions: [added] } };
-    if (after !== before) yield* client.patch(refs.pods, namespace, name, strategicPatch, patch, { subresource: 'status' });
+    if (after !== before)
+      yield* client.patch(refs.pods, namespace, name, strategicPatch, patch, {
+        subresource: 'status',
+      });
     yield* client.delete(refs.pods, namespace, name);
   }
 

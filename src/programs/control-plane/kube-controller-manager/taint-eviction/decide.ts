@@ -3,7 +3,10 @@ import type { Taint, Toleration } from '#api/generated/core-v1.ts';
 import { toleratesTaint } from '../shared/taints.ts';
 
 /** Milliseconds until the eviction: 0 for now, Infinity for never. */
-export function computeStayMs(taints: readonly Taint[], tolerations: readonly Toleration[]): number {
+export function computeStayMs(
+  taints: readonly Taint[],
+  tolerations: readonly Toleration[],
+): number {
   const used: Toleration[] = [];
   for (const taint of taints) {
     const match = tolerations.find((toleration) => toleratesTaint(toleration, taint));
@@ -12,6 +15,7 @@ export function computeStayMs(taints: readonly Taint[], tolerations: readonly To
   }
   let stay = Infinity;
   for (const { tolerationSeconds } of used)
-    if (tolerationSeconds !== undefined) stay = Math.min(stay, Math.max(0, tolerationSeconds) * 1000);
+    if (tolerationSeconds !== undefined)
+      stay = Math.min(stay, Math.max(0, tolerationSeconds) * 1000);
   return stay;
 }

@@ -1,4 +1,5 @@
-// A fake API server with fake kubelets, for the controllers' tests. It stores, lists, watches and patches, and logs every request.
+// A fake API server with fake kubelets, for the controllers' tests. It stores, lists, watches and
+// patches, and logs every request.
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import { formatTime } from '#api/meta/time.ts';
 import { createWorld } from '#kernel/create-world.ts';
@@ -27,7 +28,11 @@ export class FakeCluster {
   /** The recorded Events, as `Reason: message`. */
   readonly recordedEvents: string[] = [];
   private readonly store = new Map<string, AnyObject>();
-  private readonly watchers = new Set<{ resource: string; namespace: string; box: Mailbox<AnyObject> }>();
+  private readonly watchers = new Set<{
+    resource: string;
+    namespace: string;
+    box: Mailbox<AnyObject>;
+  }>();
   private version = 100;
   private serial = 0;
   private host: Host | undefined;
@@ -63,7 +68,11 @@ export class FakeCluster {
       ],
     });
     for (const name of ['default', 'kube-system', 'kube-node-lease'])
-      this.put('namespaces', { metadata: { name }, spec: { finalizers: ['kubernetes'] }, status: { phase: 'Active' } });
+      this.put('namespaces', {
+        metadata: { name },
+        spec: { finalizers: ['kubernetes'] },
+        status: { phase: 'Active' },
+      });
     machine.powerOn();
   }
 
@@ -75,7 +84,13 @@ export class FakeCluster {
         status: {
           allocatable: { cpu: '4', memory: '8Gi', pods: '110' },
           conditions: [
-            { type: 'Ready', status: 'True', reason: 'KubeletReady', lastHeartbeatTime: this.now(), lastTransitionTime: this.now() },
+            {
+              type: 'Ready',
+              status: 'True',
+              reason: 'KubeletReady',
+              lastHeartbeatTime: this.now(),
+              lastTransitionTime: this.now(),
+            },
           ],
         },
       });
@@ -109,7 +124,10 @@ export class FakeCluster {
   log(fromMs = 0): string[] {
     return this.requests
       .filter(({ atMs, verb }) => atMs >= fromMs && verb !== 'watch' && verb !== 'list')
-      .map(({ user, verb, resource, code }) => `${user} ${verb} ${resource}${code < 300 ? '' : ` ${code}`}`);
+      .map(
+        ({ user, verb, resource, code }) =>
+          `${user} ${verb} ${resource}${code < 300 ? '' : ` ${code}`}`,
+      );
   }
 
   /** As a person would with kubectl. */
@@ -120,7 +138,14 @@ export class FakeCluster {
     return this.write(
       resource,
       key,
-      { ...object, metadata: { ...old?.metadata, ...object.metadata, ...(namespace === '' ? {} : { namespace }) } },
+      {
+        ...object,
+        metadata: {
+          ...old?.metadata,
+          ...object.metadata,
+          ...(namespace === '' ? {} : { namespace }),
+        },
+      },
       old,
       true,
     );
@@ -138,10 +163,19 @@ export class FakeCluster {
     return formatTime(this.world.epochMs + this.world.nowMs);
   }
 
-  private write(resource: string, key: string, object: AnyObject, old: AnyObject, bump: boolean): AnyObject {
+  private write(
+    resource: string,
+    key: string,
+    object: AnyObject,
+    old: AnyObject,
+    bump: boolean,
+  ): AnyObject {
     const group = Object.entries(groups).find(([, list]) => list.includes(resource))?.[0] ?? '';
     const generation =
-      old === undefined ? 1 : (old.metadata.generation ?? 1) + (bump && JSON.stringify(old.spec) !== JSON.stringify(object.spec) ? 1 : 0);
+      old === undefined
+        ? 1
+        : (old.metadata.generation ?? 1) +
+          (bump && JSON.stringify(old.spec) !== JSON.stringify(object.spec) ? 1 : 0);
     const groupVersion = group === '' ? 'v1' : `${group}/v1`;
     const next = {
       ...object,
@@ -173,11 +207,19 @@ export class FakeCluster {
 
   private notifyWatchers(resource: string, type: string, object: AnyObject): void {
     for (const watcher of this.watchers)
-      if (watcher.resource === resource && (watcher.namespace === '' || watcher.namespace === object.metadata.namespace))
+      if (
+        watcher.resource === resource &&
+        (watcher.namespace === '' || watcher.namespace === object.metadata.namespace)
+      )
         watcher.box.put({ type, object });
   }
 
-  private deleteObject(resource: string, key: string, policy: string, grace: number | undefined): number {
+  private deleteObject(
+    resource: string,
+    key: string,
+    policy: string,
+    grace: number | undefined,
+  ): number {
     const old = this.store.get(key);
     if (old === undefined) return 404;
     const finalizers = new Set<string>(old.metadata.finalizers ?? []);
@@ -206,7 +248,11 @@ export class FakeCluster {
     this.write(
       resource,
       key,
-      { ...old, metadata, ...(resource === 'namespaces' ? { status: { ...old.status, phase: 'Terminating' } } : {}) },
+      {
+        ...old,
+        metadata,
+        ...(resource === 'namespaces' ? { status: { ...old.status, phase: 'Terminating' } } : {}),
+      },
       old,
       false,
     );
@@ -217,14 +263,20 @@ export class FakeCluster {
 
   private kubelet(key: string, pod: AnyObject): void {
     const host = this.host;
-    if (host === undefined || pod.spec.nodeName === undefined || this.silent.has(pod.spec.nodeName)) return;
+    if (host === undefined || pod.spec.nodeName === undefined || this.silent.has(pod.spec.nodeName))
+      return;
     if (pod.metadata.deletionTimestamp !== undefined) {
-      if (pod.metadata.terminating !== true) host.tasks.spawn('kubelet stop', this.stop(host, key, pod.metadata.uid));
-    } else if (pod.status?.phase === undefined) host.tasks.spawn('kubelet start', this.start(host, key, pod.metadata.uid));
+      if (pod.metadata.terminating !== true)
+        host.tasks.spawn('kubelet stop', this.stop(host, key, pod.metadata.uid));
+    } else if (pod.status?.phase === undefined)
+      host.tasks.spawn('kubelet start', this.start(host, key, pod.metadata.uid));
   }
 
   private *start(host: Host, key: string, uid: string): Task<void> {
-    this.setStatus(key, uid, { phase: 'Pending', conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: this.now() }] });
+    this.setStatus(key, uid, {
+      phase: 'Pending',
+      conditions: [{ type: 'Ready', status: 'False', lastTransitionTime: this.now() }],
+    });
     yield* host.clock.sleep(this.startMs);
     const ip = `10.244.0.${++this.serial}`;
     this.setStatus(key, uid, {
@@ -246,7 +298,11 @@ export class FakeCluster {
 
   setStatus(key: string, uid: string, status: AnyObject): void {
     const pod = this.store.get(key);
-    if (pod === undefined || pod.metadata.uid !== uid || (pod.metadata.deletionTimestamp !== undefined && status.phase !== 'Succeeded'))
+    if (
+      pod === undefined ||
+      pod.metadata.uid !== uid ||
+      (pod.metadata.deletionTimestamp !== undefined && status.phase !== 'Succeeded')
+    )
       return;
     this.write('pods', key, { ...pod, status: { ...pod.status, ...status } }, pod, false);
   }
@@ -261,7 +317,9 @@ export class FakeCluster {
 
   private *handle(host: Host, request: HttpRequest): Task<HttpResponse | StreamReply> {
     yield* host.clock.sleep(1);
-    const token = request.headers['authorization']?.replace('Bearer token-', '').replace(/-controller$/, '');
+    const token = request.headers['authorization']
+      ?.replace('Bearer token-', '')
+      .replace(/-controller$/, '');
     const user = token === undefined ? (request.headers['user-agent'] ?? '') : `sa:${token}`;
     return this.answer(host, request, user);
   }
@@ -272,17 +330,35 @@ export class FakeCluster {
     const parts = request.path.split('/').filter((part) => part !== '');
     const note = (verb: string, resource: string, name: string, code: number): void =>
       void this.requests.push({ atMs: host.clock.nowMs(), user, verb, resource, name, code });
-    const reply = (status: number, value: unknown): HttpResponse => ({ status, headers: {}, body: value });
+    const reply = (status: number, value: unknown): HttpResponse => ({
+      status,
+      headers: {},
+      body: value,
+    });
     const refuse = (code: number, reason: string, message: string): HttpResponse =>
-      reply(code, { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', code, reason, message });
+      reply(code, {
+        kind: 'Status',
+        apiVersion: 'v1',
+        metadata: {},
+        status: 'Failure',
+        code,
+        reason,
+        message,
+      });
     if (parts.length === 1) {
       note('get', '', '', 200);
-      const isServed = (group: string) => (group === '') === (parts[0] === 'api') && (group !== 'example.com' || this.hasWidgets);
+      const isServed = (group: string) =>
+        (group === '') === (parts[0] === 'api') && (group !== 'example.com' || this.hasWidgets);
       return reply(200, discoveryOf(isServed));
     }
     const rest = parts.slice(parts[0] === 'api' ? 2 : 3);
     let namespace = '';
-    if (rest[0] === 'namespaces' && rest.length >= 3 && rest[2] !== 'status' && rest[2] !== 'finalize') {
+    if (
+      rest[0] === 'namespaces' &&
+      rest.length >= 3 &&
+      rest[2] !== 'status' &&
+      rest[2] !== 'finalize'
+    ) {
       namespace = rest[1] ?? '';
       rest.splice(0, 2);
     }
@@ -310,13 +386,21 @@ export class FakeCluster {
       note(verb, shown, name ?? '', code);
       return refuse(code, reason, message);
     };
-    if (resource === 'serviceaccounts' && verb === 'get' && namespace === 'kube-system' && old === undefined) {
+    if (
+      resource === 'serviceaccounts' &&
+      verb === 'get' &&
+      namespace === 'kube-system' &&
+      old === undefined
+    ) {
       this.put('serviceaccounts', { metadata: { name, namespace } });
       return done(200, this.store.get(key));
     }
     if (subresource === 'token')
       return done(201, {
-        status: { token: `token-${name}`, expirationTimestamp: formatTime(this.world.epochMs + this.world.nowMs + 3_600_000) },
+        status: {
+          token: `token-${name}`,
+          expirationTimestamp: formatTime(this.world.epochMs + this.world.nowMs + 3_600_000),
+        },
       });
     if (verb === 'list')
       return done(200, {
@@ -342,12 +426,23 @@ export class FakeCluster {
     }
     if (verb === 'deletecollection') {
       for (const object of this.list(resource, namespace))
-        this.deleteObject(resource, this.key(resource, namespace, object.metadata.name), 'Background', undefined);
+        this.deleteObject(
+          resource,
+          this.key(resource, namespace, object.metadata.name),
+          'Background',
+          undefined,
+        );
       return done(200, {});
     }
     if (subresource === 'binding') {
       if (old === undefined) return fail(404, 'NotFound');
-      this.write('pods', key, { ...old, spec: { ...old.spec, nodeName: body.target.name } }, old, true);
+      this.write(
+        'pods',
+        key,
+        { ...old, spec: { ...old.spec, nodeName: body.target.name } },
+        old,
+        true,
+      );
       return done(201, {});
     }
     if (subresource === 'finalize') {
@@ -358,15 +453,23 @@ export class FakeCluster {
       return done(200, body);
     }
     if (verb === 'create') {
-      const made = body.metadata.name || `${body.metadata.generateName}${(++this.serial).toString(36)}`;
+      const made =
+        body.metadata.name || `${body.metadata.generateName}${(++this.serial).toString(36)}`;
       if (shown.startsWith('events')) {
         this.recordedEvents.push(`${body.reason}: ${body.message}`);
         return done(201, body);
       }
       const target = this.key(resource, namespace, made);
       if (this.store.has(target)) return fail(409, 'AlreadyExists');
-      if (namespace !== '' && this.get('namespaces', namespace)?.metadata.deletionTimestamp !== undefined)
-        return fail(403, 'Forbidden', `unable to create new content in namespace ${namespace} because it is being terminated`);
+      if (
+        namespace !== '' &&
+        this.get('namespaces', namespace)?.metadata.deletionTimestamp !== undefined
+      )
+        return fail(
+          403,
+          'Forbidden',
+          `unable to create new content in namespace ${namespace} because it is being terminated`,
+        );
       const metadata = { ...body.metadata, name: made, ...omitEmpty({ namespace }) };
       return done(201, this.write(resource, target, { ...body, metadata }, undefined, true));
     }
@@ -374,19 +477,37 @@ export class FakeCluster {
     if (old === undefined) return fail(404, 'NotFound', `${resource} "${name}" not found`);
     if (verb === 'get') return done(200, old);
     if (verb === 'delete') {
-      if (body?.preconditions?.resourceVersion !== undefined && body.preconditions.resourceVersion !== old.metadata.resourceVersion)
+      if (
+        body?.preconditions?.resourceVersion !== undefined &&
+        body.preconditions.resourceVersion !== old.metadata.resourceVersion
+      )
         return fail(409, 'Conflict');
-      this.deleteObject(resource, key, body?.propagationPolicy ?? 'Background', body?.gracePeriodSeconds);
+      this.deleteObject(
+        resource,
+        key,
+        body?.propagationPolicy ?? 'Background',
+        body?.gracePeriodSeconds,
+      );
       return done(200, old);
     }
     const wanted: AnyObject = requestedObject(request, old);
-    if (wanted.metadata.resourceVersion !== undefined && wanted.metadata.resourceVersion !== old.metadata.resourceVersion)
-      return fail(409, 'Conflict', `Operation cannot be fulfilled on ${resource} "${name}": the object has been modified`);
+    if (
+      wanted.metadata.resourceVersion !== undefined &&
+      wanted.metadata.resourceVersion !== old.metadata.resourceVersion
+    )
+      return fail(
+        409,
+        'Conflict',
+        `Operation cannot be fulfilled on ${resource} "${name}": the object has been modified`,
+      );
     const next =
       subresource === 'status'
         ? {
             ...old,
-            metadata: { ...old.metadata, annotations: wanted.metadata.annotations ?? old.metadata.annotations },
+            metadata: {
+              ...old.metadata,
+              annotations: wanted.metadata.annotations ?? old.metadata.annotations,
+            },
             status: wanted.status,
           }
         : { ...wanted, ...(old.status === undefined ? {} : { status: old.status }) };

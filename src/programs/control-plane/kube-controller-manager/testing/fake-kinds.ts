@@ -5,8 +5,16 @@ import type { PatchSchema } from '#api/meta/patch/schema.ts';
 import { applyStrategicPatch } from '#api/meta/patch/strategic.ts';
 import type { HttpRequest } from '#wire/http.ts';
 
-const keyed: Readonly<Record<string, string>> = { conditions: 'type', ownerReferences: 'uid', containers: 'name' };
-export const anything: PatchSchema = { field: (name) => schemaFor(name), item: () => anything, patchStrategy: [] };
+const keyed: Readonly<Record<string, string>> = {
+  conditions: 'type',
+  ownerReferences: 'uid',
+  containers: 'name',
+};
+export const anything: PatchSchema = {
+  field: (name) => schemaFor(name),
+  item: () => anything,
+  patchStrategy: [],
+};
 const schemaFor = (name: string): PatchSchema => ({
   field: (inner) => schemaFor(inner),
   item: () => anything,
@@ -93,7 +101,16 @@ export function discoveryOf(isServed: (group: string) => boolean): unknown {
             resource,
             responseKind: { kind: kinds[resource] },
             scope: clusterScoped.has(resource) ? 'Cluster' : 'Namespaced',
-            verbs: ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'],
+            verbs: [
+              'create',
+              'delete',
+              'deletecollection',
+              'get',
+              'list',
+              'patch',
+              'update',
+              'watch',
+            ],
           })),
         },
       ],

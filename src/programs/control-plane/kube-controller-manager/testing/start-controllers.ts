@@ -10,7 +10,10 @@ export const args = [
 ];
 
 export function cluster(nodes: readonly string[] = ['n1', 'n2', 'n3']): FakeCluster {
-  const fake = new FakeCluster([kubeControllerManager], [{ program: 'kube-controller-manager', args }]);
+  const fake = new FakeCluster(
+    [kubeControllerManager],
+    [{ program: 'kube-controller-manager', args }],
+  );
   fake.run(10);
   fake.addNodes(...nodes);
   fake.run(5000);
@@ -21,7 +24,11 @@ export const template = (image: string): AnyObject => ({
   metadata: { labels: { app: 'web' } },
   spec: { nodeName: 'n1', containers: [{ name: 'c', image }] },
 });
-export const deployment = (replicas: number, image = 'nginx:1', extra: AnyObject = {}): AnyObject => ({
+export const deployment = (
+  replicas: number,
+  image = 'nginx:1',
+  extra: AnyObject = {},
+): AnyObject => ({
   metadata: { name: 'web', labels: { app: 'web' } },
   spec: {
     replicas,

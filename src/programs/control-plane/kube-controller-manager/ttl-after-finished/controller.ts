@@ -14,7 +14,12 @@ export function startTtlAfterFinishedController(context: ControllerContext): voi
   const jobs = context.informer(refs.jobs);
   const queue = context.queue('ttl_jobs_to_delete');
   jobs.onChange(({ type, object }) => {
-    if (type !== 'delete' && object.spec.ttlSecondsAfterFinished !== undefined && isFinished(object)) queue.add(keyOf(object));
+    if (
+      type !== 'delete' &&
+      object.spec.ttlSecondsAfterFinished !== undefined &&
+      isFinished(object)
+    )
+      queue.add(keyOf(object));
   });
 
   function* reconcile(key: string): Task<void> {
@@ -46,7 +51,8 @@ export function startTtlAfterFinishedController(context: ControllerContext): voi
 
 function leftMs(job: Job, wallMs: number): number | undefined {
   const ttl = job.spec.ttlSecondsAfterFinished;
-  if (ttl === undefined || !isFinished(job) || job.metadata.deletionTimestamp !== undefined) return undefined;
+  if (ttl === undefined || !isFinished(job) || job.metadata.deletionTimestamp !== undefined)
+    return undefined;
   const end = job.status?.conditions?.find(
     ({ type, status }) => (type === 'Complete' || type === 'Failed') && status === 'True',
   )?.lastTransitionTime;

@@ -1,4 +1,5 @@
-// Tells each node, by an annotation, how long it may keep Secrets and ConfigMaps without asking: longer in big clusters.
+// Tells each node, by an annotation, how long it may keep Secrets and ConfigMaps without asking:
+// longer in big clusters.
 import { ignoring, isNotFound } from '#client/api-error.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
@@ -18,7 +19,8 @@ export function startTtlController(context: ControllerContext): void {
   const nodes = context.informer(refs.nodes);
   const queue = context.queue('ttlcontroller');
   nodes.onChange(({ type, object }) => {
-    if (type !== 'delete' && object.metadata.annotations?.[annotation] !== wanted()) queue.add(object.metadata.name);
+    if (type !== 'delete' && object.metadata.annotations?.[annotation] !== wanted())
+      queue.add(object.metadata.name);
   });
 
   function wanted(): string {

@@ -1,4 +1,5 @@
-// Every ValidatingAdmissionPolicy is type checked once per generation; the warnings go into its status.
+// Every ValidatingAdmissionPolicy is type checked once per generation; the warnings go into its
+// status.
 import { typeCheck } from '#api/admissionregistration/type-check.ts';
 import type { AdmissionPolicy } from '#api/admissionregistration/types.ts';
 import { isConflict, isNotFound } from '#client/api-error.ts';
@@ -21,7 +22,10 @@ export function startValidatingPolicyStatusController(context: ControllerContext
     const generation = policy?.metadata.generation ?? 0;
     if (policy === undefined || (policy.status?.observedGeneration ?? 0) >= generation) return;
     const expressionWarnings = typeCheck(policy);
-    const status = { observedGeneration: generation, typeChecking: expressionWarnings.length === 0 ? {} : { expressionWarnings } };
+    const status = {
+      observedGeneration: generation,
+      typeChecking: expressionWarnings.length === 0 ? {} : { expressionWarnings },
+    };
     try {
       yield* client.updateStatus<AdmissionPolicy>(refs.validatingPolicies, '', {
         ...policy,

@@ -1,4 +1,5 @@
-// Tells the owner of a claim that grew that an external resizer has to do the work: no volume plugin in the tree does it any more.
+// Tells the owner of a claim that grew that an external resizer has to do the work: no volume
+// plugin in the tree does it any more.
 import type { PersistentVolumeClaim } from '#api/generated/core-v1.ts';
 import { wholeValue } from '#api/meta/quantity.ts';
 import { keyOf } from '#client/informer.ts';
@@ -6,7 +7,8 @@ import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 
-const requested = ({ spec }: PersistentVolumeClaim): number => wholeValue(spec.resources?.requests?.['storage']);
+const requested = ({ spec }: PersistentVolumeClaim): number =>
+  wholeValue(spec.resources?.requests?.['storage']);
 
 export function startExpandController(context: ControllerContext): void {
   const recorder = context.recorder('volume_expand', context.client('expand-controller'));
@@ -20,8 +22,19 @@ export function startExpandController(context: ControllerContext): void {
     const claim = claims.get(key);
     if (claim === undefined) return;
     const subject = { ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' };
-    recorder.event(subject, 'Normal', 'ExternalExpanding', 'waiting for an external controller to expand this PVC');
+    recorder.event(
+      subject,
+      'Normal',
+      'ExternalExpanding',
+      'waiting for an external controller to expand this PVC',
+    );
   }
 
-  context.start({ name: 'persistentvolume-expander', queue, workers: 1, watches: [claims], reconcile });
+  context.start({
+    name: 'persistentvolume-expander',
+    queue,
+    workers: 1,
+    watches: [claims],
+    reconcile,
+  });
 }

@@ -1,5 +1,10 @@
-// Removes the StorageObjectInUseProtection finalizers from deleted claims, volumes and attributes classes once they are unused.
-import type { PersistentVolume, PersistentVolumeClaim, PersistentVolumeClaimStatus } from '#api/generated/core-v1.ts';
+// Removes the StorageObjectInUseProtection finalizers from deleted claims, volumes and attributes
+// classes once they are unused.
+import type {
+  PersistentVolume,
+  PersistentVolumeClaim,
+  PersistentVolumeClaimStatus,
+} from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { isConflict, isNotFound } from '#client/api-error.ts';
 import type { ApiClient, ResourceRef } from '#client/contract.ts';
@@ -21,16 +26,27 @@ export function startClaimProtection(context: ControllerContext): void {
     if (object.metadata.deletionTimestamp !== undefined) queue.add(keyOf(object));
   });
   pods.onChange(({ type, object }) => {
-    if (type === 'delete') for (const claim of claimsOf(object)) queue.add(`${object.metadata.namespace ?? ''}/${claim}`);
+    if (type === 'delete')
+      for (const claim of claimsOf(object))
+        queue.add(`${object.metadata.namespace ?? ''}/${claim}`);
   });
   function* reconcile(key: string): Task<void> {
     const claim = claims.get(key);
     if (
       claim?.metadata.deletionTimestamp === undefined ||
-      pods.list(claim.metadata.namespace).some((pod) => (pod.spec.nodeName ?? '') !== '' && claimsOf(pod).includes(claim.metadata.name))
+      pods
+        .list(claim.metadata.namespace)
+        .some(
+          (pod) => (pod.spec.nodeName ?? '') !== '' && claimsOf(pod).includes(claim.metadata.name),
+        )
     )
       return;
-    yield* release(client, refs.claims, { ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' }, 'kubernetes.io/pvc-protection');
+    yield* release(
+      client,
+      refs.claims,
+      { ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' },
+      'kubernetes.io/pvc-protection',
+    );
   }
   context.start({ name, queue, workers: 1, watches: [claims, pods], reconcile });
 }
@@ -46,13 +62,22 @@ export function startVolumeProtection(context: ControllerContext): void {
   });
   function* reconcile(key: string): Task<void> {
     const volume = volumes.get(key);
-    if (volume?.metadata.deletionTimestamp === undefined || volume.status?.phase === 'Bound') return;
-    yield* release(client, refs.volumes, { ...volume, apiVersion: 'v1', kind: 'PersistentVolume' }, 'kubernetes.io/pv-protection');
+    if (volume?.metadata.deletionTimestamp === undefined || volume.status?.phase === 'Bound')
+      return;
+    yield* release(
+      client,
+      refs.volumes,
+      { ...volume, apiVersion: 'v1', kind: 'PersistentVolume' },
+      'kubernetes.io/pv-protection',
+    );
   }
   context.start({ name, queue, workers: 1, watches: [volumes], reconcile });
 }
 
-/** Few clusters have a VolumeAttributesClass, so the controller starts with the first one. The garbage collector watches them anyway. */
+/**
+ * Few clusters have a VolumeAttributesClass, so the controller starts with the first one. The
+ * garbage collector watches them anyway.
+ */
 export function startAttributesClassProtection(context: ControllerContext): void {
   let enqueue: ((name: string) => void) | undefined;
   context.informer(refs.volumeAttributesClasses).onChange(({ object }) => {
@@ -61,16 +86,26 @@ export function startAttributesClassProtection(context: ControllerContext): void
   });
 }
 
-function classesOf({ spec, status }: PersistentVolumeClaim | PersistentVolume): readonly (string | undefined)[] {
-  const { currentVolumeAttributesClassName: current, modifyVolumeStatus } = (status ?? {}) as PersistentVolumeClaimStatus;
-  return [spec.volumeAttributesClassName, current, modifyVolumeStatus?.targetVolumeAttributesClassName];
+function classesOf({
+  spec,
+  status,
+}: PersistentVolumeClaim | PersistentVolume): readonly (string | undefined)[] {
+  const { currentVolumeAttributesClassName: current, modifyVolumeStatus } = (status ??
+    {}) as PersistentVolumeClaimStatus;
+  return [
+    spec.volumeAttributesClassName,
+    current,
+    modifyVolumeStatus?.targetVolumeAttributesClassName,
+  ];
 }
 
 /** A class is in use as long as a claim or a volume names it. */
 function protectAttributesClasses(context: ControllerContext): (name: string) => void {
   const client = context.client('volumeattributesclass-protection-controller');
   const classes = context.informer(refs.volumeAttributesClasses);
-  const users = [refs.claims, refs.volumes].map((ref) => context.informer<PersistentVolumeClaim | PersistentVolume>(ref));
+  const users = [refs.claims, refs.volumes].map((ref) =>
+    context.informer<PersistentVolumeClaim | PersistentVolume>(ref),
+  );
   const queue = context.queue('vacprotection');
   for (const informer of users)
     informer.onChange(({ object, old }) => {
@@ -79,15 +114,27 @@ function protectAttributesClasses(context: ControllerContext): (name: string) =>
   function* reconcile(key: string): Task<void> {
     const found = classes.get(key);
     if (found?.metadata.deletionTimestamp === undefined) return;
-    if (users.some((informer) => informer.list().some((user) => classesOf(user).includes(key)))) return;
+    if (users.some((informer) => informer.list().some((user) => classesOf(user).includes(key))))
+      return;
     const whole = { ...found, apiVersion: 'storage.k8s.io/v1', kind: 'VolumeAttributesClass' };
     yield* release(client, refs.volumeAttributesClasses, whole, 'kubernetes.io/vac-protection');
   }
-  context.start({ name: 'volumeattributesclass-protection', queue, workers: 1, watches: [classes, ...users], reconcile });
+  context.start({
+    name: 'volumeattributesclass-protection',
+    queue,
+    workers: 1,
+    watches: [classes, ...users],
+    reconcile,
+  });
   return (name) => queue.add(name);
 }
 
-function* release(client: ApiClient, ref: ResourceRef, object: ApiObject, finalizer: string): Task<void> {
+function* release(
+  client: ApiClient,
+  ref: ResourceRef,
+  object: ApiObject,
+  finalizer: string,
+): Task<void> {
   const finalizers = object.metadata.finalizers ?? [];
   if (!finalizers.includes(finalizer)) return;
   try {

@@ -1,5 +1,6 @@
-// A node with an API server for tests of the kubelet's parts: images web:1 (serves :80), stubborn:1 (does not mind SIGTERM) and sh:1 (`sh
-// -c fail` exits with 1, anything else takes a second), a CNI plugin.
+// A node with an API server for tests of the kubelet's parts: images web:1 (serves :80), stubborn:1
+// (does not mind SIGTERM) and sh:1 (`sh -c fail` exits with 1, anything else takes a second), a CNI
+// plugin.
 import { createWorld } from '#kernel/create-world.ts';
 import type { Program } from '#kernel/host.ts';
 import { serveHttp } from '#wire/http-server.ts';
@@ -44,7 +45,12 @@ const stubborn: Program = {
     return 0;
   },
 };
-const image = (program: string) => ({ program, args: [], sizeBytes: 60_000_000, digest: `sha256:${program.padEnd(64, '0')}` });
+const image = (program: string) => ({
+  program,
+  args: [],
+  sizeBytes: 60_000_000,
+  digest: `sha256:${program.padEnd(64, '0')}`,
+});
 const kubeconfig =
   'apiVersion: v1\nkind: Config\nclusters: [{name: c, cluster: {server: "http://192.168.1.10:8080"}}]\n' +
   'users: [{name: u, user: {}}]\ncontexts: [{name: x, context: {cluster: c, user: u}}]\ncurrent-context: x\n';
@@ -52,8 +58,13 @@ const kubeconfig =
 /** A machine `w1` with containerd and a kubelet, and a machine `m` with the small API server. */
 export function createNode(more: { manifests?: Record<string, string>; conflist?: boolean } = {}) {
   const api = createSmallApi();
-  const world = createWorld({ seed: 1, programs: [containerd, kubelet, pause, web, stubborn, sh, cniCalico, api.program] });
-  world.addMachine({ name: 'm', address: '192.168.1.10', units: [{ program: 'small-api' }] }).powerOn();
+  const world = createWorld({
+    seed: 1,
+    programs: [containerd, kubelet, pause, web, stubborn, sh, cniCalico, api.program],
+  });
+  world
+    .addMachine({ name: 'm', address: '192.168.1.10', units: [{ program: 'small-api' }] })
+    .powerOn();
   const files: Record<string, unknown> = {
     '/etc/hosts': '127.0.0.1 localhost\n',
     '/etc/kubernetes/kubelet.conf': kubeconfig,
@@ -68,7 +79,8 @@ export function createNode(more: { manifests?: Record<string, string>; conflist?
       cniVersion: '1.0.0',
       plugins: [{ type: 'calico', podCidrFromNode: true }],
     });
-  for (const [name, text] of Object.entries(more.manifests ?? {})) files[`/etc/kubernetes/manifests/${name}.yaml`] = text;
+  for (const [name, text] of Object.entries(more.manifests ?? {}))
+    files[`/etc/kubernetes/manifests/${name}.yaml`] = text;
   const node = world.addMachine({
     name: 'w1',
     address: '192.168.1.101',
@@ -77,7 +89,11 @@ export function createNode(more: { manifests?: Record<string, string>; conflist?
       { program: 'containerd' },
       {
         program: 'kubelet',
-        args: ['--kubeconfig=/etc/kubernetes/kubelet.conf', '--cluster-dns=10.96.0.10', '--pod-manifest-path=/etc/kubernetes/manifests'],
+        args: [
+          '--kubeconfig=/etc/kubernetes/kubelet.conf',
+          '--cluster-dns=10.96.0.10',
+          '--pod-manifest-path=/etc/kubernetes/manifests',
+        ],
       },
     ],
   });
@@ -89,7 +105,8 @@ export function createNode(more: { manifests?: Record<string, string>; conflist?
     if (object !== undefined) api.put('nodes', { ...object, spec: { podCIDR: '10.244.1.0/24' } });
     world.run(9000);
   };
-  const pod = (name: string): Record<string, any> => api.objects.get(`pods/default/${name}`) as never;
+  const pod = (name: string): Record<string, any> =>
+    api.objects.get(`pods/default/${name}`) as never;
   const create = (name: string, spec: object): void =>
     api.put('pods', {
       apiVersion: 'v1',
@@ -99,12 +116,22 @@ export function createNode(more: { manifests?: Record<string, string>; conflist?
       status: {
         phase: 'Pending',
         qosClass: 'BestEffort',
-        conditions: [{ type: 'PodScheduled', status: 'True', lastProbeTime: null, lastTransitionTime: '2026-01-01T00:00:00Z' }],
+        conditions: [
+          {
+            type: 'PodScheduled',
+            status: 'True',
+            lastProbeTime: null,
+            lastTransitionTime: '2026-01-01T00:00:00Z',
+          },
+        ],
       },
     });
   const events = (name: string): string[] =>
     [...api.objects.values()]
-      .filter((each) => each['kind'] === 'Event' && (each['involvedObject'] as { name: string }).name === name)
+      .filter(
+        (each) =>
+          each['kind'] === 'Event' && (each['involvedObject'] as { name: string }).name === name,
+      )
       .map((each) => `${each['reason'] as string}: ${each['message'] as string}`);
   return { api, world, node, giveCidr, pod, create, events };
 }

@@ -1,4 +1,5 @@
-// A very small API server for the tests of node programs: keeps objects, lists, watches, patches; no admission, no validation, no etcd.
+// A very small API server for the tests of node programs: keeps objects, lists, watches, patches;
+// no admission, no validation, no etcd.
 import type { Host, Mailbox, Program } from '#kernel/host.ts';
 import type { HttpRequest, HttpResponse } from '#wire/http.ts';
 import { serveHttp, type StreamReply } from '#wire/http-server.ts';
@@ -12,7 +13,14 @@ export interface SmallApi {
   readonly program: Program;
   readonly objects: Map<string, Stored>;
   /** `VERB resource name` of every request but watches and events. */
-  readonly requests: { atMs: number; verb: string; resource: string; name: string; user: string; body: unknown }[];
+  readonly requests: {
+    atMs: number;
+    verb: string;
+    resource: string;
+    name: string;
+    user: string;
+    body: unknown;
+  }[];
   /** New requests for these resources get 503. */
   readonly unavailable: Set<string>;
   /** From outside: as if a person had done it. */
@@ -35,15 +43,24 @@ const kinds: Record<string, string> = {
 export function createSmallApi(tls?: TlsIdentity): SmallApi {
   const objects = new Map<string, Stored>();
   const requests: SmallApi['requests'] = [];
-  const watchers = new Set<{ resource: string; matches: (object: Stored) => boolean; box: Mailbox<unknown>; seen: Set<string> }>();
+  const watchers = new Set<{
+    resource: string;
+    matches: (object: Stored) => boolean;
+    box: Mailbox<unknown>;
+    seen: Set<string>;
+  }>();
   const unavailable = new Set<string>();
   let revision = 100;
   let serial = 0;
-  const keyOf = (resource: string, namespace: string, name: string): string => `${resource}/${namespace}/${name}`;
+  const keyOf = (resource: string, namespace: string, name: string): string =>
+    `${resource}/${namespace}/${name}`;
   const save = (resource: string, object: Json): Stored => {
     const meta = object['metadata'] as Stored['metadata'];
     const key = keyOf(resource, meta.namespace ?? '', meta.name);
-    const stored: Stored = { ...object, metadata: { uid: `uid-${++serial}`, ...meta, resourceVersion: String(++revision) } };
+    const stored: Stored = {
+      ...object,
+      metadata: { uid: `uid-${++serial}`, ...meta, resourceVersion: String(++revision) },
+    };
     objects.set(key, stored);
     for (const watcher of watchers) {
       if (watcher.resource !== resource) continue;
@@ -59,14 +76,26 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
     const object = objects.get(key);
     if (object === undefined) return;
     objects.delete(key);
-    const gone = { ...object, metadata: { ...object.metadata, resourceVersion: String(++revision) } };
+    const gone = {
+      ...object,
+      metadata: { ...object.metadata, resourceVersion: String(++revision) },
+    };
     for (const watcher of watchers)
-      if (watcher.resource === resource && watcher.seen.delete(key)) watcher.box.put({ type: 'DELETED', object: gone });
+      if (watcher.resource === resource && watcher.seen.delete(key))
+        watcher.box.put({ type: 'DELETED', object: gone });
   };
   const refuse = (code: number, reason: string): HttpResponse => ({
     status: code,
     headers: {},
-    body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', reason, message: reason, code },
+    body: {
+      kind: 'Status',
+      apiVersion: 'v1',
+      metadata: {},
+      status: 'Failure',
+      reason,
+      message: reason,
+      code,
+    },
   });
 
   function handle(host: Host, request: HttpRequest): HttpResponse | StreamReply {
@@ -95,7 +124,9 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
       return true;
     };
     if (request.method === 'GET' && name === '') {
-      const all = [...objects].filter(([each, object]) => each.startsWith(`${resource}/`) && matches(object));
+      const all = [...objects].filter(
+        ([each, object]) => each.startsWith(`${resource}/`) && matches(object),
+      );
       if (query.get('watch') !== 'true')
         return {
           status: 200,
@@ -107,7 +138,12 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
             items: all.map(([, object]) => object),
           },
         };
-      const watcher = { resource, matches, box: host.tasks.mailbox<unknown>(), seen: new Set(all.map(([each]) => each)) };
+      const watcher = {
+        resource,
+        matches,
+        box: host.tasks.mailbox<unknown>(),
+        seen: new Set(all.map(([each]) => each)),
+      };
       watchers.add(watcher);
       return {
         response: { status: 200, headers: {} },
@@ -124,24 +160,48 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
       };
     }
     const existing = objects.get(key);
-    if (request.method === 'GET') return existing === undefined ? refuse(404, 'NotFound') : { status: 200, headers: {}, body: existing };
+    if (request.method === 'GET')
+      return existing === undefined
+        ? refuse(404, 'NotFound')
+        : { status: 200, headers: {}, body: existing };
     if (request.method === 'POST') {
       if (subresource === 'token')
-        return { status: 201, headers: {}, body: { status: { token: `token-${name}`, expirationTimestamp: '2026-01-01T01:00:07Z' } } };
+        return {
+          status: 201,
+          headers: {},
+          body: { status: { token: `token-${name}`, expirationTimestamp: '2026-01-01T01:00:07Z' } },
+        };
       const body = request.body as Stored;
       const made = keyOf(resource, namespace, body.metadata.name);
       if (objects.has(made)) return refuse(409, 'AlreadyExists');
-      return { status: 201, headers: {}, body: save(resource, { ...body, apiVersion: body['apiVersion'] ?? 'v1', kind: kinds[resource] }) };
+      return {
+        status: 201,
+        headers: {},
+        body: save(resource, {
+          ...body,
+          apiVersion: body['apiVersion'] ?? 'v1',
+          kind: kinds[resource],
+        }),
+      };
     }
     if (existing === undefined) return refuse(404, 'NotFound');
-    if (request.method === 'PUT') return { status: 200, headers: {}, body: save(resource, { ...(request.body as Json) }) };
+    if (request.method === 'PUT')
+      return { status: 200, headers: {}, body: save(resource, { ...(request.body as Json) }) };
     if (request.method === 'PATCH')
-      return { status: 200, headers: {}, body: save(resource, merge(existing, request.body as Json) as Json) };
+      return {
+        status: 200,
+        headers: {},
+        body: save(resource, merge(existing, request.body as Json) as Json),
+      };
     const grace = (request.body as { gracePeriodSeconds?: number } | undefined)?.gracePeriodSeconds;
     if (resource === 'pods' && grace !== 0)
       save(resource, {
         ...existing,
-        metadata: { ...existing.metadata, deletionTimestamp: '2026-01-01T00:00:00Z', deletionGracePeriodSeconds: grace ?? 30 },
+        metadata: {
+          ...existing.metadata,
+          deletionTimestamp: '2026-01-01T00:00:00Z',
+          deletionGracePeriodSeconds: grace ?? 30,
+        },
       });
     else drop(resource, key);
     return { status: 200, headers: {}, body: existing };
@@ -153,7 +213,8 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
       const answer = function* (request: HttpRequest): Task<HttpResponse | StreamReply> {
         return handle(host, request);
       };
-      if (tls !== undefined) host.tasks.spawn('secure', serveHttp(host, host.network.listen(':6443'), answer, { tls }));
+      if (tls !== undefined)
+        host.tasks.spawn('secure', serveHttp(host, host.network.listen(':6443'), answer, { tls }));
       yield* serveHttp(host, host.network.listen(':8080'), answer);
       return 0;
     },
@@ -169,13 +230,22 @@ export function createSmallApi(tls?: TlsIdentity): SmallApi {
       if (object !== undefined)
         save(resource, {
           ...object,
-          metadata: { ...object.metadata, deletionTimestamp: '2026-01-01T00:00:00Z', deletionGracePeriodSeconds: graceSeconds },
+          metadata: {
+            ...object.metadata,
+            deletionTimestamp: '2026-01-01T00:00:00Z',
+            deletionGracePeriodSeconds: graceSeconds,
+          },
         });
     },
   };
 }
 
-const mergeKeys: Record<string, string> = { conditions: 'type', podIPs: 'ip', hostIPs: 'ip', addresses: 'type' };
+const mergeKeys: Record<string, string> = {
+  conditions: 'type',
+  podIPs: 'ip',
+  hostIPs: 'ip',
+  addresses: 'type',
+};
 
 function merge(old: unknown, patch: unknown): unknown {
   if (typeof patch !== 'object' || patch === null || Array.isArray(patch)) return patch;
@@ -195,7 +265,9 @@ function merge(old: unknown, patch: unknown): unknown {
       result[key] =
         order === undefined
           ? list
-          : order.map((each) => list.find((entry) => entry[mergeKey] === each[mergeKey])).filter((entry) => entry !== undefined);
+          : order
+              .map((each) => list.find((entry) => entry[mergeKey] === each[mergeKey]))
+              .filter((entry) => entry !== undefined);
     } else result[key] = merge(result[key], value);
   }
   return result;

@@ -21,7 +21,9 @@ const dependencySchema = v.object({
   repository: v.optional(text, ''),
   condition: maybeText,
   tags: texts,
-  'import-values': v.optional(v.array(v.union([v.string(), v.object({ child: text, parent: text })]))),
+  'import-values': v.optional(
+    v.array(v.union([v.string(), v.object({ child: text, parent: text })])),
+  ),
   alias: maybeText,
 });
 
@@ -54,34 +56,54 @@ export interface Chart {
   readonly subcharts: readonly Chart[];
 }
 
-/** Helm reads every number of a values file as a float. `context` begins the message of an error. */
+/**
+ * Helm reads every number of a values file as a float. `context` begins the message of an error.
+ */
 export function parseValues(yaml: string, context: string): Dict {
   const { value, problem } = tryParseYaml(yaml);
-  if (problem !== undefined) throw new HelmError(`${context}: error converting YAML to JSON: ${problem.message}`);
+  if (problem !== undefined)
+    throw new HelmError(`${context}: error converting YAML to JSON: ${problem.message}`);
   const values = fromJson(value ?? {}, 'float64');
   if (isDict(values)) return values;
-  throw new HelmError(`${context}: json: cannot unmarshal ${jsonKindOf(value)} into Go value of type map[string]interface {}`);
+  throw new HelmError(
+    `${context}: json: cannot unmarshal ${jsonKindOf(value)} into Go value of type map[string]interface {}`,
+  );
 }
 
-/** Does not check that the required fields are there. A chart of API version 1 lists its dependencies in a file of their own. */
+/**
+ * Does not check that the required fields are there. A chart of API version 1 lists its
+ * dependencies in a file of their own.
+ */
 export function readMetadata(files: Files): Metadata {
   const yaml = files.get('Chart.yaml');
   if (yaml === undefined) throw new HelmError('Chart.yaml file is missing');
   const documents = [yaml, files.get('requirements.yaml') ?? ''].map(tryParseYaml);
   const problem = documents.find((each) => each.problem !== undefined)?.problem;
-  if (problem !== undefined) throw new HelmError(`cannot load Chart.yaml: error converting YAML to JSON: ${problem.message}`);
-  const withoutNulls = JSON.stringify(Object.assign({}, ...documents.map((each) => each.value)), (_, value: unknown) => value ?? undefined);
+  if (problem !== undefined)
+    throw new HelmError(
+      `cannot load Chart.yaml: error converting YAML to JSON: ${problem.message}`,
+    );
+  const withoutNulls = JSON.stringify(
+    Object.assign({}, ...documents.map((each) => each.value)),
+    (_, value: unknown) => value ?? undefined,
+  );
   const { success, output, issues } = v.safeParse(metadataSchema, JSON.parse(withoutNulls));
   if (success) return output;
   throw new HelmError(`cannot load Chart.yaml: ${v.getDotPath(issues[0])}: ${issues[0].message}`);
 }
 
-function findMetadataProblem({ name, version, type = 'application' }: Metadata): string | undefined {
+function findMetadataProblem({
+  name,
+  version,
+  type = 'application',
+}: Metadata): string | undefined {
   if (name === '') return 'name is required';
   if (name !== baseName(name) || /^\.\.?$/.test(name)) return `name "${name}" is invalid`;
   if (version === '') return 'version is required';
   if (parseVersion(version) === undefined) return `version "${version}" is invalid`;
-  return type === 'application' || type === 'library' ? undefined : 'type must be application or library';
+  return type === 'application' || type === 'library'
+    ? undefined
+    : 'type must be application or library';
 }
 
 /** An archive can hold itself. */
@@ -93,13 +115,20 @@ export function loadChart(files: Files, depth = 0): Chart {
   if (problem !== undefined) throw new HelmError(`validation: chart.metadata.${problem}`);
   if (depth > maxDepth) throw new HelmError(`subcharts are nested more than ${maxDepth} deep`);
   const below = filesBelow(files, 'charts');
-  const names = new Set([...below.keys()].map((path) => path.replace(/\/.*/, '')).filter((name) => !/^[._]/.test(name)));
+  const names = new Set(
+    [...below.keys()].map((path) => path.replace(/\/.*/, '')).filter((name) => !/^[._]/.test(name)),
+  );
   const subcharts = [...names].sort().flatMap((name) => {
     const archive = below.get(name);
     if (archive === undefined) return loadChart(filesBelow(below, name), depth + 1);
     return name.endsWith('.tgz') ? loadChart(unpack(archive, name), depth + 1) : [];
   });
-  return { metadata, files, subcharts, values: parseValues(files.get('values.yaml') ?? '', 'cannot load values.yaml') };
+  return {
+    metadata,
+    files,
+    subcharts,
+    values: parseValues(files.get('values.yaml') ?? '', 'cannot load values.yaml'),
+  };
 }
 
 /** Reads the chart at an absolute path. Returns undefined if nothing is there. */
@@ -109,11 +138,19 @@ export function readChartFiles(disk: Disk, path: string): Files | undefined {
   if (!disk.exists(path)) return undefined;
   const prefix = path.replace(/\/?$/, '/');
   if (!disk.exists(`${prefix}Chart.yaml`))
-    throw new HelmError(`unable to detect chart at ${prefix}Chart.yaml: open ${prefix}Chart.yaml: no such file or directory`);
+    throw new HelmError(
+      `unable to detect chart at ${prefix}Chart.yaml: open ${prefix}Chart.yaml: no such file or directory`,
+    );
   // The shell keeps an empty folder by a file named .folder.
-  const isIgnored = ignoreRules(`${disk.readText(`${prefix}.helmignore`) ?? ''}\ntemplates/.?*\n.folder`);
+  const isIgnored = ignoreRules(
+    `${disk.readText(`${prefix}.helmignore`) ?? ''}\ntemplates/.?*\n.folder`,
+  );
   const names = disk.list(path).map((each) => each.slice(prefix.length));
-  return new Map(names.filter((name) => !isIgnored(name)).map((name) => [name, disk.readText(prefix + name) ?? '']));
+  return new Map(
+    names
+      .filter((name) => !isIgnored(name))
+      .map((name) => [name, disk.readText(prefix + name) ?? '']),
+  );
 }
 
 /** A rule without a slash applies in every folder, and one that ends in a slash only to folders. */
@@ -123,7 +160,9 @@ function ignoreRules(rules: string): (path: string) => boolean {
     .filter((line) => line !== '' && !line.startsWith('#'))
     .map((line) => {
       const glob = line.replace(/^\/|\/$/g, '');
-      return globMatcher(`${/\/./.test(line) ? '' : '{,**/}'}${glob}${line.endsWith('/') ? '/**' : '{,/**}'}`);
+      return globMatcher(
+        `${/\/./.test(line) ? '' : '{,**/}'}${glob}${line.endsWith('/') ? '/**' : '{,/**}'}`,
+      );
     });
   return (path) => matchers.some((matches) => matches(path));
 }
@@ -131,15 +170,25 @@ function ignoreRules(rules: string): (path: string) => boolean {
 function unpack(archive: string, name: string): Files {
   const tar = gunzip(archive);
   const entries = tar === undefined ? undefined : readArchive(tar);
-  if (entries === undefined) throw new HelmError(`file '${name}' does not appear to be a gzipped archive`);
+  if (entries === undefined)
+    throw new HelmError(`file '${name}' does not appear to be a gzipped archive`);
   const files = entries
     .filter(({ folder }) => !folder)
     .map((entry) => [cleanPath(entry.name.replace(/^[^/]*\/+/, '')), entry.content] as const);
-  if (files.some(([path]) => path.startsWith('..'))) throw new HelmError('chart illegally references parent directory');
+  if (files.some(([path]) => path.startsWith('..')))
+    throw new HelmError('chart illegally references parent directory');
   return new Map(files);
 }
 
 export const archiveName = ({ name, version }: Metadata): string => `${name}-${version}.tgz`;
 
 export const pack = ({ metadata, files }: Chart): string =>
-  gzip(writeArchive([...files].map(([path, content]) => ({ name: `${metadata.name}/${path}`, folder: false, content }))));
+  gzip(
+    writeArchive(
+      [...files].map(([path, content]) => ({
+        name: `${metadata.name}/${path}`,
+        folder: false,
+        content,
+      })),
+    ),
+  );

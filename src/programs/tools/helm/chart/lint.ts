@@ -12,7 +12,11 @@ import { render } from './render.ts';
 import { checkSchemas } from './schema.ts';
 import { computeValues, resolveSubcharts } from './values.ts';
 
-export type Finding = readonly [severity: 'INFO' | 'WARNING' | 'ERROR', path: string, message: string];
+export type Finding = readonly [
+  severity: 'INFO' | 'WARNING' | 'ERROR',
+  path: string,
+  message: string,
+];
 
 function* lintMetadata({ name, apiVersion, version, icon }: Metadata): Iterable<Finding> {
   if (name === '') yield ['ERROR', 'Chart.yaml', 'name is required'];
@@ -21,7 +25,11 @@ function* lintMetadata({ name, apiVersion, version, icon }: Metadata): Iterable<
     yield ['ERROR', 'Chart.yaml', `apiVersion ${problem}. The value must be either "v1" or "v2"`];
   }
   if (parseVersion(version) === undefined)
-    yield ['ERROR', 'Chart.yaml', version === '' ? 'version is required' : `version '${version}' is not a valid SemVer`];
+    yield [
+      'ERROR',
+      'Chart.yaml',
+      version === '' ? 'version is required' : `version '${version}' is not a valid SemVer`,
+    ];
   if (icon === undefined) yield ['INFO', 'Chart.yaml', 'icon is recommended'];
 }
 
@@ -38,8 +46,15 @@ function* lintDocument(path: string, text: string): Iterable<Finding> {
       path,
       `object name does not conform to Kubernetes naming requirements: "${name}": metadata.name: Invalid value: "${name}": ${problem}`,
     ];
-  if (['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet'].includes(kind) && !/matchLabels|matchExpressions/.test(text))
-    yield ['ERROR', path, `a ${kind} must contain matchLabels or matchExpressions, and "${name}" does not`];
+  if (
+    ['Deployment', 'ReplicaSet', 'DaemonSet', 'StatefulSet'].includes(kind) &&
+    !/matchLabels|matchExpressions/.test(text)
+  )
+    yield [
+      'ERROR',
+      path,
+      `a ${kind} must contain matchLabels or matchExpressions, and "${name}" does not`,
+    ];
 }
 
 /** An error ends the findings. */
@@ -56,10 +71,16 @@ export function lint(host: Host, files: Files, given: Dict, namespace: string): 
     const rendered = render(host, chart, values, {
       release: { name: 'test-release', namespace, revision: 1, isUpgrade: false },
       capabilities: offlineCapabilities,
-      onRefusal: (message) => host.output.error(`level=WARN msg="missing required value" message=${JSON.stringify(message)}\n`),
+      onRefusal: (message) =>
+        host.output.error(
+          `level=WARN msg="missing required value" message=${JSON.stringify(message)}\n`,
+        ),
     });
-    for (path of [...files.keys()].filter((each) => /^templates\/.*\.ya?ml$/.test(each) && !baseName(each).startsWith('_')))
-      for (const text of splitManifest(rendered.get(`${chart.metadata.name}/${path}`) ?? '')) findings.push(...lintDocument(path, text));
+    for (path of [...files.keys()].filter(
+      (each) => /^templates\/.*\.ya?ml$/.test(each) && !baseName(each).startsWith('_'),
+    ))
+      for (const text of splitManifest(rendered.get(`${chart.metadata.name}/${path}`) ?? ''))
+        findings.push(...lintDocument(path, text));
   } catch (error) {
     if (!(error instanceof HelmError)) throw error;
     findings.push(['ERROR', path, error.message]);

@@ -1,4 +1,5 @@
-// Cuts rendered templates into documents, sets the hooks aside, and puts the rest into the order of installation.
+// Cuts rendered templates into documents, sets the hooks aside, and puts the rest into the order of
+// installation.
 import { jsonKindOf } from '#api/meta/go-value.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import { ascending } from '#api/meta/order.ts';
@@ -9,14 +10,17 @@ import type { Hook } from '../release/release.ts';
 import type { Chart } from './chart.ts';
 
 /** Whatever a template wrote. Nobody has validated it. */
-export type Draft = Partial<Omit<ApiObject, 'metadata'>> & { readonly metadata?: Partial<ApiObject['metadata']> };
+export type Draft = Partial<Omit<ApiObject, 'metadata'>> & {
+  readonly metadata?: Partial<ApiObject['metadata']>;
+};
 
 export interface Document {
   readonly path: string;
   readonly text: string;
 }
 
-const installOrder = `PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy PodDisruptionBudget ServiceAccount
+const installOrder =
+  `PriorityClass Namespace NetworkPolicy ResourceQuota LimitRange PodSecurityPolicy PodDisruptionBudget ServiceAccount
   Secret SecretList ConfigMap StorageClass PersistentVolume PersistentVolumeClaim CustomResourceDefinition ClusterRole ClusterRoleList
   ClusterRoleBinding ClusterRoleBindingList Role RoleList RoleBinding RoleBindingList Service DaemonSet Pod ReplicationController ReplicaSet
   Deployment HorizontalPodAutoscaler StatefulSet Job CronJob IngressClass Ingress APIService MutatingWebhookConfiguration
@@ -24,20 +28,24 @@ const installOrder = `PriorityClass Namespace NetworkPolicy ResourceQuota LimitR
 
 /** Other kinds come last, in alphabetical order. */
 function byKind(a: { readonly kind: string }, b: { readonly kind: string }): number {
-  const rank = (kind: string): number => (installOrder.includes(kind) ? installOrder.indexOf(kind) : installOrder.length);
+  const rank = (kind: string): number =>
+    installOrder.includes(kind) ? installOrder.indexOf(kind) : installOrder.length;
   return rank(a.kind) - rank(b.kind) || ascending(a.kind, b.kind);
 }
 
 /** As in Helm, only the last document keeps the space at its end. */
 export function splitManifest(text: string): string[] {
   const parts = text.trimStart().split(/(?:^|\n)---\s*/);
-  return parts.map((part, at) => (at < parts.length - 1 ? part.trimEnd() : part)).filter((part) => part !== '');
+  return parts
+    .map((part, at) => (at < parts.length - 1 ? part.trimEnd() : part))
+    .filter((part) => part !== '');
 }
 
 /** Returns undefined for a document of comments only. `context` begins the message of an error. */
 export function parseDraft(text: string, context: string): Draft | undefined {
   const { value, problem } = tryParseYaml(text);
-  if (problem !== undefined) throw new HelmError(`${context}: error converting YAML to JSON: ${problem.message}`);
+  if (problem !== undefined)
+    throw new HelmError(`${context}: error converting YAML to JSON: ${problem.message}`);
   if (value === null) return undefined;
   if (typeof value === 'object' && !Array.isArray(value)) return value;
   throw new HelmError(
@@ -48,9 +56,13 @@ export function parseDraft(text: string, context: string): Draft | undefined {
 export const isNotes = (path: string): boolean => path.endsWith('NOTES.txt');
 export const joinDocuments = (documents: readonly Document[]): string =>
   documents.map(({ path, text }) => `---\n# Source: ${path}\n${text}\n`).join('');
-export const hookDocuments = (hooks: readonly Hook[]): Document[] => hooks.map(({ path, manifest }) => ({ path, text: manifest }));
+export const hookDocuments = (hooks: readonly Hook[]): Document[] =>
+  hooks.map(({ path, manifest }) => ({ path, text: manifest }));
 
-export function sortManifests(rendered: Files): { readonly documents: readonly Document[]; readonly hooks: readonly Hook[] } {
+export function sortManifests(rendered: Files): {
+  readonly documents: readonly Document[];
+  readonly hooks: readonly Hook[];
+} {
   const documents: (Document & { readonly kind: string })[] = [];
   const hooks: Hook[] = [];
   for (const path of [...rendered.keys()].filter((each) => !isNotes(each)).sort()) {
@@ -64,7 +76,10 @@ export function sortManifests(rendered: Files): { readonly documents: readonly D
       const events = annotation('hook').map((event) => (event === 'test-success' ? 'test' : event));
       if (events.length === 0) documents.push({ path, text, kind });
       else {
-        const [name, weight] = [String(draft?.metadata?.name ?? ''), Math.trunc(Number(annotation('hook-weight')[0])) || 0];
+        const [name, weight] = [
+          String(draft?.metadata?.name ?? ''),
+          Math.trunc(Number(annotation('hook-weight')[0])) || 0,
+        ];
         hooks.push({
           name,
           kind,
@@ -86,5 +101,10 @@ export function crdDocuments(chart: Chart, folder = chart.metadata.name): Docume
   const own = [...chart.files]
     .filter(([path]) => /^crds\/.*\.(ya?ml|json)$/.test(path))
     .map(([path, text]) => ({ path: `${folder}/${path}`, text }));
-  return [...own, ...chart.subcharts.flatMap((each) => crdDocuments(each, `${folder}/charts/${each.metadata.name}`))];
+  return [
+    ...own,
+    ...chart.subcharts.flatMap((each) =>
+      crdDocuments(each, `${folder}/charts/${each.metadata.name}`),
+    ),
+  ];
 }

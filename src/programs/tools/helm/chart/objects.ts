@@ -1,5 +1,14 @@
-// The built-in objects that a template finds beside `.Values`: `.Chart`, `.Files` and `.Capabilities`.
-import { dictOf, fromJson, func, Struct, withMethods, type Dict, type Value } from '#api/template/values.ts';
+// The built-in objects that a template finds beside `.Values`: `.Chart`, `.Files` and
+// `.Capabilities`.
+import {
+  dictOf,
+  fromJson,
+  func,
+  Struct,
+  withMethods,
+  type Dict,
+  type Value,
+} from '#api/template/values.ts';
 import { baseName, globMatcher, toBase64, type Files } from '../files.ts';
 import { toYaml } from '../functions/formats.ts';
 import { parseVersion } from '../semver.ts';
@@ -17,15 +26,36 @@ export function capabilitiesObject({ kubeVersion, apiVersions }: Capabilities): 
   const [Major, Minor] = parseVersion(kubeVersion)?.numbers.map(String) ?? [];
   const build = `{${helmVersion}  clean }`;
   // Some charts tell Helm 3 and later from Helm 2 by the shape of this text.
-  return new Struct('*common.Capabilities', `{${kubeVersion} [${apiVersions.join(' ')}] ${build}}`, {
-    KubeVersion: new Struct('common.KubeVersion', kubeVersion, { Version: kubeVersion, GitVersion: kubeVersion, Major, Minor }),
-    APIVersions: withMethods([...apiVersions], { Has: func(['string'], (name) => apiVersions.includes(name)) }),
-    HelmVersion: new Struct('version.BuildInfo', build, { Version: helmVersion }),
-  });
+  return new Struct(
+    '*common.Capabilities',
+    `{${kubeVersion} [${apiVersions.join(' ')}] ${build}}`,
+    {
+      KubeVersion: new Struct('common.KubeVersion', kubeVersion, {
+        Version: kubeVersion,
+        GitVersion: kubeVersion,
+        Major,
+        Minor,
+      }),
+      APIVersions: withMethods([...apiVersions], {
+        Has: func(['string'], (name) => apiVersions.includes(name)),
+      }),
+      HelmVersion: new Struct('version.BuildInfo', build, { Version: helmVersion }),
+    },
+  );
 }
 
 export function chartObject({ metadata }: Chart, isRoot: boolean): Dict {
-  const { name, version, apiVersion, appVersion = '', description = '', home = '', icon = '', kubeVersion = '', type = '' } = metadata;
+  const {
+    name,
+    version,
+    apiVersion,
+    appVersion = '',
+    description = '',
+    home = '',
+    icon = '',
+    kubeVersion = '',
+    type = '',
+  } = metadata;
   return dictOf({
     Name: name,
     Version: version,
@@ -45,19 +75,30 @@ export function chartObject({ metadata }: Chart, isRoot: boolean): Dict {
       dictOf({ Name: each.name ?? '', Email: each.email ?? '', URL: each.url ?? '' }),
     ),
     Dependencies: (metadata.dependencies ?? []).map((each) =>
-      dictOf({ Name: each.alias ?? each.name, Version: each.version ?? '', Repository: each.repository }),
+      dictOf({
+        Name: each.alias ?? each.name,
+        Version: each.version ?? '',
+        Repository: each.repository,
+      }),
     ),
   });
 }
 
 /** The files that have no special meaning to Helm. */
 export const plainFiles = ({ files }: Chart): Files =>
-  new Map([...files].filter(([path]) => !/^(templates\/|charts\/|(Chart\.(yaml|lock)|values\.(yaml|schema\.json))$)/.test(path)));
+  new Map(
+    [...files].filter(
+      ([path]) =>
+        !/^(templates\/|charts\/|(Chart\.(yaml|lock)|values\.(yaml|schema\.json))$)/.test(path),
+    ),
+  );
 
 export function filesObject(files: Files): Dict {
   const get = func(['string'], (path) => files.get(path) ?? '');
   const asData = (encode: (text: string) => string) =>
-    func([], () => toYaml(new Map([...files].map(([path, text]) => [baseName(path), encode(text)]))));
+    func([], () =>
+      toYaml(new Map([...files].map(([path, text]) => [baseName(path), encode(text)]))),
+    );
   return withMethods(new Map<string, Value>(files), {
     Get: get,
     GetBytes: get,

@@ -1,4 +1,5 @@
-// The cluster that `helm template` and `helm lint` assume: every API version that Helm's client library knows, served or not.
+// The cluster that `helm template` and `helm lint` assume: every API version that Helm's client
+// library knows, served or not.
 import type { Capabilities } from './objects.ts';
 
 const versionsByGroup = {
@@ -30,6 +31,8 @@ export const offlineCapabilities: Capabilities = {
   kubeVersion: 'v1.36.0',
   apiVersions: [
     'v1',
-    ...Object.entries(versionsByGroup).flatMap(([group, versions]) => versions.split(' ').map((each) => `${group}/${each}`)),
+    ...Object.entries(versionsByGroup).flatMap(([group, versions]) =>
+      versions.split(' ').map((each) => `${group}/${each}`),
+    ),
   ],
 };

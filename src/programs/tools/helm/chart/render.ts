@@ -2,18 +2,44 @@
 import { ascending } from '#api/meta/order.ts';
 import { ParseError } from '#api/template/lexer.ts';
 import { ExecError, Templates } from '#api/template/template.ts';
-import { CallError, dictOf, fromJson, func, isDict, isNil, withMethods, type Dict, type Funcs } from '#api/template/values.ts';
+import {
+  CallError,
+  dictOf,
+  fromJson,
+  func,
+  isDict,
+  isNil,
+  withMethods,
+  type Dict,
+  type Funcs,
+} from '#api/template/values.ts';
 import type { Host } from '#kernel/host.ts';
 import { HelmError } from '../errors.ts';
 import { baseName, type Files } from '../files.ts';
 import { libraryFunctions } from '../functions/library.ts';
 import type { Chart } from './chart.ts';
-import { capabilitiesObject, chartObject, filesObject, plainFiles, type Capabilities } from './objects.ts';
+import {
+  capabilitiesObject,
+  chartObject,
+  filesObject,
+  plainFiles,
+  type Capabilities,
+} from './objects.ts';
 
-export type LookupArguments = readonly [apiVersion: string, kind: string, namespace: string, name: string];
+export type LookupArguments = readonly [
+  apiVersion: string,
+  kind: string,
+  namespace: string,
+  name: string,
+];
 
 export interface RenderOptions {
-  readonly release: { readonly name: string; readonly namespace: string; readonly revision: number; readonly isUpgrade: boolean };
+  readonly release: {
+    readonly name: string;
+    readonly namespace: string;
+    readonly revision: number;
+    readonly isUpgrade: boolean;
+  };
   readonly capabilities: Capabilities;
   /** Answers the function `lookup`. Without it, nothing is found. */
   readonly lookup?: (...args: LookupArguments) => unknown;
@@ -32,9 +58,15 @@ interface TemplateFile {
   readonly basePath: string;
 }
 
-/** Returns the text of each template by its path. `values` are the computed ones, and templates may change them. */
+/**
+ * Returns the text of each template by its path. `values` are the computed ones, and templates may
+ * change them.
+ */
 export function render(host: Host, chart: Chart, values: Dict, options: RenderOptions): Files {
-  const templates: Templates = new Templates({ ...libraryFunctions(host), ...helmFunctions(() => templates, options) }, 'zero');
+  const templates: Templates = new Templates(
+    { ...libraryFunctions(host), ...helmFunctions(() => templates, options) },
+    'zero',
+  );
   const files: TemplateFile[] = [];
   const { name, namespace, revision, isUpgrade } = options.release;
   const shared = {
@@ -54,7 +86,11 @@ export function render(host: Host, chart: Chart, values: Dict, options: RenderOp
       const inner = own.get(subchart.metadata.name);
       return [
         subchart.metadata.name,
-        collect(subchart, isDict(inner) ? inner : new Map(), `${folder}/charts/${subchart.metadata.name}`),
+        collect(
+          subchart,
+          isDict(inner) ? inner : new Map(),
+          `${folder}/charts/${subchart.metadata.name}`,
+        ),
       ] as const;
     });
     const scope = dictOf({
@@ -72,7 +108,9 @@ export function render(host: Host, chart: Chart, values: Dict, options: RenderOp
 
   collect(chart, values, chart.metadata.name);
   // The deepest files come first, so that a parent's definitions replace those of its subcharts.
-  files.sort((a, b) => b.path.split('/').length - a.path.split('/').length || ascending(b.path, a.path));
+  files.sort(
+    (a, b) => b.path.split('/').length - a.path.split('/').length || ascending(b.path, a.path),
+  );
   try {
     for (const { path, text } of files) templates.add(path, text);
     const rendered = new Map<string, string>();
@@ -82,7 +120,8 @@ export function render(host: Host, chart: Chart, values: Dict, options: RenderOp
     }
     return rendered;
   } catch (error) {
-    if (error instanceof ParseError) throw new HelmError(`parse error at (${error.place}): ${error.problem}`);
+    if (error instanceof ParseError)
+      throw new HelmError(`parse error at (${error.place}): ${error.problem}`);
     throw error instanceof ExecError ? new HelmError(explain(error)) : error;
   }
 }
@@ -98,31 +137,52 @@ function helmFunctions(templates: () => Templates, { lookup, onRefusal }: Render
   };
   return {
     include: func(['string', 'any'], (name, data) => {
-      if (!templates().has(name)) throw new CallError(`template: no template "${name}" associated with template "gotpl"`);
+      if (!templates().has(name))
+        throw new CallError(`template: no template "${name}" associated with template "gotpl"`);
       return templates().execute(name, data);
     }),
     tpl: func(['string', 'any'], (text, data) => {
       try {
         return withoutNoValue(templates().executeText('gotpl', text, data));
       } catch (error) {
-        if (error instanceof ParseError) throw new CallError(`cannot parse template ${JSON.stringify(text)}: ${error.message}`);
+        if (error instanceof ParseError)
+          throw new CallError(`cannot parse template ${JSON.stringify(text)}: ${error.message}`);
         if (!(error instanceof ExecError)) throw error;
-        throw new CallError(`error during tpl function execution for ${JSON.stringify(text)}: ${error.message}`, { cause: error });
+        throw new CallError(
+          `error during tpl function execution for ${JSON.stringify(text)}: ${error.message}`,
+          { cause: error },
+        );
       }
     }),
-    required: func(['string', 'any'], (message, value) => (isNil(value) || value === '' ? refuse(message) : value)),
+    required: func(['string', 'any'], (message, value) =>
+      isNil(value) || value === '' ? refuse(message) : value,
+    ),
     fail: func(['string'], refuse),
-    lookup: func(['string', 'string', 'string', 'string'], (...args) => fromJson(lookup?.(...args) ?? {}, 'int64')),
+    lookup: func(['string', 'string', 'string', 'string'], (...args) =>
+      fromJson(lookup?.(...args) ?? {}, 'int64'),
+    ),
   };
 }
 
-/** Helm gives each `include` on the way to an error its own lines. The errors of other functions stay as Go words them. */
+/**
+ * Helm gives each `include` on the way to an error its own lines. The errors of other functions
+ * stay as Go words them.
+ */
 function explain(error: ExecError): string {
   const chain: Error[] = [];
   for (let each: unknown = error; each instanceof Error; each = each.cause) chain.push(each);
   const last = chain.at(-1);
   if (last instanceof ChartRefusal) return `execution error at (${error.place}): ${last.message}`;
-  if (chain.some((each) => each instanceof ExecError && /^error calling (?!include)/.test(each.problem))) return error.message;
-  const steps = chain.map((each) => (each instanceof ExecError ? `${each.place}\n  ${each.doing}:\n    ${each.problem}` : each.message));
+  if (
+    chain.some(
+      (each) => each instanceof ExecError && /^error calling (?!include)/.test(each.problem),
+    )
+  )
+    return error.message;
+  const steps = chain.map((each) =>
+    each instanceof ExecError
+      ? `${each.place}\n  ${each.doing}:\n    ${each.problem}`
+      : each.message,
+  );
   return steps.join(':\n');
 }

@@ -1,4 +1,5 @@
-// Checks values against a chart's values.schema.json, in Helm's words. It knows the keywords of `Schema`, and warns of the others.
+// Checks values against a chart's values.schema.json, in Helm's words. It knows the keywords of
+// `Schema`, and warns of the others.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import { compileRegex } from '#api/regex/regex.ts';
@@ -38,8 +39,11 @@ const keywords = v.object({
 type Schema = v.InferOutput<typeof keywords>;
 
 /** The other keywords of JSON Schema that can refuse a value. */
-const uncheckedKeywords = `$dynamicRef additionalItems contains dependencies dependentRequired dependentSchemas format if maxProperties
-  minProperties multipleOf not prefixItems propertyNames unevaluatedItems unevaluatedProperties uniqueItems`.split(/\s+/);
+const uncheckedKeywords =
+  `$dynamicRef additionalItems contains dependencies dependentRequired dependentSchemas format if maxProperties
+  minProperties multipleOf not prefixItems propertyNames unevaluatedItems unevaluatedProperties uniqueItems`.split(
+    /\s+/,
+  );
 
 interface Walk {
   readonly root: unknown;
@@ -49,8 +53,10 @@ interface Walk {
 
 /** References can lead in a circle. */
 const maxDepth = 100;
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> => typeOf(value) === 'object';
-const written = (value: unknown): string => (typeof value === 'string' ? `'${value}'` : JSON.stringify(value));
+const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeOf(value) === 'object';
+const written = (value: unknown): string =>
+  typeof value === 'string' ? `'${value}'` : JSON.stringify(value);
 const listed = (values: readonly unknown[]): string => values.map(written).join(', ');
 
 function typeOf(value: unknown): string {
@@ -84,43 +90,67 @@ function findBoundProblem(schema: Schema, value: unknown): string | undefined {
 function findOwnProblem(schema: Schema, value: unknown): string | undefined {
   const { pattern = '' } = schema;
   const types = [schema.type ?? []].flat();
-  if (types.length > 0 && !types.includes(typeOf(value)) && !(types.includes('integer') && Number.isInteger(value)))
+  if (
+    types.length > 0 &&
+    !types.includes(typeOf(value)) &&
+    !(types.includes('integer') && Number.isInteger(value))
+  )
     return `got ${typeOf(value)}, want ${types.join(' or ')}`;
   const allowed = schema.const === undefined ? schema.enum : [schema.const];
   if (allowed?.some((each) => sameJson(each, value)) === false)
     return `value must be ${allowed.length > 1 ? 'one of ' : ''}${listed(allowed)}`;
   const beyond = findBoundProblem(schema, value);
   if (beyond !== undefined) return beyond;
-  if (typeof value === 'string' && !matches(pattern, value)) return `'${value}' does not match pattern '${pattern}'`;
-  const missing = schema.required?.filter((key) => isRecord(value) && !Object.hasOwn(value, key)) ?? [];
-  return missing.length === 0 ? undefined : `missing ${missing.length > 1 ? 'properties' : 'property'} ${listed(missing)}`;
+  if (typeof value === 'string' && !matches(pattern, value))
+    return `'${value}' does not match pattern '${pattern}'`;
+  const missing =
+    schema.required?.filter((key) => isRecord(value) && !Object.hasOwn(value, key)) ?? [];
+  return missing.length === 0
+    ? undefined
+    : `missing ${missing.length > 1 ? 'properties' : 'property'} ${listed(missing)}`;
 }
 
-function findProblems(walk: Walk, given: unknown, value: unknown, path: string, depth: number): string[] {
+function findProblems(
+  walk: Walk,
+  given: unknown,
+  value: unknown,
+  path: string,
+  depth: number,
+): string[] {
   if (depth > maxDepth) throw new HelmError('values.schema.json refers to itself without end');
   const { root, gaps } = walk;
   if (given === undefined || given === null || given === true) return [];
   const { success, output: schema, issues } = v.safeParse(keywords, given);
   if (!success || !isRecord(given)) {
-    gaps.add(issues?.[0].path === undefined ? `the schema ${written(given)}` : `this form of ${v.getDotPath(issues[0])}`);
+    gaps.add(
+      issues?.[0].path === undefined
+        ? `the schema ${written(given)}`
+        : `this form of ${v.getDotPath(issues[0])}`,
+    );
     return [];
   }
   for (const keyword of uncheckedKeywords) if (Object.hasOwn(given, keyword)) gaps.add(keyword);
-  const check = (inner: unknown, part = value, at = path): string[] => findProblems(walk, inner, part, at, depth + 1);
+  const check = (inner: unknown, part = value, at = path): string[] =>
+    findProblems(walk, inner, part, at, depth + 1);
   const own = [findOwnProblem(schema, value) ?? []].flat();
-  const fitting = (choices: readonly unknown[]): number[] => choices.flatMap((choice, at) => (check(choice).length === 0 ? at : []));
+  const fitting = (choices: readonly unknown[]): number[] =>
+    choices.flatMap((choice, at) => (check(choice).length === 0 ? at : []));
   if (schema.anyOf !== undefined && fitting(schema.anyOf).length === 0) own.push("'anyOf' failed");
   const chosen = schema.oneOf && fitting(schema.oneOf);
   if (chosen?.length === 0) own.push("'oneOf' failed, none matched");
   // A keyword that is not checked might have told the two apart.
-  if (chosen?.[1] !== undefined && gaps.size === 0) own.push(`'oneOf' failed, subschemas ${chosen[0]}, ${chosen[1]} matched`);
+  if (chosen?.[1] !== undefined && gaps.size === 0)
+    own.push(`'oneOf' failed, subschemas ${chosen[0]}, ${chosen[1]} matched`);
   const steps = schema.$ref?.startsWith('#') ? schema.$ref.split('/').slice(1) : undefined;
   const referred = steps?.reduce((owner, key) => (isRecord(owner) ? owner[key] : undefined), root);
   if (schema.$ref !== undefined && referred === undefined) gaps.add(`$ref: ${schema.$ref}`);
   const inner = [referred, ...(schema.allOf ?? [])].flatMap((each) => check(each));
-  if (Array.isArray(value)) inner.push(...value.flatMap((item, at) => check(schema.items, item, `${path}/${at}`)));
+  if (Array.isArray(value))
+    inner.push(...value.flatMap((item, at) => check(schema.items, item, `${path}/${at}`)));
   for (const [key, item] of Object.entries(isRecord(value) ? value : {})) {
-    const byPattern = Object.entries(schema.patternProperties ?? {}).find(([pattern]) => matches(pattern, key))?.[1];
+    const byPattern = Object.entries(schema.patternProperties ?? {}).find(([pattern]) =>
+      matches(pattern, key),
+    )?.[1];
     const property = schema.properties?.[key] ?? byPattern ?? schema.additionalProperties;
     if (property === false) own.push(`additional properties '${key}' not allowed`);
     else inner.push(...check(property, item, `${path}/${key}`));
@@ -130,19 +160,30 @@ function findProblems(walk: Walk, given: unknown, value: unknown, path: string, 
 
 function report(chart: Chart, values: Dict, gaps: Set<string>): string {
   const { value: schema, problem } = tryParseYaml(chart.files.get('values.schema.json') ?? '');
-  if (problem !== undefined) throw new HelmError(`cannot read values.schema.json of ${chart.metadata.name}: ${problem.message}`);
+  if (problem !== undefined)
+    throw new HelmError(
+      `cannot read values.schema.json of ${chart.metadata.name}: ${problem.message}`,
+    );
   const problems = findProblems({ root: schema, gaps }, schema, toJson(values), '', 0);
   const ofSubcharts = chart.subcharts.map((subchart) => {
     const own = values.get(subchart.metadata.name);
     return isDict(own) ? report(subchart, own, gaps) : '';
   });
-  return (problems.length === 0 ? '' : `${chart.metadata.name}:\n${problems.join('')}`) + ofSubcharts.join('');
+  return (
+    (problems.length === 0 ? '' : `${chart.metadata.name}:\n${problems.join('')}`) +
+    ofSubcharts.join('')
+  );
 }
 
 export function checkSchemas({ output }: Host, chart: Chart, values: Dict): void {
   const gaps = new Set<string>();
   const problems = report(chart, values, gaps);
   if (gaps.size > 0)
-    output.error(`WARNING: ${notSimulated(`these parts of values.schema.json: ${[...gaps].join(', ')}`, 'They are not checked.')}\n`);
-  if (problems !== '') throw new HelmError(`values don't meet the specifications of the schema(s) in the following chart(s):\n${problems}`);
+    output.error(
+      `WARNING: ${notSimulated(`these parts of values.schema.json: ${[...gaps].join(', ')}`, 'They are not checked.')}\n`,
+    );
+  if (problems !== '')
+    throw new HelmError(
+      `values don't meet the specifications of the schema(s) in the following chart(s):\n${problems}`,
+    );
 }

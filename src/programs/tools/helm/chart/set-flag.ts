@@ -12,7 +12,11 @@ export function typedValue(text: string): Value {
   return /^(0|[+-]?[1-9]\d{0,17})$/.test(text) ? BigInt(text) : text;
 }
 
-function withValue(owner: Value, [step, ...rest]: readonly (string | number)[], value: Value): Value {
+function withValue(
+  owner: Value,
+  [step, ...rest]: readonly (string | number)[],
+  value: Value,
+): Value {
   if (step === undefined) return value;
   if (typeof step === 'string') {
     const dict = isDict(owner) ? owner : new Map<string, Value>();
@@ -31,16 +35,25 @@ export function setValue(values: Dict, key: string, value: Value, flag: string):
   );
   const tooLarge = steps.find((step) => typeof step === 'number' && step > maxIndex);
   if (tooLarge !== undefined)
-    throw new HelmError(`failed parsing --${flag} data: index of ${tooLarge} is greater than maximum supported index of ${maxIndex}`);
+    throw new HelmError(
+      `failed parsing --${flag} data: index of ${tooLarge} is greater than maximum supported index of ${maxIndex}`,
+    );
   withValue(values, steps, value);
 }
 
 /** Applies one flag's assignments to `values`. `read` makes a value of a text. */
-export function applyAssignments(values: Dict, line: string, flag: string, read: (text: string) => Value): void {
-  const assignment = /((?:\\.|[^=,\\])*)(?:=(?:\{((?:\\.|[^}\\])*)\}|((?:\\.|[^,\\])*)))?(?:,|\\?$)/gsy;
+export function applyAssignments(
+  values: Dict,
+  line: string,
+  flag: string,
+  read: (text: string) => Value,
+): void {
+  const assignment =
+    /((?:\\.|[^=,\\])*)(?:=(?:\{((?:\\.|[^}\\])*)\}|((?:\\.|[^,\\])*)))?(?:,|\\?$)/gsy;
   for (const [whole, key = '', list, scalar] of line.matchAll(assignment)) {
     if (whole === '') continue;
-    if (list === undefined && scalar === undefined) throw new HelmError(`failed parsing --${flag} data: key "${key}" has no value`);
+    if (list === undefined && scalar === undefined)
+      throw new HelmError(`failed parsing --${flag} data: key "${key}" has no value`);
     const items = list?.split(/(?<!\\),/).map((item) => read(unescaped(item)));
     setValue(values, key, items ?? read(unescaped(scalar ?? '')), flag);
   }

@@ -24,20 +24,28 @@ function withDefaults(given: Dict, defaults: Dict): Dict {
   for (const [key, fallback] of defaults) {
     const value = given.get(key);
     if (value === null && fallback !== null) result.delete(key);
-    else if (isDict(fallback) && (value === undefined || isDict(value))) result.set(key, withDefaults(dictAt(given, key), fallback));
+    else if (isDict(fallback) && (value === undefined || isDict(value)))
+      result.set(key, withDefaults(dictAt(given, key), fallback));
     else if (value === undefined && fallback !== null) result.set(key, deepCopy(fallback));
   }
   return result;
 }
 
-/** The values that the templates see. Those of a subchart stand under its name, with the globals of its parents. */
+/**
+ * The values that the templates see. Those of a subchart stand under its name, with the globals of
+ * its parents.
+ */
 export function computeValues(chart: Chart, given: Dict): Dict {
   const values = withDefaults(given, chart.values);
   for (const subchart of chart.subcharts) {
     const { name } = subchart.metadata;
-    if (!isNil(values.get(name)) && !isDict(values.get(name))) throw new HelmError(`type mismatch on ${name}`);
-    // In Helm 4.2 a parent's null reaches the subchart only if the person gives that subchart some value.
-    const own = given.has(name) ? overlay(dictAt(chart.values, name), dictAt(given, name)) : dictAt(values, name);
+    if (!isNil(values.get(name)) && !isDict(values.get(name)))
+      throw new HelmError(`type mismatch on ${name}`);
+    // In Helm 4.2 a parent's null reaches the subchart only if the person gives that subchart some
+    // value.
+    const own = given.has(name)
+      ? overlay(dictAt(chart.values, name), dictAt(given, name))
+      : dictAt(values, name);
     own.set('global', overlay(dictAt(own, 'global'), dictAt(values, 'global')));
     values.set(name, computeValues(subchart, own));
   }
@@ -45,10 +53,19 @@ export function computeValues(chart: Chart, given: Dict): Dict {
 }
 
 const valueAt = (values: Dict, path: string): Value =>
-  path.split('.').reduce<Value>((value, key) => (isDict(value) ? value.get(key) : undefined), values);
+  path
+    .split('.')
+    .reduce<Value>((value, key) => (isDict(value) ? value.get(key) : undefined), values);
 
-/** The first condition that is set decides. Otherwise one true tag enables, and one false tag disables. */
-function isEnabled({ condition = '', tags = [] }: Dependency, values: Dict, allTags: Dict): boolean {
+/**
+ * The first condition that is set decides. Otherwise one true tag enables, and one false tag
+ * disables.
+ */
+function isEnabled(
+  { condition = '', tags = [] }: Dependency,
+  values: Dict,
+  allTags: Dict,
+): boolean {
   const decision = condition
     .split(',')
     .map((path) => valueAt(values, path.trim()))
@@ -64,14 +81,19 @@ function withAliases(chart: Chart): Chart {
     const uses = listed.filter(({ name }) => name === subchart.metadata.name);
     return uses.length === 0
       ? subchart
-      : uses.map(({ name, alias = name }) => ({ ...subchart, metadata: { ...subchart.metadata, name: alias } }));
+      : uses.map(({ name, alias = name }) => ({
+          ...subchart,
+          metadata: { ...subchart.metadata, name: alias },
+        }));
   });
   return { ...chart, subcharts };
 }
 
 function withoutDisabled(chart: Chart, values: Dict, tags: Dict): Chart {
   const subcharts = chart.subcharts.flatMap((subchart) => {
-    const dependency = chart.metadata.dependencies?.find(({ name, alias = name }) => alias === subchart.metadata.name);
+    const dependency = chart.metadata.dependencies?.find(
+      ({ name, alias = name }) => alias === subchart.metadata.name,
+    );
     if (dependency !== undefined && !isEnabled(dependency, values, tags)) return [];
     return withoutDisabled(subchart, dictAt(values, subchart.metadata.name), tags);
   });
@@ -81,10 +103,15 @@ function withoutDisabled(chart: Chart, values: Dict, tags: Dict): Chart {
 /** `import-values` copies values of a subchart to the parent, whose own values win. */
 function withImports(chart: Chart): Chart {
   let { values } = chart;
-  for (const { name, alias = name, 'import-values': imports = [] } of chart.metadata.dependencies ?? []) {
+  for (const { name, alias = name, 'import-values': imports = [] } of chart.metadata.dependencies ??
+    []) {
     for (const each of imports) {
-      const { child, parent } = typeof each === 'string' ? { child: `exports.${each}`, parent: '.' } : each;
-      const found = valueAt(overlay(computeValues(chart, new Map()), chart.values), `${alias}.${child}`);
+      const { child, parent } =
+        typeof each === 'string' ? { child: `exports.${each}`, parent: '.' } : each;
+      const found = valueAt(
+        overlay(computeValues(chart, new Map()), chart.values),
+        `${alias}.${child}`,
+      );
       const keys = parent.split('.').filter((key) => key !== '');
       if (isDict(found))
         values = overlay(
@@ -98,7 +125,10 @@ function withImports(chart: Chart): Chart {
 
 /** The chart as it is installed with these values. */
 export function resolveSubcharts(chart: Chart, given: Dict): Chart {
-  const missing = chart.metadata.dependencies?.filter(({ name }) => !chart.subcharts.some((each) => each.metadata.name === name)) ?? [];
+  const missing =
+    chart.metadata.dependencies?.filter(
+      ({ name }) => !chart.subcharts.some((each) => each.metadata.name === name),
+    ) ?? [];
   if (missing.length > 0)
     throw new HelmError(
       `an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: ${missing.map(({ name }) => name).join(', ')}`,

@@ -1,10 +1,18 @@
-// The commands that work on a chart without a cluster: create, template, lint, show, package and dependency.
+// The commands that work on a chart without a cluster: create, template, lint, show, package and
+// dependency.
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import type { Task } from '#kernel/task.ts';
 import { flag } from '#client/pflag.ts';
 import { archiveName, loadChart, pack, readChartFiles, type Chart } from '../chart/chart.ts';
 import { lint } from '../chart/lint.ts';
-import { crdDocuments, hookDocuments, isNotes, joinDocuments, sortManifests, type Document } from '../chart/manifests.ts';
+import {
+  crdDocuments,
+  hookDocuments,
+  isNotes,
+  joinDocuments,
+  sortManifests,
+  type Document,
+} from '../chart/manifests.ts';
 import { offlineCapabilities } from '../chart/offline.ts';
 import { resolveSubcharts } from '../chart/values.ts';
 import type { Command, Helm } from '../command.ts';
@@ -19,10 +27,12 @@ import { chartFlags, findChart, orderOf, readValues, valueFlags } from './inputs
 function runCreate(helm: Helm, path: string): void {
   const name = baseName(absolute(helm.host, path));
   helm.line(`Creating ${path}`);
-  if (!/^[\w.-]+$/.test(name)) throw new HelmError('chart name must match the regular expression "^[a-zA-Z0-9._-]+$"');
+  if (!/^[\w.-]+$/.test(name))
+    throw new HelmError('chart name must match the regular expression "^[a-zA-Z0-9._-]+$"');
   const files = starterFiles(name);
   for (const file of [...files.keys()].map((each) => absolute(helm.host, `${path}/${each}`)))
-    if (helm.host.disk.exists(file)) helm.host.output.error(`WARNING: File "${file}" already exists. Overwriting.\n`);
+    if (helm.host.disk.exists(file))
+      helm.host.output.error(`WARNING: File "${file}" already exists. Overwriting.\n`);
   writeFiles(helm.host, path, files);
 }
 
@@ -31,9 +41,14 @@ function sortOrShow(helm: Helm, rendered: Files): ReturnType<typeof sortManifest
     return sortManifests(rendered);
   } catch (error) {
     if (!(error instanceof HelmError)) throw error;
-    if (!helm.flags.bool('debug')) throw new HelmError(`${error.message}\n\nUse --debug flag to render out invalid YAML`);
+    if (!helm.flags.bool('debug'))
+      throw new HelmError(`${error.message}\n\nUse --debug flag to render out invalid YAML`);
     helm.write(
-      joinDocuments([...rendered].map(([path, text]) => ({ path, text })).filter(({ path, text }) => !isNotes(path) && text.trim() !== '')),
+      joinDocuments(
+        [...rendered]
+          .map(([path, text]) => ({ path, text }))
+          .filter(({ path, text }) => !isNotes(path) && text.trim() !== ''),
+      ),
     );
     throw error;
   }
@@ -47,14 +62,21 @@ function* runTemplate(helm: Helm, first: string, second?: string): Task<void> {
   const rendered = yield* renderOrder(helm.host, order, {
     release: { name, namespace: helm.namespace, revision: 1, isUpgrade: flags.bool('is-upgrade') },
     capabilities: {
-      kubeVersion: flags.string('kube-version').replace(/^(?=\d)/, 'v') || offlineCapabilities.kubeVersion,
+      kubeVersion:
+        flags.string('kube-version').replace(/^(?=\d)/, 'v') || offlineCapabilities.kubeVersion,
       apiVersions: [...offlineCapabilities.apiVersions, ...flags.list('api-versions')],
     },
   });
   const sorted = sortOrShow(helm, rendered);
-  const documents = [...(flags.bool('include-crds') ? crdDocuments(order.chart) : []), ...sorted.documents];
+  const documents = [
+    ...(flags.bool('include-crds') ? crdDocuments(order.chart) : []),
+    ...sorted.documents,
+  ];
   const hooks = hookDocuments(
-    sorted.hooks.filter(({ events }) => !flags.bool('no-hooks') && !(flags.bool('skip-tests') && events.includes('test'))),
+    sorted.hooks.filter(
+      ({ events }) =>
+        !flags.bool('no-hooks') && !(flags.bool('skip-tests') && events.includes('test')),
+    ),
   );
   const shown = flags.list('show-only').map((glob) => {
     const matches = globMatcher(`*/${glob}`);
@@ -62,7 +84,11 @@ function* runTemplate(helm: Helm, first: string, second?: string): Task<void> {
     if (found.length === 0) throw new HelmError(`could not find template ${glob} in chart`);
     return joinDocuments(found.map(({ path, text }) => ({ path, text: text.trimEnd() })));
   });
-  helm.write(shown.length > 0 ? shown.join('') : `${joinDocuments(documents).trim()}\n${joinDocuments(hooks)}`);
+  helm.write(
+    shown.length > 0
+      ? shown.join('')
+      : `${joinDocuments(documents).trim()}\n${joinDocuments(hooks)}`,
+  );
 }
 
 function* runLint(helm: Helm, ...given: string[]): Task<void> {
@@ -71,9 +97,21 @@ function* runLint(helm: Helm, ...given: string[]): Task<void> {
   let failures = 0;
   for (const path of paths) {
     helm.line(`==> Linting ${path}`);
-    const findings = lint(helm.host, readChartFiles(helm.host.disk, absolute(helm.host, path)) ?? new Map(), values, helm.namespace);
-    helm.line(findings.map(([severity, file, message]) => `[${severity}] ${file}: ${message}\n`).join(''));
-    failures += Number(findings.some(([severity]) => severity === 'ERROR' || (severity === 'WARNING' && helm.flags.bool('strict'))));
+    const findings = lint(
+      helm.host,
+      readChartFiles(helm.host.disk, absolute(helm.host, path)) ?? new Map(),
+      values,
+      helm.namespace,
+    );
+    helm.line(
+      findings.map(([severity, file, message]) => `[${severity}] ${file}: ${message}\n`).join(''),
+    );
+    failures += Number(
+      findings.some(
+        ([severity]) =>
+          severity === 'ERROR' || (severity === 'WARNING' && helm.flags.bool('strict')),
+      ),
+    );
   }
   const summary = `${paths.length} chart(s) linted, ${failures} chart(s) failed`;
   if (failures > 0) throw new HelmError(summary);
@@ -86,7 +124,11 @@ const parts = {
   readme: ({ files }: Chart) => files.get('README.md'),
 };
 
-function shower(word: string, about: string, ...readers: ((chart: Chart) => string | undefined)[]): Command {
+function shower(
+  word: string,
+  about: string,
+  ...readers: ((chart: Chart) => string | undefined)[]
+): Command {
   return {
     use: `${word} CHART`,
     about,
@@ -113,7 +155,10 @@ function runPackage(helm: Helm, path: string): void {
   const chart = localChart(helm, path);
   // This fails if a dependency is missing.
   resolveSubcharts(chart, new Map());
-  const target = absolute(helm.host, `${helm.flags.string('destination')}/${archiveName(chart.metadata)}`);
+  const target = absolute(
+    helm.host,
+    `${helm.flags.string('destination')}/${archiveName(chart.metadata)}`,
+  );
   helm.host.disk.write(target, pack(chart));
   helm.line(`Successfully packaged chart and saved it to: ${target}`);
 }
@@ -139,19 +184,31 @@ function updateDependencies(helm: Helm, path = '.'): void {
   for (const { name, repository } of wanted)
     if (!repository.startsWith('file://')) helm.line(`Downloading ${name} from repo ${repository}`);
   helm.line('Deleting outdated charts');
-  const isOutdated = (file: string): boolean => wanted.some(({ name }) => file.replace(/-v?\d[^/]*\.tgz$/, '') === `charts/${name}`);
-  for (const file of [...files.keys()].filter(isOutdated)) helm.host.disk.remove(absolute(helm.host, `${path}/${file}`));
-  writeFiles(helm.host, `${path}/charts`, new Map(fetched.map((chart) => [archiveName(chart.metadata), pack(chart)])));
+  const isOutdated = (file: string): boolean =>
+    wanted.some(({ name }) => file.replace(/-v?\d[^/]*\.tgz$/, '') === `charts/${name}`);
+  for (const file of [...files.keys()].filter(isOutdated))
+    helm.host.disk.remove(absolute(helm.host, `${path}/${file}`));
+  writeFiles(
+    helm.host,
+    `${path}/charts`,
+    new Map(fetched.map((chart) => [archiveName(chart.metadata), pack(chart)])),
+  );
 }
 
 function listDependencies(helm: Helm, path = '.'): void {
   const { metadata, subcharts, files } = localChart(helm, path);
-  if (metadata.dependencies === undefined) return helm.line(`WARNING: no dependencies at ${path}/charts`);
+  if (metadata.dependencies === undefined)
+    return helm.line(`WARNING: no dependencies at ${path}/charts`);
   const rows = metadata.dependencies.map(({ name, version = '', repository }) => {
     const found = subcharts.find((each) => each.metadata.name === name)?.metadata;
     if (found === undefined) return { name, version, repository, status: 'missing' };
     const form = files.has(`charts/${archiveName(found)}`) ? 'ok' : 'unpacked';
-    return { name, version, repository, status: satisfies(found.version, version || '*') ? form : 'wrong version' };
+    return {
+      name,
+      version,
+      repository,
+      status: satisfies(found.version, version || '*') ? form : 'wrong version',
+    };
   });
   helm.printTable(['name', 'version', 'repository', 'status'], rows);
   helm.line('');
@@ -203,8 +260,18 @@ export const chartCommands: readonly Command[] = [
     aliases: ['dep', 'dependencies'],
     about: 'manage the subcharts that Chart.yaml lists',
     commands: [
-      { use: 'update [CHART]', aliases: ['up', 'build'], about: 'fetch them into the charts folder', run: updateDependencies },
-      { use: 'list [CHART]', aliases: ['ls'], about: 'say which of them are there', run: listDependencies },
+      {
+        use: 'update [CHART]',
+        aliases: ['up', 'build'],
+        about: 'fetch them into the charts folder',
+        run: updateDependencies,
+      },
+      {
+        use: 'list [CHART]',
+        aliases: ['ls'],
+        about: 'say which of them are there',
+        run: listDependencies,
+      },
     ],
   },
 ];

@@ -32,14 +32,20 @@ export const valueFlags = [
 export function findChart(helm: Helm, reference: string): Chart {
   const [repo, version] = [helm.flags.string('repo'), helm.flags.string('version')];
   if (repo !== '') return fetchChart(helm, repo, reference, version);
-  if (reference.startsWith('oci://')) return fetchChart(helm, reference.replace(/\/[^/]*$/, ''), baseName(reference), version);
+  if (reference.startsWith('oci://'))
+    return fetchChart(helm, reference.replace(/\/[^/]*$/, ''), baseName(reference), version);
   if (/^https?:\/\//.test(reference))
-    throw new HelmError(notSimulated('charts at an address', 'Bring the archive as a file, and name that.'));
+    throw new HelmError(
+      notSimulated('charts at an address', 'Bring the archive as a file, and name that.'),
+    );
   const files = readChartFiles(helm.host.disk, absolute(helm.host, reference));
   if (files !== undefined) return loadChart(files);
   if (/^[./]/.test(reference)) throw new HelmError(`path "${reference}" not found`);
   const [repository = '', name] = reference.split('/');
-  if (name === undefined) throw new HelmError(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`);
+  if (name === undefined)
+    throw new HelmError(
+      `non-absolute URLs should be in form of repo_name/path_to_chart, got: ${reference}`,
+    );
   return fetchChart(helm, urlOfRepository(helm, repository), name, version);
 }
 
@@ -49,21 +55,30 @@ export function* readValues(helm: Helm): Task<Dict> {
   let values: Dict = new Map();
   for (const path of flags.list('values')) {
     let text = path === '-' ? '' : helm.readFile(path);
-    if (path === '-') for (let chunk = yield* host.input.read(); chunk !== undefined; chunk = yield* host.input.read()) text += chunk;
+    if (path === '-')
+      for (
+        let chunk = yield* host.input.read();
+        chunk !== undefined;
+        chunk = yield* host.input.read()
+      )
+        text += chunk;
     values = overlay(values, parseValues(text, `failed to parse ${path}`));
   }
   const setOne = (name: string, line: string, read: (text: string) => Value): void => {
     const [key = '', text] = line.split(/=(.*)/s);
-    if (text === undefined) throw new HelmError(`failed parsing --${name} data: key "${key}" has no value`);
+    if (text === undefined)
+      throw new HelmError(`failed parsing --${name} data: key "${key}" has no value`);
     setValue(values, key, read(text), name);
   };
   for (const line of flags.list('set-json')) {
-    if (line.trimStart().startsWith('{')) values = overlay(values, parseValues(line, 'failed parsing --set-json data'));
+    if (line.trimStart().startsWith('{'))
+      values = overlay(values, parseValues(line, 'failed parsing --set-json data'));
     else setOne('set-json', line, readJson);
   }
   for (const line of flags.list('set')) applyAssignments(values, line, 'set', typedValue);
   for (const line of flags.list('set-string')) applyAssignments(values, line, 'set-string', String);
-  for (const line of flags.list('set-file')) applyAssignments(values, line, 'set-file', (path) => helm.readFile(path));
+  for (const line of flags.list('set-file'))
+    applyAssignments(values, line, 'set-file', (path) => helm.readFile(path));
   for (const line of flags.list('set-literal')) setOne('set-literal', line, String);
   return values;
 }
@@ -75,5 +90,10 @@ function readJson(text: string): Value {
 }
 
 export function orderOf({ flags }: Helm, name: string, chart: Chart, given: Dict): Order {
-  return { name, given, chart: resolveSubcharts(chart, given), checksSchemas: !flags.bool('skip-schema-validation') };
+  return {
+    name,
+    given,
+    chart: resolveSubcharts(chart, given),
+    checksSchemas: !flags.bool('skip-schema-validation'),
+  };
 }

@@ -17,7 +17,8 @@ import { allValues, type Release } from '../release/release.ts';
 import { findRevision, listRevisions } from '../release/storage.ts';
 import { formatLayout, timeLayouts } from '../time.ts';
 
-const shownTime = (time: string | undefined, layout = timeLayouts.ansic): string => formatLayout(layout, parseTime(time) ?? 0);
+const shownTime = (time: string | undefined, layout = timeLayouts.ansic): string =>
+  formatLayout(layout, parseTime(time) ?? 0);
 const hooksText = ({ hooks = [] }: Release): string => joinDocuments(hookDocuments(hooks));
 
 interface Sections {
@@ -38,7 +39,11 @@ export function describeRelease(release: Release, sections: Sections): string {
     `REVISION: ${version}`,
   ];
   if (sections.hasChart)
-    lines.push(`CHART: ${chart.metadata.name}`, `VERSION: ${chart.metadata.version}`, `APP_VERSION: ${chart.metadata.appVersion ?? ''}`);
+    lines.push(
+      `CHART: ${chart.metadata.name}`,
+      `VERSION: ${chart.metadata.version}`,
+      `APP_VERSION: ${chart.metadata.appVersion ?? ''}`,
+    );
   lines.push(`DESCRIPTION: ${info.description}`);
   if (sections.resources) lines.push('RESOURCES:', sections.resources);
   const tests = release.hooks?.filter(({ events }) => events.includes('test')) ?? [];
@@ -47,7 +52,13 @@ export function describeRelease(release: Release, sections: Sections): string {
     lines.push(`TEST SUITE:     ${test}`, `Last Started:   ${shownTime(run.started_at)}`);
     lines.push(`Last Completed: ${shownTime(run.completed_at)}`, `Phase:          ${run.phase}`);
   }
-  if (sections.hasValues) lines.push('USER-SUPPLIED VALUES:', printYaml(config), 'COMPUTED VALUES:', printYaml(toJson(allValues(release))));
+  if (sections.hasValues)
+    lines.push(
+      'USER-SUPPLIED VALUES:',
+      printYaml(config),
+      'COMPUTED VALUES:',
+      printYaml(toJson(allValues(release))),
+    );
   if (sections.hasManifest) lines.push(`HOOKS:\n${hooksText(release)}MANIFEST:`, manifest);
   if (sections.hasNotes && info.notes) lines.push('NOTES:', info.notes.trim());
   return `${lines.join('\n')}\n`;
@@ -63,22 +74,34 @@ function* describeResources(cluster: Cluster, release: Release): Task<string> {
   const tables = new Map<string, string[][]>();
   function* add(title: string, path: string, query = {}): Task<void> {
     const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
-    const response = yield* ignoring(isNotFound, cluster.client.raw('GET', path, { headers, query }));
+    const response = yield* ignoring(
+      isNotFound,
+      cluster.client.raw('GET', path, { headers, query }),
+    );
     const { columnDefinitions = [], rows = [] } = (response?.body ?? {}) as Table;
-    const shown = (cells: readonly unknown[]): string[] => cells.filter((_, at) => !columnDefinitions[at]?.priority).map(String);
-    const known = tables.get(title) ?? [shown(columnDefinitions.map(({ name }) => name.toUpperCase()))];
+    const shown = (cells: readonly unknown[]): string[] =>
+      cells.filter((_, at) => !columnDefinitions[at]?.priority).map(String);
+    const known = tables.get(title) ?? [
+      shown(columnDefinitions.map(({ name }) => name.toUpperCase())),
+    ];
     if (rows.length > 0) tables.set(title, [...known, ...rows.map(({ cells }) => shown(cells))]);
   }
   for (const { mapping, namespace, name, object } of yield* cluster.resourcesOf(release.manifest)) {
     yield* add(`${mapping.version}/${mapping.kind}`, resourcePath(mapping, namespace, name));
-    const { spec } = object as { readonly spec?: { readonly selector?: { readonly matchLabels?: Readonly<Record<string, string>> } } };
+    const { spec } = object as {
+      readonly spec?: {
+        readonly selector?: { readonly matchLabels?: Readonly<Record<string, string>> };
+      };
+    };
     const labelSelector = Object.entries(spec?.selector?.matchLabels ?? {})
       .map((pair) => pair.join('='))
       .join(',');
     if (mapping.group === 'apps' && labelSelector !== '')
       yield* add('v1/Pod(related)', resourcePath(refs.pods, namespace), { labelSelector });
   }
-  return [...tables].map(([title, rows]) => `==> ${title}\n${columns(rows, '   ').replace(/ +$/gm, '')}\n`).join('');
+  return [...tables]
+    .map(([title, rows]) => `==> ${title}\n${columns(rows, '   ').replace(/ +$/gm, '')}\n`)
+    .join('');
 }
 
 const summaryOf = ({ info, chart: { metadata } }: Release) => ({
@@ -94,18 +117,36 @@ function* runList(helm: Helm): Task<void> {
   const filter = compileRegex(flags.string('filter'));
   if ('problem' in filter) throw new HelmError(`error parsing regexp: ${filter.problem}`);
   const cluster = yield* helm.connect();
-  const revisions = yield* listRevisions(cluster, flags.bool('all-namespaces') ? '' : cluster.namespace);
+  const revisions = yield* listRevisions(
+    cluster,
+    flags.bool('all-namespaces') ? '' : cluster.namespace,
+  );
   const wanted = states.filter((state) => flags.bool(state));
-  const releases = [...new Map(revisions.map((each) => [`${each.namespace}/${each.name}`, each])).values()]
-    .filter(({ name, info }) => filter.test(name) && (wanted.length === 0 || wanted.some((state) => info.status.startsWith(state))))
+  const releases = [
+    ...new Map(revisions.map((each) => [`${each.namespace}/${each.name}`, each])).values(),
+  ]
+    .filter(
+      ({ name, info }) =>
+        filter.test(name) &&
+        (wanted.length === 0 || wanted.some((state) => info.status.startsWith(state))),
+    )
     .sort((a, b) => ascending(a.name, b.name));
   const names = releases.map(({ name }) => name);
   if (flags.bool('short')) return helm.print(names, names.map((name) => `${name}\n`).join(''));
   const rows = releases.map((each) => {
     const updated = shownTime(each.info.last_deployed, timeLayouts.string);
-    return { name: each.name, namespace: each.namespace, revision: String(each.version), updated, ...summaryOf(each) };
+    return {
+      name: each.name,
+      namespace: each.namespace,
+      revision: String(each.version),
+      updated,
+      ...summaryOf(each),
+    };
   });
-  helm.printTable(['name', 'namespace', 'revision', 'updated', 'status', 'chart', 'app_version'], rows);
+  helm.printTable(
+    ['name', 'namespace', 'revision', 'updated', 'status', 'chart', 'app_version'],
+    rows,
+  );
 }
 
 function* runHistory(helm: Helm, name: string): Task<void> {
@@ -115,16 +156,32 @@ function* runHistory(helm: Helm, name: string): Task<void> {
   const rows = history.slice(-helm.flags.int('max')).map((each) => {
     const { last_deployed: updated, description } = each.info;
     const row = { revision: each.version, updated, description, ...summaryOf(each) };
-    return helm.isTable ? { ...row, updated: shownTime(updated), description: description.replace(/\n.*/s, '...') } : row;
+    return helm.isTable
+      ? { ...row, updated: shownTime(updated), description: description.replace(/\n.*/s, '...') }
+      : row;
   });
   helm.printTable(['revision', 'updated', 'status', 'chart', 'app_version', 'description'], rows);
 }
 
-function printMetadata(helm: Helm, { name, namespace, version: revision, info, chart: { metadata } }: Release): void {
+function printMetadata(
+  helm: Helm,
+  { name, namespace, version: revision, info, chart: { metadata } }: Release,
+): void {
   const { name: chart, version, appVersion = '' } = metadata;
   const deployedAt = formatTime(parseTime(info.last_deployed) ?? 0);
-  const fields = { name, chart, version, appVersion, namespace, revision, status: info.status, deployedAt };
-  const lines = Object.entries(fields).map(([key, value]) => `${key.replace(/[A-Z]/, '_$&').toUpperCase()}: ${value}\n`);
+  const fields = {
+    name,
+    chart,
+    version,
+    appVersion,
+    namespace,
+    revision,
+    status: info.status,
+    deployedAt,
+  };
+  const lines = Object.entries(fields).map(
+    ([key, value]) => `${key.replace(/[A-Z]/, '_$&').toUpperCase()}: ${value}\n`,
+  );
   helm.print(fields, lines.join(''));
 }
 
@@ -136,7 +193,12 @@ function printValues(helm: Helm, release: Release): void {
 
 const revisionFlag = flag.int('revision', 'an earlier revision');
 
-function getter(word: string, about: string, print: (helm: Helm, release: Release) => void, flags: readonly FlagSpec[] = []): Command {
+function getter(
+  word: string,
+  about: string,
+  print: (helm: Helm, release: Release) => void,
+  flags: readonly FlagSpec[] = [],
+): Command {
   return {
     use: `${word} RELEASE_NAME`,
     about,
@@ -171,7 +233,10 @@ export const inspectCommands: readonly Command[] = [
       const cluster = yield* helm.connect();
       const release = yield* findRevision(cluster, name, helm.flags.int('revision'));
       const resources = yield* describeResources(cluster, release);
-      helm.print({ ...release, chart: undefined }, describeRelease(release, { resources, hasNotes: true }));
+      helm.print(
+        { ...release, chart: undefined },
+        describeRelease(release, { resources, hasNotes: true }),
+      );
     },
   },
   {
@@ -185,13 +250,27 @@ export const inspectCommands: readonly Command[] = [
     use: 'get',
     about: 'show what is stored of a release',
     commands: [
-      getter('values', 'the values that were given', printValues, [outputFlag, flag.bool('all', 'with the defaults', { short: 'a' })]),
-      getter('manifest', 'the objects as they were rendered', (helm, { manifest = '' }) => helm.line(manifest)),
+      getter('values', 'the values that were given', printValues, [
+        outputFlag,
+        flag.bool('all', 'with the defaults', { short: 'a' }),
+      ]),
+      getter('manifest', 'the objects as they were rendered', (helm, { manifest = '' }) =>
+        helm.line(manifest),
+      ),
       getter('hooks', 'the hooks', (helm, release) => helm.write(hooksText(release))),
-      getter('notes', "the chart's notes", (helm, { info }) => helm.write(info.notes ? `NOTES:\n${info.notes}\n` : '')),
+      getter('notes', "the chart's notes", (helm, { info }) =>
+        helm.write(info.notes ? `NOTES:\n${info.notes}\n` : ''),
+      ),
       getter('metadata', 'the chart, its versions and the state', printMetadata, [outputFlag]),
       getter('all', 'all of these', (helm, release) =>
-        helm.write(describeRelease(release, { hasChart: true, hasValues: true, hasManifest: true, hasNotes: true })),
+        helm.write(
+          describeRelease(release, {
+            hasChart: true,
+            hasValues: true,
+            hasManifest: true,
+            hasNotes: true,
+          }),
+        ),
       ),
     ],
   },

@@ -12,11 +12,21 @@ import { chartFlags, findChart } from './inputs.ts';
 
 function addRepository(helm: Helm, name: string, url: string): void {
   const known = readRepositories(helm);
-  const namesake = helm.flags.bool('force-update') ? undefined : known.find((each) => each.name === name);
-  if (name.includes('/')) throw new HelmError(`repository name (${name}) contains '/', please specify a different name without '/'`);
-  if (!/^https?:\/\/./.test(url)) throw new HelmError(`could not find protocol handler for: ${/^(\w+):/.exec(url)?.[1] ?? ''}`);
-  if (namesake?.url === url) return helm.line(`"${name}" already exists with the same configuration, skipping`);
-  if (namesake !== undefined) throw new HelmError(`repository name (${name}) already exists, please specify a different name`);
+  const namesake = helm.flags.bool('force-update')
+    ? undefined
+    : known.find((each) => each.name === name);
+  if (name.includes('/'))
+    throw new HelmError(
+      `repository name (${name}) contains '/', please specify a different name without '/'`,
+    );
+  if (!/^https?:\/\/./.test(url))
+    throw new HelmError(`could not find protocol handler for: ${/^(\w+):/.exec(url)?.[1] ?? ''}`);
+  if (namesake?.url === url)
+    return helm.line(`"${name}" already exists with the same configuration, skipping`);
+  if (namesake !== undefined)
+    throw new HelmError(
+      `repository name (${name}) already exists, please specify a different name`,
+    );
   writeRepositories(helm, [...known.filter((each) => each.name !== name), { name, url }]);
   helm.line(`"${name}" has been added to your repositories`);
   noteStandIn(helm, url);
@@ -25,7 +35,8 @@ function addRepository(helm: Helm, name: string, url: string): void {
 function removeRepositories(helm: Helm, ...names: string[]): void {
   for (const name of names) {
     const known = readRepositories(helm);
-    if (!known.some((each) => each.name === name)) throw new HelmError(`no repo named "${name}" found`);
+    if (!known.some((each) => each.name === name))
+      throw new HelmError(`no repo named "${name}" found`);
     writeRepositories(
       helm,
       known.filter((each) => each.name !== name),
@@ -35,16 +46,22 @@ function removeRepositories(helm: Helm, ...names: string[]): void {
 }
 
 function updateRepositories(helm: Helm, ...names: string[]): void {
-  const chosen = readRepositories(helm).filter(({ name }) => names.length === 0 || names.includes(name));
-  if (chosen.length === 0) throw new HelmError('no repositories found. You must add one before updating');
+  const chosen = readRepositories(helm).filter(
+    ({ name }) => names.length === 0 || names.includes(name),
+  );
+  if (chosen.length === 0)
+    throw new HelmError('no repositories found. You must add one before updating');
   helm.line('Hang tight while we grab the latest from your chart repositories...');
-  for (const { name } of chosen) helm.line(`...Successfully got an update from the "${name}" chart repository`);
+  for (const { name } of chosen)
+    helm.line(`...Successfully got an update from the "${name}" chart repository`);
   helm.line('Update Complete. ⎈Happy Helming!⎈');
 }
 
 function search(helm: Helm, ...words: string[]): void {
   const all = ownCharts().map(({ metadata }) => metadata);
-  const charts = helm.flags.bool('versions') ? all : all.filter(({ name }, at) => all[at - 1]?.name !== name);
+  const charts = helm.flags.bool('versions')
+    ? all
+    : all.filter(({ name }, at) => all[at - 1]?.name !== name);
   const rows = readRepositories(helm)
     .flatMap((repository) =>
       charts.map(({ name, version, appVersion = '', description = '' }) => ({
@@ -54,9 +71,14 @@ function search(helm: Helm, ...words: string[]): void {
         description,
       })),
     )
-    .filter(({ name, description }) => `${name} ${description}`.toLowerCase().includes(words.join(' ').toLowerCase()))
+    .filter(({ name, description }) =>
+      `${name} ${description}`.toLowerCase().includes(words.join(' ').toLowerCase()),
+    )
     .sort((a, b) => ascending(a.name, b.name));
-  const table = columns([['NAME', 'CHART VERSION', 'APP VERSION', 'DESCRIPTION'], ...rows.map((row) => Object.values(row))]);
+  const table = columns([
+    ['NAME', 'CHART VERSION', 'APP VERSION', 'DESCRIPTION'],
+    ...rows.map((row) => Object.values(row)),
+  ]);
   helm.print(rows, rows.length === 0 ? 'No results found\n' : table);
 }
 
@@ -64,10 +86,13 @@ function pull(helm: Helm, reference: string): void {
   const { host, flags } = helm;
   const chart = findChart(helm, reference);
   const destination = flags.string('destination');
-  if (!flags.bool('untar')) return writeFiles(host, destination, new Map([[archiveName(chart.metadata), pack(chart)]]));
+  if (!flags.bool('untar'))
+    return writeFiles(host, destination, new Map([[archiveName(chart.metadata), pack(chart)]]));
   const folder = `${flags.string('untardir') || destination}/${chart.metadata.name}`;
   if (host.disk.exists(absolute(host, folder)))
-    throw new HelmError(`failed to untar: a file or directory with the name ${folder} already exists`);
+    throw new HelmError(
+      `failed to untar: a file or directory with the name ${folder} already exists`,
+    );
   writeFiles(host, folder, chart.files);
 }
 
@@ -76,7 +101,12 @@ export const repositoryCommands: readonly Command[] = [
     use: 'repo',
     about: 'manage the repositories that charts come from',
     commands: [
-      { use: 'add NAME URL', about: 'add one', flags: [flag.bool('force-update', 'replace one of that name')], run: addRepository },
+      {
+        use: 'add NAME URL',
+        about: 'add one',
+        flags: [flag.bool('force-update', 'replace one of that name')],
+        run: addRepository,
+      },
       {
         use: 'list',
         aliases: ['ls'],
@@ -84,7 +114,12 @@ export const repositoryCommands: readonly Command[] = [
         flags: [outputFlag],
         run: (helm) => helm.printTable(['name', 'url'], readRepositories(helm)),
       },
-      { use: 'update [REPO...]', aliases: ['up'], about: 'read their lists of charts again', run: updateRepositories },
+      {
+        use: 'update [REPO...]',
+        aliases: ['up'],
+        about: 'read their lists of charts again',
+        run: updateRepositories,
+      },
       { use: 'remove REPO...', aliases: ['rm'], about: 'remove some', run: removeRepositories },
     ],
   },

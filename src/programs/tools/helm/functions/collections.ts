@@ -1,6 +1,18 @@
 // Sprig's functions for lists, dictionaries, defaults and types.
 import { show } from '#api/template/format.ts';
-import { CallError, deepCopy, func, goType, isDict, isList, isNil, isTrue, sortedEntries, Struct, variadic } from '#api/template/values.ts';
+import {
+  CallError,
+  deepCopy,
+  func,
+  goType,
+  isDict,
+  isList,
+  isNil,
+  isTrue,
+  sortedEntries,
+  Struct,
+  variadic,
+} from '#api/template/values.ts';
 import type { Dict, Func, Funcs, Value } from '#api/template/values.ts';
 import { toInteger } from './numbers.ts';
 
@@ -12,17 +24,24 @@ function kindOf(value: Value): string {
 }
 
 /** The engine has one kind of integer, so it answers to both names. */
-const isNamed = (asked: string, name: string): boolean => name === asked || (name === 'int64' && asked === 'int');
+const isNamed = (asked: string, name: string): boolean =>
+  name === asked || (name === 'int64' && asked === 'int');
 
 function listOf(value: Value): readonly Value[] {
   if (isList(value)) return value;
-  if (isNil(value)) throw new CallError('runtime error: invalid memory address or nil pointer dereference');
+  if (isNil(value))
+    throw new CallError('runtime error: invalid memory address or nil pointer dereference');
   throw new CallError(`Cannot use type ${kindOf(value)} as a list`);
 }
 
 function isDeepEqual(a: Value, b: Value): boolean {
-  if (isList(a) && isList(b)) return a.length === b.length && a.every((item, at) => isDeepEqual(item, b[at]));
-  if (isDict(a) && isDict(b)) return a.size === b.size && [...a].every(([key, item]) => b.has(key) && isDeepEqual(item, b.get(key)));
+  if (isList(a) && isList(b))
+    return a.length === b.length && a.every((item, at) => isDeepEqual(item, b[at]));
+  if (isDict(a) && isDict(b))
+    return (
+      a.size === b.size &&
+      [...a].every(([key, item]) => b.has(key) && isDeepEqual(item, b.get(key)))
+    );
   return (a ?? null) === (b ?? null);
 }
 
@@ -40,7 +59,10 @@ function dig(args: readonly Value[]): Value {
   if (args.length < 3) throw new CallError('dig needs at least three arguments');
   let value = args.at(-1);
   for (const key of args.slice(0, -2).map(show)) {
-    if (!isDict(value)) throw new CallError(`interface conversion: interface {} is ${goType(value)}, not map[string]interface {}`);
+    if (!isDict(value))
+      throw new CallError(
+        `interface conversion: interface {} is ${goType(value)}, not map[string]interface {}`,
+      );
     if (!value.has(key)) return args.at(-2);
     value = value.get(key);
   }
@@ -49,12 +71,15 @@ function dig(args: readonly Value[]): Value {
 
 function pairs(items: readonly Value[]): Dict {
   const dict: Dict = new Map();
-  for (let at = 0; at < items.length; at += 2) dict.set(show(items[at]), at + 1 < items.length ? (items[at + 1] ?? null) : '');
+  for (let at = 0; at < items.length; at += 2)
+    dict.set(show(items[at]), at + 1 < items.length ? (items[at + 1] ?? null) : '');
   return dict;
 }
 
-const ofList = (body: (list: readonly Value[]) => Value): Func => func(['any'], (list) => body(listOf(list)));
-const has = (list: readonly Value[], wanted: Value): boolean => list.some((item) => isDeepEqual(item, wanted));
+const ofList = (body: (list: readonly Value[]) => Value): Func =>
+  func(['any'], (list) => body(listOf(list)));
+const has = (list: readonly Value[], wanted: Value): boolean =>
+  list.some((item) => isDeepEqual(item, wanted));
 const list = variadic([], 'any', (items) => items.map((item) => item ?? null));
 const append = func(['any', 'any'], (items, item) => [...listOf(items), item]);
 
@@ -86,9 +111,13 @@ export const collectionFunctions: Funcs = {
   reverse: ofList((items) => items.toReversed()),
   compact: ofList((items) => items.filter(isTrue)),
   uniq: ofList((items) => items.filter((item, at) => !has(items.slice(0, at), item))),
-  without: variadic(['any'], 'any', (items, unwanted) => listOf(items).filter((item) => !has(unwanted, item))),
+  without: variadic(['any'], 'any', (items, unwanted) =>
+    listOf(items).filter((item) => !has(unwanted, item)),
+  ),
   has: func(['any', 'any'], (wanted, items) => !isNil(items) && has(listOf(items), wanted)),
-  slice: variadic(['any'], 'any', (items, bounds) => listOf(items).slice(...bounds.map((bound) => Number(toInteger(bound))))),
+  slice: variadic(['any'], 'any', (items, bounds) =>
+    listOf(items).slice(...bounds.map((bound) => Number(toInteger(bound)))),
+  ),
 
   dict: variadic([], 'any', pairs),
   get: func(['map', 'string'], (dict, key) => (dict.has(key) ? dict.get(key) : '')),
@@ -101,10 +130,24 @@ export const collectionFunctions: Funcs = {
   // Go gives keys and values in a random order. Here they are sorted.
   keys: variadic([], 'map', (dicts) => dicts.flatMap((dict) => [...dict.keys()].sort())),
   values: func(['map'], (dict) => sortedEntries(dict).map(([, value]) => value)),
-  pluck: variadic(['string'], 'map', (key, dicts) => dicts.filter((dict) => dict.has(key)).map((dict) => dict.get(key))),
-  pick: variadic(['map'], 'string', (dict, keys) => new Map([...dict].filter(([key]) => keys.includes(key)))),
-  omit: variadic(['map'], 'string', (dict, keys) => new Map([...dict].filter(([key]) => !keys.includes(key)))),
-  merge: variadic(['map'], 'map', (target, sources) => sources.reduce((all, source) => merge(all, source, false), target)),
-  mergeOverwrite: variadic(['map'], 'map', (target, sources) => sources.reduce((all, source) => merge(all, source, true), target)),
+  pluck: variadic(['string'], 'map', (key, dicts) =>
+    dicts.filter((dict) => dict.has(key)).map((dict) => dict.get(key)),
+  ),
+  pick: variadic(
+    ['map'],
+    'string',
+    (dict, keys) => new Map([...dict].filter(([key]) => keys.includes(key))),
+  ),
+  omit: variadic(
+    ['map'],
+    'string',
+    (dict, keys) => new Map([...dict].filter(([key]) => !keys.includes(key))),
+  ),
+  merge: variadic(['map'], 'map', (target, sources) =>
+    sources.reduce((all, source) => merge(all, source, false), target),
+  ),
+  mergeOverwrite: variadic(['map'], 'map', (target, sources) =>
+    sources.reduce((all, source) => merge(all, source, true), target),
+  ),
   dig: variadic([], 'any', dig),
 };

@@ -5,7 +5,17 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { bytesOfText } from '#api/meta/byte-text.ts';
 import { goJson, goJsonIndent } from '#api/meta/go-text.ts';
 import { jsonKindOf } from '#api/meta/go-value.ts';
-import { CallError, dictOf, fromJson, func, isDict, isList, Struct, toJson, withMethods } from '#api/template/values.ts';
+import {
+  CallError,
+  dictOf,
+  fromJson,
+  func,
+  isDict,
+  isList,
+  Struct,
+  toJson,
+  withMethods,
+} from '#api/template/values.ts';
 import type { Func, Funcs, Value } from '#api/template/values.ts';
 import { parseYaml, YamlError } from '#api/yaml/parse-yaml.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
@@ -14,9 +24,13 @@ import { compareVersions, parseRange, parseVersion, type Version } from '../semv
 
 export const toYaml = (value: Value): string => printYaml(toJson(value)).replace(/\n$/, '');
 
-/** These functions never fail. They return the error as the key `Error` of a map, or as the only item of a list. */
+/**
+ * These functions never fail. They return the error as the key `Error` of a map, or as the only
+ * item of a list.
+ */
 function reader(parse: (text: string) => unknown, shape: 'map' | 'list'): Func {
-  const failed = (message: string): Value => (shape === 'map' ? dictOf({ Error: message }) : [message]);
+  const failed = (message: string): Value =>
+    shape === 'map' ? dictOf({ Error: message }) : [message];
   return func(['string'], (text) => {
     try {
       const json = parse(text) ?? (shape === 'map' ? {} : []);
@@ -24,9 +38,12 @@ function reader(parse: (text: string) => unknown, shape: 'map' | 'list'): Func {
       if (shape === 'map' ? isDict(value) : isList(value)) return value;
       const context = parse === parseYaml ? 'error unmarshaling JSON: while decoding JSON: ' : '';
       const type = shape === 'map' ? 'map[string]interface {}' : '[]interface {}';
-      return failed(`${context}json: cannot unmarshal ${jsonKindOf(json)} into Go value of type ${type}`);
+      return failed(
+        `${context}json: cannot unmarshal ${jsonKindOf(json)} into Go value of type ${type}`,
+      );
     } catch (error) {
-      if (error instanceof YamlError) return failed(`error converting YAML to JSON: ${error.message}`);
+      if (error instanceof YamlError)
+        return failed(`error converting YAML to JSON: ${error.message}`);
       // Each engine has its own words for this, and a run must not depend on them.
       if (error instanceof SyntaxError) return failed('invalid JSON');
       throw error;
@@ -34,7 +51,8 @@ function reader(parse: (text: string) => unknown, shape: 'map' | 'list'): Func {
   });
 }
 
-const checksum = (hash: (bytes: Uint8Array) => Uint8Array): Func => func(['string'], (text) => bytesToHex(hash(bytesOfText(text))));
+const checksum = (hash: (bytes: Uint8Array) => Uint8Array): Func =>
+  func(['string'], (text) => bytesToHex(hash(bytesOfText(text))));
 
 function adler32(text: string): string {
   let [a, b] = [1, 0];
@@ -56,17 +74,38 @@ function semver(text: string): Struct {
   const { numbers, prerelease, metadata } = version;
   const [Major, Minor, Patch] = numbers.map(BigInt);
   const written = `${numbers.join('.')}${prerelease && `-${prerelease}`}${metadata && `+${metadata}`}`;
-  const fields = { Major, Minor, Patch, Prerelease: prerelease, Metadata: metadata, Original: text, String: written };
+  const fields = {
+    Major,
+    Minor,
+    Patch,
+    Prerelease: prerelease,
+    Metadata: metadata,
+    Original: text,
+    String: written,
+  };
   return withMethods(new Struct('*semver.Version', written, fields), {
-    Compare: func(['any'], (other) => BigInt(compareVersions(version, versionOf(other instanceof Struct ? other.text : '')))),
+    Compare: func(['any'], (other) =>
+      BigInt(compareVersions(version, versionOf(other instanceof Struct ? other.text : ''))),
+    ),
   });
 }
 
 function urlParse(text: string): Value {
   const [, scheme = '', userinfo = '', host = '', path = '', query = '', fragment = ''] =
-    /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^@/?#]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/is.exec(text) ?? [];
+    /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/(?:([^@/?#]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/is.exec(
+      text,
+    ) ?? [];
   const opaque = scheme !== '' && !path.startsWith('/') ? path : '';
-  return dictOf({ scheme, userinfo, host, hostname: host.replace(/:\d*$/, ''), path: opaque === '' ? path : '', opaque, query, fragment });
+  return dictOf({
+    scheme,
+    userinfo,
+    host,
+    hostname: host.replace(/:\d*$/, ''),
+    path: opaque === '' ? path : '',
+    opaque,
+    query,
+    fragment,
+  });
 }
 
 export const formatFunctions: Funcs = {
@@ -79,7 +118,11 @@ export const formatFunctions: Funcs = {
   fromJson: reader(JSON.parse, 'map'),
   fromJsonArray: reader(JSON.parse, 'list'),
   b64enc: func(['string'], toBase64),
-  b64dec: func(['string'], (text) => fromBase64(text) ?? `illegal base64 data at input byte ${text.search(/[^A-Za-z\d+/]|$/)}`),
+  b64dec: func(
+    ['string'],
+    (text) =>
+      fromBase64(text) ?? `illegal base64 data at input byte ${text.search(/[^A-Za-z\d+/]|$/)}`,
+  ),
   sha1sum: checksum(sha1),
   sha256sum: checksum(sha256),
   sha512sum: checksum(sha512),

@@ -1,7 +1,15 @@
 // All of Sprig's functions that Helm offers: those that we have, and those that we refuse by name.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { parseTime } from '#api/meta/time.ts';
-import { CallError, func, Struct, variadic, type Func, type Funcs, type Value } from '#api/template/values.ts';
+import {
+  CallError,
+  func,
+  Struct,
+  variadic,
+  type Func,
+  type Funcs,
+  type Value,
+} from '#api/template/values.ts';
 import type { Host } from '#kernel/host.ts';
 import { randomUuid } from '#client/uuid.ts';
 import { formatLayout, timeLayouts } from '../time.ts';
@@ -10,20 +18,32 @@ import { formatFunctions } from './formats.ts';
 import { numberFunctions, toInteger } from './numbers.ts';
 import { repeat, stringFunctions } from './strings.ts';
 
-/** A chart may name these. It fails only if it calls one, which most charts do behind a setting that is off. */
-const refused = `abbrevboth add1f ago b32dec b32enc bcrypt biggest buildCustomCert chunk dateInZone dateModify date_in_zone date_modify
+/**
+ * A chart may name these. It fails only if it calls one, which most charts do behind a setting that
+ * is off.
+ */
+const refused =
+  `abbrevboth add1f ago b32dec b32enc bcrypt biggest buildCustomCert chunk dateInZone dateModify date_in_zone date_modify
   decryptAES derivePassword duration durationRound encryptAES fromToml genCA genCAWithKey genPrivateKey genSelfSignedCert
   genSelfSignedCertWithKey genSignedCert genSignedCertWithKey getHostByName hello htmlDate htmlDateInZone htpasswd initials mustChunk
   mustDateModify mustToDate must_date_modify osBase osClean osDir osExt osIsAbs randBytes seq shuffle swapcase toDate toToml mustToToml
   toYamlPretty trimall urlJoin wrap wrapWith`.split(/\s+/);
 
-/** `mustFirst` returns the error that `first` panics with, and a template cannot tell the two apart. */
-const withMustForm = `append compact deepCopy first fromJson has initial last merge mergeOverwrite prepend push regexFind regexFindAll
+/**
+ * `mustFirst` returns the error that `first` panics with, and a template cannot tell the two apart.
+ */
+const withMustForm =
+  `append compact deepCopy first fromJson has initial last merge mergeOverwrite prepend push regexFind regexFindAll
   regexMatch regexReplaceAll regexReplaceAllLiteral regexSplit rest reverse slice toJson toPrettyJson toRawJson toYaml uniq without`.split(
-  /\s+/,
-);
+    /\s+/,
+  );
 
-const pure: Funcs = { ...stringFunctions, ...collectionFunctions, ...numberFunctions, ...formatFunctions };
+const pure: Funcs = {
+  ...stringFunctions,
+  ...collectionFunctions,
+  ...numberFunctions,
+  ...formatFunctions,
+};
 
 const refusal = (name: string): Func =>
   variadic([], 'any', () => {
@@ -36,20 +56,31 @@ const printable = String.fromCharCode(...Array.from({ length: 95 }, (_, at) => a
 
 /** A time is a struct that prints as Go prints it; a number counts seconds. */
 const msOf = (time: Value): number =>
-  time instanceof Struct ? (parseTime(time.text.replace(/ (\S+) .*/, 'T$1Z')) ?? 0) : Number(toInteger(time)) * 1000;
+  time instanceof Struct
+    ? (parseTime(time.text.replace(/ (\S+) .*/, 'T$1Z')) ?? 0)
+    : Number(toInteger(time)) * 1000;
 
 export function libraryFunctions({ random, clock }: Pick<Host, 'random' | 'clock'>): Funcs {
-  const randomText = (alphabet: string): Func => func(['int'], (count) => random.letters(repeat(count, ' ').length, alphabet));
+  const randomText = (alphabet: string): Func =>
+    func(['int'], (count) => random.letters(repeat(count, ' ').length, alphabet));
   const mustForms = Object.entries(pure).filter(([name]) => withMustForm.includes(name));
   return {
     ...Object.fromEntries(refused.map((name) => [name, refusal(name)])),
-    ...Object.fromEntries(mustForms.map(([name, each]) => [`must${name.charAt(0).toUpperCase()}${name.slice(1)}`, each])),
+    ...Object.fromEntries(
+      mustForms.map(([name, each]) => [
+        `must${name.charAt(0).toUpperCase()}${name.slice(1)}`,
+        each,
+      ]),
+    ),
     ...pure,
     randAlphaNum: randomText(letters + digits),
     randAlpha: randomText(letters),
     randNumeric: randomText(digits),
     randAscii: randomText(printable),
-    randInt: func(['int', 'int'], (from, to) => from + BigInt(random.below(Math.max(1, Number(to - from))))),
+    randInt: func(
+      ['int', 'int'],
+      (from, to) => from + BigInt(random.below(Math.max(1, Number(to - from)))),
+    ),
     uuidv4: func([], () => randomUuid(random)),
     now: func([], () => new Struct('time.Time', formatLayout(timeLayouts.string, clock.wallMs()))),
     date: func(['string', 'any'], (layout, time) => formatLayout(layout, msOf(time))),

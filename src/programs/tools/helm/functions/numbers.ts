@@ -1,25 +1,41 @@
 // Sprig's arithmetic. It takes any value: what is no number counts as 0.
 import { parseGoInteger } from '#api/template/parse.ts';
 import { templateLimits } from '#api/template/template.ts';
-import { CallError, func, variadic, type Func, type Funcs, type Value } from '#api/template/values.ts';
+import {
+  CallError,
+  func,
+  variadic,
+  type Func,
+  type Funcs,
+  type Value,
+} from '#api/template/values.ts';
 
 export function toInteger(value: Value): bigint {
   if (typeof value === 'string') return parseGoInteger(value.replace(/\.0+$/, '')) ?? 0n;
   return typeof value === 'bigint' ? value : BigInt(Math.trunc(toFloat(value)));
 }
 
-const toFloat = (value: Value): number => (typeof value !== 'object' && Number.isFinite(Number(value)) ? Number(value) : 0);
+const toFloat = (value: Value): number =>
+  typeof value !== 'object' && Number.isFinite(Number(value)) ? Number(value) : 0;
 
 const ofIntegers = (operation: (a: bigint, b: bigint) => bigint): Func =>
-  variadic(['any'], 'any', (first, rest) => rest.map(toInteger).reduce((a, b) => BigInt.asIntN(64, operation(a, b)), toInteger(first)));
+  variadic(['any'], 'any', (first, rest) =>
+    rest.map(toInteger).reduce((a, b) => BigInt.asIntN(64, operation(a, b)), toInteger(first)),
+  );
 
-/** Sprig calculates in decimals, so that 0.1 + 0.2 is 0.3. Rounding to 15 digits comes to the same. */
+/**
+ * Sprig calculates in decimals, so that 0.1 + 0.2 is 0.3. Rounding to 15 digits comes to the same.
+ */
 const ofFloats = (operation: (a: number, b: number) => number): Func =>
-  variadic(['any'], 'any', (first, rest) => Number(rest.map(toFloat).reduce(operation, toFloat(first)).toPrecision(15)));
+  variadic(['any'], 'any', (first, rest) =>
+    Number(rest.map(toFloat).reduce(operation, toFloat(first)).toPrecision(15)),
+  );
 
 function divisor<T extends bigint | number>(value: T): T {
   if (Number(value) === 0)
-    throw new CallError(typeof value === 'bigint' ? 'runtime error: integer divide by zero' : 'decimal division by 0');
+    throw new CallError(
+      typeof value === 'bigint' ? 'runtime error: integer divide by zero' : 'decimal division by 0',
+    );
   return value;
 }
 
@@ -52,7 +68,10 @@ export const numberFunctions: Funcs = {
   minf: ofFloats((a, b) => Math.min(a, b)),
   floor: func(['any'], (value) => Math.floor(toFloat(value))),
   ceil: func(['any'], (value) => Math.ceil(toFloat(value))),
-  round: func(['any', 'int'], (value, digits) => Math.round(toFloat(value) * Number(`1e${digits}`)) / Number(`1e${digits}`)),
+  round: func(
+    ['any', 'int'],
+    (value, digits) => Math.round(toFloat(value) * Number(`1e${digits}`)) / Number(`1e${digits}`),
+  ),
   until: func(['int'], (count) => steps(0n, count, count < 0 ? -1n : 1n)),
   untilStep: func(['int', 'int', 'int'], steps),
 };

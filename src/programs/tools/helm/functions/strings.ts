@@ -3,14 +3,26 @@ import { quote } from '#api/meta/go-text.ts';
 import { compileRegex, type Match } from '#api/regex/regex.ts';
 import { show } from '#api/template/format.ts';
 import { templateLimits } from '#api/template/template.ts';
-import { CallError, func, isList, isNil, variadic, type Func, type Funcs, type Value } from '#api/template/values.ts';
+import {
+  CallError,
+  func,
+  isList,
+  isNil,
+  variadic,
+  type Func,
+  type Funcs,
+  type Value,
+} from '#api/template/values.ts';
 import { baseName, cleanPath, folderOf } from '../files.ts';
 
 const ofText = (body: (text: string) => Value): Func => func(['string'], body);
-const ofTwo = (body: (first: string, text: string) => Value): Func => func(['string', 'string'], body);
-const shown = (values: readonly Value[]): string[] => values.filter((value) => !isNil(value)).map(show);
+const ofTwo = (body: (first: string, text: string) => Value): Func =>
+  func(['string', 'string'], body);
+const shown = (values: readonly Value[]): string[] =>
+  values.filter((value) => !isNil(value)).map(show);
 const textsOf = (value: Value): string[] => shown(isList(value) ? value : [value]);
-const numbered = (parts: readonly string[]): Value => new Map(parts.map((part, at) => [`_${at}`, part]));
+const numbered = (parts: readonly string[]): Value =>
+  new Map(parts.map((part, at) => [`_${at}`, part]));
 const splitWords = (text: string, separator: string): string =>
   text
     .replace(/([a-z\d])([A-Z])|([A-Z])([A-Z][a-z])/g, '$1$3 $2$4')
@@ -31,13 +43,17 @@ function indent(width: bigint, text: string): string {
 function trimAll(letters: string, text: string): string {
   const points = [...text];
   const isKept = (point: string): boolean => !letters.includes(point);
-  return points.slice(Math.max(0, points.findIndex(isKept)), points.findLastIndex(isKept) + 1).join('');
+  return points
+    .slice(Math.max(0, points.findIndex(isKept)), points.findLastIndex(isKept) + 1)
+    .join('');
 }
 
 function splitAtMost(separator: string, count: bigint, text: string): string[] {
   const parts = text.split(separator);
   if (count < 0 || count >= parts.length) return parts;
-  return count === 0n ? [] : [...parts.slice(0, Number(count) - 1), parts.slice(Number(count) - 1).join(separator)];
+  return count === 0n
+    ? []
+    : [...parts.slice(0, Number(count) - 1), parts.slice(Number(count) - 1).join(separator)];
 }
 
 /** A negative `limit` finds all. */
@@ -54,7 +70,10 @@ const between = (text: string, matches: readonly Match[]): string[] =>
 function replaceAll(pattern: string, text: string, replacement: (match: Match) => string): string {
   const matches = findAll(pattern, text);
   const replacements = matches.map(replacement);
-  return between(text, matches).reduce((whole, part, at) => whole + part + (replacements[at] ?? ''), '');
+  return between(text, matches).reduce(
+    (whole, part, at) => whole + part + (replacements[at] ?? ''),
+    '',
+  );
 }
 
 const expand = (template: string, { groups }: Match): string =>
@@ -69,20 +88,32 @@ export const stringFunctions: Funcs = {
   untitle: ofText((text) => text.replace(/(?<!\S)\S/g, (letter) => letter.toLowerCase())),
   snakecase: ofText((text) => splitWords(text, '_')),
   kebabcase: ofText((text) => splitWords(text, '-')),
-  camelcase: ofText((text) => text.replace(/(?:^|[ _-])(\p{L})/gu, (_, letter: string) => letter.toUpperCase())),
+  camelcase: ofText((text) =>
+    text.replace(/(?:^|[ _-])(\p{L})/gu, (_, letter: string) => letter.toUpperCase()),
+  ),
   trim: ofText((text) => text.trim()),
   nospace: ofText((text) => text.replace(/\s/g, '')),
   trimAll: ofTwo(trimAll),
   trimPrefix: ofTwo((prefix, text) => (text.startsWith(prefix) ? text.slice(prefix.length) : text)),
-  trimSuffix: ofTwo((suffix, text) => (text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text)),
+  trimSuffix: ofTwo((suffix, text) =>
+    text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text,
+  ),
   contains: ofTwo((part, text) => text.includes(part)),
   hasPrefix: ofTwo((prefix, text) => text.startsWith(prefix)),
   hasSuffix: ofTwo((suffix, text) => text.endsWith(suffix)),
   repeat: func(['int', 'string'], repeat),
-  trunc: func(['int', 'string'], (count, text) => (count < 0 ? text.slice(Number(count)) : text.slice(0, Number(count)))),
-  substr: func(['int', 'int', 'string'], (from, to, text) => text.slice(Math.max(0, Number(from)), to < 0 ? undefined : Number(to))),
-  abbrev: func(['int', 'string'], (width, text) => (width < 4 || text.length <= width ? text : `${text.slice(0, Number(width) - 3)}...`)),
-  replace: func(['string', 'string', 'string'], (from, to, text) => text.replaceAll(from, () => to)),
+  trunc: func(['int', 'string'], (count, text) =>
+    count < 0 ? text.slice(Number(count)) : text.slice(0, Number(count)),
+  ),
+  substr: func(['int', 'int', 'string'], (from, to, text) =>
+    text.slice(Math.max(0, Number(from)), to < 0 ? undefined : Number(to)),
+  ),
+  abbrev: func(['int', 'string'], (width, text) =>
+    width < 4 || text.length <= width ? text : `${text.slice(0, Number(width) - 3)}...`,
+  ),
+  replace: func(['string', 'string', 'string'], (from, to, text) =>
+    text.replaceAll(from, () => to),
+  ),
   indent: func(['int', 'string'], indent),
   nindent: func(['int', 'string'], (width, text) => `\n${indent(width, text)}`),
   plural: func(['string', 'string', 'int'], (one, many, count) => (count === 1n ? one : many)),
@@ -109,15 +140,23 @@ export const stringFunctions: Funcs = {
 
   regexMatch: ofTwo((pattern, text) => findAll(pattern, text, 1n).length > 0),
   regexFind: ofTwo((pattern, text) => findAll(pattern, text, 1n)[0]?.groups[0] ?? ''),
-  regexFindAll: func(['string', 'string', 'int'], (...args) => findAll(...args).map(({ groups }) => groups[0])),
-  regexReplaceAll: func(['string', 'string', 'string'], (pattern, text, to) => replaceAll(pattern, text, (match) => expand(to, match))),
-  regexReplaceAllLiteral: func(['string', 'string', 'string'], (pattern, text, to) => replaceAll(pattern, text, () => to)),
+  regexFindAll: func(['string', 'string', 'int'], (...args) =>
+    findAll(...args).map(({ groups }) => groups[0]),
+  ),
+  regexReplaceAll: func(['string', 'string', 'string'], (pattern, text, to) =>
+    replaceAll(pattern, text, (match) => expand(to, match)),
+  ),
+  regexReplaceAllLiteral: func(['string', 'string', 'string'], (pattern, text, to) =>
+    replaceAll(pattern, text, () => to),
+  ),
   regexSplit: func(['string', 'string', 'int'], (pattern, text, count) =>
     count === 0n
       ? []
       : between(
           text,
-          findAll(pattern, text, count - 1n).filter(({ start, end }) => end > 0 && start < text.length),
+          findAll(pattern, text, count - 1n).filter(
+            ({ start, end }) => end > 0 && start < text.length,
+          ),
         ),
   ),
   regexQuoteMeta: ofText((text) => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')),

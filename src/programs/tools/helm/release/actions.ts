@@ -1,4 +1,5 @@
-// Install, upgrade, rollback and uninstall: what each stores, changes in the cluster, and does when it fails.
+// Install, upgrade, rollback and uninstall: what each stores, changes in the cluster, and does when
+// it fails.
 import type { ApiObject } from '#api/meta/object.ts';
 import { formatNanoTime } from '#api/meta/time.ts';
 import { ignoring, isAlreadyExists } from '#client/api-error.ts';
@@ -25,17 +26,28 @@ export interface DeployOptions extends OperationOptions {
 
 const unbuildable = 'unable to build kubernetes objects from release manifest';
 
-export function* install(cluster: Cluster, order: Order, options: DeployOptions, replaces: boolean): Task<Release> {
+export function* install(
+  cluster: Cluster,
+  order: Order,
+  options: DeployOptions,
+  replaces: boolean,
+): Task<Release> {
   const { name } = order;
   checkReleaseName(name);
   const isDry = options.dryRun !== 'none';
-  const previous = isDry ? undefined : (yield* listRevisions(cluster, cluster.namespace, name)).at(-1);
-  if (previous !== undefined && !(replaces && ['uninstalled', 'failed'].includes(previous.info.status)))
+  const previous = isDry
+    ? undefined
+    : (yield* listRevisions(cluster, cluster.namespace, name)).at(-1);
+  if (
+    previous !== undefined &&
+    !(replaces && ['uninstalled', 'failed'].includes(previous.info.status))
+  )
     throw new HelmError('release name check failed: cannot reuse a name that is still in use');
   if (options.installsCrds && !isDry) yield* installCrds(cluster, order);
   const draft = yield* draftRelease(cluster, order, previous, false, options.dryRun !== 'client');
   const wanted = yield* explained(unbuildable, cluster.resourcesOf(draft.manifest));
-  if (!options.takesOwnership) yield* explained('unable to continue with install', checkOwnership(cluster, draft, wanted));
+  if (!options.takesOwnership)
+    yield* explained('unable to continue with install', checkOwnership(cluster, draft, wanted));
   if (isDry) return withStatus(draft, 'pending-install', 'Dry run complete');
   if (options.createsNamespace) yield* createNamespace(cluster);
   yield* createRevision(cluster, draft);
@@ -48,7 +60,9 @@ export function* install(cluster: Cluster, order: Order, options: DeployOptions,
   yield* operation.record('failed', `Release "${name}" failed: ${failure.message}`);
   if (!options.rollsBack) throw failure;
   yield* uninstall(cluster, name, options, false);
-  throw new HelmError(`release ${name} failed, and has been uninstalled due to rollback-on-failure being set: ${failure.message}`);
+  throw new HelmError(
+    `release ${name} failed, and has been uninstalled due to rollback-on-failure being set: ${failure.message}`,
+  );
 }
 
 function* createNamespace({ client, namespace: name }: Cluster): Task<void> {
@@ -61,14 +75,19 @@ function* installCrds(cluster: Cluster, { chart }: Order): Task<void> {
   const definitions = yield* cluster.resourcesOf(joinDocuments(crdDocuments(chart)));
   if (definitions.length === 0) return;
   for (const each of definitions)
-    if ((yield* cluster.read(each)) === undefined) yield* explained('failed to install CRD', cluster.apply(each));
+    if ((yield* cluster.read(each)) === undefined)
+      yield* explained('failed to install CRD', cluster.apply(each));
   yield* waitFor(cluster, definitions, goals.ready, 60_000);
   cluster.forgetDiscovery();
 }
 
 function findForeignMarks({ metadata }: ApiObject, release: Release): string[] {
   const { labels, annotations } = ownerMarks(release);
-  const compare = (kind: string, wanted: Record<string, string>, found: Readonly<Record<string, string>> = {}): string[] =>
+  const compare = (
+    kind: string,
+    wanted: Record<string, string>,
+    found: Readonly<Record<string, string>> = {},
+  ): string[] =>
     Object.entries(wanted)
       .filter(([key, value]) => found[key] !== value)
       .map(([key, value]) =>
@@ -76,10 +95,17 @@ function findForeignMarks({ metadata }: ApiObject, release: Release): string[] {
           ? `${kind} validation error: missing key "${key}": must be set to "${value}"`
           : `${kind} validation error: key "${key}" must equal "${value}": current value is "${found[key]}"`,
       );
-  return [...compare('label', labels, metadata.labels), ...compare('annotation', annotations, metadata.annotations)];
+  return [
+    ...compare('label', labels, metadata.labels),
+    ...compare('annotation', annotations, metadata.annotations),
+  ];
 }
 
-function* checkOwnership(cluster: Cluster, release: Release, resources: readonly Resource[]): Task<void> {
+function* checkOwnership(
+  cluster: Cluster,
+  release: Release,
+  resources: readonly Resource[],
+): Task<void> {
   for (const resource of resources) {
     const live = yield* cluster.read(resource);
     const problems = live === undefined ? [] : findForeignMarks(live, release);
@@ -93,9 +119,11 @@ function* checkOwnership(cluster: Cluster, release: Release, resources: readonly
 /** The revision that an upgrade starts from. */
 export function findCurrent(name: string, history: readonly Release[]): Release {
   const last = history.at(-1);
-  if (last?.info.status.startsWith('pending')) throw new HelmError('another operation (install/upgrade/rollback) is in progress');
+  if (last?.info.status.startsWith('pending'))
+    throw new HelmError('another operation (install/upgrade/rollback) is in progress');
   const current = history.findLast(({ info }) => info.status === 'deployed') ?? last;
-  if (current === undefined || current.info.status.startsWith('uninstall')) throw new HelmError(`"${name}" has no deployed releases`);
+  if (current === undefined || current.info.status.startsWith('uninstall'))
+    throw new HelmError(`"${name}" has no deployed releases`);
   return current;
 }
 
@@ -108,11 +136,18 @@ export function* upgrade(
 ): Task<Release> {
   const { name } = order;
   const current = findCurrent(name, history);
-  const draft = yield* draftRelease(cluster, order, history.at(-1), true, options.dryRun !== 'client');
+  const draft = yield* draftRelease(
+    cluster,
+    order,
+    history.at(-1),
+    true,
+    options.dryRun !== 'client',
+  );
   const old = yield* explained(unbuildable, cluster.resourcesOf(current.manifest));
   const wanted = yield* explained(unbuildable, cluster.resourcesOf(draft.manifest));
   const added = wanted.filter((each) => !old.some((other) => isSameResource(each, other)));
-  if (!options.takesOwnership) yield* explained('unable to continue with update', checkOwnership(cluster, draft, added));
+  if (!options.takesOwnership)
+    yield* explained('unable to continue with update', checkOwnership(cluster, draft, added));
   if (options.dryRun !== 'none') return withStatus(draft, 'pending-upgrade', 'Dry run complete');
   yield* addRevision(cluster, draft, history, maxHistory);
   const operation = new Operation(cluster, draft, options);
@@ -124,25 +159,41 @@ export function* upgrade(
   }
   yield* operation.record('failed', `Upgrade "${name}" failed: ${failure.message}`);
   if (!options.rollsBack) throw failure;
-  const good = history.findLast(({ info }) => info.status === 'deployed' || info.status === 'superseded');
+  const good = history.findLast(
+    ({ info }) => info.status === 'deployed' || info.status === 'superseded',
+  );
   if (good === undefined)
     throw new HelmError(
       `unable to find a previously successful release when attempting to rollback. original upgrade error: ${failure.message}`,
     );
   const context = `an error occurred while rolling back the release. original upgrade error: ${failure.message}`;
   yield* explained(context, rollback(cluster, name, good.version, options, maxHistory));
-  throw new HelmError(`release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${failure.message}`);
+  throw new HelmError(
+    `release ${name} failed, and has been rolled back due to rollback-on-failure being set: ${failure.message}`,
+  );
 }
 
 /** Drops the oldest revisions beyond `maxHistory`, but never the deployed one. 0 keeps all. */
-function* addRevision(cluster: Cluster, release: Release, history: readonly Release[], maxHistory: number): Task<void> {
+function* addRevision(
+  cluster: Cluster,
+  release: Release,
+  history: readonly Release[],
+  maxHistory: number,
+): Task<void> {
   const excess = maxHistory > 0 ? Math.max(0, history.length + 1 - maxHistory) : 0;
-  for (const old of history.filter(({ info }) => info.status !== 'deployed').slice(0, excess)) yield* deleteRevision(cluster, old);
+  for (const old of history.filter(({ info }) => info.status !== 'deployed').slice(0, excess))
+    yield* deleteRevision(cluster, old);
   yield* createRevision(cluster, release);
 }
 
 /** Revision 0 stands for the one before the latest. */
-export function* rollback(cluster: Cluster, name: string, revision: number, options: OperationOptions, maxHistory: number): Task<void> {
+export function* rollback(
+  cluster: Cluster,
+  name: string,
+  revision: number,
+  options: OperationOptions,
+  maxHistory: number,
+): Task<void> {
   const history = yield* listRevisions(cluster, cluster.namespace, name);
   const last = history.at(-1);
   if (last === undefined) throw new HelmError('release: not found');
@@ -150,8 +201,15 @@ export function* rollback(cluster: Cluster, name: string, revision: number, opti
   const target = history.find((each) => each.version === version);
   if (target === undefined) throw new HelmError(`release has no ${version} version`);
   const info = { ...target.info, last_deployed: formatNanoTime(cluster.host.clock.wallMs()) };
-  const draft = withStatus({ ...target, info, version: last.version + 1 }, 'pending-rollback', `Rollback to ${version}`);
-  const [old, wanted] = [yield* cluster.resourcesOf(last.manifest), yield* cluster.resourcesOf(target.manifest)];
+  const draft = withStatus(
+    { ...target, info, version: last.version + 1 },
+    'pending-rollback',
+    `Rollback to ${version}`,
+  );
+  const [old, wanted] = [
+    yield* cluster.resourcesOf(last.manifest),
+    yield* cluster.resourcesOf(target.manifest),
+  ];
   yield* addRevision(cluster, draft, history, maxHistory);
   const operation = new Operation(cluster, draft, options);
   const failure = yield* failureOf(operation.deploy('rollback', old, wanted));
@@ -159,19 +217,31 @@ export function* rollback(cluster: Cluster, name: string, revision: number, opti
     yield* operation.record('failed', `Rollback "${name}" failed: ${failure.message}`);
     throw failure;
   }
-  for (const each of history) if (each.info.status === 'deployed') yield* updateRevision(cluster, withStatus(each, 'superseded'));
+  for (const each of history)
+    if (each.info.status === 'deployed')
+      yield* updateRevision(cluster, withStatus(each, 'superseded'));
   yield* operation.record('deployed');
 }
 
 /** Returns the objects that their resource policy keeps. */
-export function* uninstall(cluster: Cluster, name: string, options: OperationOptions, keepsHistory: boolean): Task<readonly Resource[]> {
+export function* uninstall(
+  cluster: Cluster,
+  name: string,
+  options: OperationOptions,
+  keepsHistory: boolean,
+): Task<readonly Resource[]> {
   const history = yield* listRevisions(cluster, cluster.namespace, name);
   const last = history.at(-1);
-  if (last === undefined) throw new HelmError(`uninstall: Release not loaded: ${name}: release: not found`);
+  if (last === undefined)
+    throw new HelmError(`uninstall: Release not loaded: ${name}: release: not found`);
   const isInstalled = last.info.status !== 'uninstalled';
-  if (!isInstalled && keepsHistory) throw new HelmError(`the release named "${name}" is already deleted`);
+  if (!isInstalled && keepsHistory)
+    throw new HelmError(`the release named "${name}" is already deleted`);
   const resources = isInstalled
-    ? yield* explained('unable to build kubernetes objects for delete', cluster.resourcesOf(last.manifest))
+    ? yield* explained(
+        'unable to build kubernetes objects for delete',
+        cluster.resourcesOf(last.manifest),
+      )
     : [];
   if (isInstalled) {
     const operation = new Operation(

@@ -1,8 +1,14 @@
-// Helm's connection to a cluster: finds the resource of each document, and applies, reads and deletes objects.
+// Helm's connection to a cluster: finds the resource of each document, and applies, reads and
+// deletes objects.
 import type { ApiObject } from '#api/meta/object.ts';
 import { ignoring, isConflict, isNotFound, isRequestError } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
-import { aggregatedDiscovery, readAggregated, type GroupDiscoveryList, type Mapping } from '#client/discovery.ts';
+import {
+  aggregatedDiscovery,
+  readAggregated,
+  type GroupDiscoveryList,
+  type Mapping,
+} from '#client/discovery.ts';
 import type { Kubeconfig } from '#client/kubeconfig.ts';
 import { createApiClient, resourcePath } from '#client/rest-client.ts';
 import type { Host } from '#kernel/host.ts';
@@ -21,9 +27,13 @@ export interface Resource {
   readonly object: Draft;
 }
 
-export const apiVersionOf = ({ group, version }: Mapping): string => (group === '' ? version : `${group}/${version}`);
+export const apiVersionOf = ({ group, version }: Mapping): string =>
+  group === '' ? version : `${group}/${version}`;
 export const isSameResource = (a: Resource, b: Resource): boolean =>
-  a.name === b.name && a.namespace === b.namespace && a.mapping.kind === b.mapping.kind && a.mapping.group === b.mapping.group;
+  a.name === b.name &&
+  a.namespace === b.namespace &&
+  a.mapping.kind === b.mapping.kind &&
+  a.mapping.group === b.mapping.group;
 
 export class Cluster {
   readonly host: Host;
@@ -35,12 +45,19 @@ export class Cluster {
   private constructor(host: Host, config: Kubeconfig, namespace: string) {
     this.host = host;
     this.namespace = namespace;
-    this.client = createApiClient(host, { ...config, userAgent: `Helm/${helmVersion.slice(1)}`, timeoutMs: 32_000 });
+    this.client = createApiClient(host, {
+      ...config,
+      userAgent: `Helm/${helmVersion.slice(1)}`,
+      timeoutMs: 32_000,
+    });
   }
 
   static *connect(host: Host, config: Kubeconfig, namespace: string): Task<Cluster> {
     const cluster = new Cluster(host, config, namespace);
-    const { body } = yield* explained('kubernetes cluster unreachable', cluster.client.raw('GET', '/version'));
+    const { body } = yield* explained(
+      'kubernetes cluster unreachable',
+      cluster.client.raw('GET', '/version'),
+    );
     cluster.kubeVersion = (body as { readonly gitVersion?: string } | undefined)?.gitVersion ?? '';
     return cluster;
   }
@@ -49,7 +66,9 @@ export class Cluster {
     if (this.mappings !== undefined) return this.mappings;
     const found: Mapping[] = [];
     for (const path of ['/api', '/apis']) {
-      const { body } = yield* this.client.raw('GET', path, { headers: { accept: aggregatedDiscovery } });
+      const { body } = yield* this.client.raw('GET', path, {
+        headers: { accept: aggregatedDiscovery },
+      });
       found.push(...readAggregated(body as GroupDiscoveryList));
     }
     return (this.mappings = found);
@@ -61,37 +80,57 @@ export class Cluster {
   }
 
   private *mappingOf(apiVersion: string, kind: string): Task<Mapping | undefined> {
-    return (yield* this.discover()).find((each) => each.kind === kind && apiVersionOf(each) === apiVersion);
+    return (yield* this.discover()).find(
+      (each) => each.kind === kind && apiVersionOf(each) === apiVersion,
+    );
   }
 
   *capabilities(): Task<Capabilities> {
-    const names = (yield* this.discover()).flatMap((each) => [apiVersionOf(each), `${apiVersionOf(each)}/${each.kind}`]);
+    const names = (yield* this.discover()).flatMap((each) => [
+      apiVersionOf(each),
+      `${apiVersionOf(each)}/${each.kind}`,
+    ]);
     return { kubeVersion: this.kubeVersion, apiVersions: [...new Set(names)] };
   }
 
   /** Returns one object, or a list if the name is empty. */
   *lookup(...[apiVersion, kind, namespace, name]: LookupArguments): Task<unknown> {
     const mapping = yield* this.mappingOf(apiVersion, kind);
-    if (mapping === undefined) throw new HelmError(`error calling lookup: unable to get apiresource: ${apiVersion}, Kind=${kind}`);
+    if (mapping === undefined)
+      throw new HelmError(
+        `error calling lookup: unable to get apiresource: ${apiVersion}, Kind=${kind}`,
+      );
     const path = resourcePath(mapping, mapping.namespaced ? namespace : '', name || undefined);
-    return (yield* explained('error calling lookup', ignoring(isNotFound, this.client.raw('GET', path))))?.body;
+    return (yield* explained(
+      'error calling lookup',
+      ignoring(isNotFound, this.client.raw('GET', path)),
+    ))?.body;
   }
 
   *resourcesOf(manifest = ''): Task<Resource[]> {
-    const drafts = splitManifest(manifest).flatMap((text) => parseDraft(text, 'error parsing') ?? []);
+    const drafts = splitManifest(manifest).flatMap(
+      (text) => parseDraft(text, 'error parsing') ?? [],
+    );
     const resources: Resource[] = [];
     for (const object of drafts.flatMap(itemsOf)) {
       const { apiVersion, kind, metadata } = object;
       const [name, namespace] = [metadata?.name ?? '', metadata?.namespace ?? ''];
       if (!apiVersion || !kind)
-        throw new HelmError(`error validating "": error validating data: ${apiVersion ? 'kind' : 'apiVersion'} not set`);
+        throw new HelmError(
+          `error validating "": error validating data: ${apiVersion ? 'kind' : 'apiVersion'} not set`,
+        );
       const mapping = yield* this.mappingOf(apiVersion, kind);
       if (mapping === undefined)
         throw new HelmError(
           `resource mapping not found for name: "${name}" namespace: "${namespace}" from "": no matches for kind "${kind}" in version "${apiVersion}"\nensure CRDs are installed first`,
         );
       if (name === '') throw new HelmError('resource name may not be empty');
-      resources.push({ mapping, name, namespace: mapping.namespaced ? namespace || this.namespace : '', object });
+      resources.push({
+        mapping,
+        name,
+        namespace: mapping.namespaced ? namespace || this.namespace : '',
+        object,
+      });
     }
     return resources;
   }
@@ -104,10 +143,14 @@ export class Cluster {
   *apply({ mapping, namespace, name, object }: Resource, force = false): Task<void> {
     const query = { fieldManager: 'helm', fieldValidation: 'Strict', force: String(force) };
     try {
-      yield* this.client.patch(mapping, namespace, name, 'application/apply-patch+yaml', object, { query });
+      yield* this.client.patch(mapping, namespace, name, 'application/apply-patch+yaml', object, {
+        query,
+      });
     } catch (error) {
       if (!isRequestError(error)) throw error;
-      const what = isConflict(error) ? 'conflict occurred while applying' : 'server-side apply failed for';
+      const what = isConflict(error)
+        ? 'conflict occurred while applying'
+        : 'server-side apply failed for';
       throw new HelmError(
         `${what} object ${namespace}/${name} ${mapping.group}/${mapping.version}, Kind=${mapping.kind}: ${error.message}`,
       );
@@ -115,10 +158,15 @@ export class Cluster {
   }
 
   *delete({ mapping, namespace, name }: Resource): Task<void> {
-    yield* ignoring(isNotFound, this.client.delete(mapping, namespace, name, { propagationPolicy: 'Background' }));
+    yield* ignoring(
+      isNotFound,
+      this.client.delete(mapping, namespace, name, { propagationPolicy: 'Background' }),
+    );
   }
 }
 
 function itemsOf(draft: Draft & { readonly items?: unknown }): readonly Draft[] {
-  return String(draft.kind).endsWith('List') && Array.isArray(draft.items) ? draft.items.filter(Boolean) : [draft];
+  return String(draft.kind).endsWith('List') && Array.isArray(draft.items)
+    ? draft.items.filter(Boolean)
+    : [draft];
 }

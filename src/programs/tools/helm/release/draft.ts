@@ -34,8 +34,14 @@ export function checkReleaseName(name: string): void {
 /** A chain of lookups, in which each needs the answer to the last, may be this long. */
 const maxRounds = 8;
 
-/** A template cannot wait for the network. So this renders, fetches what `lookup` asked for, and renders again. */
-function* renderWithLookups(cluster: Cluster, attempt: (lookup: (...args: LookupArguments) => unknown) => Files): Task<Files> {
+/**
+ * A template cannot wait for the network. So this renders, fetches what `lookup` asked for, and
+ * renders again.
+ */
+function* renderWithLookups(
+  cluster: Cluster,
+  attempt: (lookup: (...args: LookupArguments) => unknown) => Files,
+): Task<Files> {
   const answers = new Map<string, unknown>();
   for (let round = 1; ; round++) {
     const open = new Map<string, LookupArguments>();
@@ -54,7 +60,12 @@ function* renderWithLookups(cluster: Cluster, attempt: (lookup: (...args: Lookup
 }
 
 /** Without a cluster, `lookup` finds nothing. */
-export function* renderOrder(host: Host, { chart, given, checksSchemas }: Order, options: RenderOptions, cluster?: Cluster): Task<Files> {
+export function* renderOrder(
+  host: Host,
+  { chart, given, checksSchemas }: Order,
+  options: RenderOptions,
+  cluster?: Cluster,
+): Task<Files> {
   const { type, kubeVersion } = chart.metadata;
   if (type === 'library') throw new HelmError('library charts are not installable');
   if (checksSchemas) checkSchemas(host, chart, computeValues(chart, given));
@@ -62,8 +73,11 @@ export function* renderOrder(host: Host, { chart, given, checksSchemas }: Order,
     throw new HelmError(
       `chart requires kubeVersion: ${kubeVersion} which is incompatible with Kubernetes ${options.capabilities.kubeVersion}`,
     );
-  const attempt = (more?: Partial<RenderOptions>): Files => render(host, chart, computeValues(chart, given), { ...options, ...more });
-  return cluster === undefined ? attempt() : yield* renderWithLookups(cluster, (lookup) => attempt({ lookup }));
+  const attempt = (more?: Partial<RenderOptions>): Files =>
+    render(host, chart, computeValues(chart, given), { ...options, ...more });
+  return cluster === undefined
+    ? attempt()
+    : yield* renderWithLookups(cluster, (lookup) => attempt({ lookup }));
 }
 
 /** `previous` is the latest revision of that name, if there is one. */
@@ -77,7 +91,10 @@ export function* draftRelease(
   const { host, namespace } = cluster;
   const { name, chart, given } = order;
   const revision = (previous?.version ?? 0) + 1;
-  const options = { release: { name, namespace, revision, isUpgrade }, capabilities: yield* cluster.capabilities() };
+  const options = {
+    release: { name, namespace, revision, isUpgrade },
+    capabilities: yield* cluster.capabilities(),
+  };
   const rendered = yield* renderOrder(host, order, options, looksUp ? cluster : undefined);
   const { documents, hooks } = sortManifests(rendered);
   const now = formatNanoTime(host.clock.wallMs());

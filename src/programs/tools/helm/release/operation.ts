@@ -1,4 +1,5 @@
-// The steps that install, upgrade, rollback, uninstall and test are made of. An operation works on one revision and records its fate.
+// The steps that install, upgrade, rollback, uninstall and test are made of. An operation works on
+// one revision and records its fate.
 import { ascending } from '#api/meta/order.ts';
 import { formatNanoTime } from '#api/meta/time.ts';
 import type { Task } from '#kernel/task.ts';
@@ -18,7 +19,8 @@ export interface OperationOptions {
   readonly forcesConflicts?: boolean;
 }
 
-export const isKept = ({ metadata }: Draft): boolean => metadata?.annotations?.['helm.sh/resource-policy'] === 'keep';
+export const isKept = ({ metadata }: Draft): boolean =>
+  metadata?.annotations?.['helm.sh/resource-policy'] === 'keep';
 
 /** The marks by which Helm knows the objects of a release. */
 export const ownerMarks = ({ name, namespace }: Release) => ({
@@ -38,30 +40,70 @@ export class Operation {
   }
 
   *record(status: Status, description?: string): Task<void> {
-    this.release = yield* updateRevision(this.cluster, withStatus(this.release, status, description));
+    this.release = yield* updateRevision(
+      this.cluster,
+      withStatus(this.release, status, description),
+    );
   }
 
-  /** Runs the hooks, turns the `old` objects into the `wanted` ones, and waits. Ctrl-C ends it with an error that the caller can record. */
-  *deploy(verb: 'install' | 'upgrade' | 'rollback', old: readonly Resource[], wanted: readonly Resource[]): Task<void> {
+  /**
+   * Runs the hooks, turns the `old` objects into the `wanted` ones, and waits. Ctrl-C ends it with
+   * an error that the caller can record.
+   */
+  *deploy(
+    verb: 'install' | 'upgrade' | 'rollback',
+    old: readonly Resource[],
+    wanted: readonly Resource[],
+  ): Task<void> {
     const { tasks, signals, output, trace } = this.cluster.host;
-    const objects = wanted.map(({ mapping: { kind, resource }, namespace, name }) => ({ kind, resource, namespace, name }));
-    trace.emit<HelmEvent>({ type: 'helm.rendered', release: this.release.name, revision: this.release.version, objects });
-    const { index } = yield* tasks.race(this.deploySteps(verb, old, wanted), signals.catchTerminate().wait());
+    const objects = wanted.map(({ mapping: { kind, resource }, namespace, name }) => ({
+      kind,
+      resource,
+      namespace,
+      name,
+    }));
+    trace.emit<HelmEvent>({
+      type: 'helm.rendered',
+      release: this.release.name,
+      revision: this.release.version,
+      objects,
+    });
+    const { index } = yield* tasks.race(
+      this.deploySteps(verb, old, wanted),
+      signals.catchTerminate().wait(),
+    );
     if (index === 0) return;
     output.write(`Release ${this.release.name} has been cancelled.\n`);
     throw new HelmError('context canceled');
   }
 
-  private *deploySteps(verb: string, old: readonly Resource[], wanted: readonly Resource[]): Task<void> {
+  private *deploySteps(
+    verb: string,
+    old: readonly Resource[],
+    wanted: readonly Resource[],
+  ): Task<void> {
     const { cluster, options } = this;
-    const hookFailure = (event: string): string => (verb === 'install' ? `failed ${event}` : `${event} hooks failed`);
+    const hookFailure = (event: string): string =>
+      verb === 'install' ? `failed ${event}` : `${event} hooks failed`;
     yield* explained(hookFailure(`pre-${verb}`), this.runHooks(`pre-${verb}`));
-    for (const resource of wanted) yield* cluster.apply({ ...resource, object: this.marked(resource.object) }, options.forcesConflicts);
-    for (const resource of old.filter((each) => !wanted.some((other) => isSameResource(each, other)))) {
+    for (const resource of wanted)
+      yield* cluster.apply(
+        { ...resource, object: this.marked(resource.object) },
+        options.forcesConflicts,
+      );
+    for (const resource of old.filter(
+      (each) => !wanted.some((other) => isSameResource(each, other)),
+    )) {
       const live = yield* cluster.read(resource);
       if (live !== undefined && !isKept(live)) yield* cluster.delete(resource);
     }
-    if (options.waits) yield* waitFor(cluster, wanted, options.waitsForJobs ? goals.readyWithJobs : goals.ready, options.timeoutMs);
+    if (options.waits)
+      yield* waitFor(
+        cluster,
+        wanted,
+        options.waitsForJobs ? goals.readyWithJobs : goals.ready,
+        options.timeoutMs,
+      );
     yield* explained(hookFailure(`post-${verb}`), this.runHooks(`post-${verb}`));
   }
 
@@ -70,13 +112,19 @@ export class Operation {
     const { metadata } = object;
     return {
       ...object,
-      metadata: { ...metadata, labels: { ...metadata?.labels, ...labels }, annotations: { ...metadata?.annotations, ...annotations } },
+      metadata: {
+        ...metadata,
+        labels: { ...metadata?.labels, ...labels },
+        annotations: { ...metadata?.annotations, ...annotations },
+      },
     };
   }
 
   hooksOf(event: string): Hook[] {
     const hooks = this.release.hooks?.filter(({ events }) => events.includes(event)) ?? [];
-    return hooks.sort((a, b) => ascending(a.weight ?? 0, b.weight ?? 0) || ascending(a.name, b.name));
+    return hooks.sort(
+      (a, b) => ascending(a.weight ?? 0, b.weight ?? 0) || ascending(a.name, b.name),
+    );
   }
 
   /** Runs one hook after the other, and stops at the first that fails. */
@@ -88,8 +136,17 @@ export class Operation {
       yield* this.deleteHook(hook, 'before-hook-creation');
       const started_at = this.now();
       failure = yield* failureOf(this.runHook(hook, event));
-      const last_run = { started_at, completed_at: this.now(), phase: failure === undefined ? 'Succeeded' : 'Failed' } as const;
-      this.release = { ...this.release, hooks: (this.release.hooks ?? []).map((each) => (each === hook ? { ...hook, last_run } : each)) };
+      const last_run = {
+        started_at,
+        completed_at: this.now(),
+        phase: failure === undefined ? 'Succeeded' : 'Failed',
+      } as const;
+      this.release = {
+        ...this.release,
+        hooks: (this.release.hooks ?? []).map((each) =>
+          each === hook ? { ...hook, last_run } : each,
+        ),
+      };
       if (failure !== undefined) {
         yield* this.deleteHook(hook, 'hook-failed');
         break;
@@ -106,13 +163,24 @@ export class Operation {
 
   private *runHook({ manifest, path }: Hook, event: string): Task<void> {
     const { cluster } = this;
-    const resources = yield* explained(`unable to build kubernetes object for ${event} hook ${path}`, cluster.resourcesOf(manifest));
-    for (const resource of resources) yield* explained(`warning: Hook ${event} ${path} failed`, cluster.apply(resource));
+    const resources = yield* explained(
+      `unable to build kubernetes object for ${event} hook ${path}`,
+      cluster.resourcesOf(manifest),
+    );
+    for (const resource of resources)
+      yield* explained(`warning: Hook ${event} ${path} failed`, cluster.apply(resource));
     yield* waitFor(cluster, resources, goals.finished, this.options.timeoutMs);
   }
 
-  private *deleteHook({ kind, manifest, delete_policies: policies = [] }: Hook, moment: string): Task<void> {
-    if (kind === 'CustomResourceDefinition' || !(policies.length === 0 ? ['before-hook-creation'] : policies).includes(moment)) return;
+  private *deleteHook(
+    { kind, manifest, delete_policies: policies = [] }: Hook,
+    moment: string,
+  ): Task<void> {
+    if (
+      kind === 'CustomResourceDefinition' ||
+      !(policies.length === 0 ? ['before-hook-creation'] : policies).includes(moment)
+    )
+      return;
     yield* this.remove(yield* this.cluster.resourcesOf(manifest), true);
   }
 

@@ -21,7 +21,11 @@ export interface Hook {
   readonly events: readonly string[];
   readonly weight?: number;
   readonly delete_policies?: readonly string[];
-  readonly last_run: { readonly started_at?: string; readonly completed_at?: string; readonly phase: '' | 'Succeeded' | 'Failed' };
+  readonly last_run: {
+    readonly started_at?: string;
+    readonly completed_at?: string;
+    readonly phase: '' | 'Succeeded' | 'Failed';
+  };
 }
 
 interface StoredFile {
@@ -58,9 +62,15 @@ export interface Release {
 }
 
 export function storedChart(chart: Chart): Release['chart'] {
-  const stored = (files: Files): StoredFile[] => [...files].map(([name, text]) => ({ name, data: toBase64(text) }));
+  const stored = (files: Files): StoredFile[] =>
+    [...files].map(([name, text]) => ({ name, data: toBase64(text) }));
   const templates = new Map([...chart.files].filter(([path]) => path.startsWith('templates/')));
-  return { metadata: chart.metadata, templates: stored(templates), values: toJson(chart.values), files: stored(plainFiles(chart)) };
+  return {
+    metadata: chart.metadata,
+    templates: stored(templates),
+    values: toJson(chart.values),
+    files: stored(plainFiles(chart)),
+  };
 }
 
 function valuesOf(json: unknown): Dict {
@@ -72,10 +82,17 @@ export const givenValues = (release: Release): Dict => valuesOf(release.config);
 
 export function allValues(release: Release): Dict {
   const { metadata, values } = release.chart;
-  return computeValues({ metadata, values: valuesOf(values), files: new Map(), subcharts: [] }, givenValues(release));
+  return computeValues(
+    { metadata, values: valuesOf(values), files: new Map(), subcharts: [] },
+    givenValues(release),
+  );
 }
 
-export const withStatus = (release: Release, status: Status, description = release.info.description): Release => ({
+export const withStatus = (
+  release: Release,
+  status: Status,
+  description = release.info.description,
+): Release => ({
   ...release,
   info: { ...release.info, status, description },
 });

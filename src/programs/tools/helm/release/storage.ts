@@ -12,7 +12,12 @@ import type { Release } from './release.ts';
 
 const secretName = ({ name, version }: Release): string => `sh.helm.release.v1.${name}.v${version}`;
 
-const labelsOf = ({ name, version, info }: Release) => ({ name, owner: 'helm', status: info.status, version: String(version) });
+const labelsOf = ({ name, version, info }: Release) => ({
+  name,
+  owner: 'helm',
+  status: info.status,
+  version: String(version),
+});
 
 function secretOf(release: Release): Secret {
   return {
@@ -30,33 +35,51 @@ function readRelease(secret: Secret): Release[] {
   const json = gunzip(fromBase64(decodeBase64(secret.data?.['release'] ?? '') ?? '') ?? '');
   try {
     const release = JSON.parse(json ?? '') as Partial<Release> | null;
-    return release?.info?.status === undefined || release.chart?.metadata === undefined ? [] : [release as Release];
+    return release?.info?.status === undefined || release.chart?.metadata === undefined
+      ? []
+      : [release as Release];
   } catch {
     return [];
   }
 }
 
 /** The revisions of one release or of all, oldest first. The namespace '' stands for all. */
-export function* listRevisions({ client }: Cluster, namespace: string, name?: string): Task<Release[]> {
+export function* listRevisions(
+  { client }: Cluster,
+  namespace: string,
+  name?: string,
+): Task<Release[]> {
   const query = { labelSelector: name === undefined ? 'owner=helm' : `name=${name},owner=helm` };
-  const context = name === undefined ? 'list: failed to list' : 'query: failed to query with labels';
-  const { items } = yield* explained(context, client.list<Secret>(refs.secrets, namespace, { query }));
+  const context =
+    name === undefined ? 'list: failed to list' : 'query: failed to query with labels';
+  const { items } = yield* explained(
+    context,
+    client.list<Secret>(refs.secrets, namespace, { query }),
+  );
   return items.flatMap(readRelease).sort((a, b) => ascending(a.version, b.version));
 }
 
 /** Revision 0 stands for the latest. */
 export function* findRevision(cluster: Cluster, name: string, revision = 0): Task<Release> {
-  const found = (yield* listRevisions(cluster, cluster.namespace, name)).findLast(({ version }) => revision === 0 || version === revision);
+  const found = (yield* listRevisions(cluster, cluster.namespace, name)).findLast(
+    ({ version }) => revision === 0 || version === revision,
+  );
   if (found === undefined) throw new HelmError('release: not found');
   return found;
 }
 
 export function* createRevision({ client }: Cluster, release: Release): Task<void> {
-  yield* explained('create: failed to create', client.create(refs.secrets, release.namespace, secretOf(release)));
+  yield* explained(
+    'create: failed to create',
+    client.create(refs.secrets, release.namespace, secretOf(release)),
+  );
 }
 
 export function* updateRevision({ client }: Cluster, release: Release): Task<Release> {
-  yield* explained('update: failed to update', client.update(refs.secrets, release.namespace, secretOf(release)));
+  yield* explained(
+    'update: failed to update',
+    client.update(refs.secrets, release.namespace, secretOf(release)),
+  );
   return release;
 }
 

@@ -29,19 +29,30 @@ interface WithStatus extends ApiObject {
 const pollMs = 1000;
 const inProgress = (message: string): Obstacle => ({ status: 'InProgress', message });
 const failed = (message: string): Obstacle => ({ status: 'Failed', message });
-const conditionOf = ({ status }: WithStatus, type: string) => status?.conditions?.find((each) => each.type === type);
-const holds = (object: WithStatus, type: string): boolean => conditionOf(object, type)?.status === 'True';
+const conditionOf = ({ status }: WithStatus, type: string) =>
+  status?.conditions?.find((each) => each.type === type);
+const holds = (object: WithStatus, type: string): boolean =>
+  conditionOf(object, type)?.status === 'True';
 
 /** The first count that is below `wanted`. */
-function shortfall(wanted: number, counts: Readonly<Record<string, number | undefined>>): Obstacle | undefined {
+function shortfall(
+  wanted: number,
+  counts: Readonly<Record<string, number | undefined>>,
+): Obstacle | undefined {
   const short = Object.entries(counts).find(([, count = 0]) => count < wanted);
   return short && inProgress(`${short[0]}: ${short[1] ?? 0}/${wanted}`);
 }
 
 function judgeDeployment(deployment: Deployment): Obstacle | undefined {
-  if (conditionOf(deployment, 'Progressing')?.reason === 'ProgressDeadlineExceeded') return failed('Progress deadline exceeded');
+  if (conditionOf(deployment, 'Progressing')?.reason === 'ProgressDeadlineExceeded')
+    return failed('Progress deadline exceeded');
   const wanted = deployment.spec?.replicas ?? 1;
-  const { replicas = 0, updatedReplicas, availableReplicas, readyReplicas } = deployment.status ?? {};
+  const {
+    replicas = 0,
+    updatedReplicas,
+    availableReplicas,
+    readyReplicas,
+  } = deployment.status ?? {};
   return (
     shortfall(wanted, { Replicas: replicas, Updated: updatedReplicas }) ??
     (replicas > wanted ? inProgress(`Pending termination: ${replicas - wanted}`) : undefined) ??
@@ -54,20 +65,30 @@ function judgeStatefulSet({ spec, status }: StatefulSet): Obstacle | undefined {
   const wanted = spec?.replicas ?? 1;
   return (
     shortfall(wanted, { Replicas: status?.replicas, Ready: status?.readyReplicas }) ??
-    shortfall(wanted - (spec?.updateStrategy?.rollingUpdate?.partition ?? 0), { Updated: status?.updatedReplicas })
+    shortfall(wanted - (spec?.updateStrategy?.rollingUpdate?.partition ?? 0), {
+      Updated: status?.updatedReplicas,
+    })
   );
 }
 
 function judgeDaemonSet({ status }: DaemonSet): Obstacle | undefined {
-  if (status?.observedGeneration === undefined) return inProgress('DaemonSet status.observedGeneration not found');
-  const { currentNumberScheduled: Current, updatedNumberScheduled: Updated, numberAvailable: Available, numberReady: Ready } = status;
+  if (status?.observedGeneration === undefined)
+    return inProgress('DaemonSet status.observedGeneration not found');
+  const {
+    currentNumberScheduled: Current,
+    updatedNumberScheduled: Updated,
+    numberAvailable: Available,
+    numberReady: Ready,
+  } = status;
   return shortfall(status.desiredNumberScheduled, { Current, Updated, Available, Ready });
 }
 
 function judgeRunningPod(pod: Pod): Obstacle | undefined {
   const phase = pod.status?.phase ?? 'Pending';
   if (phase === 'Succeeded' || phase === 'Failed' || holds(pod, 'Ready')) return undefined;
-  return inProgress(phase === 'Running' ? 'Pod is running but is not Ready' : `Pod is in the ${phase} phase`);
+  return inProgress(
+    phase === 'Running' ? 'Pod is running but is not Ready' : `Pod is in the ${phase} phase`,
+  );
 }
 
 function judgeJob(job: Job): Obstacle | undefined {
@@ -80,9 +101,12 @@ function judgeJob(job: Job): Obstacle | undefined {
 function judgeReadiness(object: WithStatus): Obstacle | undefined {
   const { kind, metadata, status } = object;
   const observed = status?.observedGeneration ?? metadata.generation;
-  if (metadata.deletionTimestamp !== undefined) return { status: 'Terminating', message: 'Resource scheduled for deletion' };
+  if (metadata.deletionTimestamp !== undefined)
+    return { status: 'Terminating', message: 'Resource scheduled for deletion' };
   if (observed !== metadata.generation)
-    return inProgress(`${kind} generation is ${metadata.generation}, but latest observed generation is ${observed}`);
+    return inProgress(
+      `${kind} generation is ${metadata.generation}, but latest observed generation is ${observed}`,
+    );
   switch (kind) {
     case 'Deployment':
       return judgeDeployment(object as Deployment);
@@ -100,7 +124,9 @@ function judgeReadiness(object: WithStatus): Obstacle | undefined {
       return holds(object, 'Established') ? undefined : inProgress('Install in progress');
     default: {
       const ready = conditionOf(object, 'Ready');
-      return ready === undefined || ready.status === 'True' ? undefined : inProgress(ready.message ?? '');
+      return ready === undefined || ready.status === 'True'
+        ? undefined
+        : inProgress(ready.message ?? '');
     }
   }
 }
@@ -112,7 +138,9 @@ const present =
 
 export const goals = {
   ready: present(judgeReadiness),
-  readyWithJobs: present((object) => (object.kind === 'Job' ? judgeJob(object as Job) : judgeReadiness(object))),
+  readyWithJobs: present((object) =>
+    object.kind === 'Job' ? judgeJob(object as Job) : judgeReadiness(object),
+  ),
   /** A hook that is a Job or a Pod must end. Any other only has to exist. */
   finished: present((object) => {
     if (object.kind !== 'Pod') return object.kind === 'Job' ? judgeJob(object as Job) : undefined;
@@ -124,7 +152,12 @@ export const goals = {
 } satisfies Record<string, Judge>;
 
 /** Gives up at the timeout, or as soon as everything that is left has failed. */
-export function* waitFor(cluster: Cluster, resources: readonly Resource[], goal: Judge, timeoutMs: number): Task<void> {
+export function* waitFor(
+  cluster: Cluster,
+  resources: readonly Resource[],
+  goal: Judge,
+  timeoutMs: number,
+): Task<void> {
   const { clock } = cluster.host;
   const deadlineMs = clock.nowMs() + timeoutMs;
   for (let waiting = resources; ; yield* clock.sleep(pollMs)) {
@@ -136,10 +169,12 @@ export function* waitFor(cluster: Cluster, resources: readonly Resource[], goal:
     if (blocked.length === 0) return;
     const state = goal === goals.gone ? 'still exists' : 'not ready';
     const lines = blocked.map(
-      (each) => `resource ${each.mapping.kind}/${each.namespace}/${each.name} ${state}. status: ${each.status}, message: ${each.message}`,
+      (each) =>
+        `resource ${each.mapping.kind}/${each.namespace}/${each.name} ${state}. status: ${each.status}, message: ${each.message}`,
     );
     if (blocked.every(({ status }) => status === 'Failed')) throw new HelmError(lines.join('\n'));
-    if (clock.nowMs() >= deadlineMs) throw new HelmError([...lines, 'context deadline exceeded'].join('\n'));
+    if (clock.nowMs() >= deadlineMs)
+      throw new HelmError([...lines, 'context deadline exceeded'].join('\n'));
     waiting = blocked;
   }
 }

@@ -6,13 +6,21 @@ import { named, objectHead, starterFiles } from './starter.ts';
 
 function chartOf(metadata: Metadata, files: Files): Chart {
   const readme = `# ${metadata.name}\n\n${metadata.description}. \`helm show values\` lists its settings.\n`;
-  return loadChart(new Map([...files, ['Chart.yaml', printYaml({ apiVersion: 'v2', ...metadata })], ['README.md', readme]]));
+  return loadChart(
+    new Map([
+      ...files,
+      ['Chart.yaml', printYaml({ apiVersion: 'v2', ...metadata })],
+      ['README.md', readme],
+    ]),
+  );
 }
 
 /** The chart of `helm create`, with another image. */
 function webServer(metadata: Metadata, image: string, port = 80): Chart {
   const files = starterFiles(metadata.name);
-  const values = (files.get('values.yaml') ?? '').replace('repository: nginx', `repository: ${image}`).replace('port: 80', `port: ${port}`);
+  const values = (files.get('values.yaml') ?? '')
+    .replace('repository: nginx', `repository: ${image}`)
+    .replace('port: 80', `port: ${port}`);
   return chartOf(metadata, new Map([...files, ['values.yaml', values]]));
 }
 
@@ -100,19 +108,47 @@ const redisFiles = (): Files =>
 
 /** The versions of one chart stand together, the latest first. */
 export const ownCharts = (): readonly Chart[] => [
-  webServer({ name: 'apache', version: '1.0.0', appVersion: '2.4', description: 'The Apache HTTP server' }, 'httpd'),
-  webServer({ name: 'nginx', version: '1.1.0', appVersion: '1.28', description: 'The nginx web server' }, 'nginx'),
-  webServer({ name: 'nginx', version: '1.0.0', appVersion: '1.27', description: 'The nginx web server' }, 'nginx'),
   webServer(
-    { name: 'node', version: '1.0.0', appVersion: '1.0', description: 'A small Node.js application' },
+    { name: 'apache', version: '1.0.0', appVersion: '2.4', description: 'The Apache HTTP server' },
+    'httpd',
+  ),
+  webServer(
+    { name: 'nginx', version: '1.1.0', appVersion: '1.28', description: 'The nginx web server' },
+    'nginx',
+  ),
+  webServer(
+    { name: 'nginx', version: '1.0.0', appVersion: '1.27', description: 'The nginx web server' },
+    'nginx',
+  ),
+  webServer(
+    {
+      name: 'node',
+      version: '1.0.0',
+      appVersion: '1.0',
+      description: 'A small Node.js application',
+    },
     'gcr.io/google-samples/node-hello',
     8080,
   ),
-  chartOf({ name: 'redis', version: '1.0.0', appVersion: '7.4', description: 'One Redis server with a password' }, redisFiles()),
+  chartOf(
+    {
+      name: 'redis',
+      version: '1.0.0',
+      appVersion: '7.4',
+      description: 'One Redis server with a password',
+    },
+    redisFiles(),
+  ),
 ];
 
-/** Somebody else's chart: ours of that name under the version that was asked for, else a web server whose image is a stand-in. */
+/**
+ * Somebody else's chart: ours of that name under the version that was asked for, else a web server
+ * whose image is a stand-in.
+ */
 export function standInChart(name: string, version: string, own: Chart | undefined): Chart {
   if (own !== undefined) return chartOf({ ...own.metadata, version }, own.files);
-  return webServer({ name, version, appVersion: version, description: `A stand-in for the chart ${name}` }, `stand-in/${name}`);
+  return webServer(
+    { name, version, appVersion: version, description: `A stand-in for the chart ${name}` },
+    `stand-in/${name}`,
+  );
 }

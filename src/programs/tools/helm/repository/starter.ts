@@ -1,4 +1,5 @@
-// The chart that `helm create` writes. Courses rely on the real one's values, helper names and objects, so ours has the same.
+// The chart that `helm create` writes. Courses rely on the real one's values, helper names and
+// objects, so ours has the same.
 import type { Files } from '../files.ts';
 
 /** In the texts below, CHART stands for the chart's name. */
@@ -157,13 +158,22 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 
 /** The lines that copy the value at `source` to the field `key`, if it is set. */
 function optional(depth: number, key: string, source = `.Values.${key}`): string {
-  const lines = [`{{- with ${source} }}`, `${key}:`, `  {{- toYaml . | nindent ${depth + 2} }}`, '{{- end }}'];
+  const lines = [
+    `{{- with ${source} }}`,
+    `${key}:`,
+    `  {{- toYaml . | nindent ${depth + 2} }}`,
+    '{{- end }}',
+  ];
   return lines.map((line) => ' '.repeat(depth) + line).join('\n');
 }
 
 const fullname = '{{ include "CHART.fullname" . }}';
 
-export const objectHead = (apiVersion: string, kind: string, name = fullname): string => `apiVersion: ${apiVersion}
+export const objectHead = (
+  apiVersion: string,
+  kind: string,
+  name = fullname,
+): string => `apiVersion: ${apiVersion}
 kind: ${kind}
 metadata:
   name: ${name}

@@ -38,14 +38,19 @@ function readClient(context: Context, file: string): Certificate | undefined {
   const text = context.host.disk.readText(path);
   if (text === undefined) return undefined;
   try {
-    return readKubeconfig(text, (each) => context.host.disk.readText(each), path).tls.own?.certificate;
+    return readKubeconfig(text, (each) => context.host.disk.readText(each), path).tls.own
+      ?.certificate;
   } catch {
     return undefined;
   }
 }
 
 function entries(context: Context): readonly Entry[] {
-  const conf = (file: string): Entry => ({ name: file, authority: 'ca', certificate: readClient(context, file) });
+  const conf = (file: string): Entry => ({
+    name: file,
+    authority: 'ca',
+    certificate: readClient(context, file),
+  });
   const leaf = certificateSpecs.map((spec): Entry => ({
     name: spec.name,
     authority: spec.authority,
@@ -75,7 +80,9 @@ export function timeLeftText(leftMs: number): string {
 }
 
 function table(rows: readonly (readonly string[])[]): string {
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)));
+  const widths = (rows[0] ?? []).map((_, column) =>
+    Math.max(...rows.map((row) => row[column]?.length ?? 0)),
+  );
   return rows
     .map(
       (row) =>
@@ -89,27 +96,45 @@ function table(rows: readonly (readonly string[])[]): string {
 
 export function* checkExpiration(context: Context): Task<ExitCode> {
   const nowMs = context.host.clock.wallMs();
-  const cells = (certificate: Certificate): string[] => [expires(certificate.notAfterMs), timeLeftText(certificate.notAfterMs - nowMs)];
+  const cells = (certificate: Certificate): string[] => [
+    expires(certificate.notAfterMs),
+    timeLeftText(certificate.notAfterMs - nowMs),
+  ];
   const leaves = entries(context).map(({ name, authority, certificate }) =>
-    certificate === undefined ? [`!MISSING! ${name}`, '', '', '', ''] : [name, ...cells(certificate), authority, 'no'],
+    certificate === undefined
+      ? [`!MISSING! ${name}`, '', '', '', '']
+      : [name, ...cells(certificate), authority, 'no'],
   );
   const authorities = authoritySpecs.map((spec) => {
     const certificate = readCertificate(context, `${pkiFolder}/${spec.file}.crt`);
     return certificate === undefined
       ? [`!MISSING! ${spec.name}`, '', '', '']
-      : [spec.name, ...cells(certificate), context.exists(`${pkiFolder}/${spec.file}.key`) ? 'no' : 'yes'];
+      : [
+          spec.name,
+          ...cells(certificate),
+          context.exists(`${pkiFolder}/${spec.file}.key`) ? 'no' : 'yes',
+        ];
   });
   if (authorities.every(([name]) => name?.startsWith('!MISSING!')))
     throw new Failure(`open ${pkiFolder}/ca.crt: no such file or directory`);
-  context.host.output.write(table([['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED'], ...leaves]));
-  context.host.output.write(`\n${table([['CERTIFICATE AUTHORITY', 'EXPIRES', 'RESIDUAL TIME', 'EXTERNALLY MANAGED'], ...authorities])}`);
+  context.host.output.write(
+    table([
+      ['CERTIFICATE', 'EXPIRES', 'RESIDUAL TIME', 'CERTIFICATE AUTHORITY', 'EXTERNALLY MANAGED'],
+      ...leaves,
+    ]),
+  );
+  context.host.output.write(
+    `\n${table([['CERTIFICATE AUTHORITY', 'EXPIRES', 'RESIDUAL TIME', 'EXTERNALLY MANAGED'], ...authorities])}`,
+  );
   return 0;
 }
 
 const described: Readonly<Record<string, string>> = {
-  'admin.conf': 'certificate embedded in the kubeconfig file for the admin to use and for kubeadm itself',
+  'admin.conf':
+    'certificate embedded in the kubeconfig file for the admin to use and for kubeadm itself',
   'super-admin.conf': 'certificate embedded in the kubeconfig file for the super-admin',
-  'controller-manager.conf': 'certificate embedded in the kubeconfig file for the controller manager to use',
+  'controller-manager.conf':
+    'certificate embedded in the kubeconfig file for the controller manager to use',
   'scheduler.conf': 'certificate embedded in the kubeconfig file for the scheduler manager to use',
   apiserver: 'certificate for serving the Kubernetes API',
   'apiserver-etcd-client': 'certificate the apiserver uses to access etcd',
@@ -123,7 +148,8 @@ const described: Readonly<Record<string, string>> = {
 export function* renew(context: Context): Task<ExitCode> {
   const [wanted] = context.args;
   const known = entries(context);
-  if (wanted === undefined) throw new Failure('missing subcommand; "renew" is not meant to be run on its own');
+  if (wanted === undefined)
+    throw new Failure('missing subcommand; "renew" is not meant to be run on its own');
   if (wanted !== 'all' && !known.some((each) => each.name === wanted))
     throw new Failure(`unknown command "${wanted}" for "kubeadm certs renew"`);
   const plan = yield* readPlan(context);
@@ -132,7 +158,10 @@ export function* renew(context: Context): Task<ExitCode> {
     if (wanted !== 'all' && wanted !== name) continue;
     const what = described[name] ?? name;
     if (certificate === undefined) {
-      if (wanted !== 'all') throw new Failure(`failed to renew certificate ${name}: unable to load it from this machine`);
+      if (wanted !== 'all')
+        throw new Failure(
+          `failed to renew certificate ${name}: unable to load it from this machine`,
+        );
       context.print(`MISSING! ${what}`);
       continue;
     }
@@ -147,24 +176,50 @@ export function* renew(context: Context): Task<ExitCode> {
 }
 
 /** Renews one by its name, if this machine has it. */
-export function* renewCertificate(context: Context, plan: ClusterPlan, signer: Signer, name: string): Task<void> {
+export function* renewCertificate(
+  context: Context,
+  plan: ClusterPlan,
+  signer: Signer,
+  name: string,
+): Task<void> {
   const old = entries(context).find((each) => each.name === name)?.certificate;
   if (old !== undefined) yield* replace(context, plan, signer, name, old);
 }
 
-/** Like kubeadm, copies the attributes from the old certificate, not from the current configuration. */
-function* replace(context: Context, plan: ClusterPlan, signer: Signer, name: string, old: Certificate): Task<void> {
+/**
+ * Like kubeadm, copies the attributes from the old certificate, not from the current configuration.
+ */
+function* replace(
+  context: Context,
+  plan: ClusterPlan,
+  signer: Signer,
+  name: string,
+  old: Certificate,
+): Task<void> {
   const { commonName, organizations } = old.subject;
   const { usages, dnsNames, ipAddresses } = old;
   const spec = certificateSpecs.find((each) => each.name === name);
   const conf = kubeconfigSpecs.find((each) => each.file === name);
   if (spec !== undefined)
     yield* context.write(
-      pairFiles(spec.file, issueLeaf(signer, spec.authority, { commonName, organizations, usages, dnsNames, ipAddresses })),
+      pairFiles(
+        spec.file,
+        issueLeaf(signer, spec.authority, {
+          commonName,
+          organizations,
+          usages,
+          dnsNames,
+          ipAddresses,
+        }),
+      ),
     );
   else if (conf !== undefined)
     yield* context.write({
-      [`${kubernetesFolder}/${name}`]: kubeconfigFor(signer, plan, context.machine, { ...conf, user: commonName, organizations }),
+      [`${kubernetesFolder}/${name}`]: kubeconfigFor(signer, plan, context.machine, {
+        ...conf,
+        user: commonName,
+        organizations,
+      }),
     });
 }
 

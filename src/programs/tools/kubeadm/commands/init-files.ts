@@ -28,7 +28,12 @@ export interface Phase {
 export function filePhases(context: Context, plan: ClusterPlan): readonly Phase[] {
   const { host, machine } = context;
   /** As upstream, it keeps a certificate or a kubeconfig that is there. */
-  const unlessThere = (name: string, path: string, what: string, make: () => Record<string, string>): Phase => ({
+  const unlessThere = (
+    name: string,
+    path: string,
+    what: string,
+    make: () => Record<string, string>,
+  ): Phase => ({
     name,
     *run() {
       const [group = ''] = name.split('/');
@@ -37,24 +42,46 @@ export function filePhases(context: Context, plan: ClusterPlan): readonly Phase[
       context.print(`[${group}] ${group === 'certs' ? 'Generating' : 'Writing'} ${what}`);
       const files = make();
       yield* context.write(files);
-      if (Object.keys(files).some((each) => each.startsWith('/var/lib/kubelet/'))) yield* host.disk.sync('/var/lib/kubelet');
+      if (Object.keys(files).some((each) => each.startsWith('/var/lib/kubelet/')))
+        yield* host.disk.sync('/var/lib/kubelet');
     },
   });
   const pair = (name: string, file: string, make: () => KeyPair): Phase =>
-    unlessThere(`certs/${name}`, `${pkiFolder}/${file}.crt`, `"${file}" certificate and key`, () => pairFiles(file, make()));
+    unlessThere(`certs/${name}`, `${pkiFolder}/${file}.crt`, `"${file}" certificate and key`, () =>
+      pairFiles(file, make()),
+    );
   const kubeconfig = (file: string, make: () => Record<string, string>): Phase =>
-    unlessThere(`kubeconfig/${file.replace('.conf', '')}`, `${kubernetesFolder}/${file}`, `"${file}" kubeconfig file`, make);
+    unlessThere(
+      `kubeconfig/${file.replace('.conf', '')}`,
+      `${kubernetesFolder}/${file}`,
+      `"${file}" kubeconfig file`,
+      make,
+    );
   return [
-    ...authoritySpecs.map((spec) => pair(spec.name, spec.file, () => createAuthority(host.random, spec, host.clock.wallMs()))),
+    ...authoritySpecs.map((spec) =>
+      pair(spec.name, spec.file, () => createAuthority(host.random, spec, host.clock.wallMs())),
+    ),
     ...certificateSpecs.map((spec) =>
-      pair(spec.name, spec.file, () => issueLeaf(loadSigner(context), spec.authority, spec.names(plan, machine))),
+      pair(spec.name, spec.file, () =>
+        issueLeaf(loadSigner(context), spec.authority, spec.names(plan, machine)),
+      ),
     ),
     unlessThere('certs/sa', `${pkiFolder}/sa.key`, '"sa" key and public key', () => {
       const key = host.random.hex(32);
-      return { [`${pkiFolder}/sa.key`]: encodePrivateKey(key), [`${pkiFolder}/sa.pub`]: encodePublicKey(publicKeyOf(key)) };
+      return {
+        [`${pkiFolder}/sa.key`]: encodePrivateKey(key),
+        [`${pkiFolder}/sa.pub`]: encodePublicKey(publicKeyOf(key)),
+      };
     }),
     ...kubeconfigSpecs.map((spec) =>
-      kubeconfig(spec.file, () => ({ [`${kubernetesFolder}/${spec.file}`]: kubeconfigFor(loadSigner(context), plan, machine, spec) })),
+      kubeconfig(spec.file, () => ({
+        [`${kubernetesFolder}/${spec.file}`]: kubeconfigFor(
+          loadSigner(context),
+          plan,
+          machine,
+          spec,
+        ),
+      })),
     ),
     kubeconfig('kubelet.conf', () => kubeletIdentityFiles(loadSigner(context), plan, machine)),
     ...controlPlaneComponents.map((component): Phase => {
@@ -65,7 +92,10 @@ export function filePhases(context: Context, plan: ClusterPlan): readonly Phase[
           context.phase(group);
           context.print(`[${group}] Creating static Pod manifest for "${component}"`);
           yield* context.write({
-            [manifestPath(component)]: manifestText(component, plan, machine, { initialCluster: [machine], state: 'new' }),
+            [manifestPath(component)]: manifestText(component, plan, machine, {
+              initialCluster: [machine],
+              state: 'new',
+            }),
           });
         },
       };

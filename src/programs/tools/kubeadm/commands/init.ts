@@ -7,13 +7,26 @@ import type { Task } from '#kernel/task.ts';
 import { clusterAdmins, clusterInfo, coredns, joinObjects, kubeProxy } from '../addons.ts';
 import { generateToken, isToken } from '../bootstrap-tokens.ts';
 import { kubernetesFolder, pkiFolder } from '../certificates.ts';
-import { defaultServiceCidr, extrasOf, kubeletConfigurationText, makePlan } from '../cluster-configuration.ts';
+import {
+  defaultServiceCidr,
+  extrasOf,
+  kubeletConfigurationText,
+  makePlan,
+} from '../cluster-configuration.ts';
 import type { ClusterPlan } from '../cluster-plan.ts';
 import { Failure, type Context } from '../context.ts';
 import type { KubeadmEvent } from '../events.ts';
 import { controlPlaneTaint, startKubelet } from '../kubelet-service.ts';
 import { controlPlaneComponents, manifestPath } from '../manifests.ts';
-import { fileAvailable, dirAvailable, portFree, preflight, runtimeRuns, twoCores, type Check } from '../preflight.ts';
+import {
+  fileAvailable,
+  dirAvailable,
+  portFree,
+  preflight,
+  runtimeRuns,
+  twoCores,
+  type Check,
+} from '../preflight.ts';
 import { createObjects, markControlPlane, waitForControlPlane } from '../set-up.ts';
 import { uploadCertificates } from '../shared-certificates.ts';
 import { filePhases, type Phase } from './init-files.ts';
@@ -24,7 +37,9 @@ const dayMs = 86_400_000;
 export const controlPlaneChecks = [
   twoCores,
   ...[6443, 10259, 10257, 10250].map(portFree),
-  ...controlPlaneComponents.filter((each) => each !== 'etcd').map((each) => fileAvailable(manifestPath(each))),
+  ...controlPlaneComponents
+    .filter((each) => each !== 'etcd')
+    .map((each) => fileAvailable(manifestPath(each))),
   fileAvailable(manifestPath('etcd')),
   runtimeRuns,
   ...[2379, 2380].map(portFree),
@@ -36,13 +51,17 @@ function planOf(context: Context): ClusterPlan {
   const given = flags.get('control-plane-endpoint');
   const endpoint = given?.includes(':') ? given : `${given ?? machine.address}:6443`;
   const podCidr = flags.get('pod-network-cidr') ?? '';
-  for (const [key, cidr] of Object.entries({ podSubnet: podCidr, serviceSubnet: flags.get('service-cidr') ?? defaultServiceCidr }))
+  for (const [key, cidr] of Object.entries({
+    podSubnet: podCidr,
+    serviceSubnet: flags.get('service-cidr') ?? defaultServiceCidr,
+  }))
     if (cidr !== '' && !/^\d+\.\d+\.\d+\.\d+\/\d+$/.test(cidr))
       throw new Failure(`networking.${key}: Invalid value: "${cidr}": couldn't parse subnet`);
   const kubernetesVersion = flags.get('kubernetes-version') ?? context.version;
   const asked = parseVersion(kubernetesVersion);
   const own = parseVersion(context.version);
-  if (asked === undefined || own === undefined) throw new Failure(`could not parse "${kubernetesVersion}" as version`);
+  if (asked === undefined || own === undefined)
+    throw new Failure(`could not parse "${kubernetesVersion}" as version`);
   if (asked[1] < own[1] - 1)
     throw new Failure(
       `this version of kubeadm only supports deploying clusters with the control plane version >= ${own[0]}.${own[1] - 1}.0. Current version: ${kubernetesVersion}`,
@@ -72,9 +91,12 @@ export function* init(context: Context): Task<ExitCode> {
   const plan = planOf(context);
   const phases = phasesOf(context, plan);
   const skipped = context.flags.list('skip-phases');
-  for (const name of skipped) if (!phases.some((phase) => belongsTo(phase, name))) throw new Failure(`invalid phase name: ${name}`);
+  for (const name of skipped)
+    if (!phases.some((phase) => belongsTo(phase, name)))
+      throw new Failure(`invalid phase name: ${name}`);
   context.print(`[init] Using Kubernetes version: ${plan.kubernetesVersion}`);
-  for (const phase of phases) if (!skipped.some((name) => belongsTo(phase, name))) yield* phase.run();
+  for (const phase of phases)
+    if (!skipped.some((name) => belongsTo(phase, name))) yield* phase.run();
   context.host.trace.emit<KubeadmEvent>({ type: 'kubeadm.done' });
   return 0;
 }
@@ -83,7 +105,10 @@ export function* init(context: Context): Task<ExitCode> {
 export function* initPhase(context: Context): Task<ExitCode> {
   const phases = phasesOf(context, planOf(context));
   const name = context.args.join('/');
-  const chosen = phases.filter((phase) => phase.name === name || (name.endsWith('/all') && belongsTo(phase, name.slice(0, -4))));
+  const chosen = phases.filter(
+    (phase) =>
+      phase.name === name || (name.endsWith('/all') && belongsTo(phase, name.slice(0, -4))),
+  );
   if (chosen.length === 0) {
     const names = phases.map((phase) => `\n  ${phase.name.replace('/', ' ')}`).join('');
     throw new Failure(`choose one of these phases, or "all" for the parts of one:${names}`);
@@ -92,23 +117,34 @@ export function* initPhase(context: Context): Task<ExitCode> {
   return 0;
 }
 
-const belongsTo = (phase: Phase, name: string): boolean => phase.name === name || phase.name.startsWith(`${name}/`);
+const belongsTo = (phase: Phase, name: string): boolean =>
+  phase.name === name || phase.name.startsWith(`${name}/`);
 
 /** In their order. Each reads what it needs from the disk, so it can also run alone. */
 function phasesOf(context: Context, plan: ClusterPlan): readonly Phase[] {
   const { flags, file, machine, host } = context;
   const token = flags.get('token') ?? generateToken(host.random);
-  if (!isToken(token)) throw new Failure(`bootstrapTokens.token: Invalid value: "${token}": the bootstrap token is invalid`);
+  if (!isToken(token))
+    throw new Failure(
+      `bootstrapTokens.token: Invalid value: "${token}": the bootstrap token is invalid`,
+    );
   const options = { plan, proxyMode: file.proxyMode };
-  const kubelet = printYaml({ ...(parseYaml(kubeletConfigurationText(plan)) as object), ...file.kubelet });
+  const kubelet = printYaml({
+    ...(parseYaml(kubeletConfigurationText(plan)) as object),
+    ...file.kubelet,
+  });
   const { taints: ownTaints, kubeletExtraArgs = [] } = file.init.nodeRegistration ?? {};
-  const taints = ownTaints?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`) ?? [controlPlaneTaint];
+  const taints = ownTaints?.map(
+    ({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`,
+  ) ?? [controlPlaneTaint];
   let certificateKey: string | undefined;
   const upload = (part: string, isOwn: (name: string) => boolean): Phase => ({
     name: `upload-config/${part}`,
     *run() {
       context.phase('upload-config');
-      context.print(`[upload-config] Storing the configuration used in ConfigMap "${part}-config" in the "kube-system" Namespace`);
+      context.print(
+        `[upload-config] Storing the configuration used in ConfigMap "${part}-config" in the "kube-system" Namespace`,
+      );
       yield* createObjects(
         context,
         context.api(),
@@ -148,7 +184,8 @@ function phasesOf(context: Context, plan: ClusterPlan): readonly Phase[] {
     {
       name: 'upload-certs',
       *run() {
-        if (!flags.bool('upload-certs')) return context.print('[upload-certs] Skipping phase. Please see --upload-certs');
+        if (!flags.bool('upload-certs'))
+          return context.print('[upload-certs] Skipping phase. Please see --upload-certs');
         certificateKey = flags.get('certificate-key') ?? host.random.hex(64);
         yield* uploadCertificates(context, context.api(), certificateKey);
       },
@@ -195,11 +232,18 @@ function* publishToken(context: Context, plan: ClusterPlan, token: string): Task
     context.flags.durationMs('token-ttl', dayMs),
     "The default bootstrap token generated by 'kubeadm init'.",
   );
-  yield* createObjects(context, api, [clusterInfo(plan, context.host.disk.readText(`${pkiFolder}/ca.crt`) ?? '')]);
+  yield* createObjects(context, api, [
+    clusterInfo(plan, context.host.disk.readText(`${pkiFolder}/ca.crt`) ?? ''),
+  ]);
 }
 
 /** Only a cluster with an endpoint of its own can have more masters. */
-function describeMasterJoin(context: Context, plan: ClusterPlan, token: string, certificateKey: string | undefined): string {
+function describeMasterJoin(
+  context: Context,
+  plan: ClusterPlan,
+  token: string,
+  certificateKey: string | undefined,
+): string {
   if (context.flags.get('control-plane-endpoint') === undefined) return '';
   const command = joinCommand(context, plan.endpoint, token, certificateKey);
   return certificateKey === undefined
@@ -207,7 +251,12 @@ function describeMasterJoin(context: Context, plan: ClusterPlan, token: string, 
     : `To add a control-plane node, run there as root. Keep the key secret; it works for two hours:\n\n  ${command}\n\n`;
 }
 
-function printNextSteps(context: Context, plan: ClusterPlan, token: string, certificateKey: string | undefined): void {
+function printNextSteps(
+  context: Context,
+  plan: ClusterPlan,
+  token: string,
+  certificateKey: string | undefined,
+): void {
   context.print(`
 Your Kubernetes control-plane has initialized successfully!
 

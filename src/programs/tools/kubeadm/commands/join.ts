@@ -1,4 +1,5 @@
-// kubeadm join: adds this machine to a cluster, as a worker or (--control-plane) as one more master with its own etcd member.
+// kubeadm join: adds this machine to a cluster, as a worker or (--control-plane) as one more master
+// with its own etcd member.
 import { isApiError } from '#client/api-error.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { refs } from '#client/resources.ts';
@@ -10,14 +11,25 @@ import { printYaml } from '#api/yaml/print-yaml.ts';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import { encodeCertificate } from '#wire/tls-handshake.ts';
 import { isToken } from '../bootstrap-tokens.ts';
-import { kubeconfigFor, kubeconfigSpecs, kubernetesFolder, machineCertificateFiles, pkiFolder } from '../certificates.ts';
+import {
+  kubeconfigFor,
+  kubeconfigSpecs,
+  kubernetesFolder,
+  machineCertificateFiles,
+  pkiFolder,
+} from '../certificates.ts';
 import { fetchPlan } from '../cluster-plan-source.ts';
 import type { ClusterPlan } from '../cluster-plan.ts';
 import { Failure, type Context } from '../context.ts';
 import { discover, type Discovered } from '../discovery.ts';
 import { EtcdMembers } from '../etcd-members.ts';
 import type { KubeadmEvent } from '../events.ts';
-import { bootstrapKubeconfigPath, controlPlaneTaint, kubeletKubeconfigPath, startKubelet } from '../kubelet-service.ts';
+import {
+  bootstrapKubeconfigPath,
+  controlPlaneTaint,
+  kubeletKubeconfigPath,
+  startKubelet,
+} from '../kubelet-service.ts';
 import { manifestPath, manifestText } from '../manifests.ts';
 import { fileAvailable, portFree, preflight, runtimeRuns } from '../preflight.ts';
 import { markControlPlane } from '../set-up.ts';
@@ -36,14 +48,23 @@ const workerChecks = [
 
 export function* join(context: Context): Task<ExitCode> {
   const [endpoint] = context.args;
-  if (endpoint === undefined) throw new Failure('discovery: Invalid value: "": bootstrapToken or file must be set');
+  if (endpoint === undefined)
+    throw new Failure('discovery: Invalid value: "": bootstrapToken or file must be set');
   const token = context.flags.get('token') ?? '';
-  if (!isToken(token)) throw new Failure(`discovery.tlsBootstrapToken: Invalid value: "${token}": the bootstrap token is invalid`);
+  if (!isToken(token))
+    throw new Failure(
+      `discovery.tlsBootstrapToken: Invalid value: "${token}": the bootstrap token is invalid`,
+    );
   const onControlPlane = context.flags.bool('control-plane');
-  preflight(context, onControlPlane ? [fileAvailable(kubeletKubeconfigPath), ...controlPlaneChecks] : workerChecks);
+  preflight(
+    context,
+    onControlPlane ? [fileAvailable(kubeletKubeconfigPath), ...controlPlaneChecks] : workerChecks,
+  );
   const found = yield* discover(context, endpoint, token);
   const bootstrap = context.apiAt(found.server, { trust: [found.authority] }, token);
-  context.print('[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...');
+  context.print(
+    '[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...',
+  );
   const { plan, kubelet } = yield* readCluster(bootstrap);
   if (onControlPlane) yield* prepareControlPlane(context, plan, bootstrap);
   yield* context.write({
@@ -55,7 +76,9 @@ export function* join(context: Context): Task<ExitCode> {
   context.print('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap');
   yield* context.waitFor('error execution phase kubelet-start', maxWaitMs, function* () {
     if (!context.host.disk.exists(kubeletKubeconfigPath)) return undefined;
-    const node = yield* context.api(kubeletKubeconfigPath).get(refs.nodes, '', context.machine.name);
+    const node = yield* context
+      .api(kubeletKubeconfigPath)
+      .get(refs.nodes, '', context.machine.name);
     return node;
   });
   context.host.disk.remove(bootstrapKubeconfigPath);
@@ -65,7 +88,9 @@ export function* join(context: Context): Task<ExitCode> {
   return 0;
 }
 
-function* readCluster(api: ApiClient): Task<{ readonly plan: ClusterPlan; readonly kubelet: string }> {
+function* readCluster(
+  api: ApiClient,
+): Task<{ readonly plan: ClusterPlan; readonly kubelet: string }> {
   try {
     const plan = yield* fetchPlan(api);
     const map = yield* api.get<ApiObject & { readonly data?: Readonly<Record<string, string>> }>(
@@ -87,15 +112,30 @@ function bootstrapKubeconfig({ server, authority }: Discovered, token: string): 
   return printYaml({
     apiVersion: 'v1',
     kind: 'Config',
-    clusters: [{ name: 'kubernetes', cluster: { 'certificate-authority-data': encodeBase64(encodeCertificate(authority)), server } }],
+    clusters: [
+      {
+        name: 'kubernetes',
+        cluster: {
+          'certificate-authority-data': encodeBase64(encodeCertificate(authority)),
+          server,
+        },
+      },
+    ],
     contexts: [{ name: `${user}@kubernetes`, context: { cluster: 'kubernetes', user } }],
     'current-context': `${user}@kubernetes`,
     users: [{ name: user, user: { token } }],
   });
 }
 
-/** Certificates, kubeconfigs and all manifests but etcd's, which needs its place in the member list first. */
-function* prepareControlPlane(context: Context, plan: ClusterPlan, bootstrap: ApiClient): Task<void> {
+/**
+ * Certificates, kubeconfigs and all manifests but etcd's, which needs its place in the member list
+ * first.
+ */
+function* prepareControlPlane(
+  context: Context,
+  plan: ClusterPlan,
+  bootstrap: ApiClient,
+): Task<void> {
   const key = context.flags.get('certificate-key');
   const { machine } = context;
   if (key !== undefined) yield* downloadCertificates(context, bootstrap, key);
@@ -110,16 +150,27 @@ function* prepareControlPlane(context: Context, plan: ClusterPlan, bootstrap: Ap
   context.phase('kubeconfig');
   const files: Record<string, string> = {};
   for (const spec of kubeconfigSpecs)
-    if (spec.file !== 'super-admin.conf') files[`${kubernetesFolder}/${spec.file}`] = kubeconfigFor(signer, plan, machine, spec);
+    if (spec.file !== 'super-admin.conf')
+      files[`${kubernetesFolder}/${spec.file}`] = kubeconfigFor(signer, plan, machine, spec);
   context.phase('control-plane');
-  for (const component of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const) {
+  for (const component of [
+    'kube-apiserver',
+    'kube-controller-manager',
+    'kube-scheduler',
+  ] as const) {
     context.print(`[control-plane] Creating static Pod manifest for "${component}"`);
-    files[manifestPath(component)] = manifestText(component, plan, machine, { initialCluster: [], state: 'existing' });
+    files[manifestPath(component)] = manifestText(component, plan, machine, {
+      initialCluster: [],
+      state: 'existing',
+    });
   }
   yield* context.write(files);
 }
 
-/** Joins as a learner first, so that the member does not count towards the quorum while it catches up. */
+/**
+ * Joins as a learner first, so that the member does not count towards the quorum while it catches
+ * up.
+ */
 function* joinEtcd(context: Context, plan: ClusterPlan): Task<void> {
   context.phase('etcd-join');
   const { machine } = context;
@@ -127,23 +178,35 @@ function* joinEtcd(context: Context, plan: ClusterPlan): Task<void> {
   const endpoints = yield* etcdEndpoints(context);
   const etcd = new EtcdMembers(context.host, endpoints);
   context.print('[etcd] Announcing new etcd member joining to the existing etcd cluster');
-  const members = yield* context.waitFor('error execution phase etcd-join: etcd member add', maxWaitMs, function* () {
-    const known = yield* etcd.list();
-    return known.some((each) => each.peerUrls.includes(peerUrl)) ? known : yield* etcd.addLearner(peerUrl);
-  });
+  const members = yield* context.waitFor(
+    'error execution phase etcd-join: etcd member add',
+    maxWaitMs,
+    function* () {
+      const known = yield* etcd.list();
+      return known.some((each) => each.peerUrls.includes(peerUrl))
+        ? known
+        : yield* etcd.addLearner(peerUrl);
+    },
+  );
   const initialCluster = members.map((member) => ({
     name: member.peerUrls.includes(peerUrl) ? machine.name : member.name || member.id,
     address: addressOf(member.peerUrls[0] ?? ''),
   }));
   context.print('[etcd] Creating static Pod manifest for "etcd"');
-  yield* context.write({ [manifestPath('etcd')]: manifestText('etcd', plan, machine, { initialCluster, state: 'existing' }) });
+  yield* context.write({
+    [manifestPath('etcd')]: manifestText('etcd', plan, machine, {
+      initialCluster,
+      state: 'existing',
+    }),
+  });
   context.print('[etcd] Waiting for the new etcd member to join the cluster and to catch up');
   yield* context.waitFor(
     'error execution phase etcd-join: etcd member promote',
     maxWaitMs,
     function* () {
       const own = (yield* etcd.list()).find((each) => each.peerUrls.includes(peerUrl));
-      if (own === undefined) throw new Failure('the etcd member of this machine was removed while it joined');
+      if (own === undefined)
+        throw new Failure('the etcd member of this machine was removed while it joined');
       if (!own.isLearner) return true;
       try {
         yield* etcd.promote(own.id);
@@ -169,10 +232,14 @@ export function* etcdEndpoints(context: Context, timeoutMs = maxWaitMs): Task<re
     }),
   );
   const urls = pods.items
-    .map((pod) => pod.metadata.annotations?.['kubeadm.kubernetes.io/etcd.advertise-client-urls'] ?? '')
+    .map(
+      (pod) => pod.metadata.annotations?.['kubeadm.kubernetes.io/etcd.advertise-client-urls'] ?? '',
+    )
     .filter((url) => url !== '');
   if (urls.length === 0)
-    throw new Failure('could not find any etcd pod with the annotation kubeadm.kubernetes.io/etcd.advertise-client-urls');
+    throw new Failure(
+      'could not find any etcd pod with the annotation kubeadm.kubernetes.io/etcd.advertise-client-urls',
+    );
   return urls.map((url) => url.replace(/^https:\/\//, ''));
 }
 

@@ -14,7 +14,9 @@ import { etcdEndpoints } from './join.ts';
 import { installedRuntime } from '#wire/runtimes.ts';
 
 export function* reset(context: Context): Task<ExitCode> {
-  context.warn("[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.");
+  context.warn(
+    "[reset] WARNING: Changes made to this host by 'kubeadm init' or 'kubeadm join' will be reverted.",
+  );
   if (!context.flags.bool('force')) {
     context.host.output.write('[reset] Are you sure you want to proceed? [y/N]: ');
     const answer = ((yield* context.host.input.read()) ?? '').trim().toLowerCase();
@@ -32,7 +34,11 @@ export function* reset(context: Context): Task<ExitCode> {
     context.print(`[reset] Deleting contents of directories: [${folder}]`);
     context.removeFolder(folder);
   }
-  const files = [...kubeconfigSpecs.map(({ file }) => `${kubernetesFolder}/${file}`), kubeletKubeconfigPath, bootstrapKubeconfigPath];
+  const files = [
+    ...kubeconfigSpecs.map(({ file }) => `${kubernetesFolder}/${file}`),
+    kubeletKubeconfigPath,
+    bootstrapKubeconfigPath,
+  ];
   context.print(`[reset] Deleting files: [${files.join(' ')}]`);
   for (const file of files) context.host.disk.remove(file);
   yield* context.host.disk.sync('/');
@@ -66,21 +72,34 @@ function* leaveEtcd(context: Context): Task<void> {
     yield* others.remove(own.id);
     context.print(`[reset] Removed the etcd member ${own.id} of this machine`);
   } catch (error) {
-    if (!(error instanceof NetworkError) && !(error instanceof Failure) && !isApiError(error)) throw error;
-    context.warn(`[reset] Failed to remove etcd member: ${error.message}, please manually remove this etcd member using etcdctl`);
+    if (!(error instanceof NetworkError) && !(error instanceof Failure) && !isApiError(error))
+      throw error;
+    context.warn(
+      `[reset] Failed to remove etcd member: ${error.message}, please manually remove this etcd member using etcdctl`,
+    );
   }
 }
 
 function* removeContainers(context: Context): Task<void> {
-  const runtime = new HttpClient(context.host, installedRuntime(context.host.disk).criSocket, { family: 'runtime' });
+  const runtime = new HttpClient(context.host, installedRuntime(context.host.disk).criSocket, {
+    family: 'runtime',
+  });
   function* call<T>(method: string, body: object): Task<T> {
-    const response = yield* runtime.call({ method: 'POST', path: `/runtime.v1.RuntimeService/${method}`, body }, { note: method });
+    const response = yield* runtime.call(
+      { method: 'POST', path: `/runtime.v1.RuntimeService/${method}`, body },
+      { note: method },
+    );
     if (response.status >= 400)
-      throw new Failure(`failed to remove containers: ${(response.body as { readonly message?: string }).message ?? method}`);
+      throw new Failure(
+        `failed to remove containers: ${(response.body as { readonly message?: string }).message ?? method}`,
+      );
     return response.body as T;
   }
   try {
-    const { items } = yield* call<{ readonly items: readonly PodSandboxStatus[] }>('ListPodSandbox', {});
+    const { items } = yield* call<{ readonly items: readonly PodSandboxStatus[] }>(
+      'ListPodSandbox',
+      {},
+    );
     for (const { id } of items) {
       yield* call('StopPodSandbox', { podSandboxId: id });
       yield* call('RemovePodSandbox', { podSandboxId: id });

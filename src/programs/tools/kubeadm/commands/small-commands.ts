@@ -6,7 +6,11 @@ import { HttpClient } from '#wire/http-client.ts';
 import { pauseImage } from '#images/catalog.ts';
 import { releaseOf } from '#images/releases.ts';
 import { certificateLifeMs } from '../certificates.ts';
-import { clusterConfigurationText, defaultServiceCidr, makePlan } from '../cluster-configuration.ts';
+import {
+  clusterConfigurationText,
+  defaultServiceCidr,
+  makePlan,
+} from '../cluster-configuration.ts';
 import { readPlan } from '../cluster-plan-source.ts';
 import { Failure, type Context } from '../context.ts';
 import { kubeconfigFile } from '../kubeconfig-file.ts';
@@ -30,14 +34,17 @@ export function* version(context: Context): Task<ExitCode> {
 function images(version: string): readonly string[] {
   const { corednsImage, etcdImage } = releaseOf(version);
   return [
-    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map((name) => `registry.k8s.io/${name}:${version}`),
+    ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map(
+      (name) => `registry.k8s.io/${name}:${version}`,
+    ),
     corednsImage,
     pauseImage,
     etcdImage,
   ];
 }
 
-const wantedVersion = (context: Context): string => context.flags.get('kubernetes-version') ?? context.version;
+const wantedVersion = (context: Context): string =>
+  context.flags.get('kubernetes-version') ?? context.version;
 
 export function* imagesList(context: Context): Task<ExitCode> {
   for (const image of images(wantedVersion(context))) context.print(image);
@@ -45,19 +52,29 @@ export function* imagesList(context: Context): Task<ExitCode> {
 }
 
 export function* imagesPull(context: Context): Task<ExitCode> {
-  yield* pullImages(context, wantedVersion(context), (image) => context.print(`[config/images] Pulled ${image}`));
+  yield* pullImages(context, wantedVersion(context), (image) =>
+    context.print(`[config/images] Pulled ${image}`),
+  );
   return 0;
 }
 
-export function* pullImages(context: Context, version: string, onPulled: (image: string) => void): Task<void> {
-  const runtime = new HttpClient(context.host, installedRuntime(context.host.disk).criSocket, { family: 'runtime' });
+export function* pullImages(
+  context: Context,
+  version: string,
+  onPulled: (image: string) => void,
+): Task<void> {
+  const runtime = new HttpClient(context.host, installedRuntime(context.host.disk).criSocket, {
+    family: 'runtime',
+  });
   for (const image of images(version)) {
     const response = yield* runtime.call(
       { method: 'POST', path: '/runtime.v1.ImageService/PullImage', body: { image } },
       { note: 'PullImage' },
     );
     if (response.status >= 400)
-      throw new Failure(`failed to pull image "${image}": ${(response.body as { readonly message?: string }).message ?? ''}`);
+      throw new Failure(
+        `failed to pull image "${image}": ${(response.body as { readonly message?: string }).message ?? ''}`,
+      );
     onPulled(image);
   }
   runtime.close();
@@ -69,14 +86,27 @@ export function* printInitDefaults(context: Context): Task<ExitCode> {
     kind: initFile.kind,
     bootstrapTokens: [{ token: 'abcdef.0123456789abcdef', ttl: '24h0m0s' }],
     localAPIEndpoint: { advertiseAddress: '1.2.3.4', bindPort: 6443 },
-    nodeRegistration: { criSocket: 'unix:///var/run/containerd/containerd.sock', name: 'node', taints: null },
+    nodeRegistration: {
+      criSocket: 'unix:///var/run/containerd/containerd.sock',
+      name: 'node',
+      taints: null,
+    },
   };
-  const plan = makePlan({ kubernetesVersion: context.version, endpoint: '', podCidr: '', serviceCidr: defaultServiceCidr, extraSans: [] });
+  const plan = makePlan({
+    kubernetesVersion: context.version,
+    endpoint: '',
+    podCidr: '',
+    serviceCidr: defaultServiceCidr,
+    extraSans: [],
+  });
   context.host.output.write(`${printYaml(init)}---\n${clusterConfigurationText(plan)}`);
   return 0;
 }
 
-/** A kubeconfig for a user, signed by the cluster's authority: also how a kubelet whose certificate expired gets a new one. */
+/**
+ * A kubeconfig for a user, signed by the cluster's authority: also how a kubelet whose certificate
+ * expired gets a new one.
+ */
 export function* kubeconfigUser(context: Context): Task<ExitCode> {
   const { flags, host } = context;
   const name = flags.get('client-name');
@@ -97,10 +127,21 @@ export function* kubeconfigUser(context: Context): Task<ExitCode> {
     },
     signer.authorities.ca,
   );
-  output.write(kubeconfigFile({ server: `https://${plan.endpoint}`, ca: signer.authorities.ca.certificate, user: name, identity }));
+  output.write(
+    kubeconfigFile({
+      server: `https://${plan.endpoint}`,
+      ca: signer.authorities.ca.certificate,
+      user: name,
+      identity,
+    }),
+  );
   return 0;
 }
 
 function quiet(context: Context): Context {
-  return Object.assign(Object.create(Object.getPrototypeOf(context) as object) as Context, context, { print: () => {} });
+  return Object.assign(
+    Object.create(Object.getPrototypeOf(context) as object) as Context,
+    context,
+    { print: () => {} },
+  );
 }

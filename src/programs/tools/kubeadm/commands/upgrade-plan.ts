@@ -7,7 +7,13 @@ import type { Task } from '#kernel/task.ts';
 import { parseVersion, releaseOf, releases } from '#images/releases.ts';
 import { Failure, type Context } from '../context.ts';
 import { checkHealth, readConfiguration } from '../upgrade/phases.ts';
-import { componentPods, serverVersion, systemNamespace, tagOf, type NodeFacts } from '../upgrade/versions.ts';
+import {
+  componentPods,
+  serverVersion,
+  systemNamespace,
+  tagOf,
+  type NodeFacts,
+} from '../upgrade/versions.ts';
 
 type Row = readonly [component: string, node: string, current: string, target: string];
 
@@ -20,7 +26,9 @@ export function* upgradePlan(context: Context): Task<ExitCode> {
   const cluster = yield* serverVersion(api);
   const [major, minor] = parseVersion(cluster) ?? [0, 0];
   const [, own] = parseVersion(context.version) ?? [0, 0];
-  const inSeries = releases.filter((each) => each.version.startsWith(`v${major}.${minor}.`)).at(-1)?.version ?? cluster;
+  const inSeries =
+    releases.filter((each) => each.version.startsWith(`v${major}.${minor}.`)).at(-1)?.version ??
+    cluster;
   context.print(
     `[upgrade/versions] Cluster version: ${cluster.slice(1)}\n[upgrade/versions] kubeadm version: ${context.version}\n` +
       `[upgrade/versions] Target version: ${context.version}\n` +
@@ -35,14 +43,20 @@ export function* upgradePlan(context: Context): Task<ExitCode> {
   for (const component of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'])
     rows.push(...rowsOf(component, yield* componentPods(api, component), context.version));
   const after = releaseOf(context.version);
-  const addon = yield* api.get<ApiObject & { readonly spec?: { readonly template?: Pod } }>(refs.deployments, systemNamespace, 'coredns');
+  const addon = yield* api.get<ApiObject & { readonly spec?: { readonly template?: Pod } }>(
+    refs.deployments,
+    systemNamespace,
+    'coredns',
+  );
   rows.push(
     ['kube-proxy', '', cluster.slice(1), context.version],
     ['CoreDNS', '', tagOf((addon.spec?.template ?? addon) as Pod), tag(after.corednsImage)],
     ...rowsOf('etcd', yield* componentPods(api, 'etcd'), tag(after.etcdImage)),
   );
   printKubelets(context, nodes);
-  context.print(`Upgrade to the latest ${own === minor ? `version in the v${major}.${minor} series` : 'stable version'}:\n`);
+  context.print(
+    `Upgrade to the latest ${own === minor ? `version in the v${major}.${minor} series` : 'stable version'}:\n`,
+  );
   context.host.output.write(table(['COMPONENT', 'NODE', 'CURRENT', 'TARGET'], rows));
   context.print(
     `\nYou can now apply the upgrade by executing the following command:\n\n\tkubeadm upgrade apply ${context.version}\n\n${rule}\n\n`,
@@ -59,7 +73,9 @@ const rowsOf = (component: string, pods: readonly Pod[], target: string): readon
 function printKubelets(context: Context, nodes: readonly NodeFacts[]): void {
   const behind = nodes.filter(({ kubelet }) => kubelet !== context.version);
   if (behind.length === 0) return;
-  context.print("Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':");
+  context.print(
+    "Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':",
+  );
   context.host.output.write(
     `${table(
       ['COMPONENT', 'NODE', 'CURRENT', 'TARGET'],
@@ -89,8 +105,13 @@ upgrade to is denoted in the "PREFERRED VERSION" column.
 /** Like Go's tabwriter with minimum width 10 and padding 3. */
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
   const all = [header, ...rows];
-  const widths = header.map((_, column) => Math.max(10, ...all.map((row) => (row[column]?.length ?? 0) + 3)));
+  const widths = header.map((_, column) =>
+    Math.max(10, ...all.map((row) => (row[column]?.length ?? 0) + 3)),
+  );
   return all
-    .map((row) => `${row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join('')}\n`)
+    .map(
+      (row) =>
+        `${row.map((cell, column) => (column === row.length - 1 ? cell : cell.padEnd(widths[column] ?? 0))).join('')}\n`,
+    )
     .join('');
 }

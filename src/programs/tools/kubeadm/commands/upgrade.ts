@@ -1,4 +1,5 @@
-// kubeadm upgrade plan | apply VERSION | node: one minor version at a time, the first master by apply, every other machine by node.
+// kubeadm upgrade plan | apply VERSION | node: one minor version at a time, the first master by
+// apply, every other machine by node.
 import type { ApiClient } from '#client/contract.ts';
 import { mergePatch, refs } from '#client/resources.ts';
 import type { ExitCode } from '#kernel/host.ts';
@@ -11,7 +12,14 @@ import { Failure, type Context } from '../context.ts';
 import type { KubeadmEvent } from '../events.ts';
 import { kubeletKubeconfigPath } from '../kubelet-service.ts';
 import { createObjects } from '../set-up.ts';
-import { checkHealth, isControlPlane, pullForUpgrade, readConfiguration, upgradeAddons, upgradeKubeletConfig } from '../upgrade/phases.ts';
+import {
+  checkHealth,
+  isControlPlane,
+  pullForUpgrade,
+  readConfiguration,
+  upgradeAddons,
+  upgradeKubeletConfig,
+} from '../upgrade/phases.ts';
 import { upgradeStaticPods, type StaticPodOptions } from '../upgrade/static-pods.ts';
 import { checkSkew, enforceSkew, serverVersion, systemNamespace } from '../upgrade/versions.ts';
 
@@ -22,7 +30,8 @@ const optionsOf = ({ flags }: Context): StaticPodOptions => ({
 
 export function* upgradeApply(context: Context): Task<ExitCode> {
   const [given] = context.args;
-  if (given === undefined) throw new Failure('missing one or more required arguments. Required arguments: [version]');
+  if (given === undefined)
+    throw new Failure('missing one or more required arguments. Required arguments: [version]');
   const asked = parseVersion(given);
   if (asked === undefined) throw new Failure(`could not parse "${given}" as version`);
   const wanted = `v${asked.join('.')}`;
@@ -31,9 +40,13 @@ export function* upgradeApply(context: Context): Task<ExitCode> {
   yield* preflightApply(context, api, wanted);
   const plan = makePlan({ ...old, kubernetesVersion: wanted });
   context.phase('upgrade control-plane');
-  context.print(`[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${wanted}" (timeout: 5m0s)...`);
+  context.print(
+    `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${wanted}" (timeout: 5m0s)...`,
+  );
   yield* upgradeStaticPods(context, api, plan, optionsOf(context));
-  context.print('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!');
+  context.print(
+    '[upgrade/control-plane] The control plane instance for this node was successfully upgraded!',
+  );
   yield* finishUpgrade(context, plan);
   context.print(
     `\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${wanted}".\n\n` +
@@ -47,9 +60,13 @@ function* preflightApply(context: Context, api: ApiClient, wanted: string): Task
   context.phase('upgrade preflight');
   context.print('[upgrade/preflight] Running preflight checks');
   const nodes = yield* checkHealth(context, api);
-  context.print(`[upgrade/preflight] You have chosen to upgrade the cluster version to "${wanted}"`);
+  context.print(
+    `[upgrade/preflight] You have chosen to upgrade the cluster version to "${wanted}"`,
+  );
   const cluster = yield* serverVersion(api);
-  context.print(`[upgrade/versions] Cluster version: ${cluster}\n[upgrade/versions] kubeadm version: ${context.version}`);
+  context.print(
+    `[upgrade/versions] Cluster version: ${cluster}\n[upgrade/versions] kubeadm version: ${context.version}`,
+  );
   enforceSkew(
     checkSkew(
       cluster,
@@ -64,24 +81,35 @@ function* preflightApply(context: Context, api: ApiClient, wanted: string): Task
     context.host.output.write('[upgrade] Are you sure you want to proceed? [y/N]: ');
     const answer = ((yield* context.host.input.read()) ?? '').trim().toLowerCase();
     if (answer !== 'y' && answer !== 'yes')
-      throw new Failure("error execution phase preflight: won't proceed; the user didn't answer (Y|y) in order to continue");
+      throw new Failure(
+        "error execution phase preflight: won't proceed; the user didn't answer (Y|y) in order to continue",
+      );
   }
   yield* pullForUpgrade(context, wanted);
 }
 
-/** The phases of apply after the static pods. The first call waits, because the API server has just restarted. */
+/**
+ * The phases of apply after the static pods. The first call waits, because the API server has just
+ * restarted.
+ */
 function* finishUpgrade(context: Context, plan: ClusterPlan): Task<void> {
   context.phase('upgrade upload-config');
   const api = context.api();
-  context.print('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
+  context.print(
+    '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
+  );
   yield* context.waitFor('error execution phase upload-config/kubeadm', 60_000, () =>
     api.patch(refs.configMaps, systemNamespace, 'kubeadm-config', mergePatch, {
       data: { ClusterConfiguration: clusterConfigurationText(plan) },
     }),
   );
-  context.print('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!');
+  context.print(
+    '[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!',
+  );
   yield* upgradeKubeletConfig(context, api);
-  context.print('[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules');
+  context.print(
+    '[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules',
+  );
   yield* createObjects(context, api, joinObjects({ plan, proxyMode: '' }));
   yield* upgradeAddons(context, api, plan.kubernetesVersion);
 }
@@ -108,9 +136,13 @@ export function* upgradeNode(context: Context): Task<ExitCode> {
     `[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${plan.kubernetesVersion}"...`,
   );
   yield* upgradeStaticPods(context, api, plan, optionsOf(context));
-  context.print('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!');
+  context.print(
+    '[upgrade/control-plane] The control plane instance for this node was successfully upgraded!',
+  );
   const after = context.api();
-  context.print('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!');
+  context.print(
+    '[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!',
+  );
   yield* upgradeKubeletConfig(context, after);
   yield* upgradeAddons(context, after, plan.kubernetesVersion);
   context.host.trace.emit<KubeadmEvent>({ type: 'kubeadm.done' });

@@ -14,16 +14,26 @@ import { manifestPath } from '../manifests.ts';
 import { stamp } from './static-pods.ts';
 import { componentPods, nodeFacts, systemNamespace, tagOf, type NodeFacts } from './versions.ts';
 
-export const isControlPlane = (context: Context): boolean => context.exists(manifestPath('kube-apiserver'));
+export const isControlPlane = (context: Context): boolean =>
+  context.exists(manifestPath('kube-apiserver'));
 
-export function* readConfiguration(context: Context, api: ApiClient, what = 'upgrade'): Task<ClusterPlan> {
-  context.print(`[${what}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
-  context.print(`[${what}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`);
+export function* readConfiguration(
+  context: Context,
+  api: ApiClient,
+  what = 'upgrade',
+): Task<ClusterPlan> {
+  context.print(
+    `[${what}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`,
+  );
+  context.print(
+    `[${what}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`,
+  );
   return yield* fetchPlan(api);
 }
 
 /**
- * Throws Failure unless every master is Ready and this machine's static pods are there; --ignore-preflight-errors lets single checks pass.
+ * Throws Failure unless every master is Ready and this machine's static pods are there;
+ * --ignore-preflight-errors lets single checks pass.
  */
 export function* checkHealth(context: Context, api: ApiClient): Task<readonly NodeFacts[]> {
   context.print('[upgrade] Running cluster health checks');
@@ -32,17 +42,25 @@ export function* checkHealth(context: Context, api: ApiClient): Task<readonly No
   const fatal: string[] = [];
   const check = (name: string, problem: string | undefined): void => {
     if (problem === undefined) return;
-    if (ignored.includes('all') || ignored.includes(name.toLowerCase())) context.warn(`\t[WARNING ${name}]: ${problem}`);
+    if (ignored.includes('all') || ignored.includes(name.toLowerCase()))
+      context.warn(`\t[WARNING ${name}]: ${problem}`);
     else fatal.push(`\t[ERROR ${name}]: ${problem}\n`);
   };
   const late = nodes.filter((each) => each.onControlPlane && !each.isReady).map(({ name }) => name);
-  check('ControlPlaneNodesReady', late.length === 0 ? undefined : `there are NotReady control-planes in the cluster: [${late.join(' ')}]`);
+  check(
+    'ControlPlaneNodesReady',
+    late.length === 0
+      ? undefined
+      : `there are NotReady control-planes in the cluster: [${late.join(' ')}]`,
+  );
   const missing = (['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const).filter(
     (each) => !context.exists(manifestPath(each)),
   );
   check(
     'StaticPodManifest',
-    missing.length === 0 ? undefined : `couldn't find required static pod manifests: [${missing.map(manifestPath).join(' ')}]`,
+    missing.length === 0
+      ? undefined
+      : `couldn't find required static pod manifests: [${missing.map(manifestPath).join(' ')}]`,
   );
   if (fatal.length > 0)
     throw new Failure(
@@ -54,8 +72,12 @@ export function* checkHealth(context: Context, api: ApiClient): Task<readonly No
 
 export function* pullForUpgrade(context: Context, version: string): Task<void> {
   context.print('[upgrade/preflight] Pulling images required for setting up a Kubernetes cluster');
-  context.print('[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection');
-  context.print("[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'");
+  context.print(
+    '[upgrade/preflight] This might take a minute or two, depending on the speed of your internet connection',
+  );
+  context.print(
+    "[upgrade/preflight] You can also perform this action beforehand using 'kubeadm config images pull'",
+  );
   yield* pullImages(context, version, () => {});
 }
 
@@ -70,14 +92,18 @@ export function* upgradeKubeletConfig(context: Context, api: ApiClient): Task<vo
   );
   const text = map.data?.['kubelet'];
   if (text === undefined)
-    throw new Failure('error execution phase kubelet-config: could not find the kubelet configuration in the ConfigMap "kubelet-config"');
+    throw new Failure(
+      'error execution phase kubelet-config: could not find the kubelet configuration in the ConfigMap "kubelet-config"',
+    );
   const backup = `${kubernetesFolder}/tmp/kubeadm-kubelet-config-${stamp(context)}/config.yaml`;
   context.print(`[upgrade] Backing up kubelet config file to ${backup}`);
   context.print(`[kubelet-start] Writing kubelet configuration to file "${kubeletConfigPath}"`);
   yield* context.write({ [backup]: disk.readText(kubeletConfigPath) ?? '' });
   disk.write(kubeletConfigPath, text);
   yield* disk.sync('/var/lib/kubelet');
-  context.print('[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!');
+  context.print(
+    '[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!',
+  );
 }
 
 const addons: readonly {
@@ -100,13 +126,18 @@ const addons: readonly {
   },
 ];
 
-/** Only once every master runs the new version: kube-proxy must not be newer than an API server that it may ask. */
+/**
+ * Only once every master runs the new version: kube-proxy must not be newer than an API server that
+ * it may ask.
+ */
 export function* upgradeAddons(context: Context, api: ApiClient, version: string): Task<void> {
   const behind = (yield* componentPods(api, 'kube-apiserver'))
     .filter((pod) => tagOf(pod) !== version)
     .map((pod) => pod.spec?.nodeName ?? '');
   if (behind.length > 0) {
-    context.print(`[upgrade/addons] skip upgrade addons because control plane instances [${behind.join(' ')}] have not been upgraded`);
+    context.print(
+      `[upgrade/addons] skip upgrade addons because control plane instances [${behind.join(' ')}] have not been upgraded`,
+    );
     return;
   }
   for (const { label, ref, name, image } of addons) {

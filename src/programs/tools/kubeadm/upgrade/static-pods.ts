@@ -1,5 +1,5 @@
-// Upgrades one machine's static pods one by one. After each manifest it waits for the mirror pod's hash to change, and rolls back on
-// failure. Follows kubeadm's phases/upgrade/staticpods.go.
+// Upgrades one machine's static pods one by one. After each manifest it waits for the mirror pod's
+// hash to change, and rolls back on failure. Follows kubeadm's phases/upgrade/staticpods.go.
 import type { ApiClient } from '#client/contract.ts';
 import { civilTime } from '#api/meta/time.ts';
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
@@ -10,7 +10,13 @@ import { kubernetesFolder } from '../certificates.ts';
 import type { ClusterPlan, EtcdPlan } from '../cluster-plan.ts';
 import { Failure, type Context } from '../context.ts';
 import { EtcdMembers } from '../etcd-members.ts';
-import { controlPlaneComponents, manifestFolder, manifestPath, manifestText, type ControlPlaneComponent } from '../manifests.ts';
+import {
+  controlPlaneComponents,
+  manifestFolder,
+  manifestPath,
+  manifestText,
+  type ControlPlaneComponent,
+} from '../manifests.ts';
 import { loadSigner } from '../signer.ts';
 import { componentPods, systemNamespace } from './versions.ts';
 
@@ -18,7 +24,12 @@ const timeoutMs = 300_000;
 
 const certificatesOf: Readonly<Record<ControlPlaneComponent, readonly string[]>> = {
   etcd: ['etcd-server', 'etcd-peer', 'etcd-healthcheck-client'],
-  'kube-apiserver': ['apiserver', 'apiserver-kubelet-client', 'front-proxy-client', 'apiserver-etcd-client'],
+  'kube-apiserver': [
+    'apiserver',
+    'apiserver-kubelet-client',
+    'front-proxy-client',
+    'apiserver-etcd-client',
+  ],
   'kube-controller-manager': ['controller-manager.conf'],
   'kube-scheduler': ['scheduler.conf'],
 };
@@ -31,11 +42,18 @@ export interface StaticPodOptions {
 /** `2026-05-30-14-29-18` */
 export function stamp(context: Context): string {
   const { year, month, day, hour, minute, second } = civilTime(context.host.clock.wallMs());
-  return [year, month, day, hour, minute, second].map((each) => String(each).padStart(2, '0')).join('-');
+  return [year, month, day, hour, minute, second]
+    .map((each) => String(each).padStart(2, '0'))
+    .join('-');
 }
 
 /** Throws Failure; then the old manifests are in place again. */
-export function* upgradeStaticPods(context: Context, api: ApiClient, plan: ClusterPlan, options: StaticPodOptions): Task<void> {
+export function* upgradeStaticPods(
+  context: Context,
+  api: ApiClient,
+  plan: ClusterPlan,
+  options: StaticPodOptions,
+): Task<void> {
   const backup = `${kubernetesFolder}/tmp/kubeadm-backup-manifests-${stamp(context)}`;
   context.print(
     `[upgrade/staticpods] Writing new Static Pod manifests to "${kubernetesFolder}/tmp/kubeadm-upgraded-manifests${context.host.random.below(1_000_000_000)}"`,
@@ -50,7 +68,9 @@ export function* upgradeStaticPods(context: Context, api: ApiClient, plan: Clust
       // An etcd that has taken up the new version stays: its data may be of the new form.
       for (const each of replaced)
         if (each !== 'etcd' || component === 'etcd')
-          yield* context.write({ [manifestPath(each)]: context.host.disk.readText(`${backup}/${each}.yaml`) ?? '' });
+          yield* context.write({
+            [manifestPath(each)]: context.host.disk.readText(`${backup}/${each}.yaml`) ?? '',
+          });
       throw new Failure(
         `error execution phase control-plane: couldn't complete the static pod upgrade: couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${error.message}`,
       );
@@ -58,7 +78,8 @@ export function* upgradeStaticPods(context: Context, api: ApiClient, plan: Clust
   }
   if (!options.renew) return;
   const signer = loadSigner(context);
-  for (const file of ['admin.conf', 'super-admin.conf']) yield* renewCertificate(context, plan, signer, file);
+  for (const file of ['admin.conf', 'super-admin.conf'])
+    yield* renewCertificate(context, plan, signer, file);
 }
 
 function* upgradeComponent(
@@ -77,7 +98,9 @@ function* upgradeComponent(
   if (old === undefined) throw new Failure(`failed to read ${path}: no such file or directory`);
   const text = manifestText(component, plan, machine, etcdPlanOf(old, machine));
   if (text === old) {
-    context.print(`[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade`);
+    context.print(
+      `[upgrade/staticpods] Current and new manifests of ${component} are equal, skipping upgrade`,
+    );
     return;
   }
   if (renew) {
@@ -87,7 +110,9 @@ function* upgradeComponent(
       yield* renewCertificate(context, plan, signer, name);
     }
   }
-  const before = yield* context.waitFor(`failed to get ${component} pod's hash`, timeoutMs, () => mirrorHash(api, component, machine.name));
+  const before = yield* context.waitFor(`failed to get ${component} pod's hash`, timeoutMs, () =>
+    mirrorHash(api, component, machine.name),
+  );
   replaced.push(component);
   yield* context.write({ [`${backup}/${component}.yaml`]: old, [path]: text });
   context.print(
@@ -95,7 +120,9 @@ function* upgradeComponent(
       ? `[upgrade/staticpods] Restarting the etcd static pod and backing up its manifest to "${backup}/etcd.yaml"`
       : `[upgrade/staticpods] Moving new manifest to "${manifestFolder}/${component}.yaml" and backing up old manifest to "${backup}/${component}.yaml"`,
   );
-  context.print('[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to 5m0s');
+  context.print(
+    '[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to 5m0s',
+  );
   yield* context.waitFor(
     `static Pod hash for component ${component} on Node ${machine.name} did not change after 5m0s`,
     timeoutMs,
@@ -105,15 +132,23 @@ function* upgradeComponent(
   );
   const count = yield* context.waitFor(`pods of component ${component}`, timeoutMs, function* () {
     const pods = yield* componentPods(api, component);
-    return pods.length > 0 && pods.every((pod) => pod.status?.phase === 'Running') ? pods.length : undefined;
+    return pods.length > 0 && pods.every((pod) => pod.status?.phase === 'Running')
+      ? pods.length
+      : undefined;
   });
   context.print(`[apiclient] Found ${count} Pods for label selector component=${component}`);
   context.print(`[upgrade/staticpods] Component "${component}" upgraded successfully!`);
   if (component === 'etcd') yield* waitForEtcd(context);
 }
 
-function* mirrorHash(api: ApiClient, component: ControlPlaneComponent, node: string): Task<string | undefined> {
-  const pod = yield* api.get(refs.pods, systemNamespace, `${component}-${node}`, { timeoutMs: 10_000 });
+function* mirrorHash(
+  api: ApiClient,
+  component: ControlPlaneComponent,
+  node: string,
+): Task<string | undefined> {
+  const pod = yield* api.get(refs.pods, systemNamespace, `${component}-${node}`, {
+    timeoutMs: 10_000,
+  });
   return pod.metadata.annotations?.['kubernetes.io/config.hash'];
 }
 
@@ -121,25 +156,41 @@ function* waitForEtcd(context: Context): Task<void> {
   context.print('[upgrade/etcd] Waiting for etcd to become available');
   yield* context.waitFor('etcd cluster is not healthy', timeoutMs, function* () {
     // Use a new client each time, because the certificate may just have been renewed.
-    return (yield* new EtcdMembers(context.host, [`${context.machine.address}:2379`]).list()).length > 0 ? true : undefined;
+    return (yield* new EtcdMembers(context.host, [`${context.machine.address}:2379`]).list())
+      .length > 0
+      ? true
+      : undefined;
   });
 }
 
 /** etcd's initial cluster, from its old manifest. */
-function etcdPlanOf(manifest: string, machine: { readonly name: string; readonly address: string }): EtcdPlan {
+function etcdPlanOf(
+  manifest: string,
+  machine: { readonly name: string; readonly address: string },
+): EtcdPlan {
   const command =
-    (parseYaml(manifest) as { readonly spec?: { readonly containers?: readonly { readonly command?: readonly string[] }[] } } | null)?.spec
-      ?.containers?.[0]?.command ?? [];
-  const flag = (name: string): string | undefined => command.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3);
-  const initialCluster = (flag('initial-cluster') ?? `${machine.name}=https://${machine.address}:2380`).split(',').map((each) => {
-    const equals = each.indexOf('=');
-    return {
-      name: each.slice(0, equals),
-      address: each
-        .slice(equals + 1)
-        .replace(/^https?:\/\//, '')
-        .replace(/:\d+$/, ''),
-    };
-  });
+    (
+      parseYaml(manifest) as {
+        readonly spec?: {
+          readonly containers?: readonly { readonly command?: readonly string[] }[];
+        };
+      } | null
+    )?.spec?.containers?.[0]?.command ?? [];
+  const flag = (name: string): string | undefined =>
+    command.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3);
+  const initialCluster = (
+    flag('initial-cluster') ?? `${machine.name}=https://${machine.address}:2380`
+  )
+    .split(',')
+    .map((each) => {
+      const equals = each.indexOf('=');
+      return {
+        name: each.slice(0, equals),
+        address: each
+          .slice(equals + 1)
+          .replace(/^https?:\/\//, '')
+          .replace(/:\d+$/, ''),
+      };
+    });
   return { initialCluster, state: flag('initial-cluster-state') === 'new' ? 'new' : 'existing' };
 }

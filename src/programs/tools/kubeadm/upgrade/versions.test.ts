@@ -3,8 +3,14 @@ import { checkSkew, enforceSkew } from './versions.ts';
 
 describe('the version skew policy', () => {
   it('one minor version up with a kubeadm of that version', () => {
-    expect(checkSkew('v1.35.0', 'v1.36.2', 'v1.36.2', ['v1.35.0', 'v1.33.4'])).toEqual({ fatal: [], skippable: [] });
-    expect(checkSkew('v1.36.1', 'v1.36.2', 'v1.36.2', ['v1.36.1'])).toEqual({ fatal: [], skippable: [] });
+    expect(checkSkew('v1.35.0', 'v1.36.2', 'v1.36.2', ['v1.35.0', 'v1.33.4'])).toEqual({
+      fatal: [],
+      skippable: [],
+    });
+    expect(checkSkew('v1.36.1', 'v1.36.2', 'v1.36.2', ['v1.36.1'])).toEqual({
+      fatal: [],
+      skippable: [],
+    });
   });
 
   it('not two at a time, up or down, nor to what kubeadm does not know', () => {
@@ -27,8 +33,12 @@ describe('the version skew policy', () => {
       'Kubeadm version v1.36.2 can only be used to upgrade to Kubernetes version 1.36',
     ]);
     const old = checkSkew('v1.35.0', 'v1.36.2', 'v1.36.2', ['v1.32.0', 'v1.35.0', 'v1.32.0']);
-    expect(old.skippable).toEqual(['There are kubelets in this cluster that are too old that have these versions [v1.32.0]']);
-    expect(() => enforceSkew(old, false, () => {})).toThrow('Can be bypassed if you pass the --force flag');
+    expect(old.skippable).toEqual([
+      'There are kubelets in this cluster that are too old that have these versions [v1.32.0]',
+    ]);
+    expect(() => enforceSkew(old, false, () => {})).toThrow(
+      'Can be bypassed if you pass the --force flag',
+    );
     const warned: string[] = [];
     enforceSkew(old, true, (text) => warned.push(text));
     expect(warned).toHaveLength(1);

@@ -1,6 +1,13 @@
 // Steps that many commands share: finding the objects they act on, patching them, saying so.
 import type { Task } from '#kernel/task.ts';
-import { fetchWanted, itemsOf, missingResource, resolveWanted, type Info, type Place } from '../builder.ts';
+import {
+  fetchWanted,
+  itemsOf,
+  missingResource,
+  resolveWanted,
+  type Info,
+  type Place,
+} from '../builder.ts';
 import type { Mapping } from '../discovery.ts';
 import { CommandError, ManyErrors, throwAll } from '../errors.ts';
 import type { Kubectl } from '../kubectl.ts';
@@ -20,13 +27,19 @@ export { dryRunOf, dryRunSuffix };
 export { nameOf };
 
 /**
- * The objects that the arguments or files name, fetched. `asGiven`: objects from files are used without fetching.
- * `selector` replaces the flag of that name, where that means something else. `T` has the fields that the command reads, after it has checked the kind.
+ * The objects that the arguments or files name, fetched. `asGiven`: objects from files are used
+ * without fetching. `selector` replaces the flag of that name, where that means something else. `T`
+ * has the fields that the command reads, after it has checked the kind.
  */
 export function* fetchTargets<T extends ApiObject = ApiObject>(
   k: Kubectl,
   args: readonly string[],
-  options: { readonly selectAll?: boolean; readonly keepGoing?: boolean; readonly asGiven?: boolean; readonly selector?: string } = {},
+  options: {
+    readonly selectAll?: boolean;
+    readonly keepGoing?: boolean;
+    readonly asGiven?: boolean;
+    readonly selector?: string;
+  } = {},
 ): Task<{ infos: Info<T>[]; errors: unknown[] }> {
   const flags = k.flags;
   const local = flags.has('local') && flags.bool('local');
@@ -46,12 +59,16 @@ export function* fetchTargets<T extends ApiObject = ApiObject>(
       recursive: flags.bool('recursive'),
       ...(local ? { local } : {}),
     });
-    if (local || options.asGiven === true) return { infos: files.infos as Info<T>[], errors: files.errors };
+    if (local || options.asGiven === true)
+      return { infos: files.infos as Info<T>[], errors: files.errors };
     const infos: Info<T>[] = [];
     const errors = [...files.errors];
     for (const info of files.infos) {
       try {
-        infos.push({ ...info, object: yield* k.call('GET', k.path(info.mapping, info.namespace, info.name)) });
+        infos.push({
+          ...info,
+          object: yield* k.call('GET', k.path(info.mapping, info.namespace, info.name)),
+        });
       } catch (error) {
         errors.push(error);
       }
@@ -93,34 +110,54 @@ export function* patchObject(
     readonly fieldValidation?: string;
   },
 ): Task<ApiObject> {
-  return yield* k.call('PATCH', k.path(info.mapping, info.namespace, info.name, options.subresource ?? ''), {
-    body: patch,
-    headers: { 'content-type': patchTypes[kind] },
-    query: {
-      fieldManager: options.manager || undefined,
-      dryRun: options.dryRun === 'server' ? 'All' : undefined,
-      fieldValidation: options.fieldValidation,
+  return yield* k.call(
+    'PATCH',
+    k.path(info.mapping, info.namespace, info.name, options.subresource ?? ''),
+    {
+      body: patch,
+      headers: { 'content-type': patchTypes[kind] },
+      query: {
+        fieldManager: options.manager || undefined,
+        dryRun: options.dryRun === 'server' ? 'All' : undefined,
+        fieldValidation: options.fieldValidation,
+      },
     },
-  });
+  );
 }
 
-/** With --record, sends the change cause as a separate patch, for commands that do not patch the object itself. */
-export function* recordOn(k: Kubectl, info: Place, dryRun: 'none' | 'client' | 'server', manager = ''): Task<void> {
+/**
+ * With --record, sends the change cause as a separate patch, for commands that do not patch the
+ * object itself.
+ */
+export function* recordOn(
+  k: Kubectl,
+  info: Place,
+  dryRun: 'none' | 'client' | 'server',
+  manager = '',
+): Task<void> {
   const annotations = k.changeCause;
-  if (annotations !== undefined) yield* patchObject(k, info, 'merge', { metadata: { annotations } }, { manager, dryRun });
+  if (annotations !== undefined)
+    yield* patchObject(k, info, 'merge', { metadata: { annotations } }, { manager, dryRun });
 }
 
 /** The patch between two forms of an object: strategic for a built-in kind, else a merge patch. */
-export function computeChange(mapping: Mapping, from: ApiObject, to: ApiObject): { readonly kind: PatchKind; readonly patch: Json } {
+export function computeChange(
+  mapping: Mapping,
+  from: ApiObject,
+  to: ApiObject,
+): { readonly kind: PatchKind; readonly patch: Json } {
   const schema = isBuiltIn(mapping) ? patchSchemaFor(from.apiVersion, from.kind) : undefined;
-  if (schema === undefined) return { kind: 'merge', patch: createMergePatch(asJson(from), asJson(to)) };
+  if (schema === undefined)
+    return { kind: 'merge', patch: createMergePatch(asJson(from), asJson(to)) };
   return { kind: 'strategic', patch: createStrategicPatch(asJson(from), asJson(to), schema) };
 }
 
 /** A patch that fails unless the object still has this version; '' is any version. */
 export function withResourceVersion(patch: JsonObject, resourceVersion = ''): JsonObject {
   const { metadata } = patch;
-  return resourceVersion === '' ? patch : { ...patch, metadata: { ...(isObject(metadata) ? metadata : {}), resourceVersion } };
+  return resourceVersion === ''
+    ? patch
+    : { ...patch, metadata: { ...(isObject(metadata) ? metadata : {}), resourceVersion } };
 }
 
 function isBuiltIn(mapping: Mapping): boolean {
@@ -188,7 +225,10 @@ export function* listObjects<T extends ApiObject>(
 /** The text form of a LabelSelector, as Go formats it. */
 export function selectorText(selector: LabelSelector | undefined): string {
   if (selector === undefined || selector === null) return '';
-  const parts = Object.entries(selector.matchLabels ?? {}).map(([key, value]): [string, string] => [key, `${key}=${value}`]);
+  const parts = Object.entries(selector.matchLabels ?? {}).map(([key, value]): [string, string] => [
+    key,
+    `${key}=${value}`,
+  ]);
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
     const list = `(${[...(values ?? [])].sort().join(',')})`;
     if (operator === 'In') parts.push([key, `${key} in ${list}`]);
@@ -211,5 +251,8 @@ export function podSpecPath(object: ApiObject): readonly string[] | undefined {
 }
 
 export function atPath(object: ApiObject, path: readonly string[]): unknown {
-  return path.reduce<Json | undefined>((value, key) => (isObject(value) ? value[key] : undefined), asJson(object));
+  return path.reduce<Json | undefined>(
+    (value, key) => (isObject(value) ? value[key] : undefined),
+    asJson(object),
+  );
 }

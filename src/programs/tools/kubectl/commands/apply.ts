@@ -1,14 +1,30 @@
-// kubectl apply: client side (three-way patch against the last applied configuration) and server side.
+// kubectl apply: client side (three-way patch against the last applied configuration) and server
+// side.
 import { lastAppliedAnnotation } from '#api/meta/well-known.ts';
 import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
 import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
 import { createThreeWayPatch, type ThreeWayPatch } from '#api/meta/patch/three-way.ts';
 import type { JsonObject } from '#api/meta/patch/values.ts';
-import { dryRunFlag, fileFlags, outputFlags, recordFlag, selectorFlag, validateFlag, type Command } from '../command.ts';
+import {
+  dryRunFlag,
+  fileFlags,
+  outputFlags,
+  recordFlag,
+  selectorFlag,
+  validateFlag,
+  type Command,
+} from '../command.ts';
 import { itemsOf, type Info } from '../builder.ts';
 import { kindName, type Mapping } from '../discovery.ts';
-import { addSource, CommandError, messageOf, throwAll, usageError, withMessage } from '../errors.ts';
+import {
+  addSource,
+  CommandError,
+  messageOf,
+  throwAll,
+  usageError,
+  withMessage,
+} from '../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { goJson, goJsonIndent } from '#api/meta/go-text.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -18,7 +34,11 @@ import { patchSchemaFor } from '../patch-schema.ts';
 import { ResultPrinter, withoutManagedFields } from '../printers/print-object.ts';
 import { dryRunOf, dryRunSuffix, fieldValidation, validationOf } from '../write-flags.ts';
 import { editLastApplied, setLastApplied, viewLastApplied } from './last-applied.ts';
-import { configurationOf, withoutResourceVersion, withLastApplied } from './create/create-object.ts';
+import {
+  configurationOf,
+  withoutResourceVersion,
+  withLastApplied,
+} from './create/create-object.ts';
 import { patchLocally } from './patch.ts';
 import { withKindOf, asJson } from '../objects.ts';
 
@@ -40,42 +60,66 @@ export const applyCommand: Command = {
     dryRunFlag,
     validateFlag,
     flag.bool('all', 'Every object of these kinds in the namespace.'),
-    flag.string('cascade', 'What happens to dependents: background deletes them afterwards, foreground first, orphan keeps them.', {
-      value: 'background',
-      bare: 'background',
+    flag.string(
+      'cascade',
+      'What happens to dependents: background deletes them afterwards, foreground first, orphan keeps them.',
+      {
+        value: 'background',
+        bare: 'background',
+      },
+    ),
+    flag.string('field-manager', 'The name under which the server notes who set each field.', {
+      value: clientManager,
     }),
-    flag.string('field-manager', 'The name under which the server notes who set each field.', { value: clientManager }),
     flag.bool('force', 'Remove the object at once, without waiting for its processes to end.'),
     flag.bool('force-conflicts', 'With --server-side, take over fields that another manager owns.'),
-    flag.int('grace-period', 'Seconds that a pod gets to end; -1 is its own setting.', { value: '-1' }),
-    flag.bool('openapi-patch', "Compute the patch from the server's OpenAPI schema.", { value: 'true' }),
-    flag.bool('overwrite', 'The file wins over changes that were made to the live object.', { value: 'true' }),
+    flag.int('grace-period', 'Seconds that a pod gets to end; -1 is its own setting.', {
+      value: '-1',
+    }),
+    flag.bool('openapi-patch', "Compute the patch from the server's OpenAPI schema.", {
+      value: 'true',
+    }),
+    flag.bool('overwrite', 'The file wins over changes that were made to the live object.', {
+      value: 'true',
+    }),
     flag.bool('prune', 'Delete objects that an earlier apply made and the files no longer have.'),
     flag.array('prune-allowlist', 'The kinds that --prune looks at, as group/version/kind.'),
     flag.bool('server-side', 'Let the API server merge the file into the object.'),
-    flag.string('subresource', 'Apply to this subresource of the object, such as status. It needs --server-side.'),
+    flag.string(
+      'subresource',
+      'Apply to this subresource of the object, such as status. It needs --server-side.',
+    ),
     flag.duration('timeout', 'How long to wait for a deletion.', { value: '0s' }),
     flag.bool('wait', 'Return only when the objects are gone.'),
   ],
   commands: [editLastApplied, setLastApplied, viewLastApplied],
   *run(k, flags) {
-    if (flags.args.length > 0) throw usageError('kubectl apply', `Unexpected args: [${flags.args.join(' ')}]`);
+    if (flags.args.length > 0)
+      throw usageError('kubectl apply', `Unexpected args: [${flags.args.join(' ')}]`);
     if (!filesGiven(k)) throw new CommandError('must specify one of -f and -k');
     if (flags.bool('force-conflicts') && !flags.bool('server-side'))
       throw new CommandError('--force-conflicts only works with --server-side');
     const dryRun = dryRunOf(k);
     if (dryRun === 'client' && flags.bool('server-side'))
-      throw new CommandError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");
-    if (flags.bool('force') && flags.bool('server-side')) throw new CommandError('--force cannot be used with --server-side');
-    if (flags.bool('force') && dryRun === 'server') throw new CommandError('--dry-run=server cannot be used with --force');
-    if (flags.bool('all') && flags.string('selector') !== '') throw new CommandError('cannot set --all and --selector at the same time');
-    if (flags.bool('force') && flags.bool('prune')) throw new CommandError('--force cannot be used with --prune');
+      throw new CommandError(
+        "--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)",
+      );
+    if (flags.bool('force') && flags.bool('server-side'))
+      throw new CommandError('--force cannot be used with --server-side');
+    if (flags.bool('force') && dryRun === 'server')
+      throw new CommandError('--dry-run=server cannot be used with --force');
+    if (flags.bool('all') && flags.string('selector') !== '')
+      throw new CommandError('cannot set --all and --selector at the same time');
+    if (flags.bool('force') && flags.bool('prune'))
+      throw new CommandError('--force cannot be used with --prune');
     if (flags.bool('prune') && flags.string('selector') === '' && !flags.bool('all'))
       throw new CommandError(
         'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
       );
     if (flags.bool('prune') && flags.bool('server-side'))
-      throw new CommandError("--prune is in alpha and doesn't currently work on objects created by server-side apply");
+      throw new CommandError(
+        "--prune is in alpha and doesn't currently work on objects created by server-side apply",
+      );
     if (flags.string('subresource') !== '' && !flags.bool('server-side'))
       throw new CommandError('--subresource can only be specified for --server-side');
     if (flags.bool('prune')) yield* pruneKinds(k);
@@ -90,7 +134,9 @@ export const applyCommand: Command = {
     const later: ApiObject[] = [];
     const printer = new ResultPrinter(k);
     const say: PrintOperation =
-      output === '' || output === 'name' ? (object, operation) => printer.print(object, operation) : (object) => void later.push(object);
+      output === '' || output === 'name'
+        ? (object, operation) => printer.print(object, operation)
+        : (object) => void later.push(object);
     for (const info of chosen) {
       try {
         yield* applyOne(k, { ...info, object: k.recorded(info.object) }, say);
@@ -98,7 +144,8 @@ export const applyCommand: Command = {
         errors.push(error);
       }
     }
-    if (chosen.length === 0 && errors.length === 0) throw new CommandError('no objects passed to apply');
+    if (chosen.length === 0 && errors.length === 0)
+      throw new CommandError('no objects passed to apply');
     throwAll(errors);
     // Whole objects are shown together, when all went well.
     const [only] = later;
@@ -109,12 +156,15 @@ export const applyCommand: Command = {
           kind: 'List',
           apiVersion: 'v1',
           metadata: {},
-          items: later.map((object) => JSON.parse(goJson(withoutManagedFields(object), false)) as unknown),
+          items: later.map(
+            (object) => JSON.parse(goJson(withoutManagedFields(object), false)) as unknown,
+          ),
         },
         false,
       );
       k.out(`${listJson}\n`);
-    } else if (later.length > 1) printer.print({ apiVersion: 'v1', kind: 'List', metadata: {}, items: later }, '');
+    } else if (later.length > 1)
+      printer.print({ apiVersion: 'v1', kind: 'List', metadata: {}, items: later }, '');
     if (flags.bool('prune')) yield* prune(k, chosen, printer);
   },
 };
@@ -133,7 +183,9 @@ export function bySelector(infos: readonly Info[], selector: string): Info[] {
 function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
   const { flags } = k;
   if (info.name === '' && (info.object.metadata?.generateName ?? '') !== '')
-    throw new CommandError(`from ${info.object.metadata.generateName}: cannot use generate name with apply`);
+    throw new CommandError(
+      `from ${info.object.metadata.generateName}: cannot use generate name with apply`,
+    );
   if (flags.bool('server-side')) return yield* serverSide(k, info, say);
   const dryRun = dryRunOf(k);
   const suffix = dryRunSuffix(dryRun);
@@ -149,11 +201,18 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
     live = yield* k.call('GET', path);
   } catch (error) {
     if (!(error instanceof ApiError) || error.status.reason !== 'NotFound')
-      throw addSource('retrieving current configuration of:\n' + describeInfo(info) + '\nfrom server for:', info.source, error);
+      throw addSource(
+        'retrieving current configuration of:\n' + describeInfo(info) + '\nfrom server for:',
+        info.source,
+        error,
+      );
     let created = withLastApplied(info.object);
     if (dryRun !== 'client') {
       try {
-        created = yield* k.call('POST', k.path(info.mapping, info.namespace), { body: withoutResourceVersion(created), query });
+        created = yield* k.call('POST', k.path(info.mapping, info.namespace), {
+          body: withoutResourceVersion(created),
+          query,
+        });
       } catch (refused) {
         throw addSource('creating', info.source, refused);
       }
@@ -171,11 +230,17 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
       return say(named(live, info), `unchanged${suffix}`);
     }
     if (dryRun === 'client') {
-      return say(named(patchLocally(live, type.includes('strategic') ? 'strategic' : 'merge', patch), info), `configured${suffix}`);
+      return say(
+        named(patchLocally(live, type.includes('strategic') ? 'strategic' : 'merge', patch), info),
+        `configured${suffix}`,
+      );
     }
     try {
       return say(
-        named(yield* k.call('PATCH', path, { body: patch, query, headers: { 'content-type': type } }), info),
+        named(
+          yield* k.call('PATCH', path, { body: patch, query, headers: { 'content-type': type } }),
+          info,
+        ),
         `configured${suffix}`,
       );
     } catch (error) {
@@ -184,7 +249,11 @@ function* applyOne(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
         live = yield* k.call('GET', path);
         continue;
       }
-      if (flags.bool('force') && error instanceof ApiError && (error.status.reason === 'Conflict' || error.status.reason === 'Invalid'))
+      if (
+        flags.bool('force') &&
+        error instanceof ApiError &&
+        (error.status.reason === 'Conflict' || error.status.reason === 'Invalid')
+      )
         return yield* recreate(k, info, live, say, query);
       throw addSource(
         `applying patch:\n${goJson(patch)}\nto:\n${describeInfo(info)}\nfor:`,
@@ -202,7 +271,10 @@ function describeInfo(info: Info): string {
   return `Resource: "${info.mapping.group}/${info.mapping.version}, Resource=${info.mapping.resource}", GroupVersionKind: "${groupPrefix}${info.mapping.version}, Kind=${info.mapping.kind}"\nName: "${info.name}", Namespace: "${info.namespace}"`;
 }
 
-/** The patch from the live object to the file. With `noted` it also updates the last-applied annotation. */
+/**
+ * The patch from the live object to the file. With `noted` it also updates the last-applied
+ * annotation.
+ */
 export function computePatch(info: Info, live: ApiObject, noted = true): ThreeWayPatch {
   const text: unknown = live.metadata?.annotations?.[lastAppliedAnnotation];
   let original: JsonObject | undefined;
@@ -214,13 +286,29 @@ export function computePatch(info: Info, live: ApiObject, noted = true): ThreeWa
     }
   }
   const modified = asJson((noted ? withLastApplied : configurationOf)(info.object));
-  return createThreeWayPatch(original, modified, asJson(live), patchSchemaFor(info.object.apiVersion, info.object.kind));
+  return createThreeWayPatch(
+    original,
+    modified,
+    asJson(live),
+    patchSchemaFor(info.object.apiVersion, info.object.kind),
+  );
 }
 
-function* recreate(k: Kubectl, info: Info, live: ApiObject, say: PrintOperation, query: Query): Task<void> {
+function* recreate(
+  k: Kubectl,
+  info: Info,
+  live: ApiObject,
+  say: PrintOperation,
+  query: Query,
+): Task<void> {
   const path = k.path(info.mapping, info.namespace, info.name);
   yield* k.call('DELETE', path, {
-    body: { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0, propagationPolicy: 'Background' },
+    body: {
+      kind: 'DeleteOptions',
+      apiVersion: 'v1',
+      gracePeriodSeconds: 0,
+      propagationPolicy: 'Background',
+    },
   });
   for (;;) {
     try {
@@ -234,7 +322,10 @@ function* recreate(k: Kubectl, info: Info, live: ApiObject, say: PrintOperation,
   const collection = k.path(info.mapping, info.namespace);
   let created: ApiObject;
   try {
-    created = yield* k.call('POST', collection, { body: withoutResourceVersion(withLastApplied(info.object)), query });
+    created = yield* k.call('POST', collection, {
+      body: withoutResourceVersion(withLastApplied(info.object)),
+      query,
+    });
   } catch (error) {
     // Recreate the original object, then report the error.
     try {
@@ -254,21 +345,28 @@ function* serverSide(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
   const { flags } = k;
   const dryRun = dryRunOf(k);
   const metadata = { ...info.object.metadata };
-  if (metadata.annotations !== undefined && Object.hasOwn(metadata.annotations, lastAppliedAnnotation)) {
+  if (
+    metadata.annotations !== undefined &&
+    Object.hasOwn(metadata.annotations, lastAppliedAnnotation)
+  ) {
     metadata.annotations = configurationOf(info.object).metadata.annotations;
   }
   let applied: ApiObject;
   try {
-    applied = yield* k.call('PATCH', k.path(info.mapping, info.namespace, info.name, flags.string('subresource')), {
-      body: { ...info.object, metadata },
-      headers: { 'content-type': 'application/apply-patch+yaml' },
-      query: {
-        fieldManager: flags.changed('field-manager') ? flags.string('field-manager') : 'kubectl',
-        force: flags.bool('force-conflicts') ? 'true' : 'false',
-        fieldValidation: fieldValidation(validationOf(k)),
-        dryRun: dryRun === 'server' ? 'All' : undefined,
+    applied = yield* k.call(
+      'PATCH',
+      k.path(info.mapping, info.namespace, info.name, flags.string('subresource')),
+      {
+        body: { ...info.object, metadata },
+        headers: { 'content-type': 'application/apply-patch+yaml' },
+        query: {
+          fieldManager: flags.changed('field-manager') ? flags.string('field-manager') : 'kubectl',
+          force: flags.bool('force-conflicts') ? 'true' : 'false',
+          fieldValidation: fieldValidation(validationOf(k)),
+          dryRun: dryRun === 'server' ? 'All' : undefined,
+        },
       },
-    });
+    );
   } catch (error) {
     if (
       error instanceof ApiError &&
@@ -287,7 +385,10 @@ function* serverSide(k: Kubectl, info: Info, say: PrintOperation): Task<void> {
       );
     }
     if (error instanceof ApiError && error.code === 415)
-      throw withMessage(error, `Server-side apply not available on the server: (must be v1.16+) ${messageOf(error)}`);
+      throw withMessage(
+        error,
+        `Server-side apply not available on the server: (must be v1.16+) ${messageOf(error)}`,
+      );
     throw error;
   }
   say(named(applied, info), `serverside-applied${dryRunSuffix(dryRun)}`);
@@ -308,19 +409,27 @@ export function* findPrunable(k: Kubectl, kept: readonly Info[]): Task<Prunable[
       'W',
       'prune.go:71] Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.',
     );
-  const names = new Set(kept.map((info) => `${kindName(info.mapping)}/${info.namespace}/${info.name}`));
+  const names = new Set(
+    kept.map((info) => `${kindName(info.mapping)}/${info.namespace}/${info.name}`),
+  );
   const namespaces = new Set([
     ...(flags.changed('namespace') ? [k.namespace] : []),
     ...kept.map((info) => info.namespace).filter((each) => each !== ''),
   ]);
   const places = [
-    ...[...namespaces].flatMap((namespace) => kinds.filter((mapping) => mapping.namespaced).map((mapping) => ({ namespace, mapping }))),
-    ...kinds.filter((mapping) => !mapping.namespaced).map((mapping) => ({ namespace: '', mapping })),
+    ...[...namespaces].flatMap((namespace) =>
+      kinds.filter((mapping) => mapping.namespaced).map((mapping) => ({ namespace, mapping })),
+    ),
+    ...kinds
+      .filter((mapping) => !mapping.namespaced)
+      .map((mapping) => ({ namespace: '', mapping })),
   ];
   const found: Prunable[] = [];
   for (const place of places) {
     const list = itemsOf<ApiObject>(
-      yield* k.call('GET', k.path(place.mapping, place.namespace), { query: { labelSelector: flags.string('selector') || undefined } }),
+      yield* k.call('GET', k.path(place.mapping, place.namespace), {
+        query: { labelSelector: flags.string('selector') || undefined },
+      }),
       place.mapping,
     );
     for (const object of list)
@@ -375,10 +484,17 @@ function* pruneKinds(k: Kubectl): Task<Mapping[]> {
   for (const text of given.length > 0 ? given : prunable) {
     const [group = '', version = '', kind = '', ...more] = text.split('/');
     if (kind === '' || more.length > 0)
-      throw new CommandError(`invalid GroupVersionKind format: ${text}, please follow <group/version/kind>`);
-    const mapping = yield* k.discovery.forKind(group === 'core' ? version : `${group}/${version}`, kind);
+      throw new CommandError(
+        `invalid GroupVersionKind format: ${text}, please follow <group/version/kind>`,
+      );
+    const mapping = yield* k.discovery.forKind(
+      group === 'core' ? version : `${group}/${version}`,
+      kind,
+    );
     if (mapping === undefined)
-      throw new CommandError(`no matches for kind "${kind}" in version "${group === 'core' ? version : `${group}/${version}`}"`);
+      throw new CommandError(
+        `no matches for kind "${kind}" in version "${group === 'core' ? version : `${group}/${version}`}"`,
+      );
     found.push(mapping);
   }
   return found;

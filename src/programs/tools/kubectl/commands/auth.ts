@@ -1,6 +1,10 @@
 // kubectl auth can-i | whoami, and kubectl certificate.
 import type { SelfSubjectReview } from '#api/generated/authentication-v1.ts';
-import type { ResourceAttributes, SelfSubjectAccessReview, SelfSubjectRulesReview } from '#api/generated/authorization-v1.ts';
+import type {
+  ResourceAttributes,
+  SelfSubjectAccessReview,
+  SelfSubjectRulesReview,
+} from '#api/generated/authorization-v1.ts';
 import { omitEmpty } from '#api/meta/defined-fields.ts';
 import type { Task } from '#kernel/task.ts';
 import { formatTime } from '#api/meta/time.ts';
@@ -18,10 +22,21 @@ import { fetchTargets } from './act.ts';
 import { withKindOf } from '../objects.ts';
 
 const knownVerbs = new Set(
-  'get list watch create update patch delete deletecollection use bind impersonate * approve sign escalate attest'.split(' '),
+  'get list watch create update patch delete deletecollection use bind impersonate * approve sign escalate attest'.split(
+    ' ',
+  ),
 );
 
-export const nonResourceVerbs = new Set(['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']);
+export const nonResourceVerbs = new Set([
+  'get',
+  'put',
+  'post',
+  'head',
+  'options',
+  'delete',
+  'patch',
+  '*',
+]);
 
 const canI: Command = {
   name: 'can-i',
@@ -44,17 +59,30 @@ const canI: Command = {
       );
     const [verb = '', target = ''] = flags.args;
     const isUrl = target.startsWith('/');
-    if (!(isUrl ? nonResourceVerbs : knownVerbs).has(verb)) k.warn(`verb '${verb}' is not a known verb\n\n`);
-    if (isUrl && flags.string('subresource') !== '') throw new CommandError('--subresource can not be used with NonResourceURL');
+    if (!(isUrl ? nonResourceVerbs : knownVerbs).has(verb))
+      k.warn(`verb '${verb}' is not a known verb\n\n`);
+    if (isUrl && flags.string('subresource') !== '')
+      throw new CommandError('--subresource can not be used with NonResourceURL');
     const attributes = isUrl
       ? { nonResourceAttributes: { path: target, verb } }
       : { resourceAttributes: yield* resourceAttributesOf(k, verb, target) };
-    if (flags.bool('no-headers')) throw new CommandError('--no-headers cannot be set without --list specified');
-    const review: SelfSubjectAccessReview = yield* k.call('POST', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews', {
-      body: { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectAccessReview', metadata: {}, spec: attributes },
-    });
+    if (flags.bool('no-headers'))
+      throw new CommandError('--no-headers cannot be set without --list specified');
+    const review: SelfSubjectAccessReview = yield* k.call(
+      'POST',
+      '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+      {
+        body: {
+          apiVersion: 'authorization.k8s.io/v1',
+          kind: 'SelfSubjectAccessReview',
+          metadata: {},
+          spec: attributes,
+        },
+      },
+    );
     const { allowed, reason, evaluationError } = review.status ?? {};
-    if (!flags.bool('quiet')) k.line(allowed ? 'yes' : ['no', reason, evaluationError].filter(Boolean).join(' - '));
+    if (!flags.bool('quiet'))
+      k.line(allowed ? 'yes' : ['no', reason, evaluationError].filter(Boolean).join(' - '));
     if (!allowed) throw new SilentExit(1);
   },
 };
@@ -64,7 +92,13 @@ function* resourceAttributesOf(k: Kubectl, verb: string, target: string): Task<R
   const [type = '', ...name] = target.split('/');
   const { group, resource } = yield* resolveType(k, type);
   const namespace = k.flags.bool('all-namespaces') ? '' : k.namespace;
-  return { namespace, verb, group, resource, ...omitEmpty({ subresource: k.flags.string('subresource'), name: name.join('/') }) };
+  return {
+    namespace,
+    verb,
+    group,
+    resource,
+    ...omitEmpty({ subresource: k.flags.string('subresource'), name: name.join('/') }),
+  };
 }
 
 /** An unknown type is only a warning, because RBAC rules may name any resource. */
@@ -73,7 +107,9 @@ function* resolveType(k: Kubectl, type: string): Task<{ group: string; resource:
   try {
     const { group, resource, namespaced } = yield* k.discovery.find(type);
     if (!namespaced && !k.flags.bool('all-namespaces'))
-      k.warn(`resource '${resource}' is not namespace scoped${group === '' ? '' : ` in group '${group}'`}\n\n`);
+      k.warn(
+        `resource '${resource}' is not namespace scoped${group === '' ? '' : ` in group '${group}'`}\n\n`,
+      );
     return { group, resource };
   } catch (error) {
     if (!(error instanceof NoResourceMatch)) throw error;
@@ -85,15 +121,31 @@ function* resolveType(k: Kubectl, type: string): Task<{ group: string; resource:
 
 function* listRules(k: Kubectl): Task<void> {
   const { flags } = k;
-  if (flags.args.length > 0) throw new CommandError('list option must be specified with no arguments');
+  if (flags.args.length > 0)
+    throw new CommandError('list option must be specified with no arguments');
   if (flags.bool('quiet') || flags.bool('all-namespaces') || flags.string('subresource') !== '')
-    throw new CommandError("list option can't be specified with neither quiet, all-namespaces nor subresource options");
-  const review: SelfSubjectRulesReview = yield* k.call('POST', '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews', {
-    body: { apiVersion: 'authorization.k8s.io/v1', kind: 'SelfSubjectRulesReview', metadata: {}, spec: { namespace: k.namespace } },
-  });
+    throw new CommandError(
+      "list option can't be specified with neither quiet, all-namespaces nor subresource options",
+    );
+  const review: SelfSubjectRulesReview = yield* k.call(
+    'POST',
+    '/apis/authorization.k8s.io/v1/selfsubjectrulesreviews',
+    {
+      body: {
+        apiVersion: 'authorization.k8s.io/v1',
+        kind: 'SelfSubjectRulesReview',
+        metadata: {},
+        spec: { namespace: k.namespace },
+      },
+    },
+  );
   const writer = new TabWriter(tableOptions);
-  if (!k.flags.bool('no-headers')) writer.write('Resources\tNon-Resource URLs\tResource Names\tVerbs\n');
-  for (const line of ruleLines([...(review.status?.resourceRules ?? []), ...(review.status?.nonResourceRules ?? [])]))
+  if (!k.flags.bool('no-headers'))
+    writer.write('Resources\tNon-Resource URLs\tResource Names\tVerbs\n');
+  for (const line of ruleLines([
+    ...(review.status?.resourceRules ?? []),
+    ...(review.status?.nonResourceRules ?? []),
+  ]))
     writer.write(`${line}\n`);
   k.out(writer.flush());
 }
@@ -104,9 +156,13 @@ const whoami: Command = {
   short: 'Show who the server takes you for',
   flags: outputFlags,
   *run(k) {
-    const review: SelfSubjectReview = yield* k.call('POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {
-      body: { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview', metadata: {} },
-    });
+    const review: SelfSubjectReview = yield* k.call(
+      'POST',
+      '/apis/authentication.k8s.io/v1/selfsubjectreviews',
+      {
+        body: { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview', metadata: {} },
+      },
+    );
     const printer = objectPrinter(k);
     if (printer !== undefined) {
       const { username, uid, groups, extra } = review.status?.userInfo ?? {};
@@ -117,7 +173,9 @@ const whoami: Command = {
         status: { userInfo: { username, uid, groups, extra } },
       };
       // The usual JSON printer sorts keys; this output keeps the order of the Go struct.
-      k.out(k.flags.string('output') === 'json' ? `${goJsonIndent(whole, false)}\n` : printer(whole));
+      k.out(
+        k.flags.string('output') === 'json' ? `${goJsonIndent(whole, false)}\n` : printer(whole),
+      );
       return;
     }
     const user = review.status?.userInfo ?? {};
@@ -126,7 +184,8 @@ const whoami: Command = {
     if (user.username !== undefined) writer.write(`Username\t${user.username}\n`);
     if (user.uid !== undefined) writer.write(`UID\t${user.uid}\n`);
     if (user.groups?.length) writer.write(`Groups\t[${user.groups.join(' ')}]\n`);
-    for (const key of Object.keys(user.extra ?? {}).sort()) writer.write(`Extra: ${key}\t[${user.extra?.[key]?.join(' ')}]\n`);
+    for (const key of Object.keys(user.extra ?? {}).sort())
+      writer.write(`Extra: ${key}\t[${user.extra?.[key]?.join(' ')}]\n`);
     k.out(writer.flush());
   },
 };
@@ -143,7 +202,11 @@ function approvalCommand(name: 'approve' | 'deny', pastTense: string, short: str
     name,
     use: `certificate ${name} (-f FILENAME | NAME) [options]`,
     short,
-    flags: [...fileFlags, ...outputFlags, flag.bool('force', 'Add the decision even if the request already has it.')],
+    flags: [
+      ...fileFlags,
+      ...outputFlags,
+      flag.bool('force', 'Add the decision even if the request already has it.'),
+    ],
     *run(k, flags) {
       if (flags.args.length === 0 && flags.list('filename').length === 0)
         throw new CommandError(`one or more CSRs must be specified as <name> or -f <filename>`);
@@ -168,7 +231,13 @@ function approvalCommand(name: 'approve' | 'deny', pastTense: string, short: str
             lastTransitionTime: now,
           };
           answer = yield* k.call('PUT', k.path(info.mapping, '', info.name, 'approval'), {
-            body: { ...info.object, status: { ...info.object.status, conditions: isDecided ? conditions : [...conditions, condition] } },
+            body: {
+              ...info.object,
+              status: {
+                ...info.object.status,
+                conditions: isDecided ? conditions : [...conditions, condition],
+              },
+            },
           });
         }
         printer.print(withKindOf(info.object, answer), pastTense);

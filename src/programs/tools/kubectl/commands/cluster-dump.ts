@@ -45,18 +45,32 @@ export const clusterDumpCommand: Command = {
       else k.host.disk.write(`${absolute(k, folder)}/${name}`, text);
     };
     const writeList = (name: string, list: object): void =>
-      write(`${name}.${output}`, output === 'yaml' ? (count++ > 0 ? '---\n' : '') + printYaml(list) : `${goJsonIndent(list, true)}\n`);
+      write(
+        `${name}.${output}`,
+        output === 'yaml'
+          ? (count++ > 0 ? '---\n' : '') + printYaml(list)
+          : `${goJsonIndent(list, true)}\n`,
+      );
     writeList('nodes', yield* listOf(k, '/api/v1/nodes', 'v1', 'Node'));
     for (const namespace of yield* chosenNamespaces(k)) {
       let pods: readonly Pod[] = [];
       for (const [root, resource, kind] of namespaced) {
-        const list = yield* listOf(k, `${root}/namespaces/${namespace}/${resource}`, root.replace(/^\/apis?\//, ''), kind);
-        writeList(`${namespace}/${resource === 'replicationcontrollers' ? 'replication-controllers' : resource}`, list);
+        const list = yield* listOf(
+          k,
+          `${root}/namespaces/${namespace}/${resource}`,
+          root.replace(/^\/apis?\//, ''),
+          kind,
+        );
+        writeList(
+          `${namespace}/${resource === 'replicationcontrollers' ? 'replication-controllers' : resource}`,
+          list,
+        );
         if (kind === 'Pod') pods = list.items as readonly Pod[];
       }
       for (const pod of pods) {
         let text = '';
-        for (const container of [...(pod.spec.initContainers ?? []), ...pod.spec.containers]) text += yield* logOf(k, pod, container.name);
+        for (const container of [...(pod.spec.initContainers ?? []), ...pod.spec.containers])
+          text += yield* logOf(k, pod, container.name);
         write(`${namespace}/${pod.metadata.name}/logs.txt`, text);
       }
     }
@@ -67,7 +81,9 @@ export const clusterDumpCommand: Command = {
 
 function* chosenNamespaces(k: Kubectl): Task<readonly string[]> {
   if (k.flags.bool('all-namespaces'))
-    return ((yield* k.call('GET', '/api/v1/namespaces')) as ListOf<Namespace>).items.map((each) => each.metadata.name);
+    return ((yield* k.call('GET', '/api/v1/namespaces')) as ListOf<Namespace>).items.map(
+      (each) => each.metadata.name,
+    );
   const given = k.flags.list('namespaces');
   return given.length > 0 ? given : [...new Set(['kube-system', k.namespace])];
 }
@@ -76,12 +92,20 @@ type Dumped = Omit<ListOf<ApiObject>, 'items'> & { readonly items: readonly obje
 
 function* listOf(k: Kubectl, path: string, apiVersion: string, kind: string): Task<Dumped> {
   // The items of a list come without their kind.
-  const list: { readonly metadata: ListMeta; readonly items: readonly Pick<ApiObject, 'metadata'>[] } = yield* k.call('GET', path);
+  const list: {
+    readonly metadata: ListMeta;
+    readonly items: readonly Pick<ApiObject, 'metadata'>[];
+  } = yield* k.call('GET', path);
   return {
     kind: `${kind}List`,
     apiVersion,
     ...list,
-    items: list.items.map((item) => ({ kind, apiVersion, ...item, metadata: { ...item.metadata, managedFields: undefined } })),
+    items: list.items.map((item) => ({
+      kind,
+      apiVersion,
+      ...item,
+      metadata: { ...item.metadata, managedFields: undefined },
+    })),
   };
 }
 
@@ -89,9 +113,13 @@ function* logOf(k: Kubectl, pod: Pod, container: string): Task<string> {
   const where = `logs for container ${container} of pod ${pod.metadata.namespace}/${pod.metadata.name}`;
   let text = '';
   try {
-    const log: unknown = yield* k.call('GET', `/api/v1/namespaces/${pod.metadata.namespace}/pods/${pod.metadata.name}/log`, {
-      query: { container },
-    });
+    const log: unknown = yield* k.call(
+      'GET',
+      `/api/v1/namespaces/${pod.metadata.namespace}/pods/${pod.metadata.name}/log`,
+      {
+        query: { container },
+      },
+    );
     text = typeof log === 'string' ? log : '';
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;

@@ -1,5 +1,6 @@
-// kubectl cp: files and folders to and from a container, as an archive that the container's tar unpacks or packs at the other end of an
-// exec. Destinations and the checks against malicious archives follow kubectl/pkg/cmd/cp.
+// kubectl cp: files and folders to and from a container, as an archive that the container's tar
+// unpacks or packs at the other end of an exec. Destinations and the checks against malicious
+// archives follow kubectl/pkg/cmd/cp.
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Disk } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -23,10 +24,12 @@ interface Place {
 /** `[[namespace/]pod:]path` */
 function placeOf(text: string): Place {
   const colon = text.indexOf(':');
-  if (colon === 0) throw new CommandError('filespec must match the canonical format: [[namespace/]pod:]file/path');
+  if (colon === 0)
+    throw new CommandError('filespec must match the canonical format: [[namespace/]pod:]file/path');
   if (colon < 0) return { namespace: '', pod: '', path: text };
   const parts = text.slice(0, colon).split('/');
-  if (parts.length > 2) throw new CommandError('filespec must match the canonical format: [[namespace/]pod:]file/path');
+  if (parts.length > 2)
+    throw new CommandError('filespec must match the canonical format: [[namespace/]pod:]file/path');
   return {
     namespace: parts.length === 2 ? (parts[0] as string) : '',
     pod: parts[parts.length - 1] as string,
@@ -52,9 +55,12 @@ export const cpCommand: Command = {
     if (flags.args.length !== 2) throw new CommandError('source and destination are required');
     const source = placeOf(flags.args[0] as string);
     const target = placeOf(flags.args[1] as string);
-    if (source.pod !== '' && target.pod !== '') throw new CommandError('one of src or dest must be a local file specification');
-    if (source.pod === '' && target.pod === '') throw new CommandError('one of src or dest must be a remote file specification');
-    if (source.path === '' || target.path === '') throw new CommandError('filepath can not be empty');
+    if (source.pod !== '' && target.pod !== '')
+      throw new CommandError('one of src or dest must be a local file specification');
+    if (source.pod === '' && target.pod === '')
+      throw new CommandError('one of src or dest must be a remote file specification');
+    if (source.path === '' || target.path === '')
+      throw new CommandError('filepath can not be empty');
     if (source.pod === '') yield* upload(k, source, target);
     else yield* download(k, source, target);
   },
@@ -63,8 +69,10 @@ export const cpCommand: Command = {
 /** Kept in an empty folder of a simulated disk, which knows files only. */
 const folderMarker = '.folder';
 
-const isFolder = (disk: Disk, path: string): boolean => disk.list(path).some((each) => each.startsWith(path === '/' ? path : `${path}/`));
-const parentOf = (path: string): string => (path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : '.');
+const isFolder = (disk: Disk, path: string): boolean =>
+  disk.list(path).some((each) => each.startsWith(path === '/' ? path : `${path}/`));
+const parentOf = (path: string): string =>
+  path.includes('/') ? path.slice(0, path.lastIndexOf('/')) || '/' : '.';
 const baseName = (path: string): string => path.replace(/\/+$/, '').split('/').pop() as string;
 
 /** path.Clean: no dots, no doubled slashes; a relative path may begin with `..`. */
@@ -75,25 +83,39 @@ function clean(path: string): string {
     if (part !== '..' || parts.length === 0 || parts.at(-1) === '..') parts.push(part);
     else parts.pop();
   }
-  return `${path.startsWith('/') ? '/' : ''}${(path.startsWith('/') ? parts.filter((part) => part !== '..') : parts).join('/')}` || '.';
+  return (
+    `${path.startsWith('/') ? '/' : ''}${(path.startsWith('/') ? parts.filter((part) => part !== '..') : parts).join('/')}` ||
+    '.'
+  );
 }
 
 function* upload(k: Kubectl, source: Place, target: Place): Task<void> {
   const path = clean(absolute(k, source.path));
   const { disk } = k.host;
   const isFile = disk.readText(path) !== undefined;
-  if (!isFile && !isFolder(disk, path) && !disk.exists(path)) throw new CommandError(`${source.path} doesn't exist in local filesystem`);
+  if (!isFile && !isFolder(disk, path) && !disk.exists(path))
+    throw new CommandError(`${source.path} doesn't exist in local filesystem`);
   // If the destination is a folder, the copy keeps its name inside it.
   const { exitCode } = yield* execute(k, target, ['test', '-d', target.path]);
   const remote = clean(exitCode === 0 ? `${target.path}/${baseName(path)}` : target.path);
   const archive = writeArchive(entriesOf(disk, path, isFile, baseName(remote)));
   const preserve = k.flags.bool('no-preserve') ? ['--no-same-permissions', '--no-same-owner'] : [];
-  const done = yield* execute(k, target, ['tar', ...preserve, '-xmf', '-', '-C', parentOf(remote)], archive);
+  const done = yield* execute(
+    k,
+    target,
+    ['tar', ...preserve, '-xmf', '-', '-C', parentOf(remote)],
+    archive,
+  );
   k.out(done.out);
   if (done.exitCode !== 0) throw failed(k, done);
 }
 
-function entriesOf(disk: Disk, path: string, isFile: boolean, name: string): readonly ArchiveEntry[] {
+function entriesOf(
+  disk: Disk,
+  path: string,
+  isFile: boolean,
+  name: string,
+): readonly ArchiveEntry[] {
   if (isFile) return [{ name, folder: false, content: disk.readText(path) ?? '' }];
   const files = disk.list(path).map((file): ArchiveEntry => {
     const inside = `${name}/${file.slice(path === '/' ? 1 : path.length + 1)}`;
@@ -123,7 +145,8 @@ function* download(k: Kubectl, source: Place, target: Place): Task<void> {
       continue;
     }
     if (folder) makeFolder(k, path);
-    else if (isFolder(k.host.disk, path) || path === clean(absolute(k, '.'))) throw new CommandError(`open ${target.path}: is a directory`);
+    else if (isFolder(k.host.disk, path) || path === clean(absolute(k, '.')))
+      throw new CommandError(`open ${target.path}: is a directory`);
     else k.host.disk.write(path, content);
   }
 }
@@ -144,13 +167,27 @@ function failed(k: Kubectl, { exitCode, err }: Done): CommandError {
   return new BareError(`command terminated with exit code ${exitCode}`, exitCode);
 }
 
-/** Runs a command in the container, and returns its output. Throws when it could not be run at all. */
-function* execute(k: Kubectl, place: Place, command: readonly string[], input?: string): Task<Done> {
+/**
+ * Runs a command in the container, and returns its output. Throws when it could not be run at all.
+ */
+function* execute(
+  k: Kubectl,
+  place: Place,
+  command: readonly string[],
+  input?: string,
+): Task<Done> {
   const namespace = place.namespace || k.namespace;
   const pod: Pod = yield* k.call('GET', k.path(podMapping, namespace, place.pod));
   if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed')
-    throw new CommandError(`cannot exec into a container in a completed pod; current phase is ${pod.status.phase}`);
-  const container = chooseContainer(k, pod, k.flags.string('container'), input === undefined && command[0] === 'test');
+    throw new CommandError(
+      `cannot exec into a container in a completed pod; current phase is ${pod.status.phase}`,
+    );
+  const container = chooseContainer(
+    k,
+    pod,
+    k.flags.string('container'),
+    input === undefined && command[0] === 'test',
+  );
   const stream = yield* k.stream('POST', k.path(podMapping, namespace, place.pod, 'exec'), {
     command,
     container,
@@ -173,7 +210,8 @@ function* execute(k: Kubectl, place: Place, command: readonly string[], input?: 
       }
       if (frame.stdout !== undefined) out += frame.stdout;
       if (frame.stderr !== undefined) err += frame.stderr;
-      if (frame.error !== undefined) throw new CommandError(`Internal error occurred: ${errorText(frame.error)}`);
+      if (frame.error !== undefined)
+        throw new CommandError(`Internal error occurred: ${errorText(frame.error)}`);
       if (frame.exitCode !== undefined) return { exitCode: Number(frame.exitCode), out, err };
     }
   } finally {

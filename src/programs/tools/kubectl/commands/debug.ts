@@ -1,5 +1,12 @@
-// kubectl debug: an ephemeral container in a pod, a changed copy of a pod, or a pod in a node's namespaces.
-import type { Container, ContainerState, Node, Pod, SecurityContext } from '#api/generated/core-v1.ts';
+// kubectl debug: an ephemeral container in a pod, a changed copy of a pod, or a pod in a node's
+// namespaces.
+import type {
+  Container,
+  ContainerState,
+  Node,
+  Pod,
+  SecurityContext,
+} from '#api/generated/core-v1.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import { safeAlphabet } from '#api/meta/names.ts';
 import type { Task } from '#kernel/task.ts';
@@ -45,12 +52,16 @@ export const debugCommand: Command = {
     flag.bool('keep-liveness', 'The copy keeps the liveness probes.'),
     flag.bool('keep-readiness', 'The copy keeps the readiness probes.'),
     flag.bool('keep-startup', 'The copy keeps the startup probes.'),
-    flag.string('profile', `Options are ${profiles.map((each) => `"${each}"`).join(', ')}.`, { value: 'general' }),
+    flag.string('profile', `Options are ${profiles.map((each) => `"${each}"`).join(', ')}.`, {
+      value: 'general',
+    }),
     flag.bool('quiet', 'Print only what the container prints.', { short: 'q' }),
     flag.bool('replace', 'With --copy-to, delete the original.'),
     flag.bool('same-node', "With --copy-to, run the copy on the original's node."),
     flag.strings('set-image', 'With --copy-to, other images for its containers, as name=image.'),
-    flag.bool('share-processes', "With --copy-to, the containers see each other's processes.", { value: 'true' }),
+    flag.bool('share-processes', "With --copy-to, the containers see each other's processes.", {
+      value: 'true',
+    }),
     flag.bool('stdin', "Keep the container's standard input open.", { short: 'i' }),
     flag.string('target', 'See the processes of this container.'),
     flag.bool('tty', 'Give the container a terminal.', { short: 't' }),
@@ -61,12 +72,17 @@ export const debugCommand: Command = {
     const args = dash < 0 ? [] : flags.args.slice(dash);
     checkFlags(k, args);
     if (names.length === 0 && !filesGiven(k)) throw new CommandError('NAME is required for debug');
-    const { infos, errors } = yield* fetchTargets(k, names[0]?.includes('/') === true || filesGiven(k) ? names : ['pods', ...names]);
+    const { infos, errors } = yield* fetchTargets(
+      k,
+      names[0]?.includes('/') === true || filesGiven(k) ? names : ['pods', ...names],
+    );
     throwAll(errors);
     for (const info of infos) {
       if (info.mapping.kind === 'Node') yield* debugNode(k, info.object as Node, args);
       else if (info.mapping.kind !== 'Pod')
-        throw new CommandError(`"${info.mapping.group}/${info.mapping.version}, Kind=${info.mapping.kind}" not supported by debug`);
+        throw new CommandError(
+          `"${info.mapping.group}/${info.mapping.version}, Kind=${info.mapping.kind}" not supported by debug`,
+        );
       else if (flags.string('copy-to') === '') yield* debugPod(k, info.object as Pod, args);
       else yield* debugCopy(k, info.object as Pod, args);
     }
@@ -76,22 +92,34 @@ export const debugCommand: Command = {
 function checkFlags(k: Kubectl, args: readonly string[]): void {
   const { flags } = k;
   const copies = flags.string('copy-to') !== '';
-  if (copies && flags.string('image') === '' && flags.list('set-image').length === 0 && args.length === 0)
+  if (
+    copies &&
+    flags.string('image') === '' &&
+    flags.list('set-image').length === 0 &&
+    args.length === 0
+  )
     throw new CommandError('you must specify --image, --set-image or command arguments.');
   if (copies && flags.string('target') !== '')
-    throw new CommandError('--target is incompatible with --copy-to. Use --share-processes instead.');
+    throw new CommandError(
+      '--target is incompatible with --copy-to. Use --share-processes instead.',
+    );
   if (!copies) {
     for (const name of ['set-image', 'replace', 'same-node'])
       if (flags.changed(name)) throw new CommandError(`--${name} may only be used with --copy-to.`);
-    if (flags.string('image') === '') throw new CommandError('you must specify --image when not using --copy-to.');
+    if (flags.string('image') === '')
+      throw new CommandError('you must specify --image when not using --copy-to.');
   }
   if (flags.string('image') !== '' && /\s/.test(flags.string('image')))
-    throw new CommandError(`invalid image name ${JSON.stringify(flags.string('image'))}: invalid reference format`);
+    throw new CommandError(
+      `invalid image name ${JSON.stringify(flags.string('image'))}: invalid reference format`,
+    );
   const policy = flags.string('image-pull-policy');
   if (policy !== '' && !['Always', 'IfNotPresent', 'Never'].includes(policy))
     throw new CommandError(`invalid image pull policy: ${policy}`);
-  if (flags.bool('tty') && !flags.bool('stdin')) throw new CommandError('-i/--stdin is required for containers with -t/--tty=true');
-  if (!profiles.includes(flags.string('profile'))) throw new CommandError(`unknown profile: ${flags.string('profile')}`);
+  if (flags.bool('tty') && !flags.bool('stdin'))
+    throw new CommandError('-i/--stdin is required for containers with -t/--tty=true');
+  if (!profiles.includes(flags.string('profile')))
+    throw new CommandError(`unknown profile: ${flags.string('profile')}`);
   if (flags.string('profile') === 'legacy')
     k.err(
       '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".',
@@ -110,7 +138,9 @@ function containerOf(k: Kubectl, name: string, args: readonly string[]): Contain
     return { name: pair.slice(0, equals), value: pair.slice(equals + 1) };
   });
   // The API server refuses any other word.
-  const imagePullPolicy = flags.string('image-pull-policy') as NonNullable<Container['imagePullPolicy']>;
+  const imagePullPolicy = flags.string('image-pull-policy') as NonNullable<
+    Container['imagePullPolicy']
+  >;
   const invocation = flags.bool('arguments-only') ? { args } : { command: args };
   return {
     name,
@@ -147,13 +177,18 @@ function customised(k: Kubectl, container: Container): Container {
   if (path === '') return container;
   const text = k.host.disk.readText(absolute(k, path));
   if (text === undefined)
-    throw new CommandError(`must pass a container spec json file for custom profile: open ${path}: no such file or directory`);
+    throw new CommandError(
+      `must pass a container spec json file for custom profile: open ${path}: no such file or directory`,
+    );
   return { ...container, ...(parseYaml(text) as object), name: container.name };
 }
 
 function withProfile(k: Kubectl, container: Container, where: 'pod' | 'copy' | 'node'): Container {
   const security = securityOf(k.flags.string('profile'), where);
-  return customised(k, security === undefined ? container : { ...container, securityContext: security });
+  return customised(
+    k,
+    security === undefined ? container : { ...container, securityContext: security },
+  );
 }
 
 function chooseName(k: Kubectl, pod: Pod): string {
@@ -175,12 +210,21 @@ function* debugPod(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
     k.line(
       `Targeting container "${target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
     );
-  const fresh = { ...withProfile(k, containerOf(k, name, args), 'pod'), ...(target === '' ? {} : { targetContainerName: target }) };
-  // Under a name that is taken, the real kubectl adds the profile's capabilities to the old container again. The server refuses that.
+  const fresh = {
+    ...withProfile(k, containerOf(k, name, args), 'pod'),
+    ...(target === '' ? {} : { targetContainerName: target }),
+  };
+  // Under a name that is taken, the real kubectl adds the profile's capabilities to the old
+  // container again. The server refuses that.
   const old = pod.spec.ephemeralContainers?.find((each) => each.name === name);
   const add = [old, fresh].flatMap((each) => each?.securityContext?.capabilities?.add ?? []);
-  const container = old === undefined ? fresh : { ...fresh, securityContext: { capabilities: { add } } };
-  const info = { mapping: podMapping, namespace: pod.metadata.namespace ?? '', name: pod.metadata.name };
+  const container =
+    old === undefined ? fresh : { ...fresh, securityContext: { capabilities: { add } } };
+  const info = {
+    mapping: podMapping,
+    namespace: pod.metadata.namespace ?? '',
+    name: pod.metadata.name,
+  };
   try {
     yield* patchObject(
       k,
@@ -188,15 +232,24 @@ function* debugPod(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
       'strategic',
       {
         spec: {
-          '$setElementOrder/ephemeralContainers': [...(pod.spec.ephemeralContainers ?? []).map((each) => ({ name: each.name })), { name }],
+          '$setElementOrder/ephemeralContainers': [
+            ...(pod.spec.ephemeralContainers ?? []).map((each) => ({ name: each.name })),
+            { name },
+          ],
           ephemeralContainers: [container],
         },
       },
       { manager: 'kubectl-debug', subresource: 'ephemeralcontainers' },
     );
   } catch (error) {
-    if (error instanceof ApiError && error.code === 404 && error.status.details?.name !== pod.metadata.name)
-      throw new CommandError(`ephemeral containers are disabled for this cluster (error from server: ${JSON.stringify(error.message)}).`);
+    if (
+      error instanceof ApiError &&
+      error.code === 404 &&
+      error.status.details?.name !== pod.metadata.name
+    )
+      throw new CommandError(
+        `ephemeral containers are disabled for this cluster (error from server: ${JSON.stringify(error.message)}).`,
+      );
     throw error;
   }
   if (isAttached(k)) yield* attach(k, pod.metadata.namespace ?? '', pod.metadata.name, name);
@@ -221,8 +274,13 @@ function* debugCopy(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
   });
   for (const pair of flags.list('set-image')) {
     const [name = '', image = ''] = pair.split('=');
-    if (image === '') throw new CommandError(`parameter ${JSON.stringify(pair)} to set-image must be of the form NAME=IMAGE`);
-    containers = containers.map((container) => (name === '*' || container.name === name ? { ...container, image } : container));
+    if (image === '')
+      throw new CommandError(
+        `parameter ${JSON.stringify(pair)} to set-image must be of the form NAME=IMAGE`,
+      );
+    containers = containers.map((container) =>
+      name === '*' || container.name === name ? { ...container, image } : container,
+    );
   }
   let name = flags.string('container');
   const existing = containers.find((container) => container.name === name);
@@ -230,7 +288,9 @@ function* debugCopy(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
     const { command: __, args: ___, ...kept } = existing;
     const changes = containerOf(k, name, args);
     containers = containers.map((container) =>
-      container === existing ? { ...(args.length > 0 && !flags.bool('arguments-only') ? kept : existing), ...changes } : container,
+      container === existing
+        ? { ...(args.length > 0 && !flags.bool('arguments-only') ? kept : existing), ...changes }
+        : container,
     );
   } else if (!isOnlyImages) {
     if (flags.string('image') === '')
@@ -256,21 +316,32 @@ function* debugCopy(k: Kubectl, pod: Pod, args: readonly string[]): Task<void> {
     },
     spec: {
       ...others,
-      ...definedFields({ initContainers: flags.bool('keep-init-containers') && initContainers !== undefined ? initContainers : undefined }),
+      ...definedFields({
+        initContainers:
+          flags.bool('keep-init-containers') && initContainers !== undefined
+            ? initContainers
+            : undefined,
+      }),
       containers,
       ...definedFields({
         shareProcessNamespace:
-          (flags.bool('share-processes') && !isOnlyImages) || flags.changed('share-processes') ? flags.bool('share-processes') : undefined,
+          (flags.bool('share-processes') && !isOnlyImages) || flags.changed('share-processes')
+            ? flags.bool('share-processes')
+            : undefined,
         nodeName: flags.bool('same-node') ? nodeName : undefined,
       }),
     },
   };
-  yield* k.call('POST', k.path(podMapping, pod.metadata.namespace), { body: copy, query: { fieldManager: 'kubectl-debug' } });
+  yield* k.call('POST', k.path(podMapping, pod.metadata.namespace), {
+    body: copy,
+    query: { fieldManager: 'kubectl-debug' },
+  });
   if (flags.bool('replace'))
     yield* k.call('DELETE', k.path(podMapping, pod.metadata.namespace, pod.metadata.name), {
       body: { kind: 'DeleteOptions', apiVersion: 'v1' },
     });
-  if (isAttached(k) && name !== '') yield* attach(k, pod.metadata.namespace ?? '', copy.metadata.name, name);
+  if (isAttached(k) && name !== '')
+    yield* attach(k, pod.metadata.namespace ?? '', copy.metadata.name, name);
 }
 
 function* debugNode(k: Kubectl, node: Node, args: readonly string[]): Task<void> {
@@ -279,22 +350,38 @@ function* debugNode(k: Kubectl, node: Node, args: readonly string[]): Task<void>
   const name = `node-debugger-${node.metadata.name}-${k.host.random.letters(5, safeAlphabet)}`;
   const profile = flags.string('profile');
   const joins = profile !== 'baseline' && profile !== 'restricted';
-  const mounts = joins && profile !== 'netadmin' ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] } : {};
+  const mounts =
+    joins && profile !== 'netadmin'
+      ? { volumeMounts: [{ name: 'host-root', mountPath: '/host' }] }
+      : {};
   const pod = {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } },
     spec: {
       containers: [withProfile(k, { ...containerOf(k, container, args), ...mounts }, 'node')],
-      ...definedFields({ volumes: Object.keys(mounts).length > 0 ? [{ name: 'host-root', hostPath: { path: '/' } }] : undefined }),
-      ...(joins ? { hostNetwork: true, hostPID: true, ...(profile === 'netadmin' ? {} : { hostIPC: true }) } : {}),
+      ...definedFields({
+        volumes:
+          Object.keys(mounts).length > 0
+            ? [{ name: 'host-root', hostPath: { path: '/' } }]
+            : undefined,
+      }),
+      ...(joins
+        ? { hostNetwork: true, hostPID: true, ...(profile === 'netadmin' ? {} : { hostIPC: true }) }
+        : {}),
       nodeName: node.metadata.name,
       restartPolicy: 'Never',
       tolerations: [{ operator: 'Exists' }],
     },
   };
-  if (!flags.bool('quiet')) k.line(`Creating debugging pod ${name} with container ${container} on node ${node.metadata.name}.`);
-  yield* k.call('POST', k.path(podMapping, k.namespace), { body: pod, query: { fieldManager: 'kubectl-debug' } });
+  if (!flags.bool('quiet'))
+    k.line(
+      `Creating debugging pod ${name} with container ${container} on node ${node.metadata.name}.`,
+    );
+  yield* k.call('POST', k.path(podMapping, k.namespace), {
+    body: pod,
+    query: { fieldManager: 'kubectl-debug' },
+  });
   if (isAttached(k)) yield* attach(k, k.namespace, name, container);
 }
 
@@ -319,7 +406,9 @@ function* attach(k: Kubectl, namespace: string, name: string, container: string)
     () => new CommandError('timed out waiting for the condition'),
   );
   if (statusOf(pod)?.terminated !== undefined) {
-    const text: unknown = yield* k.call('GET', k.path(podMapping, namespace, name, 'log'), { query: { container } });
+    const text: unknown = yield* k.call('GET', k.path(podMapping, namespace, name, 'log'), {
+      query: { container },
+    });
     k.out(typeof text === 'string' ? text : '');
     return;
   }

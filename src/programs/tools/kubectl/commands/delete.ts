@@ -1,7 +1,14 @@
 // kubectl delete: deletes objects and waits until they are gone.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Task } from '#kernel/task.ts';
-import { allNamespacesFlag, dryRunFlag, fieldSelectorFlag, fileFlags, selectorFlag, type Command } from '../command.ts';
+import {
+  allNamespacesFlag,
+  dryRunFlag,
+  fieldSelectorFlag,
+  fileFlags,
+  selectorFlag,
+  type Command,
+} from '../command.ts';
 import { itemsOf, listAll, resolveWanted } from '../builder.ts';
 import { type Mapping, kindName } from '../discovery.ts';
 import { addSource, CommandError, throwAll } from '../errors.ts';
@@ -29,13 +36,19 @@ const cascadePolicies: Readonly<Record<string, string>> = {
   false: 'Orphan',
 };
 
-/** Seconds, or -1 for the object's default. Only --force gives 0, which removes a pod without waiting for its node. */
+/**
+ * Seconds, or -1 for the object's default. Only --force gives 0, which removes a pod without
+ * waiting for its node.
+ */
 function gracePeriodOf(flags: ParsedFlags): number {
   if (flags.bool('now') && flags.int('grace-period') !== -1)
     throw new CommandError('--now and --grace-period cannot be specified together');
   const seconds = flags.bool('now') ? 1 : flags.int('grace-period');
   if (!flags.bool('force')) return seconds === 0 ? 1 : seconds;
-  if (seconds > 0) throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
+  if (seconds > 0)
+    throw new CommandError(
+      '--force and --grace-period greater than 0 cannot be specified together',
+    );
   return 0;
 }
 
@@ -57,12 +70,18 @@ export const deleteCommand: Command = {
     allNamespacesFlag,
     dryRunFlag,
     flag.bool('all', 'Every object of these kinds in the namespace.'),
-    flag.string('cascade', 'What happens to dependents: background deletes them afterwards, foreground first, orphan keeps them.', {
-      value: 'background',
-      bare: 'background',
-    }),
+    flag.string(
+      'cascade',
+      'What happens to dependents: background deletes them afterwards, foreground first, orphan keeps them.',
+      {
+        value: 'background',
+        bare: 'background',
+      },
+    ),
     flag.bool('force', 'Remove the object at once, without waiting for its processes to end.'),
-    flag.int('grace-period', 'Seconds that a pod gets to end; -1 is its own setting.', { value: '-1' }),
+    flag.int('grace-period', 'Seconds that a pod gets to end; -1 is its own setting.', {
+      value: '-1',
+    }),
     flag.bool('ignore-not-found', 'A missing object is no error.'),
     flag.bool('interactive', 'Ask before deleting.', { short: 'i' }),
     flag.bool('now', 'Give pods one second to end.'),
@@ -73,22 +92,32 @@ export const deleteCommand: Command = {
   ],
   *run(k, flags) {
     const output = flags.string('output');
-    if (output !== '' && output !== 'name') throw new CommandError(`unexpected -o output mode: ${output}. We only support '-o name'`);
+    if (output !== '' && output !== 'name')
+      throw new CommandError(`unexpected -o output mode: ${output}. We only support '-o name'`);
     if (flags.string('raw') !== '') {
-      if (flags.list('filename').length > 0) return yield* sendRaw(k, 'DELETE', flags.string('raw'));
+      if (flags.list('filename').length > 0)
+        return yield* sendRaw(k, 'DELETE', flags.string('raw'));
       const body: unknown = yield* k.call('DELETE', flags.string('raw'));
       k.out(typeof body === 'string' ? body : JSON.stringify(body));
       return;
     }
-    const selecting = flags.bool('all') || flags.string('selector') !== '' || flags.string('field-selector') !== '';
-    if (flags.bool('all') && (flags.string('selector') !== '' || flags.string('field-selector') !== ''))
+    const selecting =
+      flags.bool('all') || flags.string('selector') !== '' || flags.string('field-selector') !== '';
+    if (
+      flags.bool('all') &&
+      (flags.string('selector') !== '' || flags.string('field-selector') !== '')
+    )
       throw new CommandError("setting 'all' parameter but found a non empty selector. ");
     const grace = gracePeriodOf(flags);
     const cascade = flags.string('cascade');
     if (cascadePolicies[cascade] === undefined)
-      throw new CommandError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
+      throw new CommandError(
+        `invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`,
+      );
     const dryRun = dryRunOf(k);
-    const ignoreNotFound = flags.changed('ignore-not-found') ? flags.bool('ignore-not-found') : selecting;
+    const ignoreNotFound = flags.changed('ignore-not-found')
+      ? flags.bool('ignore-not-found')
+      : selecting;
     const { targets, errors } = yield* collect(k, selecting);
     if (grace === 0 && dryRun === 'none')
       k.err(
@@ -104,11 +133,16 @@ export const deleteCommand: Command = {
   },
 };
 
-function* collect(k: Kubectl, selecting: boolean): Task<{ targets: DeleteTarget[]; errors: unknown[] }> {
+function* collect(
+  k: Kubectl,
+  selecting: boolean,
+): Task<{ targets: DeleteTarget[]; errors: unknown[] }> {
   const { flags } = k;
   if (filesGiven(k)) {
     if (flags.args.length > 0)
-      throw new CommandError('when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well');
+      throw new CommandError(
+        'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
+      );
     const files = yield* readFiles(k, {
       filenames: flags.list('filename'),
       kustomize: flags.string('kustomize'),
@@ -117,17 +151,31 @@ function* collect(k: Kubectl, selecting: boolean): Task<{ targets: DeleteTarget[
     return { targets: files.infos, errors: files.errors };
   }
   const allNamespaces = flags.bool('all-namespaces');
-  const options = { selector: flags.string('selector'), fieldSelector: flags.string('field-selector'), allNamespaces };
+  const options = {
+    selector: flags.string('selector'),
+    fieldSelector: flags.string('field-selector'),
+    allNamespaces,
+  };
   const wanted = yield* resolveWanted(k, { args: flags.args, ...options, all: flags.bool('all') });
   if (wanted.kind === 'names')
-    return { targets: wanted.items.map((item) => ({ ...item, namespace: item.mapping.namespaced ? k.namespace : '' })), errors: [] };
+    return {
+      targets: wanted.items.map((item) => ({
+        ...item,
+        namespace: item.mapping.namespaced ? k.namespace : '',
+      })),
+      errors: [],
+    };
   if (!selecting) return { targets: [], errors: [] };
   const targets: DeleteTarget[] = [];
   const errors: unknown[] = [];
   for (const item of wanted.items) {
     try {
       for (const object of itemsOf(yield* listAll(k, item.mapping, options), item.mapping))
-        targets.push({ mapping: item.mapping, namespace: object.metadata.namespace ?? '', name: object.metadata.name });
+        targets.push({
+          mapping: item.mapping,
+          namespace: object.metadata.namespace ?? '',
+          name: object.metadata.name,
+        });
     } catch (error) {
       errors.push(error);
     }
@@ -145,7 +193,12 @@ export interface DeleteSettings {
   readonly omitsForce?: boolean;
 }
 
-export function* deleteAll(k: Kubectl, targets: readonly DeleteTarget[], errors: unknown[], settings: DeleteSettings): Task<void> {
+export function* deleteAll(
+  k: Kubectl,
+  targets: readonly DeleteTarget[],
+  errors: unknown[],
+  settings: DeleteSettings,
+): Task<void> {
   const { flags } = k;
   const deleted: { target: DeleteTarget; uid: string }[] = [];
   const firstClusterScoped = targets.find(({ mapping }) => !mapping.namespaced);
@@ -164,7 +217,9 @@ export function* deleteAll(k: Kubectl, targets: readonly DeleteTarget[], errors:
           body: {
             kind: 'DeleteOptions',
             apiVersion: 'v1',
-            ...definedFields({ gracePeriodSeconds: settings.grace >= 0 ? settings.grace : undefined }),
+            ...definedFields({
+              gracePeriodSeconds: settings.grace >= 0 ? settings.grace : undefined,
+            }),
             propagationPolicy: settings.policy,
             ...definedFields({ dryRun: settings.dryRun === 'server' ? ['All'] : undefined }),
           },
@@ -173,14 +228,19 @@ export function* deleteAll(k: Kubectl, targets: readonly DeleteTarget[], errors:
       deleted.push({ target: each, uid: answer?.details?.uid ?? answer?.metadata?.uid ?? '' });
       printDeleted(k, each, settings);
     } catch (error) {
-      if (settings.ignoreNotFound && (error as { status?: { reason?: string } }).status?.reason === 'NotFound') continue;
+      if (
+        settings.ignoreNotFound &&
+        (error as { status?: { reason?: string } }).status?.reason === 'NotFound'
+      )
+        continue;
       errors.push(addSource('deleting', each.source ?? '', error));
     }
   }
   if (targets.length === 0 && errors.length === 0) k.line('No resources found');
   // Wait last, and only for objects that were really deleted.
   if (flags.has('wait') && flags.bool('wait') && settings.dryRun === 'none') {
-    const timeoutMs = flags.duration('timeout') === 0 ? 7 * 24 * 3600 * 1000 : flags.duration('timeout');
+    const timeoutMs =
+      flags.duration('timeout') === 0 ? 7 * 24 * 3600 * 1000 : flags.duration('timeout');
     for (const each of deleted) {
       try {
         yield* waitForDeletion(k, each.target, each.uid, timeoutMs);
@@ -199,7 +259,10 @@ function printDeleted(k: Kubectl, target: DeleteTarget, settings: DeleteSettings
     k.line(`${kindName(target.mapping)}/${target.name}`);
     return;
   }
-  const operation = settings.grace === 0 && settings.omitsForce !== true ? 'force deleted' : 'deleted';
+  const operation =
+    settings.grace === 0 && settings.omitsForce !== true ? 'force deleted' : 'deleted';
   const where = target.mapping.namespaced ? ` from ${target.namespace} namespace` : '';
-  k.line(`${kindName(target.mapping)} "${target.name}" ${operation}${where}${dryRunSuffix(settings.dryRun)}`);
+  k.line(
+    `${kindName(target.mapping)} "${target.name}" ${operation}${where}${dryRunSuffix(settings.dryRun)}`,
+  );
 }

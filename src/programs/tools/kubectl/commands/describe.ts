@@ -16,12 +16,15 @@ export const describeCommand: Command = {
   long:
     'Show objects in detail: the object, what belongs to it, and its events. A name may be the\n' +
     'beginning of several.\n\nUse "kubectl api-resources" for a complete list of supported resources.',
-  examples: '  # A pod, with its events\n  kubectl describe pod web\n\n  # All pods with a label\n  kubectl describe pods -l app=web',
+  examples:
+    '  # A pod, with its events\n  kubectl describe pod web\n\n  # All pods with a label\n  kubectl describe pods -l app=web',
   flags: [
     ...fileFlags,
     selectorFlag,
     allNamespacesFlag,
-    flag.int('chunk-size', 'How many objects to fetch with one request; 0 is all.', { value: '500' }),
+    flag.int('chunk-size', 'How many objects to fetch with one request; 0 is all.', {
+      value: '500',
+    }),
     flag.bool('show-events', "Also show the object's events.", { value: 'true' }),
   ],
   *run(k, flags) {
@@ -29,7 +32,11 @@ export const describeCommand: Command = {
       throw new CommandError(
         'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
       );
-    const options = { selector: flags.string('selector'), allNamespaces: flags.bool('all-namespaces'), chunkSize: flags.int('chunk-size') };
+    const options = {
+      selector: flags.string('selector'),
+      allNamespaces: flags.bool('all-namespaces'),
+      chunkSize: flags.int('chunk-size'),
+    };
     const errors: unknown[] = [];
     let infos: Info[] = [];
     let byPrefix = false;
@@ -42,9 +49,16 @@ export const describeCommand: Command = {
       });
       errors.push(...files.errors);
       for (const info of files.infos)
-        infos.push({ ...info, object: yield* k.call('GET', k.path(info.mapping, info.namespace, info.name)) });
+        infos.push({
+          ...info,
+          object: yield* k.call('GET', k.path(info.mapping, info.namespace, info.name)),
+        });
     } else {
-      const wanted = yield* resolveWanted(k, { args: flags.args, ...options, allowEmptySelector: true });
+      const wanted = yield* resolveWanted(k, {
+        args: flags.args,
+        ...options,
+        allowEmptySelector: true,
+      });
       const found = yield* fetchWanted(k, wanted, options);
       infos = found.infos;
       asked = wanted.kind === 'names' ? wanted.items.length : 0;
@@ -53,7 +67,9 @@ export const describeCommand: Command = {
         found.errors.length > 0 &&
         wanted.kind === 'names' &&
         flags.args.length === 2 &&
-        found.errors.every((error) => error instanceof ApiError && error.status.reason === 'NotFound')
+        found.errors.every(
+          (error) => error instanceof ApiError && error.status.reason === 'NotFound',
+        )
       ) {
         const item = wanted.items[0];
         if (item !== undefined) {
@@ -74,9 +90,14 @@ export const describeCommand: Command = {
     }
     for (const [index, info] of infos.entries()) {
       const object = withKindOf(typeMetaOf(info.mapping), info.object);
-      const kind = info.mapping.group === '' ? info.mapping.kind : `${info.mapping.kind}.${info.mapping.group}`;
+      const kind =
+        info.mapping.group === ''
+          ? info.mapping.kind
+          : `${info.mapping.kind}.${info.mapping.group}`;
       // Several objects are described without their events, unless they were asked for.
-      const wanted = flags.changed('show-events') ? flags.bool('show-events') : Math.max(infos.length, asked) === 1;
+      const wanted = flags.changed('show-events')
+        ? flags.bool('show-events')
+        : Math.max(infos.length, asked) === 1;
       const events = wanted && !withoutEvents.has(kind) ? yield* eventsFor(k, object) : undefined;
       const text = yield* describerFor(info.mapping)({ k, mapping: info.mapping, object, events });
       if (byPrefix) k.out(`${text}\n`);

@@ -26,7 +26,9 @@ export const diffCommand: Command = {
   flags: [
     ...fileFlags,
     selectorFlag,
-    flag.string('field-manager', 'The name under which the server notes who set each field.', { value: 'kubectl-client-side-apply' }),
+    flag.string('field-manager', 'The name under which the server notes who set each field.', {
+      value: 'kubectl-client-side-apply',
+    }),
     flag.bool('force-conflicts', 'With --server-side, take over fields that another manager owns.'),
     flag.bool('prune', 'Also show what apply --prune would delete.'),
     flag.array('prune-allowlist', 'The kinds that --prune looks at, as group/version/kind.'),
@@ -47,7 +49,10 @@ export const diffCommand: Command = {
   },
 };
 
-/** An object before and after the change; undefined if it does not exist. Only a Secret's own fields are read. */
+/**
+ * An object before and after the change; undefined if it does not exist. Only a Secret's own fields
+ * are read.
+ */
 interface Sides {
   readonly before: Partial<Secret> | null | undefined;
   readonly after: Partial<Secret> | null | undefined;
@@ -55,7 +60,8 @@ interface Sides {
 
 function* diff(k: Kubectl): Task<void> {
   const { flags } = k;
-  if (flags.args.length > 0) throw usageError('kubectl diff', `Unexpected args: [${flags.args.join(' ')}]`);
+  if (flags.args.length > 0)
+    throw usageError('kubectl diff', `Unexpected args: [${flags.args.join(' ')}]`);
   if (!filesGiven(k)) throw new CommandError('must specify one of -f and -k');
   if (flags.bool('force-conflicts') && !flags.bool('server-side'))
     throw new CommandError('--force-conflicts only works with --server-side');
@@ -71,7 +77,10 @@ function* diff(k: Kubectl): Task<void> {
   for (const info of chosen) {
     let sides = yield* bothSides(k, info);
     if (!flags.bool('show-managed-fields'))
-      sides = { before: withoutManagedFields(sides.before), after: withoutManagedFields(sides.after) };
+      sides = {
+        before: withoutManagedFields(sides.before),
+        after: withoutManagedFields(sides.after),
+      };
     files.set(
       fileName(info.mapping, info.namespace, info.name),
       info.mapping.kind === 'Secret' && !flags.bool('show-secrets') ? masked(sides) : sides,
@@ -79,19 +88,27 @@ function* diff(k: Kubectl): Task<void> {
   }
   if (flags.bool('prune'))
     for (const { mapping, namespace, object } of yield* findPrunable(k, chosen))
-      files.set(fileName(mapping, namespace, object.metadata.name), { before: object, after: undefined });
+      files.set(fileName(mapping, namespace, object.metadata.name), {
+        before: object,
+        after: undefined,
+      });
   const text = (object: unknown): string => (object === undefined ? '' : printYaml(object));
   const names = [...files.keys()].sort();
   if (k.outside.compare !== undefined) {
     const program = k.host.env['KUBECTL_EXTERNAL_DIFF'] ?? '';
     const status = yield* k.outside.compare(
-      names.map((name) => ({ name, before: text(files.get(name)?.before), after: text(files.get(name)?.after) })),
+      names.map((name) => ({
+        name,
+        before: text(files.get(name)?.before),
+        after: text(files.get(name)?.after),
+      })),
       program,
     );
     if (status === 1) throw new SilentExit(1);
     if (status !== 0) {
       const programName = JSON.stringify(program.split(' ')[0] || 'diff');
-      const cause = status === undefined ? 'executable file not found in $PATH' : `exit status ${status}`;
+      const cause =
+        status === undefined ? 'executable file not found in $PATH' : `exit status ${status}`;
       throw new CommandError(`failed to run ${programName}: ${cause}`);
     }
     return;
@@ -105,7 +122,8 @@ function* diff(k: Kubectl): Task<void> {
       text(files.get(name)?.before),
       text(files.get(name)?.after),
     );
-    if (difference !== '') k.out(`diff -u -N /tmp/LIVE-1/${name} /tmp/MERGED-1/${name}\n${difference}`);
+    if (difference !== '')
+      k.out(`diff -u -N /tmp/LIVE-1/${name} /tmp/MERGED-1/${name}\n${difference}`);
     found ||= difference !== '';
   }
   if (found) throw new SilentExit(1);
@@ -149,17 +167,31 @@ function* bothSides(k: Kubectl, info: Info): Task<Sides> {
         `diff.go:723] Object (${info.mapping.group}/${info.mapping.version}, Kind=${info.mapping.kind}: ${info.name}) keeps changing, diffing without lock`,
       );
     try {
-      return { before: live === undefined ? undefined : named(live), after: named(yield* merged(k, info, live, last)) };
+      return {
+        before: live === undefined ? undefined : named(live),
+        after: named(yield* merged(k, info, live, last)),
+      };
     } catch (error) {
       if (last || !(error instanceof ApiError) || error.status.reason !== 'Conflict') throw error;
     }
   }
 }
 
-/** The result of a server-side dry run. Without `force` it fails if the object changed since it was read. */
-function* merged(k: Kubectl, info: Info, live: ApiObject | undefined, force: boolean): Task<ApiObject> {
+/**
+ * The result of a server-side dry run. Without `force` it fails if the object changed since it was
+ * read.
+ */
+function* merged(
+  k: Kubectl,
+  info: Info,
+  live: ApiObject | undefined,
+  force: boolean,
+): Task<ApiObject> {
   const path = k.path(info.mapping, info.namespace, info.name);
-  const manager = k.flags.bool('server-side') && !k.flags.changed('field-manager') ? 'kubectl' : k.flags.string('field-manager');
+  const manager =
+    k.flags.bool('server-side') && !k.flags.changed('field-manager')
+      ? 'kubectl'
+      : k.flags.string('field-manager');
   const query = { fieldManager: manager, dryRun: 'All' };
   if (k.flags.bool('server-side'))
     return yield* k.call('PATCH', path, {
@@ -167,7 +199,11 @@ function* merged(k: Kubectl, info: Info, live: ApiObject | undefined, force: boo
       query: { ...query, force: k.flags.bool('force-conflicts') ? 'true' : 'false' },
       headers: { 'content-type': 'application/apply-patch+yaml' },
     });
-  if (live === undefined) return yield* k.call('POST', k.path(info.mapping, info.namespace), { body: info.object, query });
+  if (live === undefined)
+    return yield* k.call('POST', k.path(info.mapping, info.namespace), {
+      body: info.object,
+      query,
+    });
   const { type, patch, isEmpty } = computePatch(info, live, false);
   if (isEmpty) return live;
   return yield* k.call('PATCH', path, {

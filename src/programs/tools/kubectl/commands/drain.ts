@@ -10,7 +10,16 @@ import { parseSelector } from '#api/meta/labels.ts';
 import { formatDuration } from '#api/meta/time.ts';
 import { dryRunFlag, selectorFlag, type Command } from '../command.ts';
 import { itemsOf, missingResource, type Info } from '../builder.ts';
-import { catchError, CommandError, isNetworkError, ManyErrors, messageOf, SilentExit, throwAll, usageError } from '../errors.ts';
+import {
+  catchError,
+  CommandError,
+  isNetworkError,
+  ManyErrors,
+  messageOf,
+  SilentExit,
+  throwAll,
+  usageError,
+} from '../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { quote } from '#api/meta/go-text.ts';
 import { Kubectl } from '../kubectl.ts';
@@ -21,23 +30,46 @@ type DryRun = 'none' | 'client' | 'server';
 
 function* nodesOf(k: Kubectl, name: string): Task<{ infos: Info<Node>[]; errors: unknown[] }> {
   const { flags } = k;
-  if (flags.args.length === 0 && flags.changed('selector') && flags.string('selector') === '') throw new CommandError(missingResource);
-  if (flags.args.length === 0 && flags.string('selector') === '') throw usageError(`kubectl ${name}`, `USAGE: ${name} NODE [flags]`);
-  if (flags.has('pod-selector') && parseSelector(flags.string('pod-selector')).selector === undefined)
+  if (flags.args.length === 0 && flags.changed('selector') && flags.string('selector') === '')
+    throw new CommandError(missingResource);
+  if (flags.args.length === 0 && flags.string('selector') === '')
+    throw usageError(`kubectl ${name}`, `USAGE: ${name} NODE [flags]`);
+  if (
+    flags.has('pod-selector') &&
+    parseSelector(flags.string('pod-selector')).selector === undefined
+  )
     throw new CommandError('--pod-selector=<pod_selector> must be a valid label selector');
   if (flags.args.length > 0 && flags.string('selector') !== '')
-    throw usageError(`kubectl ${name}`, 'error: cannot specify both a node name and a --selector option');
-  return yield* fetchTargets<Node>(k, ['node', ...flags.args.map((arg) => arg.replace(/^(node|nodes|no)\//, ''))], { keepGoing: true });
+    throw usageError(
+      `kubectl ${name}`,
+      'error: cannot specify both a node name and a --selector option',
+    );
+  return yield* fetchTargets<Node>(
+    k,
+    ['node', ...flags.args.map((arg) => arg.replace(/^(node|nodes|no)\//, ''))],
+    { keepGoing: true },
+  );
 }
 
-function* setUnschedulable(k: Kubectl, info: Info<Node>, wanted: boolean, dryRun: DryRun): Task<void> {
+function* setUnschedulable(
+  k: Kubectl,
+  info: Info<Node>,
+  wanted: boolean,
+  dryRun: DryRun,
+): Task<void> {
   const word = wanted ? 'cordoned' : 'uncordoned';
   if ((info.object.spec?.unschedulable === true) === wanted) {
     k.report(`node/${info.name}`, `already ${word}${dryRunSuffix(dryRun)}`);
     return;
   }
   if (dryRun !== 'client')
-    yield* patchObject(k, info, 'strategic', { spec: { unschedulable: wanted ? true : null } }, { manager: 'kubectl-drain', dryRun });
+    yield* patchObject(
+      k,
+      info,
+      'strategic',
+      { spec: { unschedulable: wanted ? true : null } },
+      { manager: 'kubectl-drain', dryRun },
+    );
   k.report(`node/${info.name}`, `${word}${dryRunSuffix(dryRun)}`);
 }
 
@@ -75,16 +107,27 @@ export const drainCommand: Command = {
   flags: [
     dryRunFlag,
     selectorFlag,
-    flag.int('chunk-size', 'How many objects to fetch with one request; 0 is all.', { value: '500' }),
+    flag.int('chunk-size', 'How many objects to fetch with one request; 0 is all.', {
+      value: '500',
+    }),
     flag.bool('delete-emptydir-data', 'Also evict pods with an emptyDir, whose data is then lost.'),
-    flag.bool('disable-eviction', 'Delete the pods instead of evicting them, which ignores PodDisruptionBudgets.'),
+    flag.bool(
+      'disable-eviction',
+      'Delete the pods instead of evicting them, which ignores PodDisruptionBudgets.',
+    ),
     flag.bool('force', 'Also evict pods that no controller will replace.'),
-    flag.int('grace-period', 'Seconds that each pod gets to end; -1 is its own setting.', { value: '-1' }),
+    flag.int('grace-period', 'Seconds that each pod gets to end; -1 is its own setting.', {
+      value: '-1',
+    }),
     flag.bool('ignore-daemonsets', 'Leave the pods of DaemonSets where they are.'),
     flag.string('pod-selector', 'Only pods with these labels.'),
-    flag.int('skip-wait-for-delete-timeout', 'Do not wait for pods that have been terminating for more than this many seconds.', {
-      value: '0',
-    }),
+    flag.int(
+      'skip-wait-for-delete-timeout',
+      'Do not wait for pods that have been terminating for more than this many seconds.',
+      {
+        value: '0',
+      },
+    ),
     flag.duration('timeout', 'How long to wait; 0 is for ever.', { value: '0s' }),
   ],
   *run(k) {
@@ -99,19 +142,24 @@ export const drainCommand: Command = {
         k.report(`node/${info.name}`, `drained${dryRunSuffix(dryRun)}`);
       } catch (error) {
         if (isNetworkError(error)) throw error;
-        k.err(`error: unable to drain node ${quote(info.name)} due to error: ${aggregate(error)}, continuing command...`);
+        k.err(
+          `error: unable to drain node ${quote(info.name)} due to error: ${aggregate(error)}, continuing command...`,
+        );
         failed.set(info.name, error);
       }
     }
     if (failed.size === 0) return;
     k.err(['There are pending nodes to be drained:', ...failed.keys()].join('\n '));
-    for (const error of failed.values()) for (const each of error instanceof ManyErrors ? error.errors : [error]) k.err(messageOf(each));
+    for (const error of failed.values())
+      for (const each of error instanceof ManyErrors ? error.errors : [error])
+        k.err(messageOf(each));
     throw new SilentExit(1);
   },
 };
 
 /** Several errors in Go's brackets. */
-const aggregate = (error: unknown): string => (error instanceof ManyErrors ? `[${error.message}]` : messageOf(error));
+const aggregate = (error: unknown): string =>
+  error instanceof ManyErrors ? `[${error.message}]` : messageOf(error);
 
 interface PodsToEvict {
   readonly evict: readonly Pod[];
@@ -141,31 +189,52 @@ function* selectPodsToEvict(k: Kubectl, node: string): Task<PodsToEvict> {
     if (verdict.evict === true) evict.push(pod);
   }
   const lines = (map: Map<string, string[]>): string[] =>
-    [...map].sort((a, b) => ascending(a[0], b[0])).map(([text, pods]) => `${text}: ${pods.join(', ')}`);
+    [...map]
+      .sort((a, b) => ascending(a[0], b[0]))
+      .map(([text, pods]) => `${text}: ${pods.join(', ')}`);
   throwAll(lines(problems).map((text) => new CommandError(text)));
   return { evict, warnings: lines(warnings) };
 }
 
 /** Decides whether to evict a pod. A `problem` stops the whole drain. */
-function* checkPod(k: Kubectl, pod: Pod): Task<{ evict?: true; warning?: string; problem?: string }> {
+function* checkPod(
+  k: Kubectl,
+  pod: Pod,
+): Task<{ evict?: true; warning?: string; problem?: string }> {
   const { flags } = k;
   if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return { evict: true };
   const controller = pod.metadata.ownerReferences?.find((owner) => owner.controller === true);
   if (controller?.kind === 'DaemonSet') {
     try {
-      yield* k.call('GET', k.path(Kubectl.mapping('apps', 'v1', 'daemonsets', 'DaemonSet'), pod.metadata.namespace ?? '', controller.name));
+      yield* k.call(
+        'GET',
+        k.path(
+          Kubectl.mapping('apps', 'v1', 'daemonsets', 'DaemonSet'),
+          pod.metadata.namespace ?? '',
+          controller.name,
+        ),
+      );
       if (flags.bool('ignore-daemonsets')) return { warning: 'ignoring DaemonSet-managed Pods' };
-      return { problem: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' };
+      return {
+        problem: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)',
+      };
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       // With --force, the pod of a deleted DaemonSet is treated like any other.
-      if (error.reason !== 'NotFound' || !flags.bool('force')) return { problem: `cannot delete ${error.message}` };
+      if (error.reason !== 'NotFound' || !flags.bool('force'))
+        return { problem: `cannot delete ${error.message}` };
     }
   }
-  if (pod.spec.volumes?.some(({ emptyDir }) => emptyDir !== undefined) && !flags.bool('delete-emptydir-data'))
-    return { problem: 'cannot delete Pods with local storage (use --delete-emptydir-data to override)' };
+  if (
+    pod.spec.volumes?.some(({ emptyDir }) => emptyDir !== undefined) &&
+    !flags.bool('delete-emptydir-data')
+  )
+    return {
+      problem: 'cannot delete Pods with local storage (use --delete-emptydir-data to override)',
+    };
   if (controller !== undefined) return { evict: true };
-  if (flags.bool('force')) return { evict: true, warning: 'deleting Pods that declare no controller' };
+  if (flags.bool('force'))
+    return { evict: true, warning: 'deleting Pods that declare no controller' };
   return { problem: 'cannot delete Pods that declare no controller (use --force to override)' };
 }
 
@@ -175,10 +244,12 @@ function* drainNode(k: Kubectl, node: string, dryRun: DryRun): Task<void> {
   if (warnings.length > 0) k.warn(warnings.join('; '));
   if (evict.length === 0) return;
   if (dryRun === 'client') {
-    for (const pod of evict) k.line(`evicting pod ${pod.metadata.namespace}/${pod.metadata.name}${dryRunSuffix(dryRun)}`);
+    for (const pod of evict)
+      k.line(`evicting pod ${pod.metadata.namespace}/${pod.metadata.name}${dryRunSuffix(dryRun)}`);
     return;
   }
-  const deadlineMs = flags.duration('timeout') === 0 ? Infinity : k.host.clock.nowMs() + flags.duration('timeout');
+  const deadlineMs =
+    flags.duration('timeout') === 0 ? Infinity : k.host.clock.nowMs() + flags.duration('timeout');
   try {
     if (flags.bool('disable-eviction')) yield* deletePods(k, evict, deadlineMs, dryRun);
     else yield* evictPods(k, evict, deadlineMs, dryRun);
@@ -195,10 +266,17 @@ function* drainNode(k: Kubectl, node: string, dryRun: DryRun): Task<void> {
   }
 }
 
-function* evictPods(k: Kubectl, pods: readonly Pod[], deadlineMs: number, dryRun: DryRun): Task<void> {
+function* evictPods(
+  k: Kubectl,
+  pods: readonly Pod[],
+  deadlineMs: number,
+  dryRun: DryRun,
+): Task<void> {
   // client-go asks the discovery of v1 whether eviction is supported.
   yield* k.call('GET', '/api/v1');
-  const handles = pods.map((pod, index) => k.host.tasks.spawn(`evict-${index}`, catchError(evictPod(k, pod, deadlineMs, dryRun))));
+  const handles = pods.map((pod, index) =>
+    k.host.tasks.spawn(`evict-${index}`, catchError(evictPod(k, pod, deadlineMs, dryRun))),
+  );
   const errors: unknown[] = [];
   for (const handle of handles) {
     const failure = yield* handle.join();
@@ -209,7 +287,10 @@ function* evictPods(k: Kubectl, pods: readonly Pod[], deadlineMs: number, dryRun
 
 function deleteOptions(k: Kubectl, dryRun: DryRun): object {
   const grace = k.flags.int('grace-period');
-  return definedFields({ gracePeriodSeconds: grace >= 0 ? grace : undefined, dryRun: dryRun === 'server' ? ['All'] : undefined });
+  return definedFields({
+    gracePeriodSeconds: grace >= 0 ? grace : undefined,
+    dryRun: dryRun === 'server' ? ['All'] : undefined,
+  });
 }
 
 /** Retries every five seconds while a disruption budget blocks the eviction. */
@@ -219,10 +300,17 @@ function* evictPod(k: Kubectl, pod: Pod, deadlineMs: number, dryRun: DryRun): Ta
   for (;;) {
     k.line(`evicting pod ${namespace}/${name}${dryRunSuffix(dryRun)}`);
     if (k.host.clock.nowMs() >= deadlineMs)
-      throw new CommandError(`${problem}: global timeout reached: ${formatDuration(k.flags.duration('timeout'))}`);
+      throw new CommandError(
+        `${problem}: global timeout reached: ${formatDuration(k.flags.duration('timeout'))}`,
+      );
     try {
       yield* k.call('POST', k.path(podMapping, namespace, name, 'eviction'), {
-        body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name, namespace }, deleteOptions: deleteOptions(k, dryRun) },
+        body: {
+          apiVersion: 'policy/v1',
+          kind: 'Eviction',
+          metadata: { name, namespace },
+          deleteOptions: deleteOptions(k, dryRun),
+        },
       });
       break;
     } catch (error) {
@@ -237,11 +325,18 @@ function* evictPod(k: Kubectl, pod: Pod, deadlineMs: number, dryRun: DryRun): Ta
   try {
     yield* waitUntilGone(k, [pod], deadlineMs, 'evicted');
   } catch (error) {
-    throw new CommandError(`error when waiting for pod ${quote(name)} in namespace ${quote(namespace)} to terminate: ${messageOf(error)}`);
+    throw new CommandError(
+      `error when waiting for pod ${quote(name)} in namespace ${quote(namespace)} to terminate: ${messageOf(error)}`,
+    );
   }
 }
 
-function* deletePods(k: Kubectl, pods: readonly Pod[], deadlineMs: number, dryRun: DryRun): Task<void> {
+function* deletePods(
+  k: Kubectl,
+  pods: readonly Pod[],
+  deadlineMs: number,
+  dryRun: DryRun,
+): Task<void> {
   for (const { metadata } of pods) {
     try {
       yield* k.call('DELETE', k.path(podMapping, metadata.namespace, metadata.name), {
@@ -254,7 +349,12 @@ function* deletePods(k: Kubectl, pods: readonly Pod[], deadlineMs: number, dryRu
   yield* waitUntilGone(k, pods, deadlineMs, 'deleted');
 }
 
-function* waitUntilGone(k: Kubectl, pods: readonly Pod[], deadlineMs: number, word: string): Task<void> {
+function* waitUntilGone(
+  k: Kubectl,
+  pods: readonly Pod[],
+  deadlineMs: number,
+  word: string,
+): Task<void> {
   let pending = pods;
   for (;;) {
     const left: Pod[] = [];
@@ -273,7 +373,8 @@ function* waitUntilGone(k: Kubectl, pods: readonly Pod[], deadlineMs: number, wo
     }
     if (left.length === 0) return;
     pending = left;
-    if (k.host.clock.nowMs() + 1000 > deadlineMs) throw new CommandError('context deadline exceeded');
+    if (k.host.clock.nowMs() + 1000 > deadlineMs)
+      throw new CommandError('context deadline exceeded');
     yield* k.host.clock.sleep(1000);
   }
 }

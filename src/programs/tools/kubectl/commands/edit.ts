@@ -33,15 +33,22 @@ const head =
   "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant failures.\n#\n";
 
 /** The text after the user has edited it, without the comments at its top. */
-export function* editText(k: Kubectl, text: string, what: string, notes: readonly string[] = []): Task<string> {
+export function* editText(
+  k: Kubectl,
+  text: string,
+  what: string,
+  notes: readonly string[] = [],
+): Task<string> {
   const command = k.host.env['KUBE_EDITOR'] || k.host.env['EDITOR'] || 'vi';
-  if (k.outside.edit === undefined) throw new CommandError(`unable to launch the editor ${JSON.stringify(command)}`);
+  if (k.outside.edit === undefined)
+    throw new CommandError(`unable to launch the editor ${JSON.stringify(command)}`);
   // JSON knows no comments.
   const shown = text.startsWith('{')
     ? text
     : `${head}${notes.map((note) => `# ${note}\n`).join('')}${notes.length > 0 ? '#\n' : ''}${text}`;
   const edited = yield* k.outside.edit(shown, { command, what });
-  if (edited === undefined) throw new CommandError(`there was a problem with the editor ${JSON.stringify(command)}`);
+  if (edited === undefined)
+    throw new CommandError(`there was a problem with the editor ${JSON.stringify(command)}`);
   return edited
     .split('\n')
     .filter((line) => !line.startsWith('#'))
@@ -80,13 +87,17 @@ export const editCommand: Command = {
 function* editTogether(k: Kubectl, infos: readonly Info[], printer: ResultPrinter): Task<void> {
   const originals = infos.map((info) => withoutManagedFields(info.object));
   const single = originals.length === 1;
-  const before = editable(k, single ? originals[0] : { apiVersion: 'v1', items: originals, kind: 'List', metadata: {} });
+  const before = editable(
+    k,
+    single ? originals[0] : { apiVersion: 'v1', items: originals, kind: 'List', metadata: {} },
+  );
   const what = infos.map((info) => `${resourceName(info.mapping)}/${info.name}`).join(' ');
   let text = before;
   let notes: readonly string[] = [];
   for (;;) {
     const edited = yield* editText(k, text, what, notes);
-    if (edited === text && notes.length > 0) throw kept(k, edited, new CommandError('Edit cancelled, no valid changes were saved.'));
+    if (edited === text && notes.length > 0)
+      throw kept(k, edited, new CommandError('Edit cancelled, no valid changes were saved.'));
     if (edited === before) {
       k.err('Edit cancelled, no changes made.');
       return;
@@ -102,12 +113,16 @@ function* editTogether(k: Kubectl, infos: readonly Info[], printer: ResultPrinte
       changed = parseYaml(edited);
     } catch (error) {
       if (!(error instanceof YamlError)) throw error;
-      notes = [`The edited file had a syntax error: error parsing edited-file: error converting YAML to JSON: ${error.message}`];
+      notes = [
+        `The edited file had a syntax error: error parsing edited-file: error converting YAML to JSON: ${error.message}`,
+      ];
       continue;
     }
     const items = isObject(changed) && isList(changed['items']) ? changed['items'] : [];
     for (const object of (single ? [changed] : items).map((each) => asObject(each ?? {}))) {
-      const index = single ? 0 : originals.findIndex((each) => each.metadata.uid === object.metadata?.uid);
+      const index = single
+        ? 0
+        : originals.findIndex((each) => each.metadata.uid === object.metadata?.uid);
       const [info, original] = [infos[index], originals[index]];
       if (info === undefined || original === undefined)
         throw kept(k, edited, new CommandError(`no original object found for ${goJson(object)}`));
@@ -115,7 +130,12 @@ function* editTogether(k: Kubectl, infos: readonly Info[], printer: ResultPrinte
         originals[index] = withoutManagedFields(yield* save(k, info, original, object, printer));
       } catch (error) {
         if (!(error instanceof ApiError)) throw kept(k, edited, error);
-        const reopened = refused(k, `${resourceName(info.mapping)} ${JSON.stringify(info.name)}`, error, edited);
+        const reopened = refused(
+          k,
+          `${resourceName(info.mapping)} ${JSON.stringify(info.name)}`,
+          error,
+          edited,
+        );
         if (reopened === undefined) return;
         notes = [...notes, ...reopened];
       }
@@ -137,7 +157,11 @@ const editable = (k: Kubectl, object: unknown): string =>
 /** `create --edit`: the object as it was left in the editor; undefined when nothing was changed. */
 export function* editBeforeCreate(k: Kubectl, object: ApiObject): Task<ApiObject | undefined> {
   const before = editable(k, object);
-  const text = yield* editText(k, before, `${String(object.kind).toLowerCase()}/${object.metadata?.name ?? ''}`);
+  const text = yield* editText(
+    k,
+    before,
+    `${String(object.kind).toLowerCase()}/${object.metadata?.name ?? ''}`,
+  );
   if (text === before) k.err('Edit cancelled, no changes made.');
   else if (text.trim() === '') k.err('Edit cancelled, saved file was empty.');
   else return asObject(parseYaml(text) ?? {});
@@ -151,17 +175,31 @@ function keep(k: Kubectl, text: string): string {
   return path;
 }
 
-/** The header comments for reopening the editor; undefined if nothing is left to edit. Other failures end the command. */
-function refused(k: Kubectl, name: string, error: ApiError, text: string): readonly string[] | undefined {
+/**
+ * The header comments for reopening the editor; undefined if nothing is left to edit. Other
+ * failures end the command.
+ */
+function refused(
+  k: Kubectl,
+  name: string,
+  error: ApiError,
+  text: string,
+): readonly string[] | undefined {
   const { status } = error;
   if (status.reason === 'Invalid') {
     k.err(`error: ${name} is invalid`);
-    const causes = (status.details?.causes ?? []).map((cause) => `* ${cause.field ?? ''}: ${cause.message ?? ''}`);
-    return [`${name} was not valid${causes.length > 0 ? ':' : ''}`, ...causes].flatMap((line) => line.split('\n'));
+    const causes = (status.details?.causes ?? []).map(
+      (cause) => `* ${cause.field ?? ''}: ${cause.message ?? ''}`,
+    );
+    return [`${name} was not valid${causes.length > 0 ? ':' : ''}`, ...causes].flatMap((line) =>
+      line.split('\n'),
+    );
   }
   if (status.reason === 'NotFound') {
     k.err(`error: ${name} could not be found on the server`);
-    k.line(`The edits you made on deleted resources have been saved to ${JSON.stringify(keep(k, text))}`);
+    k.line(
+      `The edits you made on deleted resources have been saved to ${JSON.stringify(keep(k, text))}`,
+    );
     return undefined;
   }
   k.err(`error: ${name} could not be patched: ${status.message ?? error.message}`);
@@ -169,9 +207,20 @@ function refused(k: Kubectl, name: string, error: ApiError, text: string): reado
   throw new SilentExit(1);
 }
 
-function* save(k: Kubectl, info: Info, original: ApiObject, changed: ApiObject, printer: ResultPrinter): Task<ApiObject> {
-  const same = (part: (object: ApiObject) => unknown): boolean => (part(original) ?? '') === (part(changed) ?? '');
-  if (!same((each) => each.apiVersion) || !same((each) => each.kind) || !same((each) => each.metadata?.name))
+function* save(
+  k: Kubectl,
+  info: Info,
+  original: ApiObject,
+  changed: ApiObject,
+  printer: ResultPrinter,
+): Task<ApiObject> {
+  const same = (part: (object: ApiObject) => unknown): boolean =>
+    (part(original) ?? '') === (part(changed) ?? '');
+  if (
+    !same((each) => each.apiVersion) ||
+    !same((each) => each.kind) ||
+    !same((each) => each.metadata?.name)
+  )
     throw new CommandError('At least one of apiVersion, kind and name was changed');
   if (goJson(changed) === goJson(original)) {
     printer.print(withKindOf(original, info.object), 'skipped');

@@ -20,35 +20,54 @@ export const eventsCommand: Command = {
   flags: [
     ...outputFlags,
     allNamespacesFlag,
-    flag.int('chunk-size', 'How many objects to fetch with one request; 0 is all.', { value: '500' }),
+    flag.int('chunk-size', 'How many objects to fetch with one request; 0 is all.', {
+      value: '500',
+    }),
     flag.string('for', 'Only the events of this object, as kind/name.'),
     flag.bool('no-headers', 'Leave out the header line.'),
     flag.strings('types', 'Only these types: Normal, Warning.'),
     flag.bool('watch', 'Go on printing changes as they come.', { short: 'w' }),
   ],
   *run(k, flags) {
-    const types = flags.list('types').map((each) => each.charAt(0).toUpperCase() + each.slice(1).toLowerCase());
-    for (const type of types) if (type !== 'Normal' && type !== 'Warning') throw new CommandError('valid --types are Normal or Warning');
+    const types = flags
+      .list('types')
+      .map((each) => each.charAt(0).toUpperCase() + each.slice(1).toLowerCase());
+    for (const type of types)
+      if (type !== 'Normal' && type !== 'Warning')
+        throw new CommandError('valid --types are Normal or Warning');
     let fieldSelector: string | undefined;
     const subject = flags.string('for');
     if (subject !== '') {
       const slash = subject.indexOf('/');
       if (slash < 0) throw new CommandError('--for must be in resource/name form');
-      if (subject.includes('/', slash + 1)) throw new CommandError('arguments in resource/name form may not have more than one slash');
-      const { kind, group, version } = yield* k.discovery.find(subject.slice(0, slash).toLowerCase());
+      if (subject.includes('/', slash + 1))
+        throw new CommandError('arguments in resource/name form may not have more than one slash');
+      const { kind, group, version } = yield* k.discovery.find(
+        subject.slice(0, slash).toLowerCase(),
+      );
       const groupPrefix = group === '' ? '' : `${group}/`;
       fieldSelector = `involvedObject.kind=${kind},involvedObject.apiVersion=${groupPrefix}${version},involvedObject.name=${subject.slice(slash + 1)}`;
     }
     const path = k.path(eventMapping, flags.bool('all-namespaces') ? '' : k.namespace);
-    const list: ListOf<Event> = yield* k.call('GET', path, { query: { fieldSelector, limit: String(flags.int('chunk-size')) } });
-    const wanted = (event: Event): boolean => types.length === 0 || types.includes(event.type ?? '');
+    const list: ListOf<Event> = yield* k.call('GET', path, {
+      query: { fieldSelector, limit: String(flags.int('chunk-size')) },
+    });
+    const wanted = (event: Event): boolean =>
+      types.length === 0 || types.includes(event.type ?? '');
     const found = itemsOf(list, eventMapping).filter(wanted);
     // Compare without the Z, which would sort after a decimal point.
-    const events = goSort(found, (a, b) => lastTime(a).replace('Z', '') < lastTime(b).replace('Z', ''));
+    const events = goSort(
+      found,
+      (a, b) => lastTime(a).replace('Z', '') < lastTime(b).replace('Z', ''),
+    );
     const printer = objectPrinter(k);
     const writer = new TabWriter(tableOptions);
     if (events.length === 0 && !flags.bool('watch')) {
-      k.err(flags.bool('all-namespaces') ? 'No events found.' : `No events found in ${k.namespace} namespace.`);
+      k.err(
+        flags.bool('all-namespaces')
+          ? 'No events found.'
+          : `No events found in ${k.namespace} namespace.`,
+      );
       return;
     }
     // The list is one that kubectl made; it has no name to print.
@@ -68,12 +87,18 @@ export const eventsCommand: Command = {
       );
     else {
       if (!flags.bool('no-headers'))
-        writer.write(`${flags.bool('all-namespaces') ? 'NAMESPACE\t' : ''}LAST SEEN\tTYPE\tREASON\tOBJECT\tMESSAGE\n`);
+        writer.write(
+          `${flags.bool('all-namespaces') ? 'NAMESPACE\t' : ''}LAST SEEN\tTYPE\tREASON\tOBJECT\tMESSAGE\n`,
+        );
       for (const event of events) writer.write(row(k, event));
       k.out(writer.flush());
     }
     if (!flags.bool('watch')) return;
-    const stream = yield* k.stream('GET', path, { fieldSelector, watch: 'true', resourceVersion: list.metadata?.resourceVersion ?? '0' });
+    const stream = yield* k.stream('GET', path, {
+      fieldSelector,
+      watch: 'true',
+      resourceVersion: list.metadata?.resourceVersion ?? '0',
+    });
     for (;;) {
       const event = (yield* stream.receive()) as WatchEvent<Event> | undefined;
       if (event === undefined) return;

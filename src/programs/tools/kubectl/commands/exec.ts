@@ -23,7 +23,8 @@ export const execCommand: Command = {
   name: 'exec',
   use: 'exec (POD | TYPE/NAME) [-c CONTAINER] [flags] -- COMMAND [args...] [options]',
   short: 'Run a command inside a container',
-  examples: '  # Run a command\n  kubectl exec web -- date\n\n  # A shell\n  kubectl exec -it web -- sh',
+  examples:
+    '  # Run a command\n  kubectl exec web -- date\n\n  # A shell\n  kubectl exec -it web -- sh',
   flags: [...streamFlags, ...fileFlags],
   *run(k, flags) {
     const dash = flags.argsBeforeDash;
@@ -31,14 +32,17 @@ export const execCommand: Command = {
     if (target === undefined && flags.list('filename').length === 0)
       throw new CommandError('pod, type/name or --filename must be specified');
     const command = dash < 0 ? flags.args.slice(1) : flags.args.slice(dash);
-    if (command.length === 0) throw new CommandError('you must specify at least one command for the container');
+    if (command.length === 0)
+      throw new CommandError('you must specify at least one command for the container');
     if (dash < 0)
       throw new CommandError(
         "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples",
       );
     const pod = yield* findPod(k, target as string);
     if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed')
-      throw new CommandError(`cannot exec into a container in a completed pod; current phase is ${pod.status.phase}`);
+      throw new CommandError(
+        `cannot exec into a container in a completed pod; current phase is ${pod.status.phase}`,
+      );
     const container = chooseContainer(k, pod, flags.string('container'), flags.bool('quiet'));
     const tty = terminalOf(k, flags.bool('stdin'), flags.bool('tty'));
     const query = {
@@ -49,7 +53,11 @@ export const execCommand: Command = {
       stderr: tty ? undefined : 'true',
       tty: tty ? 'true' : undefined,
     };
-    const stream = yield* k.stream('POST', k.path(podMapping, pod.metadata.namespace, pod.metadata.name, 'exec'), query);
+    const stream = yield* k.stream(
+      'POST',
+      k.path(podMapping, pod.metadata.namespace, pod.metadata.name, 'exec'),
+      query,
+    );
     const code = yield* relayStreams(k, stream, flags.bool('stdin'), tty);
     if (code !== 0) {
       k.err(`command terminated with exit code ${code}`);
@@ -64,12 +72,16 @@ export const attachCommand: Command = {
   short: 'Connect to the main process of a container',
   flags: streamFlags,
   *run(k, flags) {
-    if (flags.args.length === 0) throw new CommandError('at least 1 argument is required for attach');
+    if (flags.args.length === 0)
+      throw new CommandError('at least 1 argument is required for attach');
     if (flags.args.length > 2)
       throw new CommandError(
         `expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${flags.args.length}: [${flags.args.join(' ')}]`,
       );
-    const pod = yield* findPod(k, flags.args.length === 2 ? flags.args.join('/') : (flags.args[0] as string));
+    const pod = yield* findPod(
+      k,
+      flags.args.length === 2 ? flags.args.join('/') : (flags.args[0] as string),
+    );
     yield* attachTo(
       k,
       pod,
@@ -80,34 +92,54 @@ export const attachCommand: Command = {
   },
 };
 
-export function* attachTo(k: Kubectl, pod: Pod, container: string, stdin: boolean, wantsTty: boolean): Task<void> {
+export function* attachTo(
+  k: Kubectl,
+  pod: Pod,
+  container: string,
+  stdin: boolean,
+  wantsTty: boolean,
+): Task<void> {
   const tty = terminalOf(k, stdin, wantsTty);
   if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed')
-    throw new CommandError(`cannot attach a container in a completed pod; current phase is ${pod.status.phase}`);
+    throw new CommandError(
+      `cannot attach a container in a completed pod; current phase is ${pod.status.phase}`,
+    );
   if (!(k.flags.has('quiet') && k.flags.bool('quiet')))
     k.err(
       "All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\nIf you don't see a command prompt, try pressing enter.",
     );
-  const stream = yield* k.stream('POST', k.path(podMapping, pod.metadata.namespace, pod.metadata.name, 'attach'), {
-    container,
-    stdin: stdin ? 'true' : undefined,
-    stdout: 'true',
-    stderr: tty ? undefined : 'true',
-    tty: tty ? 'true' : undefined,
-  });
+  const stream = yield* k.stream(
+    'POST',
+    k.path(podMapping, pod.metadata.namespace, pod.metadata.name, 'attach'),
+    {
+      container,
+      stdin: stdin ? 'true' : undefined,
+      stdout: 'true',
+      stderr: tty ? undefined : 'true',
+      tty: tty ? 'true' : undefined,
+    },
+  );
   yield* relayStreams(k, stream, stdin, tty);
 }
 
 /** Whether a TTY can be used. A pipe is not a terminal. */
 function terminalOf(k: Kubectl, stdin: boolean, tty: boolean): boolean {
   if (!tty || !stdin || k.outside.terminal?.isInput !== false) return tty;
-  if (!k.flags.bool('quiet')) k.err('Unable to use a TTY - input is not a terminal or the right kind of file');
+  if (!k.flags.bool('quiet'))
+    k.err('Unable to use a TTY - input is not a terminal or the right kind of file');
   return false;
 }
 
 /** Sends standard input and prints the output, until the server reports the exit code. */
-function* relayStreams(k: Kubectl, stream: ApiStream, withInput: boolean, tty: boolean): Task<number> {
-  const restore = tty ? k.outside.terminal?.raw((width, height) => stream.send({ resize: { width, height } })) : undefined;
+function* relayStreams(
+  k: Kubectl,
+  stream: ApiStream,
+  withInput: boolean,
+  tty: boolean,
+): Task<number> {
+  const restore = tty
+    ? k.outside.terminal?.raw((width, height) => stream.send({ resize: { width, height } }))
+    : undefined;
   const feeder = withInput ? k.host.tasks.spawn('stdin', feed(k, stream)) : undefined;
   try {
     for (;;) {
@@ -120,7 +152,9 @@ function* relayStreams(k: Kubectl, stream: ApiStream, withInput: boolean, tty: b
       if (frame.stderr !== undefined) k.host.output.error(frame.stderr);
       if (frame.error !== undefined) {
         const text = errorText(frame.error);
-        throw new CommandError(text.startsWith('Internal error occurred') ? text : `Internal error occurred: ${text}`);
+        throw new CommandError(
+          text.startsWith('Internal error occurred') ? text : `Internal error occurred: ${text}`,
+        );
       }
       if (frame.exitCode !== undefined) return Number(frame.exitCode);
     }
@@ -147,13 +181,24 @@ export const portForwardCommand: Command = {
   use: 'port-forward TYPE/NAME [options] [LOCAL_PORT:]REMOTE_PORT [...[LOCAL_PORT_N:]REMOTE_PORT_N]',
   short: "Reach a pod's port through a port of this computer",
   examples: '  # localhost:8080 to port 80 of a pod\n  kubectl port-forward pod/web 8080:80',
-  flags: [flag.strings('address', 'Listen on these addresses, separated by commas.', { value: 'localhost' }), podTimeoutFlag],
+  flags: [
+    flag.strings('address', 'Listen on these addresses, separated by commas.', {
+      value: 'localhost',
+    }),
+    podTimeoutFlag,
+  ],
   *run(k, flags) {
-    if (flags.args.length < 2) throw usageError('kubectl port-forward', 'TYPE/NAME and list of ports are required for port-forward');
+    if (flags.args.length < 2)
+      throw usageError(
+        'kubectl port-forward',
+        'TYPE/NAME and list of ports are required for port-forward',
+      );
     const target = flags.args[0] as string;
     const pod = yield* findPod(k, target);
     if (pod.status?.phase !== 'Running')
-      throw new CommandError(`unable to forward port because pod is not running. Current status=${pod.status?.phase ?? ''}`);
+      throw new CommandError(
+        `unable to forward port because pod is not running. Current status=${pod.status?.phase ?? ''}`,
+      );
     const service: Service | undefined =
       target.includes('/') && /^(svc|service|services)\//.test(target)
         ? yield* k.call('GET', `/api/v1/namespaces/${k.namespace}/services/${target.split('/')[1]}`)
@@ -162,18 +207,26 @@ export const portForwardCommand: Command = {
       const [left = '', right] = text.split(':');
       const remoteText = right ?? left;
       let remote = Number(remoteText);
-      const servicePort = service?.spec.ports?.find((each) => each.port === remote || each.name === remoteText);
+      const servicePort = service?.spec.ports?.find(
+        (each) => each.port === remote || each.name === remoteText,
+      );
       if (service !== undefined && servicePort === undefined && remote > 0)
-        throw new CommandError(`Service ${service.metadata.name} does not have a service port ${remote}`);
+        throw new CommandError(
+          `Service ${service.metadata.name} does not have a service port ${remote}`,
+        );
       if (servicePort !== undefined) {
         const wanted = servicePort.targetPort ?? servicePort.port;
         remote =
           typeof wanted === 'number'
             ? wanted
-            : (pod.spec.containers.flatMap((each) => each.ports ?? []).find((each) => each.name === wanted)?.containerPort ??
-              servicePort.port);
+            : (pod.spec.containers
+                .flatMap((each) => each.ports ?? [])
+                .find((each) => each.name === wanted)?.containerPort ?? servicePort.port);
       }
-      if (!(remote > 0)) throw new CommandError(`Pod '${pod.metadata.name}' does not have a named port '${remoteText}'`);
+      if (!(remote > 0))
+        throw new CommandError(
+          `Pod '${pod.metadata.name}' does not have a named port '${remoteText}'`,
+        );
       const local = right === undefined ? Number(left) || remote : Number(left);
       const listener = listen(k, local === 0 ? 30000 + k.host.random.below(2000) : local);
       k.line(`Forwarding from 127.0.0.1:${listener.port} -> ${remote}`);
@@ -195,7 +248,12 @@ function listen(k: Kubectl, port: number): ReturnType<Kubectl['host']['network']
   }
 }
 
-function* acceptAll(k: Kubectl, pod: Pod, listener: ReturnType<Kubectl['host']['network']['listen']>, remote: number): Task<void> {
+function* acceptAll(
+  k: Kubectl,
+  pod: Pod,
+  listener: ReturnType<Kubectl['host']['network']['listen']>,
+  remote: number,
+): Task<void> {
   for (;;) {
     const connection = yield* listener.accept();
     if (connection === undefined) return;
@@ -207,12 +265,18 @@ function* acceptAll(k: Kubectl, pod: Pod, listener: ReturnType<Kubectl['host']['
 function* forward(k: Kubectl, pod: Pod, connection: Connection, remote: number): Task<void> {
   let stream: ApiStream;
   try {
-    stream = yield* k.stream('POST', k.path(podMapping, pod.metadata.namespace, pod.metadata.name, 'portforward'), {
-      ports: String(remote),
-    });
+    stream = yield* k.stream(
+      'POST',
+      k.path(podMapping, pod.metadata.namespace, pod.metadata.name, 'portforward'),
+      {
+        ports: String(remote),
+      },
+    );
   } catch (error) {
     const cause = error instanceof Error ? error.message : String(error);
-    k.err(`E portforward.go: "Unhandled Error" err="an error occurred forwarding ${remote} -> ${remote}: ${cause}"`);
+    k.err(
+      `E portforward.go: "Unhandled Error" err="an error occurred forwarding ${remote} -> ${remote}: ${cause}"`,
+    );
     connection.close();
     return;
   }

@@ -22,12 +22,19 @@ export function sortedRows(rows: readonly TableRow[], field: string): TableRow[]
   try {
     return sortBy(rows, field, (row) => row.object);
   } catch (error) {
-    if (error instanceof CommandError && error.message.startsWith("couldn't find any field")) return undefined;
+    if (error instanceof CommandError && error.message.startsWith("couldn't find any field"))
+      return undefined;
     throw error;
   }
 }
 
-export function styleOf(k: Kubectl, mapping: Mapping, withKind: boolean, allNamespaces: boolean, event?: string): TableStyle {
+export function styleOf(
+  k: Kubectl,
+  mapping: Mapping,
+  withKind: boolean,
+  allNamespaces: boolean,
+  event?: string,
+): TableStyle {
   return {
     wide: k.flags.string('output') === 'wide',
     noHeaders: k.flags.bool('no-headers'),
@@ -39,11 +46,22 @@ export function styleOf(k: Kubectl, mapping: Mapping, withKind: boolean, allName
   };
 }
 
-export function* fetchTable(k: Kubectl, target: GetTarget, options: ListOptions, withObjects: boolean): Task<Table> {
+export function* fetchTable(
+  k: Kubectl,
+  target: GetTarget,
+  options: ListOptions,
+  withObjects: boolean,
+): Task<Table> {
   const headers = k.flags.bool('server-print') ? { accept: tableAccept } : {};
   const includeObject = withObjects ? 'Object' : undefined;
-  const path = k.path(target.mapping, target.namespace, target.name, target.name === '' ? '' : k.flags.string('subresource'));
-  if (target.name !== '') return asTable(k, yield* k.call('GET', path, { headers, query: { includeObject } }));
+  const path = k.path(
+    target.mapping,
+    target.namespace,
+    target.name,
+    target.name === '' ? '' : k.flags.string('subresource'),
+  );
+  if (target.name !== '')
+    return asTable(k, yield* k.call('GET', path, { headers, query: { includeObject } }));
   let whole: Table | undefined;
   let next = '';
   do {
@@ -51,17 +69,25 @@ export function* fetchTable(k: Kubectl, target: GetTarget, options: ListOptions,
     try {
       page = asTable(
         k,
-        yield* k.call('GET', path, { headers, query: { ...listQuery(options), includeObject, continue: next === '' ? undefined : next } }),
+        yield* k.call('GET', path, {
+          headers,
+          query: { ...listQuery(options), includeObject, continue: next === '' ? undefined : next },
+        }),
       );
     } catch (error) {
       throw explainListError(error, target.mapping, options);
     }
-    whole = whole === undefined ? page : { ...whole, rows: [...(whole.rows ?? []), ...(page.rows ?? [])] };
+    whole =
+      whole === undefined
+        ? page
+        : { ...whole, rows: [...(whole.rows ?? []), ...(page.rows ?? [])] };
     next = page.metadata?.continue ?? '';
   } while (next !== '');
   return whole;
 }
 
 export function asTable(k: Kubectl, answer: Table | ApiObject | ListOf<ApiObject>): Table {
-  return answer.kind === 'Table' ? (answer as Table) : plainTable(answer as ApiObject | ListOf<ApiObject>, k.nowMs());
+  return answer.kind === 'Table'
+    ? (answer as Table)
+    : plainTable(answer as ApiObject | ListOf<ApiObject>, k.nowMs());
 }

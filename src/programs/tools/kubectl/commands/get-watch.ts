@@ -16,7 +16,10 @@ import { withKindOf } from '../objects.ts';
 
 type Answer = Table | ApiObject | ListOf<ApiObject>;
 
-/** Receives the next event. With --request-timeout, the timeout or any other network error ends the watch quietly. */
+/**
+ * Receives the next event. With --request-timeout, the timeout or any other network error ends the
+ * watch quietly.
+ */
 function* receiveUntil(k: Kubectl, stream: ApiStream, endsMs: number | undefined): Task<unknown> {
   if (endsMs === undefined) return yield* stream.receive();
   try {
@@ -28,7 +31,12 @@ function* receiveUntil(k: Kubectl, stream: ApiStream, endsMs: number | undefined
   }
 }
 
-export function* watch(k: Kubectl, targets: readonly GetTarget[], options: ListOptions, printer: ObjectPrinter | undefined): Task<number> {
+export function* watch(
+  k: Kubectl,
+  targets: readonly GetTarget[],
+  options: ListOptions,
+  printer: ObjectPrinter | undefined,
+): Task<number> {
   if (targets.length !== 1)
     throw new CommandError(
       filesGiven(k)
@@ -44,7 +52,8 @@ export function* watch(k: Kubectl, targets: readonly GetTarget[], options: ListO
     );
   const path = k.path(target.mapping, target.namespace);
   const fieldSelector = target.name === '' ? options.fieldSelector : `metadata.name=${target.name}`;
-  const headers: Record<string, string> = printer === undefined && k.flags.bool('server-print') ? { accept: tableAccept } : {};
+  const headers: Record<string, string> =
+    printer === undefined && k.flags.bool('server-print') ? { accept: tableAccept } : {};
   const query = {
     ...listQuery({ ...options, fieldSelector: fieldSelector ?? '' }),
     includeObject: k.flags.string('sort-by') === '' ? undefined : 'Object',
@@ -63,13 +72,21 @@ export function* watch(k: Kubectl, targets: readonly GetTarget[], options: ListO
   const resourceVersion = listed.metadata?.resourceVersion ?? '0';
   if (!k.flags.bool('watch-only')) {
     if (printer === undefined) {
-      if (listed.kind !== 'Table' || ((listed as Table).rows ?? []).length > 0) show(listed, 'ADDED');
+      if (listed.kind !== 'Table' || ((listed as Table).rows ?? []).length > 0)
+        show(listed, 'ADDED');
     } else if (target.name !== '') show(listed, 'ADDED');
-    else for (const item of itemsOf(listed as ListOf<ApiObject>, target.mapping)) show(item, 'ADDED');
+    else
+      for (const item of itemsOf(listed as ListOf<ApiObject>, target.mapping)) show(item, 'ADDED');
   }
   const watchQuery = { ...query, limit: undefined };
   const endsMs = k.timeoutMs === undefined ? undefined : k.host.clock.nowMs() + k.timeoutMs;
-  const stream = yield* k.stream('GET', path, { ...watchQuery, watch: 'true', resourceVersion }, undefined, headers);
+  const stream = yield* k.stream(
+    'GET',
+    path,
+    { ...watchQuery, watch: 'true', resourceVersion },
+    undefined,
+    headers,
+  );
   for (;;) {
     const event = (yield* receiveUntil(k, stream, endsMs)) as WatchEvent | undefined;
     // When the server ends a long watch, kubectl ends too.
@@ -84,7 +101,12 @@ export function* watch(k: Kubectl, targets: readonly GetTarget[], options: ListO
 }
 
 /** Returns a function that prints one event. A table gets its header only once. */
-function eventPrinter(k: Kubectl, target: GetTarget, options: ListOptions, printer: ObjectPrinter | undefined) {
+function eventPrinter(
+  k: Kubectl,
+  target: GetTarget,
+  options: ListOptions,
+  printer: ObjectPrinter | undefined,
+) {
   const withEvents = k.flags.bool('output-watch-events');
   const writer = new TabWriter(tableOptions);
   let headersDone = false;
@@ -99,7 +121,13 @@ function eventPrinter(k: Kubectl, target: GetTarget, options: ListOptions, print
     writeTable(
       writer,
       asTable(k, object),
-      styleOf(k, target.mapping, k.flags.bool('show-kind'), options.allNamespaces === true, withEvents ? event.padEnd(8) : undefined),
+      styleOf(
+        k,
+        target.mapping,
+        k.flags.bool('show-kind'),
+        options.allNamespaces === true,
+        withEvents ? event.padEnd(8) : undefined,
+      ),
       !headersDone,
     );
     headersDone = true;

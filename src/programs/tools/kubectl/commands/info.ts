@@ -1,4 +1,5 @@
-// kubectl api-resources | api-versions | cluster-info | version | options | completion | plugin | kustomize
+// kubectl api-resources | api-versions | cluster-info | version | options | completion | plugin |
+// kustomize
 import type { Service } from '#api/generated/core-v1.ts';
 import type { ListOf } from '#api/meta/object.ts';
 import { omitEmpty } from '#api/meta/defined-fields.ts';
@@ -33,18 +34,25 @@ export const apiResourcesCommand: Command = {
     flag.strings('verbs', 'Only those that allow these verbs.'),
   ],
   *run(k, flags) {
-    if (flags.args.length > 0) throw usageError('kubectl api-resources', `unexpected arguments: [${flags.args.join(' ')}]`);
+    if (flags.args.length > 0)
+      throw usageError('kubectl api-resources', `unexpected arguments: [${flags.args.join(' ')}]`);
     const output = flags.string('output');
     if (!['', 'wide', 'name', 'json', 'yaml', 'kyaml'].includes(output))
       throw new CommandError(
         `unable to match a printer suitable for the output format ${JSON.stringify(output)}, allowed formats are: json,kyaml,name,wide,yaml`,
       );
     const sort = flags.string('sort-by');
-    if (sort !== '' && sort !== 'name' && sort !== 'kind') throw new CommandError(`--sort-by accepts only name or kind`);
+    if (sort !== '' && sort !== 'name' && sort !== 'kind')
+      throw new CommandError(`--sort-by accepts only name or kind`);
     const resources = yield* k.discovery.resources(!flags.bool('cached'));
     const rows = resources.filter((each, index) => {
       // Only the preferred version of a group's resource is listed.
-      if (resources.findIndex((other) => other.group === each.group && other.resource === each.resource) !== index) return false;
+      if (
+        resources.findIndex(
+          (other) => other.group === each.group && other.resource === each.resource,
+        ) !== index
+      )
+        return false;
       if (each.verbs.length === 0) return false;
       if (flags.changed('api-group') && each.group !== flags.string('api-group')) return false;
       if (flags.changed('namespaced') && each.namespaced !== flags.bool('namespaced')) return false;
@@ -57,7 +65,8 @@ export const apiResourcesCommand: Command = {
       return ascending(a.resource, b.resource);
     });
     if (output === 'name') {
-      for (const each of ordered) k.line(each.group === '' ? each.resource : `${each.resource}.${each.group}`);
+      for (const each of ordered)
+        k.line(each.group === '' ? each.resource : `${each.resource}.${each.group}`);
       return;
     }
     if (output !== '' && output !== 'wide') {
@@ -83,10 +92,17 @@ export const apiResourcesCommand: Command = {
     }
     const writer = new TabWriter({ minWidth: 6, padding: 3 });
     if (!flags.bool('no-headers'))
-      writer.write(`NAME\tSHORTNAMES\tAPIVERSION\tNAMESPACED\tKIND${output === 'wide' ? '\tVERBS\tCATEGORIES' : ''}\n`);
+      writer.write(
+        `NAME\tSHORTNAMES\tAPIVERSION\tNAMESPACED\tKIND${output === 'wide' ? '\tVERBS\tCATEGORIES' : ''}\n`,
+      );
     for (const each of ordered) {
-      const wideCells = output === 'wide' ? `\t${[...each.verbs].sort().join(',')}\t${each.categories.join(',')}` : '';
-      writer.write(`${each.resource}\t${each.shortNames.join(',')}\t${apiVersionOf(each)}\t${each.namespaced}\t${each.kind}${wideCells}\n`);
+      const wideCells =
+        output === 'wide'
+          ? `\t${[...each.verbs].sort().join(',')}\t${each.categories.join(',')}`
+          : '';
+      writer.write(
+        `${each.resource}\t${each.shortNames.join(',')}\t${apiVersionOf(each)}\t${each.namespaced}\t${each.kind}${wideCells}\n`,
+      );
     }
     k.out(writer.flush());
   },
@@ -97,7 +113,8 @@ export const apiVersionsCommand: Command = {
   use: 'api-versions',
   short: "List the server's API groups and their versions",
   *run(k, flags) {
-    if (flags.args.length > 0) throw usageError('kubectl api-versions', `unexpected arguments: [${flags.args.join(' ')}]`);
+    if (flags.args.length > 0)
+      throw usageError('kubectl api-versions', `unexpected arguments: [${flags.args.join(' ')}]`);
     const versions = new Set((yield* k.discovery.resources(true)).map(apiVersionOf));
     for (const version of [...versions].sort()) k.line(version);
   },
@@ -110,13 +127,20 @@ export const clusterInfoCommand: Command = {
   commands: [clusterDumpCommand],
   *run(k) {
     k.line(`Kubernetes control plane is running at ${k.target.server}`);
-    const services: ListOf<Service> = yield* k.call('GET', '/api/v1/namespaces/kube-system/services', {
-      query: { labelSelector: 'kubernetes.io/cluster-service=true' },
-    });
+    const services: ListOf<Service> = yield* k.call(
+      'GET',
+      '/api/v1/namespaces/kube-system/services',
+      {
+        query: { labelSelector: 'kubernetes.io/cluster-service=true' },
+      },
+    );
     for (const service of services.items ?? []) {
       const name = service.metadata.labels?.['kubernetes.io/name'] ?? service.metadata.name;
       const port = service.spec.ports?.[0];
-      const suffix = port === undefined ? '' : `:${port.name === undefined || port.name === '' ? port.port : port.name}`;
+      const suffix =
+        port === undefined
+          ? ''
+          : `:${port.name === undefined || port.name === '' ? port.port : port.name}`;
       k.line(
         `${name} is running at ${k.target.server}/api/v1/namespaces/${service.metadata.namespace}/services/${service.metadata.name}${suffix}/proxy`,
       );
@@ -129,11 +153,15 @@ export const versionCommand: Command = {
   name: 'version',
   use: 'version [flags] [options]',
   short: 'Show the versions of kubectl and the server',
-  flags: [flag.bool('client', 'Do not ask the server.'), flag.string('output', 'How to print: json or yaml.', { short: 'o' })],
+  flags: [
+    flag.bool('client', 'Do not ask the server.'),
+    flag.string('output', 'How to print: json or yaml.', { short: 'o' }),
+  ],
   *run(k, flags) {
     if (flags.args.length > 0) throw new CommandError(`extra arguments: [${flags.args.join(' ')}]`);
     const output = flags.string('output');
-    if (output !== '' && output !== 'yaml' && output !== 'json') throw new CommandError(`--output must be 'yaml' or 'json'`);
+    if (output !== '' && output !== 'yaml' && output !== 'json')
+      throw new CommandError(`--output must be 'yaml' or 'json'`);
     let server: { readonly gitVersion: string } | undefined;
     let failure: unknown;
     if (!flags.bool('client')) {
@@ -146,7 +174,14 @@ export const versionCommand: Command = {
     const gitVersion = packageVersion(k.host.disk, 'kubectl');
     const [, major = '', minor = ''] = /^v(\d+)\.(\d+)/.exec(gitVersion) ?? [];
     const info = {
-      clientVersion: { major, minor, gitVersion, gitTreeState: 'clean', compiler: 'gc', platform: 'linux/amd64' },
+      clientVersion: {
+        major,
+        minor,
+        gitVersion,
+        gitTreeState: 'clean',
+        compiler: 'gc',
+        platform: 'linux/amd64',
+      },
       kustomizeVersion: 'v5.8.1',
       ...(server === undefined ? {} : { serverVersion: server }),
     };
@@ -195,7 +230,8 @@ export const pluginCommand: Command = {
       flags: [flag.bool('name-only', 'Print names without their folders.')],
       *run(k, flags) {
         const found = k.outside.listPlugins?.(k.host.env['PATH'] ?? '', flags.bool('name-only'));
-        if (found === undefined) throw new CommandError('unable to find any kubectl plugins in your PATH');
+        if (found === undefined)
+          throw new CommandError('unable to find any kubectl plugins in your PATH');
         for (const line of found.lines) k.line(line);
         for (const problem of found.problems) k.err(problem);
         if (found.failed) throw new SilentExit(1);

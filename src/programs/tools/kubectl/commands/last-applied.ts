@@ -1,9 +1,17 @@
-// kubectl apply view-last-applied | set-last-applied | edit-last-applied: the configuration that an apply left on an object.
+// kubectl apply view-last-applied | set-last-applied | edit-last-applied: the configuration that an
+// apply left on an object.
 import { lastAppliedAnnotation } from '#api/meta/well-known.ts';
 import type { Task } from '#kernel/task.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import { parseYaml } from '#api/yaml/parse-yaml.ts';
-import { dryRunFlag, fieldManagerFlag, fileFlags, outputFlags, selectorFlag, type Command } from '../command.ts';
+import {
+  dryRunFlag,
+  fieldManagerFlag,
+  fileFlags,
+  outputFlags,
+  selectorFlag,
+  type Command,
+} from '../command.ts';
 import { missingResource, type Info } from '../builder.ts';
 import { kindName } from '../discovery.ts';
 import { CommandError, throwAll, usageError } from '../errors.ts';
@@ -19,7 +27,10 @@ import { withKindOf, asObject } from '../objects.ts';
 
 function configurationOf(info: Info): string {
   const text: unknown = info.object.metadata?.annotations?.[lastAppliedAnnotation];
-  if (typeof text !== 'string') throw new CommandError(`no last-applied-configuration annotation found on resource: ${info.name}`);
+  if (typeof text !== 'string')
+    throw new CommandError(
+      `no last-applied-configuration annotation found on resource: ${info.name}`,
+    );
   return text;
 }
 
@@ -61,27 +72,47 @@ export const setLastApplied: Command = {
   name: 'set-last-applied',
   use: 'apply set-last-applied -f FILENAME [options]',
   short: 'Replace that configuration with a file, and change nothing else',
-  flags: [...fileFlags, ...outputFlags, dryRunFlag, flag.bool('create-annotation', 'Also for objects that were never applied.')],
+  flags: [
+    ...fileFlags,
+    ...outputFlags,
+    dryRunFlag,
+    flag.bool('create-annotation', 'Also for objects that were never applied.'),
+  ],
   *run(k, flags) {
     if (!filesGiven(k)) throw new CommandError('must specify one of -f and -k');
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);
-    const { infos, errors } = yield* readFiles(k, { filenames: flags.list('filename'), recursive: flags.bool('recursive') });
+    const { infos, errors } = yield* readFiles(k, {
+      filenames: flags.list('filename'),
+      recursive: flags.bool('recursive'),
+    });
     throwAll(errors);
     for (const info of infos) {
       const live: ApiObject = yield* k.call('GET', k.path(info.mapping, info.namespace, info.name));
-      if (live.metadata?.annotations?.[lastAppliedAnnotation] === undefined && !flags.bool('create-annotation'))
+      if (
+        live.metadata?.annotations?.[lastAppliedAnnotation] === undefined &&
+        !flags.bool('create-annotation')
+      )
         throw new CommandError(
           `no last-applied-configuration annotation found on resource: ${info.name}, to create the annotation, run the command with --create-annotation`,
         );
       const patch = annotationPatch(info.object);
-      if (live.metadata.annotations?.[lastAppliedAnnotation]?.trim() === patch.metadata.annotations[lastAppliedAnnotation].trim()) {
+      if (
+        live.metadata.annotations?.[lastAppliedAnnotation]?.trim() ===
+        patch.metadata.annotations[lastAppliedAnnotation].trim()
+      ) {
         k.line(`set-last-applied ${info.name}: no changes required.`);
         continue;
       }
       const answer =
         dryRun === 'client'
-          ? { ...live, metadata: { ...live.metadata, annotations: { ...live.metadata?.annotations, ...patch.metadata.annotations } } }
+          ? {
+              ...live,
+              metadata: {
+                ...live.metadata,
+                annotations: { ...live.metadata?.annotations, ...patch.metadata.annotations },
+              },
+            }
           : yield* patchObject(k, info, 'merge', patch, { manager: 'kubectl', dryRun });
       printer.print(withKindOf(info.object, answer), `configured${dryRunSuffix(dryRun)}`);
     }
@@ -113,6 +144,8 @@ function* editOne(k: Kubectl, info: Info, printer: ResultPrinter): Task<void> {
     k.err('Edit cancelled, no changes made.');
     return;
   }
-  const answer = yield* patchObject(k, info, 'merge', annotationPatch(asObject(value)), { manager: k.flags.string('field-manager') });
+  const answer = yield* patchObject(k, info, 'merge', annotationPatch(asObject(value)), {
+    manager: k.flags.string('field-manager'),
+  });
   printer.print(withKindOf(info.object, answer), 'edited');
 }

@@ -11,7 +11,8 @@ import type { Kubectl } from '../kubectl.ts';
 import { listObjects, podMapping } from './act.ts';
 import { allContainers, chooseContainer, containerNames, findPod, selectorOf } from './pods.ts';
 
-const usage = "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command";
+const usage =
+  "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command";
 
 export const logsCommand: Command = {
   name: 'logs',
@@ -30,21 +31,27 @@ export const logsCommand: Command = {
     flag.bool('all-pods', 'Of every pod of the workload, with --prefix.'),
     flag.bool('follow', 'Go on printing new lines.', { short: 'f' }),
     flag.bool('ignore-errors', 'Go on when one of the logs fails.'),
-    flag.bool('insecure-skip-tls-verify-backend', "The API server does not check the kubelet's certificate."),
+    flag.bool(
+      'insecure-skip-tls-verify-backend',
+      "The API server does not check the kubelet's certificate.",
+    ),
     flag.int('limit-bytes', 'Stop after this many bytes.', { value: '0' }),
     flag.int('max-log-requests', 'How many logs to follow at once.', { value: '5' }),
     flag.bool('prefix', 'Begin each line with its pod and container.'),
     flag.bool('previous', 'Of the run before the last restart.', { short: 'p' }),
     flag.duration('since', 'Only lines of the last while, such as 30s or 2h.', { value: '0s' }),
     flag.string('since-time', 'Only lines after this time, such as 2026-01-01T09:00:00Z.'),
-    flag.int('tail', 'Only so many last lines. By default all, or 10 with a selector.', { value: '-1' }),
+    flag.int('tail', 'Only so many last lines. By default all, or 10 with a selector.', {
+      value: '-1',
+    }),
     flag.bool('timestamps', 'Begin each line with its time.'),
   ],
   *run(k, flags) {
     const selector = flags.string('selector');
     if (flags.args.length === 0 && selector === '') throw usageError('kubectl logs', usage);
     if (flags.args.length > 2) throw usageError('kubectl logs', usage);
-    if (flags.args.length >= 1 && selector !== '') throw usageError('kubectl logs', 'only a selector (-l) or a POD name is allowed');
+    if (flags.args.length >= 1 && selector !== '')
+      throw usageError('kubectl logs', 'only a selector (-l) or a POD name is allowed');
     const since = flags.string('since-time');
     if (since !== '' && parseTime(since) === undefined)
       throw new CommandError(
@@ -53,14 +60,23 @@ export const logsCommand: Command = {
     const container = flags.args[1] ?? flags.string('container');
     const pods = yield* choosePods(k, flags.args[0], selector);
     if (flags.bool('all-containers') && flags.string('container') !== '')
-      throw new CommandError('--all-containers=true should not be specified with container name ' + flags.string('container'));
+      throw new CommandError(
+        '--all-containers=true should not be specified with container name ' +
+          flags.string('container'),
+      );
     if (flags.changed('since') && flags.string('since-time') !== '')
       throw new CommandError('at most one of `sinceTime` or `sinceSeconds` may be specified');
-    if (flags.int('tail') < -1) throw new CommandError('--tail must be greater than or equal to -1');
+    if (flags.int('tail') < -1)
+      throw new CommandError('--tail must be greater than or equal to -1');
     const sources: { pod: Pod; container: string }[] = [];
     for (const pod of pods) {
-      if (flags.bool('all-containers')) for (const each of allContainers(pod)) sources.push({ pod, container: each.name });
-      else sources.push({ pod, container: container !== '' ? checked(pod, container) : chooseContainer(k, pod, '') });
+      if (flags.bool('all-containers'))
+        for (const each of allContainers(pod)) sources.push({ pod, container: each.name });
+      else
+        sources.push({
+          pod,
+          container: container !== '' ? checked(pod, container) : chooseContainer(k, pod, ''),
+        });
     }
     const prefixed = flags.bool('prefix') || flags.bool('all-pods');
     if (flags.bool('follow') && sources.length > 1) {
@@ -69,7 +85,10 @@ export const logsCommand: Command = {
           `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${flags.int('max-log-requests')}, use --max-log-requests to increase the limit`,
         );
       const handles = sources.map((source, index) =>
-        k.host.tasks.spawn(`logs-${index}`, catchError(printLog(k, source.pod, source.container, prefixed))),
+        k.host.tasks.spawn(
+          `logs-${index}`,
+          catchError(printLog(k, source.pod, source.container, prefixed)),
+        ),
       );
       const errors: unknown[] = [];
       for (const handle of handles) {
@@ -92,7 +111,9 @@ export const logsCommand: Command = {
 
 function checked(pod: Pod, container: string): string {
   if (!allContainers(pod).some((each) => each.name === container))
-    throw new CommandError(`container ${container} is not valid for pod ${pod.metadata.name} out of: ${containerNames(pod)}`);
+    throw new CommandError(
+      `container ${container} is not valid for pod ${pod.metadata.name} out of: ${containerNames(pod)}`,
+    );
   return container;
 }
 
@@ -104,7 +125,10 @@ function* choosePods(k: Kubectl, argument: string | undefined, selector: string)
   }
   if (k.flags.bool('all-pods') && argument.includes('/')) {
     const mapping = yield* k.discovery.find(argument.split('/')[0] as string);
-    const object: ApiObject = yield* k.call('GET', k.path(mapping, k.namespace, argument.split('/')[1]));
+    const object: ApiObject = yield* k.call(
+      'GET',
+      k.path(mapping, k.namespace, argument.split('/')[1]),
+    );
     return yield* listObjects(k, podMapping, k.namespace, {
       labelSelector: selectorOf({ ...object, kind: mapping.kind }, 'cannot get the logs from'),
     });
@@ -120,7 +144,9 @@ function* choosePods(k: Kubectl, argument: string | undefined, selector: string)
   } catch (error) {
     // logs wraps this one refusal with its messages.
     if (error instanceof ApiError && error.status.reason === 'NotFound')
-      throw new CommandError(`error from server (NotFound): ${error.message} in namespace ${JSON.stringify(k.namespace)}`);
+      throw new CommandError(
+        `error from server (NotFound): ${error.message} in namespace ${JSON.stringify(k.namespace)}`,
+      );
     throw error;
   }
 }
@@ -134,7 +160,8 @@ function* printLog(k: Kubectl, pod: Pod, container: string, prefixed: boolean): 
     follow: flags.bool('follow') ? 'true' : undefined,
     previous: flags.bool('previous') ? 'true' : undefined,
     timestamps: flags.bool('timestamps') ? 'true' : undefined,
-    sinceSeconds: flags.duration('since') > 0 ? String(Math.ceil(flags.duration('since') / 1000)) : undefined,
+    sinceSeconds:
+      flags.duration('since') > 0 ? String(Math.ceil(flags.duration('since') / 1000)) : undefined,
     sinceTime: flags.string('since-time') || undefined,
     tailLines: tail >= 0 ? String(tail) : undefined,
     limitBytes: flags.int('limit-bytes') > 0 ? String(flags.int('limit-bytes')) : undefined,
@@ -166,7 +193,11 @@ function* printLog(k: Kubectl, pod: Pod, container: string, prefixed: boolean): 
 export function textOf(body: unknown): string {
   if (body === undefined || body === null) return '';
   if (typeof body === 'string') return body;
-  const record = body as { readonly text?: unknown; readonly stdout?: unknown; readonly stderr?: unknown };
+  const record = body as {
+    readonly text?: unknown;
+    readonly stdout?: unknown;
+    readonly stderr?: unknown;
+  };
   if (typeof record.text === 'string') return record.text;
   if (typeof record.stdout === 'string') return record.stdout;
   if (typeof record.stderr === 'string') return record.stderr;

@@ -20,5 +20,9 @@ export function withOverrides<T extends ApiObject>(k: Kubectl, object: T): T {
   }
   const type = k.flags.string('override-type');
   const schema = patchSchemaFor(object.apiVersion, object.kind);
-  return asObject(type === 'strategic' ? applyStrategicPatch(asJson(object), patch, schema) : applyMergePatch(asJson(object), patch)) as T;
+  return asObject(
+    type === 'strategic'
+      ? applyStrategicPatch(asJson(object), patch, schema)
+      : applyMergePatch(asJson(object), patch),
+  ) as T;
 }

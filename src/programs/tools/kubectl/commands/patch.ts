@@ -51,11 +51,14 @@ export const patchCommand: Command = {
     flag.string('type', 'The kind of patch: strategic, merge or json.', { value: 'strategic' }),
   ],
   *run(k, flags) {
-    if (flags.bool('local') && flags.args.length > 0) throw new CommandError('cannot specify --local and server resources');
+    if (flags.bool('local') && flags.args.length > 0)
+      throw new CommandError('cannot specify --local and server resources');
     if (flags.string('patch') !== '' && flags.string('patch-file') !== '')
       throw new CommandError('cannot specify --patch and --patch-file together');
     if (flags.string('patch') === '' && flags.string('patch-file') === '')
-      throw new CommandError('must specify --patch or --patch-file containing the contents of the patch');
+      throw new CommandError(
+        'must specify --patch or --patch-file containing the contents of the patch',
+      );
     const type = flags.string('type');
     if (type !== 'json' && type !== 'merge' && type !== 'strategic')
       throw new CommandError(`--type must be one of [json merge strategic], not "${type}"`);
@@ -63,7 +66,9 @@ export const patchCommand: Command = {
     if (text === '') {
       const content = k.host.disk.readText(absolute(k, flags.string('patch-file')));
       if (content === undefined)
-        throw new CommandError(`unable to read patch file: open ${flags.string('patch-file')}: no such file or directory`);
+        throw new CommandError(
+          `unable to read patch file: open ${flags.string('patch-file')}: no such file or directory`,
+        );
       text = content;
     }
     let patch: Json;
@@ -103,7 +108,8 @@ export const patchCommand: Command = {
     for (const info of targets) {
       try {
         const path = k.path(info.mapping, info.namespace, info.name, flags.string('subresource'));
-        const before: ApiObject = local && info.object !== undefined ? info.object : yield* k.call('GET', path);
+        const before: ApiObject =
+          local && info.object !== undefined ? info.object : yield* k.call('GET', path);
         if (local || dryRun === 'client') {
           const patched = patchLocally(before, type, patch);
           printer.print(patched, patchOperation(before, patched));
@@ -115,7 +121,10 @@ export const patchCommand: Command = {
           subresource: flags.string('subresource'),
         });
         yield* recordOn(k, info, dryRun, flags.string('field-manager'));
-        printer.print(withKindOf(before, after), patchOperation(unversioned(before), unversioned(after)));
+        printer.print(
+          withKindOf(before, after),
+          patchOperation(unversioned(before), unversioned(after)),
+        );
       } catch (error) {
         errors.push(error);
       }
@@ -124,7 +133,8 @@ export const patchCommand: Command = {
   },
 };
 
-const patchOperation = (before: object, after: object): string => (goJson(before) === goJson(after) ? 'patched (no change)' : 'patched');
+const patchOperation = (before: object, after: object): string =>
+  goJson(before) === goJson(after) ? 'patched (no change)' : 'patched';
 
 /** Applies the patch locally, for --local and --dry-run=client. */
 export function patchLocally(object: ApiObject, type: PatchKind, patch: Json): ApiObject {
@@ -148,7 +158,10 @@ export function patchLocally(object: ApiObject, type: PatchKind, patch: Json): A
 }
 
 function unversioned(object: ApiObject): object {
-  return { ...object, metadata: { ...object.metadata, managedFields: undefined, resourceVersion: undefined } };
+  return {
+    ...object,
+    metadata: { ...object.metadata, managedFields: undefined, resourceVersion: undefined },
+  };
 }
 
 export const replaceCommand: Command = {
@@ -166,22 +179,31 @@ export const replaceCommand: Command = {
     validateFlag,
     saveConfigFlag,
     fieldManagerFlag('kubectl-replace'),
-    flag.string('cascade', 'What happens to dependents: background deletes them afterwards, foreground first, orphan keeps them.', {
-      value: 'background',
-      bare: 'background',
-    }),
+    flag.string(
+      'cascade',
+      'What happens to dependents: background deletes them afterwards, foreground first, orphan keeps them.',
+      {
+        value: 'background',
+        bare: 'background',
+      },
+    ),
     flag.bool('force', 'Remove the object at once, without waiting for its processes to end.'),
-    flag.int('grace-period', 'Seconds that a pod gets to end; -1 is its own setting.', { value: '-1' }),
+    flag.int('grace-period', 'Seconds that a pod gets to end; -1 is its own setting.', {
+      value: '-1',
+    }),
     flag.string('raw', 'Send a PUT to this path.'),
     flag.string('subresource', 'Work on this subresource, such as status or scale.'),
     flag.duration('timeout', 'How long to wait for a deletion.', { value: '0s' }),
     flag.bool('wait', 'Return only when the objects are gone.'),
   ],
   *run(k, flags) {
-    if (flags.args.length > 0) throw usageError('kubectl replace', `Unexpected args: [${flags.args.join(' ')}]`);
+    if (flags.args.length > 0)
+      throw usageError('kubectl replace', `Unexpected args: [${flags.args.join(' ')}]`);
     if (!filesGiven(k)) throw new CommandError('must specify one of -f and -k');
-    if (!flags.bool('force') && flags.int('grace-period') >= 0) throw new CommandError('--grace-period must have --force specified');
-    if (!flags.bool('force') && flags.duration('timeout') !== 0) throw new CommandError('--timeout must have --force specified');
+    if (!flags.bool('force') && flags.int('grace-period') >= 0)
+      throw new CommandError('--grace-period must have --force specified');
+    if (!flags.bool('force') && flags.duration('timeout') !== 0)
+      throw new CommandError('--timeout must have --force specified');
     if (flags.string('raw') !== '') return yield* sendRaw(k, 'PUT', flags.string('raw'));
     const dryRun = dryRunOf(k);
     const validate = validationOf(k);
@@ -209,7 +231,9 @@ export const replaceCommand: Command = {
     }
     for (const info of infos) {
       try {
-        let object = k.recorded(flags.bool('save-config') ? withLastApplied(info.object) : info.object);
+        let object = k.recorded(
+          flags.bool('save-config') ? withLastApplied(info.object) : info.object,
+        );
         if (dryRun !== 'client') {
           const path = k.path(
             info.mapping,

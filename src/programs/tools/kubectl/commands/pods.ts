@@ -11,11 +11,18 @@ import { assert } from '#kernel/assert.ts';
 
 const defaultContainerAnnotation = 'kubectl.kubernetes.io/default-container';
 
-/** `web`, `pod/web`, `deploy/web`, `svc/web`. Without a pod name, a pod of the workload is chosen: ready and older ones first. */
+/**
+ * `web`, `pod/web`, `deploy/web`, `svc/web`. Without a pod name, a pod of the workload is chosen:
+ * ready and older ones first.
+ */
 export function* findPod(
   k: Kubectl,
   argument: string,
-  options: { readonly timeoutMs: number; readonly announce?: boolean; readonly refusal?: string } = { timeoutMs: 60_000 },
+  options: {
+    readonly timeoutMs: number;
+    readonly announce?: boolean;
+    readonly refusal?: string;
+  } = { timeoutMs: 60_000 },
 ): Task<Pod> {
   const slash = argument.indexOf('/');
   if (slash < 0) return yield* k.call('GET', k.path(podMapping, k.namespace, argument));
@@ -33,10 +40,12 @@ export function* findPod(
     const pods = yield* listObjects<Pod>(k, podMapping, k.namespace, { labelSelector: selector });
     const [best] = pods.toSorted(comparePods);
     if (best !== undefined) {
-      if (options.announce === true && pods.length > 1) k.err(`Found ${pods.length} pods, using pod/${best.metadata.name}`);
+      if (options.announce === true && pods.length > 1)
+        k.err(`Found ${pods.length} pods, using pod/${best.metadata.name}`);
       return best;
     }
-    if (k.host.clock.nowMs() >= deadlineMs) throw new CommandError('timed out waiting for the condition');
+    if (k.host.clock.nowMs() >= deadlineMs)
+      throw new CommandError('timed out waiting for the condition');
     yield* k.host.clock.sleep(1000);
   }
 }
@@ -46,7 +55,9 @@ export function selectorOf(object: ApiObject, refusal = 'cannot attach to'): str
     const selector = (object as Service | ReplicationController).spec?.selector;
     if (selector === undefined || Object.keys(selector).length === 0) {
       if (object.kind === 'Service')
-        throw new CommandError(`${refusal} *v1.Service: invalid service '${object.metadata.name}': Service is defined without a selector`);
+        throw new CommandError(
+          `${refusal} *v1.Service: invalid service '${object.metadata.name}': Service is defined without a selector`,
+        );
       return undefined;
     }
     return Object.keys(selector)
@@ -54,17 +65,23 @@ export function selectorOf(object: ApiObject, refusal = 'cannot attach to'): str
       .map((key) => `${key}=${selector[key]}`)
       .join(',');
   }
-  const selector = (object as { readonly spec?: { readonly selector?: LabelSelector } }).spec?.selector;
+  const selector = (object as { readonly spec?: { readonly selector?: LabelSelector } }).spec
+    ?.selector;
   return selector === undefined ? undefined : selectorText(selector);
 }
 
-const isReady = (pod: Pod): boolean => (pod.status?.conditions ?? []).some((each) => each.type === 'Ready' && each.status === 'True');
+const isReady = (pod: Pod): boolean =>
+  (pod.status?.conditions ?? []).some((each) => each.type === 'Ready' && each.status === 'True');
 
 /** podutils' ActivePods order: assigned, running, ready, then the oldest. */
 function comparePods(a: Pod, b: Pod): number {
   const rank = (pod: Pod): number => {
     const phaseRanks: Record<string, number> = { Running: 0, Pending: 4 };
-    return (pod.spec.nodeName === undefined ? 8 : 0) + (phaseRanks[pod.status?.phase ?? ''] ?? 2) + (isReady(pod) ? 0 : 1);
+    return (
+      (pod.spec.nodeName === undefined ? 8 : 0) +
+      (phaseRanks[pod.status?.phase ?? ''] ?? 2) +
+      (isReady(pod) ? 0 : 1)
+    );
   };
   const difference = rank(a) - rank(b);
   if (difference !== 0) return difference;
@@ -74,7 +91,11 @@ function comparePods(a: Pod, b: Pod): number {
 }
 
 export function allContainers(pod: Pod): Container[] {
-  return [...(pod.spec.initContainers ?? []), ...(pod.spec.containers ?? []), ...(pod.spec.ephemeralContainers ?? [])];
+  return [
+    ...(pod.spec.initContainers ?? []),
+    ...(pod.spec.containers ?? []),
+    ...(pod.spec.ephemeralContainers ?? []),
+  ];
 }
 
 export function firstContainerName({ spec }: Pod): string {
@@ -86,13 +107,17 @@ export function firstContainerName({ spec }: Pod): string {
 export function chooseContainer(k: Kubectl, pod: Pod, wanted: string, quiet = false): string {
   if (wanted !== '') {
     if (!allContainers(pod).some((each) => each.name === wanted))
-      throw new CommandError(`container ${wanted} is not valid for pod ${pod.metadata.name} out of: ${containerNames(pod)}`);
+      throw new CommandError(
+        `container ${wanted} is not valid for pod ${pod.metadata.name} out of: ${containerNames(pod)}`,
+      );
     return wanted;
   }
   const annotated = pod.metadata.annotations?.[defaultContainerAnnotation];
-  if (annotated !== undefined && allContainers(pod).some((each) => each.name === annotated)) return annotated;
+  if (annotated !== undefined && allContainers(pod).some((each) => each.name === annotated))
+    return annotated;
   const first = firstContainerName(pod);
-  if (allContainers(pod).length > 1 && !quiet) k.err(`Defaulted container ${JSON.stringify(first)} out of: ${containerNames(pod)}`);
+  if (allContainers(pod).length > 1 && !quiet)
+    k.err(`Defaulted container ${JSON.stringify(first)} out of: ${containerNames(pod)}`);
   return first;
 }
 

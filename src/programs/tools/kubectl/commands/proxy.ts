@@ -1,5 +1,6 @@
-// kubectl proxy: an HTTP server on this computer that hands requests on to the API server with the kubeconfig's credentials. Follows
-// kubectl/pkg/proxy: which hosts and paths are let through, prefixes, files beside the API.
+// kubectl proxy: an HTTP server on this computer that hands requests on to the API server with the
+// kubeconfig's credentials. Follows kubectl/pkg/proxy: which hosts and paths are let through,
+// prefixes, files beside the API.
 import type { Task } from '#kernel/task.ts';
 import { compileRegex, type Regex } from '#api/regex/regex.ts';
 import { ApiError } from '#client/api-error.ts';
@@ -18,19 +19,30 @@ const proxyFlags = [
   flag.string('accept-hosts', 'Serve only requests whose Host matches one of these patterns.', {
     value: '^localhost$,^127\\.0\\.0\\.1$,^\\[::1\\]$',
   }),
-  flag.string('accept-paths', 'Serve only paths that match one of these patterns.', { value: '^.*' }),
+  flag.string('accept-paths', 'Serve only paths that match one of these patterns.', {
+    value: '^.*',
+  }),
   flag.string('address', 'Listen on this address.', { value: '127.0.0.1' }),
   flag.string('api-prefix', 'Serve the API below this path.', { value: '/' }),
   flag.bool('append-server-path', "Put the path of the kubeconfig's server before each request's."),
-  flag.bool('disable-filter', 'Serve every request. Any web page that you open can then act as you.'),
+  flag.bool(
+    'disable-filter',
+    'Serve every request. Any web page that you open can then act as you.',
+  ),
   flag.duration('keepalive', 'How often to probe idle connections; 0 is never.', {
     value: '0s',
   }),
   flag.int('port', 'Listen on this port; 0 picks a free one.', { short: 'p', value: '8001' }),
-  flag.string('reject-methods', 'Refuse methods that match one of these patterns.', { value: '^$' }),
-  flag.string('reject-paths', 'Refuse paths that match one of these patterns, even accepted ones.', {
-    value: '^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach',
+  flag.string('reject-methods', 'Refuse methods that match one of these patterns.', {
+    value: '^$',
   }),
+  flag.string(
+    'reject-paths',
+    'Refuse paths that match one of these patterns, even accepted ones.',
+    {
+      value: '^/api/.*/pods/.*/exec,^/api/.*/pods/.*/attach',
+    },
+  ),
   flag.string('unix-socket', 'Listen on this Unix socket instead of a port.', { short: 'u' }),
   flag.string('www', 'Also serve the files of this folder.', { short: 'w' }),
   flag.string('www-prefix', 'Serve those files below this path.', {
@@ -52,7 +64,10 @@ export const proxyCommand: Command = {
     const plan = readPlan(k, flags);
     // The kubeconfig is read before anything listens.
     const { server } = k.target;
-    if (k.outside.serveProxy !== undefined) yield* k.outside.serveProxy(k.target, plan, (where) => k.line(`Starting to serve on ${where}`));
+    if (k.outside.serveProxy !== undefined)
+      yield* k.outside.serveProxy(k.target, plan, (where) =>
+        k.line(`Starting to serve on ${where}`),
+      );
     else yield* serveInWorld(k, plan, /^\w+:\/\/[^/]*(\/.*?)\/?$/.exec(server)?.[1] ?? '');
   },
 };
@@ -62,27 +77,45 @@ function readPlan(k: Kubectl, flags: ParsedFlags): ProxyPlan {
   const unixSocket = flags.string('unix-socket');
   if (unixSocket !== '' && (flags.changed('port') || flags.changed('address')))
     throw new CommandError('cannot set --unix-socket and --port or --address at the same time');
-  const [acceptHosts, acceptPaths, rejectPaths, rejectMethods] = ['accept-hosts', 'accept-paths', 'reject-paths', 'reject-methods'].map(
-    (name) => patternsOf(flags.string(name)),
-  ) as [Matcher, Matcher, Matcher, Matcher];
+  const [acceptHosts, acceptPaths, rejectPaths, rejectMethods] = [
+    'accept-hosts',
+    'accept-paths',
+    'reject-paths',
+    'reject-methods',
+  ].map((name) => patternsOf(flags.string(name))) as [Matcher, Matcher, Matcher, Matcher];
   const withSlash = (prefix: string): string => (prefix.endsWith('/') ? prefix : `${prefix}/`);
   const apiPrefix = withSlash(flags.string('api-prefix'));
   const filePrefix = withSlash(flags.string('www-prefix'));
   const folder = flags.string('www');
   const unfiltered = flags.bool('disable-filter');
-  if (unfiltered) k.err(unixSocket === '' ? 'Request filter disabled, your proxy is vulnerable to XSRF attacks, please be cautious' : '');
-  if (folder !== '' && !k.host.disk.exists(absolute(k, folder)) && k.host.disk.list(absolute(k, folder)).length === 0)
-    k.err(`Failed to stat static file directory ${folder}: stat ${folder}: no such file or directory`);
+  if (unfiltered)
+    k.err(
+      unixSocket === ''
+        ? 'Request filter disabled, your proxy is vulnerable to XSRF attacks, please be cautious'
+        : '',
+    );
+  if (
+    folder !== '' &&
+    !k.host.disk.exists(absolute(k, folder)) &&
+    k.host.disk.list(absolute(k, folder)).length === 0
+  )
+    k.err(
+      `Failed to stat static file directory ${folder}: stat ${folder}: no such file or directory`,
+    );
   return {
     address: flags.string('address'),
     port,
     unixSocket,
     appendServerPath: flags.bool('append-server-path'),
     route: (method, path, hostHeader) => {
-      // As Go's ServeMux: doubled slashes are redirected to the path without, and the longer prefix wins.
+      // As Go's ServeMux: doubled slashes are redirected to the path without, and the longer prefix
+      // wins.
       const clean = path.replace(/\/{2,}(?=[^?]*(\?|$))/g, '/');
       if (clean !== path && method !== 'CONNECT') return { to: 'moved', path: clean };
-      const isFile = folder !== '' && path.startsWith(filePrefix) && !(path.startsWith(apiPrefix) && apiPrefix.length > filePrefix.length);
+      const isFile =
+        folder !== '' &&
+        path.startsWith(filePrefix) &&
+        !(path.startsWith(apiPrefix) && apiPrefix.length > filePrefix.length);
       if (isFile) return { to: 'file', path: path.slice(filePrefix.length - 1) };
       if (!path.startsWith(apiPrefix)) return { to: 'nowhere' };
       // A prefix that is part of the API's own paths stays.
@@ -90,7 +123,10 @@ function readPlan(k: Kubectl, flags: ParsedFlags): ProxyPlan {
       // net.SplitHostPort, brackets included.
       const parts = /^(?:\[([^\]]*)\]|([^:]*)):\d*$/.exec(hostHeader);
       const host = parts?.[1] ?? parts?.[2] ?? hostHeader;
-      if (unfiltered || (!rejectPaths(inner) && !rejectMethods(method) && acceptPaths(inner) && acceptHosts(host)))
+      if (
+        unfiltered ||
+        (!rejectPaths(inner) && !rejectMethods(method) && acceptPaths(inner) && acceptHosts(host))
+      )
         return { to: 'api', path: inner };
       return { to: 'forbidden' };
     },
@@ -105,7 +141,8 @@ function patternsOf(text: string): Matcher {
   const patterns: Regex[] = [];
   for (const each of text === '' ? [] : text.split(',')) {
     const compiled = compileRegex(each);
-    if ('problem' in compiled) throw new CommandError(`Error compiling re: error parsing regexp: ${compiled.problem}`);
+    if ('problem' in compiled)
+      throw new CommandError(`Error compiling re: error parsing regexp: ${compiled.problem}`);
     patterns.push(compiled);
   }
   return (candidate) => patterns.some((pattern) => pattern.test(candidate));
@@ -146,27 +183,35 @@ function readFile(k: Kubectl, folder: string, path: string): HttpResponse {
   if (file !== undefined)
     return {
       status: 200,
-      headers: { 'content-type': types[full.slice(full.lastIndexOf('.') + 1)] ?? 'text/plain; charset=utf-8' },
+      headers: {
+        'content-type': types[full.slice(full.lastIndexOf('.') + 1)] ?? 'text/plain; charset=utf-8',
+      },
       body: file,
     };
   const below = disk.list(full);
   if (below.length === 0) return plain(404, '404 page not found');
-  if (!path.endsWith('/')) return { status: 301, headers: { location: `${inside.at(-1) ?? ''}/` }, body: '' };
+  if (!path.endsWith('/'))
+    return { status: 301, headers: { location: `${inside.at(-1) ?? ''}/` }, body: '' };
   const index = disk.readText(`${full}/index.html`);
-  if (index !== undefined) return { status: 200, headers: { 'content-type': types['html'] as string }, body: index };
+  if (index !== undefined)
+    return { status: 200, headers: { 'content-type': types['html'] as string }, body: index };
   const names = new Set(
     below
       .map((each) => each.slice(full.length + 1))
       .map((each) => (each.includes('/') ? each.slice(0, each.indexOf('/') + 1) : each))
       .filter((each) => each !== '.folder'),
   );
-  const escaped = (text: string): string => text.replace(/[&<>"']/g, (letter) => `&#${letter.charCodeAt(0)};`);
+  const escaped = (text: string): string =>
+    text.replace(/[&<>"']/g, (letter) => `&#${letter.charCodeAt(0)};`);
   return {
     status: 200,
     headers: { 'content-type': types['html'] as string },
     body: `<!doctype html>\n<meta name="viewport" content="width=device-width">\n<pre>\n${[...names]
       .sort()
-      .map((name) => `<a href="${encodeURIComponent(name).replaceAll('%2F', '/')}">${escaped(name)}</a>\n`)
+      .map(
+        (name) =>
+          `<a href="${encodeURIComponent(name).replaceAll('%2F', '/')}">${escaped(name)}</a>\n`,
+      )
       .join('')}</pre>\n`,
   };
 }
@@ -180,7 +225,9 @@ function* serveInWorld(k: Kubectl, plan: ProxyPlan, serverPath: string): Task<vo
   const where = `${plan.address}:${port}`;
   let listener;
   try {
-    listener = host.network.listen(plan.address === '0.0.0.0' ? `:${port}` : where, { family: 'client' });
+    listener = host.network.listen(plan.address === '0.0.0.0' ? `:${port}` : where, {
+      family: 'client',
+    });
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
     throw new CommandError(
@@ -190,24 +237,38 @@ function* serveInWorld(k: Kubectl, plan: ProxyPlan, serverPath: string): Task<vo
     );
   }
   k.line(`Starting to serve on ${where}`);
-  yield* serveHttp(host, listener, (request) => answer(k, plan, plan.appendServerPath ? serverPath : '', request));
+  yield* serveHttp(host, listener, (request) =>
+    answer(k, plan, plan.appendServerPath ? serverPath : '', request),
+  );
 }
 
 /** Headers that are not forwarded. */
 const own = /^(host|connection|authorization|impersonate-.*|content-length)$/i;
 
-function* answer(k: Kubectl, plan: ProxyPlan, serverPath: string, request: HttpRequest): Task<HttpResponse | StreamReply> {
+function* answer(
+  k: Kubectl,
+  plan: ProxyPlan,
+  serverPath: string,
+  request: HttpRequest,
+): Task<HttpResponse | StreamReply> {
   const route = plan.route(request.method, request.path, request.headers['host'] ?? plan.address);
   if (route.to === 'file') return plan.file(route.path);
   if (route.to !== 'api') return refusal(route);
-  const headers = Object.fromEntries(Object.entries(request.headers).filter(([name]) => !own.test(name)));
+  const headers = Object.fromEntries(
+    Object.entries(request.headers).filter(([name]) => !own.test(name)),
+  );
   const query: Record<string, string[]> = Object.create(null) as Record<string, string[]>;
   for (const [name, value] of request.query) (query[name] ??= []).push(value);
   let stream: ApiStream;
   try {
     stream = yield* k.stream(request.method, serverPath + route.path, query, request.body, headers);
   } catch (error) {
-    if (error instanceof ApiError) return { status: error.code, headers: { 'content-type': 'application/json' }, body: error.status };
+    if (error instanceof ApiError)
+      return {
+        status: error.code,
+        headers: { 'content-type': 'application/json' },
+        body: error.status,
+      };
     if (error instanceof NetworkError) return plain(502, error.message);
     throw error;
   }

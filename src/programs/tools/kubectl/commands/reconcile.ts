@@ -1,4 +1,5 @@
-// kubectl auth reconcile: roles get the rules they lack, bindings the subjects, and nothing else is touched.
+// kubectl auth reconcile: roles get the rules they lack, bindings the subjects, and nothing else is
+// touched.
 import type { PolicyRule, Subject, Role, RoleBinding } from '#api/generated/rbac-v1.ts';
 import type { Task } from '#kernel/task.ts';
 import { ApiError } from '#client/api-error.ts';
@@ -36,7 +37,8 @@ const missingFrom = (granted: readonly Rule[], wanted: readonly Rule[]): Rule[] 
   wanted.flatMap(atomicRules).filter((rule) => !granted.some((other) => ruleCovers(other, rule)));
 const ruleText = (rule: Rule): string =>
   `{Verbs:[${(rule.verbs ?? []).join(' ')}] APIGroups:[${(rule.apiGroups ?? []).join(' ')}] Resources:[${(rule.resources ?? []).join(' ')}] ResourceNames:[${(rule.resourceNames ?? []).join(' ')}] NonResourceURLs:[${(rule.nonResourceURLs ?? []).join(' ')}]}`;
-const subjectKey = (subject: Subject): string => `${subject.kind} ${subject.namespace ?? ''} ${subject.name}`;
+const subjectKey = (subject: Subject): string =>
+  `${subject.kind} ${subject.namespace ?? ''} ${subject.name}`;
 const subjectText = (subject: Subject): string =>
   `{Kind:${subject.kind} APIGroup:${subject.apiGroup ?? ''} Name:${subject.name} Namespace:${subject.namespace ?? ''}}`;
 
@@ -67,7 +69,8 @@ export const reconcileCommand: Command = {
       try {
         // Other kinds are passed over.
         if (info.mapping.group !== 'rbac.authorization.k8s.io') continue;
-        if (info.mapping.kind.endsWith('Binding')) yield* reconcileBinding(k, info as Info<RoleBinding>, printer);
+        if (info.mapping.kind.endsWith('Binding'))
+          yield* reconcileBinding(k, info as Info<RoleBinding>, printer);
         else yield* reconcileRole(k, info, printer);
       } catch (error) {
         errors.push(error);
@@ -86,7 +89,10 @@ function* read<T extends ApiObject>(k: Kubectl, info: Info<T>): Task<T | undefin
   }
 }
 
-/** Tries to create a missing namespace. If that is forbidden, creating the role reports the error later. */
+/**
+ * Tries to create a missing namespace. If that is forbidden, creating the role reports the error
+ * later.
+ */
 function* ensureNamespace(k: Kubectl, name: string): Task<void> {
   // The real command reads its files locally, so it never fills in a namespace.
   if (name === '') throw new CommandError('resource name may not be empty');
@@ -100,13 +106,20 @@ function* ensureNamespace(k: Kubectl, name: string): Task<void> {
     tolerated(error, 'NotFound', 'Forbidden');
   }
   try {
-    yield* k.call('POST', '/api/v1/namespaces', { body: { apiVersion: 'v1', kind: 'Namespace', metadata: { name } } });
+    yield* k.call('POST', '/api/v1/namespaces', {
+      body: { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
+    });
   } catch (error) {
     tolerated(error, 'AlreadyExists', 'Forbidden');
   }
 }
 
-function* write(k: Kubectl, info: Info, present: ApiObject | undefined, object: object): Task<object> {
+function* write(
+  k: Kubectl,
+  info: Info,
+  present: ApiObject | undefined,
+  object: object,
+): Task<object> {
   const dryRun = dryRunOf(k);
   if (dryRun === 'client') return object;
   const query = { dryRun: dryRun === 'server' ? 'All' : undefined };
@@ -114,7 +127,10 @@ function* write(k: Kubectl, info: Info, present: ApiObject | undefined, object: 
     if (dryRun === 'none' && info.mapping.namespaced) yield* ensureNamespace(k, info.namespace);
     return yield* k.call('POST', k.path(info.mapping, info.namespace), { body: object, query });
   }
-  return yield* k.call('PUT', k.path(info.mapping, info.namespace, info.name), { body: object, query });
+  return yield* k.call('PUT', k.path(info.mapping, info.namespace, info.name), {
+    body: object,
+    query,
+  });
 }
 
 function printReconciled(
@@ -151,11 +167,15 @@ function* reconcileRole(k: Kubectl, info: Info<Role>, printer: ResultPrinter): T
         };
   const relabelled =
     present !== undefined &&
-    JSON.stringify([metadata.labels, metadata.annotations]) !== JSON.stringify([present.metadata.labels, present.metadata.annotations]);
+    JSON.stringify([metadata.labels, metadata.annotations]) !==
+      JSON.stringify([present.metadata.labels, present.metadata.annotations]);
   const operation = chooseOperation(present, missing.length > 0 || remove || relabelled);
   const object =
-    present === undefined ? info.object : { ...present, metadata, rules: remove ? wanted : [...(present.rules ?? []), ...missing] };
-  const answer = operation === '' && present !== undefined ? present : yield* write(k, info, present, object);
+    present === undefined
+      ? info.object
+      : { ...present, metadata, rules: remove ? wanted : [...(present.rules ?? []), ...missing] };
+  const answer =
+    operation === '' && present !== undefined ? present : yield* write(k, info, present, object);
   printReconciled(k, info, printer, answer, operation, [
     ['missing rules added', missing.map(ruleText)],
     [remove ? 'extra rules removed' : 'extra rules', operation === '' ? [] : extra.map(ruleText)],
@@ -166,26 +186,50 @@ function joined(present: ObjectMeta['labels'], wanted: ObjectMeta['labels']): Ob
   return wanted === undefined ? present : { ...present, ...wanted };
 }
 
-function* reconcileBinding(k: Kubectl, info: Info<RoleBinding>, printer: ResultPrinter): Task<void> {
+function* reconcileBinding(
+  k: Kubectl,
+  info: Info<RoleBinding>,
+  printer: ResultPrinter,
+): Task<void> {
   const present = yield* read(k, info);
   const wanted: readonly Subject[] = info.object.subjects ?? [];
   const isOther =
-    present !== undefined && (present.roleRef?.kind !== info.object.roleRef?.kind || present.roleRef?.name !== info.object.roleRef?.name);
+    present !== undefined &&
+    (present.roleRef?.kind !== info.object.roleRef?.kind ||
+      present.roleRef?.name !== info.object.roleRef?.name);
   if (isOther && dryRunOf(k) === 'none')
     yield* k.call('DELETE', k.path(info.mapping, info.namespace, info.name), {
-      body: { kind: 'DeleteOptions', apiVersion: 'v1', preconditions: { uid: present.metadata.uid } },
+      body: {
+        kind: 'DeleteOptions',
+        apiVersion: 'v1',
+        preconditions: { uid: present.metadata.uid },
+      },
     });
   const before: readonly Subject[] = present?.subjects ?? [];
-  const missing = wanted.filter((each) => !before.some((other) => subjectKey(other) === subjectKey(each)));
-  const extra = before.filter((each) => !wanted.some((other) => subjectKey(other) === subjectKey(each)));
+  const missing = wanted.filter(
+    (each) => !before.some((other) => subjectKey(other) === subjectKey(each)),
+  );
+  const extra = before.filter(
+    (each) => !wanted.some((other) => subjectKey(other) === subjectKey(each)),
+  );
   const remove = k.flags.bool('remove-extra-subjects') && extra.length > 0;
-  const subjects = [...(remove ? before.filter((each) => !extra.includes(each)) : before), ...missing];
+  const subjects = [
+    ...(remove ? before.filter((each) => !extra.includes(each)) : before),
+    ...missing,
+  ];
   const operation = chooseOperation(present, missing.length > 0 || remove, isOther);
-  const object = present === undefined || isOther ? { ...info.object, subjects } : { ...present, subjects };
-  const answer = operation === '' && present !== undefined ? present : yield* write(k, info, isOther ? undefined : present, object);
+  const object =
+    present === undefined || isOther ? { ...info.object, subjects } : { ...present, subjects };
+  const answer =
+    operation === '' && present !== undefined
+      ? present
+      : yield* write(k, info, isOther ? undefined : present, object);
   printReconciled(k, info, printer, answer, operation, [
     ['missing subjects added', missing.map(subjectText)],
-    [remove ? 'extra subjects removed' : 'extra subjects', operation === '' ? [] : extra.map(subjectText)],
+    [
+      remove ? 'extra subjects removed' : 'extra subjects',
+      operation === '' ? [] : extra.map(subjectText),
+    ],
   ]);
 }
 

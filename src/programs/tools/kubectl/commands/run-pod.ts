@@ -3,7 +3,15 @@ import type { ApiObject } from '#api/meta/object.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import type { Task } from '#kernel/task.ts';
-import { dryRunFlag, fieldManagerFlag, outputFlags, podTimeoutFlag, recordFlag, saveConfigFlag, type Command } from '../command.ts';
+import {
+  dryRunFlag,
+  fieldManagerFlag,
+  outputFlags,
+  podTimeoutFlag,
+  recordFlag,
+  saveConfigFlag,
+  type Command,
+} from '../command.ts';
 import { CommandError, messageOf, SilentExit, usageError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
 import type { Kubectl } from '../kubectl.ts';
@@ -19,7 +27,10 @@ import { firstContainerName } from './pods.ts';
 
 const podRef = { group: '', version: 'v1', resource: 'pods', kind: 'Pod', namespaced: true };
 
-/** [domain/]path[:tag][@digest], as the distribution project writes images: only a domain may have capitals. */
+/**
+ * [domain/]path[:tag][@digest], as the distribution project writes images: only a domain may have
+ * capitals.
+ */
 const part = '[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*';
 const reference = new RegExp(
   `^(?:(?:[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?(?:\\.[a-zA-Z0-9](?:[a-zA-Z0-9-]*[a-zA-Z0-9])?)*|\\[[a-fA-F0-9:]+\\])(?::[0-9]+)?/)?${part}(?:/${part})*(?::\\w[\\w.-]{0,127})?(?:@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?$`,
@@ -48,12 +59,16 @@ export const runCommand: Command = {
     flag.string('image-pull-policy', 'When to pull the image: Always, IfNotPresent or Never.'),
     flag.string('labels', "The pod's labels, as a=b,c=d.", { short: 'l' }),
     flag.bool('leave-stdin-open', 'Keep standard input open after you detach.'),
-    flag.string('override-type', 'How --overrides is applied: json, merge or strategic.', { value: 'merge' }),
+    flag.string('override-type', 'How --overrides is applied: json, merge or strategic.', {
+      value: 'merge',
+    }),
     flag.string('overrides', 'JSON to lay over the new object.'),
     flag.string('port', 'The port on which the container listens.'),
     flag.bool('privileged', 'Give the container all rights on its node.'),
     flag.bool('quiet', 'Print only what the container prints.', { short: 'q' }),
-    flag.string('restart', 'When to restart the container: Always, OnFailure or Never.', { value: 'Always' }),
+    flag.string('restart', 'When to restart the container: Always, OnFailure or Never.', {
+      value: 'Always',
+    }),
     flag.bool('rm', 'Delete the pod when the attached session ends.'),
     flag.bool('stdin', "Keep the container's standard input open.", { short: 'i' }),
     flag.bool('tty', 'Give the container a terminal.', { short: 't' }),
@@ -65,22 +80,32 @@ export const runCommand: Command = {
   ],
   *run(k, flags) {
     const name = flags.args[0];
-    if (name === undefined || flags.argsBeforeDash === 0) throw usageError('kubectl run', 'NAME is required for run');
+    if (name === undefined || flags.argsBeforeDash === 0)
+      throw usageError('kubectl run', 'NAME is required for run');
     const image = flags.string('image');
     if (image === '') throw new CommandError('--image is required');
-    if (!reference.test(image)) throw new CommandError(`Invalid image name "${image}": invalid reference format`);
+    if (!reference.test(image))
+      throw new CommandError(`Invalid image name "${image}": invalid reference format`);
     const port = flags.string('port');
-    if (port !== '' && !/^[+-]?\d+$/.test(port)) throw new CommandError(`strconv.Atoi: parsing ${JSON.stringify(port)}: invalid syntax`);
+    if (port !== '' && !/^[+-]?\d+$/.test(port))
+      throw new CommandError(`strconv.Atoi: parsing ${JSON.stringify(port)}: invalid syntax`);
     const restart = flags.string('restart');
-    if (!['Always', 'OnFailure', 'Never'].includes(restart)) throw usageError('kubectl run', `invalid restart policy: ${restart}`);
+    if (!['Always', 'OnFailure', 'Never'].includes(restart))
+      throw usageError('kubectl run', `invalid restart policy: ${restart}`);
     const interactive = flags.bool('stdin') || flags.bool('tty');
     const attach = flags.changed('attach') ? flags.bool('attach') : interactive;
-    if (flags.bool('rm') && !attach) throw usageError('kubectl run', '--rm should only be used for attached containers');
+    if (flags.bool('rm') && !attach)
+      throw usageError('kubectl run', '--rm should only be used for attached containers');
     if (flags.bool('tty') && !flags.bool('stdin'))
       throw usageError('kubectl run', '-i/--stdin is required for containers with -t/--tty=true');
-    if (flags.bool('expose') && flags.string('port') === '') throw usageError('kubectl run', '--port must be set when exposing a service');
+    if (flags.bool('expose') && flags.string('port') === '')
+      throw usageError('kubectl run', '--port must be set when exposing a service');
     if (attach && dryRunOf(k) !== 'none')
-      throw new CommandError('--dry-run=' + dryRunOf(k) + " can't be used with attached containers options (--attach, --stdin, or --tty)");
+      throw new CommandError(
+        '--dry-run=' +
+          dryRunOf(k) +
+          " can't be used with attached containers options (--attach, --stdin, or --tty)",
+      );
     const policy = flags.string('image-pull-policy');
     if (policy !== '' && !['Always', 'IfNotPresent', 'Never'].includes(policy))
       throw usageError('kubectl run', `invalid image pull policy: ${policy}`);
@@ -93,7 +118,13 @@ export const runCommand: Command = {
         kind: 'Service',
         metadata: { name },
         spec: {
-          ports: [{ port: Number(flags.string('port')), protocol: 'TCP', targetPort: Number(flags.string('port')) }],
+          ports: [
+            {
+              port: Number(flags.string('port')),
+              protocol: 'TCP',
+              targetPort: Number(flags.string('port')),
+            },
+          ],
           selector: labels,
         },
         status: { loadBalancer: {} },
@@ -111,18 +142,27 @@ export const runCommand: Command = {
       failure = error;
     }
     if (flags.bool('rm'))
-      yield* deleteAll(k, [{ mapping: podMapping, namespace: created.metadata.namespace ?? '', name }], [], {
-        grace: -1,
-        policy: 'Background',
-        dryRun: 'none',
-        ignoreNotFound: true,
-      });
+      yield* deleteAll(
+        k,
+        [{ mapping: podMapping, namespace: created.metadata.namespace ?? '', name }],
+        [],
+        {
+          grace: -1,
+          policy: 'Background',
+          dryRun: 'none',
+          ignoreNotFound: true,
+        },
+      );
     if (failure !== undefined) throw failure;
     if (code !== 0) throw new SilentExit(code);
   },
 };
 
-function podOf(k: Kubectl, name: string, image: string): ApiObject & Record<'spec' | 'status', object> {
+function podOf(
+  k: Kubectl,
+  name: string,
+  image: string,
+): ApiObject & Record<'spec' | 'status', object> {
   const { flags } = k;
   const labels: Record<string, string> = {};
   for (const pair of flags
@@ -135,7 +175,8 @@ function podOf(k: Kubectl, name: string, image: string): ApiObject & Record<'spe
   }
   if (Object.keys(labels).length === 0) labels['run'] = name;
   const annotations: Record<string, string> = {};
-  for (const pair of flags.list('annotations')) annotations[pair.slice(0, pair.indexOf('='))] = pair.slice(pair.indexOf('=') + 1);
+  for (const pair of flags.list('annotations'))
+    annotations[pair.slice(0, pair.indexOf('='))] = pair.slice(pair.indexOf('=') + 1);
   const env = flags.list('env').map((pair) => {
     const equals = pair.indexOf('=');
     if (equals <= 0) throw new CommandError(`invalid env: ${pair}`);
@@ -169,7 +210,9 @@ function podOf(k: Kubectl, name: string, image: string): ApiObject & Record<'spe
       containers: [container],
       dnsPolicy: 'ClusterFirst',
       restartPolicy: flags.string('restart'),
-      ...(flags.string('serviceaccount') === '' ? {} : { serviceAccountName: flags.string('serviceaccount') }),
+      ...(flags.string('serviceaccount') === ''
+        ? {}
+        : { serviceAccountName: flags.string('serviceaccount') }),
     },
     status: {},
   };
@@ -185,34 +228,52 @@ function* createAndPrintQuietly(k: Kubectl, object: ApiObject, quiet: boolean): 
 }
 
 function* waitAndAttach(k: Kubectl, pod: Pod, stdin: boolean, tty: boolean): Task<number> {
-  const subject = { mapping: podMapping, namespace: pod.metadata.namespace ?? '', name: pod.metadata.name };
+  const subject = {
+    mapping: podMapping,
+    namespace: pod.metadata.namespace ?? '',
+    name: pod.metadata.name,
+  };
   const late = (): Error => new CommandError('timed out waiting for the condition');
-  const ended = (object: Pod): boolean => object.status?.phase === 'Succeeded' || object.status?.phase === 'Failed';
+  const ended = (object: Pod): boolean =>
+    object.status?.phase === 'Succeeded' || object.status?.phase === 'Failed';
   const started: Pod = yield* watchUntil(
     k,
     subject,
     k.flags.duration('pod-running-timeout'),
     (object: Pod | undefined) => {
-      if (object === undefined) throw new CommandError(`pods ${JSON.stringify(pod.metadata.name)} not found`);
-      const running = (object.status?.containerStatuses ?? []).some((each) => each.state?.running !== undefined);
+      if (object === undefined)
+        throw new CommandError(`pods ${JSON.stringify(pod.metadata.name)} not found`);
+      const running = (object.status?.containerStatuses ?? []).some(
+        (each) => each.state?.running !== undefined,
+      );
       return running || ended(object) ? object : undefined;
     },
     late,
   );
   if (ended(started)) {
-    const log: unknown = yield* k.call('GET', k.path(podMapping, subject.namespace, subject.name, 'log'), {
-      query: { container: firstContainerName(pod) },
-    });
+    const log: unknown = yield* k.call(
+      'GET',
+      k.path(podMapping, subject.namespace, subject.name, 'log'),
+      {
+        query: { container: firstContainerName(pod) },
+      },
+    );
     k.out(typeof log === 'string' ? log : '');
   } else {
     try {
       yield* attachTo(k, started, firstContainerName(pod), stdin, tty);
     } catch (error) {
       // The container may have exited before the attach, so read its log instead.
-      k.err(`warning: couldn't attach to pod/${subject.name}, falling back to streaming logs: ${messageOf(error)}`);
-      const log: unknown = yield* k.call('GET', k.path(podMapping, subject.namespace, subject.name, 'log'), {
-        query: { container: firstContainerName(pod) },
-      });
+      k.err(
+        `warning: couldn't attach to pod/${subject.name}, falling back to streaming logs: ${messageOf(error)}`,
+      );
+      const log: unknown = yield* k.call(
+        'GET',
+        k.path(podMapping, subject.namespace, subject.name, 'log'),
+        {
+          query: { container: firstContainerName(pod) },
+        },
+      );
       k.out(typeof log === 'string' ? log : '');
     }
   }

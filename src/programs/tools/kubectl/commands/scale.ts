@@ -2,7 +2,15 @@
 import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
-import { dryRunFlag, fieldManagerFlag, fileFlags, outputFlags, recordFlag, saveConfigFlag, selectorFlag } from '../command.ts';
+import {
+  dryRunFlag,
+  fieldManagerFlag,
+  fileFlags,
+  outputFlags,
+  recordFlag,
+  saveConfigFlag,
+  selectorFlag,
+} from '../command.ts';
 import type { Command } from '../command.ts';
 import { CommandError, throwAll } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
@@ -43,7 +51,10 @@ export const scaleCommand: Command = {
   ],
   *run(k, flags) {
     const replicas = flags.int('replicas');
-    if (replicas < 0) throw new CommandError('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0');
+    if (replicas < 0)
+      throw new CommandError(
+        'The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
+      );
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);
     const { infos, errors } = yield* fetchTargets<Scalable>(k, flags.args, { keepGoing: true });
@@ -57,14 +68,17 @@ export const scaleCommand: Command = {
         }
         const { group } = info.mapping;
         printer.print(
-          group === 'apps' || group === '' ? { ...info.object, spec: { ...info.object.spec, replicas } } : info.object,
+          group === 'apps' || group === ''
+            ? { ...info.object, spec: { ...info.object.spec, replicas } }
+            : info.object,
           `scaled${dryRunSuffix(dryRun)}`,
         );
       } catch (error) {
         errors.push(error);
       }
     }
-    if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to scale');
+    if (infos.length === 0 && errors.length === 0)
+      throw new CommandError('no objects passed to scale');
     throwAll(errors);
   },
 };
@@ -77,13 +91,21 @@ function* scaleOne(k: Kubectl, info: Info, replicas: number, dryRun: boolean): T
     const scale: Scale = yield* k.call('GET', path);
     const current: number = scale.spec?.replicas ?? 0;
     if (flags.changed('current-replicas') && current !== flags.int('current-replicas'))
-      throw new CommandError(`Expected replicas to be ${flags.int('current-replicas')}, was ${current}`);
+      throw new CommandError(
+        `Expected replicas to be ${flags.int('current-replicas')}, was ${current}`,
+      );
     const version = flags.string('resource-version');
     if (version !== '' && scale.metadata.resourceVersion !== version)
-      throw new CommandError(`Expected resource version to be ${version}, was ${scale.metadata.resourceVersion}`);
+      throw new CommandError(
+        `Expected resource version to be ${version}, was ${scale.metadata.resourceVersion}`,
+      );
     yield* k.call('PUT', path, { query, body: { ...scale, spec: { ...scale.spec, replicas } } });
   } else {
-    yield* k.call('PATCH', path, { query, headers: { 'content-type': 'application/merge-patch+json' }, body: { spec: { replicas } } });
+    yield* k.call('PATCH', path, {
+      query,
+      headers: { 'content-type': 'application/merge-patch+json' },
+      body: { spec: { replicas } },
+    });
   }
   const timeoutMs = flags.duration('timeout');
   if (timeoutMs > 0 && !dryRun) {
@@ -106,7 +128,8 @@ export const autoscaleCommand: Command = {
   name: 'autoscale',
   use: 'autoscale (-f FILENAME | TYPE NAME | TYPE/NAME) [--min=MINPODS] --max=MAXPODS [--cpu=CPU] [options]',
   short: "Let the number of a workload's pods follow their load",
-  examples: '  # Between 2 and 10 pods, by CPU\n  kubectl autoscale deployment web --min=2 --max=10 --cpu=80%',
+  examples:
+    '  # Between 2 and 10 pods, by CPU\n  kubectl autoscale deployment web --min=2 --max=10 --cpu=80%',
   flags: [
     recordFlag,
     ...fileFlags,
@@ -114,32 +137,51 @@ export const autoscaleCommand: Command = {
     dryRunFlag,
     saveConfigFlag,
     fieldManagerFlag('kubectl-autoscale'),
-    flag.string('cpu', 'The CPU that a pod should use: a share of its request (80%) or an amount (500m).'),
+    flag.string(
+      'cpu',
+      'The CPU that a pod should use: a share of its request (80%) or an amount (500m).',
+    ),
     flag.int('cpu-percent', 'The CPU that a pod should use, in percent of its request.', {
       value: '-1',
-      deprecated: "Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
+      deprecated:
+        "Use --cpu with percentage or resource quantity format (e.g., '70%' for utilization or '500m' for milliCPU).",
     }),
     flag.int('max', 'At most this many pods. Required.', { value: '-1', required: true }),
-    flag.string('memory', 'The memory that a pod should use: a share of its request (60%) or an amount (200Mi).'),
+    flag.string(
+      'memory',
+      'The memory that a pod should use: a share of its request (60%) or an amount (200Mi).',
+    ),
     flag.int('min', 'At least this many pods.', { value: '-1' }),
     flag.string('name', "The new object's name; by default that of its source."),
   ],
   *run(k, flags) {
-    if (flags.int('max') < 1) throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${flags.int('max')}`);
+    if (flags.int('max') < 1)
+      throw new CommandError(
+        `--max=MAXPODS is required and must be at least 1, max: ${flags.int('max')}`,
+      );
     if (flags.int('max') < flags.int('min'))
-      throw new CommandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${flags.int('max')}, min: ${flags.int('min')}`);
-    const { infos, errors } = yield* fetchTargets<Scalable>(k, flags.args, { keepGoing: true, asGiven: true });
+      throw new CommandError(
+        `--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${flags.int('max')}, min: ${flags.int('min')}`,
+      );
+    const { infos, errors } = yield* fetchTargets<Scalable>(k, flags.args, {
+      keepGoing: true,
+      asGiven: true,
+    });
     for (const info of infos) {
       if (
         info.object.spec?.replicas === undefined &&
-        !['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController'].includes(info.mapping.kind)
+        !['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController'].includes(
+          info.mapping.kind,
+        )
       )
         throw new CommandError(
           `cannot autoscale a ${info.mapping.kind}: could not find scale subresource for ${info.mapping.group}/${info.mapping.version}, Resource=${info.mapping.resource} in discovery information`,
         );
       const metrics: MetricSpec[] = [];
       for (const name of ['cpu', 'memory']) {
-        const text = flags.string(name) || (name === 'cpu' && flags.int('cpu-percent') >= 0 ? `${flags.int('cpu-percent')}%` : '');
+        const text =
+          flags.string(name) ||
+          (name === 'cpu' && flags.int('cpu-percent') >= 0 ? `${flags.int('cpu-percent')}%` : '');
         if (text === '') continue;
         metrics.push({
           type: 'Resource',
@@ -156,23 +198,38 @@ export const autoscaleCommand: Command = {
         kind: 'HorizontalPodAutoscaler',
         metadata: { name: flags.string('name') || info.name },
         spec: {
-          scaleTargetRef: { apiVersion: apiVersionOf(info.mapping), kind: info.mapping.kind, name: info.name },
+          scaleTargetRef: {
+            apiVersion: apiVersionOf(info.mapping),
+            kind: info.mapping.kind,
+            name: info.name,
+          },
           maxReplicas: flags.int('max'),
-          ...definedFields({ minReplicas: flags.int('min') > 0 ? flags.int('min') : undefined, metrics: nonEmpty(metrics) }),
+          ...definedFields({
+            minReplicas: flags.int('min') > 0 ? flags.int('min') : undefined,
+            metrics: nonEmpty(metrics),
+          }),
         },
         status: { currentMetrics: null, desiredReplicas: 0 },
       };
       try {
         yield* createAndPrint(
           k,
-          { group: 'autoscaling', version: 'v2', resource: 'horizontalpodautoscalers', kind: 'HorizontalPodAutoscaler', namespaced: true },
+          {
+            group: 'autoscaling',
+            version: 'v2',
+            resource: 'horizontalpodautoscalers',
+            kind: 'HorizontalPodAutoscaler',
+            namespaced: true,
+          },
           object,
           { operation: 'autoscaled' },
         );
       } catch (error) {
         // After any error kubectl then tries the older version, which wants a metric.
         throw error instanceof ApiError && metrics.length === 0
-          ? new CommandError('failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: empty input')
+          ? new CommandError(
+              'failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: empty input',
+            )
           : error;
       }
     }

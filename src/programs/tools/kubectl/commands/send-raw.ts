@@ -8,7 +8,8 @@ import { readStdin, absolute } from '../manifest-files.ts';
 /** `--raw URI -f FILE`: a file as it is, to any path of the server. */
 export function* sendRaw(k: Kubectl, method: 'POST' | 'PUT' | 'DELETE', uri: string): Task<void> {
   const filenames = k.flags.list('filename');
-  if (filenames.length !== 1) throw usageError(k.commandPath, '--raw can only use a single local file or stdin');
+  if (filenames.length !== 1)
+    throw usageError(k.commandPath, '--raw can only use a single local file or stdin');
   const name = filenames[0] as string;
   const text = name === '-' ? yield* readStdin(k) : k.host.disk.readText(absolute(k, name));
   if (text === undefined) throw new CommandError(`open ${name}: no such file or directory`);

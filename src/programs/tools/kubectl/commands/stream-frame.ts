@@ -15,4 +15,5 @@ export function* receiveFrame(stream: ApiStream): Task<StreamFrame | undefined> 
   return typeof frame === 'string' ? { stdout: frame } : frame;
 }
 
-export const errorText = (error: NonNullable<StreamFrame['error']>): string => (typeof error === 'string' ? error : error.message);
+export const errorText = (error: NonNullable<StreamFrame['error']>): string =>
+  typeof error === 'string' ? error : error.message;

@@ -1,7 +1,14 @@
 // kubectl taint.
 import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
 import { isQualifiedName, isValidLabelValue } from '#api/meta/names.ts';
-import { dryRunFlag, fieldManagerFlag, outputFlags, selectorFlag, validateFlag, type Command } from '../command.ts';
+import {
+  dryRunFlag,
+  fieldManagerFlag,
+  outputFlags,
+  selectorFlag,
+  validateFlag,
+  type Command,
+} from '../command.ts';
 import { CommandError, throwAll, usageError } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { quote } from '#api/meta/go-text.ts';
@@ -26,18 +33,21 @@ function parseTaint(text: string): TaintArgument {
   if (parts.length === 1) key = parts[0] as string;
   else if (parts.length === 2) {
     effect = parts[1] as string;
-    if (!effects.includes(effect)) throw new CommandError(`invalid taint effect: ${effect}, unsupported taint effect`);
+    if (!effects.includes(effect))
+      throw new CommandError(`invalid taint effect: ${effect}, unsupported taint effect`);
     const pair = (parts[0] as string).split('=');
     if (pair.length > 2) throw new CommandError(`invalid taint spec: ${text}`);
     key = pair[0] as string;
     if (pair.length === 2) {
       value = pair[1] as string;
       const problems = isValidLabelValue(value);
-      if (problems.length > 0) throw new CommandError(`invalid taint spec: ${text}, ${problems.join('; ')}`);
+      if (problems.length > 0)
+        throw new CommandError(`invalid taint spec: ${text}, ${problems.join('; ')}`);
     }
   } else throw new CommandError(`invalid taint spec: ${text}`);
   const problems = isQualifiedName(key);
-  if (problems.length > 0) throw new CommandError(`invalid taint spec: ${text}, ${problems.join('; ')}`);
+  if (problems.length > 0)
+    throw new CommandError(`invalid taint spec: ${text}, ${problems.join('; ')}`);
   return { key, ...definedFields({ value, effect }) };
 }
 
@@ -66,30 +76,49 @@ export const taintCommand: Command = {
     flag.bool('overwrite', 'Replace values that are already set.'),
   ],
   *run(k, flags) {
-    const isChange = (arg: string): boolean => arg.includes('=') || arg.includes(':') || arg.endsWith('-');
+    const isChange = (arg: string): boolean =>
+      arg.includes('=') || arg.includes(':') || arg.endsWith('-');
     const index = flags.args.findIndex(isChange);
     const resources = index < 0 ? [...flags.args] : flags.args.slice(0, index);
     const changes = index < 0 ? [] : flags.args.slice(index);
-    if (resources.length < 1) throw new CommandError('one or more resources must be specified as <resource> <name>');
+    if (resources.length < 1)
+      throw new CommandError('one or more resources must be specified as <resource> <name>');
     const { additions, removals } = parseChanges(changes);
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);
     const mapping = yield* k.discovery.find((resources[0] as string).split('/')[0] as string);
-    if (mapping.kind !== 'Node') throw new CommandError(`invalid resource type ${resources[0]}, only node types are supported`);
+    if (mapping.kind !== 'Node')
+      throw new CommandError(
+        `invalid resource type ${resources[0]}, only node types are supported`,
+      );
     const { infos, errors } = yield* fetchTargets<Node>(k, resources, { keepGoing: true });
     for (const info of infos) {
       try {
         const current: readonly TaintArgument[] = info.object.spec.taints ?? [];
-        if (!flags.bool('overwrite') && additions.some((taint) => current.some((each) => matches(taint, each))))
-          throw new CommandError(`node ${info.name} already has a taint(s) with same effect(s) and --overwrite is false`);
+        if (
+          !flags.bool('overwrite') &&
+          additions.some((taint) => current.some((each) => matches(taint, each)))
+        )
+          throw new CommandError(
+            `node ${info.name} already has a taint(s) with same effect(s) and --overwrite is false`,
+          );
         const missing = removals.filter((taint) => !current.some((each) => matches(taint, each)));
-        if (missing.length > 0) throw new CommandError(missing.map((taint) => `taint ${quote(taintText(taint))} not found`).join('\n'));
-        const kept = current.filter((each) => ![...removals, ...additions].some((taint) => matches(taint, each)));
+        if (missing.length > 0)
+          throw new CommandError(
+            missing.map((taint) => `taint ${quote(taintText(taint))} not found`).join('\n'),
+          );
+        const kept = current.filter(
+          (each) => ![...removals, ...additions].some((taint) => matches(taint, each)),
+        );
         const patch = { spec: { taints: nonEmpty([...additions, ...kept]) ?? null } };
-        const whenAdding = removals.length === 0 && !flags.bool('overwrite') ? 'tainted' : 'modified';
+        const whenAdding =
+          removals.length === 0 && !flags.bool('overwrite') ? 'tainted' : 'modified';
         const operation = additions.length === 0 ? 'untainted' : whenAdding;
         const options = { manager: flags.string('field-manager'), dryRun };
-        const answer = dryRun === 'client' ? info.object : yield* patchObject(k, info, 'strategic', patch, options);
+        const answer =
+          dryRun === 'client'
+            ? info.object
+            : yield* patchObject(k, info, 'strategic', patch, options);
         printer.print(withKindOf(info.object, answer), operation);
       } catch (error) {
         errors.push(error);
@@ -101,11 +130,17 @@ export const taintCommand: Command = {
 
 /** An argument without an effect matches every taint with its key. */
 function matches(argument: TaintArgument, taint: TaintArgument): boolean {
-  return argument.key === taint.key && (argument.effect === undefined || argument.effect === taint.effect);
+  return (
+    argument.key === taint.key &&
+    (argument.effect === undefined || argument.effect === taint.effect)
+  );
 }
 
 /** `key=value:effect` adds a taint, and `key[:effect]-` removes it. */
-function parseChanges(changes: readonly string[]): { additions: TaintArgument[]; removals: TaintArgument[] } {
+function parseChanges(changes: readonly string[]): {
+  additions: TaintArgument[];
+  removals: TaintArgument[];
+} {
   const additions: TaintArgument[] = [];
   const removals: TaintArgument[] = [];
   try {
@@ -127,7 +162,8 @@ function parseChanges(changes: readonly string[]): { additions: TaintArgument[];
       );
     seen.add(id);
   }
-  if (additions.length === 0 && removals.length === 0) throw new CommandError('at least one taint update is required');
+  if (additions.length === 0 && removals.length === 0)
+    throw new CommandError('at least one taint update is required');
   for (const added of additions)
     for (const removed of removals)
       if (matches(removed, added))

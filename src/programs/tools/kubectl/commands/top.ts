@@ -19,10 +19,16 @@ interface Used {
   readonly usage?: ResourceList;
 }
 type NodeMetrics = ApiObject & Used;
-type PodMetrics = ApiObject & { readonly containers: readonly (Used & { readonly name: string })[] };
+type PodMetrics = ApiObject & {
+  readonly containers: readonly (Used & { readonly name: string })[];
+};
 
 /** Fetches one object or a list, as a list. */
-function* fetchItems<T extends ApiObject>(k: Kubectl, path: string, query: Query): Task<readonly T[]> {
+function* fetchItems<T extends ApiObject>(
+  k: Kubectl,
+  path: string,
+  query: Query,
+): Task<readonly T[]> {
   const answer: T | ListOf<T> = yield* k.call('GET', path, { query });
   return 'items' in answer ? answer.items : [answer];
 }
@@ -39,7 +45,8 @@ type Resource = 'cpu' | 'memory';
 
 const amount = (name: Resource, containers: readonly Used[]): number =>
   containers.reduce(
-    (sum: number, each) => sum + (name === 'cpu' ? milliValue(each.usage?.['cpu']) : wholeValue(each.usage?.['memory'])),
+    (sum: number, each) =>
+      sum + (name === 'cpu' ? milliValue(each.usage?.['cpu']) : wholeValue(each.usage?.['memory'])),
     0,
   );
 const cells = (containers: readonly Used[]): string =>
@@ -58,12 +65,17 @@ function readTop(
   selectors: readonly string[],
 ): { readonly name: string | undefined; readonly sort: Resource | undefined } {
   if (flags.args.length > 1)
-    throw new CommandError(`${use.slice('top '.length)}\nSee 'kubectl ${use.split(' ').slice(0, 2).join(' ')} -h' for help and examples`);
+    throw new CommandError(
+      `${use.slice('top '.length)}\nSee 'kubectl ${use.split(' ').slice(0, 2).join(' ')} -h' for help and examples`,
+    );
   const sort = flags.string('sort-by');
-  if (sort !== '' && sort !== 'cpu' && sort !== 'memory') throw new CommandError('--sort-by accepts only cpu or memory');
+  if (sort !== '' && sort !== 'cpu' && sort !== 'memory')
+    throw new CommandError('--sort-by accepts only cpu or memory');
   const [name] = flags.args;
   if (name !== undefined && selectors.some((each) => flags.string(each) !== ''))
-    throw new CommandError(`only one of NAME or ${selectors.length === 1 ? '--selector' : 'selector'} can be provided`);
+    throw new CommandError(
+      `only one of NAME or ${selectors.length === 1 ? '--selector' : 'selector'} can be provided`,
+    );
   return { name, sort: sort === '' ? undefined : sort };
 }
 
@@ -74,7 +86,9 @@ function* explainNoMetrics(k: Kubectl, path: string, query: Query): Task<boolean
   for (const { metadata } of pods) {
     const ageMs = k.host.clock.wallMs() - (parseTime(metadata.creationTimestamp) ?? 0);
     if (ageMs > metricsDelayMs)
-      throw new CommandError(`Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${formatDuration(ageMs)}`);
+      throw new CommandError(
+        `Metrics not available for pod ${metadata.namespace}/${metadata.name}, age: ${formatDuration(ageMs)}`,
+      );
   }
   return true;
 }
@@ -102,16 +116,31 @@ const topPods: Command = {
   ],
   *run(k, flags) {
     const all = flags.bool('all-namespaces');
-    const { name, sort } = readTop(flags, 'top pod [NAME | -l label]', ['selector', 'field-selector']);
+    const { name, sort } = readTop(flags, 'top pod [NAME | -l label]', [
+      'selector',
+      'field-selector',
+    ]);
     const where = `${all ? '' : `namespaces/${k.namespace}/`}pods${name === undefined ? '' : `/${name}`}`;
-    const query = { labelSelector: flags.string('selector') || undefined, fieldSelector: flags.string('field-selector') || undefined };
+    const query = {
+      labelSelector: flags.string('selector') || undefined,
+      fieldSelector: flags.string('field-selector') || undefined,
+    };
     const items = yield* metrics<PodMetrics>(k, where, query);
     if (items.length === 0) {
-      if (yield* explainNoMetrics(k, `/api/v1/${where}`, query)) throw new CommandError('metrics not available yet');
+      if (yield* explainNoMetrics(k, `/api/v1/${where}`, query))
+        throw new CommandError('metrics not available yet');
       k.err(all ? 'No resources found\n' : `No resources found in ${k.namespace} namespace.\n`);
       return;
     }
-    k.out(podTable(items, { all, containers: flags.bool('containers'), headers: !flags.bool('no-headers'), sum: flags.bool('sum'), sort }));
+    k.out(
+      podTable(items, {
+        all,
+        containers: flags.bool('containers'),
+        headers: !flags.bool('no-headers'),
+        sum: flags.bool('sum'),
+        sort,
+      }),
+    );
   },
 };
 
@@ -123,25 +152,36 @@ interface PodTable {
   readonly sort: Resource | undefined;
 }
 
-function podTable(items: readonly PodMetrics[], { all, containers, headers, sum, sort }: PodTable): string {
+function podTable(
+  items: readonly PodMetrics[],
+  { all, containers, headers, sum, sort }: PodTable,
+): string {
   const writer = new TabWriter(tableOptions);
-  if (headers) writer.write(`${all ? 'NAMESPACE\t' : ''}${containers ? 'POD\t' : ''}NAME\tCPU(cores)\tMEMORY(bytes)\t\n`);
+  if (headers)
+    writer.write(
+      `${all ? 'NAMESPACE\t' : ''}${containers ? 'POD\t' : ''}NAME\tCPU(cores)\tMEMORY(bytes)\t\n`,
+    );
   const sorted = [...items].sort((a, b) =>
     sort !== undefined
       ? amount(sort, b.containers) - amount(sort, a.containers)
-      : (all ? byName(a.metadata.namespace, b.metadata.namespace) : 0) || byName(a.metadata.name, b.metadata.name),
+      : (all ? byName(a.metadata.namespace, b.metadata.namespace) : 0) ||
+        byName(a.metadata.name, b.metadata.name),
   );
   for (const { metadata, containers: used } of sorted) {
     const lead = all ? `${metadata.namespace}\t` : '';
     if (!containers) writer.write(`${lead}${metadata.name}\t${cells(used)}\n`);
     else
-      for (const each of [...used].sort((a, b) => (sort !== undefined ? amount(sort, [b]) - amount(sort, [a]) : byName(a.name, b.name))))
+      for (const each of [...used].sort((a, b) =>
+        sort !== undefined ? amount(sort, [b]) - amount(sort, [a]) : byName(a.name, b.name),
+      ))
         writer.write(`${lead}${metadata.name}\t${each.name}\t${cells([each])}\n`);
   }
   if (sum) {
     // Without headers the real kubectl omits the columns before the name.
     const before = '\t'.repeat(headers ? Number(all) + Number(containers) : 0);
-    writer.write(`${before}\t________\t________\t\n${before}\t${cells(items.flatMap((each) => each.containers))}\n`);
+    writer.write(
+      `${before}\t________\t________\t\n${before}\t${cells(items.flatMap((each) => each.containers))}\n`,
+    );
   }
   return writer.flush();
 }
@@ -167,18 +207,26 @@ const topNodes: Command = {
     if (items.length === 0) throw new CommandError('metrics not available yet');
     const nodes = yield* fetchItems<Node>(k, `/api/v1/${where}`, query);
     const room = new Map<string, ResourceList>(
-      nodes.map((node) => [node.metadata.name, node.status?.[flags.bool('show-capacity') ? 'capacity' : 'allocatable'] ?? {}]),
+      nodes.map((node) => [
+        node.metadata.name,
+        node.status?.[flags.bool('show-capacity') ? 'capacity' : 'allocatable'] ?? {},
+      ]),
     );
     const writer = new TabWriter(tableOptions);
-    if (!flags.bool('no-headers')) writer.write('NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t\n');
+    if (!flags.bool('no-headers'))
+      writer.write('NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)\t\n');
     for (const item of [...items].sort((a, b) =>
-      sort !== undefined ? amount(sort, [b]) - amount(sort, [a]) : byName(a.metadata.name, b.metadata.name),
+      sort !== undefined
+        ? amount(sort, [b]) - amount(sort, [a])
+        : byName(a.metadata.name, b.metadata.name),
     )) {
       const { cpu, memory } = room.get(item.metadata.name) ?? {};
-      const percent = (used: number, total: number): string => `${total === 0 ? 0 : Math.floor((used * 100) / total)}%\t`;
+      const percent = (used: number, total: number): string =>
+        `${total === 0 ? 0 : Math.floor((used * 100) / total)}%\t`;
       const [cpuCell = '', memoryCell = ''] = cells([item]).split('\t');
       const cpuShare = cpu === undefined ? '' : percent(amount('cpu', [item]), milliValue(cpu));
-      const memoryShare = memory === undefined ? '' : percent(amount('memory', [item]), wholeValue(memory));
+      const memoryShare =
+        memory === undefined ? '' : percent(amount('memory', [item]), wholeValue(memory));
       writer.write(`${item.metadata.name}\t${cpuCell}\t${cpuShare}${memoryCell}\t${memoryShare}\n`);
       room.delete(item.metadata.name);
     }

@@ -1,6 +1,13 @@
 // kubectl wait, and the waiting for deletion that `kubectl delete` does.
 import type { Task } from '#kernel/task.ts';
-import { allNamespacesFlag, fieldSelectorFlag, fileFlags, outputFlags, selectorFlag, type Command } from '../command.ts';
+import {
+  allNamespacesFlag,
+  fieldSelectorFlag,
+  fileFlags,
+  outputFlags,
+  selectorFlag,
+  type Command,
+} from '../command.ts';
 import { resolveWanted, itemsOf, listAll, type Place } from '../builder.ts';
 import { CommandError, messageOf, throwAll } from '../errors.ts';
 import { flag } from '#client/pflag.ts';
@@ -12,7 +19,9 @@ import { filesGiven, readFiles } from '../manifest-files.ts';
 import { JsonPath, relaxedExpression } from '../printers/jsonpath.ts';
 import { ResultPrinter } from '../printers/print-object.ts';
 
-/** Lists with a name selector, then watches from there, until `isDone` says so. Returns its result. */
+/**
+ * Lists with a name selector, then watches from there, until `isDone` says so. Returns its result.
+ */
 export function* watchUntil<T, O extends ApiObject = ApiObject>(
   k: Kubectl,
   subject: Place,
@@ -27,7 +36,11 @@ export function* watchUntil<T, O extends ApiObject = ApiObject>(
     const list: ListOf<O> = yield* k.call('GET', path, { query: { fieldSelector } });
     const done = isDone(itemsOf(list, subject.mapping)[0]);
     if (done !== undefined) return done;
-    const stream = yield* k.stream('GET', path, { fieldSelector, resourceVersion: list.metadata?.resourceVersion ?? '0', watch: 'true' });
+    const stream = yield* k.stream('GET', path, {
+      fieldSelector,
+      resourceVersion: list.metadata?.resourceVersion ?? '0',
+      watch: 'true',
+    });
     try {
       for (;;) {
         const leftMs = deadlineMs - k.host.clock.nowMs();
@@ -49,13 +62,22 @@ export function* watchUntil<T, O extends ApiObject = ApiObject>(
   }
 }
 
-export function* waitForDeletion(k: Kubectl, subject: Place, uid: string, timeoutMs: number): Task<void> {
+export function* waitForDeletion(
+  k: Kubectl,
+  subject: Place,
+  uid: string,
+  timeoutMs: number,
+): Task<void> {
   yield* watchUntil(
     k,
     subject,
     timeoutMs,
-    (object) => (object === undefined || (uid !== '' && object.metadata?.uid !== uid) ? true : undefined),
-    () => new CommandError(`timed out waiting for the condition on ${subject.mapping.resource}/${subject.name}`),
+    (object) =>
+      object === undefined || (uid !== '' && object.metadata?.uid !== uid) ? true : undefined,
+    () =>
+      new CommandError(
+        `timed out waiting for the condition on ${subject.mapping.resource}/${subject.name}`,
+      ),
   );
 }
 
@@ -74,14 +96,20 @@ export const waitCommand: Command = {
     fieldSelectorFlag,
     allNamespacesFlag,
     flag.bool('all', 'Every object of these kinds in the namespace.'),
-    flag.array('for', "What to wait for: create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE]."),
+    flag.array(
+      'for',
+      "What to wait for: create, delete, condition=NAME[=VALUE] or jsonpath='{PATH}'[=VALUE].",
+    ),
     flag.bool('local', 'Work on the files alone, without the server.'),
     flag.duration('timeout', 'How long to wait.', { value: '30s' }),
   ],
   *run(k, flags) {
     const conditions = flags.list('for');
-    const checks = (conditions.length === 0 ? [''] : conditions).map((text) => parseCondition(text, conditions.length === 0));
-    const timeoutMs = flags.duration('timeout') < 0 ? 7 * 24 * 3600 * 1000 : flags.duration('timeout');
+    const checks = (conditions.length === 0 ? [''] : conditions).map((text) =>
+      parseCondition(text, conditions.length === 0),
+    );
+    const timeoutMs =
+      flags.duration('timeout') < 0 ? 7 * 24 * 3600 * 1000 : flags.duration('timeout');
     const printer = new ResultPrinter(k);
     const errors: unknown[] = [];
     // All objects share one deadline.
@@ -92,7 +120,8 @@ export const waitCommand: Command = {
       creating && !(yield* anyExists(k, subjects));
       subjects = yield* subjectsOf(k)
     ) {
-      if (k.host.clock.nowMs() + 500 > deadlineMs) throw new CommandError('timed out waiting for the condition');
+      if (k.host.clock.nowMs() + 500 > deadlineMs)
+        throw new CommandError('timed out waiting for the condition');
       yield* k.host.clock.sleep(500);
     }
     if (subjects.length === 0) {
@@ -119,7 +148,11 @@ interface Listed extends Place {
 
 function* subjectsOf(k: Kubectl): Task<Listed[]> {
   const { flags } = k;
-  if (filesGiven(k)) return (yield* readFiles(k, { filenames: flags.list('filename'), kustomize: flags.string('kustomize') })).infos;
+  if (filesGiven(k))
+    return (yield* readFiles(k, {
+      filenames: flags.list('filename'),
+      kustomize: flags.string('kustomize'),
+    })).infos;
   const options = {
     selector: flags.string('selector'),
     fieldSelector: flags.string('field-selector'),
@@ -129,10 +162,19 @@ function* subjectsOf(k: Kubectl): Task<Listed[]> {
   const subjects: Listed[] = [];
   for (const item of wanted.items) {
     if (wanted.kind === 'names')
-      subjects.push({ mapping: item.mapping, namespace: item.mapping.namespaced ? k.namespace : '', name: item.name });
+      subjects.push({
+        mapping: item.mapping,
+        namespace: item.mapping.namespaced ? k.namespace : '',
+        name: item.name,
+      });
     else
       for (const object of itemsOf(yield* listAll(k, item.mapping, options), item.mapping))
-        subjects.push({ mapping: item.mapping, namespace: object.metadata.namespace ?? '', name: object.metadata.name, listed: object });
+        subjects.push({
+          mapping: item.mapping,
+          namespace: object.metadata.namespace ?? '',
+          name: object.metadata.name,
+          listed: object,
+        });
   }
   return subjects;
 }
@@ -148,16 +190,30 @@ function* fetched(k: Kubectl, { mapping, namespace, name }: Place): Task<ApiObje
 }
 
 function* anyExists(k: Kubectl, subjects: readonly Listed[]): Task<boolean> {
-  for (const subject of subjects) if (subject.listed === undefined && (yield* fetched(k, subject)) === undefined) return false;
+  for (const subject of subjects)
+    if (subject.listed === undefined && (yield* fetched(k, subject)) === undefined) return false;
   return subjects.length > 0;
 }
 
-/** Returns the object that met the condition, or undefined when waiting for the deletion of one that does not exist. */
-function* waitFor(k: Kubectl, subject: Listed, check: Check, timeoutMs: number, deadlineMs: number): Task<ApiObject | undefined> {
+/**
+ * Returns the object that met the condition, or undefined when waiting for the deletion of one that
+ * does not exist.
+ */
+function* waitFor(
+  k: Kubectl,
+  subject: Listed,
+  check: Check,
+  timeoutMs: number,
+  deadlineMs: number,
+): Task<ApiObject | undefined> {
   const what = `${subject.mapping.resource}/${subject.name}`;
   const leftMs = Math.max(0, deadlineMs - k.host.clock.nowMs());
   const late = (): Error =>
-    new CommandError(timeoutMs === 0 ? `condition not met for ${what}` : `timed out waiting for the condition on ${what}`);
+    new CommandError(
+      timeoutMs === 0
+        ? `condition not met for ${what}`
+        : `timed out waiting for the condition on ${what}`,
+    );
   if (check.kind === 'delete') {
     const object = yield* fetched(k, subject);
     // A listed object that is already gone meets the condition.
@@ -170,14 +226,24 @@ function* waitFor(k: Kubectl, subject: Listed, check: Check, timeoutMs: number, 
   if (timeoutMs > 0 && leftMs === 0) throw late();
   const object = yield* k.call('GET', k.path(subject.mapping, subject.namespace, subject.name));
   if (check.kind === 'create') return object;
-  return yield* watchUntil(k, subject, leftMs, (now) => (now !== undefined && check.met(now) ? now : undefined), late);
+  return yield* watchUntil(
+    k,
+    subject,
+    leftMs,
+    (now) => (now !== undefined && check.met(now) ? now : undefined),
+    late,
+  );
 }
 
 /** Any kind may have conditions in this form. */
 interface Conditioned extends ApiObject {
   readonly status?: {
     readonly observedGeneration?: number;
-    readonly conditions?: readonly { readonly type: unknown; readonly status: unknown; readonly observedGeneration?: number }[];
+    readonly conditions?: readonly {
+      readonly type: unknown;
+      readonly status: unknown;
+      readonly observedGeneration?: number;
+    }[];
   };
 }
 
@@ -195,7 +261,9 @@ function parseCondition(text: string, absent: boolean): Check {
     return {
       kind: 'field',
       met(object) {
-        const condition = (object.status?.conditions ?? []).find((each) => String(each.type).toLowerCase() === name.toLowerCase());
+        const condition = (object.status?.conditions ?? []).find(
+          (each) => String(each.type).toLowerCase() === name.toLowerCase(),
+        );
         if (condition === undefined) return false;
         const observed = condition.observedGeneration ?? object.status?.observedGeneration;
         if (observed !== undefined && observed < (object.metadata?.generation ?? 0)) return false;
@@ -219,7 +287,8 @@ function parseCondition(text: string, absent: boolean): Check {
       met(object) {
         const found = path.findResults(object).flat();
         if (found.length === 0) return false;
-        if (found.length > 1 && value !== undefined) throw new CommandError('given jsonpath expression matches more than one value');
+        if (found.length > 1 && value !== undefined)
+          throw new CommandError('given jsonpath expression matches more than one value');
         return value === undefined ? true : goValue(found[0]) === value;
       },
     };

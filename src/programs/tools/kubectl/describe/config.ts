@@ -4,7 +4,13 @@ import type { ConfigMap, Secret, ServiceAccount } from '#api/generated/core-v1.t
 import type { Task } from '#kernel/task.ts';
 import { decodeBase64Bytes, decodeUtf8 } from '#api/meta/base64.ts';
 import type { Subject } from './subject.ts';
-import { annotationsMultiline, DescribeWriter, eventsSection, labelsMultiline, orNone } from './writer.ts';
+import {
+  annotationsMultiline,
+  DescribeWriter,
+  eventsSection,
+  labelsMultiline,
+  orNone,
+} from './writer.ts';
 
 function head(w: DescribeWriter, metadata: ObjectMeta): void {
   w.line(`Name:\t${metadata.name}`);
@@ -17,7 +23,8 @@ export function* describeConfigMap({ k, object, events }: Subject<ConfigMap>): T
   const w = new DescribeWriter();
   head(w, object.metadata);
   w.line('\nData\n====');
-  for (const key of Object.keys(object.data ?? {}).sort()) w.line(`${key}:\n----\n${object.data?.[key]}\n`);
+  for (const key of Object.keys(object.data ?? {}).sort())
+    w.line(`${key}:\n----\n${object.data?.[key]}\n`);
   w.line('\nBinaryData\n====');
   for (const key of Object.keys(object.binaryData ?? {}).sort())
     w.line(`${key}: ${decodeBase64Bytes(object.binaryData?.[key] ?? '')?.length ?? 0} bytes`);
@@ -33,13 +40,18 @@ export function* describeSecret({ object }: Subject<Secret>): Task<string> {
   w.line('\nData\n====');
   for (const key of Object.keys(object.data ?? {}).sort()) {
     const bytes = decodeBase64Bytes(object.data?.[key] ?? '') ?? [];
-    if (object.type === 'kubernetes.io/service-account-token' && key === 'token') w.line(`${key}:\t${decodeUtf8(bytes)}`);
+    if (object.type === 'kubernetes.io/service-account-token' && key === 'token')
+      w.line(`${key}:\t${decodeUtf8(bytes)}`);
     else w.line(`${key}:\t${bytes.length} bytes`);
   }
   return w.text();
 }
 
-export function* describeServiceAccount({ k, object, events }: Subject<ServiceAccount>): Task<string> {
+export function* describeServiceAccount({
+  k,
+  object,
+  events,
+}: Subject<ServiceAccount>): Task<string> {
   const w = new DescribeWriter();
   head(w, object.metadata);
   const names = (object.imagePullSecrets ?? []).map((each) => each.name ?? '');

@@ -19,12 +19,21 @@ export function* describeNamespace({ k, object }: Subject<Namespace>): Task<stri
     w.line('Conditions:\n  Type\tStatus\tLastTransitionTime\tReason\tMessage');
     w.at(1, '----\t------\t------------------\t------\t-------');
     for (const each of conditions)
-      w.at(1, `${each.type}\t${each.status}\t${each.lastTransitionTime ?? ''}\t${each.reason ?? ''}\t${each.message ?? ''}`);
+      w.at(
+        1,
+        `${each.type}\t${each.status}\t${each.lastTransitionTime ?? ''}\t${each.reason ?? ''}\t${each.message ?? ''}`,
+      );
   }
   const quotaKind = Kubectl.mapping('', 'v1', 'resourcequotas', 'ResourceQuota');
-  const quotas = itemsOf<ResourceQuota>(yield* k.call('GET', k.path(quotaKind, metadata.name), { query: { limit: '500' } }), quotaKind);
+  const quotas = itemsOf<ResourceQuota>(
+    yield* k.call('GET', k.path(quotaKind, metadata.name), { query: { limit: '500' } }),
+    quotaKind,
+  );
   const limitKind = Kubectl.mapping('', 'v1', 'limitranges', 'LimitRange');
-  const limits = itemsOf<LimitRange>(yield* k.call('GET', k.path(limitKind, metadata.name), { query: { limit: '500' } }), limitKind);
+  const limits = itemsOf<LimitRange>(
+    yield* k.call('GET', k.path(limitKind, metadata.name), { query: { limit: '500' } }),
+    limitKind,
+  );
   w.line('');
   if (quotas.length === 0) w.line('No resource quota.');
   else {
@@ -33,7 +42,8 @@ export function* describeNamespace({ k, object }: Subject<Namespace>): Task<stri
       w.at(1, `Name:\t${quota.metadata.name}`);
       const scopes: string[] = [...(quota.spec?.scopes ?? [])].sort();
       if (scopes.length > 0) w.at(1, `Scopes:\t${scopes.join(', ')}`);
-      for (const scope of scopes) if (scopeHelp[scope] !== undefined) w.at(1, `* ${scopeHelp[scope]}`);
+      for (const scope of scopes)
+        if (scopeHelp[scope] !== undefined) w.at(1, `* ${scopeHelp[scope]}`);
       w.at(1, 'Resource\tUsed\tHard');
       w.at(1, '--------\t---\t---');
       for (const row of quotaRows(quota)) w.at(1, row);
@@ -42,7 +52,9 @@ export function* describeNamespace({ k, object }: Subject<Namespace>): Task<stri
   w.line('');
   if (limits.length === 0) w.line('No LimitRange resource.');
   else {
-    w.line('Resource Limits\n Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio');
+    w.line(
+      'Resource Limits\n Type\tResource\tMin\tMax\tDefault Request\tDefault Limit\tMax Limit/Request Ratio',
+    );
     w.line(' ----\t--------\t---\t---\t---------------\t-------------\t-----------------------');
     for (const each of limits) for (const row of limitRows(each)) w.line(` ${row}`);
   }

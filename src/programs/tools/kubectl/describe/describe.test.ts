@@ -5,9 +5,13 @@ import { describerFor } from './describers.ts';
 
 /** Runs a describer that needs no further requests. */
 function described(group: string, kind: string, object: object): string {
-  const describing: Task<string> = describerFor({ group, version: 'v1', resource: '', kind, namespaced: false } as Parameters<
-    typeof describerFor
-  >[0])({
+  const describing: Task<string> = describerFor({
+    group,
+    version: 'v1',
+    resource: '',
+    kind,
+    namespaced: false,
+  } as Parameters<typeof describerFor>[0])({
     k: { nowMs: () => 0 } as unknown as Kubectl,
     mapping: undefined as never,
     object: { apiVersion: 'v1', kind, metadata: { name: 'x' }, ...object },
@@ -24,7 +28,12 @@ describe('descriptions', () => {
       spec: {
         accessModes: ['ReadWriteMany', 'ReadWriteOnce'],
         capacity: { storage: '1Gi' },
-        csi: { driver: 'd', fsType: 'xfs', volumeHandle: 'h', volumeAttributes: { b: '1', a: '2' } },
+        csi: {
+          driver: 'd',
+          fsType: 'xfs',
+          volumeHandle: 'h',
+          volumeAttributes: { b: '1', a: '2' },
+        },
       },
     });
     expect(text).toContain('Access Modes:    RWO,RWX\n');
@@ -33,7 +42,9 @@ describe('descriptions', () => {
         '    VolumeAttributes:      a=2\n                           b=1\n',
     );
     expect(
-      described('', 'PersistentVolume', { spec: { iscsi: { iqn: 'q', lun: 0, secretRef: { name: 's', namespace: 'n' } } } }),
+      described('', 'PersistentVolume', {
+        spec: { iscsi: { iqn: 'q', lun: 0, secretRef: { name: 's', namespace: 'n' } } },
+      }),
     ).toContain(
       '    ISCSIInterface      \n    FSType:             \n    ReadOnly:           false\n' +
         '    Portals:            []\n    DiscoveryCHAPAuth:  false\n    SessionCHAPAuth:    false\n' +
@@ -49,12 +60,20 @@ describe('descriptions', () => {
         metrics: [
           {
             type: 'ContainerResource',
-            containerResource: { name: 'cpu', container: 'c', target: { type: 'Utilization', averageUtilization: 60 } },
+            containerResource: {
+              name: 'cpu',
+              container: 'c',
+              target: { type: 'Utilization', averageUtilization: 60 },
+            },
           },
           { type: 'Pods', pods: { metric: { name: 'p' }, target } },
           {
             type: 'Object',
-            object: { metric: { name: 'o' }, describedObject: { kind: 'Ingress', name: 'i' }, target: { type: 'Value', value: '2' } },
+            object: {
+              metric: { name: 'o' },
+              describedObject: { kind: 'Ingress', name: 'i' },
+              target: { type: 'Value', value: '2' },
+            },
           },
           { type: 'External', external: { metric: { name: 'e' }, target } },
         ],
@@ -75,7 +94,12 @@ describe('descriptions', () => {
     ]);
   });
   it('name the fields of unknown kinds as kubectl does', () => {
-    expect(described('x.io', 'X', { kind: 'X', spec: { URLs: [[1, 2]], httpPort: 0.00001, aB: null, HTTPPort: 1 } })).toContain(
+    expect(
+      described('x.io', 'X', {
+        kind: 'X',
+        spec: { URLs: [[1, 2]], httpPort: 0.00001, aB: null, HTTPPort: 1 },
+      }),
+    ).toContain(
       'Spec:\n  HTTPPort:  1\n  URLs:\n    [1 2]\n  A B:        <nil>\n  Http Port:  1e-05\n',
     );
   });

@@ -58,7 +58,10 @@ const describers: Readonly<Record<string, Describer<never>>> = {
   'CSINode.storage.k8s.io': storage.describeCsiNode,
 };
 
-/** The server answers with objects of the mapping's kind, so they have the type that its describer takes. */
+/**
+ * The server answers with objects of the mapping's kind, so they have the type that its describer
+ * takes.
+ */
 export function describerFor(mapping: Mapping): Describer<ApiObject> {
   const own = describers[mapping.group === '' ? mapping.kind : `${mapping.kind}.${mapping.group}`];
   return (own as Describer<ApiObject> | undefined) ?? describeGeneric;
@@ -83,12 +86,18 @@ export function* eventsFor(k: Kubectl, object: ApiObject): Task<readonly Event[]
   const fields = [`involvedObject.name=${name}`];
   if (namespace !== undefined) fields.push(`involvedObject.namespace=${namespace}`);
   if (object.kind !== undefined) fields.push(`involvedObject.kind=${object.kind}`);
-  // A node's events carry its name as their subject's uid; a mirror pod's the uid that its kubelet gave it.
-  const known = object.kind === 'Pod' ? (object.metadata.annotations?.['kubernetes.io/config.mirror'] ?? uid) : uid;
+  // A node's events carry its name as their subject's uid; a mirror pod's the uid that its kubelet
+  // gave it.
+  const known =
+    object.kind === 'Pod'
+      ? (object.metadata.annotations?.['kubernetes.io/config.mirror'] ?? uid)
+      : uid;
   if (object.kind !== 'Node' && known !== undefined) fields.push(`involvedObject.uid=${known}`);
   const mapping: Mapping = eventMapping;
   return itemsOf(
-    yield* k.call('GET', k.path(mapping, namespace ?? ''), { query: { fieldSelector: fields.join(','), limit: '500' } }),
+    yield* k.call('GET', k.path(mapping, namespace ?? ''), {
+      query: { fieldSelector: fields.join(','), limit: '500' },
+    }),
     mapping,
   );
 }

@@ -5,7 +5,13 @@ import { goValue } from '#api/meta/go-value.ts';
 import type { Subject } from './subject.ts';
 import { annotationsMultiline, DescribeWriter, eventsSection, labelsMultiline } from './writer.ts';
 
-const skipped = new Set(['metadata.managedFields', 'metadata.name', 'metadata.namespace', 'metadata.labels', 'metadata.annotations']);
+const skipped = new Set([
+  'metadata.managedFields',
+  'metadata.name',
+  'metadata.namespace',
+  'metadata.labels',
+  'metadata.annotations',
+]);
 
 export function* describeGeneric({ k, object, events }: Subject): Task<string> {
   const w = new DescribeWriter();
@@ -19,14 +25,18 @@ export function* describeGeneric({ k, object, events }: Subject): Task<string> {
 }
 
 function fields(w: DescribeWriter, level: number, map: object, path: string): void {
-  for (const [key, value] of Object.entries(map).sort(([a], [b]) => ascending(a, b)) as [string, unknown][]) {
+  for (const [key, value] of Object.entries(map).sort(([a], [b]) => ascending(a, b)) as [
+    string,
+    unknown,
+  ][]) {
     const inside = path === '' ? key : `${path}.${key}`;
     if (skipped.has(inside) || value === undefined) continue;
     const label = smartLabel(key);
     if (Array.isArray(value)) {
       w.at(level, `${label}:`);
       for (const item of value) {
-        if (item !== null && typeof item === 'object' && !Array.isArray(item)) fields(w, level + 1, item, inside);
+        if (item !== null && typeof item === 'object' && !Array.isArray(item))
+          fields(w, level + 1, item, inside);
         else w.at(level + 1, goValue(item));
       }
     } else if (value !== null && typeof value === 'object') {
@@ -44,7 +54,8 @@ function smartLabel(field: string): string {
   const words: string[] = [];
   for (const word of field.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-+/g) ?? []) {
     // Capitals belong to the word after them: `URLs`, `HTTPPort`.
-    if (/^[A-Z]/.test(word) && /^([A-Z]{2,}|--+)$/.test(words.at(-1) ?? '')) words.push(words.pop() + word + ' ');
+    if (/^[A-Z]/.test(word) && /^([A-Z]{2,}|--+)$/.test(words.at(-1) ?? ''))
+      words.push(words.pop() + word + ' ');
     else words.push(word);
   }
   return words

@@ -19,13 +19,23 @@ import { itemsOf } from '../builder.ts';
 import { selectorText } from '../commands/act.ts';
 import { Kubectl } from '../kubectl.ts';
 import type { Subject } from './subject.ts';
-import { annotationsMultiline, DescribeWriter, eventsSection, labelsMultiline, namedLines, orNone, rfc1123 } from './writer.ts';
+import {
+  annotationsMultiline,
+  DescribeWriter,
+  eventsSection,
+  labelsMultiline,
+  namedLines,
+  orNone,
+  rfc1123,
+} from './writer.ts';
 
 const sliceKind = Kubectl.mapping('discovery.k8s.io', 'v1', 'endpointslices', 'EndpointSlice');
 
 function* slicesOf(k: Kubectl, namespace: string, service: string): Task<EndpointSlice[]> {
   return itemsOf(
-    yield* k.call('GET', k.path(sliceKind, namespace), { query: { labelSelector: `kubernetes.io/service-name=${service}`, limit: '500' } }),
+    yield* k.call('GET', k.path(sliceKind, namespace), {
+      query: { labelSelector: `kubernetes.io/service-name=${service}`, limit: '500' },
+    }),
     sliceKind,
   );
 }
@@ -39,12 +49,18 @@ function endpointsText(slices: readonly EndpointSlice[], portName: string | unde
       if (endpoint.conditions?.ready === false) continue;
       for (const address of endpoint.addresses ?? []) {
         if (ports.length === 0) list.push(address);
-        else for (const port of chosen) list.push(address.includes(':') ? `[${address}]:${port.port}` : `${address}:${port.port}`);
+        else
+          for (const port of chosen)
+            list.push(
+              address.includes(':') ? `[${address}]:${port.port}` : `${address}:${port.port}`,
+            );
       }
     }
   }
   if (list.length === 0) return slices.length > 0 ? '' : '<none>';
-  return list.length > 3 ? `${list.slice(0, 3).join(',')} + ${list.length - 3} more...` : list.join(',');
+  return list.length > 3
+    ? `${list.slice(0, 3).join(',')} + ${list.length - 3} more...`
+    : list.join(',');
 }
 
 export function* describeService({ k, object, events }: Subject<Service>): Task<string> {
@@ -73,7 +89,8 @@ export function* describeService({ k, object, events }: Subject<Service>): Task<
   if (spec.clusterIPs?.length) w.line(`IPs:\t${spec.clusterIPs.join(',')}`);
   else w.line('IPs:\t<none>');
   if (spec.externalIPs?.length) w.line(`External IPs:\t${spec.externalIPs.join(',')}`);
-  if ((spec.loadBalancerIP ?? '') !== '') w.line(`Desired LoadBalancer IP:\t${spec.loadBalancerIP}`);
+  if ((spec.loadBalancerIP ?? '') !== '')
+    w.line(`Desired LoadBalancer IP:\t${spec.loadBalancerIP}`);
   if ((spec.externalName ?? '') !== '') w.line(`External Name:\t${spec.externalName}`);
   const ingress = status.loadBalancer?.ingress ?? [];
   if (ingress.length > 0)
@@ -86,20 +103,29 @@ export function* describeService({ k, object, events }: Subject<Service>): Task<
         .join(', ')}`,
     );
   for (const port of spec.ports ?? []) {
-    w.line(`Port:\t${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.port}/${port.protocol}`);
+    w.line(
+      `Port:\t${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.port}/${port.protocol}`,
+    );
     const target = port.targetPort ?? port.port;
     w.line(`TargetPort:\t${target}/${port.protocol}`);
     if (port.appProtocol !== undefined) w.line(`AppProtocol:\t${port.appProtocol}`);
     if ((port.nodePort ?? 0) !== 0)
-      w.line(`NodePort:\t${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.nodePort}/${port.protocol}`);
+      w.line(
+        `NodePort:\t${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.nodePort}/${port.protocol}`,
+      );
     w.line(`Endpoints:\t${endpointsText(slices, port.name)}`);
   }
   w.line(`Session Affinity:\t${spec.sessionAffinity ?? ''}`);
-  if ((spec.externalTrafficPolicy ?? '') !== '') w.line(`External Traffic Policy:\t${spec.externalTrafficPolicy}`);
-  if ((spec.internalTrafficPolicy ?? '') !== '') w.line(`Internal Traffic Policy:\t${spec.internalTrafficPolicy}`);
-  if ((spec.healthCheckNodePort ?? 0) !== 0) w.line(`HealthCheck NodePort:\t${spec.healthCheckNodePort}`);
-  if (spec.loadBalancerSourceRanges?.length) w.line(`LoadBalancer Source Ranges:\t${spec.loadBalancerSourceRanges.join(',')}`);
-  if (spec.trafficDistribution !== undefined) w.line(`Traffic Distribution:\t${spec.trafficDistribution}`);
+  if ((spec.externalTrafficPolicy ?? '') !== '')
+    w.line(`External Traffic Policy:\t${spec.externalTrafficPolicy}`);
+  if ((spec.internalTrafficPolicy ?? '') !== '')
+    w.line(`Internal Traffic Policy:\t${spec.internalTrafficPolicy}`);
+  if ((spec.healthCheckNodePort ?? 0) !== 0)
+    w.line(`HealthCheck NodePort:\t${spec.healthCheckNodePort}`);
+  if (spec.loadBalancerSourceRanges?.length)
+    w.line(`LoadBalancer Source Ranges:\t${spec.loadBalancerSourceRanges.join(',')}`);
+  if (spec.trafficDistribution !== undefined)
+    w.line(`Traffic Distribution:\t${spec.trafficDistribution}`);
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
@@ -111,11 +137,17 @@ export function* describeEndpoints({ k, object, events }: Subject<Endpoints>): T
   w.line('Subsets:');
   for (const subset of object.subsets ?? []) {
     w.line(`  Addresses:\t${orNone((subset.addresses ?? []).map((each) => each.ip).join(','))}`);
-    w.line(`  NotReadyAddresses:\t${orNone((subset.notReadyAddresses ?? []).map((each) => each.ip).join(','))}`);
+    w.line(
+      `  NotReadyAddresses:\t${orNone((subset.notReadyAddresses ?? []).map((each) => each.ip).join(','))}`,
+    );
     if (subset.ports?.length) {
       w.line('  Ports:\n    Name\tPort\tProtocol');
       w.at(2, '----\t----\t--------');
-      for (const port of subset.ports) w.at(2, `${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.port}\t${port.protocol}`);
+      for (const port of subset.ports)
+        w.at(
+          2,
+          `${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.port}\t${port.protocol}`,
+        );
     }
     w.line('');
   }
@@ -123,7 +155,11 @@ export function* describeEndpoints({ k, object, events }: Subject<Endpoints>): T
   return w.text();
 }
 
-export function* describeEndpointSlice({ k, object, events }: Subject<EndpointSlice>): Task<string> {
+export function* describeEndpointSlice({
+  k,
+  object,
+  events,
+}: Subject<EndpointSlice>): Task<string> {
   const { metadata } = object;
   const w = new DescribeWriter();
   namedLines(w, metadata);
@@ -133,7 +169,11 @@ export function* describeEndpointSlice({ k, object, events }: Subject<EndpointSl
   else {
     w.line('Ports:\n  Name\tPort\tProtocol');
     w.at(1, '----\t----\t--------');
-    for (const port of ports) w.at(1, `${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.port ?? '<unset>'}\t${port.protocol}`);
+    for (const port of ports)
+      w.at(
+        1,
+        `${(port.name ?? '') === '' ? '<unset>' : port.name}\t${port.port ?? '<unset>'}\t${port.protocol}`,
+      );
   }
   const endpoints = object.endpoints ?? [];
   if (endpoints.length === 0) w.line('Endpoints: <none>');
@@ -144,7 +184,8 @@ export function* describeEndpointSlice({ k, object, events }: Subject<EndpointSl
       w.at(2, 'Conditions:');
       w.at(3, `Ready:\t${endpoint.conditions?.ready ?? '<unset>'}`);
       w.at(2, `Hostname:\t${endpoint.hostname ?? '<unset>'}`);
-      if (endpoint.targetRef !== undefined) w.at(2, `TargetRef:\t${endpoint.targetRef.kind}/${endpoint.targetRef.name}`);
+      if (endpoint.targetRef !== undefined)
+        w.at(2, `TargetRef:\t${endpoint.targetRef.kind}/${endpoint.targetRef.name}`);
       w.at(2, `NodeName:\t${endpoint.nodeName ?? '<unset>'}`);
       w.at(2, `Zone:\t${endpoint.zone ?? '<unset>'}`);
     }
@@ -174,7 +215,9 @@ export function* describeIngress({ k, object, events }: Subject<Ingress>): Task<
   w.line(`Name:\t${metadata.name}`);
   labelsMultiline(w, 'Labels', metadata.labels);
   w.line(`Namespace:\t${metadata.namespace}`);
-  w.line(`Address:\t${(status.loadBalancer?.ingress ?? []).map((each) => each.ip ?? each.hostname).join(',')}`);
+  w.line(
+    `Address:\t${(status.loadBalancer?.ingress ?? []).map((each) => each.ip ?? each.hostname).join(',')}`,
+  );
   w.line(`Ingress Class:\t${spec.ingressClassName ?? '<none>'}`);
   if (spec.defaultBackend === undefined) w.line('Default backend:\t<default>');
   else w.line(`Default backend:\t${yield* backendText(spec.defaultBackend)}`);
@@ -195,17 +238,30 @@ export function* describeIngress({ k, object, events }: Subject<Ingress>): Task<
     if (rule.http === undefined) continue;
     count++;
     w.at(1, `${(rule.host ?? '') === '' ? '*' : rule.host}\t`);
-    for (const path of rule.http.paths) w.at(2, `\t${path.path ?? ''} \t${yield* backendText(path.backend)}`);
+    for (const path of rule.http.paths)
+      w.at(2, `\t${path.path ?? ''} \t${yield* backendText(path.backend)}`);
   }
-  if (count === 0) w.at(1, `*\t*\t${spec.defaultBackend === undefined ? '<default>' : yield* backendText(spec.defaultBackend)}`);
+  if (count === 0)
+    w.at(
+      1,
+      `*\t*\t${spec.defaultBackend === undefined ? '<default>' : yield* backendText(spec.defaultBackend)}`,
+    );
   annotationsMultiline(w, 'Annotations', metadata.annotations);
   eventsSection(w, events, k.nowMs());
   return w.text();
 }
 
-function* backendEndpoints(k: Kubectl, namespace: string, name: string, port: ServiceBackendPort): Task<string> {
+function* backendEndpoints(
+  k: Kubectl,
+  namespace: string,
+  name: string,
+  port: ServiceBackendPort,
+): Task<string> {
   try {
-    const service: Service = yield* k.call('GET', k.path(Kubectl.mapping('', 'v1', 'services', 'Service'), namespace, name));
+    const service: Service = yield* k.call(
+      'GET',
+      k.path(Kubectl.mapping('', 'v1', 'services', 'Service'), namespace, name),
+    );
     const slices = yield* slicesOf(k, namespace, name);
     const chosen = (service.spec.ports ?? []).find((each) =>
       port.name !== undefined ? each.name === port.name : each.port === port.number,
@@ -249,7 +305,9 @@ export function* describeNetworkPolicy({ object }: Subject<NetworkPolicy>): Task
   annotationsMultiline(w, 'Annotations', metadata.annotations);
   w.line('Spec:');
   const empty = (selector: LabelSelector | undefined): boolean =>
-    selector === undefined || (Object.keys(selector.matchLabels ?? {}).length === 0 && (selector.matchExpressions ?? []).length === 0);
+    selector === undefined ||
+    (Object.keys(selector.matchLabels ?? {}).length === 0 &&
+      (selector.matchExpressions ?? []).length === 0);
   const podSelector = empty(spec.podSelector)
     ? '<none> (Allowing the specific traffic to all pods in this namespace)'
     : selectorText(spec.podSelector);
@@ -274,7 +332,8 @@ function rules(
   title: string,
   direction: string,
 ): void {
-  if (list === undefined || list.length === 0) return w.at(2, `<none> (Selected pods are isolated for ${direction} connectivity)`);
+  if (list === undefined || list.length === 0)
+    return w.at(2, `<none> (Selected pods are isolated for ${direction} connectivity)`);
   list.forEach((rule, index) => {
     const ports = rule.ports ?? [];
     if (ports.length === 0) w.at(2, `To Port: <any> (traffic allowed to all ports)`);
@@ -286,14 +345,20 @@ function rules(
           : `To Port Range: ${port.port}-${port.endPort}/${port.protocol ?? 'TCP'}`,
       );
     const peers = rule[key] ?? [];
-    if (peers.length === 0) w.at(2, `${title}: <any> (traffic not restricted by ${direction === 'ingress' ? 'source' : 'destination'})`);
+    if (peers.length === 0)
+      w.at(
+        2,
+        `${title}: <any> (traffic not restricted by ${direction === 'ingress' ? 'source' : 'destination'})`,
+      );
     for (const peer of peers) {
       w.at(2, `${title}:`);
       if (peer.podSelector !== undefined && peer.namespaceSelector !== undefined) {
         w.at(3, `NamespaceSelector: ${orNone(selectorText(peer.namespaceSelector))}`);
         w.at(3, `PodSelector: ${orNone(selectorText(peer.podSelector))}`);
-      } else if (peer.podSelector !== undefined) w.at(3, `PodSelector: ${orNone(selectorText(peer.podSelector))}`);
-      else if (peer.namespaceSelector !== undefined) w.at(3, `NamespaceSelector: ${orNone(selectorText(peer.namespaceSelector))}`);
+      } else if (peer.podSelector !== undefined)
+        w.at(3, `PodSelector: ${orNone(selectorText(peer.podSelector))}`);
+      else if (peer.namespaceSelector !== undefined)
+        w.at(3, `NamespaceSelector: ${orNone(selectorText(peer.namespaceSelector))}`);
       else if (peer.ipBlock !== undefined) {
         w.at(3, 'IPBlock:');
         w.at(4, `CIDR: ${peer.ipBlock.cidr}`);
@@ -316,7 +381,10 @@ export function* describeServiceCidr({ k, object, events }: Subject<ServiceCIDR>
     w.at(1, 'Type\tStatus\tLastTransitionTime\tReason\tMessage');
     w.at(1, '----\t------\t------------------\t------\t-------');
     for (const each of conditions)
-      w.at(1, `${each.type}\t${each.status}\t${rfc1123(each.lastTransitionTime)}\t${each.reason ?? ''}\t${each.message ?? ''}`);
+      w.at(
+        1,
+        `${each.type}\t${each.status}\t${rfc1123(each.lastTransitionTime)}\t${each.reason ?? ''}\t${each.message ?? ''}`,
+      );
   }
   eventsSection(w, events, k.nowMs());
   return w.text();

@@ -16,7 +16,15 @@ import {
 import { itemsOf } from '../builder.ts';
 import { podMapping } from '../commands/act.ts';
 import type { Subject } from './subject.ts';
-import { annotationsMultiline, DescribeWriter, eventsSection, labelsMultiline, rfc1123, since, taintsMultiline } from './writer.ts';
+import {
+  annotationsMultiline,
+  DescribeWriter,
+  eventsSection,
+  labelsMultiline,
+  rfc1123,
+  since,
+  taintsMultiline,
+} from './writer.ts';
 
 export function* describeNode({ k, object, events }: Subject<Node>): Task<string> {
   const { metadata, spec = {}, status = {} } = object;
@@ -24,7 +32,8 @@ export function* describeNode({ k, object, events }: Subject<Node>): Task<string
   w.line(`Name:\t${metadata.name}`);
   const roles = Object.keys(metadata.labels ?? {})
     .flatMap((key) => {
-      if (key.startsWith('node-role.kubernetes.io/')) return [key.slice('node-role.kubernetes.io/'.length)];
+      if (key.startsWith('node-role.kubernetes.io/'))
+        return [key.slice('node-role.kubernetes.io/'.length)];
       return key === 'kubernetes.io/role' ? [metadata.labels?.[key] ?? ''] : [];
     })
     .filter((role) => role !== '')
@@ -68,7 +77,10 @@ export function* describeNode({ k, object, events }: Subject<Node>): Task<string
   if (spec.podCIDRs?.length) w.line(`PodCIDRs:\t${spec.podCIDRs.join(',')}`);
   if ((spec.providerID ?? '') !== '') w.line(`ProviderID:\t${spec.providerID}`);
   const list: ListOf<Pod> = yield* k.call('GET', '/api/v1/pods', {
-    query: { fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`, limit: '500' },
+    query: {
+      fieldSelector: `spec.nodeName=${metadata.name},status.phase!=Succeeded,status.phase!=Failed`,
+      limit: '500',
+    },
   });
   pods(w, itemsOf(list, podMapping), status.allocatable ?? status.capacity ?? {}, k.nowMs());
   eventsSection(w, events, k.nowMs());
@@ -77,18 +89,31 @@ export function* describeNode({ k, object, events }: Subject<Node>): Task<string
 
 function* lease(k: Subject['k'], name: string, w: DescribeWriter): Task<void> {
   try {
-    const found: Lease = yield* k.call('GET', `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`);
+    const found: Lease = yield* k.call(
+      'GET',
+      `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`,
+    );
     w.line('Lease:');
     w.at(1, `HolderIdentity:\t${found.spec?.holderIdentity ?? '<unset>'}`);
-    w.at(1, `AcquireTime:\t${found.spec?.acquireTime === undefined ? '<unset>' : rfc1123(found.spec.acquireTime)}`);
-    w.at(1, `RenewTime:\t${found.spec?.renewTime === undefined ? '<unset>' : rfc1123(found.spec.renewTime)}`);
+    w.at(
+      1,
+      `AcquireTime:\t${found.spec?.acquireTime === undefined ? '<unset>' : rfc1123(found.spec.acquireTime)}`,
+    );
+    w.at(
+      1,
+      `RenewTime:\t${found.spec?.renewTime === undefined ? '<unset>' : rfc1123(found.spec.renewTime)}`,
+    );
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     w.line(`Lease:\tFailed to get lease: ${error.message}`);
   }
 }
 
-function resourceList(w: DescribeWriter, title: string, values: Readonly<Record<string, string>> | undefined): void {
+function resourceList(
+  w: DescribeWriter,
+  title: string,
+  values: Readonly<Record<string, string>> | undefined,
+): void {
   const names = Object.keys(values ?? {}).sort();
   if (names.length === 0) return;
   w.line(`${title}:`);
@@ -96,18 +121,23 @@ function resourceList(w: DescribeWriter, title: string, values: Readonly<Record<
 }
 
 /** A pod's own requests and limits: the sum of its containers, or its largest init container. */
-function podRequestsAndLimits(pod: Pod): { requests: Record<string, string>; limits: Record<string, string> } {
+function podRequestsAndLimits(pod: Pod): {
+  requests: Record<string, string>;
+  limits: Record<string, string>;
+} {
   const sum = (what: 'requests' | 'limits'): Record<string, string> => {
     let total: Readonly<Record<string, string>> = {};
     let sidecars: Readonly<Record<string, string>> = {};
     let initial: Readonly<Record<string, string>> = {};
-    for (const container of pod.spec.containers ?? []) total = addResources(total, container.resources?.[what] ?? {});
+    for (const container of pod.spec.containers ?? [])
+      total = addResources(total, container.resources?.[what] ?? {});
     for (const container of pod.spec.initContainers ?? []) {
       if (container.restartPolicy === 'Always') {
         total = addResources(total, container.resources?.[what] ?? {});
         sidecars = addResources(sidecars, container.resources?.[what] ?? {});
         initial = maxResources(initial, sidecars);
-      } else initial = maxResources(initial, addResources(sidecars, container.resources?.[what] ?? {}));
+      } else
+        initial = maxResources(initial, addResources(sidecars, container.resources?.[what] ?? {}));
     }
     total = maxResources(total, initial);
     const own = pod.spec.resources?.[what];
@@ -119,9 +149,15 @@ function podRequestsAndLimits(pod: Pod): { requests: Record<string, string>; lim
   return { requests: sum('requests'), limits: sum('limits') };
 }
 
-const percent = (used: number, total: number): number => (total === 0 ? 0 : Math.trunc((used / total) * 100));
+const percent = (used: number, total: number): number =>
+  total === 0 ? 0 : Math.trunc((used / total) * 100);
 
-function pods(w: DescribeWriter, list: readonly Pod[], allocatable: Readonly<Record<string, string>>, nowMs: number): void {
+function pods(
+  w: DescribeWriter,
+  list: readonly Pod[],
+  allocatable: Readonly<Record<string, string>>,
+  nowMs: number,
+): void {
   w.line(`Non-terminated Pods:\t(${list.length} in total)`);
   w.at(1, 'Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge');
   w.at(1, '---------\t----\t\t------------\t----------\t---------------\t-------------\t---');
@@ -129,7 +165,8 @@ function pods(w: DescribeWriter, list: readonly Pod[], allocatable: Readonly<Rec
   const memory = wholeValue(allocatable['memory'] ?? '0');
   let requests: Readonly<Record<string, string>> = {};
   let limits: Readonly<Record<string, string>> = {};
-  const text = (value: string | undefined): string => (value === undefined ? '0' : canonicalQuantity(value));
+  const text = (value: string | undefined): string =>
+    value === undefined ? '0' : canonicalQuantity(value);
   for (const pod of list) {
     const own = podRequestsAndLimits(pod);
     requests = addResources(requests, own.requests);
@@ -140,17 +177,26 @@ function pods(w: DescribeWriter, list: readonly Pod[], allocatable: Readonly<Rec
       `${text(own.requests['memory'])} (${percent(wholeValue(own.requests['memory']), memory)}%)`,
       `${text(own.limits['memory'])} (${percent(wholeValue(own.limits['memory']), memory)}%)`,
     ];
-    w.at(1, `${pod.metadata.namespace}\t${pod.metadata.name}\t\t${cells.join('\t')}\t${since(pod.metadata.creationTimestamp, nowMs)}`);
+    w.at(
+      1,
+      `${pod.metadata.namespace}\t${pod.metadata.name}\t\t${cells.join('\t')}\t${since(pod.metadata.creationTimestamp, nowMs)}`,
+    );
   }
   w.line('Allocated resources:\n  (Total limits may be over 100 percent, i.e., overcommitted.)');
   w.at(1, 'Resource\tRequests\tLimits');
   w.at(1, '--------\t--------\t------');
   const total = (name: string, milli: boolean): void => {
-    const room = milli ? milliValue(allocatable[name] ?? '0') : wholeValue(allocatable[name] ?? '0');
-    const value = (map: Readonly<Record<string, string>>): number => (milli ? milliValue(map[name]) : wholeValue(map[name]));
+    const room = milli
+      ? milliValue(allocatable[name] ?? '0')
+      : wholeValue(allocatable[name] ?? '0');
+    const value = (map: Readonly<Record<string, string>>): number =>
+      milli ? milliValue(map[name]) : wholeValue(map[name]);
     const shown = (map: Readonly<Record<string, string>>): string =>
       name === 'cpu' ? formatQuantity(quantityFromMilli(milliValue(map['cpu']))) : text(map[name]);
-    w.at(1, `${name}\t${shown(requests)} (${percent(value(requests), room)}%)\t${shown(limits)} (${percent(value(limits), room)}%)`);
+    w.at(
+      1,
+      `${name}\t${shown(requests)} (${percent(value(requests), room)}%)\t${shown(limits)} (${percent(value(limits), room)}%)`,
+    );
   };
   total('cpu', true);
   total('memory', false);

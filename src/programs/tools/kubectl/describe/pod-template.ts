@@ -16,26 +16,44 @@ import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 import { selectorText } from '../commands/act.ts';
 import { describeClaim } from './storage.ts';
 import { volumeSourceLines } from './volume-source.ts';
-import { annotationsMultiline, labelsMultiline, orNone, rfc1123, tolerationsMultiline, type DescribeWriter } from './writer.ts';
+import {
+  annotationsMultiline,
+  labelsMultiline,
+  orNone,
+  rfc1123,
+  tolerationsMultiline,
+  type DescribeWriter,
+} from './writer.ts';
 
-export function describePodTemplate(w: DescribeWriter, template: PodTemplateSpec | undefined): void {
+export function describePodTemplate(
+  w: DescribeWriter,
+  template: PodTemplateSpec | undefined,
+): void {
   w.line('Pod Template:');
   if (template === undefined) return w.at(1, '<unset>');
   const { metadata = {} } = template;
   const spec: Partial<PodSpec> = template.spec ?? {};
   labelsMultiline(w, '  Labels', metadata.labels);
-  if (Object.keys(metadata.annotations ?? {}).length > 0) annotationsMultiline(w, '  Annotations', metadata.annotations);
-  if ((spec.serviceAccountName ?? '') !== '') w.at(1, `Service Account:\t${spec.serviceAccountName}`);
-  if (spec.initContainers?.length) describeContainers(w, 'Init Containers', spec.initContainers, undefined, '  ');
+  if (Object.keys(metadata.annotations ?? {}).length > 0)
+    annotationsMultiline(w, '  Annotations', metadata.annotations);
+  if ((spec.serviceAccountName ?? '') !== '')
+    w.at(1, `Service Account:\t${spec.serviceAccountName}`);
+  if (spec.initContainers?.length)
+    describeContainers(w, 'Init Containers', spec.initContainers, undefined, '  ');
   describeContainers(w, 'Containers', spec.containers ?? [], undefined, '  ');
   describeVolumes(w, spec.volumes, '  ');
   describeSpread(w, spec.topologySpreadConstraints, '  ');
-  if ((spec.priorityClassName ?? '') !== '') w.at(1, `Priority Class Name:\t${spec.priorityClassName}`);
+  if ((spec.priorityClassName ?? '') !== '')
+    w.at(1, `Priority Class Name:\t${spec.priorityClassName}`);
   labelsMultiline(w, '  Node-Selectors', spec.nodeSelector);
   tolerationsMultiline(w, '  Tolerations', spec.tolerations);
 }
 
-export function describeSpread(w: DescribeWriter, constraints: readonly TopologySpreadConstraint[] | undefined, space: string): void {
+export function describeSpread(
+  w: DescribeWriter,
+  constraints: readonly TopologySpreadConstraint[] | undefined,
+  space: string,
+): void {
   if (constraints === undefined || constraints.length === 0) return;
   w.write(0, `${space}Topology Spread Constraints:\t`);
   [...constraints]
@@ -68,7 +86,8 @@ export function describeContainers(
     const seccomp = container.securityContext?.seccompProfile;
     if (seccomp !== undefined) {
       w.at(2, `SeccompProfile:\t${seccomp.type}`);
-      if (seccomp.type === 'Localhost') w.at(3, `LocalhostProfile:\t${seccomp.localhostProfile ?? ''}`);
+      if (seccomp.type === 'Localhost')
+        w.at(3, `LocalhostProfile:\t${seccomp.localhostProfile ?? ''}`);
     }
     list(w, 'Command', container.command);
     list(w, 'Args', container.args);
@@ -79,16 +98,21 @@ export function describeContainers(
       w.at(2, `Restart Count:\t${status.restartCount ?? 0}`);
     }
     describeResources(w, container.resources, 2);
-    if (container.livenessProbe !== undefined) w.at(2, `Liveness:\t${probeText(container.livenessProbe)}`);
-    if (container.readinessProbe !== undefined) w.at(2, `Readiness:\t${probeText(container.readinessProbe)}`);
-    if (container.startupProbe !== undefined) w.at(2, `Startup:\t${probeText(container.startupProbe)}`);
+    if (container.livenessProbe !== undefined)
+      w.at(2, `Liveness:\t${probeText(container.livenessProbe)}`);
+    if (container.readinessProbe !== undefined)
+      w.at(2, `Readiness:\t${probeText(container.readinessProbe)}`);
+    if (container.startupProbe !== undefined)
+      w.at(2, `Startup:\t${probeText(container.startupProbe)}`);
     environment(w, container, resolve);
     describeMounts(w, container);
   }
 }
 
 function describeMounts(w: DescribeWriter, container: Container): void {
-  const mounts = [...(container.volumeMounts ?? [])].sort((a, b) => ascending(a.mountPath, b.mountPath));
+  const mounts = [...(container.volumeMounts ?? [])].sort((a, b) =>
+    ascending(a.mountPath, b.mountPath),
+  );
   w.at(2, `Mounts:${mounts.length === 0 ? '\t<none>' : ''}`);
   for (const mount of mounts) {
     const access = mount.readOnly === true ? 'ro' : 'rw';
@@ -105,10 +129,16 @@ function describeMounts(w: DescribeWriter, container: Container): void {
 function ports(w: DescribeWriter, container: Container): void {
   const all = container.ports ?? [];
   const shown = all
-    .map((port) => `${port.containerPort}/${port.protocol ?? 'TCP'}${(port.name ?? '') === '' ? '' : ` (${port.name})`}`)
+    .map(
+      (port) =>
+        `${port.containerPort}/${port.protocol ?? 'TCP'}${(port.name ?? '') === '' ? '' : ` (${port.name})`}`,
+    )
     .join(', ');
   const hosts = all
-    .map((port) => `${port.hostPort ?? 0}/${port.protocol ?? 'TCP'}${(port.name ?? '') === '' ? '' : ` (${port.name})`}`)
+    .map(
+      (port) =>
+        `${port.hostPort ?? 0}/${port.protocol ?? 'TCP'}${(port.name ?? '') === '' ? '' : ` (${port.name})`}`,
+    )
     .join(', ');
   w.at(2, all.length > 1 ? `Ports:\t${shown}` : `Port:\t${orNone(shown)}`);
   w.at(2, all.length > 1 ? `Host Ports:\t${hosts}` : `Host Port:\t${orNone(hosts)}`);
@@ -139,7 +169,11 @@ function state(w: DescribeWriter, name: string, value: ContainerState | undefine
   } else w.at(2, `${name}:\tWaiting`);
 }
 
-export function describeResources(w: DescribeWriter, resources: ResourceRequirements | undefined, level: number): void {
+export function describeResources(
+  w: DescribeWriter,
+  resources: ResourceRequirements | undefined,
+  level: number,
+): void {
   for (const [title, values] of [
     ['Limits', resources?.limits],
     ['Requests', resources?.requests],
@@ -152,17 +186,24 @@ export function describeResources(w: DescribeWriter, resources: ResourceRequirem
 
 function probeText(probe: Probe): string {
   const attributes = `delay=${probe.initialDelaySeconds ?? 0}s timeout=${probe.timeoutSeconds ?? 0}s period=${probe.periodSeconds ?? 0}s #success=${probe.successThreshold ?? 0} #failure=${probe.failureThreshold ?? 0}`;
-  if (probe.exec !== undefined) return `exec [${(probe.exec.command ?? []).join(' ')}] ${attributes}`;
+  if (probe.exec !== undefined)
+    return `exec [${(probe.exec.command ?? []).join(' ')}] ${attributes}`;
   if (probe.httpGet !== undefined) {
     const { scheme = 'HTTP', host = '', port = '', path = '' } = probe.httpGet;
     return `http-get ${String(scheme).toLowerCase()}://${host}${String(port) === '' ? '' : `:${port}`}${path} ${attributes}`;
   }
-  if (probe.tcpSocket !== undefined) return `tcp-socket ${probe.tcpSocket.host ?? ''}:${probe.tcpSocket.port} ${attributes}`;
-  if (probe.grpc !== undefined) return `grpc <pod>:${probe.grpc.port} ${probe.grpc.service ?? ''} ${attributes}`;
+  if (probe.tcpSocket !== undefined)
+    return `tcp-socket ${probe.tcpSocket.host ?? ''}:${probe.tcpSocket.port} ${attributes}`;
+  if (probe.grpc !== undefined)
+    return `grpc <pod>:${probe.grpc.port} ${probe.grpc.service ?? ''} ${attributes}`;
   return `unknown ${attributes}`;
 }
 
-function environment(w: DescribeWriter, container: Container, resolve?: (path: string) => string): void {
+function environment(
+  w: DescribeWriter,
+  container: Container,
+  resolve?: (path: string) => string,
+): void {
   const from = container.envFrom ?? [];
   if (from.length > 0) {
     w.at(2, 'Environment Variables from:');
@@ -189,7 +230,10 @@ function environment(w: DescribeWriter, container: Container, resolve?: (path: s
         `${each.name}:\t${resolve?.(source.fieldRef.fieldPath) ?? ''} (${source.fieldRef.apiVersion ?? 'v1'}:${source.fieldRef.fieldPath})`,
       );
     else if (source.resourceFieldRef !== undefined)
-      w.at(3, `${each.name}:\t${resourceValue(container, source.resourceFieldRef)} (${source.resourceFieldRef.resource})`);
+      w.at(
+        3,
+        `${each.name}:\t${resourceValue(container, source.resourceFieldRef)} (${source.resourceFieldRef.resource})`,
+      );
     else if (source.secretKeyRef !== undefined)
       w.at(
         3,
@@ -206,20 +250,29 @@ function environment(w: DescribeWriter, container: Container, resolve?: (path: s
 /** In units of the divisor, rounded up. */
 function resourceValue(container: Container, ref: ResourceFieldSelector): string {
   const [list = '', name = ''] = String(ref.resource).split('.');
-  const units = (value: string | undefined): number => (name === 'cpu' ? milliValue(value ?? '0') : wholeValue(value ?? '0'));
+  const units = (value: string | undefined): number =>
+    name === 'cpu' ? milliValue(value ?? '0') : wholeValue(value ?? '0');
   const value = Math.ceil(
-    units(container.resources?.[list === 'limits' ? 'limits' : 'requests']?.[name]) / (units(ref.divisor) || units('1')),
+    units(container.resources?.[list === 'limits' ? 'limits' : 'requests']?.[name]) /
+      (units(ref.divisor) || units('1')),
   );
-  return value === 0 && (ref.resource === 'limits.cpu' || ref.resource === 'limits.memory') ? 'node allocatable' : String(value);
+  return value === 0 && (ref.resource === 'limits.cpu' || ref.resource === 'limits.memory')
+    ? 'node allocatable'
+    : String(value);
 }
 
-export function describeVolumes(w: DescribeWriter, volumes: readonly Volume[] | undefined, space: string): void {
+export function describeVolumes(
+  w: DescribeWriter,
+  volumes: readonly Volume[] | undefined,
+  space: string,
+): void {
   if (volumes === undefined || volumes.length === 0) return w.line(`${space}Volumes:\t<none>`);
   w.line(`${space}Volumes:`);
   for (const volume of volumes) {
     w.at(1, `${space === '' ? '' : ' '}${volume.name}:`);
     for (const line of volumeSourceLines(volume) ?? otherVolumeLines(volume)) w.at(2, line);
-    if (volume.ephemeral?.volumeClaimTemplate !== undefined) describeClaim(w.nested(2), volume.ephemeral.volumeClaimTemplate);
+    if (volume.ephemeral?.volumeClaimTemplate !== undefined)
+      describeClaim(w.nested(2), volume.ephemeral.volumeClaimTemplate);
   }
 }
 
@@ -228,15 +281,25 @@ function otherVolumeLines(volume: Volume): string[] {
     return [
       'Type:\tDownwardAPI (a volume populated by information about the pod)',
       'Items:',
-      ...(volume.downwardAPI.items ?? []).map((item) => `  ${item.fieldRef?.fieldPath ?? item.resourceFieldRef?.resource} -> ${item.path}`),
+      ...(volume.downwardAPI.items ?? []).map(
+        (item) =>
+          `  ${item.fieldRef?.fieldPath ?? item.resourceFieldRef?.resource} -> ${item.path}`,
+      ),
     ];
   if (volume.projected === undefined) return ['<unknown>'];
   const lines = ['Type:\tProjected (a volume that contains injected data from multiple sources)'];
   for (const source of volume.projected.sources ?? []) {
-    if (source.secret !== undefined) lines.push(`SecretName:\t${source.secret.name}`, `Optional:\t${source.secret.optional === true}`);
+    if (source.secret !== undefined)
+      lines.push(
+        `SecretName:\t${source.secret.name}`,
+        `Optional:\t${source.secret.optional === true}`,
+      );
     else if (source.downwardAPI !== undefined) lines.push('DownwardAPI:\ttrue');
     else if (source.configMap !== undefined)
-      lines.push(`ConfigMapName:\t${source.configMap.name}`, `Optional:\t${source.configMap.optional === true}`);
+      lines.push(
+        `ConfigMapName:\t${source.configMap.name}`,
+        `Optional:\t${source.configMap.optional === true}`,
+      );
     else if (source.serviceAccountToken !== undefined)
       lines.push(`TokenExpirationSeconds:\t${source.serviceAccountToken.expirationSeconds}`);
   }

@@ -2,7 +2,12 @@
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Subject } from './subject.ts';
-import { describeContainers, describeResources, describeSpread, describeVolumes } from './pod-template.ts';
+import {
+  describeContainers,
+  describeResources,
+  describeSpread,
+  describeVolumes,
+} from './pod-template.ts';
 import {
   annotationsMultiline,
   controllerText,
@@ -21,14 +26,22 @@ export function* describePod({ k, object, events }: Subject<Pod>): Task<string> 
   w.line(`Name:\t${metadata.name}`);
   w.line(`Namespace:\t${metadata.namespace}`);
   if (spec.priority !== undefined) w.line(`Priority:\t${spec.priority}`);
-  if ((spec.priorityClassName ?? '') !== '') w.line(`Priority Class Name:\t${spec.priorityClassName}`);
+  if ((spec.priorityClassName ?? '') !== '')
+    w.line(`Priority Class Name:\t${spec.priorityClassName}`);
   if ((spec.runtimeClassName ?? '') !== '') w.line(`Runtime Class Name:\t${spec.runtimeClassName}`);
-  if ((spec.serviceAccountName ?? '') !== '') w.line(`Service Account:\t${spec.serviceAccountName}`);
-  w.line(`Node:\t${(spec.nodeName ?? '') === '' ? '<none>' : `${spec.nodeName}/${status.hostIP ?? ''}`}`);
+  if ((spec.serviceAccountName ?? '') !== '')
+    w.line(`Service Account:\t${spec.serviceAccountName}`);
+  w.line(
+    `Node:\t${(spec.nodeName ?? '') === '' ? '<none>' : `${spec.nodeName}/${status.hostIP ?? ''}`}`,
+  );
   if (status.startTime !== undefined) w.line(`Start Time:\t${rfc1123(status.startTime)}`);
   labelsMultiline(w, 'Labels', metadata.labels);
   annotationsMultiline(w, 'Annotations', metadata.annotations);
-  if (metadata.deletionTimestamp !== undefined && status.phase !== 'Failed' && status.phase !== 'Succeeded') {
+  if (
+    metadata.deletionTimestamp !== undefined &&
+    status.phase !== 'Failed' &&
+    status.phase !== 'Succeeded'
+  ) {
     w.line(`Status:\tTerminating (lasts ${since(metadata.deletionTimestamp, k.nowMs())})`);
     w.line(`Termination Grace Period:\t${metadata.deletionGracePeriodSeconds ?? 0}s`);
   } else w.line(`Status:\t${status.phase ?? ''}`);
@@ -37,7 +50,8 @@ export function* describePod({ k, object, events }: Subject<Pod>): Task<string> 
   const seccomp = spec.securityContext?.seccompProfile;
   if (seccomp !== undefined) {
     w.line(`SeccompProfile:\t${seccomp.type}`);
-    if (seccomp.type === 'Localhost') w.line(`LocalhostProfile:\t${seccomp.localhostProfile ?? ''}`);
+    if (seccomp.type === 'Localhost')
+      w.line(`LocalhostProfile:\t${seccomp.localhostProfile ?? ''}`);
   }
   w.line(`IP:\t${status.podIP ?? ''}`);
   const ips = status.podIPs ?? [];
@@ -45,22 +59,40 @@ export function* describePod({ k, object, events }: Subject<Pod>): Task<string> 
   for (const each of ips) w.at(1, `IP:\t${each.ip}`);
   const controller = controllerText(metadata);
   if (controller !== undefined) w.line(`Controlled By:\t${controller}`);
-  if ((status.nominatedNodeName ?? '') !== '') w.line(`NominatedNodeName:\t${status.nominatedNodeName}`);
+  if ((status.nominatedNodeName ?? '') !== '')
+    w.line(`NominatedNodeName:\t${status.nominatedNodeName}`);
   if (spec.resources !== undefined && Object.keys(spec.resources).length > 0) {
     w.line('Resources:');
     describeResources(w, spec.resources, 1);
   }
   const resolve = (path: string): string => fieldValue(object, path);
   if (spec.initContainers?.length)
-    describeContainers(w, 'Init Containers', spec.initContainers, status.initContainerStatuses ?? [], '', resolve);
+    describeContainers(
+      w,
+      'Init Containers',
+      spec.initContainers,
+      status.initContainerStatuses ?? [],
+      '',
+      resolve,
+    );
   describeContainers(w, 'Containers', spec.containers, status.containerStatuses ?? [], '', resolve);
   if (spec.ephemeralContainers?.length)
-    describeContainers(w, 'Ephemeral Containers', spec.ephemeralContainers, status.ephemeralContainerStatuses ?? [], '', resolve);
+    describeContainers(
+      w,
+      'Ephemeral Containers',
+      spec.ephemeralContainers,
+      status.ephemeralContainerStatuses ?? [],
+      '',
+      resolve,
+    );
   const gates = spec.readinessGates ?? [];
   if (gates.length > 0) {
     w.line('Readiness Gates:\n  Type\tStatus');
     for (const gate of gates)
-      w.at(1, `${gate.conditionType} \t${(status.conditions ?? []).find((each) => each.type === gate.conditionType)?.status ?? '<none>'} `);
+      w.at(
+        1,
+        `${gate.conditionType} \t${(status.conditions ?? []).find((each) => each.type === gate.conditionType)?.status ?? '<none>'} `,
+      );
   }
   const conditions = status.conditions ?? [];
   if (conditions.length > 0) {

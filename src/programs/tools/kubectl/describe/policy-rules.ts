@@ -5,7 +5,9 @@ import { ascending } from '#api/meta/order.ts';
 /** A rule in its smallest parts: one verb on one resource (of one name), or on one path. */
 export function atomicRules(rule: Partial<PolicyRule>): PolicyRule[] {
   const verbs: readonly string[] = rule.verbs ?? [];
-  const names: readonly (string | undefined)[] = rule.resourceNames?.length ? rule.resourceNames : [undefined];
+  const names: readonly (string | undefined)[] = rule.resourceNames?.length
+    ? rule.resourceNames
+    : [undefined];
   const resources = (rule.apiGroups ?? []).flatMap((group: string) =>
     (rule.resources ?? []).flatMap((resource: string) =>
       verbs.flatMap((verb) =>
@@ -20,13 +22,18 @@ export function atomicRules(rule: Partial<PolicyRule>): PolicyRule[] {
   );
   return [
     ...resources,
-    ...(rule.nonResourceURLs ?? []).flatMap((url: string) => verbs.map((verb) => ({ verbs: [verb], nonResourceURLs: [url] }))),
+    ...(rule.nonResourceURLs ?? []).flatMap((url: string) =>
+      verbs.map((verb) => ({ verbs: [verb], nonResourceURLs: [url] })),
+    ),
   ];
 }
 
 /** `Resources, Non-Resource URLs, Resource Names, Verbs` of each line, parted by tabs. */
 export function ruleLines(rules: readonly PolicyRule[]): string[] {
-  const compact = new Map<string, { readonly verbs: string[]; readonly text: string; readonly shown: string }>();
+  const compact = new Map<
+    string,
+    { readonly verbs: string[]; readonly text: string; readonly shown: string }
+  >();
   for (const {
     verbs: [verb = ''],
     apiGroups: [group = ''] = [],
@@ -43,7 +50,14 @@ export function ruleLines(rules: readonly PolicyRule[]): string[] {
     if (found === undefined) compact.set(id, { verbs: [verb], text, shown });
     else if (!found.verbs.includes(verb)) found.verbs.push(verb);
   }
-  const key = ({ verbs, text }: { readonly verbs: readonly string[]; readonly text: string }): string =>
-    `Verbs:[${verbs.join(' ')}]${text}`;
-  return [...compact.values()].sort((a, b) => ascending(key(a), key(b))).map(({ verbs, shown }) => `${shown}\t[${verbs.join(' ')}]`);
+  const key = ({
+    verbs,
+    text,
+  }: {
+    readonly verbs: readonly string[];
+    readonly text: string;
+  }): string => `Verbs:[${verbs.join(' ')}]${text}`;
+  return [...compact.values()]
+    .sort((a, b) => ascending(key(a), key(b)))
+    .map(({ verbs, shown }) => `${shown}\t[${verbs.join(' ')}]`);
 }

@@ -1,17 +1,35 @@
 // kubectl describe persistentvolume | persistentvolumeclaim | storageclass
 import type { ObjectMeta } from '#api/meta/object.ts';
-import type { NodeSelectorRequirement, PersistentVolume, PersistentVolumeClaim, Pod } from '#api/generated/core-v1.ts';
+import type {
+  NodeSelectorRequirement,
+  PersistentVolume,
+  PersistentVolumeClaim,
+  Pod,
+} from '#api/generated/core-v1.ts';
 import type { CSINode, StorageClass, VolumeAttributesClass } from '#api/generated/storage-v1.ts';
 import { accessModesText } from '#api/core/persistent-volume-claim.ts';
 import type { Task } from '#kernel/task.ts';
 import { listObjects, podMapping } from '../commands/act.ts';
 import type { Subject } from './subject.ts';
-import { annotationsMultiline, DescribeWriter, eventsSection, labelsMultiline, orNone, pairsText, rfc1123, since } from './writer.ts';
+import {
+  annotationsMultiline,
+  DescribeWriter,
+  eventsSection,
+  labelsMultiline,
+  orNone,
+  pairsText,
+  rfc1123,
+  since,
+} from './writer.ts';
 import { volumeSourceLines } from './volume-source.ts';
 
 type Requirement = Pick<NodeSelectorRequirement, 'key' | 'values'> & { readonly operator?: string };
 
-function termLines(w: DescribeWriter, level: number, terms: readonly (readonly Requirement[] | undefined)[]): void {
+function termLines(
+  w: DescribeWriter,
+  level: number,
+  terms: readonly (readonly Requirement[] | undefined)[],
+): void {
   terms.forEach((list = [], index) => {
     const texts = list.map((each) => {
       const valueList = each.values?.length ? ` [${each.values.join(', ')}]` : '';
@@ -34,7 +52,9 @@ export function* describePv({ k, object, events }: Subject<PersistentVolume>): T
       ? `Status:\t${status.phase ?? ''}`
       : `Status:\tTerminating (lasts ${since(metadata.deletionTimestamp, k.nowMs())})`,
   );
-  w.line(`Claim:\t${spec.claimRef === undefined ? '' : `${spec.claimRef.namespace}/${spec.claimRef.name}`}`);
+  w.line(
+    `Claim:\t${spec.claimRef === undefined ? '' : `${spec.claimRef.namespace}/${spec.claimRef.name}`}`,
+  );
   w.line(`Reclaim Policy:\t${spec.persistentVolumeReclaimPolicy ?? ''}`);
   w.line(`Access Modes:\t${accessModesText(spec.accessModes)}`);
   if (spec.volumeMode !== undefined) w.line(`VolumeMode:\t${spec.volumeMode}`);
@@ -60,10 +80,16 @@ export function* describePv({ k, object, events }: Subject<PersistentVolume>): T
 }
 
 /** A claim, or the template of one. */
-type Claim = Pick<PersistentVolumeClaim, 'spec' | 'status'> & { readonly metadata?: Partial<ObjectMeta> };
+type Claim = Pick<PersistentVolumeClaim, 'spec' | 'status'> & {
+  readonly metadata?: Partial<ObjectMeta>;
+};
 
 /** Describes a claim, or with fewer fields a claim template. */
-export function describeClaim(w: DescribeWriter, { metadata = {}, spec, status = {} }: Claim, nowMs?: number): void {
+export function describeClaim(
+  w: DescribeWriter,
+  { metadata = {}, spec, status = {} }: Claim,
+  nowMs?: number,
+): void {
   const whole = nowMs !== undefined;
   if (whole) {
     w.line(`Name:\t${metadata.name}`);
@@ -86,15 +112,20 @@ export function describeClaim(w: DescribeWriter, { metadata = {}, spec, status =
   if (spec.volumeMode !== undefined) w.line(`VolumeMode:\t${spec.volumeMode}`);
   if (spec.dataSource === undefined) return;
   w.line('DataSource:');
-  if (typeof spec.dataSource.apiGroup === 'string') w.at(1, `APIGroup:\t${spec.dataSource.apiGroup}`);
+  if (typeof spec.dataSource.apiGroup === 'string')
+    w.at(1, `APIGroup:\t${spec.dataSource.apiGroup}`);
   w.at(1, `Kind:\t${spec.dataSource.kind}`);
   w.at(1, `Name:\t${spec.dataSource.name}`);
 }
 
 export function* describePvc({ k, object, events }: Subject<PersistentVolumeClaim>): Task<string> {
   const { metadata, status = {} } = object;
-  const pods = (yield* listObjects<Pod>(k, podMapping, metadata.namespace ?? '', { limit: '500' })).filter((pod) =>
-    (pod.spec.volumes ?? []).some((volume) => volume.persistentVolumeClaim?.claimName === metadata.name),
+  const pods = (yield* listObjects<Pod>(k, podMapping, metadata.namespace ?? '', {
+    limit: '500',
+  })).filter((pod) =>
+    (pod.spec.volumes ?? []).some(
+      (volume) => volume.persistentVolumeClaim?.claimName === metadata.name,
+    ),
   );
   const w = new DescribeWriter();
   describeClaim(w, object, k.nowMs());
@@ -119,12 +150,16 @@ export function* describeStorageClass({ k, object, events }: Subject<StorageClas
   const annotations = object.metadata.annotations ?? {};
   const w = new DescribeWriter();
   w.line(`Name:\t${object.metadata.name}`);
-  w.line(`IsDefaultClass:\t${annotations['storageclass.kubernetes.io/is-default-class'] === 'true' ? 'Yes' : 'No'}`);
+  w.line(
+    `IsDefaultClass:\t${annotations['storageclass.kubernetes.io/is-default-class'] === 'true' ? 'Yes' : 'No'}`,
+  );
   w.line(`Annotations:\t${pairsText(annotations)}`);
   w.line(`Provisioner:\t${object.provisioner}`);
   w.line(`Parameters:\t${pairsText(object.parameters)}`);
   const expansion = object.allowVolumeExpansion === true ? 'True' : 'False';
-  w.line(`AllowVolumeExpansion:\t${object.allowVolumeExpansion === undefined ? '<unset>' : expansion}`);
+  w.line(
+    `AllowVolumeExpansion:\t${object.allowVolumeExpansion === undefined ? '<unset>' : expansion}`,
+  );
   const options: readonly string[] = object.mountOptions ?? [];
   if (options.length === 0) w.line('MountOptions:\t<none>');
   else {
@@ -146,7 +181,11 @@ export function* describeStorageClass({ k, object, events }: Subject<StorageClas
   return w.text();
 }
 
-export function* describeVolumeAttributesClass({ k, object, events }: Subject<VolumeAttributesClass>): Task<string> {
+export function* describeVolumeAttributesClass({
+  k,
+  object,
+  events,
+}: Subject<VolumeAttributesClass>): Task<string> {
   const w = new DescribeWriter();
   w.line(`Name:\t${object.metadata.name}`);
   w.line(`Annotations:\t${pairsText(object.metadata.annotations)}`);
@@ -172,7 +211,8 @@ export function* describeCsiNode({ k, object, events }: Subject<CSINode>): Task<
       w.at(3, 'Allocatables:');
       w.at(4, `Count:\t${driver.allocatable.count}`);
     }
-    if (driver.topologyKeys !== undefined && driver.topologyKeys !== null) w.at(3, `Topology Keys:\t[${driver.topologyKeys.join(' ')}]`);
+    if (driver.topologyKeys !== undefined && driver.topologyKeys !== null)
+      w.at(3, `Topology Keys:\t[${driver.topologyKeys.join(' ')}]`);
   }
   eventsSection(w, events, k.nowMs());
   return w.text();

@@ -1,9 +1,22 @@
-// kubectl describe deployment | replicaset | replicationcontroller | daemonset | statefulset | job | cronjob
+// kubectl describe deployment | replicaset | replicationcontroller | daemonset | statefulset | job
+// | cronjob
 import { canonicalText } from '#api/meta/hash.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import type { PersistentVolumeClaim, Pod, PodTemplateSpec, ReplicationController } from '#api/generated/core-v1.ts';
-import type { DaemonSet, Deployment, DeploymentCondition, ReplicaSet, ReplicaSetCondition, StatefulSet } from '#api/generated/apps-v1.ts';
+import type {
+  PersistentVolumeClaim,
+  Pod,
+  PodTemplateSpec,
+  ReplicationController,
+} from '#api/generated/core-v1.ts';
+import type {
+  DaemonSet,
+  Deployment,
+  DeploymentCondition,
+  ReplicaSet,
+  ReplicaSetCondition,
+  StatefulSet,
+} from '#api/generated/apps-v1.ts';
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import type { Task } from '#kernel/task.ts';
 import { humanDuration, parseTime } from '#api/meta/time.ts';
@@ -33,11 +46,21 @@ interface Counts {
 }
 
 function* podCounts(k: Kubectl, object: ApiObject, labelSelector: string): Task<Counts> {
-  const pods = (yield* listObjects<Pod>(k, podMapping, object.metadata.namespace ?? '', { labelSelector, limit: '500' })).filter((pod) =>
-    (pod.metadata.ownerReferences ?? []).some((owner) => owner.controller === true && owner.uid === object.metadata.uid),
+  const pods = (yield* listObjects<Pod>(k, podMapping, object.metadata.namespace ?? '', {
+    labelSelector,
+    limit: '500',
+  })).filter((pod) =>
+    (pod.metadata.ownerReferences ?? []).some(
+      (owner) => owner.controller === true && owner.uid === object.metadata.uid,
+    ),
   );
   const count = (phase: string): number => pods.filter((pod) => pod.status?.phase === phase).length;
-  return { running: count('Running'), waiting: count('Pending'), succeeded: count('Succeeded'), failed: count('Failed') };
+  return {
+    running: count('Running'),
+    waiting: count('Pending'),
+    succeeded: count('Succeeded'),
+    failed: count('Failed'),
+  };
 }
 
 const podsStatus = (counts: Counts): string =>
@@ -58,17 +81,29 @@ export function* describeDeployment({ k, object, events }: Subject<Deployment>):
   w.line(`StrategyType:\t${spec.strategy?.type ?? ''}`);
   w.line(`MinReadySeconds:\t${spec.minReadySeconds ?? 0}`);
   const rolling = spec.strategy?.rollingUpdate;
-  if (rolling !== undefined) w.line(`RollingUpdateStrategy:\t${rolling.maxUnavailable} max unavailable, ${rolling.maxSurge} max surge`);
+  if (rolling !== undefined)
+    w.line(
+      `RollingUpdateStrategy:\t${rolling.maxUnavailable} max unavailable, ${rolling.maxSurge} max surge`,
+    );
   describePodTemplate(w, spec.template);
   conditionTable(w, status.conditions);
   const sets = (yield* listObjects<ReplicaSet>(k, replicaSetMapping, metadata.namespace ?? '', {
     labelSelector: selectorOr(spec.selector),
     limit: '500',
-  })).filter((set) => (set.metadata.ownerReferences ?? []).some((owner) => owner.controller === true && owner.uid === metadata.uid));
+  })).filter((set) =>
+    (set.metadata.ownerReferences ?? []).some(
+      (owner) => owner.controller === true && owner.uid === metadata.uid,
+    ),
+  );
   const current = sets.find((set) => sameTemplate(set.spec.template, spec.template));
   const old = sets.filter((set) => set !== current);
   const text = (list: readonly ReplicaSet[]): string =>
-    list.map((set) => `${set.metadata.name} (${set.status?.replicas ?? 0}/${set.spec.replicas} replicas created)`).join(', ');
+    list
+      .map(
+        (set) =>
+          `${set.metadata.name} (${set.status?.replicas ?? 0}/${set.spec.replicas} replicas created)`,
+      )
+      .join(', ');
   if (sets.length > 0) {
     w.line(`OldReplicaSets:\t${orNone(text(old))}`);
     w.line(`NewReplicaSet:\t${orNone(current === undefined ? '' : text([current]))}`);
@@ -86,7 +121,10 @@ function sameTemplate(a: PodTemplateSpec | undefined, b: PodTemplateSpec | undef
   return plain(a) === plain(b);
 }
 
-function conditionTable(w: DescribeWriter, conditions: readonly (DeploymentCondition | ReplicaSetCondition)[] | undefined): void {
+function conditionTable(
+  w: DescribeWriter,
+  conditions: readonly (DeploymentCondition | ReplicaSetCondition)[] | undefined,
+): void {
   if (conditions === undefined || conditions.length === 0) return;
   w.line('Conditions:\n  Type\tStatus\tReason');
   w.at(1, '----\t------\t------');
@@ -112,7 +150,11 @@ export function* describeReplicaSet({ k, object, events }: Subject<ReplicaSet>):
   return w.text();
 }
 
-export function* describeReplicationController({ k, object, events }: Subject<ReplicationController>): Task<string> {
+export function* describeReplicationController({
+  k,
+  object,
+  events,
+}: Subject<ReplicationController>): Task<string> {
   const { metadata, spec, status } = object;
   const selector = Object.keys(spec.selector ?? {})
     .sort()
@@ -215,18 +257,24 @@ export function* describeJob({ k, object, events }: Subject<Job>): Task<string> 
   if (spec.completionMode !== undefined) w.line(`Completion Mode:\t${spec.completionMode}`);
   if (spec.suspend !== undefined) w.line(`Suspend:\t${spec.suspend}`);
   if (spec.backoffLimit !== undefined) w.line(`Backoff Limit:\t${spec.backoffLimit}`);
-  if (spec.ttlSecondsAfterFinished !== undefined) w.line(`TTL Seconds After Finished:\t${spec.ttlSecondsAfterFinished}`);
+  if (spec.ttlSecondsAfterFinished !== undefined)
+    w.line(`TTL Seconds After Finished:\t${spec.ttlSecondsAfterFinished}`);
   if (status.startTime !== undefined) w.line(`Start Time:\t${rfc1123(status.startTime)}`);
-  if (status.completionTime !== undefined) w.line(`Completed At:\t${rfc1123(status.completionTime)}`);
+  if (status.completionTime !== undefined)
+    w.line(`Completed At:\t${rfc1123(status.completionTime)}`);
   if (status.startTime !== undefined && status.completionTime !== undefined)
-    w.line(`Duration:\t${humanDuration((parseTime(status.completionTime) ?? 0) - (parseTime(status.startTime) ?? 0))}`);
-  if (spec.activeDeadlineSeconds !== undefined) w.line(`Active Deadline Seconds:\t${spec.activeDeadlineSeconds}s`);
+    w.line(
+      `Duration:\t${humanDuration((parseTime(status.completionTime) ?? 0) - (parseTime(status.startTime) ?? 0))}`,
+    );
+  if (spec.activeDeadlineSeconds !== undefined)
+    w.line(`Active Deadline Seconds:\t${spec.activeDeadlineSeconds}s`);
   w.line(
     status.ready === undefined
       ? `Pods Statuses:\t${status.active ?? 0} Running / ${status.succeeded ?? 0} Succeeded / ${status.failed ?? 0} Failed`
       : `Pods Statuses:\t${status.active ?? 0} Active (${status.ready} Ready) / ${status.succeeded ?? 0} Succeeded / ${status.failed ?? 0} Failed`,
   );
-  if (spec.completionMode === 'Indexed') w.line(`Completed Indexes:\t${orNone(String(status.completedIndexes ?? '').slice(0, 50))}`);
+  if (spec.completionMode === 'Indexed')
+    w.line(`Completed Indexes:\t${orNone(String(status.completedIndexes ?? '').slice(0, 50))}`);
   describePodTemplate(w, spec.template);
   eventsSection(w, events, k.nowMs());
   return w.text();
@@ -243,17 +291,24 @@ export function* describeCronJob({ k, object, events }: Subject<CronJob>): Task<
   w.line(`Time Zone:\t${spec.timeZone ?? '<unset>'}`);
   w.line(`Successful Job History Limit:\t${spec.successfulJobsHistoryLimit ?? '<unset>'}`);
   w.line(`Failed Job History Limit:\t${spec.failedJobsHistoryLimit ?? '<unset>'}`);
-  w.line(`Starting Deadline Seconds:\t${spec.startingDeadlineSeconds === undefined ? '<unset>' : `${spec.startingDeadlineSeconds}s`}`);
+  w.line(
+    `Starting Deadline Seconds:\t${spec.startingDeadlineSeconds === undefined ? '<unset>' : `${spec.startingDeadlineSeconds}s`}`,
+  );
   const job = spec.jobTemplate.spec;
   if (job.selector !== undefined) w.line(`Selector:\t${selectorOr(job.selector)}`);
   else w.line('Selector:\t<unset>');
   w.line(`Parallelism:\t${job.parallelism ?? '<unset>'}`);
   w.line(`Completions:\t${job.completions ?? '<unset>'}`);
-  if (job.activeDeadlineSeconds !== undefined) w.line(`Active Deadline Seconds:\t${job.activeDeadlineSeconds}s`);
+  if (job.activeDeadlineSeconds !== undefined)
+    w.line(`Active Deadline Seconds:\t${job.activeDeadlineSeconds}s`);
   describePodTemplate(w, job.template);
-  w.line(`Last Schedule Time:\t${status.lastScheduleTime === undefined ? '<unset>' : rfc1123(status.lastScheduleTime)}`);
+  w.line(
+    `Last Schedule Time:\t${status.lastScheduleTime === undefined ? '<unset>' : rfc1123(status.lastScheduleTime)}`,
+  );
   const active = status.active ?? [];
-  w.line(`Active Jobs:\t${active.length === 0 ? '<none>' : active.map((each) => each.name).join(', ')}`);
+  w.line(
+    `Active Jobs:\t${active.length === 0 ? '<none>' : active.map((each) => each.name).join(', ')}`,
+  );
   eventsSection(w, events, k.nowMs());
   return w.text();
 }

@@ -10,7 +10,10 @@ export class DescribeWriter {
   private readonly indent: number;
 
   constructor(
-    private readonly tabs: Pick<TabWriter, 'write' | 'flush'> = new TabWriter({ minWidth: 0, padding: 2 }),
+    private readonly tabs: Pick<TabWriter, 'write' | 'flush'> = new TabWriter({
+      minWidth: 0,
+      padding: 2,
+    }),
     indent = 0,
   ) {
     this.indent = indent;
@@ -41,7 +44,11 @@ export function since(time: string | undefined | null, nowMs: number): string {
 
 export { formatTime, rfc1123 };
 
-export function labelsMultiline(w: DescribeWriter, title: string, labels: Readonly<Record<string, string>> | undefined): void {
+export function labelsMultiline(
+  w: DescribeWriter,
+  title: string,
+  labels: Readonly<Record<string, string>> | undefined,
+): void {
   const keys = Object.keys(labels ?? {}).sort();
   w.write(0, `${title}:\t`);
   if (keys.length === 0) return w.line('<none>');
@@ -54,7 +61,11 @@ export function labelsMultiline(w: DescribeWriter, title: string, labels: Readon
 
 const longest = 140;
 
-export function annotationsMultiline(w: DescribeWriter, title: string, annotations: Readonly<Record<string, string>> | undefined): void {
+export function annotationsMultiline(
+  w: DescribeWriter,
+  title: string,
+  annotations: Readonly<Record<string, string>> | undefined,
+): void {
   const keys = Object.keys(annotations ?? {})
     .filter((key) => key !== 'kubectl.kubernetes.io/last-applied-configuration')
     .sort();
@@ -65,7 +76,8 @@ export function annotationsMultiline(w: DescribeWriter, title: string, annotatio
     const value = ((annotations as Record<string, string>)[key] ?? '').replace(/\n$/, '');
     if (value.length + key.length + 2 > longest || value.includes('\n')) {
       w.line(`${key}:`);
-      for (const line of value.split('\n')) w.line(`\t  ${line.length > longest - 2 ? `${line.slice(0, longest - 2)}...` : line}`);
+      for (const line of value.split('\n'))
+        w.line(`\t  ${line.length > longest - 2 ? `${line.slice(0, longest - 2)}...` : line}`);
     } else w.line(`${key}: ${value}`);
   });
 }
@@ -78,7 +90,11 @@ export function namedLines(w: DescribeWriter, metadata: ObjectMeta): void {
   annotationsMultiline(w, 'Annotations', metadata.annotations);
 }
 
-export function tolerationsMultiline(w: DescribeWriter, title: string, tolerations: readonly Toleration[] | undefined): void {
+export function tolerationsMultiline(
+  w: DescribeWriter,
+  title: string,
+  tolerations: readonly Toleration[] | undefined,
+): void {
   w.write(0, `${title}:\t`);
   if (tolerations === undefined || tolerations.length === 0) return w.line('<none>');
   [...tolerations]
@@ -90,21 +106,31 @@ export function tolerationsMultiline(w: DescribeWriter, title: string, toleratio
       if ((each.effect ?? '') !== '') text += `:${each.effect}`;
       if (each.operator === 'Exists' && (each.value ?? '') === '')
         text += (each.key ?? '') !== '' || (each.effect ?? '') !== '' ? ' op=Exists' : 'op=Exists';
-      if (each.tolerationSeconds !== undefined && each.tolerationSeconds !== null) text += ` for ${each.tolerationSeconds}s`;
+      if (each.tolerationSeconds !== undefined && each.tolerationSeconds !== null)
+        text += ` for ${each.tolerationSeconds}s`;
       w.line(text);
     });
 }
 
-export function taintsMultiline(w: DescribeWriter, title: string, taints: readonly Taint[] | undefined): void {
+export function taintsMultiline(
+  w: DescribeWriter,
+  title: string,
+  taints: readonly Taint[] | undefined,
+): void {
   w.write(0, `${title}:\t`);
   if (taints === undefined || taints.length === 0) return w.line('<none>');
-  const text = (taint: Taint): string => `${taint.key}${(taint.value ?? '') === '' ? '' : `=${taint.value}`}:${taint.effect}`;
+  const text = (taint: Taint): string =>
+    `${taint.key}${(taint.value ?? '') === '' ? '' : `=${taint.value}`}:${taint.effect}`;
   [...taints]
     .sort((a, b) => ascending(`${a.effect},${a.key}`, `${b.effect},${b.key}`))
     .forEach((taint, index) => w.line(`${index === 0 ? '' : '\t'}${text(taint)}`));
 }
 
-export function eventsSection(w: DescribeWriter, events: readonly Event[] | undefined, nowMs: number): void {
+export function eventsSection(
+  w: DescribeWriter,
+  events: readonly Event[] | undefined,
+  nowMs: number,
+): void {
   if (events === undefined) return;
   if (events.length === 0) return w.line('Events:\t<none>');
   w.line('Events:\n  Type\tReason\tAge\tFrom\tMessage');
@@ -115,7 +141,9 @@ export function eventsSection(w: DescribeWriter, events: readonly Event[] | unde
     const field = event.involvedObject?.fieldPath ?? '';
     const source = event.source?.component || event.reportingComponent || '';
     const fieldPrefix = field === '' ? '' : `${field}: `;
-    w.line(`  ${event.type ?? ''}\t${event.reason ?? ''}\t${age}\t${source}\t${fieldPrefix}${String(event.message ?? '').trim()}`);
+    w.line(
+      `  ${event.type ?? ''}\t${event.reason ?? ''}\t${age}\t${source}\t${fieldPrefix}${String(event.message ?? '').trim()}`,
+    );
   }
 }
 
@@ -128,7 +156,8 @@ export const pairsText = (map: Readonly<Record<string, string>> | undefined): st
       .join(','),
   );
 
-export const orNone = (text: string | undefined | null): string => (text === undefined || text === null || text === '' ? '<none>' : text);
+export const orNone = (text: string | undefined | null): string =>
+  text === undefined || text === null || text === '' ? '<none>' : text;
 
 /** `Deployment/web` */
 export function controllerText(metadata: ObjectMeta): string | undefined {
@@ -139,6 +168,7 @@ export function controllerText(metadata: ObjectMeta): string | undefined {
 function eventAge(event: Event, first: string, nowMs: number): string {
   if (event.series !== undefined && event.series !== null)
     return `${since(event.series.lastObservedTime, nowMs)} (x${event.series.count} over ${first})`;
-  if ((event.count ?? 1) > 1) return `${since(event.lastTimestamp, nowMs)} (x${event.count} over ${first})`;
+  if ((event.count ?? 1) > 1)
+    return `${since(event.lastTimestamp, nowMs)} (x${event.count} over ${first})`;
   return first;
 }

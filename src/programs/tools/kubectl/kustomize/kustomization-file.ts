@@ -32,26 +32,44 @@ const unsimulated = [
   'helmChartInflationGenerator',
 ];
 
-const known = [...Object.keys(kustomization.entries), ...unsimulated, 'apiVersion', 'kind', 'metadata'];
+const known = [
+  ...Object.keys(kustomization.entries),
+  ...unsimulated,
+  'apiVersion',
+  'kind',
+  'metadata',
+];
 
 /** Go's JSON reads the names of fields whatever their case. */
 function fieldNamed(key: string): string {
   const field = known.find((each) => each.toLowerCase() === key.toLowerCase());
-  if (field === undefined) throw new CommandError(`invalid Kustomization: json: unknown field ${JSON.stringify(key)}`);
+  if (field === undefined)
+    throw new CommandError(`invalid Kustomization: json: unknown field ${JSON.stringify(key)}`);
   return field;
 }
 
-const goTypes: Readonly<Record<string, string>> = { string: 'string', number: 'int64', boolean: 'bool', array: 'list' };
+const goTypes: Readonly<Record<string, string>> = {
+  string: 'string',
+  number: 'int64',
+  boolean: 'bool',
+  array: 'list',
+};
 
 /** Checks the types of the fields. As in Go, a null is an absent field. */
-export function decode<Schema extends v.GenericSchema>(schema: Schema, value: Json): v.InferOutput<Schema> {
+export function decode<Schema extends v.GenericSchema>(
+  schema: Schema,
+  value: Json,
+): v.InferOutput<Schema> {
   const result = v.safeParse(
     schema,
     JSON.parse(JSON.stringify(value), (_, inner: unknown) => inner ?? undefined),
   );
   if (result.success) return result.output;
   const [{ input, type, path = [] }] = result.issues;
-  const field = ['Kustomization', ...path.filter((step) => step.type !== 'array').map((step) => step.key)].join('.');
+  const field = [
+    'Kustomization',
+    ...path.filter((step) => step.type !== 'array').map((step) => step.key),
+  ].join('.');
   throw new CommandError(
     `invalid Kustomization: json: cannot unmarshal ${jsonKindOf(input ?? null)} into Go struct field ${field} of type ${goTypes[type] ?? 'map'}`,
   );
@@ -65,11 +83,18 @@ const deprecated: Readonly<Record<string, string>> = {
   patchesStrategicMerge: 'patches',
 };
 
-export function readKustomization(read: Read, root: string, exists: boolean, warn: Warn): Kustomization {
+export function readKustomization(
+  read: Read,
+  root: string,
+  exists: boolean,
+  warn: Warn,
+): Kustomization {
   const text = fileNames.map((name) => read(`${root}/${name}`)).find((each) => each !== undefined);
   if (text === undefined)
     throw new CommandError(
-      exists ? `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${root}'` : noFolder(root),
+      exists
+        ? `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${root}'`
+        : noFolder(root),
     );
   let parsed: Json;
   try {
@@ -77,11 +102,19 @@ export function readKustomization(read: Read, root: string, exists: boolean, war
   } catch (error) {
     throw new CommandError(`invalid Kustomization: ${messageOf(error)}`);
   }
-  if (!isObject(parsed) || Object.keys(parsed).length === 0) throw new CommandError('kustomization.yaml is empty');
-  const k = Object.fromEntries(Object.entries(parsed).map(([key, value]) => [fieldNamed(key), value]));
+  if (!isObject(parsed) || Object.keys(parsed).length === 0)
+    throw new CommandError('kustomization.yaml is empty');
+  const k = Object.fromEntries(
+    Object.entries(parsed).map(([key, value]) => [fieldNamed(key), value]),
+  );
   const gap = unsimulated.find((field) => Object.keys(k[field] ?? {}).length > 0);
   if (gap !== undefined)
-    throw new CommandError(notSimulated(`the field ${gap} of a kustomization`, gap === 'vars' ? 'Use replacements.' : undefined));
+    throw new CommandError(
+      notSimulated(
+        `the field ${gap} of a kustomization`,
+        gap === 'vars' ? 'Use replacements.' : undefined,
+      ),
+    );
   for (const [field, instead] of Object.entries(deprecated))
     if (k[field] !== undefined) {
       warn(
@@ -93,7 +126,10 @@ export function readKustomization(read: Read, root: string, exists: boolean, war
 
 /** Whether the folder exists, as far as `read` can tell. */
 export function isFolder(read: Read, path: string): boolean {
-  return read(`${path}/`) !== undefined || fileNames.some((name) => read(`${path}/${name}`) !== undefined);
+  return (
+    read(`${path}/`) !== undefined ||
+    fileNames.some((name) => read(`${path}/${name}`) !== undefined)
+  );
 }
 
 export function join(folder: string, path: string): string {

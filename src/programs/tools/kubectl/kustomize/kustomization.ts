@@ -19,7 +19,10 @@ const selector = v.object({
 });
 const patch = v.object({ path: text, patch: text, target: v.optional(selector) });
 const image = v.object({ name: text, newName: text, newTag: text, digest: text });
-const generatorOptions = v.optional(v.object({ disableNameSuffixHash: flag, immutable: flag, labels: pairs, annotations: pairs }), {});
+const generatorOptions = v.optional(
+  v.object({ disableNameSuffixHash: flag, immutable: flag, labels: pairs, annotations: pairs }),
+  {},
+);
 const generator = v.object({
   name: v.optional(v.string(), ''),
   namespace: text,
@@ -31,7 +34,10 @@ const generator = v.object({
   env: text,
   options: generatorOptions,
 });
-const fieldOptions = v.optional(v.object({ delimiter: text, index: v.optional(v.number(), 0), create: flag }), {});
+const fieldOptions = v.optional(
+  v.object({ delimiter: text, index: v.optional(v.number(), 0), create: flag }),
+  {},
+);
 export const replacement = v.object({
   path: text,
   source: v.optional(v.object({ ...selector.entries, fieldPath: text, options: fieldOptions }), {}),
@@ -74,7 +80,9 @@ export type Generator = v.InferOutput<typeof generator>;
 export type Replacement = v.InferOutput<typeof replacement>;
 export type FieldOptions = v.InferOutput<typeof fieldOptions>;
 
-/** An object during a build. A generated object's name hash is added last, when its data is final. */
+/**
+ * An object during a build. A generated object's name hash is added last, when its data is final.
+ */
 export interface Resource {
   readonly object: Manifest;
   readonly hashed: boolean;

@@ -23,12 +23,23 @@ const base = {
 describe('kustomize', () => {
   test('generates the same name hash as kustomize, and updates all references', () => {
     const [config, service, deployment] = build(base, '/base') as Built;
-    expect(config.metadata).toEqual({ name: 'conf-gh245c244c', labels: { team: 'x' }, annotations: { note: 'hi' } });
+    expect(config.metadata).toEqual({
+      name: 'conf-gh245c244c',
+      labels: { team: 'x' },
+      annotations: { note: 'hi' },
+    });
     expect(service.spec.selector).toEqual({ app: 'web', team: 'x' });
     expect(deployment.spec.template.spec.containers).toEqual([
-      { name: 'main', image: 'nginx:1.28', envFrom: [{ configMapRef: { name: 'conf-gh245c244c' } }] },
+      {
+        name: 'main',
+        image: 'nginx:1.28',
+        envFrom: [{ configMapRef: { name: 'conf-gh245c244c' } }],
+      },
     ]);
-    expect(deployment.spec.template.metadata).toEqual({ labels: { app: 'web', team: 'x' }, annotations: { note: 'hi' } });
+    expect(deployment.spec.template.metadata).toEqual({
+      labels: { app: 'web', team: 'x' },
+      annotations: { note: 'hi' },
+    });
   });
 
   test('an overlay changes a base: names, namespace, replicas, patches, data', () => {
@@ -45,12 +56,19 @@ describe('kustomize', () => {
     const [config, service, deployment] = build(over, '/over') as Built;
     expect(config.data).toEqual({ a: 'b', c: 'd', 'f.txt': 'hello\n', e: 'f' });
     expect(config.metadata.name).toMatch(/^dev-conf-[a-z0-9]{10}$/);
-    expect(service).toMatchObject({ metadata: { name: 'dev-web', namespace: 'dev' }, spec: { ports: [{ port: 81 }] } });
+    expect(service).toMatchObject({
+      metadata: { name: 'dev-web', namespace: 'dev' },
+      spec: { ports: [{ port: 81 }] },
+    });
     expect(deployment.spec.replicas).toBe(3);
-    expect(deployment.spec.template.spec.containers.map((each) => each.name).sort()).toEqual(['main', 'side']);
-    expect(deployment.spec.template.spec.containers.find((each) => each.name === 'main')?.envFrom?.[0]?.configMapRef?.name).toBe(
-      config.metadata.name,
-    );
+    expect(deployment.spec.template.spec.containers.map((each) => each.name).sort()).toEqual([
+      'main',
+      'side',
+    ]);
+    expect(
+      deployment.spec.template.spec.containers.find((each) => each.name === 'main')?.envFrom?.[0]
+        ?.configMapRef?.name,
+    ).toBe(config.metadata.name);
   });
 
   test('components change what they are given, replacements copy fields, subjects move with their accounts', () => {
@@ -68,7 +86,10 @@ describe('kustomize', () => {
     };
     const objects = build(over, '/over');
     const deployment = objects.find((each) => each.kind === 'Deployment') as Deployment;
-    expect([deployment.spec.replicas, deployment.spec.template.spec.containers[0]?.image]).toEqual([5, 'nginx:pre-web']);
+    expect([deployment.spec.replicas, deployment.spec.template.spec.containers[0]?.image]).toEqual([
+      5,
+      'nginx:pre-web',
+    ]);
     expect(objects.find((each) => each.kind === 'RoleBinding')).toHaveProperty('subjects', [
       { kind: 'ServiceAccount', name: 'pre-sa', namespace: 'prod' },
     ]);
@@ -83,15 +104,29 @@ describe('kustomize', () => {
   test.each([
     ['namePrefix: 1', 'number into Go struct field Kustomization.namePrefix of type string'],
     ['resources: web.yaml', 'string into Go struct field Kustomization.resources'],
-    ['images: [{name: nginx, newTag: 1.30}]', 'number into Go struct field Kustomization.images.newTag of type string'],
-  ])('refuses the wrong type in %s', (text, problem) => expect(() => build({ '/a/kustomization.yaml': text }, '/a')).toThrow(problem));
+    [
+      'images: [{name: nginx, newTag: 1.30}]',
+      'number into Go struct field Kustomization.images.newTag of type string',
+    ],
+  ])('refuses the wrong type in %s', (text, problem) =>
+    expect(() => build({ '/a/kustomization.yaml': text }, '/a')).toThrow(problem),
+  );
 
-  test('an empty field is an absent one', () => expect(build({ '/a/kustomization.yaml': 'resources:\nimages:\n' }, '/a')).toEqual([]));
+  test('an empty field is an absent one', () =>
+    expect(build({ '/a/kustomization.yaml': 'resources:\nimages:\n' }, '/a')).toEqual([]));
 
   test('reports missing files as kustomize does', () => {
-    expect(() => build({}, '/nowhere')).toThrow("must build at directory: not a valid directory: evalsymlink failure on '/nowhere'");
-    expect(() => build({ '/a/kustomization.yaml': '{}' }, '/a')).toThrow('kustomization.yaml is empty');
-    expect(() => build({ '/a/kustomization.yaml': 'foo: bar' }, '/a')).toThrow('invalid Kustomization: json: unknown field "foo"');
-    expect(() => build({ '/a/kustomization.yaml': 'resources: [none.yaml]' }, '/a')).toThrow("accumulating resources from 'none.yaml'");
+    expect(() => build({}, '/nowhere')).toThrow(
+      "must build at directory: not a valid directory: evalsymlink failure on '/nowhere'",
+    );
+    expect(() => build({ '/a/kustomization.yaml': '{}' }, '/a')).toThrow(
+      'kustomization.yaml is empty',
+    );
+    expect(() => build({ '/a/kustomization.yaml': 'foo: bar' }, '/a')).toThrow(
+      'invalid Kustomization: json: unknown field "foo"',
+    );
+    expect(() => build({ '/a/kustomization.yaml': 'resources: [none.yaml]' }, '/a')).toThrow(
+      "accumulating resources from 'none.yaml'",
+    );
   });
 });

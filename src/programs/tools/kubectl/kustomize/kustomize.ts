@@ -1,16 +1,32 @@
-// `-k`: the parts of a kustomization that most people use: resources, components, namespace, prefixes, labels, annotations, images,
-// replicas, generators, patches, replacements.
+// `-k`: the parts of a kustomization that most people use: resources, components, namespace,
+// prefixes, labels, annotations, images, replicas, generators, patches, replacements.
 import { parseYaml, splitDocuments } from '#api/yaml/parse-yaml.ts';
 import { generatedNameHash } from '#api/meta/sha256.ts';
 import type { ApiObject, Json, ObjectMeta } from '#api/meta/object.ts';
 import { isObject, isList } from '#api/meta/patch/values.ts';
 import { CommandError } from '../errors.ts';
 import { withGenerated, generate } from './generators.ts';
-import { fileNames, type Read, type Warn, noFolder, readKustomization, isFolder, join, decode } from './kustomization-file.ts';
+import {
+  fileNames,
+  type Read,
+  type Warn,
+  noFolder,
+  readKustomization,
+  isFolder,
+  join,
+  decode,
+} from './kustomization-file.ts';
 import { applyPatch } from './patches.ts';
 import { inLegacyOrder, renameReferences } from './references.ts';
 import { withReplacements } from './replacements.ts';
-import { replacement, type Image, type Kustomization, type Manifest, type Patch, type Resource } from './kustomization.ts';
+import {
+  replacement,
+  type Image,
+  type Kustomization,
+  type Manifest,
+  type Patch,
+  type Resource,
+} from './kustomization.ts';
 import { asJson, asObject, itemsOfList } from '../objects.ts';
 /** Kinds that `replicas` counts. */
 const scaled = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'ReplicationController']);
@@ -27,8 +43,15 @@ const clusterKinds = new Set([
   'RuntimeClass',
 ]);
 
-/** The objects of a folder's kustomization, as `kubectl kustomize` prints them. Throws CommandError with kustomize's words. */
-export function buildKustomization(read: Read, folder: string, warn: Warn = () => undefined): ApiObject[] {
+/**
+ * The objects of a folder's kustomization, as `kubectl kustomize` prints them. Throws CommandError
+ * with kustomize's words.
+ */
+export function buildKustomization(
+  read: Read,
+  folder: string,
+  warn: Warn = () => undefined,
+): ApiObject[] {
   const root = folder.replace(/\/+$/, '') || '/';
   const resources = buildLevel(read, root, warn);
   const renames = new Map<string, string>();
@@ -42,16 +65,33 @@ export function buildKustomization(read: Read, folder: string, warn: Warn = () =
 }
 
 /** `given` holds the parent's resources, which a component may change. */
-function buildLevel(read: Read, root: string, warn: Warn, given: readonly Resource[] = []): Resource[] {
+function buildLevel(
+  read: Read,
+  root: string,
+  warn: Warn,
+  given: readonly Resource[] = [],
+): Resource[] {
   const k = readKustomization(read, root, isFolder(read, root), warn);
   let resources: Resource[] = [...given];
-  for (const entry of [...k.resources, ...k.bases]) resources.push(...accumulate(read, root, entry, warn));
+  for (const entry of [...k.resources, ...k.bases])
+    resources.push(...accumulate(read, root, entry, warn));
   for (const generator of k.configMapGenerator)
-    resources = withGenerated(resources, generate('ConfigMap', generator, k.generatorOptions, root, read), generator.behavior);
+    resources = withGenerated(
+      resources,
+      generate('ConfigMap', generator, k.generatorOptions, root, read),
+      generator.behavior,
+    );
   for (const generator of k.secretGenerator)
-    resources = withGenerated(resources, generate('Secret', generator, k.generatorOptions, root, read), generator.behavior);
-  for (const component of k.components) resources = buildLevel(read, join(root, component), warn, resources);
-  const merges = k.patchesStrategicMerge.map((text): Patch => (text.includes('\n') ? { patch: text } : { path: text }));
+    resources = withGenerated(
+      resources,
+      generate('Secret', generator, k.generatorOptions, root, read),
+      generator.behavior,
+    );
+  for (const component of k.components)
+    resources = buildLevel(read, join(root, component), warn, resources);
+  const merges = k.patchesStrategicMerge.map((text): Patch =>
+    text.includes('\n') ? { patch: text } : { path: text },
+  );
   for (const { patch, path = '', target } of [...merges, ...k.patchesJson6902, ...k.patches]) {
     const full = join(root, path);
     const source = patch ?? read(full);
@@ -59,7 +99,8 @@ function buildLevel(read: Read, root: string, warn: Warn, given: readonly Resour
       throw new CommandError(
         `trouble configuring builtin PatchTransformer with config: \`\npath: ${path}\n\`: failed to get the patch file from path(${path}): evalsymlink failure on '${full}' : lstat ${full}: no such file or directory`,
       );
-    for (const part of splitDocuments(source)) resources = applyPatch(resources, parseYaml(part.text), target);
+    for (const part of splitDocuments(source))
+      resources = applyPatch(resources, parseYaml(part.text), target);
   }
   const renames = new Map<string, string>();
   const changed = resources.map((resource) => {
@@ -77,18 +118,34 @@ function buildLevel(read: Read, root: string, warn: Warn, given: readonly Resour
     [parseYaml(read(join(root, path)) ?? '') ?? {}].flat().map((each) => decode(replacement, each));
   return withReplacements(
     moved,
-    k.replacements.flatMap((each) => (each.path === undefined ? [each] : readReplacements(each.path))),
+    k.replacements.flatMap((each) =>
+      each.path === undefined ? [each] : readReplacements(each.path),
+    ),
   );
 }
 
 /** Bindings follow the service accounts that came to another namespace. */
-function withMovedSubjects(object: Manifest, namespace: string | undefined, resources: readonly Resource[]): Manifest {
-  if (namespace === undefined || !/^(Cluster)?RoleBinding$/.test(object.kind) || object.subjects === undefined) return object;
+function withMovedSubjects(
+  object: Manifest,
+  namespace: string | undefined,
+  resources: readonly Resource[],
+): Manifest {
+  if (
+    namespace === undefined ||
+    !/^(Cluster)?RoleBinding$/.test(object.kind) ||
+    object.subjects === undefined
+  )
+    return object;
   const isHere = (name: string): boolean =>
-    name === 'default' || resources.some(({ object: other }) => other.kind === 'ServiceAccount' && other.metadata.name === name);
+    name === 'default' ||
+    resources.some(
+      ({ object: other }) => other.kind === 'ServiceAccount' && other.metadata.name === name,
+    );
   return {
     ...object,
-    subjects: object.subjects.map((each) => (each.kind === 'ServiceAccount' && isHere(each.name) ? { ...each, namespace } : each)),
+    subjects: object.subjects.map((each) =>
+      each.kind === 'ServiceAccount' && isHere(each.name) ? { ...each, namespace } : each,
+    ),
   };
 }
 
@@ -122,9 +179,16 @@ function transform(resource: Resource, k: Kustomization): Manifest {
   const template = (changes: (metadata: Partial<ObjectMeta>) => Partial<ObjectMeta>): void => {
     if (result.spec?.template === undefined) return;
     const { spec } = result;
-    result = { ...result, spec: { ...spec, template: { ...spec.template, metadata: changes(spec.template?.metadata ?? {}) } } };
+    result = {
+      ...result,
+      spec: {
+        ...spec,
+        template: { ...spec.template, metadata: changes(spec.template?.metadata ?? {}) },
+      },
+    };
   };
-  if (k.namespace !== undefined && !clusterKinds.has(result.kind)) metadata({ namespace: k.namespace });
+  if (k.namespace !== undefined && !clusterKinds.has(result.kind))
+    metadata({ namespace: k.namespace });
   if (
     (k.namePrefix !== undefined || k.nameSuffix !== undefined) &&
     result.kind !== 'Namespace' &&
@@ -144,9 +208,13 @@ function transform(resource: Resource, k: Kustomization): Manifest {
     template((now) => ({ ...now, labels: { ...now.labels, ...templateLabels, ...labels } }));
   if (Object.keys(labels).length > 0 && result.spec !== undefined) {
     let spec = result.spec;
-    if (result.kind === 'Service' && spec.selector !== undefined) spec = { ...spec, selector: { ...spec.selector, ...labels } };
+    if (result.kind === 'Service' && spec.selector !== undefined)
+      spec = { ...spec, selector: { ...spec.selector, ...labels } };
     else if (spec.selector?.matchLabels !== undefined)
-      spec = { ...spec, selector: { ...spec.selector, matchLabels: { ...spec.selector.matchLabels, ...labels } } };
+      spec = {
+        ...spec,
+        selector: { ...spec.selector, matchLabels: { ...spec.selector.matchLabels, ...labels } },
+      };
     result = { ...result, spec };
   }
   if (k.commonAnnotations !== undefined) {
@@ -161,7 +229,10 @@ function transform(resource: Resource, k: Kustomization): Manifest {
 
 function withImages(value: Json, key: string, images: readonly Image[]): Json {
   if (isList(value)) return value.map((item) => withImages(item, key, images));
-  if (isObject(value)) return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, withImages(inner, name, images)]));
+  if (isObject(value))
+    return Object.fromEntries(
+      Object.entries(value).map(([name, inner]) => [name, withImages(inner, name, images)]),
+    );
   if (key !== 'image' || typeof value !== 'string') return value;
   const match = /^(.*?)(?::([^:/@]+))?(@sha256:.*)?$/.exec(value) as RegExpExecArray;
   const image = images.find((each) => each.name === match[1]);

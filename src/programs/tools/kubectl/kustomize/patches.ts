@@ -2,14 +2,25 @@
 import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
 import { applyJsonPatch } from '#api/meta/patch/json-patch.ts';
 import { compileRegex } from '#api/regex/regex.ts';
-import { get, set, type MutableObject, isObject, isList, type JsonObject } from '#api/meta/patch/values.ts';
+import {
+  get,
+  set,
+  type MutableObject,
+  isObject,
+  isList,
+  type JsonObject,
+} from '#api/meta/patch/values.ts';
 import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
 import type { Json, ObjectMeta } from '#api/meta/object.ts';
 import { CommandError } from '../errors.ts';
 import type { Resource, Selector } from './kustomization.ts';
 import { asJson, asObject } from '../objects.ts';
 
-export function applyPatch(resources: readonly Resource[], patch: Json, target: Selector | undefined): Resource[] {
+export function applyPatch(
+  resources: readonly Resource[],
+  patch: Json,
+  target: Selector | undefined,
+): Resource[] {
   if (patch === null) return [...resources];
   const { kind, metadata } = asObject(patch);
   const wanted = target ?? { kind, name: metadata?.name };
@@ -19,7 +30,9 @@ export function applyPatch(resources: readonly Resource[], patch: Json, target: 
     );
   return resources.flatMap((resource) => {
     if (!matchesTarget(wanted, resource)) return [resource];
-    return isDeletion(patch) ? [] : [{ ...resource, object: asObject(patched(asJson(resource.object), patch)) }];
+    return isDeletion(patch)
+      ? []
+      : [{ ...resource, object: asObject(patched(asJson(resource.object), patch)) }];
   });
 }
 
@@ -76,14 +89,22 @@ function merge(base: Json | undefined, patch: Json): Json {
 }
 
 function mergeLists(base: readonly Json[], patch: readonly JsonObject[]): Json {
-  const key = ['name', 'containerPort', 'mountPath', 'port'].find((each) => patch.every((item) => each in item));
+  const key = ['name', 'containerPort', 'mountPath', 'port'].find((each) =>
+    patch.every((item) => each in item),
+  );
   if (key === undefined) return patch;
-  const isSame = (item: Json, change: JsonObject): boolean => isObject(item) && item[key] === change[key];
+  const isSame = (item: Json, change: JsonObject): boolean =>
+    isObject(item) && item[key] === change[key];
   const merged = base.flatMap((item) => {
     const change = patch.find((each) => isSame(item, each));
     if (change === undefined) return [item];
     return isDeletion(change) ? [] : [merge(item, change)];
   });
   // New items come first.
-  return [...patch.filter((change) => change['$patch'] === undefined && !base.some((item) => isSame(item, change))), ...merged];
+  return [
+    ...patch.filter(
+      (change) => change['$patch'] === undefined && !base.some((item) => isSame(item, change)),
+    ),
+    ...merged,
+  ];
 }

@@ -41,7 +41,10 @@ function renamed(value: Json, renames: Renames, key: string): Json {
   const fields = Object.entries(value).map(([name, inner]) => {
     const kind = referencedKind(key, value, name);
     const isReference = kind !== undefined && typeof inner === 'string';
-    return [name, isReference ? (renames.get(`${kind}/${inner}`) ?? inner) : renamed(inner, renames, name)];
+    return [
+      name,
+      isReference ? (renames.get(`${kind}/${inner}`) ?? inner) : renamed(inner, renames, name),
+    ];
   });
   return Object.fromEntries(fields);
 }
@@ -82,13 +85,22 @@ function rank(kind: string): number {
 /** krusty's legacy order: by kind, then by group, version and kind, then by namespace and name. */
 export function inLegacyOrder(objects: readonly ApiObject[]): ApiObject[] {
   const keyOf = (object: ApiObject): string =>
-    [object.apiVersion ?? '', object.kind ?? '', object.metadata?.namespace ?? '', object.metadata?.name ?? ''].join('~');
+    [
+      object.apiVersion ?? '',
+      object.kind ?? '',
+      object.metadata?.namespace ?? '',
+      object.metadata?.name ?? '',
+    ].join('~');
   return [...objects].sort((a, b) => rank(a.kind) - rank(b.kind) || ascending(keyOf(a), keyOf(b)));
 }
 
-/** The kind of object that the field `name` of `value` refers to. `key` is the field that holds `value`. */
+/**
+ * The kind of object that the field `name` of `value` refers to. `key` is the field that holds
+ * `value`.
+ */
 function referencedKind(key: string, value: JsonObject, name: string): string | undefined {
-  if (name === 'name' && typed.has(key)) return typeof value['kind'] === 'string' ? value['kind'] : undefined;
+  if (name === 'name' && typed.has(key))
+    return typeof value['kind'] === 'string' ? value['kind'] : undefined;
   if (name === 'name' && key !== 'metadata') return namedByParent[key];
   return namedByKey[name];
 }

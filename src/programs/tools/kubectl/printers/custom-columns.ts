@@ -14,14 +14,19 @@ export function printCustomColumns(spec: string, object: object, noHeaders: bool
     headers = (lines[0] as string).trim().split(/\s+/);
     paths = (lines[1] ?? '').trim().split(/\s+/);
     if (headers.length !== paths.length)
-      throw new CommandError(`number of headers (${headers.length}) and field specifications (${paths.length}) don't match`);
+      throw new CommandError(
+        `number of headers (${headers.length}) and field specifications (${paths.length}) don't match`,
+      );
   } else {
     const parts = spec.split(',');
     headers = [];
     paths = [];
     for (const part of parts) {
       const colon = part.indexOf(':');
-      if (colon < 0) throw new CommandError(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`);
+      if (colon < 0)
+        throw new CommandError(
+          `unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`,
+        );
       headers.push(part.slice(0, colon));
       paths.push(part.slice(colon + 1));
     }
@@ -38,7 +43,9 @@ export function printCustomColumns(spec: string, object: object, noHeaders: bool
   for (const item of itemsOfList(object) ?? [object]) {
     const cells = columns.map((column) => {
       const values = column.findResults(item).flat();
-      return values.length === 0 ? '<none>' : values.map((value) => (value === null ? '<nil>' : goValue(value))).join(',');
+      return values.length === 0
+        ? '<none>'
+        : values.map((value) => (value === null ? '<nil>' : goValue(value))).join(',');
     });
     writer.write(cells.join('\t') + '\n');
   }

@@ -2,7 +2,15 @@
 import { decodeBase64 } from '#api/meta/base64.ts';
 import { ParseError } from '#api/template/lexer.ts';
 import { Templates } from '#api/template/template.ts';
-import { fromJson, func, isDict, isList, variadic, type Funcs, type Value } from '#api/template/values.ts';
+import {
+  fromJson,
+  func,
+  isDict,
+  isList,
+  variadic,
+  type Funcs,
+  type Value,
+} from '#api/template/values.ts';
 import { CommandError } from '../errors.ts';
 
 function member(owner: Value, key: Value): Value {
@@ -16,12 +24,17 @@ const functions: Funcs = {
 };
 
 /** The returned function throws ExecError. */
-export function compileGoTemplate(text: string, allowsMissingKeys: boolean): (object: unknown) => string {
+export function compileGoTemplate(
+  text: string,
+  allowsMissingKeys: boolean,
+): (object: unknown) => string {
   const templates = new Templates(functions, allowsMissingKeys ? 'default' : 'error');
   try {
     templates.add('output', text);
   } catch (error) {
-    throw error instanceof ParseError ? new CommandError(`error parsing template ${text}, ${error.message}`) : error;
+    throw error instanceof ParseError
+      ? new CommandError(`error parsing template ${text}, ${error.message}`)
+      : error;
   }
   return (object) => {
     templates.steps = 0;

@@ -6,7 +6,12 @@ export type Node =
   | { readonly type: 'field'; readonly name: string }
   | { readonly type: 'identifier'; readonly name: string }
   | { readonly type: 'array'; readonly params: readonly (SliceParam | undefined)[] }
-  | { readonly type: 'filter'; readonly left: ListNode; readonly right: ListNode; readonly operator: string }
+  | {
+      readonly type: 'filter';
+      readonly left: ListNode;
+      readonly right: ListNode;
+      readonly operator: string;
+    }
   | { readonly type: 'number'; readonly value: number }
   | { readonly type: 'bool'; readonly value: boolean }
   | { readonly type: 'wildcard' }
@@ -71,7 +76,8 @@ export class Parser {
         continue;
       }
       if (rest.startsWith('..')) {
-        if (current.nodes[current.nodes.length - 1]?.type === 'recursive') throw new JsonPathError('invalid multiple recursive descent');
+        if (current.nodes[current.nodes.length - 1]?.type === 'recursive')
+          throw new JsonPathError('invalid multiple recursive descent');
         this.position += 2;
         this.consume();
         current.nodes.push({ type: 'recursive' });
@@ -100,7 +106,11 @@ export class Parser {
   private parseIdentifier(current: ListNode): void {
     while (!terminators.has(this.peek())) this.position++;
     const name = this.consume();
-    current.nodes.push(name === 'true' || name === 'false' ? { type: 'bool', value: name === 'true' } : { type: 'identifier', name });
+    current.nodes.push(
+      name === 'true' || name === 'false'
+        ? { type: 'bool', value: name === 'true' }
+        : { type: 'identifier', name },
+    );
   }
   private parseNumber(current: ListNode): void {
     if (this.peek() === '+' || this.peek() === '-') this.position++;
@@ -119,7 +129,9 @@ export class Parser {
       else this.position++;
     }
     const name = this.consume();
-    current.nodes.push(name === '*' ? { type: 'wildcard' } : { type: 'field', name: name.replaceAll('\\', '') });
+    current.nodes.push(
+      name === '*' ? { type: 'wildcard' } : { type: 'field', name: name.replaceAll('\\', '') },
+    );
   }
   private parseQuote(current: ListNode, quote: string): void {
     for (;;) {
@@ -141,7 +153,10 @@ export class Parser {
     if (text === '*') text = ':';
     const parts = text.split(',');
     if (parts.length > 1) {
-      current.nodes.push({ type: 'union', nodes: parts.map((part) => parseAction(`[${part.trim()}]`)) });
+      current.nodes.push({
+        type: 'union',
+        nodes: parts.map((part) => parseAction(`[${part.trim()}]`)),
+      });
       return;
     }
     const key = /^'([^']*)'$/.exec(text);
@@ -155,7 +170,8 @@ export class Parser {
     for (let i = 0; i < 3; i++) {
       const part = slice[i + 1] ?? '';
       const digits = i > 0 ? part.slice(1) : part;
-      if (part !== '') params.push(digits === '' ? undefined : { value: Number(digits), derived: false });
+      if (part !== '')
+        params.push(digits === '' ? undefined : { value: Number(digits), derived: false });
       else params.push(i === 1 ? { value: (params[0]?.value ?? 0) + 1, derived: true } : undefined);
     }
     current.nodes.push({ type: 'array', params });
@@ -164,14 +180,21 @@ export class Parser {
     this.position += 3;
     this.consume();
     // As in client-go, only the first quoted string may contain a `)`.
-    const filter = /^[^"')\n]*(?:(["'])(?:(?!\1)[^\n]|(?<=\\)\1)*(?<!\\)\1[^)\n]*)?\)/.exec(this.input.slice(this.position));
+    const filter = /^[^"')\n]*(?:(["'])(?:(?!\1)[^\n]|(?<=\\)\1)*(?<!\\)\1[^)\n]*)?\)/.exec(
+      this.input.slice(this.position),
+    );
     if (filter === null) throw new JsonPathError('unterminated filter');
     this.position += filter[0].length;
     if (this.next() !== ']') throw new JsonPathError('unclosed array expect ]');
     const text = this.consume().slice(0, -2);
     const match = /^([^!<>=]+)([!<>=]+)(.+?)$/.exec(text);
     if (match === null)
-      current.nodes.push({ type: 'filter', left: parseAction(text), right: { type: 'list', nodes: [] }, operator: 'exists' });
+      current.nodes.push({
+        type: 'filter',
+        left: parseAction(text),
+        right: { type: 'list', nodes: [] },
+        operator: 'exists',
+      });
     else
       current.nodes.push({
         type: 'filter',
@@ -195,10 +218,12 @@ function unquote(text: string): string {
     "'": "'",
     '"': '"',
   };
-  return text.slice(1, -1).replace(/\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|.)/gs, (whole, code: string) => {
-    if (code.length > 1) return String.fromCharCode(parseInt(code.slice(1), 16));
-    return escapes[code] ?? whole;
-  });
+  return text
+    .slice(1, -1)
+    .replace(/\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|.)/gs, (whole, code: string) => {
+      if (code.length > 1) return String.fromCharCode(parseInt(code.slice(1), 16));
+      return escapes[code] ?? whole;
+    });
 }
 
 function parseAction(text: string): ListNode {

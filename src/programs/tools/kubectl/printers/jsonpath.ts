@@ -1,8 +1,15 @@
-// Evaluates kubectl's JSONPath dialect (ranges, filters, unions, slices, recursion), as client-go/util/jsonpath does.
+// Evaluates kubectl's JSONPath dialect (ranges, filters, unions, slices, recursion), as
+// client-go/util/jsonpath does.
 import { goNumber } from '#api/meta/go-value.ts';
 import { compareBytes, goJson } from '#api/meta/go-text.ts';
 import { messageOf } from '../errors.ts';
-import { type Node, type ListNode, type SliceParam, JsonPathError, Parser } from './jsonpath-parser.ts';
+import {
+  type Node,
+  type ListNode,
+  type SliceParam,
+  JsonPathError,
+  Parser,
+} from './jsonpath-parser.ts';
 
 export class JsonPath {
   private readonly root: ListNode;
@@ -42,7 +49,8 @@ export class JsonPath {
         this.beginRange--;
         this.inRange++;
         const inside = nodes.slice(i + 1);
-        if (results.length > 0) for (const value of results) full.push(...this.find([value], inside));
+        if (results.length > 0)
+          for (const value of results) full.push(...this.find([value], inside));
         else this.find([undefined], inside);
         this.inRange--;
         for (let k = i + 1; k < nodes.length; k++) {
@@ -95,9 +103,11 @@ export class JsonPath {
   private field(values: readonly unknown[], name: string): unknown[] {
     const found: unknown[] = [];
     for (const value of values) {
-      if (isMap(value) && Object.hasOwn(value, name) && value[name] !== undefined) found.push(value[name]);
+      if (isMap(value) && Object.hasOwn(value, name) && value[name] !== undefined)
+        found.push(value[name]);
     }
-    if (found.length === 0 && !this.allowMissingKeys) throw new JsonPathError(`${name} is not found`);
+    if (found.length === 0 && !this.allowMissingKeys)
+      throw new JsonPathError(`${name} is not found`);
     return found;
   }
 
@@ -105,7 +115,8 @@ export class JsonPath {
     const found: unknown[] = [];
     for (const value of values) {
       if (value === null || value === undefined) continue;
-      if (!Array.isArray(value)) throw new JsonPathError(`${goJson(value)} is not array or slice and cannot be filtered`);
+      if (!Array.isArray(value))
+        throw new JsonPathError(`${goJson(value)} is not array or slice and cannot be filtered`);
       for (const item of value) {
         const leftValues = this.side([item], node.left, node.operator === 'exists');
         if (node.operator === 'exists') {
@@ -113,7 +124,8 @@ export class JsonPath {
           continue;
         }
         if (leftValues.length === 0) continue;
-        if (leftValues.length > 1) throw new JsonPathError('can only compare one element at a time');
+        if (leftValues.length > 1)
+          throw new JsonPathError('can only compare one element at a time');
         const rights = this.side([item], node.right, false);
         if (rights.length === 0) continue;
         if (rights.length > 1) throw new JsonPathError('can only compare one element at a time');
@@ -155,7 +167,11 @@ function recurse(values: readonly unknown[]): unknown[] {
 function slice(value: unknown, params: readonly (SliceParam | undefined)[]): unknown[] {
   if (value === null || value === undefined) return [];
   if (!Array.isArray(value)) {
-    const goTypes: Record<string, string> = { object: 'map[string]interface {}', number: 'int64', boolean: 'bool' };
+    const goTypes: Record<string, string> = {
+      object: 'map[string]interface {}',
+      number: 'int64',
+      boolean: 'bool',
+    };
     throw new JsonPathError(`${goTypes[typeof value] ?? 'string'} is not array or slice`);
   }
   const length = value.length;
@@ -164,9 +180,12 @@ function slice(value: unknown, params: readonly (SliceParam | undefined)[]): unk
   let to = params[1]?.value ?? length;
   if (to < 0 || (to === 0 && params[1]?.derived === true)) to += length;
   if (from === to) return [];
-  if (from >= length || from < 0) throw new JsonPathError(`array index out of bounds: index ${from}, length ${length}`);
-  if (to > length || to < 0) throw new JsonPathError(`array index out of bounds: index ${to - 1}, length ${length}`);
-  if (from > to) throw new JsonPathError(`starting index ${from} is greater than ending index ${to}`);
+  if (from >= length || from < 0)
+    throw new JsonPathError(`array index out of bounds: index ${from}, length ${length}`);
+  if (to > length || to < 0)
+    throw new JsonPathError(`array index out of bounds: index ${to - 1}, length ${length}`);
+  if (from > to)
+    throw new JsonPathError(`starting index ${from} is greater than ending index ${to}`);
   const step = params[2]?.value ?? 1;
   if (step <= 0) throw new JsonPathError('step must be > 0');
   const found: unknown[] = [];
@@ -175,7 +194,8 @@ function slice(value: unknown, params: readonly (SliceParam | undefined)[]): unk
 }
 
 function compare(left: unknown, right: unknown, operator: string): boolean {
-  if (!['<', '<=', '>', '>=', '==', '!='].includes(operator)) throw new JsonPathError(`unrecognized filter operator ${operator}`);
+  if (!['<', '<=', '>', '>=', '==', '!='].includes(operator))
+    throw new JsonPathError(`unrecognized filter operator ${operator}`);
   if (typeof left !== typeof right || left === null || typeof left === 'object')
     throw new JsonPathError('incompatible types for comparison');
   const a = left as string | number | boolean;
@@ -199,12 +219,19 @@ export function relaxedExpression(text: string): string {
   if (text === '') return '';
   const match = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(text);
   if (match === null)
-    throw new JsonPathError(`unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'`);
+    throw new JsonPathError(
+      `unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'`,
+    );
   return `{.${match[1] ?? match[2]}}`;
 }
 
 /** Runs `-o jsonpath`; throws an Error with kubectl's messages. */
-export function printJsonPath(path: JsonPath, template: string, object: unknown, syntax: (value: unknown) => string): string {
+export function printJsonPath(
+  path: JsonPath,
+  template: string,
+  object: unknown,
+  syntax: (value: unknown) => string,
+): string {
   try {
     return path.print(object);
   } catch (error) {

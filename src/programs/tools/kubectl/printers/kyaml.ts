@@ -1,4 +1,5 @@
-// KYAML: YAML in a JSON-like flow style, with unquoted keys, trailing commas and multi-line strings.
+// KYAML: YAML in a JSON-like flow style, with unquoted keys, trailing commas and multi-line
+// strings.
 
 export function kyaml(value: unknown, indent: string, sorted = true): string {
   const inner = `${indent}  `;
@@ -12,10 +13,13 @@ export function kyaml(value: unknown, indent: string, sorted = true): string {
     const keys = Object.keys(map).filter((key) => map[key] !== undefined);
     if (sorted) keys.sort();
     if (keys.length === 0) return '{}';
-    const entries = keys.map((key) => `${inner}${isBare(key) ? key : oneLine(key)}: ${kyaml(map[key], inner, sorted)},\n`);
+    const entries = keys.map(
+      (key) => `${inner}${isBare(key) ? key : oneLine(key)}: ${kyaml(map[key], inner, sorted)},\n`,
+    );
     return `{\n${entries.join('')}${indent}}`;
   }
-  if (typeof value === 'string') return value.includes('\n') ? manyLines(value, inner) : oneLine(value);
+  if (typeof value === 'string')
+    return value.includes('\n') ? manyLines(value, inner) : oneLine(value);
   return value === undefined ? 'null' : JSON.stringify(value);
 }
 
@@ -28,10 +32,14 @@ const isBare = (key: string): boolean =>
 
 const oneLine = (text: string): string => JSON.stringify(text).replaceAll('\\t', '\t');
 
-/** Prints each line on its own line. A line that starts with white space gets a backslash, so that YAML keeps that space. */
+/**
+ * Prints each line on its own line. A line that starts with white space gets a backslash, so that
+ * YAML keeps that space.
+ */
 function manyLines(text: string, indent: string): string {
   const lines = text.split('\n');
   const last = lines.pop() as string;
-  const written = (line: string): string => `${indent}${/^[^\S\n]/.test(line) ? '\\' : ' '}${oneLine(line).slice(1, -1)}`;
+  const written = (line: string): string =>
+    `${indent}${/^[^\S\n]/.test(line) ? '\\' : ' '}${oneLine(line).slice(1, -1)}`;
   return `"\\\n${lines.map((line) => `${written(line)}\\n\\\n`).join('')}${last === '' ? '' : `${written(last)}\\\n`}${indent}"`;
 }

@@ -13,14 +13,18 @@ import { JsonPath, printJsonPath } from './jsonpath.ts';
 import { kyaml } from './kyaml.ts';
 import { itemsOfList } from '../objects.ts';
 
-const plainFormats = 'go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,yaml';
+const plainFormats =
+  'go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,yaml';
 export const getFormats =
   'custom-columns,custom-columns-file,go-template,go-template-file,json,jsonpath,jsonpath-as-json,jsonpath-file,kyaml,name,template,templatefile,wide,yaml';
 
 /** Prints one object (or List) as text. */
 export type ObjectPrinter = (object: object) => string;
 
-/** The printer of `-o`; undefined without one (and for `wide`). Throws CommandError for unknown formats. */
+/**
+ * The printer of `-o`; undefined without one (and for `wide`). Throws CommandError for unknown
+ * formats.
+ */
 export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter | undefined {
   let format = k.flags.string('output');
   let template = k.flags.has('template') ? k.flags.string('template') : '';
@@ -31,12 +35,16 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
   const inline = equals < 0 ? undefined : format.slice(equals + 1);
   if (!formats.split(',').includes(kind)) {
     // `-o jsonpath={...}` and the old `-o template` aside, the whole text is the format.
-    throw new CommandError(`unable to match a printer suitable for the output format ${quote(format)}, allowed formats are: ${formats}`);
+    throw new CommandError(
+      `unable to match a printer suitable for the output format ${quote(format)}, allowed formats are: ${formats}`,
+    );
   }
   if (inline !== undefined) template = inline;
   // Templates and paths see managed fields: only the JSON and YAML printers leave them out.
   const clean = (object: object): object =>
-    k.flags.has('show-managed-fields') && k.flags.bool('show-managed-fields') ? object : withoutManagedFields(object);
+    k.flags.has('show-managed-fields') && k.flags.bool('show-managed-fields')
+      ? object
+      : withoutManagedFields(object);
   let printed = 0;
   switch (kind) {
     case 'json':
@@ -52,16 +60,24 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
           .join('');
   }
   if (kind.endsWith('file') || kind.endsWith('-file')) {
-    const text = k.host.disk.readText(template.startsWith('/') ? template : `${k.host.env['PWD'] ?? ''}/${template}`);
+    const text = k.host.disk.readText(
+      template.startsWith('/') ? template : `${k.host.env['PWD'] ?? ''}/${template}`,
+    );
     if (text === undefined) {
-      const sources: Record<string, string> = { 'jsonpath-file': 'jsonpath', 'custom-columns-file': 'template' };
-      throw new CommandError(`error reading ${sources[kind] ?? '--template'} ${template}, open ${template}: no such file or directory`);
+      const sources: Record<string, string> = {
+        'jsonpath-file': 'jsonpath',
+        'custom-columns-file': 'template',
+      };
+      throw new CommandError(
+        `error reading ${sources[kind] ?? '--template'} ${template}, open ${template}: no such file or directory`,
+      );
     }
     template = text;
     kind = kind.replace(/-?file$/, '');
   }
   if (kind === 'custom-columns') {
-    if (template === '') throw new CommandError('custom-columns format specified but no custom columns given');
+    if (template === '')
+      throw new CommandError('custom-columns format specified but no custom columns given');
     let headless = k.flags.has('no-headers') && k.flags.bool('no-headers');
     return (object) => {
       const text = printCustomColumns(template, object, headless);
@@ -70,8 +86,12 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
     };
   }
   if (template === '') throw new CommandError('template format specified but no template given');
-  if (kind === 'jsonpath' || kind === 'jsonpath-as-json') return jsonPathPrinter(k, template, kind === 'jsonpath-as-json');
-  const print = compileGoTemplate(template, !k.flags.has('allow-missing-template-keys') || k.flags.bool('allow-missing-template-keys'));
+  if (kind === 'jsonpath' || kind === 'jsonpath-as-json')
+    return jsonPathPrinter(k, template, kind === 'jsonpath-as-json');
+  const print = compileGoTemplate(
+    template,
+    !k.flags.has('allow-missing-template-keys') || k.flags.bool('allow-missing-template-keys'),
+  );
   return (object) => {
     try {
       return print(object);
@@ -89,7 +109,10 @@ export function objectPrinter(k: Kubectl, formats = plainFormats): ObjectPrinter
 function jsonPathPrinter(k: Kubectl, template: string, asJson: boolean): ObjectPrinter {
   let path: JsonPath;
   try {
-    path = new JsonPath(template, !k.flags.has('allow-missing-template-keys') || k.flags.bool('allow-missing-template-keys'));
+    path = new JsonPath(
+      template,
+      !k.flags.has('allow-missing-template-keys') || k.flags.bool('allow-missing-template-keys'),
+    );
   } catch (error) {
     throw new CommandError(`error parsing jsonpath ${template}, ${messageOf(error)}`);
   }
@@ -104,8 +127,10 @@ function jsonPathPrinter(k: Kubectl, template: string, asJson: boolean): ObjectP
 
 export function withoutManagedFields<T>(object: T): T {
   const items = itemsOfList(object);
-  const result = items === undefined ? object : { ...object, items: items.map(withoutManagedFields) };
-  const { managedFields, ...metadata } = (object as Partial<ApiObject> | null | undefined)?.metadata ?? {};
+  const result =
+    items === undefined ? object : { ...object, items: items.map(withoutManagedFields) };
+  const { managedFields, ...metadata } =
+    (object as Partial<ApiObject> | null | undefined)?.metadata ?? {};
   return managedFields === undefined ? result : { ...result, metadata };
 }
 
@@ -119,10 +144,16 @@ export function nameOf({ apiVersion = '', kind = '', metadata }: Partial<ApiObje
   return `${String(kind).toLowerCase()}${group ? `.${group}` : ''}/${metadata?.name || '<unknown>'}`;
 }
 
-/** Prints the result of create, apply, scale and others: `deployment.apps/web created`, or the object with -o. */
+/**
+ * Prints the result of create, apply, scale and others: `deployment.apps/web created`, or the
+ * object with -o.
+ */
 export class ResultPrinter {
   private readonly printer: ObjectPrinter | undefined;
-  /** `typed`: the real kubectl builds the object from a Go type, so its JSON keeps the type's field order. */
+  /**
+   * `typed`: the real kubectl builds the object from a Go type, so its JSON keeps the type's field
+   * order.
+   */
   constructor(
     private readonly k: Kubectl,
     typed = false,
@@ -130,7 +161,8 @@ export class ResultPrinter {
     const format = typed ? k.flags.string('output') : '';
     const ordered = (object: object): unknown => inStructOrder(withoutManagedFields(object));
     if (format === 'json') this.printer = (object) => goJsonIndent(ordered(object), false) + '\n';
-    else if (format === 'kyaml') this.printer = (object) => `---\n${kyaml(ordered(object), '', false)}\n`;
+    else if (format === 'kyaml')
+      this.printer = (object) => `---\n${kyaml(ordered(object), '', false)}\n`;
     else this.printer = objectPrinter(k);
   }
   get silent(): boolean {

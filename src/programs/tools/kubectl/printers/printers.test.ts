@@ -52,14 +52,23 @@ describe('go-template', () => {
     ['{{printf "%s-%d" .metadata.name 3}}', 'x-3'],
     ['{{.o}}', 'map[a:1 b:<x>]'],
     ['{{with .o}}{{.a}}{{end}}', '1'],
-    ['{{define "T"}}[{{.}}]{{end}}{{template "T" .metadata.name}}{{block "B" 1}}{{.}}{{end}}', '[x]1'],
-    ['{{range $i, $e := .items}}{{if eq $i 1}}{{break}}{{end}}{{$e.n}}{{end}}{{range .items}}{{continue}}x{{end}}', 'a'],
+    [
+      '{{define "T"}}[{{.}}]{{end}}{{template "T" .metadata.name}}{{block "B" 1}}{{.}}{{end}}',
+      '[x]1',
+    ],
+    [
+      '{{range $i, $e := .items}}{{if eq $i 1}}{{break}}{{end}}{{$e.n}}{{end}}{{range .items}}{{continue}}x{{end}}',
+      'a',
+    ],
     ['{{print 1 2 "x" 3}} {{urlquery "a b"}}', '1 2x3 a+b'],
   ])('%s', (template, text) => {
     expect(compileGoTemplate(template, true)(data)).toBe(text);
   });
   it.each([
-    ['{{eq .metadata.name 3}}', 'error calling eq: incompatible types for comparison: string and int'],
+    [
+      '{{eq .metadata.name 3}}',
+      'error calling eq: incompatible types for comparison: string and int',
+    ],
     ['{{index .items "a"}}', 'error calling index: cannot index slice/array with type string'],
     ['{{len .nope}}', 'error calling len: reflect: call of reflect.Value.Type on zero Value'],
     ['{{if}}{{end}}', 'missing value for if'],
@@ -67,7 +76,9 @@ describe('go-template', () => {
     expect(() => compileGoTemplate(template, true)(data)).toThrow(message);
   });
   it('fails on missing keys when they are not allowed', () => {
-    expect(() => compileGoTemplate('{{.metadata.nope}}', false)(data)).toThrow('map has no entry for key "nope"');
+    expect(() => compileGoTemplate('{{.metadata.nope}}', false)(data)).toThrow(
+      'map has no entry for key "nope"',
+    );
   });
 });
 
@@ -83,7 +94,9 @@ describe('tables', () => {
   it('aligns blocks of lines, as tabwriter does', () => {
     const writer = new TabWriter({ minWidth: 0, padding: 2 });
     writer.write('Name:\tx\nLabels:\ta=b\n\tc=d\nData:\n  a\tb\n  cccc\td\t1\nEvents:\t<none>\n');
-    expect(writer.flush()).toBe('Name:    x\nLabels:  a=b\n         c=d\nData:\n  a      b\n  cccc   d  1\nEvents:  <none>\n');
+    expect(writer.flush()).toBe(
+      'Name:    x\nLabels:  a=b\n         c=d\nData:\n  a      b\n  cccc   d  1\nEvents:  <none>\n',
+    );
   });
   it('sorts names as text and quantities by value, and reverses items without the field', () => {
     const sorted = (values: readonly unknown[]): unknown[] =>

@@ -18,11 +18,15 @@ export function sortBy<T>(items: readonly T[], field: string, objectOf: (item: T
   }
   const keyed = items.map((item) => ({ item, key: path.findResults(objectOf(item)).flat()[0] }));
   if (items.length > 0 && keyed.every((each) => each.key === undefined))
-    throw new CommandError(`couldn't find any field with path "${expression}" in the list of objects`);
+    throw new CommandError(
+      `couldn't find any field with path "${expression}" in the list of objects`,
+    );
   return goSort(keyed, (a, b) => isLess(a.key, b.key)).map((each) => each.item);
 }
 
-/** Inconsistent, like kubectl's: a missing value is less than anything, even another missing value. */
+/**
+ * Inconsistent, like kubectl's: a missing value is less than anything, even another missing value.
+ */
 function isLess(a: unknown, b: unknown): boolean {
   if (a === undefined) return true;
   if (b === undefined || b === null) return false;
@@ -31,5 +35,7 @@ function isLess(a: unknown, b: unknown): boolean {
     throw new CommandError(`unsortable type: ${goType(fromJson(a, 'int64'))}`);
   if (typeof a === 'number') return a < (b as number);
   const [p, q] = [parseQuantity(a as string), parseQuantity(b as string)];
-  return typeof p === 'string' || typeof q === 'string' ? compareBytes(a as string, b as string) < 0 : compareQuantity(p, q) < 0;
+  return typeof p === 'string' || typeof q === 'string'
+    ? compareBytes(a as string, b as string) < 0
+    : compareQuantity(p, q) < 0;
 }

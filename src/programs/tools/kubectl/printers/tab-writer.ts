@@ -1,4 +1,5 @@
-// Go's text/tabwriter, as kubectl uses it: cells ended by tabs, columns as wide as their block of lines needs.
+// Go's text/tabwriter, as kubectl uses it: cells ended by tabs, columns as wide as their block of
+// lines needs.
 
 export interface TabWriterOptions {
   readonly minWidth: number;
@@ -31,7 +32,13 @@ export class TabWriter {
     return out.join('\n');
   }
 
-  private format(lines: readonly (readonly string[])[], out: string[], widths: number[], from: number, to: number): void {
+  private format(
+    lines: readonly (readonly string[])[],
+    out: string[],
+    widths: number[],
+    from: number,
+    to: number,
+  ): void {
     const column = widths.length;
     let start = from;
     for (let index = from; index < to; index++) {
@@ -57,7 +64,13 @@ export class TabWriter {
     this.writeLines(lines, out, widths, start, to);
   }
 
-  private writeLines(lines: readonly (readonly string[])[], out: string[], widths: readonly number[], from: number, to: number): void {
+  private writeLines(
+    lines: readonly (readonly string[])[],
+    out: string[],
+    widths: readonly number[],
+    from: number,
+    to: number,
+  ): void {
     for (let index = from; index < to; index++) {
       let text = '';
       (lines[index] as readonly string[]).forEach((cell, column) => {

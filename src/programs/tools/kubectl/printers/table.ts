@@ -35,22 +35,34 @@ export interface TableStyle {
   readonly event?: string;
 }
 
-export function writeTable(writer: TabWriter, table: Table, style: TableStyle, printHeaders: boolean): void {
+export function writeTable(
+  writer: TabWriter,
+  table: Table,
+  style: TableStyle,
+  printHeaders: boolean,
+): void {
   const columns = table.columnDefinitions ?? [];
-  const shown = columns.map((column, index) => ({ column, index })).filter(({ column }) => style.wide || (column.priority ?? 0) === 0);
+  const shown = columns
+    .map((column, index) => ({ column, index }))
+    .filter(({ column }) => style.wide || (column.priority ?? 0) === 0);
   if (printHeaders && !style.noHeaders) {
     const headers = shown.map(({ column }) => String(column.name).toUpperCase());
     if (style.withNamespace) headers.unshift('NAMESPACE');
     if (style.event !== undefined) headers.unshift('EVENT');
-    for (const label of style.labelColumns) headers.push((label.split('/').pop() as string).toUpperCase());
+    for (const label of style.labelColumns)
+      headers.push((label.split('/').pop() as string).toUpperCase());
     if (style.showLabels) headers.push('LABELS');
     writer.write(headers.join('\t') + '\n');
   }
-  const nameIndex = columns.findIndex((column) => column.format === 'name' && column.type === 'string');
+  const nameIndex = columns.findIndex(
+    (column) => column.format === 'name' && column.type === 'string',
+  );
   for (const row of table.rows ?? []) {
     const cells = shown.map(({ index }) => {
       const text = printCell(row.cells[index]);
-      return style.kindPrefix !== '' && index === (nameIndex < 0 ? 0 : nameIndex) ? style.kindPrefix + text : text;
+      return style.kindPrefix !== '' && index === (nameIndex < 0 ? 0 : nameIndex)
+        ? style.kindPrefix + text
+        : text;
     });
     const metadata: Partial<ObjectMeta> = row.object?.metadata ?? {};
     if (style.withNamespace) cells.unshift(metadata.namespace ?? '');
@@ -70,7 +82,9 @@ function printCell(cell: unknown): string {
 
 export function formatLabels(labels: Readonly<Record<string, string>> | undefined): string {
   const keys = Object.keys(labels ?? {}).sort(compareBytes);
-  return keys.length === 0 ? '<none>' : keys.map((key) => `${key}=${(labels as Record<string, string>)[key]}`).join(',');
+  return keys.length === 0
+    ? '<none>'
+    : keys.map((key) => `${key}=${(labels as Record<string, string>)[key]}`).join(',');
 }
 
 /** A table of an object or list, for servers that answered with the object itself. */
@@ -84,7 +98,10 @@ export function plainTable(object: ApiObject | ListOf<ApiObject>, nowMs: number)
       { name: 'Age', type: 'string', priority: 0 },
     ],
     rows: items.map((item) => ({
-      cells: [item.metadata?.name ?? '', translateTimestampSince(item.metadata?.creationTimestamp, nowMs)],
+      cells: [
+        item.metadata?.name ?? '',
+        translateTimestampSince(item.metadata?.creationTimestamp, nowMs),
+      ],
       object: item,
     })),
   };

@@ -1,4 +1,5 @@
-// awk: patterns, actions and statements. It refuses getline, functions of one's own, commands, output to files and higher mathematics.
+// awk: patterns, actions and statements. It refuses getline, functions of one's own, commands,
+// output to files and higher mathematics.
 import { readOptions } from '#client/options.ts';
 import type { Host } from '#kernel/host.ts';
 import { applet, inputs, linesOf } from '../coreutils/applet.ts';
@@ -48,7 +49,8 @@ class AwkProgram {
 
   #rule(): Statement {
     const [from, to] = this.tokens.peek() === '{' ? [] : this.#expressions.list();
-    const action = this.tokens.peek() === '{' ? this.#statement() : this.#printing('print', [], false);
+    const action =
+      this.tokens.peek() === '{' ? this.#statement() : this.#printing('print', [], false);
     let isInRange = false;
     return () => {
       if (!isInRange && from !== undefined && !isTrue(from.get())) return undefined;
@@ -99,7 +101,9 @@ class AwkProgram {
   }
 
   #for(): Statement {
-    const [[start] = [], [test] = [], [step] = []] = [';', ';', ')'].map((closer) => this.#expressions.enclosed(closer));
+    const [[start] = [], [test] = [], [step] = []] = [';', ';', ')'].map((closer) =>
+      this.#expressions.enclosed(closer),
+    );
     const body = this.#statement();
     return () => {
       start?.get();
@@ -131,7 +135,8 @@ class AwkProgram {
     if (word === 'delete') {
       const name = tokens.next();
       const key = tokens.take('[') === undefined ? undefined : this.#expressions.subscript();
-      return () => void (key === undefined ? state.array(name).clear() : state.array(name).delete(key()));
+      return () =>
+        void (key === undefined ? state.array(name).clear() : state.array(name).delete(key()));
     }
     const expression = word === 'exit' && this.#isAtEnd() ? undefined : this.#expressions.parse();
     return () => {
@@ -145,10 +150,14 @@ class AwkProgram {
   #print(word: string): Statement {
     const { tokens } = this;
     let args: Expression[] = [];
-    if (tokens.peek() === '(' && [';', '\n', '}', '>', '|'].includes(tokens.peekAfterParentheses())) {
+    if (
+      tokens.peek() === '(' &&
+      [';', '\n', '}', '>', '|'].includes(tokens.peekAfterParentheses())
+    ) {
       tokens.next();
       args = this.#expressions.enclosed(')');
-    } else if (!this.#isAtEnd() && !/^[>|]/.test(tokens.peek())) args = this.#expressions.list(true);
+    } else if (!this.#isAtEnd() && !/^[>|]/.test(tokens.peek()))
+      args = this.#expressions.list(true);
     const isRedirected = tokens.take('>', '>>') !== undefined;
     if (isRedirected && tokens.next() !== '"/dev/stderr"') throw unsupported('output to a file');
     return this.#printing(word, args, isRedirected);
@@ -156,7 +165,10 @@ class AwkProgram {
 
   #printing(word: string, args: readonly Expression[], isError: boolean): Statement {
     const { state, output } = this;
-    const line = (): string => (args.length === 0 ? state.field(0) : args.map((arg) => toText(arg.get())).join(toText(state.get('OFS'))));
+    const line = (): string =>
+      args.length === 0
+        ? state.field(0)
+        : args.map((arg) => toText(arg.get())).join(toText(state.get('OFS')));
     return () => {
       const text = word === 'printf' ? format(args) : line() + toText(state.get('ORS'));
       checkSize((this.#written += text.length));
@@ -170,17 +182,26 @@ class AwkProgram {
 export const awk = applet('awk', function* (host, args) {
   const { values, lists, operands } = readOptions(args, 'F= v= f=');
   const scripts = lists.has('f') ? yield* inputs(host, 'awk', lists.get('f') ?? []) : undefined;
-  const [source = '', ...files] = scripts === undefined ? operands : [scripts.texts.map(({ text }) => text).join('\n'), ...operands];
+  const [source = '', ...files] =
+    scripts === undefined
+      ? operands
+      : [scripts.texts.map(({ text }) => text).join('\n'), ...operands];
   const state = new State();
   for (const [name, value] of Object.entries(host.env)) state.array('ENVIRON').set(name, value);
-  for (const [name = '', value = ''] of [['FS', values.get('F') ?? ' '], ...(lists.get('v') ?? []).map((each) => each.split(/=(.*)/s))])
+  for (const [name = '', value = ''] of [
+    ['FS', values.get('F') ?? ' '],
+    ...(lists.get('v') ?? []).map((each) => each.split(/=(.*)/s)),
+  ])
     state.set(name, unescape(value));
   try {
     const program = new AwkProgram(new Tokens(source), state, host.output);
-    const readsInput = runAll(program.begin) !== 'exit' && program.rules.length + program.end.length > 0;
+    const readsInput =
+      runAll(program.begin) !== 'exit' && program.rules.length + program.end.length > 0;
     if (state.get('RS') !== '\n') throw unsupported('RS');
     const { texts, code } = readsInput ? yield* inputs(host, 'awk', files) : { texts: [], code: 0 };
-    const lines = texts.flatMap(({ name, text }) => linesOf(text).map((line, at) => ({ name, line, at })));
+    const lines = texts.flatMap(({ name, text }) =>
+      linesOf(text).map((line, at) => ({ name, line, at })),
+    );
     for (const { name, line, at } of lines) {
       state.set('FILENAME', name);
       state.set('FNR', at + 1);

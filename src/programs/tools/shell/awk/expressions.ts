@@ -8,7 +8,9 @@ import { AwkError, type Tokens, unsupported } from './tokens.ts';
 
 export interface Expression {
   get(): Value;
-  /** Variables, fields and elements have it. It computes a subscript once, for reading and writing. */
+  /**
+   * Variables, fields and elements have it. It computes a subscript once, for reading and writing.
+   */
   place?(): Place;
   /** The name of a plain variable, which may be an array. */
   readonly name?: string;
@@ -35,15 +37,24 @@ function divisor(number: number): number {
 }
 
 function compare(operator: string, left: Value, right: Value): number {
-  const [one, other] = isNumeric(left) && isNumeric(right) ? [toNumber(left), toNumber(right)] : [toText(left), toText(right)];
+  const [one, other] =
+    isNumeric(left) && isNumeric(right)
+      ? [toNumber(left), toNumber(right)]
+      : [toText(left), toText(right)];
   if (one === other) return Number(operator.endsWith('=') && operator !== '!=');
   return Number(operator === '!=' || operator.startsWith(one < other ? '<' : '>'));
 }
 
 const placed = (place: () => Place): Expression => ({ get: () => place().get(), place });
 const sourceOf = (expression: Expression): string => expression.regex ?? toText(expression.get());
-const keywords = new Set('BEGIN END if else while for in print printf next exit break continue delete'.split(' '));
-const missing = new Set('getline function func return do nextfile system close fflush rand srand sin cos atan2 exp log sqrt'.split(' '));
+const keywords = new Set(
+  'BEGIN END if else while for in print printf next exit break continue delete'.split(' '),
+);
+const missing = new Set(
+  'getline function func return do nextfile system close fflush rand srand sin cos atan2 exp log sqrt'.split(
+    ' ',
+  ),
+);
 
 export class Expressions {
   /** In the arguments of `print`, a `>` redirects. */
@@ -72,7 +83,9 @@ export class Expressions {
       return { get: () => (isTrue(left.get()) ? then : otherwise).get() };
     }
     const operator = this.tokens.take('=', '+=', '-=', '*=', '/=', '%=');
-    return operator === undefined ? left : this.#assignment(left, operator.slice(0, -1), this.parse());
+    return operator === undefined
+      ? left
+      : this.#assignment(left, operator.slice(0, -1), this.parse());
   }
 
   #assignment(target: Expression, operator: string, source: Expression): Expression {
@@ -88,7 +101,11 @@ export class Expressions {
   }
 
   /** Operators of one precedence, from left to right. */
-  #chain(operators: readonly string[], operand: () => Expression, apply: (operator: string, left: Value, right: Expression) => Value) {
+  #chain(
+    operators: readonly string[],
+    operand: () => Expression,
+    apply: (operator: string, left: Value, right: Expression) => Value,
+  ) {
     let result = operand();
     for (;;) {
       const operator = this.tokens.take(...operators);
@@ -98,19 +115,31 @@ export class Expressions {
     }
   }
 
-  readonly #or = (): Expression => this.#chain(['||'], this.#and, (_, left, right) => Number(isTrue(left) || isTrue(right.get())));
-  readonly #and = (): Expression => this.#chain(['&&'], this.#test, (_, left, right) => Number(isTrue(left) && isTrue(right.get())));
+  readonly #or = (): Expression =>
+    this.#chain(['||'], this.#and, (_, left, right) => Number(isTrue(left) || isTrue(right.get())));
+  readonly #and = (): Expression =>
+    this.#chain(['&&'], this.#test, (_, left, right) =>
+      Number(isTrue(left) && isTrue(right.get())),
+    );
 
   readonly #test = (): Expression =>
-    this.#chain(['in', '~', '!~', '<', '<=', '==', '!=', '>=', this.#isPrinting ? '<' : '>'], this.#joined, (operator, left, right) => {
-      if (operator === 'in') return Number(this.state.array(right.name ?? '').has(toText(left)));
-      if (operator.endsWith('~')) return Number(this.state.pattern(sourceOf(right)).test(toText(left)) === (operator === '~'));
-      return compare(operator, left, right.get());
-    });
+    this.#chain(
+      ['in', '~', '!~', '<', '<=', '==', '!=', '>=', this.#isPrinting ? '<' : '>'],
+      this.#joined,
+      (operator, left, right) => {
+        if (operator === 'in') return Number(this.state.array(right.name ?? '').has(toText(left)));
+        if (operator.endsWith('~'))
+          return Number(
+            this.state.pattern(sourceOf(right)).test(toText(left)) === (operator === '~'),
+          );
+        return compare(operator, left, right.get());
+      },
+    );
 
   readonly #joined = (): Expression => {
     const parts = [this.#sum()];
-    while (/^[\w"$(]/.test(this.tokens.peek()) && !keywords.has(this.tokens.peek())) parts.push(this.#sum());
+    while (/^[\w"$(]/.test(this.tokens.peek()) && !keywords.has(this.tokens.peek()))
+      parts.push(this.#sum());
     if (parts.length === 1) return parts[0] as Expression;
     return {
       get: () => {
@@ -122,7 +151,8 @@ export class Expressions {
     };
   };
 
-  readonly #compute = (operator: string, left: Value, right: Expression) => arithmetic[operator]?.(toNumber(left), toNumber(right.get()));
+  readonly #compute = (operator: string, left: Value, right: Expression) =>
+    arithmetic[operator]?.(toNumber(left), toNumber(right.get()));
   readonly #sum = (): Expression => this.#chain(['+', '-'], this.#product, this.#compute);
   readonly #product = (): Expression => this.#chain(['*', '/', '%'], this.#unary, this.#compute);
 
@@ -146,16 +176,26 @@ export class Expressions {
 
   #primary(): Expression {
     const { tokens, state } = this;
-    if (!/^([\w$(]|["/.].)/.test(tokens.peek()) || keywords.has(tokens.peek())) throw tokens.mistake();
+    if (!/^([\w$(]|["/.].)/.test(tokens.peek()) || keywords.has(tokens.peek()))
+      throw tokens.mistake();
     const word = tokens.next();
     if (missing.has(word)) throw unsupported(word);
     if (/^[\d.]/.test(word)) return { get: () => Number(word) };
     if (word.startsWith('"')) {
-      const text = unescape(word.slice(1, -1).replace(/\\(.)/g, (whole, letter: string) => (letter === '"' ? letter : whole)));
+      const text = unescape(
+        word
+          .slice(1, -1)
+          .replace(/\\(.)/g, (whole, letter: string) => (letter === '"' ? letter : whole)),
+      );
       return { get: () => text };
     }
-    if (word.startsWith('/')) return { regex: word.slice(1, -1), get: () => Number(state.pattern(word.slice(1, -1)).test(state.field(0))) };
-    if (word === '$') return this.#field(/^(\+\+|--)$/.test(tokens.peek()) ? this.#unary() : this.#primary());
+    if (word.startsWith('/'))
+      return {
+        regex: word.slice(1, -1),
+        get: () => Number(state.pattern(word.slice(1, -1)).test(state.field(0))),
+      };
+    if (word === '$')
+      return this.#field(/^(\+\+|--)$/.test(tokens.peek()) ? this.#unary() : this.#primary());
     if (word === '(') {
       const [inner, more] = this.enclosed(')');
       if (inner === undefined || more !== undefined) throw tokens.mistake();
@@ -168,7 +208,10 @@ export class Expressions {
     }
     if (tokens.peek() === '(' && tokens.isAttached) throw unsupported(`the function ${word}`);
     if (tokens.take('[') === undefined)
-      return { ...placed(() => ({ get: () => state.get(word), set: (value) => state.set(word, value) })), name: word };
+      return {
+        ...placed(() => ({ get: () => state.get(word), set: (value) => state.set(word, value) })),
+        name: word,
+      };
     const subscript = this.subscript();
     return placed(() => {
       const [array, key] = [state.array(word), subscript()];
@@ -193,7 +236,10 @@ export class Expressions {
     return placed(() => {
       const number = Math.trunc(toNumber(index.get()));
       if (number < 0) throw new AwkError('access to a negative field');
-      return { get: () => this.state.field(number), set: (value) => this.state.setField(number, toText(value)) };
+      return {
+        get: () => this.state.field(number),
+        set: (value) => this.state.setField(number, toText(value)),
+      };
     });
   }
 
@@ -203,7 +249,8 @@ export class Expressions {
     const textOf = (arg: Expression | undefined): string => toText(arg?.get());
     switch (name) {
       case 'length':
-        return ([arg = line]) => (state.hasArray(arg.name ?? '') ? state.array(arg.name ?? '').size : textOf(arg).length);
+        return ([arg = line]) =>
+          state.hasArray(arg.name ?? '') ? state.array(arg.name ?? '').size : textOf(arg).length;
       case 'int':
         return ([number]) => Math.trunc(toNumber(number?.get()));
       case 'tolower':
@@ -217,11 +264,17 @@ export class Expressions {
       case 'substr':
         return ([text, start, length]) => {
           const from = toNumber(start?.get()) - 1;
-          return textOf(text).slice(Math.max(0, from), length === undefined ? undefined : Math.max(0, from + toNumber(length.get())));
+          return textOf(text).slice(
+            Math.max(0, from),
+            length === undefined ? undefined : Math.max(0, from + toNumber(length.get())),
+          );
         };
       case 'split':
         return ([text, target, separator]) => {
-          const parts = state.split(textOf(text), separator === undefined ? undefined : sourceOf(separator));
+          const parts = state.split(
+            textOf(text),
+            separator === undefined ? undefined : sourceOf(separator),
+          );
           const array = state.array(target?.name ?? '');
           array.clear();
           for (const [at, part] of parts.entries()) array.set(`${at + 1}`, part);
@@ -229,7 +282,9 @@ export class Expressions {
         };
       case 'match':
         return ([text, pattern = line]) => {
-          const [{ start, end } = { start: -1, end: -2 }] = state.pattern(sourceOf(pattern)).findAll(textOf(text), 1);
+          const [{ start, end } = { start: -1, end: -2 }] = state
+            .pattern(sourceOf(pattern))
+            .findAll(textOf(text), 1);
           state.set('RSTART', start + 1);
           state.set('RLENGTH', end - start);
           return start + 1;
@@ -239,9 +294,13 @@ export class Expressions {
         return ([pattern = line, replacement, target = line]) => {
           const [place, by] = [target.place?.(), textOf(replacement)];
           const text = toText(place?.get());
-          const found = state.pattern(sourceOf(pattern)).findAll(text, name === 'sub' ? 1 : undefined);
+          const found = state
+            .pattern(sourceOf(pattern))
+            .findAll(text, name === 'sub' ? 1 : undefined);
           checkSize(found.length * by.length + text.length * by.split('&').length);
-          const pieces = found.map(({ start, end }) => by.replace(/\\?&/g, (sign) => (sign === '&' ? text.slice(start, end) : '&')));
+          const pieces = found.map(({ start, end }) =>
+            by.replace(/\\?&/g, (sign) => (sign === '&' ? text.slice(start, end) : '&')),
+          );
           if (found.length > 0)
             place?.set(
               splitAt(text, found)

@@ -9,16 +9,23 @@ export type Value = string | number | undefined;
 
 const maxSteps = 2_000_000;
 
-export const toNumber = (value: Value): number => (typeof value === 'number' ? value : Number.parseFloat(value ?? '') || 0);
-export const isNumeric = (value: Value): boolean => typeof value !== 'string' || /^\s*[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?\s*$/.test(value);
-export const isTrue = (value: Value): boolean => (isNumeric(value) ? toNumber(value) !== 0 : value !== '');
+export const toNumber = (value: Value): number =>
+  typeof value === 'number' ? value : Number.parseFloat(value ?? '') || 0;
+export const isNumeric = (value: Value): boolean =>
+  typeof value !== 'string' || /^\s*[-+]?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?\s*$/.test(value);
+export const isTrue = (value: Value): boolean =>
+  isNumeric(value) ? toNumber(value) !== 0 : value !== '';
 
 export function toText(value: Value): string {
-  return typeof value === 'number' && !Number.isInteger(value) ? `${Number(value.toPrecision(6))}` : `${value ?? ''}`;
+  return typeof value === 'number' && !Number.isInteger(value)
+    ? `${Number(value.toPrecision(6))}`
+    : `${value ?? ''}`;
 }
 
 export class State {
-  readonly #variables = new Map<string, Value>(Object.entries({ FS: ' ', OFS: ' ', ORS: '\n', RS: '\n', NR: 0, FNR: 0 }));
+  readonly #variables = new Map<string, Value>(
+    Object.entries({ FS: ' ', OFS: ' ', ORS: '\n', RS: '\n', NR: 0, FNR: 0 }),
+  );
   readonly #arrays = new Map<string, Map<string, Value>>();
   readonly #patterns = new Map<string, Pattern>();
   #line = '';
@@ -27,7 +34,8 @@ export class State {
 
   /** Counts a unit of work. An endless loop would freeze the simulation. */
   step(count = 1): void {
-    if ((this.#steps += count) > maxSteps) throw new AwkError(`Terrarium stops a program after ${maxSteps} steps`);
+    if ((this.#steps += count) > maxSteps)
+      throw new AwkError(`Terrarium stops a program after ${maxSteps} steps`);
   }
 
   get(name: string): Value {
@@ -73,7 +81,9 @@ export class State {
   split(text: string, separator = toText(this.get('FS'))): string[] {
     if (separator === ' ') return text.match(/\S+/g) ?? [];
     if (text === '') return [];
-    return separator.length <= 1 ? text.split(separator) : splitAt(text, this.pattern(separator).findAll(text));
+    return separator.length <= 1
+      ? text.split(separator)
+      : splitAt(text, this.pattern(separator).findAll(text));
   }
 
   pattern(source: string): Pattern {

@@ -6,7 +6,8 @@ export class AwkError extends Error {}
 
 export const unsupported = (what: string): AwkError => new AwkError(notSimulated(what));
 
-const token = /[ \t]+|\\\n|#.*|"(?:\\.|[^"\\\n])*"|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?|\w+|&&|\|\||\+\+|--|!~|>>|[-+*/%^<>=!]=|[^]/y;
+const token =
+  /[ \t]+|\\\n|#.*|"(?:\\.|[^"\\\n])*"|(?:\d+\.?\d*|\.\d+)(?:e[-+]?\d+)?|\w+|&&|\|\||\+\+|--|!~|>>|[-+*/%^<>=!]=|[^]/y;
 const regex = /\/(?:\\.|\[[^\]]*\]|[^/\n])*\//y;
 const maxTokens = 1000;
 

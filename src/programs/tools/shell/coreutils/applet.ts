@@ -8,7 +8,10 @@ import { readDevice } from '../devices.ts';
 import { absolutePath, readFileText, refusalOf, whyUnreadable } from '../files.ts';
 import { checkSize, LimitError } from '../limits.ts';
 
-export function applet(name: string, main: (host: Host, args: readonly string[]) => Task<ExitCode>): Program {
+export function applet(
+  name: string,
+  main: (host: Host, args: readonly string[]) => Task<ExitCode>,
+): Program {
   return {
     name,
     *main(host, args) {
@@ -23,17 +26,24 @@ export function applet(name: string, main: (host: Host, args: readonly string[])
   };
 }
 
-/** Prints a refused option, an exceeded limit or a write error for the file, and rethrows other errors. */
+/**
+ * Prints a refused option, an exceeded limit or a write error for the file, and rethrows other
+ * errors.
+ */
 function refused(host: Host, name: string, error: unknown): ExitCode {
   const refusal = refusalOf(error);
   if (refusal !== undefined) host.output.error(`${name}: ${refusal.path}: ${refusal.why}\n`);
-  else if (error instanceof LimitError || error instanceof FlagError) host.output.error(`${name}: ${error.message}\n`);
+  else if (error instanceof LimitError || error instanceof FlagError)
+    host.output.error(`${name}: ${error.message}\n`);
   else throw error;
   return error instanceof FlagError ? usageExitCode : 1;
 }
 
 /** A program that never waits. */
-export function simple(name: string, main: (host: Host, args: readonly string[]) => ExitCode): Program {
+export function simple(
+  name: string,
+  main: (host: Host, args: readonly string[]) => ExitCode,
+): Program {
   return {
     name,
     *main(host, args) {
@@ -77,7 +87,10 @@ export function* inputs(
   name: string,
   operands: readonly string[],
   deviceBytes?: number,
-): Task<{ readonly texts: readonly { readonly name: string; readonly text: string }[]; readonly code: ExitCode }> {
+): Task<{
+  readonly texts: readonly { readonly name: string; readonly text: string }[];
+  readonly code: ExitCode;
+}> {
   const texts: { name: string; text: string }[] = [];
   let code = 0;
   for (const operand of operands.length === 0 ? ['-'] : operands) {
@@ -87,7 +100,9 @@ export function* inputs(
     }
     const path = absolutePath(host, operand);
     if (path === '/dev/zero' && deviceBytes === undefined)
-      throw new LimitError(`/dev/zero: ${notSimulated('reading without end', 'dd and fallocate fill a disk.')}`);
+      throw new LimitError(
+        `/dev/zero: ${notSimulated('reading without end', 'dd and fallocate fill a disk.')}`,
+      );
     const text = readDevice(host, path, deviceBytes) ?? readFileText(host.disk, path);
     if (text === undefined) {
       host.output.error(`${name}: ${operand}: ${whyUnreadable(host.disk, path)}\n`);

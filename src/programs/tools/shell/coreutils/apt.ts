@@ -1,5 +1,6 @@
-// apt-get update|install|show, apt-mark hold|unhold|showhold, apt-cache madison: packages of the repositories that /etc/apt/sources.list.d
-// names. Installing only records the version in dpkg's status file, which the program reads at its next start. Messages match apt's.
+// apt-get update|install|show, apt-mark hold|unhold|showhold, apt-cache madison: packages of the
+// repositories that /etc/apt/sources.list.d names. Installing only records the version in dpkg's
+// status file, which the program reads at its next start. Messages match apt's.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import { ascending } from '#api/meta/order.ts';
@@ -51,10 +52,13 @@ function sources(host: Host): readonly string[] {
     .list('/etc/apt/sources.list.d')
     .filter((path) => path.endsWith('.list'))
     .flatMap((path) => (host.disk.readText(path) ?? '').split('\n'));
-  return lines.map((line) => /^deb (?:\[[^\]]*\] )?(https?:\/\/\S+?)\/? /.exec(line)?.[1]).filter((each) => each !== undefined);
+  return lines
+    .map((line) => /^deb (?:\[[^\]]*\] )?(https?:\/\/\S+?)\/? /.exec(line)?.[1])
+    .filter((each) => each !== undefined);
 }
 
-const listPath = (source: string): string => `${listFolder}/${source.replace(/^https?:\/\//, '').replaceAll('/', '_')}_Packages`;
+const listPath = (source: string): string =>
+  `${listFolder}/${source.replace(/^https?:\/\//, '').replaceAll('/', '_')}_Packages`;
 
 /** The available versions from the lists that `update` fetched, newest first. */
 function offers(host: Host, name: string): readonly Offer[] {
@@ -71,7 +75,10 @@ function offers(host: Host, name: string): readonly Offer[] {
 }
 
 function compare(a: string, b: string): number {
-  const [left, right] = [a, b].map((each) => each.split(/[.-]/).map(Number)) as [number[], number[]];
+  const [left, right] = [a, b].map((each) => each.split(/[.-]/).map(Number)) as [
+    number[],
+    number[],
+  ];
   for (let i = 0; i < Math.max(left.length, right.length); i++)
     if ((left[i] ?? 0) !== (right[i] ?? 0)) return (left[i] ?? 0) - (right[i] ?? 0);
   return 0;
@@ -83,11 +90,20 @@ interface Installed {
 }
 
 /** Besides the small tools that containers hold too. */
-const preinstalled = ['conntrack', 'containerd', 'cri-tools', 'etcd-client', 'nfs-common', 'nfs-kernel-server'];
+const preinstalled = [
+  'conntrack',
+  'containerd',
+  'cri-tools',
+  'etcd-client',
+  'nfs-common',
+  'nfs-kernel-server',
+];
 const known = ['kubeadm', 'kubectl', 'kubelet'];
 
 function installed(host: Host, name: string): Installed {
-  const stanza = stanzas(host.disk.readText(packageStatusPath) ?? '').find((each) => each['Package'] === name);
+  const stanza = stanzas(host.disk.readText(packageStatusPath) ?? '').find(
+    (each) => each['Package'] === name,
+  );
   return {
     version: stanza?.['Version'] ?? debianVersion(packageVersion(host.disk, name)),
     held: stanza?.['Status']?.startsWith('hold') === true,
@@ -95,8 +111,13 @@ function installed(host: Host, name: string): Installed {
 }
 
 function* record(host: Host, name: string, { version, held }: Installed): Task<void> {
-  const others = stanzas(host.disk.readText(packageStatusPath) ?? '').filter((each) => each['Package'] !== name);
-  const all: readonly Stanza[] = [...others, { Package: name, Status: `${held ? 'hold' : 'install'} ok installed`, Version: version }];
+  const others = stanzas(host.disk.readText(packageStatusPath) ?? '').filter(
+    (each) => each['Package'] !== name,
+  );
+  const all: readonly Stanza[] = [
+    ...others,
+    { Package: name, Status: `${held ? 'hold' : 'install'} ok installed`, Version: version },
+  ];
   host.disk.write(
     packageStatusPath,
     all
@@ -112,13 +133,19 @@ function* record(host: Host, name: string, { version, held }: Installed): Task<v
 }
 
 /** Returns the body or the problem. */
-function* fetch(host: Host, url: string): Task<{ readonly text: string } | { readonly problem: string; readonly status?: number }> {
+function* fetch(
+  host: Host,
+  url: string,
+): Task<{ readonly text: string } | { readonly problem: string; readonly status?: number }> {
   const parsed = parseUrl(url);
   if (parsed === undefined) return { problem: `Malformed URL ${url}` };
   let client: HttpClient | undefined;
   try {
     const address = (yield* resolve(host, parsed.host))[0] ?? '';
-    client = new HttpClient(host, `${address}:${parsed.port}`, { family: 'image', timeoutMs: 30_000 });
+    client = new HttpClient(host, `${address}:${parsed.port}`, {
+      family: 'image',
+      timeoutMs: 30_000,
+    });
     const response = yield* client.call(
       { method: 'GET', path: parsed.path, headers: { host: parsed.host } },
       { note: `GET ${parsed.path}` },
@@ -156,7 +183,10 @@ function* update(host: Host): Task<ExitCode> {
   }
   yield* host.disk.sync(listFolder);
   host.output.write('Reading package lists... Done\n');
-  if (failed) host.output.error('W: Some index files failed to download. They have been ignored, or old ones used instead.\n');
+  if (failed)
+    host.output.error(
+      'W: Some index files failed to download. They have been ignored, or old ones used instead.\n',
+    );
   return 0;
 }
 
@@ -164,12 +194,17 @@ function* update(host: Host): Task<ExitCode> {
 function choose(host: Host, word: string): Offer | string {
   const [name = '', version] = word.split('=');
   const all = offers(host, name);
-  if (!known.includes(name)) return `E: ${notSimulated(`the package ${name}`, `Its repository has ${known.join(', ')}.`)}`;
+  if (!known.includes(name))
+    return `E: ${notSimulated(`the package ${name}`, `Its repository has ${known.join(', ')}.`)}`;
   if (all.length === 0) return `E: Unable to locate package ${name}`;
   const found =
     version === undefined
       ? all[0]
-      : all.find((each) => (version.endsWith('*') ? each.version.startsWith(version.slice(0, -1)) : each.version === version));
+      : all.find((each) =>
+          version.endsWith('*')
+            ? each.version.startsWith(version.slice(0, -1))
+            : each.version === version,
+        );
   return found ?? `E: Version '${version ?? ''}' for '${name}' was not found`;
 }
 
@@ -182,7 +217,9 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
     host.output.error(`${text}\n`);
     return 100;
   };
-  host.output.write('Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n');
+  host.output.write(
+    'Reading package lists... Done\nBuilding dependency tree... Done\nReading state information... Done\n',
+  );
   const chosen: Offer[] = [];
   for (const word of operands.slice(1)) {
     if (preinstalled.includes(word) || present.has(word)) {
@@ -201,10 +238,13 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
   }
   chosen.sort((a, b) => ascending(a.name, b.name));
   const held = chosen.filter(({ name }) => installed(host, name).held);
-  const down = chosen.filter(({ name, version }) => compare(version, installed(host, name).version) < 0);
+  const down = chosen.filter(
+    ({ name, version }) => compare(version, installed(host, name).version) < 0,
+  );
   const up = chosen.filter((each) => !down.includes(each));
   const tell = (what: string, list: readonly Offer[]): void => {
-    if (list.length > 0) host.output.write(`The following ${what}:\n  ${list.map(({ name }) => name).join(' ')}\n`);
+    if (list.length > 0)
+      host.output.write(`The following ${what}:\n  ${list.map(({ name }) => name).join(' ')}\n`);
   };
   tell('held packages will be changed', held);
   tell('packages will be upgraded', up);
@@ -214,10 +254,14 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
   );
   if (chosen.length === 0) return 0;
   if (yes && held.length > 0 && !flags.has('allow-change-held-packages'))
-    return fail('E: Held packages were changed and -y was used without --allow-change-held-packages.');
+    return fail(
+      'E: Held packages were changed and -y was used without --allow-change-held-packages.',
+    );
   if (yes && down.length > 0 && !flags.has('allow-downgrades'))
     return fail('E: Packages were downgraded and -y was used without --allow-downgrades.');
-  host.output.write(`Need to get ${megabytes(chosen.reduce((sum, each) => sum + each.sizeBytes, 0))} of archives.\n`);
+  host.output.write(
+    `Need to get ${megabytes(chosen.reduce((sum, each) => sum + each.sizeBytes, 0))} of archives.\n`,
+  );
   if (!yes) {
     host.output.write('Do you want to continue? [Y/n] ');
     const answer = ((yield* host.input.read()) ?? 'n').trim().toLowerCase();
@@ -230,7 +274,11 @@ function* install(host: Host, args: readonly string[]): Task<ExitCode> {
 }
 
 /** Everything is fetched before anything is changed. */
-function* unpack(host: Host, chosen: readonly Offer[], fail: (text: string) => ExitCode): Task<ExitCode> {
+function* unpack(
+  host: Host,
+  chosen: readonly Offer[],
+  fail: (text: string) => ExitCode,
+): Task<ExitCode> {
   for (const [i, { name, version, source, file, sizeBytes }] of chosen.entries()) {
     const answer = yield* fetch(host, `${source}/${file}`);
     if ('problem' in answer)
@@ -244,14 +292,17 @@ function* unpack(host: Host, chosen: readonly Offer[], fail: (text: string) => E
   for (const { name, version } of chosen) {
     const before = installed(host, name);
     const downgradeWarning =
-      compare(version, before.version) < 0 ? `dpkg: warning: downgrading ${name} from ${before.version} to ${version}\n` : '';
+      compare(version, before.version) < 0
+        ? `dpkg: warning: downgrading ${name} from ${before.version} to ${version}\n`
+        : '';
     host.output.write(
       `Preparing to unpack .../${name}_${version}_amd64.deb ...\n` +
         `${downgradeWarning}Unpacking ${name} (${version}) over (${before.version}) ...\n`,
     );
     yield* record(host, name, { ...before, version });
   }
-  for (const { name, version } of chosen) host.output.write(`Setting up ${name} (${version}) ...\n`);
+  for (const { name, version } of chosen)
+    host.output.write(`Setting up ${name} (${version}) ...\n`);
   return 0;
 }
 
@@ -267,9 +318,13 @@ function onMachine(host: Host): boolean {
 
 function show(host: Host, args: readonly string[]): ExitCode {
   const { flags, operands } = readOptions(args, 'a|all-versions');
-  const found = operands.slice(1).flatMap((name) => offers(host, name).slice(0, flags.has('a') ? undefined : 1));
+  const found = operands
+    .slice(1)
+    .flatMap((name) => offers(host, name).slice(0, flags.has('a') ? undefined : 1));
   for (const { name, version, source } of found)
-    host.output.write(`Package: ${name}\nVersion: ${version}\nAPT-Sources: ${source}  Packages\n\n`);
+    host.output.write(
+      `Package: ${name}\nVersion: ${version}\nAPT-Sources: ${source}  Packages\n\n`,
+    );
   if (found.length === 0) host.output.error('E: No packages found\n');
   return found.length === 0 ? 100 : 0;
 }
@@ -281,7 +336,9 @@ function* aptGet(host: Host, args: readonly string[]): Task<ExitCode> {
   if (verb === 'update') return yield* update(host);
   if (verb === 'install') return yield* install(host, args);
   if (verb === 'show') return show(host, args);
-  host.output.error(`E: ${notSimulated(`apt ${verb ?? ''}`.trim(), 'It knows update, install and show.')}\n`);
+  host.output.error(
+    `E: ${notSimulated(`apt ${verb ?? ''}`.trim(), 'It knows update, install and show.')}\n`,
+  );
   return 100;
 }
 
@@ -304,7 +361,10 @@ function* aptMark(host: Host, args: readonly string[]): Task<ExitCode> {
     }
     const before = installed(host, name);
     const held = verb === 'hold';
-    if (before.held === held) host.output.write(held ? `${name} was already set on hold.\n` : `${name} was already not on hold.\n`);
+    if (before.held === held)
+      host.output.write(
+        held ? `${name} was already set on hold.\n` : `${name} was already not on hold.\n`,
+      );
     else {
       yield* record(host, name, { ...before, held });
       host.output.write(held ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
@@ -320,8 +380,15 @@ const aptCache = simple('apt-cache', (host, args) => {
     return 100;
   }
   for (const name of names)
-    for (const { version, source } of offers(host, name)) host.output.write(`${name.padStart(10)} | ${version} | ${source}  Packages\n`);
+    for (const { version, source } of offers(host, name))
+      host.output.write(`${name.padStart(10)} | ${version} | ${source}  Packages\n`);
   return 0;
 });
 
-export const aptTools: readonly Program[] = [applet('apt-get', aptGet), applet('apt', aptGet), applet('apt-mark', aptMark), aptCache, apk];
+export const aptTools: readonly Program[] = [
+  applet('apt-get', aptGet),
+  applet('apt', aptGet),
+  applet('apt-mark', aptMark),
+  aptCache,
+  apk,
+];

@@ -1,4 +1,5 @@
-// A node's packet filters as the iptables chains and IP sets of Calico. It lacks the `cali:` hashes, the profiles and the host's chains.
+// A node's packet filters as the iptables chains and IP sets of Calico. It lacks the `cali:`
+// hashes, the profiles and the host's chains.
 import { sha256Hex } from '#api/meta/sha256.ts';
 import type { FilterChain, FilterPeer, FilterPort, PacketFilter } from '#kernel/host.ts';
 import { comment } from '#wire/service-rules.ts';
@@ -32,7 +33,11 @@ export class CalicoChains {
       this.rules.push(`cali-FORWARD ${device} cali+ -j ${dispatch}`);
       for (const { name, address } of links) {
         this.rules.push(`${dispatch} ${device} ${name} -g cali-${pod}-${name}`);
-        this.addPod(`cali-${pod}-${name}`, direction, filters.find((each) => each.address === address)?.[direction]);
+        this.addPod(
+          `cali-${pod}-${name}`,
+          direction,
+          filters.find((each) => each.address === address)?.[direction],
+        );
       }
       this.rules.push(`${dispatch} ${comment('Unknown interface')} -j DROP`);
     }
@@ -58,14 +63,20 @@ export class CalicoChains {
     for (const { peers, ports } of own)
       for (const peer of peers?.map((each) => this.matchPeer(each, direction)) ?? [''])
         for (const port of ports?.map((each) => this.matchPort(each)) ?? [''])
-          this.rules.push([chain, peer, port, label, accept].filter((part) => part !== '').join(' '));
+          this.rules.push(
+            [chain, peer, port, label, accept].filter((part) => part !== '').join(' '),
+          );
     return chain;
   }
 
   private matchPeer(peer: FilterPeer, direction: Direction): string {
     const side = directions[direction].peer;
-    if ('addresses' in peer) return `-m set --match-set ${this.addSet('hash:net', [...peer.addresses])} ${side}`;
-    const except = peer.except.length === 0 ? '' : ` -m set ! --match-set ${this.addSet('hash:net', peer.except)} ${side}`;
+    if ('addresses' in peer)
+      return `-m set --match-set ${this.addSet('hash:net', [...peer.addresses])} ${side}`;
+    const except =
+      peer.except.length === 0
+        ? ''
+        : ` -m set ! --match-set ${this.addSet('hash:net', peer.except)} ${side}`;
     return `-${side[0]} ${peer.cidr}${except}`;
   }
 
@@ -79,7 +90,10 @@ export class CalicoChains {
     return `${protocol} -m multiport --dports ${port.first === port.last ? port.first : `${port.first}:${port.last}`}`;
   }
 
-  /** The filters do not keep the selector that Calico names a set after, so the name follows the members. */
+  /**
+   * The filters do not keep the selector that Calico names a set after, so the name follows the
+   * members.
+   */
   private addSet(type: IpSet['type'], members: readonly string[]): string {
     const name = `cali40${type === 'hash:net' ? 's' : 'n'}:${sha256Hex(members.join()).slice(0, 23)}`;
     this.sets.set(name, { type, members });

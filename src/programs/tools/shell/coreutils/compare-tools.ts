@@ -19,7 +19,10 @@ const diff = applet('diff', function* (host, args) {
   if (before === undefined || after === undefined) return 2;
   if (before.text === after.text) return 0;
   if (flags.has('q')) host.output.write(`Files ${before.name} and ${after.name} differ\n`);
-  else host.output.write(`--- ${before.name}\n+++ ${after.name}\n${diffHunks(before.text, after.text)}`);
+  else
+    host.output.write(
+      `--- ${before.name}\n+++ ${after.name}\n${diffHunks(before.text, after.text)}`,
+    );
   return 1;
 });
 

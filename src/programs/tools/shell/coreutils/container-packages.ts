@@ -1,16 +1,21 @@
-// apt-get and apk inside a container. Every container holds all applets, so a package of applets counts as installed. Others do not exist.
+// apt-get and apk inside a container. Every container holds all applets, so a package of applets
+// counts as installed. Others do not exist.
 import { readOptions } from '#client/options.ts';
 import type { ExitCode, Host } from '#kernel/host.ts';
 import { simple } from './applet.ts';
 
 export const present: ReadonlySet<string> = new Set(
   `apt-transport-https bash bash-completion bind-tools bind9-dnsutils busybox-extras ca-certificates coreutils curl dnsutils gawk grep iproute2 iputils iputils-ping net-tools
-  gettext gettext-base jq nano netcat netcat-openbsd netcat-traditional openssl procps sed tar telnet tree vim wget`.split(/\s+/),
+  gettext gettext-base jq nano netcat netcat-openbsd netcat-traditional openssl procps sed tar telnet tree vim wget`.split(
+    /\s+/,
+  ),
 );
-const hint = 'Terrarium has no package mirror. Containers hold curl, wget, dig, nc, ping and other small tools already.\n';
+const hint =
+  'Terrarium has no package mirror. Containers hold curl, wget, dig, nc, ping and other small tools already.\n';
 
 /** The options of apt-get and apt. */
-export const aptOptions = 'y|yes|assume-yes q|quiet o= no-install-recommends allow-change-held-packages allow-downgrades';
+export const aptOptions =
+  'y|yes|assume-yes q|quiet o= no-install-recommends allow-change-held-packages allow-downgrades';
 
 export function aptInContainer({ output }: Host, args: readonly string[]): ExitCode {
   const [verb, ...names] = readOptions(args, aptOptions).operands;
@@ -31,7 +36,10 @@ export const apk = simple('apk', ({ user, output }, args) => {
     output.error('ERROR: Unable to lock database: Permission denied\n');
     return 99;
   }
-  const [verb, ...names] = readOptions(args, 'no-cache U|update|update-cache q|quiet no-progress t|virtual=').operands;
+  const [verb, ...names] = readOptions(
+    args,
+    'no-cache U|update|update-cache q|quiet no-progress t|virtual=',
+  ).operands;
   const missing = verb === 'add' ? names.find((name) => !present.has(name)) : undefined;
   if (missing === undefined) output.write(`OK: ${present.size} packages\n`);
   else output.error(`ERROR: unable to select packages:\n  ${missing} (no such package)\n${hint}`);

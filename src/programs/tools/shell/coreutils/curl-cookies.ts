@@ -1,4 +1,5 @@
-// curl's -b and -c: cookies from the command line, or from a file in Netscape's format. They do not expire, and their path is not compared.
+// curl's -b and -c: cookies from the command line, or from a file in Netscape's format. They do not
+// expire, and their path is not compared.
 import type { Host } from '#kernel/host.ts';
 import { absolutePath, readFileText } from '../files.ts';
 
@@ -21,10 +22,29 @@ export function cookiesFor(host: Host, source: string | undefined, domain: strin
 }
 
 /** Writes the cookies of `source` and the one that the server has set into `file`. */
-export function saveCookies(host: Host, file: string, source: string | undefined, domain: string, setCookie = ''): void {
+export function saveCookies(
+  host: Host,
+  file: string,
+  source: string | undefined,
+  domain: string,
+  setCookie = '',
+): void {
   const [, name, value] = /^([^=;]+)=([^;]*)/.exec(setCookie) ?? [];
   const kept = readJar(host, source).filter((row) => row[0] !== domain || row[5] !== name);
-  const added = name === undefined ? [] : [[domain, 'FALSE', /; *path=([^;]*)/i.exec(setCookie)?.[1] ?? '/', 'FALSE', '0', name, value]];
+  const added =
+    name === undefined
+      ? []
+      : [
+          [
+            domain,
+            'FALSE',
+            /; *path=([^;]*)/i.exec(setCookie)?.[1] ?? '/',
+            'FALSE',
+            '0',
+            name,
+            value,
+          ],
+        ];
   const text = `# Netscape HTTP Cookie File\n\n${[...kept, ...added].map((row) => `${row.join('\t')}\n`).join('')}`;
   if (file === '-') host.output.write(text);
   else host.disk.write(absolutePath(host, file), text);

@@ -1,6 +1,12 @@
-// How curl checks a server's certificate and shows its own. No public authority exists here, so only `--cacert` or `-k` lets it pass.
+// How curl checks a server's certificate and shows its own. No public authority exists here, so
+// only `--cacert` or `-k` lets it pass.
 import type { Host } from '#kernel/host.ts';
-import { coversName, decodeCertificates, decodePrivateKey, verifyPeer } from '#wire/tls-handshake.ts';
+import {
+  coversName,
+  decodeCertificates,
+  decodePrivateKey,
+  verifyPeer,
+} from '#wire/tls-handshake.ts';
 import type { Certificate, TlsIdentity } from '#wire/tls.ts';
 import { absolutePath, readFileText } from '../files.ts';
 
@@ -14,38 +20,59 @@ export class CurlError extends Error {
   }
 }
 
-/** Throws a CurlError if a named file is unusable. The identity throws one during the handshake if it refuses the server. */
+/**
+ * Throws a CurlError if a named file is unusable. The identity throws one during the handshake if
+ * it refuses the server.
+ */
 export function curlIdentity(
   host: Host,
   name: string,
   flags: ReadonlySet<string>,
   values: ReadonlyMap<string, readonly string[]>,
 ): TlsIdentity {
-  const read = (file: string | undefined): string => (file && readFileText(host.disk, absolutePath(host, file))) ?? '';
-  const [caFile = host.env['CURL_CA_BUNDLE'], certFile, keyFile = certFile] = ['cacert', 'cert', 'key'].map((flag) =>
-    values.get(flag)?.at(-1),
-  );
+  const read = (file: string | undefined): string =>
+    (file && readFileText(host.disk, absolutePath(host, file))) ?? '';
+  const [caFile = host.env['CURL_CA_BUNDLE'], certFile, keyFile = certFile] = [
+    'cacert',
+    'cert',
+    'key',
+  ].map((flag) => values.get(flag)?.at(-1));
   const trust = decodeCertificates(read(caFile));
-  if (caFile !== undefined && trust.length === 0) throw new CurlError(77, `error setting certificate file: ${caFile}`);
+  if (caFile !== undefined && trust.length === 0)
+    throw new CurlError(77, `error setting certificate file: ${caFile}`);
   const inspect = (server: Certificate): void => {
     if (flags.has('v'))
-      host.output.error(`* Server certificate:\n*  subject: CN=${server.subject.commonName}\n*  issuer: CN=${server.issuer}\n`);
+      host.output.error(
+        `* Server certificate:\n*  subject: CN=${server.subject.commonName}\n*  issuer: CN=${server.issuer}\n`,
+      );
     if (flags.has('k')) return;
-    const problem = verifyPeer(server, { trust, wallMs: host.clock.wallMs(), usage: 'server auth' });
-    if (problem !== undefined) throw new CurlError(60, `SSL certificate problem: ${inOpensslWords(problem, server)}`);
+    const problem = verifyPeer(server, {
+      trust,
+      wallMs: host.clock.wallMs(),
+      usage: 'server auth',
+    });
+    if (problem !== undefined)
+      throw new CurlError(60, `SSL certificate problem: ${inOpensslWords(problem, server)}`);
     if (!coversName(server, name))
-      throw new CurlError(60, `SSL: no alternative certificate subject name matches target hostname '${name}'`);
+      throw new CurlError(
+        60,
+        `SSL: no alternative certificate subject name matches target hostname '${name}'`,
+      );
   };
   if (certFile === undefined) return { inspect };
   const [certificate] = decodeCertificates(read(certFile));
   const privateKey = decodePrivateKey(read(keyFile));
-  if (certificate === undefined) throw new CurlError(58, `could not load PEM client certificate from ${certFile}`);
-  if (privateKey === undefined) throw new CurlError(58, `unable to set private key file: '${keyFile}' type PEM`);
+  if (certificate === undefined)
+    throw new CurlError(58, `could not load PEM client certificate from ${certFile}`);
+  if (privateKey === undefined)
+    throw new CurlError(58, `unable to set private key file: '${keyFile}' type PEM`);
   return { inspect, own: { certificate, privateKey } };
 }
 
 function inOpensslWords(problem: string, { issuer, subject }: Certificate): string {
   if (problem.includes(' is after ')) return 'certificate has expired';
   if (problem.includes(' is before ')) return 'certificate is not yet valid';
-  return issuer === subject.commonName ? 'self-signed certificate' : 'unable to get local issuer certificate';
+  return issuer === subject.commonName
+    ? 'self-signed certificate'
+    : 'unable to get local issuer certificate';
 }

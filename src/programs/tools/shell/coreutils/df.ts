@@ -1,4 +1,5 @@
-// df and du: how full the file systems are that a process sees (the root, attached disks, and those in memory), and how much a path takes.
+// df and du: how full the file systems are that a process sees (the root, attached disks, and those
+// in memory), and how much a path takes.
 import { readOptions } from '#client/options.ts';
 import type { Disk, Program } from '#kernel/host.ts';
 import { absolutePath, entriesOf, exists, usedBytes } from '../files.ts';
@@ -16,28 +17,47 @@ interface FileSystem {
 const attachedDisks = '/mnt/disks';
 
 /** Every machine here has the same disk, as far as its programs can tell. */
-const root: FileSystem = { name: 'overlay', path: '/', size: rootDisk.sizeBytes / 1024, used: rootDisk.systemBytes / 1024 };
+const root: FileSystem = {
+  name: 'overlay',
+  path: '/',
+  size: rootDisk.sizeBytes / 1024,
+  used: rootDisk.systemBytes / 1024,
+};
 
 function fileSystems(disk: Disk): readonly FileSystem[] {
   // Only containers have mounts. A machine sees its attached disks.
   const isMachine = disk.mountPoints.length === 0;
-  const folders = isMachine ? entriesOf(disk, attachedDisks).map((name) => `${attachedDisks}/${name.slice(0, -1)}`) : disk.mountPoints;
+  const folders = isMachine
+    ? entriesOf(disk, attachedDisks).map((name) => `${attachedDisks}/${name.slice(0, -1)}`)
+    : disk.mountPoints;
   const own: FileSystem[] = [];
   let disks = 0;
   for (const path of [...folders].sort()) {
     const { sizeBytes, medium } = disk.attributes(path);
     if (sizeBytes === undefined) continue;
     const name = medium ?? `/dev/sd${String.fromCharCode(98 + disks++)}`;
-    own.push({ name, path, size: Math.floor(sizeBytes / 1024), used: Math.ceil(usedBytes(disk, path) / 1024) });
+    own.push({
+      name,
+      path,
+      size: Math.floor(sizeBytes / 1024),
+      used: Math.ceil(usedBytes(disk, path) / 1024),
+    });
   }
-  const onRoot = disk.list('/').filter((file) => !own.some(({ path }) => file === path || file.startsWith(`${path}/`)));
-  const allocated = onRoot.reduce((sum, path) => sum + (disk.attributes(path).allocatedBytes ?? 0), 0);
+  const onRoot = disk
+    .list('/')
+    .filter((file) => !own.some(({ path }) => file === path || file.startsWith(`${path}/`)));
+  const allocated = onRoot.reduce(
+    (sum, path) => sum + (disk.attributes(path).allocatedBytes ?? 0),
+    0,
+  );
   const used = Math.min(root.size, root.used + Math.ceil(allocated / 1024));
   return [{ ...root, name: isMachine ? '/dev/sda1' : root.name, used }, ...own];
 }
 
 const holding = (all: readonly FileSystem[], path: string): FileSystem =>
-  all.filter((each) => each.path === '/' || path === each.path || path.startsWith(`${each.path}/`)).at(-1) ?? root;
+  all
+    .filter((each) => each.path === '/' || path === each.path || path.startsWith(`${each.path}/`))
+    .at(-1) ?? root;
 
 /** The free bytes of the file system that holds the path. */
 export function freeBytes(disk: Disk, path: string): number {
@@ -65,10 +85,26 @@ export const df: Program = simple('df', (host, args) => {
   const amount = flags.has('h') ? readable : String;
   const row = (cells: readonly string[]): string =>
     `${(cells[0] ?? '').padEnd(20)} ${(cells[1] ?? '').padStart(9)} ${(cells[2] ?? '').padStart(9)} ${(cells[3] ?? '').padStart(9)} ${(cells[4] ?? '').padStart(4)} ${cells[5] ?? ''}\n`;
-  host.output.write(row(['Filesystem', flags.has('h') ? 'Size' : '1K-blocks', 'Used', 'Available', 'Use%', 'Mounted on']));
+  host.output.write(
+    row([
+      'Filesystem',
+      flags.has('h') ? 'Size' : '1K-blocks',
+      'Used',
+      'Available',
+      'Use%',
+      'Mounted on',
+    ]),
+  );
   for (const { name, path, size, used } of shown)
     host.output.write(
-      row([name, amount(size), amount(used), amount(size - used), `${size === 0 ? 0 : Math.ceil((used / size) * 100)}%`, path]),
+      row([
+        name,
+        amount(size),
+        amount(used),
+        amount(size - used),
+        `${size === 0 ? 0 : Math.ceil((used / size) * 100)}%`,
+        path,
+      ]),
     );
   return 0;
 });
@@ -80,7 +116,8 @@ export const du: Program = simple('du', (host, args) => {
   for (const operand of operands.length === 0 ? ['.'] : operands) {
     const path = absolutePath(host, operand);
     const kilobytes = Math.ceil(usedBytes(host.disk, path) / 4096) * 4;
-    if (exists(host.disk, path)) host.output.write(`${flags.has('h') ? readable(kilobytes) : kilobytes}\t${operand}\n`);
+    if (exists(host.disk, path))
+      host.output.write(`${flags.has('h') ? readable(kilobytes) : kilobytes}\t${operand}\n`);
     else {
       host.output.error(`du: ${operand}: No such file or directory\n`);
       code = 1;

@@ -1,5 +1,5 @@
-// fallocate and dd: create a file that takes up disk space and has no content. They are the way to fill a disk here.
-// truncate frees the space again.
+// fallocate and dd: create a file that takes up disk space and has no content. They are the way to
+// fill a disk here. truncate frees the space again.
 import { readOptions, refuseUse } from '#client/options.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -12,11 +12,14 @@ import { freeBytes } from './df.ts';
 export function parseSize(text = ''): number {
   const [, digits, unit = ' ', suffix] = /^(\d+)(?:([KMGT])(iB|B)?)?$/i.exec(text) ?? [];
   let bytes = Number(digits);
-  for (let power = ' KMGT'.indexOf(unit.toUpperCase()); power > 0; power--) bytes *= suffix === 'B' ? 1000 : 1024;
+  for (let power = ' KMGT'.indexOf(unit.toUpperCase()); power > 0; power--)
+    bytes *= suffix === 'B' ? 1000 : 1024;
   return bytes;
 }
 
-/** Returns the error, if any. A file that does not fit takes all the room that is left, as on ext4. */
+/**
+ * Returns the error, if any. A file that does not fit takes all the room that is left, as on ext4.
+ */
 function allocate(host: Host, file: string, allocatedBytes: number): string | undefined {
   const path = absolutePath(host, file);
   if (path === '/dev/null') return undefined;
@@ -47,7 +50,8 @@ function resize({ disk }: Host, path: string, bytes: number): string | undefined
   const text = readFileText(disk, path) ?? '';
   const { allocatedBytes } = disk.attributes(path);
   const isShrinking = allocatedBytes !== undefined && bytes <= allocatedBytes;
-  if (!isShrinking && bytes > text.length + maxPaddingBytes) return 'Terrarium has no sparse files; fallocate makes a large one';
+  if (!isShrinking && bytes > text.length + maxPaddingBytes)
+    return 'Terrarium has no sparse files; fallocate makes a large one';
   disk.write(path, isShrinking ? text.slice(0, bytes) : text.slice(0, bytes).padEnd(bytes, '\0'));
   if (allocatedBytes !== undefined) disk.setAttributes(path, { allocatedBytes: bytes });
   return undefined;
@@ -63,7 +67,8 @@ export const truncate: Program = simple('truncate', (host, args) => {
   let code = 0;
   for (const file of operands) {
     const path = absolutePath(host, file);
-    const problem = flags.has('c') && host.disk.read(path) === undefined ? undefined : resize(host, path, bytes);
+    const problem =
+      flags.has('c') && host.disk.read(path) === undefined ? undefined : resize(host, path, bytes);
     if (problem === undefined) continue;
     host.output.error(`truncate: ${file}: ${problem}\n`);
     code = 1;
@@ -72,17 +77,31 @@ export const truncate: Program = simple('truncate', (host, args) => {
 });
 
 export const dd: Program = applet('dd', function* (host, args) {
-  const value = (name: string): string | undefined => args.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
-  const [source = '', file, blockBytes] = [value('if'), value('of'), parseSize(value('bs') ?? '512')];
+  const value = (name: string): string | undefined =>
+    args.find((arg) => arg.startsWith(`${name}=`))?.slice(name.length + 1);
+  const [source = '', file, blockBytes] = [
+    value('if'),
+    value('of'),
+    parseSize(value('bs') ?? '512'),
+  ];
   const count = value('count') === undefined ? Infinity : parseSize(value('count'));
-  const other = args.find((arg) => !/^((if|of|bs|count|status)=|conv=f(data)?sync$|oflag=(direct|d?sync)$)/.test(arg));
+  const other = args.find(
+    (arg) => !/^((if|of|bs|count|status)=|conv=f(data)?sync$|oflag=(direct|d?sync)$)/.test(arg),
+  );
   if (other !== undefined || !isEndlessDevice(source) || Number.isNaN(blockBytes * count))
-    throw refuseUse(other ?? 'this form of dd', 'It knows dd if=/dev/zero|/dev/urandom [of=FILE] [bs=SIZE] [count=N].');
+    throw refuseUse(
+      other ?? 'this form of dd',
+      'It knows dd if=/dev/zero|/dev/urandom [of=FILE] [bs=SIZE] [count=N].',
+    );
   if (file === '/dev/null' && count === Infinity) return yield* copyForever(host, blockBytes);
-  if (file === undefined) host.output.write(readDevice(host, source, count === Infinity ? undefined : blockBytes * count) ?? '');
+  if (file === undefined)
+    host.output.write(
+      readDevice(host, source, count === Infinity ? undefined : blockBytes * count) ?? '',
+    );
   const problem = file === undefined ? undefined : allocate(host, file, blockBytes * count);
   if (problem !== undefined) host.output.error(`dd: error writing '${file ?? ''}': ${problem}\n`);
-  else if (value('status') !== 'none') host.output.error(`${count}+0 records in\n${count}+0 records out\n`);
+  else if (value('status') !== 'none')
+    host.output.error(`${count}+0 records in\n${count}+0 records out\n`);
   return problem === undefined ? 0 : 1;
 });
 

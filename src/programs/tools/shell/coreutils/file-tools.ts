@@ -34,7 +34,11 @@ const cat = applet('cat', function* (host, args) {
   const { texts, code } = yield* inputs(host, 'cat', operands);
   let number = 1;
   for (const { text } of texts)
-    host.output.write(flags.has('n') ? text.replace(/^(?=[\s\S])/gm, () => `${String(number++).padStart(6)}\t`) : text);
+    host.output.write(
+      flags.has('n')
+        ? text.replace(/^(?=[\s\S])/gm, () => `${String(number++).padStart(6)}\t`)
+        : text,
+    );
   return code;
 });
 
@@ -56,7 +60,9 @@ const ls = simple('ls', (host, args) => {
   const many = targets.length > 1;
   targets.forEach((target, index) => {
     const path = absolutePath(host, target);
-    const isShownAsLink = host.disk.readLink(path) !== undefined && (long ? !target.endsWith('/') : !exists(host.disk, path));
+    const isShownAsLink =
+      host.disk.readLink(path) !== undefined &&
+      (long ? !target.endsWith('/') : !exists(host.disk, path));
     if (isShownAsLink || isFile(host.disk, path)) host.output.write(`${row(target, path)}\n`);
     else if (isFolder(host.disk, path)) {
       if (many) host.output.write(`${index > 0 ? '\n' : ''}${target}:\n`);
@@ -67,10 +73,14 @@ const ls = simple('ls', (host, args) => {
       const names = entriesOf(host.disk, path)
         .map((name) => name.replace(/\/$/, ''))
         .filter((name) => flags.has('a') || flags.has('A') || !name.startsWith('.'));
-      if (flags.has('t')) names.sort((a, b) => host.disk.ageMs(`${path}/${a}`) - host.disk.ageMs(`${path}/${b}`));
+      if (flags.has('t'))
+        names.sort((a, b) => host.disk.ageMs(`${path}/${a}`) - host.disk.ageMs(`${path}/${b}`));
       if (flags.has('r')) names.reverse();
-      const shown = [...new Set(flags.has('a') ? ['.', '..', ...names] : names)].map((name) => row(name, absolutePath(host, name, path)));
-      if (shown.length > 0) host.output.write(long || flags.has('1') ? shown.join('\n') + '\n' : columns(shown));
+      const shown = [...new Set(flags.has('a') ? ['.', '..', ...names] : names)].map((name) =>
+        row(name, absolutePath(host, name, path)),
+      );
+      if (shown.length > 0)
+        host.output.write(long || flags.has('1') ? shown.join('\n') + '\n' : columns(shown));
     } else {
       host.output.error(`ls: ${target}: No such file or directory\n`);
       code = 1;
@@ -79,7 +89,8 @@ const ls = simple('ls', (host, args) => {
   return code;
 });
 
-const writtenMs = ({ clock, disk }: Host, path: string): number => Math.ceil(clock.wallMs() - disk.ageMs(path));
+const writtenMs = ({ clock, disk }: Host, path: string): number =>
+  Math.ceil(clock.wallMs() - disk.ageMs(path));
 
 function typeOf({ disk }: Host, path: string): string {
   if (disk.attributes(path).isBlockDevice === true) return 'b';
@@ -102,7 +113,8 @@ function changeMode(mode: number, change: string): number | undefined {
     const match = /^([ugoa]*)([-+=])([rwx]*)$/.exec(part);
     if (match === null) return undefined;
     const [, who = '', how, what = ''] = match;
-    const bits = (what.includes('r') ? 4 : 0) | (what.includes('w') ? 2 : 0) | (what.includes('x') ? 1 : 0);
+    const bits =
+      (what.includes('r') ? 4 : 0) | (what.includes('w') ? 2 : 0) | (what.includes('x') ? 1 : 0);
     for (const [letter, shift] of [
       ['u', 6],
       ['g', 3],
@@ -127,7 +139,11 @@ const chmod = simple('chmod', (host, args) => {
     const path = absolutePath(host, operand);
     const mode = changeMode(modeOf(host, path), change);
     if (mode === undefined || !exists(host.disk, path)) {
-      host.output.error(mode === undefined ? `chmod: invalid mode '${change}'\n` : `chmod: ${operand}: No such file or directory\n`);
+      host.output.error(
+        mode === undefined
+          ? `chmod: invalid mode '${change}'\n`
+          : `chmod: ${operand}: No such file or directory\n`,
+      );
       code = 1;
     } else
       for (const each of flags.has('R') ? treeOf(host.disk, path) : [path])
@@ -177,7 +193,8 @@ const mkdir = simple('mkdir', (host, args) => {
 /** A folder outlives the last thing in it. */
 function keepFolder(host: Host, removed: string): void {
   const folder = removed.slice(0, removed.lastIndexOf('/'));
-  if (folder !== '' && host.disk.list(folder).length === 0) host.disk.write(`${folder}/${folderMarker}`, '');
+  if (folder !== '' && host.disk.list(folder).length === 0)
+    host.disk.write(`${folder}/${folderMarker}`, '');
 }
 
 /** One file, whether it is a value or a log of records. */
@@ -198,7 +215,8 @@ function copyEntry(host: Host, from: string, to: string): void {
 function removeTree(host: Host, path: string): void {
   const { disk } = host;
   for (const file of disk.list(path)) disk.remove(file);
-  for (const folder of [...disk.listFolders(path), path]) if (!disk.mountPoints.includes(folder)) disk.remove(folder);
+  for (const folder of [...disk.listFolders(path), path])
+    if (!disk.mountPoints.includes(folder)) disk.remove(folder);
 }
 
 const rm = simple('rm', (host, args) => {
@@ -232,7 +250,9 @@ const rmdir = simple('rmdir', (host, args) => {
     const path = absolutePath(host, operand);
     const isOther = isFile(host.disk, path) || host.disk.readLink(path) !== undefined;
     if (isOther || entriesOf(host.disk, path).length > 0) {
-      host.output.error(`rmdir: '${operand}': ${isOther ? 'Not a directory' : 'Directory not empty'}\n`);
+      host.output.error(
+        `rmdir: '${operand}': ${isOther ? 'Not a directory' : 'Directory not empty'}\n`,
+      );
       code = 1;
     } else if (isFolder(host.disk, path)) removeTree(host, path);
     else {
@@ -248,8 +268,11 @@ function findClash(host: Host, from: string, goal: string, keepsLink: boolean): 
   const [source, place] = [host.disk.realPath(from), entryPathOf(host, goal)];
   if (!keepsLink && !exists(host.disk, from)) return undefined;
   if (place === source || place === entryPathOf(host, from)) return 'they are the same file';
-  if (keepsLink || isFile(host.disk, from)) return isRealFolder(host, goal) ? 'cannot overwrite directory' : undefined;
-  return `${host.disk.realPath(goal)}/`.startsWith(`${source}/`) ? 'a directory cannot go into itself' : undefined;
+  if (keepsLink || isFile(host.disk, from))
+    return isRealFolder(host, goal) ? 'cannot overwrite directory' : undefined;
+  return `${host.disk.realPath(goal)}/`.startsWith(`${source}/`)
+    ? 'a directory cannot go into itself'
+    : undefined;
 }
 
 function copy(host: Host, name: string, args: readonly string[], move: boolean): number {
@@ -261,15 +284,22 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
   }
   const to = absolutePath(host, target);
   const intoFolder = isFolder(host.disk, to) && !isFile(host.disk, to);
-  if (!intoFolder && (operands.length > 2 || (target.endsWith('/') && !isFolder(host.disk, absolutePath(host, operands[0] as string))))) {
+  if (
+    !intoFolder &&
+    (operands.length > 2 ||
+      (target.endsWith('/') && !isFolder(host.disk, absolutePath(host, operands[0] as string))))
+  ) {
     host.output.error(`${name}: target '${target}' is not a directory\n`);
     return 1;
   }
   let code = 0;
   for (const operand of operands.slice(0, -1)) {
     const from = absolutePath(host, operand);
-    const goal = intoFolder ? `${to === '/' ? '' : to}/${from.slice(from.lastIndexOf('/') + 1)}` : to;
-    const keepsLink = (move || flags.has('a')) && !flags.has('L') && host.disk.readLink(from) !== undefined;
+    const goal = intoFolder
+      ? `${to === '/' ? '' : to}/${from.slice(from.lastIndexOf('/') + 1)}`
+      : to;
+    const keepsLink =
+      (move || flags.has('a')) && !flags.has('L') && host.disk.readLink(from) !== undefined;
     const clash = findClash(host, from, goal, keepsLink);
     if (clash !== undefined) {
       host.output.error(`${name}: '${operand}' to '${target}': ${clash}\n`);
@@ -282,8 +312,12 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
         keepFolder(host, from);
       }
     } else if (isFolder(host.disk, from) && (move || flags.has('r') || flags.has('a'))) {
-      if (flags.has('L')) for (const file of listThroughLinks(host.disk, from)) copyFile(host, file, goal + file.slice(from.length));
-      else for (const file of host.disk.list(from)) copyEntry(host, file, goal + file.slice(from.length));
+      if (flags.has('L'))
+        for (const file of listThroughLinks(host.disk, from))
+          copyFile(host, file, goal + file.slice(from.length));
+      else
+        for (const file of host.disk.list(from))
+          copyEntry(host, file, goal + file.slice(from.length));
       if (move) {
         removeTree(host, from);
         keepFolder(host, from);
@@ -306,7 +340,8 @@ function copy(host: Host, name: string, args: readonly string[], move: boolean):
 const install = simple('install', (host, args) => {
   const { flags, values, operands } = readOptions(args, 'd|directory D m|mode= o|owner= g|group=');
   for (const option of ['o', 'g'])
-    if (!/^(root|0)$/.test(values.get(option) ?? 'root')) throw refuseOption(`-${option} ${values.get(option)}`, 'Use chown afterwards.');
+    if (!/^(root|0)$/.test(values.get(option) ?? 'root'))
+      throw refuseOption(`-${option} ${values.get(option)}`, 'Use chown afterwards.');
   const mode = changeMode(0, values.get('m') ?? '755');
   if (mode === undefined) {
     host.output.error(`install: invalid mode '${values.get('m')}'\n`);
@@ -315,9 +350,13 @@ const install = simple('install', (host, args) => {
   const paths = operands.map((operand) => absolutePath(host, operand));
   const target = paths.at(-1) ?? '';
   const intoFolder = isFolder(host.disk, target) && !isFile(host.disk, target);
-  if (flags.has('d')) for (const path of paths.filter((each) => !exists(host.disk, each))) host.disk.write(`${path}/${folderMarker}`, '');
+  if (flags.has('d'))
+    for (const path of paths.filter((each) => !exists(host.disk, each)))
+      host.disk.write(`${path}/${folderMarker}`, '');
   else if (copy(host, 'install', ['--', ...operands], false) !== 0) return 1;
-  const copies = intoFolder ? paths.slice(0, -1).map((path) => target + path.slice(path.lastIndexOf('/'))) : [target];
+  const copies = intoFolder
+    ? paths.slice(0, -1).map((path) => target + path.slice(path.lastIndexOf('/')))
+    : [target];
   for (const path of flags.has('d') ? paths : copies) host.disk.setAttributes(path, { mode });
   return 0;
 });
@@ -358,7 +397,8 @@ const tee = applet('tee', function* (host, args) {
 const basename = simple('basename', (host, given) => {
   const args = readOptions(given, '', { stopsAtOperand: true }).operands;
   let name = (args[0] ?? '').replace(/\/+$/, '').split('/').pop() ?? '';
-  if (args[1] !== undefined && name.endsWith(args[1]) && name !== args[1]) name = name.slice(0, -args[1].length);
+  if (args[1] !== undefined && name.endsWith(args[1]) && name !== args[1])
+    name = name.slice(0, -args[1].length);
   host.output.write(`${name}\n`);
   return 0;
 });
@@ -395,10 +435,13 @@ const stat = simple('stat', (host, args) => {
     if (!exists(host.disk, path)) {
       host.output.error(`stat: can't stat '${operand}': No such file or directory\n`);
       code = 1;
-    } else if (format !== undefined) host.output.write(`${statText(host, path, operand, format)}\n`);
+    } else if (format !== undefined)
+      host.output.write(`${statText(host, path, operand, format)}\n`);
     else {
       const fileType = isFile(host.disk, path) ? 'regular file' : 'directory';
-      host.output.write(`  File: ${operand}\n  Size: ${(contentText(host.disk, path) ?? '').length}\t${fileType}\n`);
+      host.output.write(
+        `  File: ${operand}\n  Size: ${(contentText(host.disk, path) ?? '').length}\t${fileType}\n`,
+      );
     }
   }
   return code;

@@ -33,14 +33,19 @@ export const find = simple('find', (host, given) => {
   const types = new Map([[start, 'd']]);
   const prefix = root === '/' ? '/' : `${root}/`;
   const emptyFolders = host.disk.listFolders(root).map((folder) => `${folder}/${folderMarker}`);
-  for (const path of [...(follows ? listThroughLinks(host.disk, root) : host.disk.list(root)), ...emptyFolders]) {
+  for (const path of [
+    ...(follows ? listThroughLinks(host.disk, root) : host.disk.list(root)),
+    ...emptyFolders,
+  ]) {
     const parts = path.slice(prefix.length).split('/');
     const shown = (length: number): string => `${base}/${parts.slice(0, length).join('/')}`;
     for (let i = 1; i < parts.length; i++) types.set(shown(i), 'd');
-    if (parts.at(-1) !== folderMarker) types.set(shown(parts.length), follows || host.disk.readLink(path) === undefined ? 'f' : 'l');
+    if (parts.at(-1) !== folderMarker)
+      types.set(shown(parts.length), follows || host.disk.readLink(path) === undefined ? 'f' : 'l');
   }
   for (const path of [...types.keys()].sort()) {
-    const passes = (test: Test): boolean => test(path.slice(path.lastIndexOf('/') + 1), types.get(path) ?? '');
+    const passes = (test: Test): boolean =>
+      test(path.slice(path.lastIndexOf('/') + 1), types.get(path) ?? '');
     if (alternatives.some((tests) => tests.every(passes))) host.output.write(`${path}\n`);
   }
   return 0;

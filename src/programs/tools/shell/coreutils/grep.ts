@@ -10,7 +10,9 @@ export const grep = applet('grep', function* (host, args) {
     args,
     'e|regexp= m|max-count= A= B= C= E|extended-regexp F|fixed-strings P i|ignore-case v|invert-match w x c|count q|quiet n|line-number o|only-matching l h s a r|R|recursive color|colour? line-buffered',
   );
-  const [source = '', ...given] = lists.has('e') ? [(lists.get('e') ?? []).join('\n'), ...operands] : operands;
+  const [source = '', ...given] = lists.has('e')
+    ? [(lists.get('e') ?? []).join('\n'), ...operands]
+    : operands;
   const files = given.length === 0 && flags.has('r') ? ['.'] : given;
   const invert = flags.has('v');
   let pattern: Pattern;
@@ -29,7 +31,8 @@ export const grep = applet('grep', function* (host, args) {
     if (flags.has('q') || flags.has('c')) return;
     const label = flags.has('n') ? `${prefix}${number}:` : prefix;
     if (flags.has('o') && !invert) {
-      for (const { start, end } of pattern.findAll(line)) if (end > start) host.output.write(`${label}${line.slice(start, end)}\n`);
+      for (const { start, end } of pattern.findAll(line))
+        if (end > start) host.output.write(`${label}${line.slice(start, end)}\n`);
       return;
     }
     host.output.write(`${label}${line}\n`);
@@ -55,14 +58,16 @@ export const grep = applet('grep', function* (host, args) {
   const after = Number(values.get('A') ?? values.get('C') ?? 0);
   const before = Number(values.get('B') ?? values.get('C') ?? 0);
   for (const { name, text } of texts) {
-    const prefix = (texts.length > 1 || name !== (files[0] ?? '-')) && !flags.has('h') ? `${name}:` : '';
+    const prefix =
+      (texts.length > 1 || name !== (files[0] ?? '-')) && !flags.has('h') ? `${name}:` : '';
     const lines = linesOf(text);
     const chosen = new Set<number>();
     let count = 0;
     lines.forEach((line, index) => {
       if (pattern.test(line) === invert || count >= maxMatches) return;
       count++;
-      for (let i = Math.max(0, index - before); i <= Math.min(lines.length - 1, index + after); i++) chosen.add(i);
+      for (let i = Math.max(0, index - before); i <= Math.min(lines.length - 1, index + after); i++)
+        chosen.add(i);
     });
     found += count;
     if (flags.has('l')) {
@@ -70,7 +75,8 @@ export const grep = applet('grep', function* (host, args) {
     } else if (flags.has('c')) host.output.write(`${prefix}${count}\n`);
     else
       [...chosen].forEach((index, place) => {
-        if (hasContext && place > 0 && !chosen.has(index - 1) && !flags.has('q')) host.output.write('--\n');
+        if (hasContext && place > 0 && !chosen.has(index - 1) && !flags.has('q'))
+          host.output.write('--\n');
         show(lines[index] as string, index + 1, prefix);
       });
   }
@@ -82,13 +88,20 @@ export const grep = applet('grep', function* (host, args) {
 function filesBelow(host: Host, operand: string): readonly string[] {
   const path = absolutePath(host, operand);
   if (!isFolder(host.disk, path)) return [operand];
-  const files = listThroughLinks(host.disk, path).filter((file) => !file.endsWith(`/${folderMarker}`));
-  return files.map((file) => operand.replace(/\/$/, '') + file.slice(path.replace(/\/$/, '').length));
+  const files = listThroughLinks(host.disk, path).filter(
+    (file) => !file.endsWith(`/${folderMarker}`),
+  );
+  return files.map(
+    (file) => operand.replace(/\/$/, '') + file.slice(path.replace(/\/$/, '').length),
+  );
 }
 
 /** In basic expressions + ? | ( ) { } are plain unless escaped. */
 export function basicToExtended(source: string): string {
-  return source.replace(/\\([+?|(){}])|([+?|(){}])/g, (_, escaped: string | undefined, bare: string | undefined) => escaped ?? `\\${bare}`);
+  return source.replace(
+    /\\([+?|(){}])|([+?|(){}])/g,
+    (_, escaped: string | undefined, bare: string | undefined) => escaped ?? `\\${bare}`,
+  );
 }
 
 function toExtended(source: string, flags: Options['flags']): string {
@@ -98,7 +111,15 @@ function toExtended(source: string, flags: Options['flags']): string {
 }
 
 const classes = new Map(
-  Object.entries({ alnum: 'A-Za-z0-9', alpha: 'A-Za-z', blank: ' \\t', digit: '0-9', lower: 'a-z', space: '\\s', upper: 'A-Z' }),
+  Object.entries({
+    alnum: 'A-Za-z0-9',
+    alpha: 'A-Za-z',
+    blank: ' \\t',
+    digit: '0-9',
+    lower: 'a-z',
+    space: '\\s',
+    upper: 'A-Z',
+  }),
 );
 
 /** JavaScript has no `[:digit:]` and its like. */

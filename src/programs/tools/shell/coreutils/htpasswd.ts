@@ -9,7 +9,9 @@ export const htpasswd = applet('htpasswd', function* (host, args) {
   const { flags, operands } = readOptions(args, 'c b n m i');
   const [file = '', user, given] = flags.has('n') ? ['', ...operands] : operands;
   if (user === undefined || flags.has('b') === (given === undefined)) {
-    host.output.error('usage: htpasswd [-cim] FILE USER, -b[cm] FILE USER PASSWORD, or -n without FILE\n');
+    host.output.error(
+      'usage: htpasswd [-cim] FILE USER, -b[cm] FILE USER PASSWORD, or -n without FILE\n',
+    );
     return 2;
   }
   const path = absolutePath(host, file);

@@ -25,7 +25,10 @@ interface Url {
 }
 
 export function parseUrl(text: string): Url | undefined {
-  const match = /^(?:(https?):\/\/)?(?:[^@/]*@)?(\[[^\]]+\]|[^:/?#]+)(?::(\d+))?([^?#]*)(?:\?([^#]*))?(?:#.*)?$/.exec(text);
+  const match =
+    /^(?:(https?):\/\/)?(?:[^@/]*@)?(\[[^\]]+\]|[^:/?#]+)(?::(\d+))?([^?#]*)(?:\?([^#]*))?(?:#.*)?$/.exec(
+      text,
+    );
   if (match === null) return undefined;
   const secure = match[1] === 'https';
   const decode = (part: string): string => {
@@ -40,7 +43,10 @@ export function parseUrl(text: string): Url | undefined {
     .filter((part) => part !== '')
     .map((part) => {
       const equals = part.indexOf('=');
-      return [decode(equals < 0 ? part : part.slice(0, equals)), equals < 0 ? '' : decode(part.slice(equals + 1))] as const;
+      return [
+        decode(equals < 0 ? part : part.slice(0, equals)),
+        equals < 0 ? '' : decode(part.slice(equals + 1)),
+      ] as const;
     });
   const defaultPort = secure ? 443 : 80;
   return {
@@ -69,13 +75,20 @@ interface FetchOptions {
 function* fetch(
   host: Host,
   url: Url,
-  request: { readonly method: HttpRequest['method']; readonly headers: Readonly<Record<string, string>>; readonly body?: string },
+  request: {
+    readonly method: HttpRequest['method'];
+    readonly headers: Readonly<Record<string, string>>;
+    readonly body?: string;
+  },
   { connectMs, totalMs, tls = {}, address: given }: FetchOptions,
 ): Task<Fetched> {
   const startedMs = host.clock.nowMs();
   const spentMs = (): number => host.clock.nowMs() - startedMs;
-  const address = given ?? (yield* host.tasks.timeout(connectMs, resolve(host, url.host.replace(/^\[|\]$/g, ''))))?.[0];
-  if (address === undefined) throw new CurlError(28, `Resolving timed out after ${Math.round(spentMs())} milliseconds`);
+  const address =
+    given ??
+    (yield* host.tasks.timeout(connectMs, resolve(host, url.host.replace(/^\[|\]$/g, ''))))?.[0];
+  if (address === undefined)
+    throw new CurlError(28, `Resolving timed out after ${Math.round(spentMs())} milliseconds`);
   const client = new HttpClient(host, `${address}:${url.port}`, {
     ...(url.secure ? { tls } : {}),
     family: 'data',
@@ -88,10 +101,16 @@ function* fetch(
         method: request.method,
         path: url.path,
         query: url.query,
-        headers: { host: url.port === 80 || url.port === 443 ? url.host : `${url.host}:${url.port}`, ...request.headers },
+        headers: {
+          host: url.port === 80 || url.port === 443 ? url.host : `${url.host}:${url.port}`,
+          ...request.headers,
+        },
         ...(request.body === undefined ? {} : { body: request.body }),
       },
-      { note: `${request.method} ${url.path}`, ...(totalMs === undefined ? {} : { timeoutMs: totalMs - spentMs() }) },
+      {
+        note: `${request.method} ${url.path}`,
+        ...(totalMs === undefined ? {} : { timeoutMs: totalMs - spentMs() }),
+      },
     );
     return { response, address };
   } finally {
@@ -102,7 +121,9 @@ function* fetch(
 /** The answer to a GET of an address that the page has fetched from the real internet. */
 function downloaded(host: Host, target: string): Fetched | undefined {
   const body = readDownload(host.disk, target);
-  return body === undefined ? undefined : { response: { status: 200, headers: {}, body }, address: '' };
+  return body === undefined
+    ? undefined
+    : { response: { status: 200, headers: {}, body }, address: '' };
 }
 
 const curlOptions = `s|silent S|show-error f|fail I|head i|include k|insecure v|verbose L|location X|request= H|header= d|data|data-raw|data-binary=
@@ -123,8 +144,11 @@ export const curl = applet('curl', function* (host, args) {
   for (let left = Number(values.get('retry') ?? 0); ; left--) {
     let status = 0;
     const code = yield* transfer(host, options, (response) => (status = response.status));
-    const isWanted = (code === 7 && flags.has('retry-connrefused')) || (code !== 0 && flags.has('retry-all-errors'));
-    const isTransient = isWanted || transientCodes.includes(code) || transientStatuses.includes(status);
+    const isWanted =
+      (code === 7 && flags.has('retry-connrefused')) ||
+      (code !== 0 && flags.has('retry-all-errors'));
+    const isTransient =
+      isWanted || transientCodes.includes(code) || transientStatuses.includes(status);
     if (!isTransient || !(left > 0) || host.clock.nowMs() >= endMs) return code;
     yield* host.clock.sleep(Number(values.get('retry-delay')) * 1000 || backoffMs);
     backoffMs = Math.min(backoffMs * 2, 600_000);
@@ -132,7 +156,11 @@ export const curl = applet('curl', function* (host, args) {
 });
 
 /** One attempt of curl. Returns its exit code. */
-function* transfer(host: Host, { flags, lists: values, operands }: Options, onResponse: (response: HttpResponse) => void): Task<number> {
+function* transfer(
+  host: Host,
+  { flags, lists: values, operands }: Options,
+  onResponse: (response: HttpResponse) => void,
+): Task<number> {
   const target = operands[0] ?? values.get('url')?.[0];
   if (target === undefined) {
     host.output.error("curl: try 'curl --help' for more information\n");
@@ -143,26 +171,37 @@ function* transfer(host: Host, { flags, lists: values, operands }: Options, onRe
     host.output.error('curl: (3) URL using bad/illegal format or missing URL\n');
     return 3;
   }
-  const headers: Record<string, string> = { 'user-agent': values.get('A')?.[0] ?? 'curl/8.16.0', accept: '*/*' };
+  const headers: Record<string, string> = {
+    'user-agent': values.get('A')?.[0] ?? 'curl/8.16.0',
+    accept: '*/*',
+  };
   const account = values.get('u')?.[0] ?? /^(?:https?:\/\/)?([^@/]+)@/.exec(target)?.[1];
   if (account !== undefined) headers['authorization'] = `Basic ${encodeBase64(account)}`;
   for (const header of values.get('H') ?? [])
-    headers[header.slice(0, header.indexOf(':')).trim().toLowerCase()] = header.slice(header.indexOf(':') + 1).trim();
+    headers[header.slice(0, header.indexOf(':')).trim().toLowerCase()] = header
+      .slice(header.indexOf(':') + 1)
+      .trim();
   const domain = headers['host']?.replace(/:\d+$/, '') ?? url.host;
   const cookies = cookiesFor(host, values.get('b')?.[0], domain);
   if (cookies !== '') headers['cookie'] ??= cookies;
   const data = values.get('d')?.join('&');
-  const body = data?.startsWith('@') === true ? (readFileText(host.disk, absolutePath(host, data.slice(1))) ?? '') : data;
+  const body =
+    data?.startsWith('@') === true
+      ? (readFileText(host.disk, absolutePath(host, data.slice(1))) ?? '')
+      : data;
   const bodyMethod = body === undefined ? 'GET' : 'POST';
-  const method = (values.get('X')?.[0] ?? (flags.has('I') ? 'HEAD' : bodyMethod)) as HttpRequest['method'];
-  if (body !== undefined && headers['content-type'] === undefined) headers['content-type'] = 'application/x-www-form-urlencoded';
+  const method = (values.get('X')?.[0] ??
+    (flags.has('I') ? 'HEAD' : bodyMethod)) as HttpRequest['method'];
+  if (body !== undefined && headers['content-type'] === undefined)
+    headers['content-type'] = 'application/x-www-form-urlencoded';
   const connectMs = Number(values.get('connect-timeout')?.[0]) * 1000 || 130_000;
   const totalMs = Number(values.get('m')?.[0]) * 1000 || undefined;
   const silent = flags.has('s') && !flags.has('S');
   const startedMs = host.clock.nowMs();
   let fetched = method === 'GET' ? downloaded(host, target) : undefined;
   const writeOut = (): void => {
-    for (const format of values.get('w') ?? []) host.output.write(fillWriteOut(format, target, fetched, host.clock.nowMs() - startedMs));
+    for (const format of values.get('w') ?? [])
+      host.output.write(fillWriteOut(format, target, fetched, host.clock.nowMs() - startedMs));
   };
   const fail = (code: number, text: string): number => {
     if (!silent) host.output.error(`curl: (${code}) ${text}\n`);
@@ -193,21 +232,37 @@ function* transfer(host: Host, { flags, lists: values, operands }: Options, onRe
       return code;
     }
     const location: string | undefined = fetched.response.headers['location'];
-    if (!flags.has('L') || location === undefined || fetched.response.status < 300 || fetched.response.status >= 400 || hops > 20) break;
-    url = parseUrl(location.startsWith('/') ? `${url.secure ? 'https' : 'http'}://${url.host}:${url.port}${location}` : location) ?? url;
+    if (
+      !flags.has('L') ||
+      location === undefined ||
+      fetched.response.status < 300 ||
+      fetched.response.status >= 400 ||
+      hops > 20
+    )
+      break;
+    url =
+      parseUrl(
+        location.startsWith('/')
+          ? `${url.secure ? 'https' : 'http'}://${url.host}:${url.port}${location}`
+          : location,
+      ) ?? url;
     fetched = undefined;
   }
   const { response } = fetched;
   onResponse(response);
-  for (const jar of values.get('c') ?? []) saveCookies(host, jar, values.get('b')?.[0], domain, response.headers['set-cookie']);
+  for (const jar of values.get('c') ?? [])
+    saveCookies(host, jar, values.get('b')?.[0], domain, response.headers['set-cookie']);
   const head = formatResponseHead(response);
   if (flags.has('v'))
     host.output.error(
-      `* Connected to ${url.host} (${fetched.address}) port ${url.port}\n> ${method} ${url.path} HTTP/1.1\n${Object.entries(headers)
+      `* Connected to ${url.host} (${fetched.address}) port ${url.port}\n> ${method} ${url.path} HTTP/1.1\n${Object.entries(
+        headers,
+      )
         .map(([name, value]) => `> ${name}: ${value}\n`)
         .join('')}>\n${head.replaceAll('\r', '').replace(/^(?=.)/gm, '< ')}`,
     );
-  if (flags.has('f') && response.status >= 400) return fail(22, `The requested URL returned error: ${response.status}`);
+  if (flags.has('f') && response.status >= 400)
+    return fail(22, `The requested URL returned error: ${response.status}`);
   let text = flags.has('I') ? head : (flags.has('i') ? head : '') + formatBody(response.body);
   if (flags.has('I')) text = head;
   const file = flags.has('O') ? url.path.split('/').pop() || 'curl_response' : values.get('o')?.[0];
@@ -218,7 +273,12 @@ function* transfer(host: Host, { flags, lists: values, operands }: Options, onRe
 }
 
 /** The text of `-w`. Without a response the status is 000. */
-function fillWriteOut(format: string, url: string, fetched: Fetched | undefined, tookMs: number): string {
+function fillWriteOut(
+  format: string,
+  url: string,
+  fetched: Fetched | undefined,
+  tookMs: number,
+): string {
   const status = String(fetched?.response.status ?? '000');
   const variables = new Map([
     ['http_code', status],
@@ -234,10 +294,19 @@ function fillWriteOut(format: string, url: string, fetched: Fetched | undefined,
     .replaceAll('\\t', '\t');
 }
 
-/** Whether the name is unknown, or the address was given and did not answer. A name server that fails is the cluster's own fault. */
-const isUnreachable = (error: unknown, { host }: Url): boolean => (error instanceof DnsError ? error.isNotFound : isAddress(host));
+/**
+ * Whether the name is unknown, or the address was given and did not answer. A name server that
+ * fails is the cluster's own fault.
+ */
+const isUnreachable = (error: unknown, { host }: Url): boolean =>
+  error instanceof DnsError ? error.isNotFound : isAddress(host);
 
-function curlFailure(error: unknown, url: Url, elapsedMs: number, fail: (code: number, text: string) => number): number {
+function curlFailure(
+  error: unknown,
+  url: Url,
+  elapsedMs: number,
+  fail: (code: number, text: string) => number,
+): number {
   if (error instanceof CurlError) return fail(error.code, error.message);
   // Whatever stops the resolver gives 6. Only curl's own time limit gives 28.
   if (error instanceof DnsError) return fail(6, `Could not resolve host: ${url.host}`);
@@ -246,11 +315,18 @@ function curlFailure(error: unknown, url: Url, elapsedMs: number, fail: (code: n
     return fail(35, 'TLS connect error: error:0A00010B:SSL routines::wrong version number');
   if (error.code === 'EPROTO') return fail(35, `TLS connect error: ${error.message}`);
   if (error.code === 'ECONNREFUSED')
-    return fail(7, `Failed to connect to ${url.host} port ${url.port} after ${elapsedMs} ms: Could not connect to server`);
+    return fail(
+      7,
+      `Failed to connect to ${url.host} port ${url.port} after ${elapsedMs} ms: Could not connect to server`,
+    );
   if (error.code === 'ECONNRESET') return fail(56, 'Recv failure: Connection reset by peer');
-  if (error.code === 'ETIMEDOUT') return fail(28, `Connection timed out after ${elapsedMs} milliseconds`);
+  if (error.code === 'ETIMEDOUT')
+    return fail(28, `Connection timed out after ${elapsedMs} milliseconds`);
   const cause = error.code === 'EHOSTUNREACH' ? 'No route to host' : 'Could not connect to server';
-  return fail(7, `Failed to connect to ${url.host} port ${url.port} after ${elapsedMs} ms: ${cause}`);
+  return fail(
+    7,
+    `Failed to connect to ${url.host} port ${url.port} after ${elapsedMs} ms: ${cause}`,
+  );
 }
 
 const wgetOptions =
@@ -261,7 +337,13 @@ export const wget = applet('wget', function* (host, args) {
   const logFile = options.values.get('o');
   if (logFile === undefined) return yield* download(host, options);
   let log = '';
-  const code = yield* download({ ...host, output: { write: (text) => host.output.write(text), error: (text) => (log += text) } }, options);
+  const code = yield* download(
+    {
+      ...host,
+      output: { write: (text) => host.output.write(text), error: (text) => (log += text) },
+    },
+    options,
+  );
   if (logFile === '-') host.output.error(log);
   else if (logFile !== '/dev/null') host.disk.write(absolutePath(host, logFile), log);
   return code;
@@ -280,33 +362,48 @@ function* download(host: Host, { flags, values, operands }: Options): Task<numbe
   const bodyMethod = values.has('post-data') ? 'POST' : 'GET';
   let fetched = bodyMethod === 'GET' ? downloaded(host, target) : undefined;
   try {
-    const [address] = fetched === undefined ? yield* resolve(host, url.host.replace(/^\[|\]$/g, '')) : [url.host];
+    const [address] =
+      fetched === undefined ? yield* resolve(host, url.host.replace(/^\[|\]$/g, '')) : [url.host];
     if (!quiet) host.output.error(`Connecting to ${url.host} (${address}:${url.port})\n`);
     fetched ??= yield* fetch(
       host,
       url,
       {
         method: flags.has('spider') ? 'HEAD' : bodyMethod,
-        headers: { 'user-agent': 'Wget', ...(header === undefined ? {} : { [header.toLowerCase()]: value }) },
+        headers: {
+          'user-agent': 'Wget',
+          ...(header === undefined ? {} : { [header.toLowerCase()]: value }),
+        },
         ...(values.has('post-data') ? { body: values.get('post-data') as string } : {}),
       },
       { connectMs: timeoutMs, totalMs: timeoutMs, address },
     );
   } catch (error) {
     if (error instanceof DnsError) host.output.error(`wget: bad address '${url.host}'\n`);
-    else if (error instanceof NetworkError && error.code === 'ETIMEDOUT') host.output.error('wget: download timed out\n');
+    else if (error instanceof NetworkError && error.code === 'ETIMEDOUT')
+      host.output.error('wget: download timed out\n');
     else if (error instanceof NetworkError) {
-      const reasons: Record<string, string> = { ECONNREFUSED: 'Connection refused', ECONNRESET: 'Connection reset by peer' };
-      host.output.error(`wget: can't connect to remote host (${url.host}): ${reasons[error.code] ?? 'No route to host'}\n`);
+      const reasons: Record<string, string> = {
+        ECONNREFUSED: 'Connection refused',
+        ECONNRESET: 'Connection reset by peer',
+      };
+      host.output.error(
+        `wget: can't connect to remote host (${url.host}): ${reasons[error.code] ?? 'No route to host'}\n`,
+      );
     } else host.output.error(`wget: ${error instanceof Error ? error.message : String(error)}\n`);
     if (isUnreachable(error, url)) host.output.error(explainNoInternet(url.host));
     return 1;
   }
   const { response } = fetched;
   // busybox indents each line, also the empty one at the end.
-  if (flags.has('S')) host.output.error(formatResponseHead(response).replaceAll('\r', '').replace(/^/gm, '  ').trimEnd() + '\n  \n');
+  if (flags.has('S'))
+    host.output.error(
+      formatResponseHead(response).replaceAll('\r', '').replace(/^/gm, '  ').trimEnd() + '\n  \n',
+    );
   if (response.status >= 400) {
-    host.output.error(`wget: server returned error: HTTP/1.1 ${response.status} ${formatReason(response.status)}\n`);
+    host.output.error(
+      `wget: server returned error: HTTP/1.1 ${response.status} ${formatReason(response.status)}\n`,
+    );
     return 1;
   }
   if (flags.has('spider')) return 0;

@@ -25,25 +25,33 @@ const ln = simple('ln', (host, args) => {
   const { flags, operands } = readOptions(args, 's|symbolic f|force n T');
   const name = operands.length > 1 ? (operands.at(-1) as string) : '.';
   const goal = absolutePath(host, name);
-  const isInside = isFolder(disk, goal) && !flags.has('T') && !(flags.has('n') && disk.readLink(goal) !== undefined);
+  const isInside =
+    isFolder(disk, goal) &&
+    !flags.has('T') &&
+    !(flags.has('n') && disk.readLink(goal) !== undefined);
   const fail = (subject: string, why: string): number => {
     output.error(`ln: ${subject}: ${why}\n`);
     return 1;
   };
   if (operands.length === 0) return fail('missing operand', 'give a target and a name');
   for (const target of operands.slice(0, Math.max(1, operands.length - 1))) {
-    const path = isInside ? absolutePath(host, `${goal}/${/[^/]*(?=\/*$)/.exec(target)?.[0] ?? ''}`) : goal;
-    if (!flags.has('f') && (exists(disk, path) || disk.readLink(path) !== undefined)) return fail(name, 'File exists');
+    const path = isInside
+      ? absolutePath(host, `${goal}/${/[^/]*(?=\/*$)/.exec(target)?.[0] ?? ''}`)
+      : goal;
+    if (!flags.has('f') && (exists(disk, path) || disk.readLink(path) !== undefined))
+      return fail(name, 'File exists');
     if (target === '') return fail(name, 'No such file or directory');
     if (isRealFolder(host, path)) return fail(name, 'cannot overwrite directory');
     if (
       isFile(disk, path) &&
       flags.has('s') &&
-      disk.realPath(target.startsWith('/') ? target : `${path}/../${target}`) === entryPathOf(host, path)
+      disk.realPath(target.startsWith('/') ? target : `${path}/../${target}`) ===
+        entryPathOf(host, path)
     )
       return fail(name, `'${target}' and '${name}' are the same file`);
     if (flags.has('s')) makeLink(host, path, target);
-    else if (isFile(disk, absolutePath(host, target))) disk.write(path, disk.read(absolutePath(host, target)));
+    else if (isFile(disk, absolutePath(host, target)))
+      disk.write(path, disk.read(absolutePath(host, target)));
     else return fail(target, 'No such file or directory');
   }
   return 0;
@@ -58,8 +66,11 @@ function realPathOf(host: Host, operand: string): string | undefined {
 const readlink = simple('readlink', (host, args) => {
   const { flags, operands } = readOptions(args, 'f e m n');
   const follows = flags.has('f') || flags.has('e') || flags.has('m');
-  const found = operands.map((each) => (follows ? realPathOf(host, each) : host.disk.readLink(absolutePath(host, each))));
-  for (const path of found) if (path !== undefined) host.output.write(flags.has('n') ? path : `${path}\n`);
+  const found = operands.map((each) =>
+    follows ? realPathOf(host, each) : host.disk.readLink(absolutePath(host, each)),
+  );
+  for (const path of found)
+    if (path !== undefined) host.output.write(flags.has('n') ? path : `${path}\n`);
   return found.includes(undefined) ? 1 : 0;
 });
 

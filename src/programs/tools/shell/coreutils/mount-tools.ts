@@ -1,4 +1,5 @@
-// mount and umount for tmpfs, and nsenter and chroot, with which a container runs a command on its node.
+// mount and umount for tmpfs, and nsenter and chroot, with which a container runs a command on its
+// node.
 import { runAttached } from '#client/attached.ts';
 import { readOptions, refuseOption, refuseUse } from '#client/options.ts';
 import type { ChildOptions, Host, ProcessHandle, Program } from '#kernel/host.ts';
@@ -18,7 +19,9 @@ const mount = simple('mount', (host, args) => {
   const [device, target] = operands;
   if (target === undefined) {
     if ((values.get('t') ?? 'cgroup2') === 'cgroup2')
-      host.output.write('cgroup on /sys/fs/cgroup type cgroup2 (ro,nosuid,nodev,noexec,relatime)\n');
+      host.output.write(
+        'cgroup on /sys/fs/cgroup type cgroup2 (ro,nosuid,nodev,noexec,relatime)\n',
+      );
     return 0;
   }
   const os = osOf(host);
@@ -27,7 +30,8 @@ const mount = simple('mount', (host, args) => {
   // The kernel's own file systems, which node agents mount, are empty here.
   if (!/^(tmpfs|bpf|debugfs|tracefs)$/.test(values.get('t') ?? ''))
     throw refuseUse('this kind of mount', 'It knows -t tmpfs, bpf, debugfs and tracefs.');
-  if (!isFolder(host.disk, path)) return fail(host, `mount: mounting ${device} on ${target} failed: No such file or directory`);
+  if (!isFolder(host.disk, path))
+    return fail(host, `mount: mounting ${device} on ${target} failed: No such file or directory`);
   os.mountTmpfs(path);
   return 0;
 });
@@ -35,11 +39,20 @@ const mount = simple('mount', (host, args) => {
 const umount = simple('umount', (host, args) => {
   const [target = ''] = readOptions(args, 'f l').operands;
   const isDone = osOf(host)?.unmount(absolutePath(host, target));
-  return isDone ? 0 : fail(host, `umount: can't unmount ${target}: ${isDone === false ? 'Invalid argument' : 'Operation not permitted'}`);
+  return isDone
+    ? 0
+    : fail(
+        host,
+        `umount: can't unmount ${target}: ${isDone === false ? 'Invalid argument' : 'Operation not permitted'}`,
+      );
 });
 
 /** Runs a command, or else a shell, on this process's input and output. */
-function runCommand(host: Host, words: readonly string[], spawn?: (options: ChildOptions) => ProcessHandle): Task<number> {
+function runCommand(
+  host: Host,
+  words: readonly string[],
+  spawn?: (options: ChildOptions) => ProcessHandle,
+): Task<number> {
   const isShell = /^((\S*\/)?(ba)?sh)?$/.test(words.join(' '));
   const terminal = isShell && host.env['TERM'] !== undefined ? { TERRARIUM_TTY: '1' } : {};
   const program = isShell && words[0]?.endsWith('bash') ? 'bash' : 'sh';
@@ -50,27 +63,43 @@ function runCommand(host: Host, words: readonly string[], spawn?: (options: Chil
 const chroot = applet('chroot', function* (host, args) {
   const [folder = '', ...words] = readOptions(args, '', { stopsAtOperand: true }).operands;
   try {
-    return yield* runCommand(host, words, (options) => host.spawnChild({ ...options, chroot: absolutePath(host, folder) }));
+    return yield* runCommand(host, words, (options) =>
+      host.spawnChild({ ...options, chroot: absolutePath(host, folder) }),
+    );
   } catch (error) {
-    return fail(host, `chroot: cannot change root directory to '${folder}': ${(error as Error).message}`);
+    return fail(
+      host,
+      `chroot: cannot change root directory to '${folder}': ${(error as Error).message}`,
+    );
   }
 });
 
 const nsenterWord = /^(\d+|--|-[tamuinpC]+\d*|--(target|all|mount|uts|ipc|net|pid|cgroup)(=.*)?)$/;
 
-/** Always enters all namespaces of the node. The target is PID 1 or the process of a unit, such as the kubelet. */
+/**
+ * Always enters all namespaces of the node. The target is PID 1 or the process of a unit, such as
+ * the kubelet.
+ */
 const nsenter = applet('nsenter', function* (host, args) {
   const os = osOf(host);
   const at = args.findIndex((arg) => !/^(-|\d+$)/.test(arg));
-  // An unknown image that enters single namespaces by their files runs a program of its own there. The stand-in plays it in place.
-  if (readImageFacts(host.env)?.isStandIn === true && at > 0 && args.slice(0, at).every((arg) => /^--\w+=\//.test(arg)))
+  // An unknown image that enters single namespaces by their files runs a program of its own there.
+  // The stand-in plays it in place.
+  if (
+    readImageFacts(host.env)?.isStandIn === true &&
+    at > 0 &&
+    args.slice(0, at).every((arg) => /^--\w+=\//.test(arg))
+  )
     return yield* runCommand(host, args.slice(at));
   const unknown = args.slice(0, at < 0 ? undefined : at).find((arg) => !nsenterWord.test(arg));
   if (unknown !== undefined) throw refuseOption(unknown, 'It knows the target and its namespaces.');
   if (os === undefined) return fail(host, 'nsenter: setns(): Operation not permitted');
   const target = Number(/\d+/.exec(args.slice(0, at).join(' '))?.[0]);
-  if (at < 0 || (target !== 1 && !os.units().some(({ pid }) => pid === target))) return fail(host, 'usage: nsenter -t 1 -a -- COMMAND');
-  return yield* runCommand(host, args.slice(at), (options) => os.spawn({ ...options, privileged: true }));
+  if (at < 0 || (target !== 1 && !os.units().some(({ pid }) => pid === target)))
+    return fail(host, 'usage: nsenter -t 1 -a -- COMMAND');
+  return yield* runCommand(host, args.slice(at), (options) =>
+    os.spawn({ ...options, privileged: true }),
+  );
 });
 
 export const mountTools: readonly Program[] = [mount, umount, nsenter, chroot];

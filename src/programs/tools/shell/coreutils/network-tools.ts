@@ -4,13 +4,23 @@ import { FlagError } from '#client/scan-flags.ts';
 import { NetworkError } from '#kernel/network/network-error.ts';
 import type { Connection, Host, Program } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { DnsError, isAddress, lookUp, parseResolvConf, resolve, resolveFully, reverseName } from '#wire/dns-resolver.ts';
+import {
+  DnsError,
+  isAddress,
+  lookUp,
+  parseResolvConf,
+  resolve,
+  resolveFully,
+  reverseName,
+} from '#wire/dns-resolver.ts';
 import type { DnsAnswer, DnsQuery } from '#wire/dns.ts';
 import { explainNoInternet } from '#wire/no-internet.ts';
 import { applet } from './applet.ts';
 import { curl, wget } from './http-tools.ts';
 
-/** The name server that a DNS tool asks: the one on its command line, or those of /etc/resolv.conf. */
+/**
+ * The name server that a DNS tool asks: the one on its command line, or those of /etc/resolv.conf.
+ */
 class AskedServer {
   constructor(
     private readonly host: Host,
@@ -25,7 +35,10 @@ class AskedServer {
     return parseResolvConf(this.host.disk.readText('/etc/resolv.conf') ?? '').servers[0];
   }
 
-  /** Machines without a name server know each other from /etc/hosts, which stands in for the DNS of their network. */
+  /**
+   * Machines without a name server know each other from /etc/hosts, which stands in for the DNS of
+   * their network.
+   */
   *ask(name: string, type: DnsQuery['type']): ReturnType<typeof lookUp> {
     const { host, given } = this;
     if (given !== undefined) return yield* lookUp(host, name, type, yield* this.#addressOf(given));
@@ -42,16 +55,20 @@ class AskedServer {
     try {
       return (yield* resolve(this.host, server))[0];
     } catch (error) {
-      throw error instanceof DnsError ? new FlagError(`couldn't get address for '${server}': not found`) : error;
+      throw error instanceof DnsError
+        ? new FlagError(`couldn't get address for '${server}': not found`)
+        : error;
     }
   }
 }
 
 /** The status that the server answered with; undefined if it did not answer. */
-const statusOf = ({ isNotFound, status }: DnsError): DnsAnswer['status'] | undefined => (isNotFound ? 'NXDOMAIN' : status);
+const statusOf = ({ isNotFound, status }: DnsError): DnsAnswer['status'] | undefined =>
+  isNotFound ? 'NXDOMAIN' : status;
 
 function requireType(type: string, known: readonly string[]): void {
-  if (!known.includes(type)) throw refuseUse(`records of the type ${type}`, `It knows ${known.join(', ')}.`);
+  if (!known.includes(type))
+    throw refuseUse(`records of the type ${type}`, `It knows ${known.join(', ')}.`);
 }
 const commonTypes = ['A', 'SRV', 'PTR', 'TXT'];
 const allTypes = [...commonTypes, 'AAAA', 'CNAME'];
@@ -72,7 +89,10 @@ const nslookup = applet('nslookup', function* (host, args) {
   try {
     const reverse = isAddress(name);
     const wanted = reverse ? 'PTR' : (type as DnsQuery['type']);
-    const { fullName, values } = yield* server.ask(reverse ? `${reverseName(name)}.` : name, wanted);
+    const { fullName, values } = yield* server.ask(
+      reverse ? `${reverseName(name)}.` : name,
+      wanted,
+    );
     for (const value of values) {
       if (reverse) host.output.write(`${reverseName(name)}\tname = ${value}\n`);
       else if (wanted === 'A') host.output.write(`Name:\t${fullName}\nAddress: ${value}\n`);
@@ -95,22 +115,34 @@ const nslookup = applet('nslookup', function* (host, args) {
 const dig = applet('dig', function* (host, args) {
   const { values: options, operands } = readOptions(args, '4 t= x=');
   const unknown = operands.find((arg) =>
-    /^\+(?!(short|(no)?(search|tcp)|noall|answer|nocmd|nostats|(time(out)?|tries|retry)=\d+)$)/.test(arg),
+    /^\+(?!(short|(no)?(search|tcp)|noall|answer|nocmd|nostats|(time(out)?|tries|retry)=\d+)$)/.test(
+      arg,
+    ),
   );
-  if (unknown !== undefined) throw refuseOption(unknown, 'It knows +short, +search, +noall, +answer and +tcp.');
+  if (unknown !== undefined)
+    throw refuseOption(unknown, 'It knows +short, +search, +noall, +answer and +tcp.');
   const address = options.get('x');
-  const given = address === undefined ? [...operands, options.get('t') ?? []].flat() : [...operands, reverseName(address), 'PTR'];
+  const given =
+    address === undefined
+      ? [...operands, options.get('t') ?? []].flat()
+      : [...operands, reverseName(address), 'PTR'];
   const words = given.filter((arg) => !arg.startsWith('+') && !arg.startsWith('@'));
   const server = new AskedServer(host, operands.find((arg) => arg.startsWith('@'))?.slice(1));
   let status: DnsAnswer['status'] | undefined = 'NOERROR';
   const short = args.includes('+short');
-  const type = words.find((word) => [...allTypes, 'ANY', 'AXFR', 'MX', 'NS', 'SOA'].includes(word.toUpperCase()))?.toUpperCase() ?? 'A';
+  const type =
+    words
+      .find((word) => [...allTypes, 'ANY', 'AXFR', 'MX', 'NS', 'SOA'].includes(word.toUpperCase()))
+      ?.toUpperCase() ?? 'A';
   requireType(type, allTypes);
   const name = words.find((word) => word.toUpperCase() !== type) ?? '';
   const search = args.includes('+search');
   let found = { fullName: name.replace(/\.$/, ''), values: [] as readonly string[] };
   try {
-    found = yield* server.ask(search || isAddress(name) ? name : `${found.fullName}.`, type as DnsQuery['type']);
+    found = yield* server.ask(
+      search || isAddress(name) ? name : `${found.fullName}.`,
+      type as DnsQuery['type'],
+    );
   } catch (error) {
     if (!(error instanceof DnsError)) throw error;
     status = statusOf(error);
@@ -143,7 +175,9 @@ const hostCommand = applet('host', function* (host, args) {
   const type = isAddress(name) ? 'PTR' : (values.get('t') ?? 'A').toUpperCase();
   requireType(type, allTypes);
   const asked = isAddress(name) ? `${reverseName(name)}.` : name;
-  const verb = { A: 'has address', PTR: 'domain name pointer', TXT: 'descriptive text' }[type] ?? `has ${type} record`;
+  const verb =
+    { A: 'has address', PTR: 'domain name pointer', TXT: 'descriptive text' }[type] ??
+    `has ${type} record`;
   try {
     const found = yield* server.ask(asked, type as DnsQuery['type']);
     for (const value of found.values) host.output.write(`${found.fullName} ${verb} ${value}\n`);
@@ -152,7 +186,11 @@ const hostCommand = applet('host', function* (host, args) {
     if (!(error instanceof DnsError)) throw error;
     const status = statusOf(error);
     const codes = { NOERROR: 0, SERVFAIL: 2, NXDOMAIN: 3, REFUSED: 5 };
-    host.output.write(status === undefined ? server.unreachableText(error) : `Host ${asked} not found: ${codes[status]}(${status})\n`);
+    host.output.write(
+      status === undefined
+        ? server.unreachableText(error)
+        : `Host ${asked} not found: ${codes[status]}(${status})\n`,
+    );
     return 1;
   }
 });
@@ -166,7 +204,9 @@ const ping = applet('ping', function* (host, args) {
     address = (yield* resolve(host, name))[0] as string;
   } catch (error) {
     if (!(error instanceof DnsError)) throw error;
-    host.output.error(`ping: bad address '${name}'\n${error.isNotFound ? explainNoInternet(name) : ''}`);
+    host.output.error(
+      `ping: bad address '${name}'\n${error.isNotFound ? explainNoInternet(name) : ''}`,
+    );
     return 1;
   }
   host.output.write(`PING ${name} (${address}): 56 data bytes\n`);
@@ -178,14 +218,18 @@ const ping = applet('ping', function* (host, args) {
     const startedMs = host.clock.nowMs();
     let alive = true;
     try {
-      const connection: Connection = yield* host.network.dial(`${address}:7`, { timeoutMs: Number(values.get('W') ?? 1) * 1000 });
+      const connection: Connection = yield* host.network.dial(`${address}:7`, {
+        timeoutMs: Number(values.get('W') ?? 1) * 1000,
+      });
       connection.close();
     } catch (error) {
       alive = error instanceof NetworkError && error.code === 'ECONNREFUSED';
     }
     if (alive) {
       received++;
-      host.output.write(`64 bytes from ${address}: seq=${sent} ttl=64 time=${(host.clock.nowMs() - startedMs).toFixed(3)} ms\n`);
+      host.output.write(
+        `64 bytes from ${address}: seq=${sent} ttl=64 time=${(host.clock.nowMs() - startedMs).toFixed(3)} ms\n`,
+      );
     }
   }
   const lossPercent = sent === 0 ? 0 : Math.round(((sent - received) / sent) * 100);
@@ -207,7 +251,8 @@ function* receiveAll(host: Host, connection: Connection): Task<void> {
 /** `getent hosts NAME`: as the resolver sees it. */
 const getent = applet('getent', function* (host, args) {
   const [database = '', name = ''] = readOptions(args, '').operands;
-  if (!['hosts', 'ahosts', 'ahostsv4'].includes(database)) throw refuseUse(`the database ${database}`, 'It knows hosts.');
+  if (!['hosts', 'ahosts', 'ahostsv4'].includes(database))
+    throw refuseUse(`the database ${database}`, 'It knows hosts.');
   try {
     const { fullName, values } = yield* resolveFully(host, name);
     for (const address of values) host.output.write(`${address.padEnd(15)} ${fullName}\n`);
@@ -256,10 +301,16 @@ const nc = applet('nc', function* (host, args) {
     return 0;
   } catch (error) {
     // UDP has no handshake that could fail: the datagram just gets no answer.
-    if (flags.has('u') && !flags.has('z') && error instanceof NetworkError && error.code === 'ECONNREFUSED')
+    if (
+      flags.has('u') &&
+      !flags.has('z') &&
+      error instanceof NetworkError &&
+      error.code === 'ECONNREFUSED'
+    )
       yield* host.clock.sleep(Number(values.get('w') ?? 1) * 1000);
     else if (error instanceof DnsError) host.output.error(`nc: bad address '${name}'\n`);
-    else if (error instanceof NetworkError) host.output.error(`nc: ${name} (${port}): ${reasonOf(error)}\n`);
+    else if (error instanceof NetworkError)
+      host.output.error(`nc: ${name} (${port}): ${reasonOf(error)}\n`);
     else throw error;
     return 1;
   }
@@ -271,10 +322,16 @@ const telnet = applet('telnet', function* (host, args) {
   let address = name;
   try {
     address = (yield* resolve(host, name))[0] as string;
-    const connection = yield* host.network.dial(`${address}:${port}`, { family: 'data', timeoutMs: 130_000 });
+    const connection = yield* host.network.dial(`${address}:${port}`, {
+      family: 'data',
+      timeoutMs: 130_000,
+    });
     host.output.write(`Connected to ${name}\n`);
     try {
-      const { index } = yield* host.tasks.race(receiveAll(host, connection), sendInput(host, connection));
+      const { index } = yield* host.tasks.race(
+        receiveAll(host, connection),
+        sendInput(host, connection),
+      );
       if (index === 0) host.output.write('Connection closed by foreign host\n');
       return index === 0 ? 1 : 0;
     } finally {
@@ -282,7 +339,8 @@ const telnet = applet('telnet', function* (host, args) {
     }
   } catch (error) {
     if (error instanceof DnsError) host.output.error(`telnet: bad address '${name}'\n`);
-    else if (error instanceof NetworkError) host.output.error(`telnet: can't connect to remote host (${address}): ${reasonOf(error)}\n`);
+    else if (error instanceof NetworkError)
+      host.output.error(`telnet: can't connect to remote host (${address}): ${reasonOf(error)}\n`);
     else throw error;
     return 1;
   }
@@ -290,13 +348,27 @@ const telnet = applet('telnet', function* (host, args) {
 
 /** After the end of the input it leaves a second for the answer. */
 function* sendInput({ input, clock }: Host, connection: Connection): Task<void> {
-  for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read()) connection.send(chunk);
+  for (let chunk = yield* input.read(); chunk !== undefined; chunk = yield* input.read())
+    connection.send(chunk);
   yield* clock.sleep(1000);
 }
 
 function reasonOf({ code }: NetworkError): string {
-  const reasons: Record<string, string> = { ECONNREFUSED: 'Connection refused', ETIMEDOUT: 'Operation timed out' };
+  const reasons: Record<string, string> = {
+    ECONNREFUSED: 'Connection refused',
+    ETIMEDOUT: 'Operation timed out',
+  };
   return reasons[code] ?? 'Host is unreachable';
 }
 
-export const networkTools: readonly Program[] = [curl, wget, nslookup, dig, hostCommand, ping, nc, telnet, getent];
+export const networkTools: readonly Program[] = [
+  curl,
+  wget,
+  nslookup,
+  dig,
+  hostCommand,
+  ping,
+  nc,
+  telnet,
+  getent,
+];

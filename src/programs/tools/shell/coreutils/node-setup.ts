@@ -1,4 +1,5 @@
-// The tools with which a guide prepares a machine: swapoff, modprobe, lsmod and exportfs. Our machines come prepared.
+// The tools with which a guide prepares a machine: swapoff, modprobe, lsmod and exportfs. Our
+// machines come prepared.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import type { Host, Program } from '#kernel/host.ts';
@@ -6,10 +7,16 @@ import { readExports } from '#wire/nfs-exports.ts';
 import { simple } from './applet.ts';
 import { osOf } from '../os-of.ts';
 
-const loadedModules = 'br_netfilter bridge ip_tables ip_vs ip_vs_rr ip_vs_sh ip_vs_wrr nf_conntrack nf_tables overlay vxlan'.split(' ');
+const loadedModules =
+  'br_netfilter bridge ip_tables ip_vs ip_vs_rr ip_vs_sh ip_vs_wrr nf_conntrack nf_tables overlay vxlan'.split(
+    ' ',
+  );
 
 /** `run` returns what went wrong, if anything did. */
-const onMachine = (name: string, run: (host: Host, args: readonly string[]) => string | void): Program =>
+const onMachine = (
+  name: string,
+  run: (host: Host, args: readonly string[]) => string | void,
+): Program =>
   simple(name, (host, args) => {
     const problem = osOf(host) === undefined ? 'Operation not permitted' : run(host, args);
     if (problem !== undefined) host.output.error(`${name}: ${problem}\n`);
@@ -20,11 +27,18 @@ export const nodeSetupTools: readonly Program[] = [
   // No machine has swap, so there is none to turn off or to list.
   onMachine(
     'swapoff',
-    (_, args) => readOptions(args, 'a|all v|verbose').operands.map((file) => `${file}: swapoff failed: Invalid argument`)[0],
+    (_, args) =>
+      readOptions(args, 'a|all v|verbose').operands.map(
+        (file) => `${file}: swapoff failed: Invalid argument`,
+      )[0],
   ),
-  onMachine('swapon', (_, args) => (readOptions(args, 's|summary show').operands.length > 0 ? notSimulated('swap') : undefined)),
+  onMachine('swapon', (_, args) =>
+    readOptions(args, 's|summary show').operands.length > 0 ? notSimulated('swap') : undefined,
+  ),
   onMachine('modprobe', (_, args) => {
-    const other = readOptions(args, 'a|all v|verbose').operands.find((name) => !loadedModules.includes(name));
+    const other = readOptions(args, 'a|all v|verbose').operands.find(
+      (name) => !loadedModules.includes(name),
+    );
     return other && notSimulated(`the module ${other}`, 'lsmod lists those that are loaded.');
   }),
   onMachine('lsmod', ({ output }, args) => {

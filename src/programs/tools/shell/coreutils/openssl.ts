@@ -1,12 +1,24 @@
-// openssl, as far as courses use it: it makes keys, signing requests and certificates, and shows the last two. They are simulated ones.
+// openssl, as far as courses use it: it makes keys, signing requests and certificates, and shows
+// the last two. They are simulated ones.
 import { parseSigningRequest } from '#api/certificates/request-facts.ts';
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { encodeBase64 } from '#api/meta/base64.ts';
 import { readOptions, type Options } from '#client/options.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
-import { decodeCertificates, decodePrivateKey, encodeCertificate, encodePem, encodePrivateKey } from '#wire/tls-handshake.ts';
-import { issueCertificate, publicKeyOf, type Authority, type CertificateRequest } from '#wire/tls-handshake.ts';
+import {
+  decodeCertificates,
+  decodePrivateKey,
+  encodeCertificate,
+  encodePem,
+  encodePrivateKey,
+} from '#wire/tls-handshake.ts';
+import {
+  issueCertificate,
+  publicKeyOf,
+  type Authority,
+  type CertificateRequest,
+} from '#wire/tls-handshake.ts';
 import type { Certificate } from '#wire/tls.ts';
 import { absolutePath, readFileText } from '../files.ts';
 import { applet, readAll } from './applet.ts';
@@ -14,22 +26,39 @@ import { formatDate } from './system-tools.ts';
 
 class OpensslError extends Error {}
 
-type Names = Pick<CertificateRequest, 'commonName' | 'organizations' | 'dnsNames' | 'ipAddresses' | 'publicKey'>;
+type Names = Pick<
+  CertificateRequest,
+  'commonName' | 'organizations' | 'dnsNames' | 'ipAddresses' | 'publicKey'
+>;
 
 /** Returns what the command prints, or writes to `-out`. */
 type Command = (host: Host, options: Options) => Task<string>;
 
 const commands = new Map<string, readonly [known: string, run: Command]>([
   ['genrsa', ['out=', genrsa]],
-  ['req', ['new x509 nodes noenc sha256 newkey= key= keyout= subj= addext= days= in= out= text noout', req]],
-  ['x509', ['req CA= CAkey= CAcreateserial sha256 days= in= out= text noout subject issuer dates startdate enddate', x509]],
+  [
+    'req',
+    [
+      'new x509 nodes noenc sha256 newkey= key= keyout= subj= addext= days= in= out= text noout',
+      req,
+    ],
+  ],
+  [
+    'x509',
+    [
+      'req CA= CAkey= CAcreateserial sha256 days= in= out= text noout subject issuer dates startdate enddate',
+      x509,
+    ],
+  ],
 ]);
 
 export const openssl = applet('openssl', function* (host, [name = '', ...args]) {
   try {
     const command = commands.get(name);
     if (command === undefined)
-      throw new OpensslError(notSimulated(`openssl ${name}`.trim(), `It knows ${[...commands.keys()].join(', ')}.`));
+      throw new OpensslError(
+        notSimulated(`openssl ${name}`.trim(), `It knows ${[...commands.keys()].join(', ')}.`),
+      );
     const [known, run] = command;
     // Its long options have one dash.
     const options = readOptions(
@@ -48,13 +77,24 @@ export const openssl = applet('openssl', function* (host, [name = '', ...args]) 
   }
 });
 
-function load<T>(host: Host, what: string, file: string, decode: (text: string) => T | undefined): T {
+function load<T>(
+  host: Host,
+  what: string,
+  file: string,
+  decode: (text: string) => T | undefined,
+): T {
   const found = decode(readFileText(host.disk, absolutePath(host, file)) ?? '');
-  if (found === undefined) throw new OpensslError(`Could not open file or uri for loading ${what} from ${file}`);
+  if (found === undefined)
+    throw new OpensslError(`Could not open file or uri for loading ${what} from ${file}`);
   return found;
 }
 
-function* loadInput<T>(host: Host, what: string, { values }: Options, decode: (text: string) => T | undefined): Task<T> {
+function* loadInput<T>(
+  host: Host,
+  what: string,
+  { values }: Options,
+  decode: (text: string) => T | undefined,
+): Task<T> {
   const file = values.get('in');
   const found = file === undefined ? decode(yield* readAll(host)) : load(host, what, file, decode);
   if (found === undefined) throw new OpensslError(`Could not read ${what} from <stdin>`);
@@ -85,10 +125,19 @@ function* req(host: Host, options: Options): Task<string> {
     [...(lists.get(flag) ?? []).join().matchAll(pattern)].map(([, value = '']) => value);
   const [commonName] = find('subj', /\/CN=([^/]+)/g);
   if (commonName === undefined)
-    throw new OpensslError(notSimulated("openssl's questions about the subject", 'Add -subj "/CN=NAME/O=GROUP".'));
+    throw new OpensslError(
+      notSimulated("openssl's questions about the subject", 'Add -subj "/CN=NAME/O=GROUP".'),
+    );
   const keyFile = values.get('key');
-  const privateKey = keyFile === undefined ? host.random.hex(32) : load(host, 'private key', keyFile, decodePrivateKey);
-  if (keyFile === undefined) host.disk.write(absolutePath(host, values.get('keyout') ?? 'privkey.pem'), encodePrivateKey(privateKey));
+  const privateKey =
+    keyFile === undefined
+      ? host.random.hex(32)
+      : load(host, 'private key', keyFile, decodePrivateKey);
+  if (keyFile === undefined)
+    host.disk.write(
+      absolutePath(host, values.get('keyout') ?? 'privkey.pem'),
+      encodePrivateKey(privateKey),
+    );
   const names = {
     commonName,
     organizations: find('subj', /\/O=([^/]+)/g),
@@ -97,15 +146,26 @@ function* req(host: Host, options: Options): Task<string> {
     publicKey: publicKeyOf(privateKey),
   };
   if (!flags.has('x509')) return encodePem('CERTIFICATE REQUEST', names);
-  return encodeCertificate(issue(host, options, { ...names, isCa: true }, { certificate: { subject: names }, privateKey }));
+  return encodeCertificate(
+    issue(host, options, { ...names, isCa: true }, { certificate: { subject: names }, privateKey }),
+  );
 }
 
-function issue(host: Host, { values }: Options, names: Names & { readonly isCa?: boolean }, authority: Authority): Certificate {
+function issue(
+  host: Host,
+  { values }: Options,
+  names: Names & { readonly isCa?: boolean },
+  authority: Authority,
+): Certificate {
   const days = values.get('days') ?? '30';
-  if (!/^[1-9]\d{0,5}$/.test(days)) throw new OpensslError(`Non-positive number "${days}" for option -days`);
+  if (!/^[1-9]\d{0,5}$/.test(days))
+    throw new OpensslError(`Non-positive number "${days}" for option -days`);
   const notBeforeMs = host.clock.wallMs();
-  return issueCertificate(host.random, { ...names, notBeforeMs, notAfterMs: notBeforeMs + Number(days) * 86_400_000 }, authority)
-    .certificate;
+  return issueCertificate(
+    host.random,
+    { ...names, notBeforeMs, notAfterMs: notBeforeMs + Number(days) * 86_400_000 },
+    authority,
+  ).certificate;
 }
 
 /** As in openssl, the certificate does not get the alternative names of the request. */
@@ -116,15 +176,26 @@ function* signRequest(host: Host, options: Options): Task<Certificate> {
     throw new OpensslError('We need a private key to sign with, use -CA with -CAkey');
   const certificate = load(host, 'CA certificate', certificateFile, decodeCertificate);
   const privateKey = load(host, 'CA private key', keyFile, decodePrivateKey);
-  if (publicKeyOf(privateKey) !== certificate.publicKey) throw new OpensslError('CA certificate and CA private key do not match');
+  if (publicKeyOf(privateKey) !== certificate.publicKey)
+    throw new OpensslError('CA certificate and CA private key do not match');
   host.output.error(`Certificate request self-signature ok\nsubject=${subjectText(request)}\n`);
-  return issue(host, options, { ...request, dnsNames: [], ipAddresses: [] }, { certificate, privateKey });
+  return issue(
+    host,
+    options,
+    { ...request, dnsNames: [], ipAddresses: [] },
+    { certificate, privateKey },
+  );
 }
 
 function* x509(host: Host, options: Options): Task<string> {
   const { flags } = options;
-  const certificate = yield* flags.has('req') ? signRequest(host, options) : loadInput(host, 'certificate', options, decodeCertificate);
-  const [startdate, enddate] = [`notBefore=${dateText(certificate.notBeforeMs)}\n`, `notAfter=${dateText(certificate.notAfterMs)}\n`];
+  const certificate = yield* flags.has('req')
+    ? signRequest(host, options)
+    : loadInput(host, 'certificate', options, decodeCertificate);
+  const [startdate, enddate] = [
+    `notBefore=${dateText(certificate.notBeforeMs)}\n`,
+    `notAfter=${dateText(certificate.notAfterMs)}\n`,
+  ];
   const parts: Readonly<Record<string, string>> = {
     text: describe(certificate),
     subject: `subject=${subjectText(certificate.subject)}\n`,
@@ -133,7 +204,10 @@ function* x509(host: Host, options: Options): Task<string> {
     startdate,
     enddate,
   };
-  return [...flags].map((flag) => parts[flag] ?? '').join('') + (flags.has('noout') ? '' : encodeCertificate(certificate));
+  return (
+    [...flags].map((flag) => parts[flag] ?? '').join('') +
+    (flags.has('noout') ? '' : encodeCertificate(certificate))
+  );
 }
 
 const dateText = (wallMs: number): string => formatDate(wallMs, '%b %e %H:%M:%S %Y GMT');
@@ -142,10 +216,18 @@ const subjectText = ({ commonName, organizations = [] }: Names): string =>
 const extension = (title: string, items: readonly string[]): string =>
   items.length === 0 ? '' : `            X509v3 ${title}\n                ${items.join(', ')}\n`;
 const alternativeNames = ({ dnsNames = [], ipAddresses = [] }: Partial<Names>): string =>
-  extension('Subject Alternative Name:', [...dnsNames.map((name) => `DNS:${name}`), ...ipAddresses.map((ip) => `IP Address:${ip}`)]);
-const usageNames = { 'server auth': 'TLS Web Server Authentication', 'client auth': 'TLS Web Client Authentication' };
+  extension('Subject Alternative Name:', [
+    ...dnsNames.map((name) => `DNS:${name}`),
+    ...ipAddresses.map((ip) => `IP Address:${ip}`),
+  ]);
+const usageNames = {
+  'server auth': 'TLS Web Server Authentication',
+  'client auth': 'TLS Web Client Authentication',
+};
 
-/** Leaves out the numbers of the key and the signature, which a simulated certificate does not have. */
+/**
+ * Leaves out the numbers of the key and the signature, which a simulated certificate does not have.
+ */
 function describe(certificate: Certificate): string {
   const { serial, issuer, subject, notBeforeMs, notAfterMs, usages, isCa } = certificate;
   return `Certificate:

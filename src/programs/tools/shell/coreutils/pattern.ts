@@ -11,6 +11,11 @@ export function compilePattern(source: string, ignoresCase = false): Pattern {
 }
 
 /** The text before, between and after the matches. */
-export function splitAt(text: string, matches: readonly { readonly start: number; readonly end: number }[]): string[] {
-  return [0, ...matches.map(({ end }) => end)].map((from, at) => text.slice(from, matches[at]?.start));
+export function splitAt(
+  text: string,
+  matches: readonly { readonly start: number; readonly end: number }[],
+): string[] {
+  return [0, ...matches.map(({ end }) => end)].map((from, at) =>
+    text.slice(from, matches[at]?.start),
+  );
 }

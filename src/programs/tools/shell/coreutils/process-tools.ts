@@ -1,17 +1,28 @@
-// ps, top, pgrep, pkill, pidof, free and nproc. A container sees its own processes, but the memory and processors of the whole machine.
+// ps, top, pgrep, pkill, pidof, free and nproc. A container sees its own processes, but the memory
+// and processors of the whole machine.
 import { readOptions, refuseUse } from '#client/options.ts';
 import type { Host, Program } from '#kernel/host.ts';
 import type { VisibleProcess } from '#kernel/proc.ts';
 import { parseSignal } from '../kill-builtin.ts';
 import { applet, simple } from './applet.ts';
 
-const commandLine = ({ command, args }: VisibleProcess): string => [command.replace(/^images\//, ''), ...args].join(' ');
+const commandLine = ({ command, args }: VisibleProcess): string =>
+  [command.replace(/^images\//, ''), ...args].join(' ');
 
 /** Always lists every process, in the same columns. */
 const ps = simple('ps', ({ proc, output }, args) => {
-  const other = readOptions(args, 'A a e f u w x').operands.find((word) => !/^[aeuwx]+$/.test(word));
+  const other = readOptions(args, 'A a e f u w x').operands.find(
+    (word) => !/^[aeuwx]+$/.test(word),
+  );
   if (other !== undefined) throw refuseUse(`ps ${other}`, 'Use ps aux and grep.');
-  const row = (pid: unknown, parent: unknown, user: string, state: string, time: string, command: string) =>
+  const row = (
+    pid: unknown,
+    parent: unknown,
+    user: string,
+    state: string,
+    time: string,
+    command: string,
+  ) =>
     output.write(
       `${`${pid}`.padStart(7)} ${`${parent}`.padStart(7)} ${user.padEnd(6)} ${state.padEnd(4)} ${time.padStart(6)} ${command}\n`,
     );
@@ -19,12 +30,22 @@ const ps = simple('ps', ({ proc, output }, args) => {
   for (const each of proc.processes()) {
     const seconds = Math.floor(each.cpuMs / 1000);
     const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
-    row(each.pid, each.parentPid, each.uid === 0 ? 'root' : `${each.uid}`, each.isFrozen ? 'T' : 'S', time, commandLine(each));
+    row(
+      each.pid,
+      each.parentPid,
+      each.uid === 0 ? 'root' : `${each.uid}`,
+      each.isFrozen ? 'T' : 'S',
+      time,
+      commandLine(each),
+    );
   }
   return 0;
 });
 
-/** Always as with `-b`. Each table shows the processor time used since the one before; the first, that of half a second. */
+/**
+ * Always as with `-b`. Each table shows the processor time used since the one before; the first,
+ * that of half a second.
+ */
 const top = applet('top', function* ({ proc, clock, output }, args) {
   const { values } = readOptions(args, 'b n= d=');
   for (let round = 0; round < Number(values.get('n') ?? Infinity); round++) {
@@ -34,27 +55,50 @@ const top = applet('top', function* ({ proc, clock, output }, args) {
     const { memoryBytes, usedBytes } = proc.hardware();
     const row = (cells: readonly (string | number)[], command: string): void =>
       output.write(`${cells.map((cell) => `${cell}`.padStart(7)).join(' ')} ${command}\n`);
-    const [used, free] = [usedBytes, Math.max(0, memoryBytes - usedBytes)].map((bytes) => Math.floor(bytes / 1024));
+    const [used, free] = [usedBytes, Math.max(0, memoryBytes - usedBytes)].map((bytes) =>
+      Math.floor(bytes / 1024),
+    );
     output.write(`${round === 0 ? '' : '\n'}Mem: ${used}K used, ${free}K free\n`);
     row(['PID', 'PPID', 'USER', 'STAT', 'RSS', '%MEM', '%CPU'], 'COMMAND');
-    const share = ({ pid, cpuMs }: VisibleProcess): number => (100 * (cpuMs - (before.get(pid) ?? 0))) / waitMs;
+    const share = ({ pid, cpuMs }: VisibleProcess): number =>
+      (100 * (cpuMs - (before.get(pid) ?? 0))) / waitMs;
     for (const each of [...proc.processes()].sort((a, b) => share(b) - share(a))) {
-      const memory = [`${Math.round(each.memoryBytes / 2 ** 20)}m`, ((100 * each.memoryBytes) / memoryBytes).toFixed(1)];
+      const memory = [
+        `${Math.round(each.memoryBytes / 2 ** 20)}m`,
+        ((100 * each.memoryBytes) / memoryBytes).toFixed(1),
+      ];
       const owner = each.uid === 0 ? 'root' : each.uid;
-      row([each.pid, each.parentPid, owner, each.isFrozen ? 'T' : 'S', ...memory, share(each).toFixed(1)], commandLine(each));
+      row(
+        [
+          each.pid,
+          each.parentPid,
+          owner,
+          each.isFrozen ? 'T' : 'S',
+          ...memory,
+          share(each).toFixed(1),
+        ],
+        commandLine(each),
+      );
     }
   }
   return 0;
 });
 
-/** The other processes whose name contains the operand. `-x`: equals it. `-f`: the whole command line counts as the name. */
+/**
+ * The other processes whose name contains the operand. `-x`: equals it. `-f`: the whole command
+ * line counts as the name.
+ */
 function findProcesses({ proc }: Host, args: readonly string[]): readonly VisibleProcess[] {
   const { flags, operands } = readOptions(args, 'f|full x|exact');
   const [wanted = ''] = operands;
   const own = proc.pid;
   return proc.processes().filter((each) => {
     const name = flags.has('f') ? commandLine(each) : each.command.replace(/^.*\//, '');
-    return each.pid !== own && wanted !== '' && (flags.has('x') ? name === wanted : name.includes(wanted));
+    return (
+      each.pid !== own &&
+      wanted !== '' &&
+      (flags.has('x') ? name === wanted : name.includes(wanted))
+    );
   });
 }
 
@@ -80,7 +124,8 @@ const free = simple('free', ({ proc, output }, args) => {
   const { memoryBytes, usedBytes } = proc.hardware();
   const { flags } = readOptions(args, 'k m h');
   const unit = flags.has('m') || flags.has('h') ? 1 << 20 : 1024;
-  const cell = (bytes: number) => `${Math.floor(bytes / unit)}${flags.has('h') ? 'Mi' : ''}`.padStart(12);
+  const cell = (bytes: number) =>
+    `${Math.floor(bytes / unit)}${flags.has('h') ? 'Mi' : ''}`.padStart(12);
   const cells = [memoryBytes, usedBytes, Math.max(0, memoryBytes - usedBytes)].map(cell);
   output.write(`              total        used        free\nMem:   ${cells.join('')}\n`);
   return 0;

@@ -6,7 +6,9 @@ import { applet, readAll, simple } from './applet.ts';
 
 const mktemp = simple('mktemp', (host, args) => {
   const { flags, operands } = readOptions(args, 'd|directory');
-  const name = (operands[0] ?? '/tmp/tmp.XXXXXX').replace(/X{3,}/, ({ length }) => host.random.hex(length));
+  const name = (operands[0] ?? '/tmp/tmp.XXXXXX').replace(/X{3,}/, ({ length }) =>
+    host.random.hex(length),
+  );
   host.disk.write(absolutePath(host, flags.has('d') ? `${name}/${folderMarker}` : name), '');
   host.output.write(`${name}\n`);
   return 0;
@@ -16,10 +18,15 @@ const mktemp = simple('mktemp', (host, args) => {
 const envsubst = applet('envsubst', function* (host, args) {
   const [only] = readOptions(args, '').operands;
   const values = new Map(Object.entries(host.env));
-  const replaced = (yield* readAll(host)).replace(/\$([A-Za-z_]\w*|\{[A-Za-z_]\w*\})/g, (reference) => {
-    const name = reference.replace(/\W/g, '');
-    return only === undefined || only.split(/\W+/).includes(name) ? (values.get(name) ?? '') : reference;
-  });
+  const replaced = (yield* readAll(host)).replace(
+    /\$([A-Za-z_]\w*|\{[A-Za-z_]\w*\})/g,
+    (reference) => {
+      const name = reference.replace(/\W/g, '');
+      return only === undefined || only.split(/\W+/).includes(name)
+        ? (values.get(name) ?? '')
+        : reference;
+    },
+  );
   host.output.write(replaced);
   return 0;
 });

@@ -1,4 +1,5 @@
-// sed: addresses, blocks, labels and the hold space. It refuses the commands that read, write or run other files.
+// sed: addresses, blocks, labels and the hold space. It refuses the commands that read, write or
+// run other files.
 import { notSimulated } from '#api/limits/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import { absolutePath } from '../files.ts';
@@ -48,24 +49,36 @@ function parseScript(script: string, isExtended: boolean): readonly Command[] {
   let lastSource = '';
   const toPattern = (source: string, ignoresCase: boolean): Pattern => {
     lastSource = source || lastSource;
-    return compilePattern(expandClasses(isExtended ? lastSource : basicToExtended(lastSource)), ignoresCase);
+    return compilePattern(
+      expandClasses(isExtended ? lastSource : basicToExtended(lastSource)),
+      ignoresCase,
+    );
   };
   const takeAddress = (): Address | undefined => {
     const mark = take(/^(\/|\\.)/).at(-1);
-    return mark === undefined ? take(/^(\+?\d+|\$)/) || undefined : toPattern(takeUntil(mark), take(/^I/) !== '');
+    return mark === undefined
+      ? take(/^(\+?\d+|\$)/) || undefined
+      : toPattern(takeUntil(mark), take(/^I/) !== '');
   };
   const commands: Command[] = [];
   const open: Command[] = [];
   for (take(/^[\s;]*/); rest !== ''; take(/^[\s;]*/)) {
     const from = takeAddress();
     const to = take(/^ *, */) === '' ? undefined : takeAddress();
-    const command: Command = { from, to, isNegated: take(/^ *!? */).includes('!'), letter: take(/^./), text: '' };
+    const command: Command = {
+      from,
+      to,
+      isNegated: take(/^ *!? */).includes('!'),
+      letter: take(/^./),
+      text: '',
+    };
     const { letter } = command;
     if (letter === 's' || letter === 'y') {
       const mark = take(/^./);
       const source = takeUntil(mark, letter === 's');
       command.text = takeUntil(mark, false);
-      if (/\\[ULul]/.test(command.text.replaceAll('\\\\', ''))) fail(notSimulated('a change of case'));
+      if (/\\[ULul]/.test(command.text.replaceAll('\\\\', '')))
+        fail(notSimulated('a change of case'));
       command.options = letter === 'y' ? source : take(/^[gpiI\d]*/);
       if (letter === 's') command.pattern = toPattern(source, /i/i.test(command.options));
     } else if (/[aic]/.test(letter)) {
@@ -76,12 +89,16 @@ function parseScript(script: string, isExtended: boolean): readonly Command[] {
     else if (letter === '{') open.push(command);
     else if (letter === '}') (open.pop() ?? fail("unexpected '}'")).target = commands.length;
     else if (!/[dDpPnNgGhHx=]/.test(letter)) fail(notSimulated(`the command '${letter}'`));
-    if (letter !== '{' && !/^ *([;\n}#]|$)/.test(rest)) fail(notSimulated(`'${take(/^.*/)}' after the command '${letter}'`));
+    if (letter !== '{' && !/^ *([;\n}#]|$)/.test(rest))
+      fail(notSimulated(`'${take(/^.*/)}' after the command '${letter}'`));
     commands.push(command);
   }
   if (open.length > 0) fail("unmatched '{'");
   for (const branch of commands.filter(({ letter }) => /[btT]/.test(letter))) {
-    branch.target = branch.text === '' ? commands.length : commands.findIndex(({ letter, text }) => letter === ':' && text === branch.text);
+    branch.target =
+      branch.text === ''
+        ? commands.length
+        : commands.findIndex(({ letter, text }) => letter === ':' && text === branch.text);
     if (branch.target < 0) fail(`can't find label for jump to '${branch.text}'`);
   }
   return commands;
@@ -159,7 +176,9 @@ class Editor {
       // An endless loop would freeze the simulation.
       this.#steps += 1 + (command.pattern === undefined ? 0 : this.#space.length >> 6);
       if (this.#steps > maxSteps) fail(`Terrarium stops a script after ${maxSteps} steps`);
-      checkSize(this.output.length + this.#space.length + this.#hold.length + this.#appended.length);
+      checkSize(
+        this.output.length + this.#space.length + this.#hold.length + this.#appended.length,
+      );
       if (this.#selects(command) === command.isNegated) {
         if (letter === '{') at = target;
       } else if (/[btT]/.test(letter)) {
@@ -182,7 +201,8 @@ class Editor {
   #edit({ letter, text, pattern, options = '' }: Command): void {
     const space = this.#space;
     if (pattern !== undefined) this.#substitute(pattern, text, options);
-    else if (letter === 'y') this.#space = [...space].map((each) => text[options.indexOf(each)] ?? each).join('');
+    else if (letter === 'y')
+      this.#space = [...space].map((each) => text[options.indexOf(each)] ?? each).join('');
     else if (letter === 'p') this.#print(space);
     else if (letter === 'P') this.#print(space.split('\n')[0] ?? '');
     else if (letter === '=') this.#print(`${this.#number}`);
@@ -202,7 +222,9 @@ class Editor {
 
   #substitute(pattern: Pattern, replacement: string, options: string): void {
     const first = Number(/\d+/.exec(options)?.[0] ?? 1);
-    const found = pattern.findAll(this.#space, options.includes('g') ? undefined : first).slice(first - 1);
+    const found = pattern
+      .findAll(this.#space, options.includes('g') ? undefined : first)
+      .slice(first - 1);
     if (found.length === 0) return;
     let added = 0;
     const pieces = found.map(({ groups }) => {
@@ -224,14 +246,18 @@ export const sed = applet('sed', function* (host, args) {
     args.map((arg) => arg.replace(/^-i\W.*/, '-i')),
     'e|expression= E|r|regexp-extended n|quiet|silent i|in-place',
   );
-  const [script = '', ...files] = lists.has('e') ? [(lists.get('e') ?? []).join('\n'), ...operands] : operands;
+  const [script = '', ...files] = lists.has('e')
+    ? [(lists.get('e') ?? []).join('\n'), ...operands]
+    : operands;
   try {
     const commands = parseScript(script, flags.has('E'));
     const edit = (lines: readonly string[]) => new Editor(commands, lines, flags.has('n'));
     const { texts, code } = yield* inputs(host, 'sed', files);
     if (files.length === 0 || !flags.has('i')) {
       const { output, exitCode } = edit(texts.flatMap(({ text }) => linesOf(text)));
-      host.output.write(texts.at(-1)?.text.endsWith('\n') === false ? output.replace(/\n$/, '') : output);
+      host.output.write(
+        texts.at(-1)?.text.endsWith('\n') === false ? output.replace(/\n$/, '') : output,
+      );
       return exitCode || code;
     }
     for (const { name, text } of texts) {
@@ -248,8 +274,11 @@ export const sed = applet('sed', function* (host, args) {
 
 /** A replacement with its `&`, `\1` and escapes filled in. */
 function fillIn(replacement: string, groups: readonly (string | undefined)[]): string {
-  return replacement.replace(/\\(\d)|\\([^])|&/g, (_, digit: string | undefined, escaped: string | undefined) => {
-    if (escaped !== undefined) return { n: '\n', t: '\t' }[escaped] ?? escaped;
-    return groups[Number(digit ?? 0)] ?? '';
-  });
+  return replacement.replace(
+    /\\(\d)|\\([^])|&/g,
+    (_, digit: string | undefined, escaped: string | undefined) => {
+      if (escaped !== undefined) return { n: '\n', t: '\t' }[escaped] ?? escaped;
+      return groups[Number(digit ?? 0)] ?? '';
+    },
+  );
 }

@@ -17,7 +17,12 @@ function parseSleep(text: string): number | undefined {
   if (text === 'infinity' || text === 'inf') return 1e12;
   const match = /^(\d+\.?\d*|\.\d+)([smhd]?)$/.exec(text);
   if (match === null) return undefined;
-  return Number(match[1]) * ({ s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[match[2] === '' ? 's' : (match[2] as 's')] ?? 1000);
+  return (
+    Number(match[1]) *
+    ({ s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 }[
+      match[2] === '' ? 's' : (match[2] as 's')
+    ] ?? 1000)
+  );
 }
 
 const sleep = applet('sleep', function* (host, args) {
@@ -79,15 +84,20 @@ export function formatDate(ms: number, format: string): string {
 const date = simple('date', (host, args) => {
   const { flags, operands } = readOptions(args, 'u|utc I|iso-8601?');
   const [format] = operands;
-  if (format?.startsWith('+') === false) throw refuseUse('setting the clock with date', "A machine's menu can do that.");
+  if (format?.startsWith('+') === false)
+    throw refuseUse('setting the clock with date', "A machine's menu can do that.");
   const iso = flags.has('I');
-  host.output.write(`${formatDate(host.clock.wallMs(), format?.slice(1) ?? (iso ? '%FT%T+00:00' : '%a %b %e %H:%M:%S UTC %Y'))}\n`);
+  host.output.write(
+    `${formatDate(host.clock.wallMs(), format?.slice(1) ?? (iso ? '%FT%T+00:00' : '%a %b %e %H:%M:%S UTC %Y'))}\n`,
+  );
   return 0;
 });
 
 const hostname = simple('hostname', (host, args) => {
   const { flags } = readOptions(args, 'i|I|ip-address f|fqdn|long d|domain s|short');
-  const entries = (host.disk.readText('/etc/hosts') ?? '').split('\n').map((line) => line.trim().split(/\s+/).slice(1));
+  const entries = (host.disk.readText('/etc/hosts') ?? '')
+    .split('\n')
+    .map((line) => line.trim().split(/\s+/).slice(1));
   const full = entries.find((names) => names.includes(host.hostname))?.[0] ?? host.hostname;
   let text = host.hostname;
   if (flags.has('i')) text = host.network.addresses.join(' ');
@@ -100,11 +110,14 @@ const hostname = simple('hostname', (host, args) => {
 
 /** Variables of the simulation's own are left out. */
 function printEnvironment(host: Host, environment: Readonly<Record<string, string>>): void {
-  for (const [name, value] of Object.entries(environment)) if (!name.startsWith(ownPrefix)) host.output.write(`${name}=${value}\n`);
+  for (const [name, value] of Object.entries(environment))
+    if (!name.startsWith(ownPrefix)) host.output.write(`${name}=${value}\n`);
 }
 
 const env = applet('env', function* (host, args) {
-  const { flags, lists, operands } = readOptions(args, 'i|ignore-environment u|unset=', { stopsAtOperand: true });
+  const { flags, lists, operands } = readOptions(args, 'i|ignore-environment u|unset=', {
+    stopsAtOperand: true,
+  });
   const environment: Record<string, string> = flags.has('i') ? {} : { ...host.env };
   for (const name of lists.get('u') ?? []) delete environment[name];
   for (const [at, word] of operands.entries()) {
@@ -117,7 +130,11 @@ const env = applet('env', function* (host, args) {
 });
 
 /** Runs another program with this one's streams. */
-function* runOther(host: Host, words: readonly string[], out?: (text: string) => void): Task<number> {
+function* runOther(
+  host: Host,
+  words: readonly string[],
+  out?: (text: string) => void,
+): Task<number> {
   const shell = new Interpreter(host, words[0] ?? '', tables.appletTable());
   const [name = '', ...rest] = words;
   try {
@@ -142,7 +159,9 @@ const uname = simple('uname', (host, args) => {
 });
 
 const watch = applet('watch', function* (host, args) {
-  const { values, operands: words } = readOptions(args, 'n|interval= d|differences t|no-title', { stopsAtOperand: true });
+  const { values, operands: words } = readOptions(args, 'n|interval= d|differences t|no-title', {
+    stopsAtOperand: true,
+  });
   const everyMs = Number(values.get('n') ?? 2) * 1000;
   if (words.length === 0 || !(everyMs > 0)) {
     host.output.error('usage: watch [-n seconds] command\n');
@@ -154,17 +173,25 @@ const watch = applet('watch', function* (host, args) {
     yield* shell.runText(
       words.length === 1
         ? (words[0] as string)
-        : words.map((word) => (/^[\w./:=,@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' '),
+        : words
+            .map((word) =>
+              /^[\w./:=,@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`,
+            )
+            .join(' '),
       { input: undefined, out: (more) => (text += more), err: (more) => (text += more) },
     );
     const dateText = formatDate(host.clock.wallMs(), '%a %b %e %H:%M:%S %Y');
-    host.output.write(`\x1b[H\x1b[2JEvery ${(everyMs / 1000).toFixed(1)}s: ${words.join(' ')}    ${host.hostname}: ${dateText}\n\n${text}`);
+    host.output.write(
+      `\x1b[H\x1b[2JEvery ${(everyMs / 1000).toFixed(1)}s: ${words.join(' ')}    ${host.hostname}: ${dateText}\n\n${text}`,
+    );
     yield* host.clock.sleep(everyMs);
   }
 });
 
 const timeout = applet('timeout', function* (host, args) {
-  const [limit = '', ...command] = readOptions(args, 's|signal= k|kill-after= foreground', { stopsAtOperand: true }).operands;
+  const [limit = '', ...command] = readOptions(args, 's|signal= k|kill-after= foreground', {
+    stopsAtOperand: true,
+  }).operands;
   const limitMs = parseSleep(limit);
   if (limitMs === undefined) {
     host.output.error('usage: timeout SECONDS COMMAND\n');
@@ -182,7 +209,8 @@ const time = applet('time', function* (host, args) {
   return code;
 });
 
-const commandIn = (args: readonly string[]): readonly string[] => readOptions(args, '', { stopsAtOperand: true }).operands;
+const commandIn = (args: readonly string[]): readonly string[] =>
+  readOptions(args, '', { stopsAtOperand: true }).operands;
 
 export const systemTools: readonly Program[] = [
   sleep,
@@ -198,9 +226,13 @@ export const systemTools: readonly Program[] = [
   simple('sysctl', (host, args) => {
     let code = 0;
     const { flags, operands } = readOptions(args, 'n w p|load system');
-    const files = flags.has('system') ? host.disk.list('/etc/sysctl.d') : operands.map((file) => absolutePath(host, file));
+    const files = flags.has('system')
+      ? host.disk.list('/etc/sysctl.d')
+      : operands.map((file) => absolutePath(host, file));
     const settings =
-      flags.has('system') || flags.has('p') ? readSettings(host, operands.length > 0 ? files : [...files, '/etc/sysctl.conf']) : operands;
+      flags.has('system') || flags.has('p')
+        ? readSettings(host, operands.length > 0 ? files : [...files, '/etc/sysctl.conf'])
+        : operands;
     for (const setting of settings) {
       const [key = '', wanted] = setting.split(/\s*=\s*/);
       const name = key.replaceAll('/', '.');
@@ -223,7 +255,11 @@ export const systemTools: readonly Program[] = [
     const a = Number(left);
     const b = Number(right);
     const isWhole = /^-?\d+$/.test(left) && /^-?\d+$/.test(right);
-    if (operator !== undefined && ['+', '-', '*', '/', '%'].includes(operator) && (!isWhole || ('/%'.includes(operator) && b === 0))) {
+    if (
+      operator !== undefined &&
+      ['+', '-', '*', '/', '%'].includes(operator) &&
+      (!isWhole || ('/%'.includes(operator) && b === 0))
+    ) {
       host.output.error(isWhole ? 'expr: division by zero\n' : 'expr: non-numeric argument\n');
       return 2;
     }
@@ -244,7 +280,8 @@ export const systemTools: readonly Program[] = [
       '&': left !== '' && left !== '0' && right !== '' && right !== '0' ? left : 0,
     };
     const found = operator === undefined ? left : results[operator];
-    if (found === undefined || args.length > 3) throw refuseUse('this expression', 'It knows one operator between two values.');
+    if (found === undefined || args.length > 3)
+      throw refuseUse('this expression', 'It knows one operator between two values.');
     const result = String(found);
     host.output.write(`${result}\n`);
     return result === '' || result === '0' ? 1 : 0;
@@ -295,7 +332,14 @@ export const systemTools: readonly Program[] = [
 
 function unameText(host: Host, args: readonly string[]): string {
   const { flags } = readOptions(args, 'a|all s n r v m o');
-  const parts = { s: 'Linux', n: host.hostname, r: host.proc.kernelRelease, v: '#1 SMP', m: 'x86_64', o: 'GNU/Linux' };
+  const parts = {
+    s: 'Linux',
+    n: host.hostname,
+    r: host.proc.kernelRelease,
+    v: '#1 SMP',
+    m: 'x86_64',
+    o: 'GNU/Linux',
+  };
   const chosen = Object.entries(parts).filter(([letter]) => flags.has('a') || flags.has(letter));
   return chosen.map(([, text]) => text).join(' ') || parts.s;
 }

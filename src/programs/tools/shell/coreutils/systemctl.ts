@@ -9,10 +9,14 @@ import { formatDate } from './system-tools.ts';
 import { osOf } from '../os-of.ts';
 
 /** Distributions know the NFS server by two more names. */
-const plain = (unit: string): string => unit.replace(/\.service$/, '').replace(/^nfs(-kernel-server)?$/, 'nfs-server');
+const plain = (unit: string): string =>
+  unit.replace(/\.service$/, '').replace(/^nfs(-kernel-server)?$/, 'nfs-server');
 const changes = ['start', 'stop', 'restart', 'enable', 'disable'] as const;
-const otherVerbs = `reload try-restart reload-or-restart kill edit revert show mask unmask reenable reset-failed is-failed daemon-reexec
-  list-dependencies list-timers list-sockets list-jobs set-property isolate reboot poweroff halt`.split(/\s+/);
+const otherVerbs =
+  `reload try-restart reload-or-restart kill edit revert show mask unmask reenable reset-failed is-failed daemon-reexec
+  list-dependencies list-timers list-sockets list-jobs set-property isolate reboot poweroff halt`.split(
+    /\s+/,
+  );
 
 export const systemctl = simple('systemctl', (host, args) => {
   const os = osOf(host);
@@ -22,24 +26,37 @@ export const systemctl = simple('systemctl', (host, args) => {
     );
     return 1;
   }
-  const { operands, flags } = readOptions(args, 'n|lines= t|type= now l|full no-pager q|quiet a|all');
+  const { operands, flags } = readOptions(
+    args,
+    'n|lines= t|type= now l|full no-pager q|quiet a|all',
+  );
   const [verb = 'list-units', ...names] = operands.map(plain);
   const fail = (message: string): number => {
     host.output.error(`${message}\n`);
     return 1;
   };
   if (verb === 'edit')
-    return fail(notSimulated('systemctl edit', 'Write a file into /etc/systemd/system/NAME.service.d/ and run systemctl daemon-reload.'));
+    return fail(
+      notSimulated(
+        'systemctl edit',
+        'Write a file into /etc/systemd/system/NAME.service.d/ and run systemctl daemon-reload.',
+      ),
+    );
   if (otherVerbs.includes(verb)) return fail(notSimulated(`systemctl ${verb}`));
   if (verb === 'daemon-reload') return reload(host, os);
   if (verb === 'list-units') return list(host, os.units());
   if (verb === 'list-unit-files') return listFiles(host, os.units());
   const isQuiet = flags.has('q');
-  if (verb === 'status' || verb === 'is-active' || verb === 'is-enabled') return printStatus(host, os, verb, names, isQuiet);
+  if (verb === 'status' || verb === 'is-active' || verb === 'is-enabled')
+    return printStatus(host, os, verb, names, isQuiet);
   const action = changes.find((each) => each === verb);
   if (action === undefined && verb !== 'cat') return fail(`Unknown command verb '${verb}'.`);
   if (names.length === 0) return fail('Too few arguments.');
-  return Math.max(...names.map((name) => (action === undefined ? cat(host, os, name) : change(host, os, name, action, flags.has('now')))));
+  return Math.max(
+    ...names.map((name) =>
+      action === undefined ? cat(host, os, name) : change(host, os, name, action, flags.has('now')),
+    ),
+  );
 });
 
 function reload(host: Host, os: OperatingSystem): number {
@@ -47,12 +64,19 @@ function reload(host: Host, os: OperatingSystem): number {
   os.reloadUnits();
   for (const { name } of changed) {
     const { ignoredDirectives } = os.unitDefinition(name);
-    if (ignoredDirectives.length > 0) host.output.error(`${describeGaps(`${name}.service`, ignoredDirectives)}\n`);
+    if (ignoredDirectives.length > 0)
+      host.output.error(`${describeGaps(`${name}.service`, ignoredDirectives)}\n`);
   }
   return 0;
 }
 
-function change(host: Host, os: OperatingSystem, name: string, action: UnitAction, isNow: boolean): number {
+function change(
+  host: Host,
+  os: OperatingSystem,
+  name: string,
+  action: UnitAction,
+  isNow: boolean,
+): number {
   const isInstall = action === 'enable' || action === 'disable';
   const wasEnabled = os.units().some((unit) => unit.name === name && unit.isEnabled);
   warnIfStale(host, os, name);
@@ -69,9 +93,13 @@ function change(host: Host, os: OperatingSystem, name: string, action: UnitActio
   }
   const link = `/etc/systemd/system/multi-user.target.wants/${name}.service`;
   if (action === 'enable' && !wasEnabled)
-    host.output.error(`Created symlink '${link}' → '${os.unitDefinition(name).files[0]?.path ?? ''}'.\n`);
+    host.output.error(
+      `Created symlink '${link}' → '${os.unitDefinition(name).files[0]?.path ?? ''}'.\n`,
+    );
   if (action === 'disable' && wasEnabled) host.output.error(`Removed '${link}'.\n`);
-  return isInstall && isNow ? change(host, os, name, action === 'enable' ? 'start' : 'stop', false) : 0;
+  return isInstall && isNow
+    ? change(host, os, name, action === 'enable' ? 'start' : 'stop', false)
+    : 0;
 }
 
 function warnIfStale(host: Host, os: OperatingSystem, name: string): void {
@@ -91,24 +119,40 @@ function cat(host: Host, os: OperatingSystem, name: string): number {
 const enablement = ({ isEnabled }: UnitStatus): string => (isEnabled ? 'enabled' : 'disabled');
 
 function listFiles(host: Host, units: readonly UnitStatus[]): number {
-  const rows = units.map((unit) => `${`${unit.name}.service`.padEnd(32)} ${enablement(unit).padEnd(8)} enabled\n`);
-  host.output.write(`${'UNIT FILE'.padEnd(32)} STATE    PRESET\n${rows.join('')}\n${units.length} unit files listed.\n`);
+  const rows = units.map(
+    (unit) => `${`${unit.name}.service`.padEnd(32)} ${enablement(unit).padEnd(8)} enabled\n`,
+  );
+  host.output.write(
+    `${'UNIT FILE'.padEnd(32)} STATE    PRESET\n${rows.join('')}\n${units.length} unit files listed.\n`,
+  );
   return 0;
 }
 
-const states = { active: ['active', 'running'], inactive: ['inactive', 'dead'], 'auto-restart': ['activating', 'auto-restart'] } as const;
+const states = {
+  active: ['active', 'running'],
+  inactive: ['inactive', 'dead'],
+  'auto-restart': ['activating', 'auto-restart'],
+} as const;
 
 function list(host: Host, units: readonly UnitStatus[]): number {
   host.output.write('  UNIT                       LOAD   ACTIVE     SUB\n');
   for (const unit of units) {
     const [active, sub] = states[unit.state];
-    host.output.write(`  ${`${unit.name}.service`.padEnd(26)} loaded ${active.padEnd(10)} ${sub}\n`);
+    host.output.write(
+      `  ${`${unit.name}.service`.padEnd(26)} loaded ${active.padEnd(10)} ${sub}\n`,
+    );
   }
   host.output.write(`\n${units.length} loaded units listed.\n`);
   return 0;
 }
 
-function printStatus(host: Host, os: OperatingSystem, verb: string, names: readonly string[], isQuiet: boolean): number {
+function printStatus(
+  host: Host,
+  os: OperatingSystem,
+  verb: string,
+  names: readonly string[],
+  isQuiet: boolean,
+): number {
   const units = os.units();
   let code = 0;
   for (const name of names) {
@@ -120,7 +164,8 @@ function printStatus(host: Host, os: OperatingSystem, verb: string, names: reado
     }
     if (unit?.state !== 'active') code = unit === undefined ? 4 : 3;
     if (verb === 'is-active') {
-      if (!isQuiet) host.output.write(`${unit === undefined ? 'inactive' : states[unit.state][0]}\n`);
+      if (!isQuiet)
+        host.output.write(`${unit === undefined ? 'inactive' : states[unit.state][0]}\n`);
       continue;
     }
     if (unit === undefined) {
@@ -137,7 +182,8 @@ function printStatus(host: Host, os: OperatingSystem, verb: string, names: reado
 /** The older way to say the same: `service kubelet status`. */
 export const service: Program = {
   name: 'service',
-  main: (host, [unit = '', verb = 'status', ...rest]) => systemctl.main(host, [verb, unit, ...rest]),
+  main: (host, [unit = '', verb = 'status', ...rest]) =>
+    systemctl.main(host, [verb, unit, ...rest]),
 };
 
 function statusText(host: Host, os: OperatingSystem, unit: UnitStatus): string {

@@ -29,7 +29,8 @@ const head = applet('head', function* (host, args) {
     if (bytes !== undefined) host.output.write(text.slice(0, bytes));
     else {
       const lines = linesOf(text);
-      for (const line of count < 0 ? lines.slice(0, count) : lines.slice(0, count)) host.output.write(`${line}\n`);
+      for (const line of count < 0 ? lines.slice(0, count) : lines.slice(0, count))
+        host.output.write(`${line}\n`);
     }
   });
   return code;
@@ -39,7 +40,8 @@ const head = applet('head', function* (host, args) {
 function* fillMemory({ usage, proc, clock, output }: Host): Task<number> {
   const before = usage.memoryBytes;
   try {
-    for (; usage.memoryBytes < proc.hardware().memoryBytes; yield* clock.sleep(250)) usage.memoryBytes += 50_000_000;
+    for (; usage.memoryBytes < proc.hardware().memoryBytes; yield* clock.sleep(250))
+      usage.memoryBytes += 50_000_000;
   } finally {
     usage.memoryBytes = before;
   }
@@ -55,7 +57,9 @@ const tail = applet('tail', function* (host, args) {
   if (operands[0] === '/dev/zero') return yield* fillMemory(host);
   const wanted = values.get('n') ?? '10';
   const pick = (lines: readonly string[]): readonly string[] =>
-    wanted.startsWith('+') ? lines.slice(Number(wanted.slice(1)) - 1) : lines.slice(Math.max(0, lines.length - Number(wanted)));
+    wanted.startsWith('+')
+      ? lines.slice(Number(wanted.slice(1)) - 1)
+      : lines.slice(Math.max(0, lines.length - Number(wanted)));
   const { texts, code } = yield* inputs(host, 'tail', operands);
   for (const [index, { name, text }] of texts.entries()) {
     if (operands.length > 1) host.output.write(`${index > 0 ? '\n' : ''}==> ${name} <==\n`);
@@ -100,23 +104,35 @@ const wc = applet('wc', function* (host, args) {
 });
 
 const sort = applet('sort', function* (host, args) {
-  const { flags, values, operands } = readOptions(args, 'k|key= t|field-separator= n|numeric-sort|numeric r|reverse u|unique');
+  const { flags, values, operands } = readOptions(
+    args,
+    'k|key= t|field-separator= n|numeric-sort|numeric r|reverse u|unique',
+  );
   const { texts, code } = yield* inputs(host, 'sort', operands);
   const separator = values.get('t');
   const field = Number.parseInt(values.get('k') ?? '0', 10);
   const numeric = flags.has('n') || (values.get('k') ?? '').includes('n');
   const reverse = flags.has('r') || (values.get('k') ?? '').includes('r');
   const key = (line: string): string =>
-    field > 0 ? (separator === undefined ? line.trim().split(/\s+/) : line.split(separator)).slice(field - 1).join(separator ?? ' ') : line;
+    field > 0
+      ? (separator === undefined ? line.trim().split(/\s+/) : line.split(separator))
+          .slice(field - 1)
+          .join(separator ?? ' ')
+      : line;
   let lines = texts
     .flatMap(({ text }) => linesOf(text))
     .sort((a, b) => {
       const x = key(a);
       const y = key(b);
-      const order = numeric ? (Number.parseFloat(x) || 0) - (Number.parseFloat(y) || 0) || ascending(a, b) : ascending(x, y);
+      const order = numeric
+        ? (Number.parseFloat(x) || 0) - (Number.parseFloat(y) || 0) || ascending(a, b)
+        : ascending(x, y);
       return reverse ? -order : order;
     });
-  if (flags.has('u')) lines = lines.filter((line, index) => index === 0 || key(line) !== key(lines[index - 1] as string));
+  if (flags.has('u'))
+    lines = lines.filter(
+      (line, index) => index === 0 || key(line) !== key(lines[index - 1] as string),
+    );
   for (const line of lines) host.output.write(`${line}\n`);
   return code;
 });
@@ -147,7 +163,8 @@ const cut = applet('cut', function* (host, args) {
   const wanted = (n: number): boolean => ranges.some((range) => n >= range.from && n <= range.to);
   const delimiter = values.get('d') ?? '\t';
   for (const line of texts.flatMap(({ text }) => linesOf(text))) {
-    if (values.has('c')) host.output.write(`${[...line].filter((_, index) => wanted(index + 1)).join('')}\n`);
+    if (values.has('c'))
+      host.output.write(`${[...line].filter((_, index) => wanted(index + 1)).join('')}\n`);
     else if (!line.includes(delimiter)) host.output.write(`${line}\n`);
     else
       host.output.write(
@@ -190,7 +207,8 @@ function expandSet(text: string): string {
     .replace('[:space:]', ' \\t\\n');
   return unescape(named).replace(/(.)-(.)/gs, (_, a: string, b: string) => {
     let out = '';
-    for (let code = a.charCodeAt(0); code <= b.charCodeAt(0); code++) out += String.fromCharCode(code);
+    for (let code = a.charCodeAt(0); code <= b.charCodeAt(0); code++)
+      out += String.fromCharCode(code);
     return out;
   });
 }
@@ -202,7 +220,9 @@ const seq = simple('seq', (host, args) => {
   const to = numbers.slice(0, 3).at(-1) as number;
   const out: string[] = [];
   for (let n = from; step > 0 ? n <= to : n >= to; n += step) {
-    out.push(flags.has('w') ? String(n).padStart(String(Math.max(from, to)).length, '0') : String(n));
+    out.push(
+      flags.has('w') ? String(n).padStart(String(Math.max(from, to)).length, '0') : String(n),
+    );
     if (step === 0) break;
     checkSize(out.length * (String(n).length + 1));
   }
@@ -233,14 +253,20 @@ const base64 = applet('base64', function* (host, args) {
     } else {
       const encoded = encodeBase64Bytes(bytesOf(text));
       const width = Number(values.get('w') ?? 76);
-      host.output.write(width > 0 ? encoded.replace(new RegExp(`(.{${width}})`, 'g'), '$1\n').replace(/\n?$/, '\n') : encoded);
+      host.output.write(
+        width > 0
+          ? encoded.replace(new RegExp(`(.{${width}})`, 'g'), '$1\n').replace(/\n?$/, '\n')
+          : encoded,
+      );
     }
   }
   return code;
 });
 
 const xargs = applet('xargs', function* (host, args) {
-  const { values, operands } = readOptions(args, 'I= n|max-args= r|no-run-if-empty', { stopsAtOperand: true });
+  const { values, operands } = readOptions(args, 'I= n|max-args= r|no-run-if-empty', {
+    stopsAtOperand: true,
+  });
   const replace = values.get('I');
   const perCall = Number(values.get('n') ?? 5000);
   if (!(perCall >= 1)) {
@@ -249,24 +275,37 @@ const xargs = applet('xargs', function* (host, args) {
   }
   const command = operands.length === 0 ? ['echo'] : operands;
   const text = yield* readAll(host);
-  const items = (replace === undefined ? text.split(/\s+/) : linesOf(text)).filter((item) => item.trim() !== '');
+  const items = (replace === undefined ? text.split(/\s+/) : linesOf(text)).filter(
+    (item) => item.trim() !== '',
+  );
   const { appletTable } = tables;
   const shell = new Interpreter(host, 'xargs', appletTable());
-  const streams = { input: undefined, out: (out: string) => host.output.write(out), err: (err: string) => host.output.error(err) };
+  const streams = {
+    input: undefined,
+    out: (out: string) => host.output.write(out),
+    err: (err: string) => host.output.error(err),
+  };
   let code = 0;
   const call = function* (words: readonly string[]) {
     const [name = '', ...rest] = words;
-    const failed = name === 'echo' ? (host.output.write(`${rest.join(' ')}\n`), 0) : yield* runProgram(shell, name, rest, streams);
+    const failed =
+      name === 'echo'
+        ? (host.output.write(`${rest.join(' ')}\n`), 0)
+        : yield* runProgram(shell, name, rest, streams);
     if (failed !== 0) code = 123;
   };
-  if (replace !== undefined) for (const item of items) yield* call(command.map((word) => word.replaceAll(replace, item)));
+  if (replace !== undefined)
+    for (const item of items) yield* call(command.map((word) => word.replaceAll(replace, item)));
   else if (items.length > 0)
-    for (let i = 0; i < items.length; i += Math.min(perCall, items.length)) yield* call([...command, ...items.slice(i, i + perCall)]);
+    for (let i = 0; i < items.length; i += Math.min(perCall, items.length))
+      yield* call([...command, ...items.slice(i, i + perCall)]);
   return code;
 });
 
 /** Filled by applets.ts: programs that run other programs need the table that they are in. */
-export const tables: { appletTable: () => ReadonlyMap<string, Program> } = { appletTable: () => new Map() };
+export const tables: { appletTable: () => ReadonlyMap<string, Program> } = {
+  appletTable: () => new Map(),
+};
 
 /** `hexdump -C`: sixteen bytes a line, with their letters. */
 const hexdump = applet('hexdump', function* (host, args) {
@@ -284,7 +323,9 @@ const hexdump = applet('hexdump', function* (host, args) {
       .slice(8)
       .map((byte) => hex(byte, 2))
       .join(' ');
-    const printable = row.map((byte) => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.')).join('');
+    const printable = row
+      .map((byte) => (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : '.'))
+      .join('');
     host.output.write(`${hex(at, 8)}  ${`${left}  ${right}`.padEnd(50)}|${printable}|\n`);
   }
   if (bytes.length > 0) host.output.write(`${hex(bytes.length, 8)}\n`);

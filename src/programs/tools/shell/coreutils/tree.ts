@@ -3,14 +3,18 @@ import { readOptions } from '#client/options.ts';
 import { absolutePath, entriesOf, isFolder } from '../files.ts';
 import { simple } from './applet.ts';
 
-const counted = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`;
+const counted = (count: number, one: string, many: string): string =>
+  `${count} ${count === 1 ? one : many}`;
 
 export const tree = simple('tree', (host, args) => {
   const { flags, values, operands } = readOptions(args, 'a L=');
   const maxDepth = Number(values.get('L') ?? Infinity);
   let [folders, files, code] = [0, 0, 0];
   function draw(folder: string, indent: string, depth: number): void {
-    const entries = depth > maxDepth ? [] : entriesOf(host.disk, folder).filter((entry) => flags.has('a') || !entry.startsWith('.'));
+    const entries =
+      depth > maxDepth
+        ? []
+        : entriesOf(host.disk, folder).filter((entry) => flags.has('a') || !entry.startsWith('.'));
     folders++;
     for (const entry of entries) {
       const [name, isLast] = [entry.replace(/\/$/, ''), entry === entries.at(-1)];
@@ -26,6 +30,8 @@ export const tree = simple('tree', (host, args) => {
     if (isReadable) draw(path, '', 1);
     else code = 2;
   }
-  host.output.write(`\n${counted(folders, 'directory', 'directories')}, ${counted(files, 'file', 'files')}\n`);
+  host.output.write(
+    `\n${counted(folders, 'directory', 'directories')}, ${counted(files, 'file', 'files')}\n`,
+  );
   return code;
 });

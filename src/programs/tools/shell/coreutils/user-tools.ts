@@ -7,7 +7,9 @@ import { absolutePath, treeOf } from '../files.ts';
 import { simple } from './applet.ts';
 
 function nameOf({ disk }: Host, file: 'passwd' | 'group', id: number): string | undefined {
-  return id === 0 ? 'root' : parseAccounts(disk.readText(`/etc/${file}`)).find((each) => each.id === id)?.name;
+  return id === 0
+    ? 'root'
+    : parseAccounts(disk.readText(`/etc/${file}`)).find((each) => each.id === id)?.name;
 }
 
 const whoami = simple('whoami', (host, args) => {
@@ -22,8 +24,10 @@ const id = simple('id', (host, args) => {
   const { flags, operands } = readOptions(args, 'u|user g|group G|groups n|name');
   if (operands.length > 0) throw refuseUse('id for another user');
   const { uid, gid, groups } = host.user;
-  const plain = (file: 'passwd' | 'group', number: number): string => (flags.has('n') && nameOf(host, file, number)) || String(number);
-  const named = (file: 'passwd' | 'group', number: number): string => `${number}(${nameOf(host, file, number) ?? ''})`.replace('()', '');
+  const plain = (file: 'passwd' | 'group', number: number): string =>
+    (flags.has('n') && nameOf(host, file, number)) || String(number);
+  const named = (file: 'passwd' | 'group', number: number): string =>
+    `${number}(${nameOf(host, file, number) ?? ''})`.replace('()', '');
   const all = [...new Set([gid, ...groups])];
   let text = `uid=${named('passwd', uid)} gid=${named('group', gid)} groups=${all.map((each) => named('group', each)).join()}`;
   if (flags.has('u')) text = plain('passwd', uid);
@@ -43,11 +47,15 @@ function changeOwner(host: Host, name: 'chown' | 'chgrp', args: readonly string[
   for (const operand of operands.slice(1)) {
     const path = absolutePath(host, operand);
     const mayGiveAway = user.uid === 0 && user.lacksChown !== true;
-    if (!mayGiveAway && ((disk.attributes(path).uid ?? 0) !== user.uid || (uid ?? user.uid) !== user.uid)) {
+    if (
+      !mayGiveAway &&
+      ((disk.attributes(path).uid ?? 0) !== user.uid || (uid ?? user.uid) !== user.uid)
+    ) {
       host.output.error(`${name}: ${operand}: Operation not permitted\n`);
       return 1;
     }
-    for (const each of flags.has('R') ? treeOf(disk, path) : [path]) disk.setAttributes(each, definedFields({ uid, gid }));
+    for (const each of flags.has('R') ? treeOf(disk, path) : [path])
+      disk.setAttributes(each, definedFields({ uid, gid }));
   }
   return 0;
 }
@@ -55,5 +63,7 @@ function changeOwner(host: Host, name: 'chown' | 'chgrp', args: readonly string[
 export const userTools: readonly Program[] = [
   id,
   whoami,
-  ...(['chown', 'chgrp'] as const).map((name) => simple(name, (host, args) => changeOwner(host, name, args))),
+  ...(['chown', 'chgrp'] as const).map((name) =>
+    simple(name, (host, args) => changeOwner(host, name, args)),
+  ),
 ];

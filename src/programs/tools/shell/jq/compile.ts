@@ -1,9 +1,33 @@
-// Turns the text of a jq filter into a function. Left out: def, foreach, label, destructuring, modules and reading further inputs.
+// Turns the text of a jq filter into a function. Left out: def, foreach, label, destructuring,
+// modules and reading further inputs.
 import { functions } from './functions.ts';
-import { childOf, childrenOf, describe, descendantsOf, type Filter, isTrue, type Item, JqError, JqSyntaxError } from './values.ts';
-import { type Json, member, metered, operate, pathsOf, type Scope, spend, textOf, valuesOf, withoutPaths, withPath } from './values.ts';
+import {
+  childOf,
+  childrenOf,
+  describe,
+  descendantsOf,
+  type Filter,
+  isTrue,
+  type Item,
+  JqError,
+  JqSyntaxError,
+} from './values.ts';
+import {
+  type Json,
+  member,
+  metered,
+  operate,
+  pathsOf,
+  type Scope,
+  spend,
+  textOf,
+  valuesOf,
+  withoutPaths,
+  withPath,
+} from './values.ts';
 
-const tokenPattern = /^(?:\s|#.*)*(\.\.|\d+(?:\.\d+)?|[.$@]?[A-Za-z_]\w*|\/\/=?|[|+\-*/%=!<>]=|\S|$)/;
+const tokenPattern =
+  /^(?:\s|#.*)*(\.\.|\d+(?:\.\d+)?|[.$@]?[A-Za-z_]\w*|\/\/=?|[|+\-*/%=!<>]=|\S|$)/;
 const literals = new Map<string, Json>(Object.entries({ true: true, false: false, null: null }));
 /** Weakest first. */
 const levels = [
@@ -23,19 +47,34 @@ const constant =
   () => [{ value }];
 
 /** Runs `next` for each result of `first`. It gets that result, and the input of both. */
-const forEach = (first: Filter, next: (item: Item, input: Item, scope: Scope) => Iterable<Item>): Filter =>
+const forEach = (
+  first: Filter,
+  next: (item: Item, input: Item, scope: Scope) => Iterable<Item>,
+): Filter =>
   function* (input, scope) {
     for (const item of first(input, scope)) {
       spend(scope);
       yield* next(item, input, scope);
     }
   };
-const pipe = (first: Filter, second: Filter): Filter => forEach(first, (item, _, scope) => second(item, scope));
-const combine = (left: Filter, right: Filter, run: (a: Json, b: Json, scope: Scope) => Json): Filter =>
-  metered(forEach(right, (b, input, scope) => valuesOf(left(input, scope)).map((a) => ({ value: run(a, b.value, scope) }))));
+const pipe = (first: Filter, second: Filter): Filter =>
+  forEach(first, (item, _, scope) => second(item, scope));
+const combine = (
+  left: Filter,
+  right: Filter,
+  run: (a: Json, b: Json, scope: Scope) => Json,
+): Filter =>
+  metered(
+    forEach(right, (b, input, scope) =>
+      valuesOf(left(input, scope)).map((a) => ({ value: run(a, b.value, scope) })),
+    ),
+  );
 const choose = (test: Filter, yes: Filter, no: Filter): Filter =>
   forEach(test, ({ value }, input, scope) => (isTrue(value) ? yes : no)(input, scope));
-const bind = (scope: Scope, name: string, value: Json): Scope => ({ ...scope, variables: new Map(scope.variables).set(name, value) });
+const bind = (scope: Scope, name: string, value: Json): Scope => ({
+  ...scope,
+  variables: new Map(scope.variables).set(name, value),
+});
 
 const attempt = (body: Filter, handler?: Filter): Filter =>
   function* (input, scope) {
@@ -48,7 +87,12 @@ const attempt = (body: Filter, handler?: Filter): Filter =>
   };
 
 /** Replaces the value at each place; undefined removes it. */
-function update(places: Filter, value: Json, scope: Scope, change: (old: Json) => Json | undefined): readonly Item[] {
+function update(
+  places: Filter,
+  value: Json,
+  scope: Scope,
+  change: (old: Json) => Json | undefined,
+): readonly Item[] {
   const removed = [];
   for (const path of pathsOf(places, value, scope)) {
     const next = change(path.reduce(member, value));
@@ -72,13 +116,18 @@ function join(operator: string, left: Filter, right: Filter): Filter {
       const found = [...attempt(left)(input, scope)].filter(({ value }) => isTrue(value));
       return found.length > 0 ? found : right(input, scope);
     };
-  if (operator === '|=') return (input, scope) => update(left, input.value, scope, (value) => valuesOf(right({ value }, scope))[0]);
-  if (levels[2]?.includes(operator) !== true) return combine(left, right, (a, b, scope) => operate(operator, a, b, scope));
+  if (operator === '|=')
+    return (input, scope) =>
+      update(left, input.value, scope, (value) => valuesOf(right({ value }, scope))[0]);
+  if (levels[2]?.includes(operator) !== true)
+    return combine(left, right, (a, b, scope) => operate(operator, a, b, scope));
   const assign = (old: Json, value: Json, scope: Scope): Json => {
     if (operator === '//=') return isTrue(old) ? old : value;
     return operator === '=' ? value : operate(operator.slice(0, -1), old, value, scope);
   };
-  return forEach(right, ({ value }, input, scope) => update(left, input.value, scope, (old) => assign(old, value, scope)));
+  return forEach(right, ({ value }, input, scope) =>
+    update(left, input.value, scope, (old) => assign(old, value, scope)),
+  );
 }
 
 /** Throws JqSyntaxError. */
@@ -111,7 +160,9 @@ class Compiler {
     if (!this.#take(token)) this.#refuse();
   }
   #refuse(): never {
-    throw new JqSyntaxError(`syntax error, unexpected ${this.next === '' ? 'end of file' : `'${this.next}'`}`);
+    throw new JqSyntaxError(
+      `syntax error, unexpected ${this.next === '' ? 'end of file' : `'${this.next}'`}`,
+    );
   }
   #until(close: string): Filter {
     const inner = this.pipeline();
@@ -132,7 +183,8 @@ class Compiler {
     const operators = levels[level];
     if (operators === undefined) return this.#binding();
     let left = this.#operation(level + 1);
-    while (operators.includes(this.next)) left = metered(join(this.#pop(), left, this.#operation(level + 1)));
+    while (operators.includes(this.next))
+      left = metered(join(this.#pop(), left, this.#operation(level + 1)));
     return left;
   }
 
@@ -161,12 +213,16 @@ class Compiler {
     }
   }
 
-  /** `.name`, `."name"`, `[key]`, `[from:to]` or `[]`. A key is computed from the input of the whole term. */
+  /**
+   * `.name`, `."name"`, `[key]`, `[from:to]` or `[]`. A key is computed from the input of the whole
+   * term.
+   */
   #step(): Parameters<typeof forEach>[1] | undefined {
     const byKey = (key: Filter) => (item: Item, input: Item, scope: Scope) =>
       valuesOf(key(input, scope)).map((each) => childOf(item, each));
     if (/^\.\w/.test(this.next)) return byKey(constant(this.#pop().slice(1)));
-    if (this.#take('.') && this.next !== '[') return byKey(this.#take('"') ? this.#text() : this.#refuse());
+    if (this.#take('.') && this.next !== '[')
+      return byKey(this.#take('"') ? this.#text() : this.#refuse());
     if (!this.#take('[')) return undefined;
     if (this.#take(']')) return childrenOf;
     const from = this.next === ':' ? constant(null) : this.pipeline();
@@ -206,7 +262,9 @@ class Compiler {
     }
     if (/^\d/.test(token)) return constant(Number(token));
     if (literals.has(token)) return constant(literals.get(token) ?? null);
-    return token.startsWith('$') || token === 'env' || token === 'now' ? variableNamed(token) : this.#call(token);
+    return token.startsWith('$') || token === 'env' || token === 'now'
+      ? variableNamed(token)
+      : this.#call(token);
   }
 
   #call(name: string): Filter {
@@ -217,17 +275,25 @@ class Compiler {
       this.need(')');
     }
     const found = functions.get(`${name}/${args.length}`);
-    if (found === undefined) throw new JqSyntaxError(`${name}/${args.length} is not defined in this simulation's jq`);
+    if (found === undefined)
+      throw new JqSyntaxError(`${name}/${args.length} is not defined in this simulation's jq`);
     return name.startsWith('@') && this.#take('"') ? this.#text(found()) : found(...args);
   }
 
   /** Reads from after the opening quote. `format` applies to what is put in with `\(...)`. */
   #text(format = identity): Filter {
-    const [whole, body = '', end] = /^((?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*)("|\\\()/.exec(this.#rest) ?? this.#refuse();
+    const [whole, body = '', end] =
+      /^((?:[^"\\]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*)("|\\\()/.exec(this.#rest) ?? this.#refuse();
     this.#rest = this.#rest.slice(whole.length);
-    const start = JSON.parse(`"${body.replace(/[^ -\uffff]/g, (letter) => JSON.stringify(letter).slice(1, -1))}"`) as string;
+    const start = JSON.parse(
+      `"${body.replace(/[^ -\uffff]/g, (letter) => JSON.stringify(letter).slice(1, -1))}"`,
+    ) as string;
     if (end === '"') return constant(start);
-    return combine(pipe(this.#until(')'), format), this.#text(format), (value, rest) => start + textOf(value) + textOf(rest));
+    return combine(
+      pipe(this.#until(')'), format),
+      this.#text(format),
+      (value, rest) => start + textOf(value) + textOf(rest),
+    );
   }
 
   #object(): Filter {
@@ -239,7 +305,8 @@ class Compiler {
       else if (token === '(') key = this.#until(')');
       const short = token.startsWith('$') ? variableNamed(token) : combine(identity, key, member);
       const entry = combine(this.#take(':') ? this.pipeline(1) : short, key, (value, name) => {
-        if (typeof name !== 'string') throw new JqError(`Cannot use ${describe(name)} as object key`);
+        if (typeof name !== 'string')
+          throw new JqError(`Cannot use ${describe(name)} as object key`);
         return { [name]: value };
       });
       object = combine(entry, object, (added, before, scope) => operate('+', before, added, scope));
@@ -263,7 +330,8 @@ class Compiler {
     this.need('(');
     const [start, step] = [this.#until(';'), this.#until(')')];
     return forEach(start, (first, input, scope) => {
-      const add = (value: Json, each: Json): Json => valuesOf(step({ value }, bind(scope, name, each))).at(-1) ?? null;
+      const add = (value: Json, each: Json): Json =>
+        valuesOf(step({ value }, bind(scope, name, each))).at(-1) ?? null;
       return [{ value: valuesOf(source(input, scope)).reduce(add, first.value) }];
     });
   }

@@ -2,18 +2,44 @@
 import { decodeBase64, encodeBase64, encodeUtf8 } from '#api/meta/base64.ts';
 import { formatTime, parseTime } from '#api/meta/time.ts';
 import { compileRegex, type Match } from '#api/regex/regex.ts';
-import { childrenOf, compare, describe, descendantsOf, type Filter, isList, isMap, isTrue, JqError, type Json, keysOf } from './values.ts';
-import { member, memberCost, operate, pathsOf, sizeOf, spend, textOf, typeOf, valuesOf, withoutPaths } from './values.ts';
+import {
+  childrenOf,
+  compare,
+  describe,
+  descendantsOf,
+  type Filter,
+  isList,
+  isMap,
+  isTrue,
+  JqError,
+  type Json,
+  keysOf,
+} from './values.ts';
+import {
+  member,
+  memberCost,
+  operate,
+  pathsOf,
+  sizeOf,
+  spend,
+  textOf,
+  typeOf,
+  valuesOf,
+  withoutPaths,
+} from './values.ts';
 
 export type JqFunction = (...args: Filter[]) => Filter;
 
 function fail(message: string): never {
   throw new JqError(message);
 }
-const text = (value: Json): string => (typeof value === 'string' ? value : fail(`${describe(value)} is not a string`));
-const number = (value: Json): number => (typeof value === 'number' ? value : fail(`${describe(value)} number required`));
+const text = (value: Json): string =>
+  typeof value === 'string' ? value : fail(`${describe(value)} is not a string`);
+const number = (value: Json): number =>
+  typeof value === 'number' ? value : fail(`${describe(value)} number required`);
 const items = (value: Json): Json[] => valuesOf(childrenOf({ value }));
-const keys = (value: Json) => (isList(value) || isMap(value) ? keysOf(value) : fail(`${describe(value)} has no keys`));
+const keys = (value: Json) =>
+  isList(value) || isMap(value) ? keysOf(value) : fail(`${describe(value)} has no keys`);
 
 function parse(value: Json): Json {
   try {
@@ -24,13 +50,17 @@ function parse(value: Json): Json {
 }
 
 function contains(a: Json, b: Json): boolean {
-  if (isMap(a) && isMap(b)) return Object.keys(b).every((key) => Object.hasOwn(a, key) && contains(member(a, key), member(b, key)));
+  if (isMap(a) && isMap(b))
+    return Object.keys(b).every(
+      (key) => Object.hasOwn(a, key) && contains(member(a, key), member(b, key)),
+    );
   if (isList(a) && isList(b)) return b.every((wanted) => a.some((each) => contains(each, wanted)));
   return typeof a === 'string' && typeof b === 'string' ? a.includes(b) : a === b;
 }
 
 function matches(value: Json, pattern: Json, flags: Json = '', most = 1): readonly Match[] {
-  if (typeof value !== 'string') fail(`${describe(value)} cannot be matched, as it is not a string`);
+  if (typeof value !== 'string')
+    fail(`${describe(value)} cannot be matched, as it is not a string`);
   const regex = compileRegex((textOf(flags).includes('i') ? '(?i)' : '') + text(pattern));
   if ('problem' in regex) fail(`${text(pattern)} is not a valid regex: ${regex.problem}`);
   const found: Match[] = [];
@@ -39,13 +69,17 @@ function matches(value: Json, pattern: Json, flags: Json = '', most = 1): readon
     if (match === undefined) break;
     found.push(match);
     // Each search may read the rest of the text.
-    if (found.length * value.length > 100_000_000) fail('the text has too many matches for this simulation');
+    if (found.length * value.length > 100_000_000)
+      fail('the text has too many matches for this simulation');
     from = Math.max(match.end, match.start + 1);
   }
   return found;
 }
 const replace = (value: Json, found: readonly Match[], by: Json): string =>
-  found.reduceRight((rest, { start, end }) => rest.slice(0, start) + text(by) + rest.slice(end), text(value));
+  found.reduceRight(
+    (rest, { start, end }) => rest.slice(0, start) + text(by) + rest.slice(end),
+    text(value),
+  );
 
 function lengthOf(value: Json): number {
   if (typeof value === 'boolean') fail(`${describe(value)} has no length`);
@@ -59,9 +93,15 @@ const hex = (letter: string): string =>
   encodeUtf8(letter)
     .map((byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`)
     .join('');
-const toEntries = (value: Json): Json[] => keys(value).map((key) => ({ key, value: member(value, key) }));
+const toEntries = (value: Json): Json[] =>
+  keys(value).map((key) => ({ key, value: member(value, key) }));
 const fromEntries = (list: Json): Json =>
-  Object.fromEntries(items(list).map((entry) => [textOf(member(entry, 'key') ?? member(entry, 'name')), member(entry, 'value')]));
+  Object.fromEntries(
+    items(list).map((entry) => [
+      textOf(member(entry, 'key') ?? member(entry, 'name')),
+      member(entry, 'value'),
+    ]),
+  );
 const flatten = (value: Json): Json[] => (isList(value) ? value.flatMap(flatten) : [value]);
 
 /** Functions of the input and of their arguments' values. */
@@ -73,10 +113,14 @@ const plainFunctions: Readonly<Record<string, (value: Json, a: Json, b: Json) =>
   'keys_unsorted/0': keys,
   'has/1': (value, key) => value !== null && keys(value).includes(key as string),
   'contains/1': (a, b) =>
-    typeOf(a) === typeOf(b) ? contains(a, b) : fail(`${describe(a)} and ${describe(b)} cannot have their containment checked`),
+    typeOf(a) === typeOf(b)
+      ? contains(a, b)
+      : fail(`${describe(a)} and ${describe(b)} cannot have their containment checked`),
   'index/1': (value, wanted) => {
     const at =
-      typeof value === 'string' ? value.indexOf(text(wanted)) : items(value ?? []).findIndex((each) => compare(each, wanted) === 0);
+      typeof value === 'string'
+        ? value.indexOf(text(wanted))
+        : items(value ?? []).findIndex((each) => compare(each, wanted) === 0);
     return at < 0 ? null : at;
   },
   'any/0': (value) => items(value).some(isTrue),
@@ -92,19 +136,28 @@ const plainFunctions: Readonly<Record<string, (value: Json, a: Json, b: Json) =>
   'tojson/0': (value) => JSON.stringify(value),
   'fromjson/0': parse,
   'tonumber/0': (value) =>
-    /^-?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(textOf(value)) ? Number(value) : fail(`${describe(value)} cannot be parsed as a number`),
+    /^-?(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(textOf(value))
+      ? Number(value)
+      : fail(`${describe(value)} cannot be parsed as a number`),
   'floor/0': (value) => Math.floor(number(value)),
   'ceil/0': (value) => Math.ceil(number(value)),
   'round/0': (value) => Math.sign(number(value)) * Math.round(Math.abs(number(value))),
   'todate/0': (value) => formatTime(number(value) * 1000),
-  'fromdate/0': (value) => (parseTime(text(value)) ?? fail(`date "${text(value)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`)) / 1000,
+  'fromdate/0': (value) =>
+    (parseTime(text(value)) ??
+      fail(`date "${text(value)}" does not match format "%Y-%m-%dT%H:%M:%SZ"`)) / 1000,
   'ascii_downcase/0': (value) => text(value).replace(/[A-Z]/g, (letter) => letter.toLowerCase()),
   'ascii_upcase/0': (value) => text(value).replace(/[a-z]/g, (letter) => letter.toUpperCase()),
   'startswith/1': (value, part) => text(value).startsWith(text(part)),
   'endswith/1': (value, part) => text(value).endsWith(text(part)),
-  'ltrimstr/1': (value, part) => (typeof value === 'string' && value.startsWith(text(part)) ? value.slice(text(part).length) : value),
+  'ltrimstr/1': (value, part) =>
+    typeof value === 'string' && value.startsWith(text(part))
+      ? value.slice(text(part).length)
+      : value,
   'rtrimstr/1': (value, part) =>
-    typeof value === 'string' && value.endsWith(text(part)) ? value.slice(0, value.length - text(part).length) : value,
+    typeof value === 'string' && value.endsWith(text(part))
+      ? value.slice(0, value.length - text(part).length)
+      : value,
   'split/1': (value, separator) => (value === '' ? [] : text(value).split(text(separator))),
   'join/1': (value, separator) => cells(value, String).join(text(separator)),
   'test/1': (value, pattern) => matches(value, pattern).length > 0,
@@ -116,11 +169,18 @@ const plainFunctions: Readonly<Record<string, (value: Json, a: Json, b: Json) =>
   '@json/0': (value) => JSON.stringify(value),
   '@base64/0': (value) => encodeBase64(textOf(value)),
   '@base64d/0': (value) =>
-    decodeBase64(textOf(value).padEnd(Math.ceil(textOf(value).length / 4) * 4, '=')) ?? fail(`${describe(value)} is not valid base64 data`),
+    decodeBase64(textOf(value).padEnd(Math.ceil(textOf(value).length / 4) * 4, '=')) ??
+    fail(`${describe(value)} is not valid base64 data`),
   '@uri/0': (value) => textOf(value).replace(/[^\w.~-]/gu, hex),
   '@csv/0': (row) => cells(row, (cell) => `"${cell.replaceAll('"', '""')}"`).join(),
-  '@tsv/0': (row) => cells(row, (cell) => cell.replace(/[\\\t\n\r]/g, (letter) => JSON.stringify(letter).slice(1, -1))).join('\t'),
-  '@sh/0': (row) => cells(isList(row) ? row : [row], (cell) => `'${cell.replaceAll("'", "'\\''")}'`, 'null').join(' '),
+  '@tsv/0': (row) =>
+    cells(row, (cell) =>
+      cell.replace(/[\\\t\n\r]/g, (letter) => JSON.stringify(letter).slice(1, -1)),
+    ).join('\t'),
+  '@sh/0': (row) =>
+    cells(isList(row) ? row : [row], (cell) => `'${cell.replaceAll("'", "'\\''")}'`, 'null').join(
+      ' ',
+    ),
 };
 
 /** Runs once for each combination of its arguments' values. */
@@ -130,7 +190,10 @@ const withValues =
     function* (input, scope) {
       for (const a of first === undefined ? [null] : valuesOf(first(input, scope)))
         for (const b of second === undefined ? [null] : valuesOf(second(input, scope))) {
-          spend(scope, sizeOf(input.value, scope) * Math.max(sizeOf(a, scope), sizeOf(b, scope)) * memberCost);
+          spend(
+            scope,
+            sizeOf(input.value, scope) * Math.max(sizeOf(a, scope), sizeOf(b, scope)) * memberCost,
+          );
           yield { value: run(input.value, a, b) };
         }
     };
@@ -204,7 +267,9 @@ const paths: JqFunction =
 export const functions: ReadonlyMap<string, JqFunction> = new Map<string, JqFunction>([
   ...Object.entries(plainFunctions).map(([name, run]) => [name, withValues(run)] as const),
   ...Object.entries(orderFunctions).flatMap(([name, pick]) =>
-    [`${name}/0`, `${name}_by/1`].map((each) => [each, withFilter((value, keyOf) => pick(groups(value, keyOf)))] as const),
+    [`${name}/0`, `${name}_by/1`].map(
+      (each) => [each, withFilter((value, keyOf) => pick(groups(value, keyOf)))] as const,
+    ),
   ),
   ...['array', 'object', 'string', 'number', 'boolean', 'null'].map(
     (type) => [`${type}s/0`, keepIf((value) => typeOf(value) === type)] as const,
@@ -215,7 +280,9 @@ export const functions: ReadonlyMap<string, JqFunction> = new Map<string, JqFunc
   [
     'add/0',
     () =>
-      ({ value }, scope) => [{ value: items(value).reduce((sum, each) => operate('+', sum, each, scope), null) }],
+      ({ value }, scope) => [
+        { value: items(value).reduce((sum, each) => operate('+', sum, each, scope), null) },
+      ],
   ],
   ['group_by/1', withFilter(groups)],
   ['map/1', withFilter((value, apply) => items(value).flatMap(apply))],
@@ -226,7 +293,9 @@ export const functions: ReadonlyMap<string, JqFunction> = new Map<string, JqFunc
   ['all/1', withFilter((value, apply) => items(value).flatMap(apply).every(isTrue))],
   [
     'any/2',
-    (each, test) => (input, scope) => [{ value: [...each(input, scope)].some((item) => valuesOf(test(item, scope)).some(isTrue)) }],
+    (each, test) => (input, scope) => [
+      { value: [...each(input, scope)].some((item) => valuesOf(test(item, scope)).some(isTrue)) },
+    ],
   ],
   [
     'select/1',
@@ -237,9 +306,21 @@ export const functions: ReadonlyMap<string, JqFunction> = new Map<string, JqFunc
   ],
   ['first/1', (each) => (input, scope) => [...each(input, scope)].slice(0, 1)],
   ['last/1', (each) => (input, scope) => [...each(input, scope)].slice(-1)],
-  ['limit/2', (count, each) => (input, scope) => [...each(input, scope)].slice(0, Number(valuesOf(count(input, scope))[0]))],
-  ['del/1', (places) => (input, scope) => [{ value: withoutPaths(input.value, pathsOf(places, input.value, scope), scope) }]],
-  ['path/1', (places) => (input, scope) => pathsOf(places, input.value, scope).map((value) => ({ value }))],
+  [
+    'limit/2',
+    (count, each) => (input, scope) =>
+      [...each(input, scope)].slice(0, Number(valuesOf(count(input, scope))[0])),
+  ],
+  [
+    'del/1',
+    (places) => (input, scope) => [
+      { value: withoutPaths(input.value, pathsOf(places, input.value, scope), scope) },
+    ],
+  ],
+  [
+    'path/1',
+    (places) => (input, scope) => pathsOf(places, input.value, scope).map((value) => ({ value })),
+  ],
   ['recurse/0', () => descendantsOf],
   ['paths/0', paths],
   ['paths/1', paths],

@@ -1,11 +1,23 @@
-// jq: its options, input and output. The pure JavaScript ports that exist give wrong answers for `keys`, `//` and `."a.b"`.
+// jq: its options, input and output. The pure JavaScript ports that exist give wrong answers for
+// `keys`, `//` and `."a.b"`.
 import { readOptions } from '#client/options.ts';
 import type { Host } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import { ownPrefix } from '#images/image-facts.ts';
 import { applet, inputs, linesOf } from '../coreutils/applet.ts';
 import { compile } from './compile.ts';
-import { type Filter, isList, isMap, isTrue, JqError, JqSyntaxError, type Json, member, sizeOf, spend } from './values.ts';
+import {
+  type Filter,
+  isList,
+  isMap,
+  isTrue,
+  JqError,
+  JqSyntaxError,
+  type Json,
+  member,
+  sizeOf,
+  spend,
+} from './values.ts';
 
 const knownOptions = `r|raw-output j|join-output c|compact-output e|exit-status s|slurp
   n|null-input R|raw-input S|sort-keys C|color-output M|monochrome-output version`;
@@ -19,11 +31,15 @@ function parseValues(text: string): Json[] {
     try {
       values.push(JSON.parse(text.slice(from, to)) as Json);
     } catch {
-      throw new JqError(`parse error: Invalid literal at line ${text.slice(0, from).split('\n').length}`);
+      throw new JqError(
+        `parse error: Invalid literal at line ${text.slice(0, from).split('\n').length}`,
+      );
     }
   };
   let [depth, start] = [0, 0];
-  for (const { 0: token, index } of text.matchAll(/"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]|[^\s[\]{}"]+/g)) {
+  for (const { 0: token, index } of text.matchAll(
+    /"[^"\\]*(?:\\.[^"\\]*)*"|[[\]{}]|[^\s[\]{}"]+/g,
+  )) {
     if (depth === 0) start = index;
     depth += Number(token === '[' || token === '{') - Number(token === ']' || token === '}');
     if (depth <= 0) parse(start, index + token.length);
@@ -41,7 +57,9 @@ function sortKeys(value: Json): Json {
 
 function format(value: Json, flags: ReadonlySet<string>): string {
   const isRaw = typeof value === 'string' && (flags.has('r') || flags.has('j'));
-  const text = isRaw ? value : JSON.stringify(flags.has('S') ? sortKeys(value) : value, undefined, flags.has('c') ? 0 : 2);
+  const text = isRaw
+    ? value
+    : JSON.stringify(flags.has('S') ? sortKeys(value) : value, undefined, flags.has('c') ? 0 : 2);
   return flags.has('j') ? text : `${text}\n`;
 }
 
@@ -54,7 +72,11 @@ function filterAll(
   flags: ReadonlySet<string>,
   letters = 0,
 ): number {
-  const scope = { variables, budget: { steps: maxSteps + letters }, sizes: new WeakMap<object, number>() };
+  const scope = {
+    variables,
+    budget: { steps: maxSteps + letters },
+    sizes: new WeakMap<object, number>(),
+  };
   let code = flags.has('e') ? 4 : 0;
   for (const input of values)
     try {
@@ -72,8 +94,12 @@ function filterAll(
 }
 
 function* run(host: Host, args: readonly string[]): Task<number> {
-  const env = Object.fromEntries(Object.entries(host.env).filter(([name]) => !name.startsWith(ownPrefix)));
-  const variables = new Map<string, Json>(Object.entries({ $ENV: env, env, now: host.clock.wallMs() / 1000 }));
+  const env = Object.fromEntries(
+    Object.entries(host.env).filter(([name]) => !name.startsWith(ownPrefix)),
+  );
+  const variables = new Map<string, Json>(
+    Object.entries({ $ENV: env, env, now: host.clock.wallMs() / 1000 }),
+  );
   const words = [...args];
   for (let at = 0; at < words.length; at++) {
     if (words[at] !== '--arg' && words[at] !== '--argjson') continue;
@@ -91,17 +117,23 @@ function* run(host: Host, args: readonly string[]): Task<number> {
   const text = texts.map((each) => each.text).join('');
   const values = flags.has('R') ? linesOf(text) : parseValues(text);
   const whole = flags.has('R') ? text : values;
-  return filterAll(host, filter, flags.has('s') ? [whole] : values, variables, flags, text.length) || code * 2;
+  return (
+    filterAll(host, filter, flags.has('s') ? [whole] : values, variables, flags, text.length) ||
+    code * 2
+  );
 }
 
 export const jq = applet('jq', function* (host, args) {
   try {
     return yield* run(host, args);
   } catch (error) {
-    if (error instanceof JqSyntaxError) host.output.error(`jq: error: ${error.message}\njq: 1 compile error\n`);
+    if (error instanceof JqSyntaxError)
+      host.output.error(`jq: error: ${error.message}\njq: 1 compile error\n`);
     else if (error instanceof JqError) host.output.error(`jq: ${error.message}\n`);
     else if (error instanceof RangeError)
-      host.output.error('jq: error: a value or the filter is too deep or too long for this simulation\n');
+      host.output.error(
+        'jq: error: a value or the filter is too deep or too long for this simulation\n',
+      );
     else throw error;
     return error instanceof JqSyntaxError ? 3 : 2;
   }

@@ -1,16 +1,27 @@
 // JSON values as jq sees them: their order, arithmetic and paths.
 
-export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
+export type Json =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly Json[]
+  | { readonly [key: string]: Json };
 export type Path = readonly Json[];
 
-/** A value, and where it is in the input if a filter only picked it. Assignments and `del` need the place. */
+/**
+ * A value, and where it is in the input if a filter only picked it. Assignments and `del` need the
+ * place.
+ */
 export interface Item {
   readonly value: Json;
   readonly path?: Path | undefined;
 }
 export interface Scope {
   readonly variables: ReadonlyMap<string, Json>;
-  /** The steps that this run may still take. Without a limit, a filter could block the simulation. */
+  /**
+   * The steps that this run may still take. Without a limit, a filter could block the simulation.
+   */
   readonly budget: { steps: number };
   readonly sizes: WeakMap<object, number>;
 }
@@ -23,13 +34,17 @@ export class JqSyntaxError extends Error {}
 
 export function spend({ budget }: Scope, steps = 1): void {
   budget.steps -= steps;
-  if (budget.steps < 0) throw new JqSyntaxError('the filter takes too many steps for this simulation');
+  if (budget.steps < 0)
+    throw new JqSyntaxError('the filter takes too many steps for this simulation');
 }
 
 /** The steps that it takes to copy or compare one member. */
 export const memberCost = 1 / 4;
 
-/** The number of values in a value, with 8 letters as one. A part that occurs twice counts twice. Measuring a new value costs steps. */
+/**
+ * The number of values in a value, with 8 letters as one. A part that occurs twice counts twice.
+ * Measuring a new value costs steps.
+ */
 export function sizeOf(value: Json, scope: Scope): number {
   if (typeof value === 'string') return 1 + value.length / 8;
   if (typeof value !== 'object' || value === null) return 1;
@@ -53,9 +68,11 @@ export const metered = (filter: Filter): Filter =>
   };
 
 export const isList = (value: Json): value is readonly Json[] => Array.isArray(value);
-export const isMap = (value: Json): value is Readonly<Record<string, Json>> => typeOf(value) === 'object';
+export const isMap = (value: Json): value is Readonly<Record<string, Json>> =>
+  typeOf(value) === 'object';
 export const isTrue = (value: Json): boolean => value !== null && value !== false;
-export const textOf = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
+export const textOf = (value: Json): string =>
+  typeof value === 'string' ? value : JSON.stringify(value);
 export const valuesOf = (items: Iterable<Item>): Json[] => [...items].map(({ value }) => value);
 
 export function typeOf(value: Json): string {
@@ -89,11 +106,14 @@ export function compare(a: Json, b: Json): number {
 /** A key is a name, a position, or a slice `{start, end}`. */
 export function member(value: Json, key: Json): Json {
   if (value === null) return null;
-  if (isMap(value) && typeof key === 'string') return Object.hasOwn(value, key) ? (value[key] as Json) : null;
+  if (isMap(value) && typeof key === 'string')
+    return Object.hasOwn(value, key) ? (value[key] as Json) : null;
   if (isList(value) && typeof key === 'number') return value.at(key) ?? null;
   if (isMap(key) && (isList(value) || typeof value === 'string'))
     return value.slice(Number(key['start'] ?? 0), Number(key['end'] ?? value.length));
-  throw new JqError(`Cannot index ${typeOf(value)} with ${typeof key === 'string' ? `string "${key}"` : typeOf(key)}`);
+  throw new JqError(
+    `Cannot index ${typeOf(value)} with ${typeof key === 'string' ? `string "${key}"` : typeOf(key)}`,
+  );
 }
 
 export function keysOf(value: Json): readonly (string | number)[] {
@@ -102,20 +122,32 @@ export function keysOf(value: Json): readonly (string | number)[] {
   throw new JqError(`Cannot iterate over ${describe(value)}`);
 }
 
-export const childOf = ({ value, path }: Item, key: Json): Item => ({ value: member(value, key), path: path && [...path, key] });
-export const childrenOf = (item: Item): readonly Item[] => keysOf(item.value).map((key) => childOf(item, key));
+export const childOf = ({ value, path }: Item, key: Json): Item => ({
+  value: member(value, key),
+  path: path && [...path, key],
+});
+export const childrenOf = (item: Item): readonly Item[] =>
+  keysOf(item.value).map((key) => childOf(item, key));
 export const descendantsOf = (item: Item): readonly Item[] =>
-  isList(item.value) || isMap(item.value) ? [item, ...childrenOf(item).flatMap(descendantsOf)] : [item];
+  isList(item.value) || isMap(item.value)
+    ? [item, ...childrenOf(item).flatMap(descendantsOf)]
+    : [item];
 
 export function pathsOf(filter: Filter, value: Json, scope: Scope): Path[] {
   return [...filter({ value, path: [] }, scope)].map((item) => {
-    if (item.path === undefined) throw new JqError(`Invalid path expression with result ${JSON.stringify(item.value)}`);
+    if (item.path === undefined)
+      throw new JqError(`Invalid path expression with result ${JSON.stringify(item.value)}`);
     return item.path;
   });
 }
 
 /** A copy with `next` at the path. Undefined removes what is there. */
-export function withPath(value: Json, [key, ...rest]: Path, next: Json | undefined, scope: Scope): Json {
+export function withPath(
+  value: Json,
+  [key, ...rest]: Path,
+  next: Json | undefined,
+  scope: Scope,
+): Json {
   if (key === undefined) return next ?? null;
   const inner = member(value, key);
   if (next === undefined && (value === null || (rest.length > 0 && inner === null))) return value;
@@ -126,25 +158,37 @@ export function withPath(value: Json, [key, ...rest]: Path, next: Json | undefin
     return child === undefined ? others : { ...(value as object), [key]: child };
   }
   const list = (value ?? []) as readonly Json[];
-  if (typeof key !== 'number' || key > 100_000) throw new JqSyntaxError('assigning to a slice or a large index is not simulated');
+  if (typeof key !== 'number' || key > 100_000)
+    throw new JqSyntaxError('assigning to a slice or a large index is not simulated');
   const at = key < 0 ? list.length + key : key;
   spend(scope, Math.max(list.length, at) * memberCost);
   if (child === undefined) return list.filter((_, index) => index !== at);
-  return Array.from({ length: Math.max(list.length, at + 1) }, (_, index) => (index === at ? child : (list[index] ?? null)));
+  return Array.from({ length: Math.max(list.length, at + 1) }, (_, index) =>
+    index === at ? child : (list[index] ?? null),
+  );
 }
 
 /** Removes the last first, so that the other positions stay right. */
 export const withoutPaths = (value: Json, paths: readonly Path[], scope: Scope): Json =>
-  [...paths].sort((a, b) => compare(b, a)).reduce((rest: Json, path) => withPath(rest, path, undefined, scope), value);
+  [...paths]
+    .sort((a, b) => compare(b, a))
+    .reduce((rest: Json, path) => withPath(rest, path, undefined, scope), value);
 
-const verbs: Readonly<Record<string, string>> = { '+': 'added', '-': 'subtracted', '*': 'multiplied', '/': 'divided', '%': 'divided' };
+const verbs: Readonly<Record<string, string>> = {
+  '+': 'added',
+  '-': 'subtracted',
+  '*': 'multiplied',
+  '/': 'divided',
+  '%': 'divided',
+};
 
 /** How many members an operation may touch. */
 function workOf(operator: string, a: Json, b: Json, scope: Scope): number {
   if (operator === '-') return sizeOf(a, scope) * sizeOf(b, scope);
   if (verbs[operator] === undefined) return Math.min(sizeOf(a, scope), sizeOf(b, scope));
   if (operator !== '+') return sizeOf(a, scope) + sizeOf(b, scope);
-  const widthOf = (value: Json): number => (isList(value) ? value.length : Object.keys(isMap(value) ? value : {}).length / memberCost);
+  const widthOf = (value: Json): number =>
+    isList(value) ? value.length : Object.keys(isMap(value) ? value : {}).length / memberCost;
   return widthOf(a) + widthOf(b);
 }
 
@@ -161,13 +205,23 @@ export function operate(operator: string, a: Json, b: Json, scope: Scope): Json 
   };
   if (typeof a === 'number' && typeof b === 'number') {
     if (b === 0 && verb === 'divided') refuse(' because the divisor is zero');
-    return { '+': a + b, '-': a - b, '*': a * b, '/': a / b }[operator] ?? Math.trunc(a) % Math.trunc(b);
+    return (
+      { '+': a + b, '-': a - b, '*': a * b, '/': a / b }[operator] ?? Math.trunc(a) % Math.trunc(b)
+    );
   }
   if (operator === '+' && (a === null || b === null)) return a ?? b;
-  if (typeof a === 'string' && typeof b === 'string') return { '+': a + b, '/': a.split(b) }[operator] ?? refuse();
+  if (typeof a === 'string' && typeof b === 'string')
+    return { '+': a + b, '/': a.split(b) }[operator] ?? refuse();
   if (isList(a) && isList(b) && operator === '+') return [...a, ...b];
-  if (isList(a) && isList(b) && operator === '-') return a.filter((each) => b.every((other) => compare(each, other) !== 0));
+  if (isList(a) && isList(b) && operator === '-')
+    return a.filter((each) => b.every((other) => compare(each, other) !== 0));
   if (!isMap(a) || !isMap(b) || !'+*'.includes(operator)) return refuse();
-  const merge = (old: Json, next: Json): Json => (operator === '*' && isMap(old) && isMap(next) ? operate('*', old, next, scope) : next);
-  return { ...a, ...Object.fromEntries(Object.entries(b).map(([key, next]) => [key, merge(member(a, key), next)])) };
+  const merge = (old: Json, next: Json): Json =>
+    operator === '*' && isMap(old) && isMap(next) ? operate('*', old, next, scope) : next;
+  return {
+    ...a,
+    ...Object.fromEntries(
+      Object.entries(b).map(([key, next]) => [key, merge(member(a, key), next)]),
+    ),
+  };
 }

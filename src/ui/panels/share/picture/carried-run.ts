@@ -1,11 +1,16 @@
-// A shared picture carries its run (the text after `#run=`): in a PNG text chunk, an SVG <metadata> element or a GIF comment.
+// A shared picture carries its run (the text after `#run=`): in a PNG text chunk, an SVG <metadata>
+// element or a GIF comment.
 import { strFromU8, strToU8 } from 'fflate';
 
 export const marked = (packed: string): string => `terrarium-run:${packed};`;
 
-export const svgWithRun = (svg: string, packed: string): string => svg.replace(/<\/svg>$/, `<metadata>${marked(packed)}</metadata></svg>`);
+export const svgWithRun = (svg: string, packed: string): string =>
+  svg.replace(/<\/svg>$/, `<metadata>${marked(packed)}</metadata></svg>`);
 
-/** GIF89a, section 24: a comment is blocks of at most 255 bytes, each after its length. It goes before the trailer byte. */
+/**
+ * GIF89a, section 24: a comment is blocks of at most 255 bytes, each after its length. It goes
+ * before the trailer byte.
+ */
 export function gifWithRun(gif: Uint8Array, packed: string): Uint8Array {
   // Padded to full blocks, so that every length byte is 0xff and a reader can simply drop them.
   const blocks = marked(packed).replace(/.{1,255}/g, (block) => `\xff${block.padEnd(255)}`);

@@ -6,12 +6,18 @@ import { animatedSvg, svgDocument, type Film, type Frame } from './film.ts';
 
 export type Format = 'png' | 'svg' | 'animated' | 'gif';
 
-async function rasterize(film: Film, body: string, scale = 1): Promise<OffscreenCanvasRenderingContext2D> {
+async function rasterize(
+  film: Film,
+  body: string,
+  scale = 1,
+): Promise<OffscreenCanvasRenderingContext2D> {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(svgDocument(film, body))}`;
   await image.decode();
   const canvas = new OffscreenCanvas(film.width * scale, film.height * scale);
-  const paint = canvas.getContext('2d', { willReadFrequently: true }) as OffscreenCanvasRenderingContext2D;
+  const paint = canvas.getContext('2d', {
+    willReadFrequently: true,
+  }) as OffscreenCanvasRenderingContext2D;
   paint.drawImage(image, 0, 0, canvas.width, canvas.height);
   return paint;
 }
@@ -19,14 +25,22 @@ async function rasterize(film: Film, body: string, scale = 1): Promise<Offscreen
 /** One still for each position of the frame's letters. */
 function stillsOf({ shapes, letters }: Frame): readonly string[] {
   const placed = letters.map(({ shape, route }) =>
-    route.map(({ x, y, opacity }) => `<g transform="translate(${x} ${y})" opacity="${opacity}">${shape}</g>`),
+    route.map(
+      ({ x, y, opacity }) =>
+        `<g transform="translate(${x} ${y})" opacity="${opacity}">${shape}</g>`,
+    ),
   );
-  return (placed[0] ?? ['']).map((_, at) => [...shapes, ...placed.map((positions) => positions[at])].join(''));
+  return (placed[0] ?? ['']).map((_, at) =>
+    [...shapes, ...placed.map((positions) => positions[at])].join(''),
+  );
 }
 
 const rgbOf = (pixel: number): number[] => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255];
 
-/** The 255 most frequent colours stay exact. A quantizer would shift flat areas slightly and leave ghosts of earlier stills. */
+/**
+ * The 255 most frequent colours stay exact. A quantizer would shift flat areas slightly and leave
+ * ghosts of earlier stills.
+ */
 function indexChanges(pixels: Uint32Array, before: Uint32Array) {
   const counts = new Map<number, number>();
   pixels.forEach((pixel, at) => {
@@ -34,11 +48,21 @@ function indexChanges(pixels: Uint32Array, before: Uint32Array) {
   });
   const colours = [...counts].sort((a, b) => b[1] - a[1]).map(([pixel]) => pixel);
   const palette = colours.slice(0, 255).map(rgbOf);
-  const indexOf = new Map(colours.map((pixel) => [pixel, nearestColorIndex(palette, rgbOf(pixel)) + 1]));
-  return { palette, indices: new Uint8Array(pixels.map((pixel, at) => (pixel === before[at] ? 0 : (indexOf.get(pixel) ?? 0)))) };
+  const indexOf = new Map(
+    colours.map((pixel) => [pixel, nearestColorIndex(palette, rgbOf(pixel)) + 1]),
+  );
+  return {
+    palette,
+    indices: new Uint8Array(
+      pixels.map((pixel, at) => (pixel === before[at] ? 0 : (indexOf.get(pixel) ?? 0))),
+    ),
+  };
 }
 
-/** Each still stores only the pixels that changed, in a palette of their own. Index 0 is transparent. */
+/**
+ * Each still stores only the pixels that changed, in a palette of their own. Index 0 is
+ * transparent.
+ */
 async function encodeGif(film: Film): Promise<Uint8Array> {
   const { width, height } = film;
   const gif = GIFEncoder();
@@ -46,7 +70,9 @@ async function encodeGif(film: Film): Promise<Uint8Array> {
   for (const frame of film.frames) {
     const stills = stillsOf(frame);
     for (const still of stills) {
-      const pixels = new Uint32Array((await rasterize(film, still)).getImageData(0, 0, width, height).data.buffer);
+      const pixels = new Uint32Array(
+        (await rasterize(film, still)).getImageData(0, 0, width, height).data.buffer,
+      );
       const { palette, indices } = indexChanges(pixels, before);
       const delay = frame.durationMs / stills.length;
       gif.writeFrame(indices, width, height, {
@@ -68,16 +94,26 @@ export async function encodePicture(film: Film, format: Format, packed: string):
   const still = film.frames[0]?.shapes.join('') ?? '';
   switch (format) {
     case 'svg':
-      return new File([svgWithRun(svgDocument(film, still), packed)], 'terrarium.svg', { type: 'image/svg+xml' });
+      return new File([svgWithRun(svgDocument(film, still), packed)], 'terrarium.svg', {
+        type: 'image/svg+xml',
+      });
     case 'animated':
-      return new File([svgWithRun(animatedSvg(film), packed)], 'terrarium-story.svg', { type: 'image/svg+xml' });
+      return new File([svgWithRun(animatedSvg(film), packed)], 'terrarium-story.svg', {
+        type: 'image/svg+xml',
+      });
     case 'gif':
-      return new File([gifWithRun(await encodeGif(film), packed).slice()], 'terrarium-story.gif', { type: 'image/gif' });
+      return new File([gifWithRun(await encodeGif(film), packed).slice()], 'terrarium-story.gif', {
+        type: 'image/gif',
+      });
     case 'png': {
       const png = await (await rasterize(film, still, 2)).canvas.convertToBlob();
-      return new File([addMetadata(new Uint8Array(await png.arrayBuffer()), 'Comment', marked(packed)).slice()], 'terrarium.png', {
-        type: 'image/png',
-      });
+      return new File(
+        [addMetadata(new Uint8Array(await png.arrayBuffer()), 'Comment', marked(packed)).slice()],
+        'terrarium.png',
+        {
+          type: 'image/png',
+        },
+      );
     }
   }
 }

@@ -1,4 +1,5 @@
-// A recorded story, and its SVG. The animation is CSS only, so it plays inside an <img>, where scripts do not run.
+// A recorded story, and its SVG. The animation is CSS only, so it plays inside an <img>, where
+// scripts do not run.
 export interface MovingShape {
   readonly shape: string;
   /** Offsets in px, at equal intervals over the frame's duration. */
@@ -19,9 +20,11 @@ export interface Film {
 }
 
 export const round = (value: number): number => Math.round(value * 10) / 10;
-export const escapeXml = (text: string): string => text.replace(/\p{Cc}/gu, ' ').replace(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+export const escapeXml = (text: string): string =>
+  text.replace(/\p{Cc}/gu, ' ').replace(/[<>&"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
-const fonts = "Pretendard,-apple-system,'Segoe UI',Roboto,Arial,'Apple SD Gothic Neo','Malgun Gothic','Noto Sans KR',sans-serif";
+const fonts =
+  "Pretendard,-apple-system,'Segoe UI',Roboto,Arial,'Apple SD Gothic Neo','Malgun Gothic','Noto Sans KR',sans-serif";
 
 /** A complete SVG document of the film's size around `body`. */
 export function svgDocument({ width, height, background, title }: Film, body: string): string {
@@ -31,7 +34,10 @@ export function svgDocument({ width, height, background, title }: Film, body: st
   return `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${height}" ${style}>${head}${body}</svg>`;
 }
 
-/** Loops through the frames. Each distinct shape is written once. A viewer that plays no animation shows the last frame. */
+/**
+ * Loops through the frames. Each distinct shape is written once. A viewer that plays no animation
+ * shows the last frame.
+ */
 export function animatedSvg(film: Film): string {
   const totalMs = film.frames.reduce((sum, { durationMs }) => sum + durationMs, 0);
   const percent = (ms: number) => `${Number(((100 * ms) / totalMs).toFixed(3))}%`;
@@ -43,7 +49,9 @@ export function animatedSvg(film: Film): string {
   const rules: string[] = [];
   const animate = (keyframes: string, timing: string): string => {
     const name = `a${rules.length}`;
-    rules.push(`@keyframes ${name}{${keyframes}}.${name}{animation:${name} ${totalMs}ms ${timing} infinite}`);
+    rules.push(
+      `@keyframes ${name}{${keyframes}}.${name}{animation:${name} ${totalMs}ms ${timing} infinite}`,
+    );
     return name;
   };
   let startMs = 0;
@@ -55,7 +63,10 @@ export function animatedSvg(film: Film): string {
       );
       return `<g class="${animate(stops.join(''), 'linear')}">${shape}</g>`;
     });
-    const name = animate(`0%{opacity:0}${percent(startMs)}{opacity:1}${percent(startMs + durationMs)}{opacity:0}`, 'step-end');
+    const name = animate(
+      `0%{opacity:0}${percent(startMs)}{opacity:1}${percent(startMs + durationMs)}{opacity:0}`,
+      'step-end',
+    );
     startMs += durationMs;
     return `<g class="${name}" opacity="${index === film.frames.length - 1 ? 1 : 0}">${shapes.map(reuse).join('')}${moving.join('')}</g>`;
   });

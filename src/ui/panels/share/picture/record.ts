@@ -1,4 +1,5 @@
-// Records the preview of the Share dialog: an embedded page, driven through the same messages that an article uses.
+// Records the preview of the Share dialog: an embedded page, driven through the same messages that
+// an article uses.
 import type { SceneCommand, SceneEvent } from '#ui/store/embed-messages.ts';
 import { letterMs } from '#ui/store/presentation.ts';
 import { readingMs } from '../../story/Subtitle.tsx';
@@ -20,7 +21,10 @@ async function painted(ms: number): Promise<void> {
   await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
 }
 
-/** Resolves once the command has taken effect: commands run in order, so `state` is answered after it. */
+/**
+ * Resolves once the command has taken effect: commands run in order, so `state` is answered after
+ * it.
+ */
 function send(preview: HTMLIFrameElement, command: SceneCommand): Promise<void> {
   return new Promise((resolve, reject) => {
     const receive = ({ source, data }: MessageEvent<SceneEvent>): void => {
@@ -31,21 +35,31 @@ function send(preview: HTMLIFrameElement, command: SceneCommand): Promise<void> 
       removeEventListener('message', receive);
     };
     addEventListener('message', receive);
-    for (const each of [command, { command: 'state' }]) preview.contentWindow?.postMessage({ terrarium: 1, ...each }, location.origin);
+    for (const each of [command, { command: 'state' }])
+      preview.contentWindow?.postMessage({ terrarium: 1, ...each }, location.origin);
   });
 }
 
 function filmOf(root: Element, frames: readonly Frame[]): Film {
   const background = hexColour(getComputedStyle(root).backgroundColor);
-  return { title: root.querySelector('h1')?.textContent ?? '', width: root.clientWidth, height: root.clientHeight, background, frames };
+  return {
+    title: root.querySelector('h1')?.textContent ?? '',
+    width: root.clientWidth,
+    height: root.clientHeight,
+    background,
+    frames,
+  };
 }
 
-async function settledShapes(preview: HTMLIFrameElement): Promise<Record<'scene' | 'words', readonly string[]>> {
+async function settledShapes(
+  preview: HTMLIFrameElement,
+): Promise<Record<'scene' | 'words', readonly string[]>> {
   do await painted(50);
   while (rootOf(preview).querySelector('[data-letter]') !== null);
   await preview.contentDocument?.fonts.ready;
   await painted(settleMs);
-  const trace = (parts: string) => [...rootOf(preview).querySelectorAll(`:scope > :is(${parts})`)].flatMap(traceShapes);
+  const trace = (parts: string) =>
+    [...rootOf(preview).querySelectorAll(`:scope > :is(${parts})`)].flatMap(traceShapes);
   return { scene: trace('main'), words: trace('header, footer') };
 }
 
@@ -55,13 +69,21 @@ export async function recordMoment(preview: HTMLIFrameElement): Promise<Film> {
   return filmOf(rootOf(preview), [{ shapes: [...scene, ...words], letters: [], durationMs: 0 }]);
 }
 
-/** Plays the preview's story from its first step to its end, then goes back to `returnTo`. Takes about two seconds a step. */
-export async function recordStory(preview: HTMLIFrameElement, returnTo: number, onStep: (step: number) => void): Promise<Film> {
+/**
+ * Plays the preview's story from its first step to its end, then goes back to `returnTo`. Takes
+ * about two seconds a step.
+ */
+export async function recordStory(
+  preview: HTMLIFrameElement,
+  returnTo: number,
+  onStep: (step: number) => void,
+): Promise<Film> {
   const frames: Frame[] = [];
   const root = rootOf(preview);
   const letters = new Map<Element, MovingShape>();
   const observer = new MutationObserver(() => {
-    for (const letter of root.querySelectorAll('[data-letter]')) if (!letters.has(letter)) letters.set(letter, traceLetter(letter));
+    for (const letter of root.querySelectorAll('[data-letter]'))
+      if (!letters.has(letter)) letters.set(letter, traceLetter(letter));
   });
   let before = (await settledShapes(preview)).scene;
   observer.observe(root, { childList: true, subtree: true });
@@ -72,9 +94,18 @@ export async function recordStory(preview: HTMLIFrameElement, returnTo: number, 
     const { scene, words } = await settledShapes(preview);
     isOver = root.querySelector('[data-subtitle]') === null;
     // As in the page, a step's letters arrive before the scene changes.
-    if (letters.size > 0) frames.push({ shapes: [...before, ...words], letters: [...letters.values()], durationMs: letterMs });
+    if (letters.size > 0)
+      frames.push({
+        shapes: [...before, ...words],
+        letters: [...letters.values()],
+        durationMs: letterMs,
+      });
     before = scene;
-    frames.push({ shapes: [...scene, ...words], letters: [], durationMs: readingMs(root.querySelector('footer p')?.textContent ?? '') });
+    frames.push({
+      shapes: [...scene, ...words],
+      letters: [],
+      durationMs: readingMs(root.querySelector('footer p')?.textContent ?? ''),
+    });
   }
   observer.disconnect();
   await send(preview, { command: 'goto', step: returnTo });

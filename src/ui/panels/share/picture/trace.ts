@@ -1,5 +1,6 @@
-// Turns what the browser has laid out into plain SVG shapes, so that a picture needs no second painter and always matches the page.
-// It knows what the canvas uses: rounded boxes with uniform borders and rings, a top border alone, lines of text, inline SVG, and <canvas>.
+// Turns what the browser has laid out into plain SVG shapes, so that a picture needs no second
+// painter and always matches the page. It knows what the canvas uses: rounded boxes with uniform
+// borders and rings, a top border alone, lines of text, inline SVG, and <canvas>.
 import { escapeXml, round, type MovingShape } from './film.ts';
 
 const colours = new Map<string, string>();
@@ -11,39 +12,72 @@ export function hexColour(colour: string): string {
     const paint = new OffscreenCanvas(1, 1).getContext('2d') as OffscreenCanvasRenderingContext2D;
     paint.fillStyle = colour;
     paint.fillRect(0, 0, 1, 1);
-    const hex = Array.from(paint.getImageData(0, 0, 1, 1).data, (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const hex = Array.from(paint.getImageData(0, 0, 1, 1).data, (byte) =>
+      byte.toString(16).padStart(2, '0'),
+    ).join('');
     colours.set(colour, hex.endsWith('00') ? 'none' : `#${hex.replace(/ff$/, '')}`);
   }
   return colours.get(colour) ?? 'none';
 }
 
 /** `grow`: px added on every side. */
-function rect({ x, y, width, height }: DOMRect, radius: number, grow: number, paint: string): string {
+function rect(
+  { x, y, width, height }: DOMRect,
+  radius: number,
+  grow: number,
+  paint: string,
+): string {
   const size = `width="${round(width + 2 * grow)}" height="${round(height + 2 * grow)}"`;
   return `<rect x="${round(x - grow)}" y="${round(y - grow)}" ${size} rx="${round(Math.max(0, radius + grow))}" ${paint}/>`;
 }
 
 function traceBox(box: DOMRect, style: CSSStyleDeclaration, zoom: number): string {
-  const radius = Math.min(parseFloat(style.borderTopLeftRadius) * zoom, box.width / 2, box.height / 2);
-  const [, ringColour, ringWidth] = /^(\w+\([^)]*\)) 0px 0px 0px ([\d.]+)px(?! inset)/.exec(style.boxShadow) ?? [];
+  const radius = Math.min(
+    parseFloat(style.borderTopLeftRadius) * zoom,
+    box.width / 2,
+    box.height / 2,
+  );
+  const [, ringColour, ringWidth] =
+    /^(\w+\([^)]*\)) 0px 0px 0px ([\d.]+)px(?! inset)/.exec(style.boxShadow) ?? [];
   const spread = Number(ringWidth) * zoom;
   const ring =
     ringColour === undefined
       ? ''
-      : rect(box, radius, spread / 2, `fill="none" stroke="${hexColour(ringColour)}" stroke-width="${round(spread)}"`);
+      : rect(
+          box,
+          radius,
+          spread / 2,
+          `fill="none" stroke="${hexColour(ringColour)}" stroke-width="${round(spread)}"`,
+        );
   const fill = hexColour(style.backgroundColor);
   const border = parseFloat(style.borderTopWidth) * zoom;
   if (border === 0) return fill === 'none' ? ring : ring + rect(box, radius, 0, `fill="${fill}"`);
   if (parseFloat(style.borderBottomWidth) === 0)
-    return ring + rect(new DOMRect(box.x, box.y, box.width, border), 0, 0, `fill="${hexColour(style.borderTopColor)}"`);
+    return (
+      ring +
+      rect(
+        new DOMRect(box.x, box.y, box.width, border),
+        0,
+        0,
+        `fill="${hexColour(style.borderTopColor)}"`,
+      )
+    );
   const dashes = style.borderTopStyle === 'dashed' ? ' stroke-dasharray="4 3"' : '';
   return (
     ring +
-    rect(box, radius, -border / 2, `fill="${fill}" stroke="${hexColour(style.borderTopColor)}" stroke-width="${round(border)}"${dashes}`)
+    rect(
+      box,
+      radius,
+      -border / 2,
+      `fill="${fill}" stroke="${hexColour(style.borderTopColor)}" stroke-width="${round(border)}"${dashes}`,
+    )
   );
 }
 
-/** One <text> per line. `textLength` keeps a line's width on a device with other fonts. Characters outside `clip` are dropped. */
+/**
+ * One <text> per line. `textLength` keeps a line's width on a device with other fonts. Characters
+ * outside `clip` are dropped.
+ */
 function traceText(node: Text, style: CSSStyleDeclaration, zoom: number, clip: DOMRect): string {
   const range = node.ownerDocument.createRange();
   const lines: { left: number; right: number; middle: number; text: string }[] = [];
@@ -54,7 +88,8 @@ function traceText(node: Text, style: CSSStyleDeclaration, zoom: number, clip: D
     const middle = top + height / 2;
     if (width === 0 || right > clip.right + 1 || middle > clip.bottom) continue;
     const line = lines.at(-1);
-    if (line !== undefined && Math.abs(line.middle - middle) < height / 2) Object.assign(line, { right, text: line.text + letter });
+    if (line !== undefined && Math.abs(line.middle - middle) < height / 2)
+      Object.assign(line, { right, text: line.text + letter });
     else lines.push({ left, right, middle, text: letter });
   }
   const size = parseFloat(style.fontSize) * zoom;
@@ -67,12 +102,24 @@ function traceText(node: Text, style: CSSStyleDeclaration, zoom: number, clip: D
 }
 
 function traceSvg(svg: Element): string {
-  const shapes = [...svg.querySelectorAll<SVGGraphicsElement>('path, circle, ellipse, rect, line, polyline, polygon')].map((shape) => {
+  const shapes = [
+    ...svg.querySelectorAll<SVGGraphicsElement>(
+      'path, circle, ellipse, rect, line, polyline, polygon',
+    ),
+  ].map((shape) => {
     const style = getComputedStyle(shape);
-    const [fill, stroke, matrix] = [hexColour(style.fill), hexColour(style.stroke), shape.getScreenCTM()];
+    const [fill, stroke, matrix] = [
+      hexColour(style.fill),
+      hexColour(style.stroke),
+      shape.getScreenCTM(),
+    ];
     if (matrix === null || (fill === 'none' && stroke === 'none')) return '';
-    const geometry = [...shape.attributes].filter(({ name }) => /^(d|points|[cr]?[xy][12]?|r|width|height)$/.test(name));
-    const transform = [matrix.a, matrix.b, matrix.c, matrix.d, matrix.e, matrix.f].map((value) => Number(value.toFixed(3)));
+    const geometry = [...shape.attributes].filter(({ name }) =>
+      /^(d|points|[cr]?[xy][12]?|r|width|height)$/.test(name),
+    );
+    const transform = [matrix.a, matrix.b, matrix.c, matrix.d, matrix.e, matrix.f].map((value) =>
+      Number(value.toFixed(3)),
+    );
     const attributes = [
       ...geometry.map(({ name, value }) => `${name}="${escapeXml(value)}"`),
       `transform="matrix(${transform.join(' ')})" fill="${fill}" stroke="${stroke}" stroke-width="${parseFloat(style.strokeWidth)}"`,
@@ -87,16 +134,24 @@ function traceSvg(svg: Element): string {
 function traceCanvas(canvas: HTMLCanvasElement, { x, y, width, height }: DOMRect): string {
   if (canvas.width * canvas.height === 0) return '';
   const pixels = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data;
-  if (pixels === undefined || new Uint32Array(pixels.buffer).every((pixel) => pixel === 0)) return '';
+  if (pixels === undefined || new Uint32Array(pixels.buffer).every((pixel) => pixel === 0))
+    return '';
   return `<image x="${x}" y="${y}" width="${width}" height="${height}" href="${canvas.toDataURL()}"/>`;
 }
 
-/** The shapes of `root`, back to front, without letters. A button is one piece, so that a film can reuse it between frames. */
+/**
+ * The shapes of `root`, back to front, without letters. A button is one piece, so that a film can
+ * reuse it between frames.
+ */
 export function traceShapes(root: Element): readonly string[] {
   const behind: string[] = [];
   const visit = (element: Element, outerClip: DOMRect): string[] => {
     const style = getComputedStyle(element);
-    if (style.display === 'none' || style.visibility === 'hidden' || (element !== root && element.matches('[data-letter], a svg')))
+    if (
+      style.display === 'none' ||
+      style.visibility === 'hidden' ||
+      (element !== root && element.matches('[data-letter], a svg'))
+    )
       return [];
     const box = element.getBoundingClientRect();
     const clip = style.overflow === 'hidden' ? box : outerClip;
@@ -107,9 +162,14 @@ export function traceShapes(root: Element): readonly string[] {
     };
     let shapes: string[];
     if (element.localName === 'svg') shapes = [traceSvg(element)];
-    else if (element.localName === 'canvas') shapes = [traceCanvas(element as HTMLCanvasElement, box)];
+    else if (element.localName === 'canvas')
+      shapes = [traceCanvas(element as HTMLCanvasElement, box)];
     // The dotted ground is the picture's background; as a shape it would cover the wires.
-    else shapes = [style.backgroundImage === 'none' ? traceBox(box, style, zoom) : '', ...[...element.childNodes].flatMap(inner)];
+    else
+      shapes = [
+        style.backgroundImage === 'none' ? traceBox(box, style, zoom) : '',
+        ...[...element.childNodes].flatMap(inner),
+      ];
     if (style.opacity !== '1') shapes = [`<g opacity="${style.opacity}">${shapes.join('')}</g>`];
     if (Number(style.zIndex) < 0) behind.push(...shapes.splice(0));
     return element.localName === 'button' ? [shapes.join('')] : shapes;
@@ -123,15 +183,29 @@ const samples = 16;
 /** A letter and its route, found by stepping through its animation. */
 export function traceLetter(letter: Element): MovingShape {
   const animations = letter.getAnimations();
-  const endMs = Math.max(0, ...animations.map(({ effect }) => Number(effect?.getComputedTiming().endTime)));
+  const endMs = Math.max(
+    0,
+    ...animations.map(({ effect }) => Number(effect?.getComputedTiming().endTime)),
+  );
   const seek = (part: number) => {
     for (const animation of animations) animation.currentTime = part * endMs;
     const { x, y, width, height } = letter.getBoundingClientRect();
-    return { x: x + width / 2, y: y + height / 2, opacity: round(Number(getComputedStyle(letter).opacity)) };
+    return {
+      x: x + width / 2,
+      y: y + height / 2,
+      opacity: round(Number(getComputedStyle(letter).opacity)),
+    };
   };
   const origin = seek(0.5);
   const shape = traceShapes(letter).join('');
   const route = Array.from({ length: samples + 1 }, (_, at) => seek(at / samples));
   seek(0);
-  return { shape, route: route.map(({ x, y, opacity }) => ({ x: Math.round(x - origin.x), y: Math.round(y - origin.y), opacity })) };
+  return {
+    shape,
+    route: route.map(({ x, y, opacity }) => ({
+      x: Math.round(x - origin.x),
+      y: Math.round(y - origin.y),
+      opacity,
+    })),
+  };
 }

@@ -1,4 +1,5 @@
-// A browser for the keeper: IndexedDB in memory, Web Locks, and tabs whose worker does at once what it is asked.
+// A browser for the keeper: IndexedDB in memory, Web Locks, and tabs whose worker does at once what
+// it is asked.
 import 'fake-indexeddb/auto';
 import type { Run } from '#actions/run.ts';
 import { newRun } from '#session/opening.ts';
@@ -60,11 +61,18 @@ export class Browser {
     this.kill(tab);
   }
 
-  /** Opens the plain address, or a link: in a new tab, or in place of the page `before`, which has ended. */
+  /**
+   * Opens the plain address, or a link: in a new tab, or in place of the page `before`, which has
+   * ended.
+   */
   async visit(how: Visit = {}): Promise<Tab> {
     const tab = new Tab(this, how.before?.session ?? memoryStorage());
     const recalled = await tab.keeper.recall(how.isReload === true);
-    if (how.link !== undefined || recalled === undefined || !(await tab.open(recalled.target, recalled.purpose, how.leftOut)))
+    if (
+      how.link !== undefined ||
+      recalled === undefined ||
+      !(await tab.open(recalled.target, recalled.purpose, how.leftOut))
+    )
       tab.start(how.link ?? newRun('default'));
     return tab;
   }
@@ -86,7 +94,12 @@ export class Tab {
   constructor(browser: Browser, session: WebStorage) {
     this.session = session;
     const showDrafts = (drafts: Drafts): void => void (this.drafts = drafts);
-    this.keeper = new Keeper({ locks: browser.locksOf(this), device: browser.device, tab: session, showDrafts });
+    this.keeper = new Keeper({
+      locks: browser.locksOf(this),
+      device: browser.device,
+      tab: session,
+      showDrafts,
+    });
   }
 
   get lines(): readonly string[] {
@@ -104,7 +117,11 @@ export class Tab {
     this.opened = opened;
     this.run = undefined;
     const { run } = opened.place;
-    if (opened.isSuspect !== true) this.play({ ...run, inputs: run.inputs.slice(leftOut) }, Math.min(leftOut, run.inputs.length));
+    if (opened.isSuspect !== true)
+      this.play(
+        { ...run, inputs: run.inputs.slice(leftOut) },
+        Math.min(leftOut, run.inputs.length),
+      );
     return true;
   }
 
@@ -116,7 +133,10 @@ export class Tab {
 
   enter(line: string): void {
     if (this.run === undefined) throw new Error('no cluster runs');
-    const input = { atMs: (this.run.inputs.at(-1)?.atMs ?? 0) + 1000, command: { do: 'run', machine: 'laptop', line } } as const;
+    const input = {
+      atMs: (this.run.inputs.at(-1)?.atMs ?? 0) + 1000,
+      command: { do: 'run', machine: 'laptop', line },
+    } as const;
     this.run = { ...this.run, inputs: [...this.run.inputs, input] };
     this.keeper.accepted(input);
   }

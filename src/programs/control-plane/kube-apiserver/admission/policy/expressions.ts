@@ -1,5 +1,13 @@
-// The values of CEL variables for one admission request. api/admissionregistration/environment.ts declares them.
-import { conditionsCostBudget, evaluate, outOfBudget, type Budget, type Evaluated, type Program } from '#api/cel/environment.ts';
+// The values of CEL variables for one admission request. api/admissionregistration/environment.ts
+// declares them.
+import {
+  conditionsCostBudget,
+  evaluate,
+  outOfBudget,
+  type Budget,
+  type Evaluated,
+  type Program,
+} from '#api/cel/environment.ts';
 import { AuthorizerHandle, ResourceCheck, type Access } from '#api/cel/library/authz.ts';
 import { CelError, fromJson, type CelMap, type CelValue } from '#api/cel/values.ts';
 import type { MatchCondition } from '#api/generated/admissionregistration-v1.ts';
@@ -48,7 +56,11 @@ export class RequestValues {
       case 'object':
       case 'oldObject':
         return fromJson(
-          convert(name === 'object' ? request.object : request.old, ownResource(request, context), this.match.resource) as unknown as Json,
+          convert(
+            name === 'object' ? request.object : request.old,
+            ownResource(request, context),
+            this.match.resource,
+          ) as unknown as Json,
         );
       case 'params':
         return fromJson(this.params as unknown as Json);
@@ -77,7 +89,8 @@ export class RequestValues {
 
 const accessOf = (authorizer: Authorizer, user: User): Access => ({
   ask: (question) => authorizer.authorize({ user, ...question }),
-  forServiceAccount: (namespace, name) => accessOf(authorizer, serviceAccountUser(namespace, name, '')),
+  forServiceAccount: (namespace, name) =>
+    accessOf(authorizer, serviceAccountUser(namespace, name, '')),
 });
 
 class LazyVariables implements CelMap {
@@ -99,7 +112,10 @@ class LazyVariables implements CelMap {
       result = evaluate(program, this.names, this.budget);
       this.results.set(key, result);
     }
-    if (result.error !== undefined) throw new CelError(`composited variable ${JSON.stringify(key)} fails to evaluate: ${result.error}`);
+    if (result.error !== undefined)
+      throw new CelError(
+        `composited variable ${JSON.stringify(key)} fails to evaluate: ${result.error}`,
+      );
     return result.value;
   }
 
@@ -124,7 +140,10 @@ export function admissionRequestJson(
     ...omitEmpty({ subResource: request.subresource }),
     requestKind: kind(own),
     requestResource: { group: own.group, version: own.version, resource: own.resource },
-    ...definedFields({ requestSubResource: request.subresource || undefined, name: nameOf(request) || undefined }),
+    ...definedFields({
+      requestSubResource: request.subresource || undefined,
+      name: nameOf(request) || undefined,
+    }),
     ...(request.namespace === '' && !(request.group === '' && request.resource === 'namespaces')
       ? {}
       : { namespace: request.namespace === '' ? nameOf(request) : request.namespace }),
@@ -133,7 +152,12 @@ export function admissionRequestJson(
       username: user.name,
       ...omitEmpty({ uid: user.uid }),
       groups: user.groups,
-      ...definedFields({ extra: Object.keys(user.extra).length === 0 ? undefined : (user.extra as { readonly [key: string]: Json }) }),
+      ...definedFields({
+        extra:
+          Object.keys(user.extra).length === 0
+            ? undefined
+            : (user.extra as { readonly [key: string]: Json }),
+      }),
     },
     dryRun: request.dryRun,
     options: optionsJson(request),
@@ -143,7 +167,11 @@ export function admissionRequestJson(
 /** Bindings, evictions, scales and exec options are objects of their own kind. */
 function kindOf(
   request: AdmissionRequest,
-  { group, version, kind }: { readonly group: string; readonly version: string; readonly kind: string },
+  {
+    group,
+    version,
+    kind,
+  }: { readonly group: string; readonly version: string; readonly kind: string },
 ): Json {
   switch (request.subresource) {
     case 'binding':
@@ -154,7 +182,11 @@ function kindOf(
       return { group: 'policy', version: 'v1', kind: 'Eviction' };
     case 'exec':
     case 'attach':
-      return { group: '', version: 'v1', kind: request.subresource === 'exec' ? 'PodExecOptions' : 'PodAttachOptions' };
+      return {
+        group: '',
+        version: 'v1',
+        kind: request.subresource === 'exec' ? 'PodExecOptions' : 'PodAttachOptions',
+      };
     case 'portforward':
       return { group: '', version: 'v1', kind: 'PodPortForwardOptions' };
     default:
@@ -164,16 +196,28 @@ function kindOf(
 
 function optionsJson({ operation, dryRun }: AdmissionRequest): Json {
   if (operation === 'CONNECT') return null;
-  const kind = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' }[operation];
+  const kind = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' }[
+    operation
+  ];
   return { kind, apiVersion: 'meta.k8s.io/v1', ...(dryRun ? { dryRun: ['All'] } : {}) };
 }
 
 function namespaceJson(request: AdmissionRequest, { watchCaches }: AdmissionContext): Json {
-  if (request.namespace === '' || (request.group === '' && request.resource === 'namespaces')) return null;
+  if (request.namespace === '' || (request.group === '' && request.resource === 'namespaces'))
+    return null;
   const found = watchCaches.get('namespaces', '', request.namespace);
   if (found === undefined) return null;
-  const { managedFields: _fields, ownerReferences: _owners, finalizers: _finalizers, ...metadata } = found.metadata;
-  return { metadata: metadata as unknown as Json, spec: (found['spec'] ?? {}) as Json, status: (found['status'] ?? {}) as Json };
+  const {
+    managedFields: _fields,
+    ownerReferences: _owners,
+    finalizers: _finalizers,
+    ...metadata
+  } = found.metadata;
+  return {
+    metadata: metadata as unknown as Json,
+    spec: (found['spec'] ?? {}) as Json,
+    status: (found['status'] ?? {}) as Json,
+  };
 }
 
 // ---------------------------------------------------------------- match conditions
@@ -181,7 +225,9 @@ function namespaceJson(request: AdmissionRequest, { watchCaches }: AdmissionCont
 export const evaluationText = (expression: string | undefined, error: string): string =>
   `expression '${expression ?? ''}' resulted in error: ${error}`;
 
-export type ConditionsResult = { readonly matches: boolean; readonly error?: undefined } | { readonly error: string };
+export type ConditionsResult =
+  | { readonly matches: boolean; readonly error?: undefined }
+  | { readonly error: string };
 
 /** A false condition wins over errors in the others, unless the cost budget is exceeded. */
 export function matchConditions(
@@ -197,7 +243,8 @@ export function matchConditions(
     if (program === undefined) continue;
     const result = evaluate(program, values.get, budget);
     if (budget.left < 0) return { error: outOfBudget };
-    if (result.error !== undefined) errors.push(evaluationText(conditions[index]?.expression, result.error));
+    if (result.error !== undefined)
+      errors.push(evaluationText(conditions[index]?.expression, result.error));
     else if (result.value !== true) matches = false;
   }
   if (!matches || errors.length === 0) return { matches };

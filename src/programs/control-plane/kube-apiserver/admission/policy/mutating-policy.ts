@@ -1,7 +1,18 @@
-// MutatingAdmissionPolicy: CEL that changes objects on their way in, by apply configurations or JSON patches.
+// MutatingAdmissionPolicy: CEL that changes objects on their way in, by apply configurations or
+// JSON patches.
 import { compileVariables, environmentOf } from '#api/admissionregistration/environment.ts';
-import type { AdmissionPolicy, AdmissionPolicyBinding, PolicySpec } from '#api/admissionregistration/types.ts';
-import { evaluate, outOfBudget, runtimeCostBudget, type Budget, type Program } from '#api/cel/environment.ts';
+import type {
+  AdmissionPolicy,
+  AdmissionPolicyBinding,
+  PolicySpec,
+} from '#api/admissionregistration/types.ts';
+import {
+  evaluate,
+  outOfBudget,
+  runtimeCostBudget,
+  type Budget,
+  type Program,
+} from '#api/cel/environment.ts';
 import { declare, type Library } from '#api/cel/function.ts';
 import { bool, dyn, listOf, objectOf, string, type CelType } from '#api/cel/types.ts';
 import { CelError, toJson } from '#api/cel/values.ts';
@@ -27,7 +38,12 @@ import {
   decodeMutated,
   type Match,
 } from '../match.ts';
-import { type AdmissionContext, type AdmissionPlugin, type AdmissionRequest, nameForErrors } from '../plugin.ts';
+import {
+  type AdmissionContext,
+  type AdmissionPlugin,
+  type AdmissionRequest,
+  nameForErrors,
+} from '../plugin.ts';
 import { evaluationText, matchConditions, RequestValues } from './expressions.ts';
 import { collectParams } from './params.ts';
 
@@ -40,17 +56,26 @@ export const mutatingAdmissionPolicy: AdmissionPlugin = {
   isIdle: ({ watchCaches }) => watchCaches.cache(bindingsPrefix).size === 0,
   *mutateSlowly(request, context) {
     const { watchCaches, reinvocation } = context;
-    const bindings = watchCaches.cache(bindingsPrefix).list('') as readonly AdmissionPolicyBinding[];
+    const bindings = watchCaches
+      .cache(bindingsPrefix)
+      .list('') as readonly AdmissionPolicyBinding[];
     let current = request;
     for (const policy of watchCaches.cache(policiesPrefix).list('') as readonly AdmissionPolicy[]) {
       const match = matchResources(policy.spec?.matchConstraints, current, context);
       if (match === undefined) continue;
       for (const binding of bindings) {
         if (binding.spec?.policyName !== policy.metadata.name) continue;
-        if (binding.spec.matchResources !== undefined && matchResources(binding.spec.matchResources, current, context) === undefined)
+        if (
+          binding.spec.matchResources !== undefined &&
+          matchResources(binding.spec.matchResources, current, context) === undefined
+        )
           continue;
         const key = `${policy.metadata.name}/${binding.metadata.name}`;
-        if (reinvocation.isSecond && (policy.spec?.reinvocationPolicy !== 'IfNeeded' || reinvocation.left.get(key) === current.object))
+        if (
+          reinvocation.isSecond &&
+          (policy.spec?.reinvocationPolicy !== 'IfNeeded' ||
+            reinvocation.left.get(key) === current.object)
+        )
           continue;
         const object = yield* applyPolicy(policy, binding, match, current, context);
         reinvocation.left.set(key, object);
@@ -59,7 +84,10 @@ export const mutatingAdmissionPolicy: AdmissionPlugin = {
     }
     return current.object === request.object
       ? undefined
-      : { object: current.object as StoredObject, changes: changesOf(request.object, current.object) };
+      : {
+          object: current.object as StoredObject,
+          changes: changesOf(request.object, current.object),
+        };
   },
 };
 
@@ -75,14 +103,20 @@ function* applyPolicy(
   let object = request.object as StoredObject;
   try {
     if (typeof params === 'string') throw new CelError(`failed to configure binding: ${params}`);
-    for (const param of params) object = yield* mutate(policy, match, { ...request, object }, context, param);
+    for (const param of params)
+      object = yield* mutate(policy, match, { ...request, object }, context, param);
     return object;
   } catch (error) {
     if (!(error instanceof CelError)) throw error;
     if (spec.failurePolicy === 'Ignore') return object;
     const text = `policy '${policy.metadata.name}' with binding '${binding.metadata.name}' denied request: ${error.message}`;
     const { status } = forbidden(request, nameForErrors(request), text);
-    throw new ApiError({ ...status, reason: 'Invalid', code: 422, details: { ...status.details, causes: [{ message: text }] } });
+    throw new ApiError({
+      ...status,
+      reason: 'Invalid',
+      code: 422,
+      details: { ...status.details, causes: [{ message: text }] },
+    });
   }
 }
 
@@ -102,7 +136,9 @@ function compiled(policy: AdmissionPolicy): CompiledMutations {
     const { programs } = compileVariables(spec);
     const plain = environmentOf({ hasParams: spec.paramKind !== undefined });
     known = {
-      conditions: (spec.matchConditions ?? []).map(({ expression }) => plain.compileTo(expression ?? '', bool).program),
+      conditions: (spec.matchConditions ?? []).map(
+        ({ expression }) => plain.compileTo(expression ?? '', bool).program,
+      ),
       variables: programs,
       mutations: (spec.mutations ?? []).map((mutation) => compileMutation(spec, mutation).program),
     };
@@ -112,7 +148,9 @@ function compiled(policy: AdmissionPolicy): CompiledMutations {
 }
 
 const objectTypes = new Map<string, CelType>();
-/** `Object`, `Object.spec` and so on accept any fields. The result is checked when it is decoded. */
+/**
+ * `Object`, `Object.spec` and so on accept any fields. The result is checked when it is decoded.
+ */
 function objectType(name: string): CelType | undefined {
   if (name === 'JSONPatch') return patchType;
   if (name !== 'Object' && !name.startsWith('Object.')) return undefined;
@@ -123,10 +161,19 @@ function objectType(name: string): CelType | undefined {
   }
   return type;
 }
-const patchFields: Readonly<Record<string, CelType>> = { op: string, path: string, from: string, value: dyn };
-const patchType = objectOf('JSONPatch', (name) => (Object.hasOwn(patchFields, name) ? patchFields[name] : undefined));
+const patchFields: Readonly<Record<string, CelType>> = {
+  op: string,
+  path: string,
+  from: string,
+  value: dyn,
+};
+const patchType = objectOf('JSONPatch', (name) =>
+  Object.hasOwn(patchFields, name) ? patchFields[name] : undefined,
+);
 const patchLibrary: Library = [
-  declare('jsonpatch::escapeKey(string): string', (key: string) => key.replace(/~/g, '~0').replace(/\//g, '~1')),
+  declare('jsonpatch::escapeKey(string): string', (key: string) =>
+    key.replace(/~/g, '~0').replace(/\//g, '~1'),
+  ),
 ];
 
 export function compileMutation(spec: PolicySpec, mutation: Mutation) {
@@ -137,8 +184,12 @@ export function compileMutation(spec: PolicySpec, mutation: Mutation) {
     objects: objectType,
     libraries: [patchLibrary],
   });
-  if (mutation.patchType === 'JSONPatch') return environment.compileTo(mutation.jsonPatch?.expression ?? '', listOf(patchType));
-  return environment.compileTo(mutation.applyConfiguration?.expression ?? '', objectType('Object') as CelType);
+  if (mutation.patchType === 'JSONPatch')
+    return environment.compileTo(mutation.jsonPatch?.expression ?? '', listOf(patchType));
+  return environment.compileTo(
+    mutation.applyConfiguration?.expression ?? '',
+    objectType('Object') as CelType,
+  );
 }
 
 // ---------------------------------------------------------------- one evaluation
@@ -153,7 +204,11 @@ function* mutate(
   const spec = policy.spec ?? {};
   const parts = compiled(policy);
   yield* prepareMatch(match, request, context);
-  const conditions = matchConditions(spec.matchConditions ?? [], parts.conditions, new RequestValues(request, context, match, param));
+  const conditions = matchConditions(
+    spec.matchConditions ?? [],
+    parts.conditions,
+    new RequestValues(request, context, match, param),
+  );
   if (conditions.error !== undefined) throw new CelError(conditions.error);
   const own = ownResource(request, context);
   let object = request.object as StoredObject;
@@ -168,7 +223,12 @@ function* mutate(
     const result = evaluate(program, values.get, budget);
     if (budget.left < 0) throw new CelError(outOfBudget);
     if (result.error !== undefined)
-      throw new CelError(evaluationText(mutation.applyConfiguration?.expression ?? mutation.jsonPatch?.expression, result.error));
+      throw new CelError(
+        evaluationText(
+          mutation.applyConfiguration?.expression ?? mutation.jsonPatch?.expression,
+          result.error,
+        ),
+      );
     const convertedObject = convert(object, own, match.resource) as StoredObject;
     const changed =
       mutation.patchType === 'JSONPatch'
@@ -190,21 +250,41 @@ function patched(object: StoredObject, patch: Json): StoredObject {
   return result.value as unknown as StoredObject;
 }
 
-/** As server-side apply merges, without owners. Atomic lists and maps may not be changed this way. */
-function merged(object: StoredObject, configuration: Json, schema: PatchSchema | undefined): StoredObject {
+/**
+ * As server-side apply merges, without owners. Atomic lists and maps may not be changed this way.
+ */
+function merged(
+  object: StoredObject,
+  configuration: Json,
+  schema: PatchSchema | undefined,
+): StoredObject {
   const atomic = atomicPath(configuration, schema, '');
   if (atomic !== undefined)
-    throw new CelError(`error applying patch: invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${atomic}`);
+    throw new CelError(
+      `error applying patch: invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${atomic}`,
+    );
   const { apiVersion, kind, metadata } = object;
-  const whole = { ...(configuration as { readonly [key: string]: Json }), apiVersion, kind } as unknown as Json;
+  const whole = {
+    ...(configuration as { readonly [key: string]: Json }),
+    apiVersion,
+    kind,
+  } as unknown as Json;
   const next = mergeTyped(object as unknown as Json, whole, schema) as unknown as StoredObject;
   return {
     ...next,
-    metadata: { ...next.metadata, name: metadata.name, ...(metadata.namespace === undefined ? {} : { namespace: metadata.namespace }) },
+    metadata: {
+      ...next.metadata,
+      name: metadata.name,
+      ...(metadata.namespace === undefined ? {} : { namespace: metadata.namespace }),
+    },
   };
 }
 
-function atomicPath(value: Json, schema: PatchSchema | undefined, path: string): string | undefined {
+function atomicPath(
+  value: Json,
+  schema: PatchSchema | undefined,
+  path: string,
+): string | undefined {
   if (Array.isArray(value)) {
     if (schema !== undefined && schema.listType !== 'map' && schema.listType !== 'set') return path;
     for (const item of value as readonly Json[]) {

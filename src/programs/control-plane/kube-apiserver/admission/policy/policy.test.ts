@@ -5,15 +5,31 @@ import { catching, withStatus } from '../../testing/refusals.ts';
 import { startTestApiserver } from '../../testing/test-apiserver.ts';
 import type { Any } from '../../testing/any.ts';
 
-const admission = (resource: string): ResourceRef => ({ group: 'admissionregistration.k8s.io', version: 'v1', resource });
+const admission = (resource: string): ResourceRef => ({
+  group: 'admissionregistration.k8s.io',
+  version: 'v1',
+  resource,
+});
 const deployments: ResourceRef = { group: 'apps', version: 'v1', resource: 'deployments' };
 const maps: ResourceRef = { group: '', version: 'v1', resource: 'configmaps' };
 const apiVersion = 'admissionregistration.k8s.io/v1';
 const onDeployments = {
-  resourceRules: [{ apiGroups: ['apps'], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: ['deployments'] }],
+  resourceRules: [
+    {
+      apiGroups: ['apps'],
+      apiVersions: ['v1'],
+      operations: ['CREATE', 'UPDATE'],
+      resources: ['deployments'],
+    },
+  ],
 };
 const policy = (name: string, spec: object): Any =>
-  ({ apiVersion, kind: 'ValidatingAdmissionPolicy', metadata: { name }, spec: { matchConstraints: onDeployments, ...spec } }) as Any;
+  ({
+    apiVersion,
+    kind: 'ValidatingAdmissionPolicy',
+    metadata: { name },
+    spec: { matchConstraints: onDeployments, ...spec },
+  }) as Any;
 const binding = (name: string, policyName: string, spec: object = {}): Any =>
   ({
     apiVersion,
@@ -29,15 +45,23 @@ const deployment = (name: string, replicas: number, labels: object = {}): Any =>
     spec: {
       replicas,
       selector: { matchLabels: { app: name } },
-      template: { metadata: { labels: { app: name } }, spec: { containers: [{ name: 'c', image: 'nginx' }] } },
+      template: {
+        metadata: { labels: { app: name } },
+        spec: { containers: [{ name: 'c', image: 'nginx' }] },
+      },
     },
   }) as Any;
 
 const make = (client: ApiClient, object: Any) =>
-  client.create<Any>(admission(`${String(object['kind']).toLowerCase().replace(/y$/, 'ie')}s`), '', object);
+  client.create<Any>(
+    admission(`${String(object['kind']).toLowerCase().replace(/y$/, 'ie')}s`),
+    '',
+    object,
+  );
 const createDeployment = (client: ApiClient, name: string, replicas: number, labels: object = {}) =>
   catching(function* () {
-    return (yield* client.create(deployments, 'default', deployment(name, replicas, labels))).metadata.name;
+    return (yield* client.create(deployments, 'default', deployment(name, replicas, labels)))
+      .metadata.name;
   }, withStatus);
 
 describe('validating policies', () => {
@@ -66,12 +90,19 @@ describe('validating policies', () => {
       );
       yield* make(
         client,
-        binding('few-here', 'few', { paramRef: { name: 'limits', namespace: 'default', parameterNotFoundAction: 'Deny' } }),
+        binding('few-here', 'few', {
+          paramRef: { name: 'limits', namespace: 'default', parameterNotFoundAction: 'Deny' },
+        }),
       );
       yield* make(
         client,
         policy('named', {
-          matchConditions: [{ name: 'labelled', expression: "has(object.metadata.labels) && 'strict' in object.metadata.labels" }],
+          matchConditions: [
+            {
+              name: 'labelled',
+              expression: "has(object.metadata.labels) && 'strict' in object.metadata.labels",
+            },
+          ],
           validations: [{ expression: "object.metadata.name.startsWith('a')" }],
         }),
       );
@@ -94,18 +125,47 @@ describe('validating policies', () => {
   it('warn, fail open or closed, and select by namespace', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
-      yield* make(client, policy('warned', { validations: [{ expression: 'object.spec.replicas > 1', message: 'one is lonely' }] }));
+      yield* make(
+        client,
+        policy('warned', {
+          validations: [{ expression: 'object.spec.replicas > 1', message: 'one is lonely' }],
+        }),
+      );
       yield* make(client, binding('warned', 'warned', { validationActions: ['Warn', 'Audit'] }));
-      yield* make(client, policy('broken', { validations: [{ expression: "object.metadata.annotations['x'] == 'y'" }] }));
-      yield* make(client, binding('broken', 'broken', { matchResources: { namespaceSelector: { matchLabels: { strict: 'yes' } } } }));
-      const warned = yield* client.raw('POST', '/apis/apps/v1/namespaces/default/deployments', { body: deployment('a', 1) });
-      yield* client.patch({ group: '', version: 'v1', resource: 'namespaces' }, '', 'default', 'application/merge-patch+json', {
-        metadata: { labels: { strict: 'yes' } },
+      yield* make(
+        client,
+        policy('broken', {
+          validations: [{ expression: "object.metadata.annotations['x'] == 'y'" }],
+        }),
+      );
+      yield* make(
+        client,
+        binding('broken', 'broken', {
+          matchResources: { namespaceSelector: { matchLabels: { strict: 'yes' } } },
+        }),
+      );
+      const warned = yield* client.raw('POST', '/apis/apps/v1/namespaces/default/deployments', {
+        body: deployment('a', 1),
       });
+      yield* client.patch(
+        { group: '', version: 'v1', resource: 'namespaces' },
+        '',
+        'default',
+        'application/merge-patch+json',
+        {
+          metadata: { labels: { strict: 'yes' } },
+        },
+      );
       const failed = yield* createDeployment(client, 'b', 2);
-      yield* client.patch(admission('validatingadmissionpolicies'), '', 'broken', 'application/merge-patch+json', {
-        spec: { failurePolicy: 'Ignore' },
-      });
+      yield* client.patch(
+        admission('validatingadmissionpolicies'),
+        '',
+        'broken',
+        'application/merge-patch+json',
+        {
+          spec: { failurePolicy: 'Ignore' },
+        },
+      );
       return [warned.headers['warning'], failed, yield* createDeployment(client, 'b', 2)];
     });
     expect(result).toEqual([
@@ -117,11 +177,16 @@ describe('validating policies', () => {
 
   it('have a budget for their validations, one for their conditions, and one for their annotations', () => {
     const { run } = startTestApiserver();
-    const onMaps = { resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] }] };
+    const onMaps = {
+      resourceRules: [
+        { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['configmaps'] },
+      ],
+    };
     // Each costs nearly as much as one expression may.
     const dear = 'object.data.text.contains(object.data.text)';
     const times = <T>(count: number, value: T): T[] => Array.from({ length: count }, () => value);
-    const spent = 'validation failed due to running out of cost budget, no further validation rules will be run';
+    const spent =
+      'validation failed due to running out of cost budget, no further validation rules will be run';
     const result = run(function* (client) {
       const attempt = (spec: object) =>
         catching(function* () {
@@ -139,7 +204,9 @@ describe('validating policies', () => {
           );
           yield* client.delete(admission('validatingadmissionpolicybindings'), '', 'dear');
           yield* client.delete(admission('validatingadmissionpolicies'), '', 'dear');
-          return typeof refused === 'string' ? refused.replace(/^.* denied request: /, '') : 'created';
+          return typeof refused === 'string'
+            ? refused.replace(/^.* denied request: /, '')
+            : 'created';
         }, withStatus);
       return [
         yield* attempt({ validations: times(10, { expression: dear }) }),
@@ -149,24 +216,39 @@ describe('validating policies', () => {
           variables: [{ name: 'dear', expression: dear }],
           validations: [...times(10, { expression: dear }), { expression: 'variables.dear' }],
         }),
-        yield* attempt({ validations: times(6, { expression: dear, messageExpression: `${dear} ? 'a' : 'b'` }) }),
+        yield* attempt({
+          validations: times(6, { expression: dear, messageExpression: `${dear} ? 'a' : 'b'` }),
+        }),
         yield* attempt({
           matchConditions: [0, 1].map((name) => ({ name: `c${name}`, expression: dear })),
           validations: times(10, { expression: dear }),
         }),
         yield* attempt({
-          matchConditions: [0, 1, 2].map((name) => ({ name: `c${name}`, expression: name === 0 ? `!${dear}` : dear })),
+          matchConditions: [0, 1, 2].map((name) => ({
+            name: `c${name}`,
+            expression: name === 0 ? `!${dear}` : dear,
+          })),
           validations: [{ expression: 'true' }],
         }),
         yield* attempt({
           validations: times(10, { expression: dear }),
-          auditAnnotations: Array.from({ length: 10 }, (_, index) => ({ key: `a${index}`, valueExpression: `${dear} ? 'a' : 'b'` })),
+          auditAnnotations: Array.from({ length: 10 }, (_, index) => ({
+            key: `a${index}`,
+            valueExpression: `${dear} ? 'a' : 'b'`,
+          })),
         }),
         yield* attempt({
           validations: [{ expression: 'false' }],
-          auditAnnotations: Array.from({ length: 11 }, (_, index) => ({ key: `a${index}`, valueExpression: `${dear} ? 'a' : 'b'` })),
+          auditAnnotations: Array.from({ length: 11 }, (_, index) => ({
+            key: `a${index}`,
+            valueExpression: `${dear} ? 'a' : 'b'`,
+          })),
         }),
-        yield* attempt({ validations: [{ expression: 'object.data.text.contains(object.data.text + object.data.text)' }] }),
+        yield* attempt({
+          validations: [
+            { expression: 'object.data.text.contains(object.data.text + object.data.text)' },
+          ],
+        }),
       ];
     });
     expect(result).toEqual([
@@ -208,13 +290,26 @@ describe('validating policies', () => {
     const { run } = startTestApiserver();
     const result = run(function* (client) {
       return [
-        yield* catching(() => make(client, policy('a', { validations: [{ expression: 'object.spec.replicas <=' }] })), withStatus),
         yield* catching(
-          () => make(client, policy('b', { validations: [{ expression: '1 + 1' }, { expression: 'params.x == 1' }] })),
+          () =>
+            make(client, policy('a', { validations: [{ expression: 'object.spec.replicas <=' }] })),
+          withStatus,
+        ),
+        yield* catching(
+          () =>
+            make(
+              client,
+              policy('b', {
+                validations: [{ expression: '1 + 1' }, { expression: 'params.x == 1' }],
+              }),
+            ),
           withStatus,
         ),
         yield* catching(() => make(client, policy('c', {})), withStatus),
-        yield* catching(() => make(client, binding('d', '', { validationActions: ['Deny', 'Warn'] })), withStatus),
+        yield* catching(
+          () => make(client, binding('d', '', { validationActions: ['Deny', 'Warn'] })),
+          withStatus,
+        ),
       ];
     });
     expect((result as string[])[0]).toContain(
@@ -240,7 +335,12 @@ describe('mutating policies', () => {
       metadata: { name },
       spec: { matchConstraints: onDeployments, reinvocationPolicy: 'Never', mutations, ...more },
     } as Any,
-    { apiVersion, kind: 'MutatingAdmissionPolicyBinding', metadata: { name }, spec: { policyName: name } } as Any,
+    {
+      apiVersion,
+      kind: 'MutatingAdmissionPolicyBinding',
+      metadata: { name },
+      spec: { policyName: name },
+    } as Any,
   ];
   it('merge configurations and apply patches, in order', () => {
     const { run, events } = startTestApiserver();
@@ -266,14 +366,20 @@ describe('mutating policies', () => {
       return [
         made.metadata.labels,
         made['spec'].template.spec.containers.map(
-          (each: { name: string; imagePullPolicy: string }) => `${each.name} ${each.imagePullPolicy}`,
+          (each: { name: string; imagePullPolicy: string }) =>
+            `${each.name} ${each.imagePullPolicy}`,
         ),
       ];
     });
     expect(result).toEqual([{ team: 'a', 'x/y': 'a.b' }, ['c Always', 'side Always']]);
     const told = events
-      .map((event) => event.data as unknown as { type: string; plugin?: string; changes?: readonly string[] })
-      .find((data) => data.type === 'apiserver.mutated' && data.plugin === 'MutatingAdmissionPolicy');
+      .map(
+        (event) =>
+          event.data as unknown as { type: string; plugin?: string; changes?: readonly string[] },
+      )
+      .find(
+        (data) => data.type === 'apiserver.mutated' && data.plugin === 'MutatingAdmissionPolicy',
+      );
     expect(told?.changes?.[0]).toBe('+ metadata.labels: {"team":"a","x/y":"a.b"}');
   });
 
@@ -303,7 +409,10 @@ describe('mutating policies', () => {
       for (const object of mutating('odd', [
         {
           patchType: 'JSONPatch',
-          jsonPatch: { expression: "[JSONPatch{op: 'replace', path: '/spec/template/spec/containers', value: 'none'}]" },
+          jsonPatch: {
+            expression:
+              "[JSONPatch{op: 'replace', path: '/spec/template/spec/containers', value: 'none'}]",
+          },
         },
       ]))
         yield* make(client, object);
@@ -329,14 +438,19 @@ describe('mutating policies', () => {
         metadata: { name: 'l' },
         spec: { limits: [{ type: 'Container', defaultRequest: { cpu: '50m' } }] },
       } as Any);
-      const onPods = { resourceRules: [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }] };
+      const onPods = {
+        resourceRules: [
+          { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] },
+        ],
+      };
       for (const object of mutating(
         'side',
         [
           {
             patchType: 'ApplyConfiguration',
             applyConfiguration: {
-              expression: "Object{spec: Object.spec{containers: [Object.spec.containers{name: 'side', image: 'busybox'}]}}",
+              expression:
+                "Object{spec: Object.spec{containers: [Object.spec.containers{name: 'side', image: 'busybox'}]}}",
             },
           },
         ],
@@ -350,7 +464,11 @@ describe('mutating policies', () => {
         spec: { containers: [{ name: 'c', image: 'nginx' }] },
       } as Any);
       const { containers, volumes } = pod['spec'] as {
-        containers: { name: string; resources: { requests?: { cpu: string } }; volumeMounts: { name: string }[] }[];
+        containers: {
+          name: string;
+          resources: { requests?: { cpu: string } };
+          volumeMounts: { name: string }[];
+        }[];
         volumes: { name: string }[];
       };
       return [

@@ -1,7 +1,19 @@
-// ValidatingAdmissionPolicy: custom rules in CEL. A binding selects the objects, and whether a failure denies, warns or is audited.
-import type { AdmissionPolicy, AdmissionPolicyBinding, PolicySpec } from '#api/admissionregistration/types.ts';
+// ValidatingAdmissionPolicy: custom rules in CEL. A binding selects the objects, and whether a
+// failure denies, warns or is audited.
+import type {
+  AdmissionPolicy,
+  AdmissionPolicyBinding,
+  PolicySpec,
+} from '#api/admissionregistration/types.ts';
 import { compileVariables, environmentOf } from '#api/admissionregistration/environment.ts';
-import { evaluate, outOfBudget, runtimeCostBudget, type Budget, type Evaluated, type Program } from '#api/cel/environment.ts';
+import {
+  evaluate,
+  outOfBudget,
+  runtimeCostBudget,
+  type Budget,
+  type Evaluated,
+  type Program,
+} from '#api/cel/environment.ts';
 import { bool, nullType, string } from '#api/cel/types.ts';
 import type { Validation } from '#api/generated/admissionregistration-v1.ts';
 import { ApiError } from '#client/api-error.ts';
@@ -18,7 +30,11 @@ const policiesPrefix = 'validatingadmissionpolicies';
 const bindingsPrefix = 'validatingadmissionpolicybindings';
 const maxMessageBytes = 5 * 1024;
 const maxAnnotationBytes = 10 * 1024;
-const codes: Readonly<Record<string, number>> = { Unauthorized: 401, Forbidden: 403, RequestEntityTooLarge: 413 };
+const codes: Readonly<Record<string, number>> = {
+  Unauthorized: 401,
+  Forbidden: 403,
+  RequestEntityTooLarge: 413,
+};
 
 interface Failure {
   readonly message: string;
@@ -36,7 +52,9 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
   isIdle: ({ watchCaches }) => watchCaches.cache(bindingsPrefix).size === 0,
   *validateSlowly(request, context) {
     const { watchCaches, host } = context;
-    const bindings = watchCaches.cache(bindingsPrefix).list('') as readonly AdmissionPolicyBinding[];
+    const bindings = watchCaches
+      .cache(bindingsPrefix)
+      .list('') as readonly AdmissionPolicyBinding[];
     const denials: Denial[] = [];
     for (const policy of watchCaches.cache(policiesPrefix).list('') as readonly AdmissionPolicy[]) {
       const bound = bindings.filter(({ spec }) => spec?.policyName === policy.metadata.name);
@@ -56,7 +74,11 @@ export const validatingAdmissionPolicy: AdmissionPlugin = {
         denials.push(
           ...failures
             .filter(({ denies }) => denies)
-            .map((failure) => ({ ...failure, policy: policy.metadata.name, binding: binding.metadata.name })),
+            .map((failure) => ({
+              ...failure,
+              policy: policy.metadata.name,
+              binding: binding.metadata.name,
+            })),
         );
       }
     }
@@ -69,10 +91,18 @@ function denied(request: AdmissionRequest, { policy, binding, message, reason }:
   const text = `ValidatingAdmissionPolicy '${policy}'${withBinding} denied request: ${message}`;
   const { status } = forbidden(request, nameOf(request), text);
   const why = reason ?? 'Invalid';
-  return new ApiError({ ...status, reason: why, code: codes[why] ?? 422, details: { ...status.details, causes: [{ message: text }] } });
+  return new ApiError({
+    ...status,
+    reason: why,
+    code: codes[why] ?? 422,
+    details: { ...status.details, causes: [{ message: text }] },
+  });
 }
 
-/** The failures under this binding; undefined if it does not match the request. Adds warnings and audit annotations immediately. */
+/**
+ * The failures under this binding; undefined if it does not match the request. Adds warnings and
+ * audit annotations immediately.
+ */
 function* applyBinding(
   policy: AdmissionPolicy,
   binding: AdmissionPolicyBinding,
@@ -80,12 +110,17 @@ function* applyBinding(
   request: AdmissionRequest,
   context: AdmissionContext,
 ): Task<readonly (Failure & { readonly denies: boolean })[] | undefined> {
-  if (binding.spec?.matchResources !== undefined && matchResources(binding.spec.matchResources, request, context) === undefined)
+  if (
+    binding.spec?.matchResources !== undefined &&
+    matchResources(binding.spec.matchResources, request, context) === undefined
+  )
     return undefined;
   const spec = policy.spec ?? {};
   const params = yield* collectParams(spec.paramKind, binding.spec?.paramRef, request, context);
   if (typeof params === 'string')
-    return spec.failurePolicy === 'Ignore' ? [] : [{ message: `failed to configure binding: ${params}`, index: 0, denies: true }];
+    return spec.failurePolicy === 'Ignore'
+      ? []
+      : [{ message: `failed to configure binding: ${params}`, index: 0, denies: true }];
   const actions = binding.spec?.validationActions ?? [];
   const all: (Failure & { readonly denies: boolean })[] = [];
   const audited: Failure[] = [];
@@ -108,7 +143,10 @@ function* applyBinding(
       expressionIndex: index,
       validationActions: actions,
     }));
-    context.annotate('validation.policy.admission.k8s.io/validation_failure', JSON.stringify(value));
+    context.annotate(
+      'validation.policy.admission.k8s.io/validation_failure',
+      JSON.stringify(value),
+    );
   }
   return all;
 }
@@ -144,7 +182,9 @@ function compilePolicy(spec: PolicySpec): CompiledPolicy {
   const messages = environmentOf({ hasParams, hasAuthorizer: false, variables: types });
   const plain = environmentOf({ hasParams });
   return {
-    conditions: (spec.matchConditions ?? []).map(({ expression }) => plain.compileTo(expression ?? '', bool).program),
+    conditions: (spec.matchConditions ?? []).map(
+      ({ expression }) => plain.compileTo(expression ?? '', bool).program,
+    ),
     variables: programs,
     validations: (spec.validations ?? []).map((validation) => ({
       validation,
@@ -161,7 +201,9 @@ function compilePolicy(spec: PolicySpec): CompiledPolicy {
   };
 }
 
-/** Evaluates programs in their order with the variables and one budget. Undefined when it is spent. */
+/**
+ * Evaluates programs in their order with the variables and one budget. Undefined when it is spent.
+ */
 function evaluateAll(
   programs: readonly (Program | undefined)[],
   parts: CompiledPolicy,
@@ -187,7 +229,8 @@ function validate(
   const spec = policy.spec ?? {};
   const parts = compiled(policy);
   const values = new RequestValues(request, context, match, param);
-  const onError = (message: string, index: number): readonly Failure[] => (spec.failurePolicy === 'Ignore' ? [] : [{ message, index }]);
+  const onError = (message: string, index: number): readonly Failure[] =>
+    spec.failurePolicy === 'Ignore' ? [] : [{ message, index }];
   const conditions = matchConditions(spec.matchConditions ?? [], parts.conditions, values);
   if (conditions.error !== undefined) return onError(conditions.error, 0);
   if (!conditions.matches) return [];
@@ -199,7 +242,8 @@ function validate(
     budget,
   );
   if (results === undefined) return onError(outOfBudget, 0);
-  // Messages are evaluated for passing validations too. If that exceeds the budget, all validations fail.
+  // Messages are evaluated for passing validations too. If that exceeds the budget, all validations
+  // fail.
   const messages = evaluateAll(
     parts.validations.map(({ message }) => message),
     parts,
@@ -210,10 +254,16 @@ function validate(
   parts.validations.forEach(({ validation }, index) => {
     const result = results[index];
     if (result === undefined) return;
-    if (result.error !== undefined) failures.push(...onError(evaluationText(validation.expression, result.error), index));
-    else if (messages === undefined) failures.push(...onError(`failed messageExpression: ${outOfBudget}`, index));
+    if (result.error !== undefined)
+      failures.push(...onError(evaluationText(validation.expression, result.error), index));
+    else if (messages === undefined)
+      failures.push(...onError(`failed messageExpression: ${outOfBudget}`, index));
     else if (result.value !== true)
-      failures.push({ message: failureMessage(validation, messages[index]), reason: validation.reason ?? 'Invalid', index });
+      failures.push({
+        message: failureMessage(validation, messages[index]),
+        reason: validation.reason ?? 'Invalid',
+        index,
+      });
   });
   return annotate(policy, parts, values, context, failures, onError);
 }
@@ -246,9 +296,17 @@ function annotate(
     const result = results[index];
     if (result === undefined) return;
     if (result.error !== undefined)
-      all.push(...onError(evaluationText(policy.spec?.auditAnnotations?.[index]?.valueExpression, result.error), index));
+      all.push(
+        ...onError(
+          evaluationText(policy.spec?.auditAnnotations?.[index]?.valueExpression, result.error),
+          index,
+        ),
+      );
     else if (typeof result.value === 'string' && result.value.trim() !== '')
-      context.annotate(`${policy.metadata.name}/${key}`, result.value.trim().slice(0, maxAnnotationBytes));
+      context.annotate(
+        `${policy.metadata.name}/${key}`,
+        result.value.trim().slice(0, maxAnnotationBytes),
+      );
   });
   return all;
 }

@@ -1,4 +1,5 @@
-// Calls a webhook: AdmissionReview over HTTPS to a Service's cluster IP or a URL, with the CA that its configuration names.
+// Calls a webhook: AdmissionReview over HTTPS to a Service's cluster IP or a URL, with the CA that
+// its configuration names.
 import type { Webhook } from '#api/admissionregistration/types.ts';
 import type { ServiceSpec } from '#api/generated/core-v1.ts';
 import { decodeBase64 } from '#api/meta/base64.ts';
@@ -38,7 +39,11 @@ export class WebhookCaller {
   ) {}
 
   /** The `response` of the review. Throws WebhookError. */
-  *call(webhook: Pick<Webhook, 'name' | 'clientConfig' | 'timeoutSeconds'>, review: object, what = 'AdmissionReview'): Task<unknown> {
+  *call(
+    webhook: Pick<Webhook, 'name' | 'clientConfig' | 'timeoutSeconds'>,
+    review: object,
+    what = 'AdmissionReview',
+  ): Task<unknown> {
     const seconds = webhook.timeoutSeconds ?? 10;
     const endpoint = this.endpointOf(webhook, seconds);
     const client = this.clientFor(endpoint, webhook.clientConfig?.caBundle);
@@ -49,17 +54,27 @@ export class WebhookCaller {
           method: 'POST',
           path: endpoint.path,
           query: [['timeout', `${seconds}s`]],
-          headers: { 'content-type': 'application/json', accept: 'application/json, */*', 'user-agent': 'kube-apiserver-admission' },
+          headers: {
+            'content-type': 'application/json',
+            accept: 'application/json, */*',
+            'user-agent': 'kube-apiserver-admission',
+          },
           body: review,
         },
         { timeoutMs: seconds * 1000, note: `${what} to ${webhook.name}` },
       );
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;
-      const text = error.code === 'ETIMEDOUT' && !error.message.startsWith('dial') ? 'context deadline exceeded' : error.message;
-      throw new WebhookError(`failed to call webhook: Post ${JSON.stringify(endpoint.url)}: ${text}`);
+      const text =
+        error.code === 'ETIMEDOUT' && !error.message.startsWith('dial')
+          ? 'context deadline exceeded'
+          : error.message;
+      throw new WebhookError(
+        `failed to call webhook: Post ${JSON.stringify(endpoint.url)}: ${text}`,
+      );
     }
-    if (response.status !== 200) throw new WebhookError(`failed to call webhook: ${statusText(response)}`);
+    if (response.status !== 200)
+      throw new WebhookError(`failed to call webhook: ${statusText(response)}`);
     const body = asObject(response.body);
     if (body === undefined)
       throw new WebhookError(
@@ -79,13 +94,24 @@ export class WebhookCaller {
     }
     const match = /^https:\/\/(\[[^\]]*\]|[^:/]+)(?::(\d+))?(\/.*)?$/.exec(clientConfig?.url ?? '');
     const [, host = '', port = '443', path = '/'] = match ?? [];
-    return { target: `${host}:${port}`, serverName: host, path, url: `${clientConfig?.url ?? ''}?timeout=${seconds}s` };
+    return {
+      target: `${host}:${port}`,
+      serverName: host,
+      path,
+      url: `${clientConfig?.url ?? ''}?timeout=${seconds}s`,
+    };
   }
 
-  /** A Service is reached by its cluster IP, through this machine's kube-proxy, as the real server does it by default. */
+  /**
+   * A Service is reached by its cluster IP, through this machine's kube-proxy, as the real server
+   * does it by default.
+   */
   private addressOf(namespace: string, name: string, port: number, url: string): string {
-    const found = this.watchCaches.cache('services/specs').get(keyFor('services/specs', namespace, name));
-    const fail = (why: string): WebhookError => new WebhookError(`failed to call webhook: Post ${JSON.stringify(url)}: ${why}`);
+    const found = this.watchCaches
+      .cache('services/specs')
+      .get(keyFor('services/specs', namespace, name));
+    const fail = (why: string): WebhookError =>
+      new WebhookError(`failed to call webhook: Post ${JSON.stringify(url)}: ${why}`);
     if (found === undefined) throw fail(`service ${JSON.stringify(name)} not found`);
     const spec = found['spec'] as ServiceSpec;
     if (spec.type === 'ExternalName') return `${spec.externalName ?? ''}:${port}`;
@@ -109,7 +135,12 @@ export class WebhookCaller {
       // Without a bundle only the system's CAs are trusted, and the simulation has none.
       const authorities = decodeBase64(caBundle ?? '') ?? '';
       const tls = { trust: decodeCertificates(authorities), authorities };
-      client = new HttpClient(this.host, target, { family: 'data', tls, serverName, dialTimeoutMs: 10_000 });
+      client = new HttpClient(this.host, target, {
+        family: 'data',
+        tls,
+        serverName,
+        dialTimeoutMs: 10_000,
+      });
       this.clients.set(key, client);
     }
     return client;

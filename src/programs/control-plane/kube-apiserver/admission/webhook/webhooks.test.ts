@@ -9,7 +9,12 @@ import { serveHttp } from '#wire/http-server.ts';
 import { encodeCertificate, loadKeyPair } from '#wire/tls-handshake.ts';
 import { fakeEtcd } from '../../testing/fake-etcd.ts';
 import { catching, withStatus } from '../../testing/refusals.ts';
-import { ca, startTestApiserver, servingFiles, type Neighbour } from '../../testing/test-apiserver.ts';
+import {
+  ca,
+  startTestApiserver,
+  servingFiles,
+  type Neighbour,
+} from '../../testing/test-apiserver.ts';
 import type { Any } from '../../testing/any.ts';
 
 /** Answers reviews as the path says: `/deny`, `/label`, `/warn`, `/slow`, `/odd`. */
@@ -37,7 +42,13 @@ const hook: Program = {
             allowed: true,
             patchType: 'JSONPatch',
             patch: encodeBase64(
-              JSON.stringify([{ op: 'add', path: '/metadata/labels', value: { ...labels, seen: String(Object.keys(labels).length) } }]),
+              JSON.stringify([
+                {
+                  op: 'add',
+                  path: '/metadata/labels',
+                  value: { ...labels, seen: String(Object.keys(labels).length) },
+                },
+              ]),
             ),
           },
           '/warn': { allowed: true, warnings: ['careful'], auditAnnotations: { by: 'hook' } },
@@ -47,7 +58,11 @@ const hook: Program = {
           return {
             status: 200,
             headers: {},
-            body: { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', response: { uid: 'other', allowed: true } },
+            body: {
+              kind: 'AdmissionReview',
+              apiVersion: 'admission.k8s.io/v1',
+              response: { uid: 'other', allowed: true },
+            },
           };
         const answer = answers[request.path];
         return answer === undefined
@@ -55,7 +70,11 @@ const hook: Program = {
           : {
               status: 200,
               headers: {},
-              body: { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1', response: { uid: asked.uid, ...answer } },
+              body: {
+                kind: 'AdmissionReview',
+                apiVersion: 'admission.k8s.io/v1',
+                response: { uid: asked.uid, ...answer },
+              },
             };
       },
       { tls: { own } },
@@ -81,14 +100,28 @@ const webhook = (path: string, more: object = {}): object => ({
   admissionReviewVersions: ['v1'],
   ...more,
 });
-const configure = (client: ApiClient, kind: 'Mutating' | 'Validating', name: string, ...webhooks: object[]) =>
-  client.create({ group: 'admissionregistration.k8s.io', version: 'v1', resource: `${kind.toLowerCase()}webhookconfigurations` }, '', {
-    apiVersion: 'admissionregistration.k8s.io/v1',
-    kind: `${kind}WebhookConfiguration`,
-    metadata: { name },
-    webhooks,
-  } as unknown as ApiObject);
-const map = (name: string, labels: object = {}): Any => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, labels } }) as Any;
+const configure = (
+  client: ApiClient,
+  kind: 'Mutating' | 'Validating',
+  name: string,
+  ...webhooks: object[]
+) =>
+  client.create(
+    {
+      group: 'admissionregistration.k8s.io',
+      version: 'v1',
+      resource: `${kind.toLowerCase()}webhookconfigurations`,
+    },
+    '',
+    {
+      apiVersion: 'admissionregistration.k8s.io/v1',
+      kind: `${kind}WebhookConfiguration`,
+      metadata: { name },
+      webhooks,
+    } as unknown as ApiObject,
+  );
+const map = (name: string, labels: object = {}): Any =>
+  ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, labels } }) as Any;
 const world = () => startTestApiserver(1, fakeEtcd, [neighbour]);
 
 describe('validating webhooks', () => {
@@ -105,11 +138,17 @@ describe('validating webhooks', () => {
           matchConditions: [{ name: 'c', expression: "object.metadata.name != 'exempt'" }],
         }),
       );
-      const warned = yield* client.raw('POST', '/api/v1/namespaces/default/configmaps', { body: map('good') });
+      const warned = yield* client.raw('POST', '/api/v1/namespaces/default/configmaps', {
+        body: map('good'),
+      });
       return [
         warned.headers['warning'],
-        yield* catching(() => client.create(maps, 'default', map('bad', { bad: 'yes' })), withStatus),
-        ((yield* client.create(maps, 'default', map('exempt', { bad: 'yes' }))) as Any).metadata.name,
+        yield* catching(
+          () => client.create(maps, 'default', map('bad', { bad: 'yes' })),
+          withStatus,
+        ),
+        ((yield* client.create(maps, 'default', map('exempt', { bad: 'yes' }))) as Any).metadata
+          .name,
       ];
     });
     expect(result).toEqual([
@@ -133,7 +172,11 @@ describe('validating webhooks', () => {
         yield* configure(client, 'Validating', name, webhook(path, more));
         const answer = yield* catching(() => client.create(maps, 'default', map(name)), withStatus);
         yield* client.delete(
-          { group: 'admissionregistration.k8s.io', version: 'v1', resource: 'validatingwebhookconfigurations' },
+          {
+            group: 'admissionregistration.k8s.io',
+            version: 'v1',
+            resource: 'validatingwebhookconfigurations',
+          },
           '',
           name,
         );
@@ -153,12 +196,16 @@ describe('validating webhooks', () => {
     expect(attempt('/warn', { clientConfig: { url: 'https://10.0.0.50:8443/warn' } })).toBe(
       `${failed} "warn.hook.example": failed to call webhook: Post "https://10.0.0.50:8443/warn?timeout=10s": tls: failed to verify certificate: x509: certificate signed by unknown authority`,
     );
-    expect(attempt('/warn', { clientConfig: { service: { namespace: 'default', name: 'none' }, caBundle } })).toBe(
+    expect(
+      attempt('/warn', {
+        clientConfig: { service: { namespace: 'default', name: 'none' }, caBundle },
+      }),
+    ).toBe(
       `${failed} "warn.hook.example": failed to call webhook: Post "https://none.default.svc:443/?timeout=10s": service "none" not found`,
     );
-    expect(attempt('/warn', { clientConfig: { url: 'https://10.0.0.50:9999/', caBundle } })).toContain(
-      'dial tcp 10.0.0.50:9999: connect: connection refused',
-    );
+    expect(
+      attempt('/warn', { clientConfig: { url: 'https://10.0.0.50:9999/', caBundle } }),
+    ).toContain('dial tcp 10.0.0.50:9999: connect: connection refused');
     expect(attempt('/missing', { failurePolicy: 'Ignore' })).toBe('w1missing');
   });
 
@@ -174,7 +221,14 @@ describe('validating webhooks', () => {
           sideEffects: 'Some',
           timeoutSeconds: 60,
           clientConfig: { url: 'http://u:p@h/x?y#z' },
-          rules: [{ apiGroups: ['*', ''], apiVersions: [], operations: ['PATCH'], resources: ['pods', '*'] }],
+          rules: [
+            {
+              apiGroups: ['*', ''],
+              apiVersions: [],
+              operations: ['PATCH'],
+              resources: ['pods', '*'],
+            },
+          ],
         }),
       ),
     );
@@ -196,17 +250,26 @@ describe('mutating webhooks', () => {
   it('patch in order, and are reinvoked if their policy asks for it', () => {
     const { run } = world();
     const result = run(function* (client) {
-      yield* configure(client, 'Mutating', 'a', webhook('/label', { reinvocationPolicy: 'IfNeeded' }));
+      yield* configure(
+        client,
+        'Mutating',
+        'a',
+        webhook('/label', { reinvocationPolicy: 'IfNeeded' }),
+      );
       yield* configure(
         client,
         'Mutating',
         'b',
-        webhook('/label', { name: 'second.hook.example', clientConfig: { url: 'https://10.0.0.50:8443/label', caBundle } }),
+        webhook('/label', {
+          name: 'second.hook.example',
+          clientConfig: { url: 'https://10.0.0.50:8443/label', caBundle },
+        }),
       );
       const made = yield* client.create<Any>(maps, 'default', map('m', { x: 'y' }));
       return made.metadata.labels;
     });
-    // First `1` of {x}, then `2` of {x, seen}; the first, asked again, sees both and finds nothing new.
+    // First `1` of {x}, then `2` of {x, seen}; the first, asked again, sees both and finds nothing
+    // new.
     expect(result).toEqual({ x: 'y', seen: '2' });
   });
 
@@ -214,8 +277,13 @@ describe('mutating webhooks', () => {
     const { run } = world();
     const result = run(function* (client) {
       yield* configure(client, 'Mutating', 'a', webhook('/label'));
-      const made = yield* client.create<Any>(maps, 'default', map('m'), { query: { dryRun: 'All' } });
-      return [made.metadata.labels, yield* catching(() => client.get(maps, 'default', 'm'), withStatus)];
+      const made = yield* client.create<Any>(maps, 'default', map('m'), {
+        query: { dryRun: 'All' },
+      });
+      return [
+        made.metadata.labels,
+        yield* catching(() => client.get(maps, 'default', 'm'), withStatus),
+      ];
     });
     expect(result).toEqual([{ seen: '0' }, '404 NotFound: configmaps "m" not found']);
   });

@@ -1,4 +1,5 @@
-// MutatingAdmissionWebhook and ValidatingAdmissionWebhook: call external servers that mutate, allow or deny objects.
+// MutatingAdmissionWebhook and ValidatingAdmissionWebhook: call external servers that mutate, allow
+// or deny objects.
 import { environmentOf } from '#api/admissionregistration/environment.ts';
 import type { Webhook, WebhookConfiguration } from '#api/admissionregistration/types.ts';
 import type { Program } from '#api/cel/environment.ts';
@@ -35,8 +36,13 @@ interface Hook {
 
 /** By configuration name, then in the order of the list. */
 const hooksOf = (prefix: string, { watchCaches }: AdmissionContext): readonly Hook[] =>
-  (watchCaches.cache(prefix).list('') as readonly WebhookConfiguration[]).flatMap(({ metadata, webhooks }) =>
-    (webhooks ?? []).map((webhook, index) => ({ configuration: metadata.name, webhook, key: `${metadata.name}/${index}/${webhook.name}` })),
+  (watchCaches.cache(prefix).list('') as readonly WebhookConfiguration[]).flatMap(
+    ({ metadata, webhooks }) =>
+      (webhooks ?? []).map((webhook, index) => ({
+        configuration: metadata.name,
+        webhook,
+        key: `${metadata.name}/${index}/${webhook.name}`,
+      })),
   );
 
 export const mutatingWebhook: AdmissionPlugin = {
@@ -58,15 +64,28 @@ export const mutatingWebhook: AdmissionPlugin = {
       const match = yield* matchWebhook(hook.webhook, current, context);
       if (match === undefined) continue;
       const verdict = yield* ask(hook, current, match, context, true);
-      const object = verdict?.patch === undefined ? current.object : yield* applyPatch(verdict.patch, current, match, context);
-      const value = JSON.stringify({ configuration: hook.configuration, webhook: hook.webhook.name, mutated: object !== current.object });
-      context.annotate(`mutation.webhook.admission.k8s.io/round_${reinvocation.isSecond ? 1 : 0}_index_${round++}`, value);
+      const object =
+        verdict?.patch === undefined
+          ? current.object
+          : yield* applyPatch(verdict.patch, current, match, context);
+      const value = JSON.stringify({
+        configuration: hook.configuration,
+        webhook: hook.webhook.name,
+        mutated: object !== current.object,
+      });
+      context.annotate(
+        `mutation.webhook.admission.k8s.io/round_${reinvocation.isSecond ? 1 : 0}_index_${round++}`,
+        value,
+      );
       if (object !== undefined) reinvocation.left.set(hook.key, object);
       if (object !== current.object) current = { ...current, object };
     }
     return current.object === request.object
       ? undefined
-      : { object: current.object as StoredObject, changes: changesOf(request.object, current.object) };
+      : {
+          object: current.object as StoredObject,
+          changes: changesOf(request.object, current.object),
+        };
   },
 };
 
@@ -83,7 +102,8 @@ export const validatingWebhook: AdmissionPlugin = {
     if (asked.length === 0) return;
     // Call the webhooks in parallel. The first denial wins.
     const answers = context.host.tasks.mailbox<ApiError | undefined>();
-    for (const { hook, match } of asked) context.host.tasks.spawn(`webhook ${hook.webhook.name}`, answerTo(hook, match));
+    for (const { hook, match } of asked)
+      context.host.tasks.spawn(`webhook ${hook.webhook.name}`, answerTo(hook, match));
     let refusal: ApiError | undefined;
     for (let count = 0; count < asked.length; count++) refusal = refusal ?? (yield* answers.take());
     if (refusal !== undefined) throw refusal;
@@ -100,7 +120,11 @@ export const validatingWebhook: AdmissionPlugin = {
   },
 };
 
-function* matchWebhook(webhook: Webhook, request: AdmissionRequest, context: AdmissionContext): Task<Match | undefined> {
+function* matchWebhook(
+  webhook: Webhook,
+  request: AdmissionRequest,
+  context: AdmissionContext,
+): Task<Match | undefined> {
   const { matchPolicy, namespaceSelector, objectSelector, rules } = webhook;
   if (rules === undefined || rules.length === 0) return undefined;
   const match = matchResources(
@@ -125,13 +149,18 @@ function conditionPrograms(webhook: Webhook): readonly (Program | undefined)[] {
   let known = compiledConditions.get(webhook);
   if (known === undefined) {
     const environment = environmentOf({});
-    known = (webhook.matchConditions ?? []).map(({ expression }) => environment.compileTo(expression ?? '', bool).program);
+    known = (webhook.matchConditions ?? []).map(
+      ({ expression }) => environment.compileTo(expression ?? '', bool).program,
+    );
     compiledConditions.set(webhook, known);
   }
   return known;
 }
 
-/** Returns the verdict if the webhook allows the request, or undefined if the call failed under failurePolicy Ignore. Throws otherwise. */
+/**
+ * Returns the verdict if the webhook allows the request, or undefined if the call failed under
+ * failurePolicy Ignore. Throws otherwise.
+ */
 function* ask(
   { webhook }: Hook,
   request: AdmissionRequest,
@@ -158,16 +187,27 @@ function* ask(
   } catch (error) {
     if (!(error instanceof WebhookError)) throw error;
     traceAnswer(`failed: ${error.message}`);
-    if (webhook.failurePolicy !== 'Ignore') throw internalError(`failed calling webhook ${JSON.stringify(webhook.name)}: ${error.message}`);
-    context.annotate(`failed-open.${mutating ? 'mutating' : 'validating'}.webhook.admission.k8s.io/round_0_index_0`, webhook.name);
+    if (webhook.failurePolicy !== 'Ignore')
+      throw internalError(
+        `failed calling webhook ${JSON.stringify(webhook.name)}: ${error.message}`,
+      );
+    context.annotate(
+      `failed-open.${mutating ? 'mutating' : 'validating'}.webhook.admission.k8s.io/round_0_index_0`,
+      webhook.name,
+    );
     host.output.error(
       `Failed calling webhook, failing open ${webhook.name}: failed calling webhook ${JSON.stringify(webhook.name)}: ${error.message}\n`,
     );
     return undefined;
   }
   for (const text of verdict.warnings) context.warn(text);
-  for (const [key, value] of Object.entries(verdict.annotations)) context.annotate(`${webhook.name}/${key}`, value);
-  traceAnswer(verdict.allowed ? 'allowed' : `denied: ${verdict.result?.message ?? verdict.result?.reason ?? ''}`);
+  for (const [key, value] of Object.entries(verdict.annotations))
+    context.annotate(`${webhook.name}/${key}`, value);
+  traceAnswer(
+    verdict.allowed
+      ? 'allowed'
+      : `denied: ${verdict.result?.message ?? verdict.result?.reason ?? ''}`,
+  );
   if (!verdict.allowed) throw denied(webhook.name, verdict.result ?? {});
   return verdict;
 }
@@ -188,10 +228,16 @@ function denied(name: string, result: Partial<Status>): ApiError {
   });
 }
 
-function* applyPatch(patch: Json, request: AdmissionRequest, match: Match, context: AdmissionContext): Task<StoredObject> {
+function* applyPatch(
+  patch: Json,
+  request: AdmissionRequest,
+  match: Match,
+  context: AdmissionContext,
+): Task<StoredObject> {
   const own = ownResource(request, context);
   const convertedObject = convert(request.object, own, match.resource);
-  if (convertedObject === undefined) throw internalError('patch failed: there is no object to patch');
+  if (convertedObject === undefined)
+    throw internalError('patch failed: there is no object to patch');
   const result = applyJsonPatch(convertedObject as unknown as Json, patch);
   if ('problem' in result) throw internalError(result.problem);
   const typed = decodeMutated(result.value as unknown as StoredObject, request, match.resource);

@@ -8,7 +8,8 @@ export const balancedAllocation: Plugin = {
   score: {
     weight: 1,
     // Skip pods without requests, which would otherwise all go to the same node.
-    prepare: (pod: PodInfo) => (pod.requests.milliCpu === 0 && pod.requests.memory === 0 ? undefined : true),
+    prepare: (pod: PodInfo) =>
+      pod.requests.milliCpu === 0 && pod.requests.memory === 0 ? undefined : true,
     score: (_state: unknown, pod: PodInfo, node: NodeInfo) => {
       const { milliCpu, memory } = node.requested;
       const after = balance(node, milliCpu + pod.requests.milliCpu, memory + pod.requests.memory);
@@ -23,6 +24,8 @@ export const balancedAllocation: Plugin = {
 function balance(node: NodeInfo, milliCpu: number, memory: number): number {
   const { allocatable } = node;
   if (allocatable.milliCpu === 0 || allocatable.memory === 0) return maxNodeScore;
-  const deviation = Math.abs((Math.min(milliCpu / allocatable.milliCpu, 1) - Math.min(memory / allocatable.memory, 1)) / 2);
+  const deviation = Math.abs(
+    (Math.min(milliCpu / allocatable.milliCpu, 1) - Math.min(memory / allocatable.memory, 1)) / 2,
+  );
   return Math.trunc((1 - deviation) * maxNodeScore);
 }

@@ -1,11 +1,23 @@
-// Chooses devices for a pod's claims on one node: a depth-first search that takes the first combination that satisfies every request. Pure.
+// Chooses devices for a pod's claims on one node: a depth-first search that takes the first
+// combination that satisfies every request. Pure.
 import type { Compiled } from '#api/cel/environment.ts';
 import type { Place } from '#api/core/volume-match.ts';
 import type { NodeSelector, Taint, Toleration } from '#api/generated/core-v1.ts';
-import type { AllocationResult, DeviceClass, DeviceConstraint, DeviceSelector, ResourceClaim } from '#api/generated/resource-v1.ts';
+import type {
+  AllocationResult,
+  DeviceClass,
+  DeviceConstraint,
+  DeviceSelector,
+  ResourceClaim,
+} from '#api/generated/resource-v1.ts';
 import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
 import { compareQuantity, quantityOf } from '#api/meta/quantity.ts';
-import { type Alternative, alternativesOf, appliesTo, maxDevicesPerClaim } from '#api/resource/claims.ts';
+import {
+  type Alternative,
+  alternativesOf,
+  appliesTo,
+  maxDevicesPerClaim,
+} from '#api/resource/claims.ts';
 import { compileDeviceSelector, matchDevice, qualified } from '#api/resource/device-selector.ts';
 import { keyOf } from '#client/informer.ts';
 import { FilterError, type Allocations } from '../../framework.ts';
@@ -19,10 +31,14 @@ interface Choice {
 }
 
 export const cannotAllocate = 'cannot allocate all claims';
-/** Upstream gives up on a node after 10 s. A simulation has no wall clock, so it counts the devices that it tries. */
+/**
+ * Upstream gives up on a node after 10 s. A simulation has no wall clock, so it counts the devices
+ * that it tries.
+ */
 const maxSteps = 20_000;
 
-const filterError = (message: string): FilterError => new FilterError(`running "DynamicResources" filter plugin: ${message}`);
+const filterError = (message: string): FilterError =>
+  new FilterError(`running "DynamicResources" filter plugin: ${message}`);
 
 /** Lives for one scheduling cycle. */
 export class Allocator {
@@ -35,18 +51,26 @@ export class Allocator {
     private readonly classOf: (name: string) => DeviceClass | undefined,
     existing: readonly AllocationResult[],
   ) {
-    for (const { driver, pool, device, adminAccess } of existing.flatMap(({ devices }) => devices?.results ?? []))
+    for (const { driver, pool, device, adminAccess } of existing.flatMap(
+      ({ devices }) => devices?.results ?? [],
+    ))
       if (!adminAccess) this.taken.add(deviceId(driver, pool, device));
     for (const id of this.taken)
       for (const { counter, nanos } of inventory.byId.get(id)?.consumes ?? [])
         this.consumedNanos.set(counter, (this.consumedNanos.get(counter) ?? 0n) + nanos);
   }
 
-  /** Allocates all claims, or returns the reason against the node. Throws FilterError if a claim or class is at fault. */
+  /**
+   * Allocates all claims, or returns the reason against the node. Throws FilterError if a claim or
+   * class is at fault.
+   */
   allocate(claims: readonly ResourceClaim[], node: Place): Allocations | string {
     const offers = this.inventory.on(node);
     const wishes = claims.flatMap((claim) =>
-      (claim.spec.devices?.requests ?? []).map((each) => ({ claim, requests: alternativesOf(each) })),
+      (claim.spec.devices?.requests ?? []).map((each) => ({
+        claim,
+        requests: alternativesOf(each),
+      })),
     );
     const candidates = new Map<Alternative, readonly Choice[]>();
     const chosen: Choice[] = [];
@@ -68,7 +92,10 @@ export class Allocator {
         );
       });
     };
-    /** Takes `count` of the choices for the request at `index`, such that the later requests can be satisfied too. */
+    /**
+     * Takes `count` of the choices for the request at `index`, such that the later requests can be
+     * satisfied too.
+     */
     const choose = (index: number, choices: readonly Choice[], count: number): boolean => {
       if (count === 0) return satisfy(index + 1);
       for (const [position, choice] of choices.entries()) {
@@ -81,35 +108,58 @@ export class Allocator {
       return false;
     };
 
-    if (!satisfy(0)) return steps > maxSteps ? 'timed out trying to allocate devices' : cannotAllocate;
+    if (!satisfy(0))
+      return steps > maxSteps ? 'timed out trying to allocate devices' : cannotAllocate;
     return new Map(claims.map((claim) => [claim, this.resultOf(claim, chosen, node)]));
   }
 
-  /** The free devices that match. A request for all devices gets none if one of them is not free. */
-  private candidatesFor(claim: ResourceClaim, request: Alternative, offers: readonly Offer[]): readonly Choice[] {
+  /**
+   * The free devices that match. A request for all devices gets none if one of them is not free.
+   */
+  private candidatesFor(
+    claim: ResourceClaim,
+    request: Alternative,
+    offers: readonly Offer[],
+  ): readonly Choice[] {
     const { deviceClassName, selectors, capacity, adminAccess, tolerations = [] } = request;
     const isFree = ({ id, device: { taints = [] } }: Offer): boolean =>
       (adminAccess === true || !this.taken.has(id)) &&
-      taints.every((taint) => taint.effect === 'None' || tolerates(tolerations as readonly Toleration[], taint as Taint));
+      taints.every(
+        (taint) =>
+          taint.effect === 'None' ||
+          tolerates(tolerations as readonly Toleration[], taint as Taint),
+      );
     const matching = (request.allocationMode === 'All' ? offers : offers.filter(isFree)).filter(
       (offer) =>
-        this.matches(`class ${deviceClassName}`, this.classOf(deviceClassName)?.spec.selectors ?? [], offer) &&
+        this.matches(
+          `class ${deviceClassName}`,
+          this.classOf(deviceClassName)?.spec.selectors ?? [],
+          offer,
+        ) &&
         this.matches(`claim ${keyOf(claim)}`, selectors ?? [], offer) &&
         Object.entries(capacity?.requests ?? {}).every(
-          ([name, amount]) => compareQuantity(quantityOf(offer.device.capacity?.[name]?.value), quantityOf(amount)) >= 0,
+          ([name, amount]) =>
+            compareQuantity(quantityOf(offer.device.capacity?.[name]?.value), quantityOf(amount)) >=
+            0,
         ),
     );
     return matching.every(isFree) ? matching.map((offer) => ({ claim, request, offer })) : [];
   }
 
-  private matches(owner: string, selectors: readonly DeviceSelector[], { driver, device }: Offer): boolean {
+  private matches(
+    owner: string,
+    selectors: readonly DeviceSelector[],
+    { driver, device }: Offer,
+  ): boolean {
     return selectors.every(({ cel }, index) => {
       const expression = cel?.expression ?? '';
       const compiled = this.compiled.get(expression) ?? compileDeviceSelector(expression);
       this.compiled.set(expression, compiled);
-      if (compiled.program === undefined) throw filterError(`${owner}: selector #${index}: CEL compile error: ${compiled.error}`);
+      if (compiled.program === undefined)
+        throw filterError(`${owner}: selector #${index}: CEL compile error: ${compiled.error}`);
       const result = matchDevice(compiled.program, driver, device);
-      if (typeof result === 'string') throw filterError(`${owner}: selector #${index}: CEL runtime error: ${result}`);
+      if (typeof result === 'string')
+        throw filterError(`${owner}: selector #${index}: CEL runtime error: ${result}`);
       return result;
     });
   }
@@ -118,60 +168,102 @@ export class Allocator {
     const { claim, request, offer } = choice;
     const siblings = chosen.filter((other) => other.claim === claim);
     if (siblings.some((other) => other.offer === offer)) return false;
-    if (claim.spec.devices?.constraints?.some((constraint) => !holds(constraint, choice, siblings))) return false;
+    if (claim.spec.devices?.constraints?.some((constraint) => !holds(constraint, choice, siblings)))
+      return false;
     // Admin access takes nothing away from others.
     if (request.adminAccess) return true;
     const rivals = chosen.filter((other) => !other.request.adminAccess).map((other) => other.offer);
     if (rivals.includes(offer)) return false;
     return offer.consumes.every(({ counter, nanos, limitNanos }) => {
-      const shares = rivals.flatMap(({ consumes }) => consumes).filter((share) => share.counter === counter);
-      return shares.reduce((sum, share) => sum + share.nanos, nanos + (this.consumedNanos.get(counter) ?? 0n)) <= limitNanos;
+      const shares = rivals
+        .flatMap(({ consumes }) => consumes)
+        .filter((share) => share.counter === counter);
+      return (
+        shares.reduce(
+          (sum, share) => sum + share.nanos,
+          nanos + (this.consumedNanos.get(counter) ?? 0n),
+        ) <= limitNanos
+      );
     });
   }
 
   private resultOf(claim: ResourceClaim, chosen: readonly Choice[], node: Place): AllocationResult {
     const own = chosen.filter((choice) => choice.claim === claim);
     const requests = [...new Set(own.map(({ request }) => request))];
-    const results = own.map(({ request: { name, adminAccess, tolerations }, offer: { driver, pool, device } }) => ({
-      request: name,
-      driver,
-      pool,
-      device: device.name,
-      ...omitEmpty({ adminAccess, tolerations }),
-    }));
+    const results = own.map(
+      ({ request: { name, adminAccess, tolerations }, offer: { driver, pool, device } }) => ({
+        request: name,
+        driver,
+        pool,
+        device: device.name,
+        ...omitEmpty({ adminAccess, tolerations }),
+      }),
+    );
     const fromClasses = requests.flatMap(({ name, deviceClassName }) =>
-      (this.classOf(deviceClassName)?.spec.config ?? []).map((entry) => ({ source: 'FromClass' as const, requests: [name], ...entry })),
+      (this.classOf(deviceClassName)?.spec.config ?? []).map((entry) => ({
+        source: 'FromClass' as const,
+        requests: [name],
+        ...entry,
+      })),
     );
     const fromClaim = (claim.spec.devices?.config ?? [])
       .filter((entry) => requests.some(({ name }) => appliesTo(entry.requests, name)))
       .map((entry) => ({ source: 'FromClaim' as const, ...entry }));
     return definedFields({
-      devices: definedFields({ results: nonEmpty(results), config: nonEmpty([...fromClasses, ...fromClaim]) }),
+      devices: definedFields({
+        results: nonEmpty(results),
+        config: nonEmpty([...fromClasses, ...fromClaim]),
+      }),
       nodeSelector: computeNodeSelector(own, node),
     });
   }
 }
 
-function holds({ requests, matchAttribute, distinctAttribute }: DeviceConstraint, choice: Choice, siblings: readonly Choice[]): boolean {
+function holds(
+  { requests, matchAttribute, distinctAttribute }: DeviceConstraint,
+  choice: Choice,
+  siblings: readonly Choice[],
+): boolean {
   const isCovered = ({ request }: Choice): boolean => appliesTo(requests, request.name);
   if (!isCovered(choice)) return true;
   const valueOf = ({ offer: { driver, device } }: Choice): string | undefined => {
-    const found = Object.entries(device.attributes ?? {}).find(([key]) => qualified(key, driver) === (matchAttribute ?? distinctAttribute));
+    const found = Object.entries(device.attributes ?? {}).find(
+      ([key]) => qualified(key, driver) === (matchAttribute ?? distinctAttribute),
+    );
     return found && JSON.stringify(found[1]);
   };
   const value = valueOf(choice);
   const others = siblings.filter(isCovered).map(valueOf);
-  return value !== undefined && (matchAttribute === undefined ? !others.includes(value) : others.every((other) => other === value));
+  return (
+    value !== undefined &&
+    (matchAttribute === undefined
+      ? !others.includes(value)
+      : others.every((other) => other === value))
+  );
 }
 
 /** The nodes that can use all chosen devices; undefined if every node can. */
-function computeNodeSelector(choices: readonly Choice[], { name }: Place): NodeSelector | undefined {
+function computeNodeSelector(
+  choices: readonly Choice[],
+  { name }: Place,
+): NodeSelector | undefined {
   if (choices.some(({ offer }) => offer.reach.nodeName || offer.device.bindsToNode))
-    return { nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [name] }] }] };
-  const terms = [...new Set(choices.flatMap(({ offer }) => offer.reach.nodeSelector?.nodeSelectorTerms ?? []))];
+    return {
+      nodeSelectorTerms: [
+        { matchFields: [{ key: 'metadata.name', operator: 'In', values: [name] }] },
+      ],
+    };
+  const terms = [
+    ...new Set(choices.flatMap(({ offer }) => offer.reach.nodeSelector?.nodeSelectorTerms ?? [])),
+  ];
   if (terms.length === 0) return undefined;
   const matchExpressions = nonEmpty(terms.flatMap((term) => term.matchExpressions ?? []));
   return {
-    nodeSelectorTerms: [definedFields({ matchExpressions, matchFields: nonEmpty(terms.flatMap((term) => term.matchFields ?? [])) })],
+    nodeSelectorTerms: [
+      definedFields({
+        matchExpressions,
+        matchFields: nonEmpty(terms.flatMap((term) => term.matchFields ?? [])),
+      }),
+    ],
   };
 }

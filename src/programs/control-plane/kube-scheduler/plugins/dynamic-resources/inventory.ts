@@ -14,11 +14,19 @@ export interface Offer {
   readonly device: Device;
   /** The nodes that can use the device: one, some, or all if both fields are absent. */
   readonly reach: Pick<Device, 'nodeName' | 'nodeSelector'>;
-  /** The shares of its pool's counters that the device takes. Overlapping partitions of one card exclude each other this way. */
-  readonly consumes: readonly { readonly counter: string; readonly nanos: bigint; readonly limitNanos: bigint }[];
+  /**
+   * The shares of its pool's counters that the device takes. Overlapping partitions of one card
+   * exclude each other this way.
+   */
+  readonly consumes: readonly {
+    readonly counter: string;
+    readonly nanos: bigint;
+    readonly limitNanos: bigint;
+  }[];
 }
 
-export const deviceId = (driver: string, pool: string, device: string): string => `${driver}/${pool}/${device}`;
+export const deviceId = (driver: string, pool: string, device: string): string =>
+  `${driver}/${pool}/${device}`;
 
 export const selects = (selector: NodeSelector | undefined, { name, labels }: Place): boolean =>
   selector?.nodeSelectorTerms.some((term) => compileNodeTerm(term)(name, labels)) ?? true;
@@ -31,9 +39,15 @@ function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
 /** Only a pool's newest generation counts, and only when all its slices are there. */
 function offersOf(slices: readonly ResourceSlice[]): readonly Offer[] {
   const generation = Math.max(...slices.map(({ spec }) => spec.pool.generation ?? 0));
-  const specs = slices.map(({ spec }) => spec).filter(({ pool }) => (pool.generation ?? 0) === generation);
+  const specs = slices
+    .map(({ spec }) => spec)
+    .filter(({ pool }) => (pool.generation ?? 0) === generation);
   if (specs.length !== specs[0]?.pool.resourceSliceCount) return [];
-  const sets = new Map(specs.flatMap((spec) => spec.sharedCounters ?? []).map(({ name, counters }) => [name, counters]));
+  const sets = new Map(
+    specs
+      .flatMap((spec) => spec.sharedCounters ?? [])
+      .map(({ name, counters }) => [name, counters]),
+  );
   const { driver, pool } = specs[0];
   const sharesOf = ({ consumesCounters = [] }: Device): Offer['consumes'] =>
     consumesCounters.flatMap(({ counterSet, counters = {} }) =>
@@ -69,7 +83,8 @@ export class Inventory {
   }
 
   on(node: Place): readonly Offer[] {
-    const attached = this.byNode.get('')?.filter(({ reach }) => selects(reach.nodeSelector, node)) ?? [];
+    const attached =
+      this.byNode.get('')?.filter(({ reach }) => selects(reach.nodeSelector, node)) ?? [];
     return [...(this.byNode.get(node.name) ?? []), ...attached];
   }
 }

@@ -1,6 +1,13 @@
-// DynamicResources: a node must reach the devices of the pod's allocated claims, and have free devices for its other claims.
+// DynamicResources: a node must reach the devices of the pod's allocated claims, and have free
+// devices for its other claims.
 import { alternativesOf, claimKeysOf, maxAlternatives } from '#api/resource/claims.ts';
-import { normalizeDefault, type Plugin, type Refusal, skip, type DeviceNeeds } from '../../framework.ts';
+import {
+  normalizeDefault,
+  type Plugin,
+  type Refusal,
+  skip,
+  type DeviceNeeds,
+} from '../../framework.ts';
 import { cannotAllocate } from './allocator.ts';
 
 /** Preemption does not free devices. */
@@ -12,7 +19,9 @@ export const dynamicResources: Plugin = {
     prepare({ pod }, { devices }) {
       if (!pod.spec.resourceClaims?.length) return skip;
       const needs = devices?.needs(pod) ?? cannotAllocate;
-      return typeof needs === 'string' ? { kind: 'refuse', refusal: refusal(needs) } : { kind: 'state', state: needs };
+      return typeof needs === 'string'
+        ? { kind: 'refuse', refusal: refusal(needs) }
+        : { kind: 'state', state: needs };
     },
     check(needs: DeviceNeeds, _pod, node) {
       const allocations = needs.allocate(node);
@@ -25,7 +34,11 @@ export const dynamicResources: Plugin = {
     prepare({ pod }, { devices }) {
       const needs = pod.spec.resourceClaims?.length ? devices?.needs(pod) : undefined;
       if (typeof needs !== 'object') return undefined;
-      return needs.claims.some(({ spec }) => spec.devices?.requests?.some(({ exactly }) => exactly === undefined)) ? needs : undefined;
+      return needs.claims.some(({ spec }) =>
+        spec.devices?.requests?.some(({ exactly }) => exactly === undefined),
+      )
+        ? needs
+        : undefined;
     },
     score(needs: DeviceNeeds, _pod, node) {
       const allocations = needs.allocate(node);
@@ -33,7 +46,9 @@ export const dynamicResources: Plugin = {
       for (const [{ spec }, { devices }] of typeof allocations === 'string' ? [] : allocations) {
         const granted = new Set(devices?.results?.map(({ request }) => request));
         for (const request of spec.devices?.requests ?? [])
-          if (request.exactly === undefined) score += maxAlternatives - alternativesOf(request).findIndex(({ name }) => granted.has(name));
+          if (request.exactly === undefined)
+            score +=
+              maxAlternatives - alternativesOf(request).findIndex(({ name }) => granted.has(name));
       }
       return score;
     },
@@ -41,6 +56,10 @@ export const dynamicResources: Plugin = {
   },
   queueingHint(event, { pod }) {
     if (event.kind === 'claim-changed') return claimKeysOf(pod).includes(event.claim);
-    return event.kind === 'devices-changed' || event.kind === 'node-added' || (event.kind === 'node-changed' && event.what.has('labels'));
+    return (
+      event.kind === 'devices-changed' ||
+      event.kind === 'node-added' ||
+      (event.kind === 'node-changed' && event.what.has('labels'))
+    );
   },
 };

@@ -1,4 +1,5 @@
-// ImageLocality: prefers a node that already has the pod's images, the bigger the better, toned down while few nodes have them.
+// ImageLocality: prefers a node that already has the pod's images, the bigger the better, toned
+// down while few nodes have them.
 import { maxNodeScore, type ClusterView, type Plugin } from '../../framework.ts';
 import type { NodeInfo } from '../../node-info.ts';
 import type { PodInfo } from '../../pod-info.ts';
@@ -16,11 +17,19 @@ export const imageLocality: Plugin = {
       const images: { bytes: number; nodes: ReadonlySet<string> }[] = [];
       for (const image of pod.images) {
         const state = view.cache.images.get(image);
-        if (state !== undefined) images.push({ bytes: Math.trunc(state.sizeBytes * (state.nodes.size / total)), nodes: state.nodes });
+        if (state !== undefined)
+          images.push({
+            bytes: Math.trunc(state.sizeBytes * (state.nodes.size / total)),
+            nodes: state.nodes,
+          });
       }
       return images;
     },
-    score: (images: readonly { bytes: number; nodes: ReadonlySet<string> }[], pod: PodInfo, node: NodeInfo) => {
+    score: (
+      images: readonly { bytes: number; nodes: ReadonlySet<string> }[],
+      pod: PodInfo,
+      node: NodeInfo,
+    ) => {
       if (images.length === 0) return 0;
       let sum = 0;
       for (const { bytes, nodes } of images) if (nodes.has(node.name)) sum += bytes;

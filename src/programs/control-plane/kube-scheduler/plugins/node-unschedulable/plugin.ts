@@ -1,4 +1,5 @@
-// NodeUnschedulable: a cordoned node takes no new pods, unless they tolerate the taint that says so.
+// NodeUnschedulable: a cordoned node takes no new pods, unless they tolerate the taint that says
+// so.
 import { skip, type Plugin, type Refusal } from '../../framework.ts';
 import { tolerates } from '../taint-toleration/tolerates.ts';
 import type { NodeInfo } from '../../node-info.ts';
@@ -10,9 +11,12 @@ const taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' } 
 export const nodeUnschedulable: Plugin = {
   name: 'NodeUnschedulable',
   filter: {
-    prepare: (pod: PodInfo) => (tolerates(pod.pod.spec.tolerations ?? [], taint) ? skip : { kind: 'state', state: undefined }),
-    check: (_state: undefined, _pod: PodInfo, node: NodeInfo) => (node.unschedulable ? refusal : undefined),
+    prepare: (pod: PodInfo) =>
+      tolerates(pod.pod.spec.tolerations ?? [], taint) ? skip : { kind: 'state', state: undefined },
+    check: (_state: undefined, _pod: PodInfo, node: NodeInfo) =>
+      node.unschedulable ? refusal : undefined,
   },
   queueingHint: (event) =>
-    (event.kind === 'node-added' || (event.kind === 'node-changed' && event.what.has('taints'))) && !event.node.unschedulable,
+    (event.kind === 'node-added' || (event.kind === 'node-changed' && event.what.has('taints'))) &&
+    !event.node.unschedulable,
 };

@@ -1,4 +1,5 @@
-// The spreading that every pod of a Service, ReplicaSet or StatefulSet gets unless it asks for its own (system defaulting).
+// The spreading that every pod of a Service, ReplicaSet or StatefulSet gets unless it asks for its
+// own (system defaulting).
 import { merged } from '#api/meta/merged.ts';
 import type { LabelSelector, LabelSelectorRequirement } from '#api/generated/meta-v1.ts';
 import type { ClusterView } from '../../framework.ts';
@@ -28,7 +29,10 @@ function sharedSelector(pod: PodInfo, view: ClusterView): Matcher | undefined {
   const controller = view.controllerOf(pod.pod);
   if (controller !== undefined) {
     if (controller.kind === 'ReplicationController')
-      addLabels(requirements, (controller.spec?.selector ?? {}) as Readonly<Record<string, string>>);
+      addLabels(
+        requirements,
+        (controller.spec?.selector ?? {}) as Readonly<Record<string, string>>,
+      );
     else {
       const selector = (controller.spec?.selector ?? {}) as LabelSelector;
       addLabels(requirements, selector.matchLabels ?? {});
@@ -38,6 +42,10 @@ function sharedSelector(pod: PodInfo, view: ClusterView): Matcher | undefined {
   return requirements.length === 0 ? undefined : compileRequirements(requirements);
 }
 
-function addLabels(requirements: LabelSelectorRequirement[], labels: Readonly<Record<string, string>>): void {
-  for (const [key, value] of Object.entries(labels)) requirements.push({ key, operator: 'In', values: [value] });
+function addLabels(
+  requirements: LabelSelectorRequirement[],
+  labels: Readonly<Record<string, string>>,
+): void {
+  for (const [key, value] of Object.entries(labels))
+    requirements.push({ key, operator: 'In', values: [value] });
 }

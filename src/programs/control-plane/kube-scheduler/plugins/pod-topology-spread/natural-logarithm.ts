@@ -8,7 +8,10 @@ export function naturalLogarithm(whole: number): number {
   return value;
 }
 
-/** whole = m * 2^e with m in [2/3, 4/3); ln m = 2 atanh((m - 1) / (m + 1)), a series that converges fast there. */
+/**
+ * whole = m * 2^e with m in [2/3, 4/3); ln m = 2 atanh((m - 1) / (m + 1)), a series that converges
+ * fast there.
+ */
 function compute(whole: number): number {
   let m = whole;
   let exponent = 0;

@@ -1,5 +1,12 @@
 // PodTopologySpread: keeps the number of like pods even over zones, hosts or other domains.
-import { maxNodeScore, skip, type ClusterView, type Plugin, type Prepared, type Refusal } from '../../framework.ts';
+import {
+  maxNodeScore,
+  skip,
+  type ClusterView,
+  type Plugin,
+  type Prepared,
+  type Refusal,
+} from '../../framework.ts';
 import type { NodeInfo } from '../../node-info.ts';
 import type { PodInfo, SpreadConstraint } from '../../pod-info.ts';
 import { tolerates } from '../taint-toleration/tolerates.ts';
@@ -7,7 +14,10 @@ import { defaultConstraints } from './default-constraints.ts';
 import { naturalLogarithm } from './natural-logarithm.ts';
 
 const hostname = 'kubernetes.io/hostname';
-const skewRefusal: Refusal = { reasons: ["node(s) didn't match pod topology spread constraints"], unresolvable: false };
+const skewRefusal: Refusal = {
+  reasons: ["node(s) didn't match pod topology spread constraints"],
+  unresolvable: false,
+};
 const labelRefusal: Refusal = {
   reasons: ["node(s) didn't match pod topology spread constraints (missing required label)"],
   unresolvable: true,
@@ -22,7 +32,11 @@ interface Domain {
 }
 
 interface ScoreState {
-  readonly constraints: readonly { readonly constraint: SpreadConstraint; readonly weight: number; readonly counts: Map<string, number> }[];
+  readonly constraints: readonly {
+    readonly constraint: SpreadConstraint;
+    readonly weight: number;
+    readonly counts: Map<string, number>;
+  }[];
   readonly ignored: ReadonlySet<string>;
 }
 
@@ -42,7 +56,10 @@ export const podTopologySpread: Plugin = {
         for (const { constraint, counts } of domains) {
           if (!isEligible(constraint, pod, node)) continue;
           const value = node.labels[constraint.topologyKey] ?? '';
-          counts.set(value, (counts.get(value) ?? 0) + node.countLive(constraint.matches, pod.namespace));
+          counts.set(
+            value,
+            (counts.get(value) ?? 0) + node.countLive(constraint.matches, pod.namespace),
+          );
         }
       }
       for (const domain of domains) setMinimum(domain);
@@ -52,14 +69,27 @@ export const podTopologySpread: Plugin = {
       for (const { constraint, selfMatches, counts, minimum } of domains) {
         const value = node.labels[constraint.topologyKey];
         if (value === undefined) return labelRefusal;
-        if ((counts.get(value) ?? 0) + (selfMatches ? 1 : 0) - minimum > constraint.maxSkew) return skewRefusal;
+        if ((counts.get(value) ?? 0) + (selfMatches ? 1 : 0) - minimum > constraint.maxSkew)
+          return skewRefusal;
       }
       return undefined;
     },
-    adjust: (domains: readonly Domain[], pod: PodInfo, other: PodInfo, node: NodeInfo, sign: 1 | -1): readonly Domain[] => {
-      if (other.namespace !== pod.namespace || other.terminating || !hasAllKeys(node, pod.hardSpread)) return domains;
+    adjust: (
+      domains: readonly Domain[],
+      pod: PodInfo,
+      other: PodInfo,
+      node: NodeInfo,
+      sign: 1 | -1,
+    ): readonly Domain[] => {
+      if (
+        other.namespace !== pod.namespace ||
+        other.terminating ||
+        !hasAllKeys(node, pod.hardSpread)
+      )
+        return domains;
       return domains.map((domain) => {
-        if (!domain.constraint.matches(other.labels) || !isEligible(domain.constraint, pod, node)) return domain;
+        if (!domain.constraint.matches(other.labels) || !isEligible(domain.constraint, pod, node))
+          return domain;
         const value = node.labels[domain.constraint.topologyKey] ?? '';
         const copy = { ...domain, counts: new Map(domain.counts) };
         copy.counts.set(value, (copy.counts.get(value) ?? 0) + sign);
@@ -70,7 +100,11 @@ export const podTopologySpread: Plugin = {
   },
   score: {
     weight: 2,
-    prepare: (pod: PodInfo, view: ClusterView, feasible: readonly NodeInfo[]): ScoreState | undefined => {
+    prepare: (
+      pod: PodInfo,
+      view: ClusterView,
+      feasible: readonly NodeInfo[],
+    ): ScoreState | undefined => {
       const own = (pod.pod.spec.topologySpreadConstraints ?? []).length > 0;
       const constraints = own ? pod.softSpread : defaultConstraints(pod, view);
       if (constraints.length === 0) return undefined;
@@ -86,14 +120,20 @@ export const podTopologySpread: Plugin = {
         });
       }
       // Only a feasible node's label is ever looked up, so a cluster without zones needs no count.
-      if (constraints.some(({ topologyKey: key }) => key !== hostname && feasible.some(({ labels }) => labels[key] !== undefined))) {
+      if (
+        constraints.some(
+          ({ topologyKey: key }) =>
+            key !== hostname && feasible.some(({ labels }) => labels[key] !== undefined),
+        )
+      ) {
         for (const node of view.cache.nodes()) {
           if (own && !hasAllKeys(node, constraints)) continue;
           constraints.forEach((constraint, index) => {
             const counts = domains[index];
             const value = node.labels[constraint.topologyKey] ?? '';
             const soFar = counts?.get(value);
-            if (counts === undefined || soFar === undefined || !isEligible(constraint, pod, node)) return;
+            if (counts === undefined || soFar === undefined || !isEligible(constraint, pod, node))
+              return;
             counts.set(value, soFar + node.countLive(constraint.matches, pod.namespace));
           });
         }
@@ -103,7 +143,8 @@ export const podTopologySpread: Plugin = {
         constraints: constraints.map((constraint, index) => {
           const counts = domains[index] ?? new Map<string, number>();
           // Weight by the number of domains, so that topologies of different sizes are comparable.
-          const size = constraint.topologyKey === hostname ? feasible.length - ignored.size : counts.size;
+          const size =
+            constraint.topologyKey === hostname ? feasible.length - ignored.size : counts.size;
           return { constraint, counts, weight: naturalLogarithm(size + 2) };
         }),
       };
@@ -114,7 +155,10 @@ export const podTopologySpread: Plugin = {
       for (const { constraint, weight, counts } of state.constraints) {
         const value = node.labels[constraint.topologyKey];
         if (value === undefined) continue;
-        const count = constraint.topologyKey === hostname ? node.countLive(constraint.matches, pod.namespace) : (counts.get(value) ?? 0);
+        const count =
+          constraint.topologyKey === hostname
+            ? node.countLive(constraint.matches, pod.namespace)
+            : (counts.get(value) ?? 0);
         score += count * weight + (constraint.maxSkew - 1);
       }
       return Math.round(score);
@@ -129,7 +173,11 @@ export const podTopologySpread: Plugin = {
       }
       for (let index = 0; index < scores.length; index++) {
         if (state.ignored.has(nodes[index]?.name ?? '')) scores[index] = 0;
-        else scores[index] = max === 0 ? maxNodeScore : Math.trunc((maxNodeScore * (max + min - (scores[index] ?? 0))) / max);
+        else
+          scores[index] =
+            max === 0
+              ? maxNodeScore
+              : Math.trunc((maxNodeScore * (max + min - (scores[index] ?? 0))) / max);
       }
     },
   },
@@ -139,20 +187,25 @@ export const podTopologySpread: Plugin = {
     if (!('pod' in event)) return false;
     return (
       event.pod.namespace === pod.namespace &&
-      pod.hardSpread.some(({ matches }) => matches(event.pod.labels) || (event.kind === 'pod-changed' && matches(event.old.labels)))
+      pod.hardSpread.some(
+        ({ matches }) =>
+          matches(event.pod.labels) || (event.kind === 'pod-changed' && matches(event.old.labels)),
+      )
     );
   },
 };
 
 function hasAllKeys(node: NodeInfo, constraints: readonly SpreadConstraint[]): boolean {
-  for (const { topologyKey } of constraints) if (node.labels[topologyKey] === undefined) return false;
+  for (const { topologyKey } of constraints)
+    if (node.labels[topologyKey] === undefined) return false;
   return true;
 }
 
 function isEligible(constraint: SpreadConstraint, pod: PodInfo, node: NodeInfo): boolean {
   if (constraint.honorAffinity && pod.nodeMatches?.(node.name, node.labels) === false) return false;
   if (constraint.honorTaints) {
-    for (const taint of node.taints) if (!tolerates(pod.pod.spec.tolerations ?? [], taint)) return false;
+    for (const taint of node.taints)
+      if (!tolerates(pod.pod.spec.tolerations ?? [], taint)) return false;
   }
   return true;
 }

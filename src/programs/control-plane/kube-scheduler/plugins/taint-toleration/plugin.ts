@@ -1,4 +1,5 @@
-// TaintToleration: a taint keeps pods away that do not tolerate it; PreferNoSchedule only lowers the score.
+// TaintToleration: a taint keeps pods away that do not tolerate it; PreferNoSchedule only lowers
+// the score.
 import type { Toleration } from '#api/generated/core-v1.ts';
 import { normalizeDefault, type Plugin, type Refusal } from '../../framework.ts';
 import type { NodeInfo } from '../../node-info.ts';
@@ -11,12 +12,15 @@ export const taintToleration: Plugin = {
   name: 'TaintToleration',
   filter: {
     prepare: (pod: PodInfo) => ({ kind: 'state', state: pod.pod.spec.tolerations ?? [] }),
-    check: (tolerations: readonly Toleration[], _pod: PodInfo, node: NodeInfo) => (untolerated(tolerations, node) ? refusal : undefined),
+    check: (tolerations: readonly Toleration[], _pod: PodInfo, node: NodeInfo) =>
+      untolerated(tolerations, node) ? refusal : undefined,
   },
   score: {
     weight: 3,
     prepare: (pod: PodInfo) =>
-      (pod.pod.spec.tolerations ?? []).filter(({ effect }) => effect === undefined || effect === '' || effect === 'PreferNoSchedule'),
+      (pod.pod.spec.tolerations ?? []).filter(
+        ({ effect }) => effect === undefined || effect === '' || effect === 'PreferNoSchedule',
+      ),
     score: (tolerations: readonly Toleration[], _pod: PodInfo, node: NodeInfo) => {
       let count = 0;
       for (const taint of node.preferNoScheduleTaints) if (!tolerates(tolerations, taint)) count++;

@@ -18,8 +18,11 @@ function toleratesOne(toleration: Toleration, taint: Taint): boolean {
       return (toleration.value ?? '') === (taint.value ?? '');
     case 'Gt':
     case 'Lt': {
-      if (!/^-?\d+$/.test(taint.value ?? '') || !/^-?\d+$/.test(toleration.value ?? '')) return false;
-      return operator === 'Gt' ? Number(taint.value) > Number(toleration.value) : Number(taint.value) < Number(toleration.value);
+      if (!/^-?\d+$/.test(taint.value ?? '') || !/^-?\d+$/.test(toleration.value ?? ''))
+        return false;
+      return operator === 'Gt'
+        ? Number(taint.value) > Number(toleration.value)
+        : Number(taint.value) < Number(toleration.value);
     }
     default:
       return false;

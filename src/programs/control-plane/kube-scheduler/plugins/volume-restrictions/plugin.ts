@@ -1,5 +1,11 @@
 // VolumeRestrictions: only one pod in the cluster may use a ReadWriteOncePod claim.
-import { skip, type ClusterView, type Plugin, type Prepared, type Refusal } from '../../framework.ts';
+import {
+  skip,
+  type ClusterView,
+  type Plugin,
+  type Prepared,
+  type Refusal,
+} from '../../framework.ts';
 import type { PodInfo } from '../../pod-info.ts';
 
 interface State {
@@ -9,13 +15,17 @@ interface State {
 }
 
 const refusal: Refusal = {
-  reasons: ['node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod'],
+  reasons: [
+    'node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
+  ],
   unresolvable: false,
 };
 
 const usesAny = (other: PodInfo, namespace: string, claims: readonly string[]): boolean =>
   other.namespace === namespace &&
-  other.pod.spec.volumes?.some((volume) => claims.includes(volume.persistentVolumeClaim?.claimName ?? '')) === true;
+  other.pod.spec.volumes?.some((volume) =>
+    claims.includes(volume.persistentVolumeClaim?.claimName ?? ''),
+  ) === true;
 
 export const volumeRestrictions: Plugin = {
   name: 'VolumeRestrictions',
@@ -24,7 +34,9 @@ export const volumeRestrictions: Plugin = {
       const needs = volumes.needs(pod);
       if (typeof needs !== 'object' || needs.exclusive.length === 0) return skip;
       let users = 0;
-      for (const node of cache.nodes()) for (const other of node.pods.values()) if (usesAny(other, namespace, needs.exclusive)) users++;
+      for (const node of cache.nodes())
+        for (const other of node.pods.values())
+          if (usesAny(other, namespace, needs.exclusive)) users++;
       return { kind: 'state', state: { claims: needs.exclusive, users } };
     },
     check: ({ users }: State) => (users > 0 ? refusal : undefined),

@@ -7,7 +7,8 @@ import type { Kubectl } from '../../kubectl.ts';
 import { absolute } from '../../manifest-files.ts';
 
 export const read = (k: Kubectl): Fields => readKubeconfig(k.host, k.flags, true).document;
-export const current = (document: Fields): string => (typeof document['current-context'] === 'string' ? document['current-context'] : '');
+export const current = (document: Fields): string =>
+  typeof document['current-context'] === 'string' ? document['current-context'] : '';
 
 export function write(k: Kubectl, change: (document: Fields) => Fields): void {
   const file = readKubeconfig(k.host, k.flags, true);
@@ -25,12 +26,20 @@ export function checkArgs(k: Kubectl, command: Command, fits: boolean): void {
 export function existing(k: Kubectl, field: string): string {
   const path = k.flags.string(field);
   if (path !== '' && k.host.disk.readText(absolute(k, path)) === undefined)
-    throw new CommandError(`could not stat ${field} file ${path}: stat ${path}: no such file or directory`);
+    throw new CommandError(
+      `could not stat ${field} file ${path}: stat ${path}: no such file or directory`,
+    );
   return path;
 }
 
 /** Sets fields of an entry, making it when it is new. */
-export function withEntry(document: Fields, list: 'clusters' | 'users' | 'contexts', inner: string, name: string, changes: Fields): Fields {
+export function withEntry(
+  document: Fields,
+  list: 'clusters' | 'users' | 'contexts',
+  inner: string,
+  name: string,
+  changes: Fields,
+): Fields {
   const entries = entriesOf(document, list);
   const merged = (before: object): Fields => {
     const result: Record<string, unknown> = { ...before };
@@ -44,7 +53,9 @@ export function withEntry(document: Fields, list: 'clusters' | 'users' | 'contex
   return {
     ...document,
     [list]: exists
-      ? entries.map((entry) => (entry['name'] === name ? { ...entry, [inner]: merged(entry[inner] ?? {}) } : entry))
+      ? entries.map((entry) =>
+          entry['name'] === name ? { ...entry, [inner]: merged(entry[inner] ?? {}) } : entry,
+        )
       : [...entries, { name, [inner]: merged({}) }],
   };
 }

@@ -4,7 +4,16 @@ import { type Command, outputFlags } from '../../command.ts';
 import { CommandError, ManyErrors, SilentExit, usageError } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
-import { canonical, entryOf, folderOf, type KubeconfigFile, namesOf, readKubeconfig, entriesOf, type Fields } from '../../kubeconfig.ts';
+import {
+  canonical,
+  entryOf,
+  folderOf,
+  type KubeconfigFile,
+  namesOf,
+  readKubeconfig,
+  entriesOf,
+  type Fields,
+} from '../../kubeconfig.ts';
 import { helpText } from '../../help.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { goJsonIndent } from '#api/meta/go-text.ts';
@@ -20,13 +29,20 @@ function redact(document: Fields, raw: boolean): Fields {
     const result: Record<string, unknown> = { ...fields };
     for (const key of ['client-certificate-data', 'client-key-data', 'certificate-authority-data'])
       if (result[key] !== undefined) result[key] = 'DATA+OMITTED';
-    for (const key of ['token', 'password']) if (result[key] !== undefined) result[key] = 'REDACTED';
+    for (const key of ['token', 'password'])
+      if (result[key] !== undefined) result[key] = 'REDACTED';
     return result;
   };
   return {
     ...document,
-    clusters: entriesOf(document, 'clusters').map((each) => ({ ...each, cluster: hide(each['cluster'] ?? {}) })),
-    users: entriesOf(document, 'users').map((each) => ({ ...each, user: hide(each['user'] ?? {}) })),
+    clusters: entriesOf(document, 'clusters').map((each) => ({
+      ...each,
+      cluster: hide(each['cluster'] ?? {}),
+    })),
+    users: entriesOf(document, 'users').map((each) => ({
+      ...each,
+      user: hide(each['user'] ?? {}),
+    })),
   };
 }
 
@@ -42,15 +58,21 @@ const view: Command = {
     flag.bool('raw', 'Show keys and tokens too.'),
   ],
   *run(k, flags) {
-    if (flags.args.length > 0) throw usageError('kubectl config view', `unexpected arguments: [${flags.args.join(' ')}]`);
+    if (flags.args.length > 0)
+      throw usageError('kubectl config view', `unexpected arguments: [${flags.args.join(' ')}]`);
     const file = readKubeconfig(k.host, k.flags, true);
-    if (!flags.bool('merge') && !file.explicit) throw new CommandError('if merge==false a precise file must be specified');
+    if (!flags.bool('merge') && !file.explicit)
+      throw new CommandError('if merge==false a precise file must be specified');
     let document: Fields = file.document;
     if (flags.bool('minify')) {
       const name = flags.string('context') || current(document);
       const context = entryOf(document, 'contexts', name);
       if (context === undefined)
-        throw new CommandError(name === '' ? 'current-context must exist in order to minify' : `cannot locate context ${name}`);
+        throw new CommandError(
+          name === ''
+            ? 'current-context must exist in order to minify'
+            : `cannot locate context ${name}`,
+        );
       const only = (list: 'clusters' | 'users', what: 'cluster' | 'user'): Fields[] => {
         const wanted = context[what] ?? '';
         if (wanted !== '' && entryOf(document, list, String(wanted)) === undefined)
@@ -65,7 +87,9 @@ const view: Command = {
         users: only('users', 'user'),
       };
     }
-    const shown = canonical(flags.bool('flatten') ? flattened(k, file, document) : redact(document, flags.bool('raw')));
+    const shown = canonical(
+      flags.bool('flatten') ? flattened(k, file, document) : redact(document, flags.bool('raw')),
+    );
     const printer = objectPrinter(k);
     if (flags.string('output') === 'json') k.out(`${goJsonIndent(shown, false)}\n`);
     else if (printer === undefined) k.out(printYaml(shown));
@@ -81,10 +105,14 @@ function flattened(k: Kubectl, file: KubeconfigFile, document: Fields): Fields {
       for (const field of ['certificate-authority', 'client-certificate', 'client-key']) {
         const path = String(fields[field] ?? '');
         if (path === '') continue;
-        if ((fields[`${field}-data`] ?? '') !== '') throw new CommandError(`cannot have values for both path and data: ${path}`);
-        const full = path.startsWith('/') ? path : folderOf(file, list, String(entry['name'])) + path;
+        if ((fields[`${field}-data`] ?? '') !== '')
+          throw new CommandError(`cannot have values for both path and data: ${path}`);
+        const full = path.startsWith('/')
+          ? path
+          : folderOf(file, list, String(entry['name'])) + path;
         const content = k.host.disk.readText(full);
-        if (content === undefined) throw new CommandError(`open ${full}: no such file or directory`);
+        if (content === undefined)
+          throw new CommandError(`open ${full}: no such file or directory`);
         fields[`${field}-data`] = encodeBase64(content);
         delete fields[field];
       }
@@ -133,10 +161,13 @@ const getContexts: Command = {
     const document = read(k);
     const output = flags.string('output');
     if (output !== '' && output !== 'name')
-      throw new CommandError(`--output ${output} is not available in kubectl config get-contexts; resetting to default output format`);
+      throw new CommandError(
+        `--output ${output} is not available in kubectl config get-contexts; resetting to default output format`,
+      );
     const names = (flags.args.length > 0 ? [...flags.args] : namesOf(document, 'contexts')).sort();
     const writer = new TabWriter(tableOptions);
-    if (output === '' && !flags.bool('no-headers')) writer.write('CURRENT\tNAME\tCLUSTER\tAUTHINFO\tNAMESPACE\n');
+    if (output === '' && !flags.bool('no-headers'))
+      writer.write('CURRENT\tNAME\tCLUSTER\tAUTHINFO\tNAMESPACE\n');
     const missing: CommandError[] = [];
     for (const name of names) {
       const context = entryOf(document, 'contexts', name);
@@ -167,7 +198,12 @@ function lister(name: string, list: 'clusters' | 'users', short: string): Comman
   };
 }
 
-function deleter(name: string, list: 'clusters' | 'users' | 'contexts', what: string, short: string): Command {
+function deleter(
+  name: string,
+  list: 'clusters' | 'users' | 'contexts',
+  what: string,
+  short: string,
+): Command {
   return {
     name,
     use: `config ${name} NAME [options]`,
@@ -175,7 +211,8 @@ function deleter(name: string, list: 'clusters' | 'users' | 'contexts', what: st
     *run(k, flags) {
       const target = flags.args[0];
       if (target === undefined || flags.args.length !== 1) {
-        if (list === 'users') throw usageError(`kubectl config ${name}`, 'user to delete is required');
+        if (list === 'users')
+          throw usageError(`kubectl config ${name}`, 'user to delete is required');
         k.out(helpText(deleter(name, list, what, short), k.commandPath));
         throw new SilentExit(0);
       }
@@ -183,8 +220,13 @@ function deleter(name: string, list: 'clusters' | 'users' | 'contexts', what: st
       if (entryOf(file.document, list, target) === undefined)
         throw new CommandError(`cannot delete ${what} ${target}, not in ${file.path}`);
       if (list === 'contexts' && current(file.document) === target)
-        k.err('warning: this removed your active context, use "kubectl config use-context" to select a different one');
-      write(k, (document) => ({ ...document, [list]: entriesOf(document, list).filter((each) => each['name'] !== target) }));
+        k.err(
+          'warning: this removed your active context, use "kubectl config use-context" to select a different one',
+        );
+      write(k, (document) => ({
+        ...document,
+        [list]: entriesOf(document, list).filter((each) => each['name'] !== target),
+      }));
       k.line(`deleted ${what} ${target} from ${file.path}`);
     },
   };
@@ -200,14 +242,18 @@ const renameContext: Command = {
     if (to === '') throw new CommandError('You must specify a new non-empty context name');
     const document = read(k);
     if (entryOf(document, 'contexts', from) === undefined)
-      throw new CommandError(`cannot rename the context ${JSON.stringify(from)}, it's not in ${readKubeconfig(k.host, k.flags).path}`);
+      throw new CommandError(
+        `cannot rename the context ${JSON.stringify(from)}, it's not in ${readKubeconfig(k.host, k.flags).path}`,
+      );
     if (entryOf(document, 'contexts', to) !== undefined)
       throw new CommandError(
         `cannot rename the context ${JSON.stringify(from)}, the context ${JSON.stringify(to)} already exists in ${readKubeconfig(k.host, k.flags).path}`,
       );
     write(k, (before) => ({
       ...before,
-      contexts: entriesOf(before, 'contexts').map((each) => (each['name'] === from ? { ...each, name: to } : each)),
+      contexts: entriesOf(before, 'contexts').map((each) =>
+        each['name'] === from ? { ...each, name: to } : each,
+      ),
       'current-context': current(before) === from ? to : before['current-context'],
     }));
     k.line(`Context ${JSON.stringify(from)} renamed to ${JSON.stringify(to)}.`);
@@ -218,7 +264,12 @@ const set: Command = {
   name: 'set',
   use: 'config set PROPERTY_NAME PROPERTY_VALUE [options]',
   short: 'Set one value by its path',
-  flags: [flag.bool('set-raw-bytes', 'When writing binary data, take the value as it is instead of as base64.')],
+  flags: [
+    flag.bool(
+      'set-raw-bytes',
+      'When writing binary data, take the value as it is instead of as base64.',
+    ),
+  ],
   *run(k, flags) {
     checkArgs(k, set, flags.args.length === 2);
     const [property = '', value = ''] = flags.args;

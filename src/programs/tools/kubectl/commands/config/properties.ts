@@ -1,5 +1,5 @@
-// `config set` and `unset`: which properties a kubeconfig has, and how a dotted name leads to one (kubectl/pkg/cmd/config:
-// navigation_step_parser.go, set.go).
+// `config set` and `unset`: which properties a kubeconfig has, and how a dotted name leads to one
+// (kubectl/pkg/cmd/config: navigation_step_parser.go, set.go).
 import { decodeBase64, encodeBase64 } from '#api/meta/base64.ts';
 import { CommandError } from '../../errors.ts';
 import { parseBool } from '#client/pflag.ts';
@@ -9,7 +9,8 @@ import { entryOf, entriesOf, type Fields } from '../../kubeconfig.ts';
 type Kind = 'string' | 'bool' | 'bytes' | 'strings' | 'struct';
 type List = 'clusters' | 'users' | 'contexts';
 
-const strings = (...names: string[]): Record<string, Kind> => Object.fromEntries(names.map((name) => [name, 'string' as const]));
+const strings = (...names: string[]): Record<string, Kind> =>
+  Object.fromEntries(names.map((name) => [name, 'string' as const]));
 const fields: Readonly<Record<List, Readonly<Record<string, Kind>>>> = {
   clusters: {
     ...strings('server', 'tls-server-name', 'certificate-authority', 'proxy-url'),
@@ -19,7 +20,16 @@ const fields: Readonly<Record<List, Readonly<Record<string, Kind>>>> = {
     extensions: 'struct',
   },
   users: {
-    ...strings('client-certificate', 'client-key', 'token', 'tokenFile', 'act-as', 'act-as-uid', 'username', 'password'),
+    ...strings(
+      'client-certificate',
+      'client-key',
+      'token',
+      'tokenFile',
+      'act-as',
+      'act-as-uid',
+      'username',
+      'password',
+    ),
     'client-certificate-data': 'bytes',
     'client-key-data': 'bytes',
     'act-as-groups': 'strings',
@@ -40,14 +50,24 @@ const inner = { clusters: 'cluster', users: 'user', contexts: 'context' } as con
 const inFile = (field: string): string => field.replace(/^act-/, '');
 
 /** The document with a property set, or unset (`value` undefined). Throws CommandError. */
-export function withProperty(document: Fields, property: string, value: string | undefined, raw: boolean): Fields {
+export function withProperty(
+  document: Fields,
+  property: string,
+  value: string | undefined,
+  raw: boolean,
+): Fields {
   const [first = '', ...rest] = property.split('.');
   if (!Object.hasOwn(fields, first)) {
     const kind = Object.hasOwn(top, first) ? top[first] : undefined;
-    if (kind === undefined) throw new CommandError(`unable to parse ${property} after [] at api.Config`);
+    if (kind === undefined)
+      throw new CommandError(`unable to parse ${property} after [] at api.Config`);
     if (rest.length > 0 && property !== 'preferences.colors')
       throw new CommandError(`unable to parse one or more field values of ${property}`);
-    if (rest.length > 0) return { ...document, preferences: changed(document['preferences'] ?? {}, 'colors', 'bool', value, raw) };
+    if (rest.length > 0)
+      return {
+        ...document,
+        preferences: changed(document['preferences'] ?? {}, 'colors', 'bool', value, raw),
+      };
     return changed(document, first, kind as Kind, value, raw);
   }
   const list = first as List;
@@ -58,21 +78,40 @@ export function withProperty(document: Fields, property: string, value: string |
   const entries = entriesOf(document, list);
   if (rest.length === 0 || at < 0) {
     if (value !== undefined)
-      throw new CommandError(`can't set a map to a value: map[${entries.map((each) => `${each['name']}:{}`).join(' ')}]`);
-    return { ...document, [list]: rest.length === 0 ? [] : entries.filter((each) => each['name'] !== name) };
+      throw new CommandError(
+        `can't set a map to a value: map[${entries.map((each) => `${each['name']}:{}`).join(' ')}]`,
+      );
+    return {
+      ...document,
+      [list]: rest.length === 0 ? [] : entries.filter((each) => each['name'] !== name),
+    };
   }
-  if (at < rest.length - 1) throw new CommandError(`unable to parse one or more field values of ${property}`);
+  if (at < rest.length - 1)
+    throw new CommandError(`unable to parse one or more field values of ${property}`);
   const before = entryOf(document, list, name);
-  if (before === undefined && value === undefined) throw new CommandError(`current map key \`${name}\` is invalid`);
+  if (before === undefined && value === undefined)
+    throw new CommandError(`current map key \`${name}\` is invalid`);
   const field = rest[at] as string;
-  const entry = { name, [inner[list]]: changed(before ?? {}, inFile(field), known[field] as Kind, value, raw) };
+  const entry = {
+    name,
+    [inner[list]]: changed(before ?? {}, inFile(field), known[field] as Kind, value, raw),
+  };
   return {
     ...document,
-    [list]: before === undefined ? [...entries, entry] : entries.map((each) => (each['name'] === name ? { ...each, ...entry } : each)),
+    [list]:
+      before === undefined
+        ? [...entries, entry]
+        : entries.map((each) => (each['name'] === name ? { ...each, ...entry } : each)),
   };
 }
 
-function changed(object: object, field: string, kind: Kind, value: string | undefined, raw: boolean): Fields {
+function changed(
+  object: object,
+  field: string,
+  kind: Kind,
+  value: string | undefined,
+  raw: boolean,
+): Fields {
   const copy: Record<string, unknown> = { ...object };
   if (value === undefined) delete copy[field];
   else copy[field] = parsed(kind, value, raw);
@@ -83,7 +122,10 @@ function parsed(kind: Kind, value: string, raw: boolean): unknown {
   switch (kind) {
     case 'bool': {
       const flag = parseBool(value);
-      if (flag === undefined) throw new CommandError(`strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`);
+      if (flag === undefined)
+        throw new CommandError(
+          `strconv.ParseBool: parsing ${JSON.stringify(value)}: invalid syntax`,
+        );
       return flag;
     }
     case 'bytes': {

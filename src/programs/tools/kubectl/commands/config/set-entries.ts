@@ -4,7 +4,13 @@ import type { Command } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { helpText } from '../../help.ts';
-import { entryOf, folderOf, readKubeconfig, type ExecPlugin, type Fields } from '../../kubeconfig.ts';
+import {
+  entryOf,
+  folderOf,
+  readKubeconfig,
+  type ExecPlugin,
+  type Fields,
+} from '../../kubeconfig.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { absolute } from '../../manifest-files.ts';
 import { read, current, write, checkArgs, existing, withEntry } from './config-file.ts';
@@ -30,9 +36,14 @@ export const setContext: Command = {
     if (name === '') throw new CommandError('no current context is set');
     const existed = entryOf(document, 'contexts', name) !== undefined;
     const changes: Record<string, unknown> = {};
-    for (const field of ['cluster', 'user', 'namespace']) if (flags.changed(field)) changes[field] = flags.string(field);
+    for (const field of ['cluster', 'user', 'namespace'])
+      if (flags.changed(field)) changes[field] = flags.string(field);
     write(k, (before) => withEntry(before, 'contexts', 'context', name, changes));
-    k.line(existed ? `Context ${JSON.stringify(name)} modified.` : `Context ${JSON.stringify(name)} created.`);
+    k.line(
+      existed
+        ? `Context ${JSON.stringify(name)} modified.`
+        : `Context ${JSON.stringify(name)} created.`,
+    );
   },
 };
 
@@ -41,7 +52,10 @@ export const setCluster: Command = {
   use: 'config set-cluster NAME [--server=server] [--certificate-authority=path/to/certificate/authority] [--insecure-skip-tls-verify=true] [--tls-server-name=example.com] [options]',
   short: 'Add or change a cluster',
   flags: [
-    flag.string('certificate-authority', "The file of the authority that signed the cluster's certificate."),
+    flag.string(
+      'certificate-authority',
+      "The file of the authority that signed the cluster's certificate.",
+    ),
     flag.bool('embed-certs', 'Store the contents of the files, not their paths.'),
     flag.bool('insecure-skip-tls-verify', "Do not check the cluster's certificate."),
     flag.string('proxy-url', 'Reach the cluster through this proxy.'),
@@ -54,25 +68,36 @@ export const setCluster: Command = {
     if (name === '') throw new CommandError('you must specify a non-empty cluster name');
     const insecure = flags.bool('insecure-skip-tls-verify');
     if (insecure && flags.string('certificate-authority') !== '')
-      throw new CommandError('you cannot specify a certificate authority and insecure mode at the same time');
+      throw new CommandError(
+        'you cannot specify a certificate authority and insecure mode at the same time',
+      );
     if (flags.bool('embed-certs') && existing(k, 'certificate-authority') === '')
       throw new CommandError('you must specify a --certificate-authority to embed');
     const changes: Record<string, unknown> = {};
     // A new server clears tls-server-name, unless that is given too.
     if (flags.changed('server')) changes['tls-server-name'] = undefined;
-    for (const field of ['server', 'tls-server-name', 'proxy-url']) if (flags.changed(field)) changes[field] = flags.string(field);
+    for (const field of ['server', 'tls-server-name', 'proxy-url'])
+      if (flags.changed(field)) changes[field] = flags.string(field);
     if (flags.changed('insecure-skip-tls-verify')) changes['insecure-skip-tls-verify'] = insecure;
-    if (insecure) changes['certificate-authority'] = changes['certificate-authority-data'] = undefined;
+    if (insecure)
+      changes['certificate-authority'] = changes['certificate-authority-data'] = undefined;
     if (flags.changed('certificate-authority')) {
       embed(k, changes, 'certificate-authority', 'clusters', name);
-      if (flags.string('certificate-authority') !== '') changes['insecure-skip-tls-verify'] = undefined;
+      if (flags.string('certificate-authority') !== '')
+        changes['insecure-skip-tls-verify'] = undefined;
     }
     write(k, (before) => withEntry(before, 'clusters', 'cluster', name, changes));
     k.line(`Cluster ${JSON.stringify(name)} set.`);
   },
 };
 
-function embed(k: Kubectl, changes: Record<string, unknown>, field: string, list: 'clusters' | 'users', name: string): void {
+function embed(
+  k: Kubectl,
+  changes: Record<string, unknown>,
+  field: string,
+  list: 'clusters' | 'users',
+  name: string,
+): void {
   const path = k.flags.string(field);
   if (k.flags.bool('embed-certs')) {
     changes[`${field}-data`] = encodeBase64(k.host.disk.readText(absolute(k, path)) ?? '');
@@ -91,10 +116,18 @@ export const setCredentials: Command = {
   use: 'config set-credentials NAME [--client-certificate=path/to/certfile] [--client-key=path/to/keyfile] [--token=bearer_token] [--username=basic_user] [--password=basic_password] [--auth-provider=provider_name] [--auth-provider-arg=key=value] [--exec-command=exec_command] [--exec-api-version=exec_api_version] [--exec-arg=arg] [--exec-env=key=value] [options]',
   short: 'Add or change a user',
   flags: [
-    ...['client-certificate', 'client-key'].map((name) => flag.string(name, `The file of the user's ${name}.`)),
-    ...['token', 'username', 'password', 'auth-provider', 'exec-command', 'exec-api-version', 'exec-interactive-mode'].map((name) =>
-      flag.string(name, `The user's ${name}.`),
+    ...['client-certificate', 'client-key'].map((name) =>
+      flag.string(name, `The file of the user's ${name}.`),
     ),
+    ...[
+      'token',
+      'username',
+      'password',
+      'auth-provider',
+      'exec-command',
+      'exec-api-version',
+      'exec-interactive-mode',
+    ].map((name) => flag.string(name, `The user's ${name}.`)),
     flag.bool('embed-certs', 'Store the contents of the files, not their paths.'),
     flag.bool('exec-provide-cluster-info', 'Whether the exec plugin is told about the cluster'),
     flag.strings('auth-provider-arg', 'A setting of the auth provider, as key=value.'),
@@ -112,40 +145,74 @@ export const setCredentials: Command = {
     if (name === '') throw new CommandError('you must specify a non-empty user name');
     const basic = flags.string('username') !== '' || flags.string('password') !== '';
     if (flags.string('token') !== '' && basic)
-      throw new CommandError('you cannot specify more than one authentication method at the same time: --token, --username/--password');
-    if (flags.bool('embed-certs') && existing(k, 'client-certificate') === '' && existing(k, 'client-key') === '')
+      throw new CommandError(
+        'you cannot specify more than one authentication method at the same time: --token, --username/--password',
+      );
+    if (
+      flags.bool('embed-certs') &&
+      existing(k, 'client-certificate') === '' &&
+      existing(k, 'client-key') === ''
+    )
       throw new CommandError('you must specify a --client-certificate or --client-key to embed');
     if (flags.bool('embed-certs')) existing(k, 'client-key');
-    if (flags.changed('exec-interactive-mode') && !['IfAvailable', 'Always', 'Never'].includes(flags.string('exec-interactive-mode')))
-      throw new CommandError('invalid interactive mode type, can be only IfAvailable, Never, Always');
+    if (
+      flags.changed('exec-interactive-mode') &&
+      !['IfAvailable', 'Always', 'Never'].includes(flags.string('exec-interactive-mode'))
+    )
+      throw new CommandError(
+        'invalid interactive mode type, can be only IfAvailable, Never, Always',
+      );
     const before = entryOf(read(k), 'users', name) ?? {};
     const changes: Record<string, unknown> = {};
-    for (const field of ['token', 'username', 'password']) if (flags.changed(field)) changes[field] = flags.string(field);
-    for (const field of ['client-certificate', 'client-key']) if (flags.changed(field)) embed(k, changes, field, 'users', name);
+    for (const field of ['token', 'username', 'password'])
+      if (flags.changed(field)) changes[field] = flags.string(field);
+    for (const field of ['client-certificate', 'client-key'])
+      if (flags.changed(field)) embed(k, changes, field, 'users', name);
     // A token replaces username and password, and vice versa.
     if (flags.string('token') !== '') changes['username'] = changes['password'] = undefined;
     if (basic) changes['token'] = undefined;
-    let provider = before['auth-provider'] as { readonly name: string; readonly config?: Fields } | undefined;
+    let provider = before['auth-provider'] as
+      | { readonly name: string; readonly config?: Fields }
+      | undefined;
     if (flags.changed('auth-provider') && provider?.name !== flags.string('auth-provider'))
       provider = { name: flags.string('auth-provider') };
     if (provider !== undefined) {
       const config = { ...provider.config, ...Object.fromEntries(providerArgs.set) };
       for (const key of providerArgs.gone) delete config[key];
-      changes['auth-provider'] = { ...provider, config: Object.keys(config).length > 0 ? config : null };
+      changes['auth-provider'] = {
+        ...provider,
+        config: Object.keys(config).length > 0 ? config : null,
+      };
     }
     let exec = before['exec'] as ExecPlugin | undefined;
     if (flags.changed('exec-command'))
-      exec = { env: null, provideClusterInfo: false, ...exec, command: flags.string('exec-command'), args: null };
+      exec = {
+        env: null,
+        provideClusterInfo: false,
+        ...exec,
+        command: flags.string('exec-command'),
+        args: null,
+      };
     if (exec !== undefined) {
-      if (flags.changed('exec-api-version')) exec = { ...exec, apiVersion: flags.string('exec-api-version') };
+      if (flags.changed('exec-api-version'))
+        exec = { ...exec, apiVersion: flags.string('exec-api-version') };
       if (flags.list('exec-arg').length > 0) exec = { ...exec, args: [...flags.list('exec-arg')] };
-      if (flags.changed('exec-interactive-mode')) exec = { ...exec, interactiveMode: flags.string('exec-interactive-mode') };
-      if (flags.changed('exec-provide-cluster-info')) exec = { ...exec, provideClusterInfo: flags.bool('exec-provide-cluster-info') };
+      if (flags.changed('exec-interactive-mode'))
+        exec = { ...exec, interactiveMode: flags.string('exec-interactive-mode') };
+      if (flags.changed('exec-provide-cluster-info'))
+        exec = { ...exec, provideClusterInfo: flags.bool('exec-provide-cluster-info') };
       const kept = (exec.env ?? [])
         .filter((each) => !env.gone.includes(each.name))
-        .map((each) => (env.set.has(each.name) ? { ...each, value: env.set.get(each.name) } : each));
-      const added = [...env.set].filter(([key]) => !kept.some((each) => each.name === key)).map(([key, value]) => ({ name: key, value }));
-      changes['exec'] = { ...exec, env: kept.length + added.length > 0 ? [...kept, ...added] : null };
+        .map((each) =>
+          env.set.has(each.name) ? { ...each, value: env.set.get(each.name) } : each,
+        );
+      const added = [...env.set]
+        .filter(([key]) => !kept.some((each) => each.name === key))
+        .map(([key, value]) => ({ name: key, value }));
+      changes['exec'] = {
+        ...exec,
+        env: kept.length + added.length > 0 ? [...kept, ...added] : null,
+      };
     }
     write(k, (document) => withEntry(document, 'users', 'user', name, changes));
     k.line(`User ${JSON.stringify(name)} set.`);
@@ -153,7 +220,10 @@ export const setCredentials: Command = {
 };
 
 /** `key=value` sets, `key-` takes away (cmdutil.ParsePairs). */
-function pairs(words: readonly string[], what: string): { readonly set: Map<string, string>; readonly gone: string[] } {
+function pairs(
+  words: readonly string[],
+  what: string,
+): { readonly set: Map<string, string>; readonly gone: string[] } {
   const set = new Map<string, string>();
   const gone: string[] = [];
   const wrong: string[] = [];

@@ -19,14 +19,20 @@ export interface KindRef {
 
 export interface CreateSettings {
   readonly operation?: string;
-  /** The prefix of this command's errors, e.g. `failed to create deployment: `. Without it the server's message is printed as is. */
+  /**
+   * The prefix of this command's errors, e.g. `failed to create deployment: `. Without it the
+   * server's message is printed as is.
+   */
   readonly failure?: string;
   readonly manager?: string;
 }
 
 type Annotated = ApiObject & { readonly metadata: Required<Pick<ObjectMeta, 'annotations'>> };
 
-/** The object as apply compares it: always with an annotations map, and without the last-applied annotation. */
+/**
+ * The object as apply compares it: always with an annotations map, and without the last-applied
+ * annotation.
+ */
 export function configurationOf(object: ApiObject): Annotated {
   const { [lastAppliedAnnotation]: _, ...annotations } = object.metadata?.annotations ?? {};
   return { ...object, metadata: { ...object.metadata, annotations } };
@@ -40,7 +46,10 @@ export function withLastApplied(object: ApiObject): ApiObject {
   const bare = configurationOf(object);
   return {
     ...bare,
-    metadata: { ...bare.metadata, annotations: { ...bare.metadata.annotations, [lastAppliedAnnotation]: lastAppliedOf(object) } },
+    metadata: {
+      ...bare.metadata,
+      annotations: { ...bare.metadata.annotations, [lastAppliedAnnotation]: lastAppliedOf(object) },
+    },
   };
 }
 
@@ -51,7 +60,10 @@ export function withoutResourceVersion(object: ApiObject): object {
     : { ...object, metadata: { ...object.metadata, resourceVersion: undefined } };
 }
 
-/** Like withLastApplied, for an object that kubectl builds from a Go type: the fields keep the type's order. */
+/**
+ * Like withLastApplied, for an object that kubectl builds from a Go type: the fields keep the
+ * type's order.
+ */
 function withTypedLastApplied<T extends ApiObject>(object: T): T {
   const { kind, apiVersion, ...rest } = object;
   return {
@@ -66,13 +78,21 @@ function withTypedLastApplied<T extends ApiObject>(object: T): T {
   };
 }
 
-export function* createAndPrint<T extends ApiObject>(k: Kubectl, ref: KindRef, object: T, settings: CreateSettings = {}): Task<T> {
+export function* createAndPrint<T extends ApiObject>(
+  k: Kubectl,
+  ref: KindRef,
+  object: T,
+  settings: CreateSettings = {},
+): Task<T> {
   const dryRun = dryRunOf(k);
   const printer = new ResultPrinter(k, true);
   const mapping = Kubectl.mapping(ref.group, ref.version, ref.resource, ref.kind, ref.namespaced);
   const namespace = ref.namespaced ? (object.metadata?.namespace ?? k.namespace) : '';
   // The printed object has a namespace only if the user gave one.
-  let body: T = ref.namespaced && k.target.namespaceGiven ? { ...object, metadata: { ...object.metadata, namespace } } : object;
+  let body: T =
+    ref.namespaced && k.target.namespaceGiven
+      ? { ...object, metadata: { ...object.metadata, namespace } }
+      : object;
   if (k.flags.has('save-config') && k.flags.bool('save-config')) body = withTypedLastApplied(body);
   body = k.recorded(body);
   let answer = body;
@@ -82,17 +102,23 @@ export function* createAndPrint<T extends ApiObject>(k: Kubectl, ref: KindRef, o
       answer = yield* k.call('POST', k.path(mapping, namespace), {
         body: ref.namespaced ? { ...body, metadata: { ...body.metadata, namespace } } : body,
         query: {
-          fieldManager: k.flags.has('field-manager') ? k.flags.string('field-manager') : (settings.manager ?? 'kubectl-create'),
+          fieldManager: k.flags.has('field-manager')
+            ? k.flags.string('field-manager')
+            : (settings.manager ?? 'kubectl-create'),
           fieldValidation: validation,
           dryRun: dryRun === 'server' ? 'All' : undefined,
         },
       });
     } catch (error) {
-      if (settings.failure === undefined || (error as { code?: unknown }).code === 'ECONNREFUSED') throw error;
+      if (settings.failure === undefined || (error as { code?: unknown }).code === 'ECONNREFUSED')
+        throw error;
       throw new CommandError(`${settings.failure}${messageOf(error)}`);
     }
   }
-  printer.print(withKindOf(body, answer), `${settings.operation ?? 'created'}${dryRunSuffix(dryRun)}`);
+  printer.print(
+    withKindOf(body, answer),
+    `${settings.operation ?? 'created'}${dryRunSuffix(dryRun)}`,
+  );
   return answer;
 }
 
@@ -100,7 +126,10 @@ export function* createAndPrint<T extends ApiObject>(k: Kubectl, ref: KindRef, o
 export function oneName(k: Kubectl): string {
   const { args, argsBeforeDash } = k.flags;
   const count = argsBeforeDash < 0 ? args.length : argsBeforeDash;
-  if (count !== 1) throw new CommandError(`exactly one NAME is required, got ${count}\nSee '${k.commandPath} -h' for help and examples`);
+  if (count !== 1)
+    throw new CommandError(
+      `exactly one NAME is required, got ${count}\nSee '${k.commandPath} -h' for help and examples`,
+    );
   return args[0] as string;
 }
 

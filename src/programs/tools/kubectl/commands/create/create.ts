@@ -19,8 +19,20 @@ import { bySelector } from '../apply.ts';
 import { createConfigMap, createSecret } from './config-data.ts';
 import { withoutResourceVersion, withLastApplied } from './create-object.ts';
 import { createIngress, createServiceCommand } from './network.ts';
-import { createClusterRole, createClusterRoleBinding, createRole, createRoleBinding } from './rbac.ts';
-import { createNamespace, createPdb, createPriorityClass, createQuota, createServiceAccount, createToken } from './simple.ts';
+import {
+  createClusterRole,
+  createClusterRoleBinding,
+  createRole,
+  createRoleBinding,
+} from './rbac.ts';
+import {
+  createNamespace,
+  createPdb,
+  createPriorityClass,
+  createQuota,
+  createServiceAccount,
+  createToken,
+} from './simple.ts';
 import { createCronJob, createDeployment, createJob } from './workloads.ts';
 import { editBeforeCreate } from '../edit.ts';
 import { sendRaw } from '../send-raw.ts';
@@ -65,12 +77,15 @@ export const createCommand: Command = {
     createToken,
   ],
   *run(k, flags) {
-    if (flags.args.length > 0) throw usageError('kubectl create', `Unexpected args: [${flags.args.join(' ')}]`);
+    if (flags.args.length > 0)
+      throw usageError('kubectl create', `Unexpected args: [${flags.args.join(' ')}]`);
     if (!filesGiven(k)) throw new CommandError('must specify one of -f and -k');
     if (flags.string('raw') !== '')
       for (const other of ['edit', 'recursive', 'selector', 'output'])
         if (flags.changed(other))
-          throw new CommandError(`--raw and --${other}${other === 'selector' ? ' (-l)' : ''} are mutually exclusive`);
+          throw new CommandError(
+            `--raw and --${other}${other === 'selector' ? ' (-l)' : ''} are mutually exclusive`,
+          );
     if (flags.string('raw') !== '') return yield* sendRaw(k, 'POST', flags.string('raw'));
     const dryRun = dryRunOf(k);
     const validate = validationOf(k);

@@ -50,18 +50,31 @@ function* rulesOf(k: Kubectl): Task<PolicyRule[]> {
   const resources = flags.list('resource');
   if (resources.length === 0 && nonResource.length === 0)
     throw new CommandError(
-      flags.has('non-resource-url') ? 'one of resource or nonResourceURL must be specified' : 'at least one resource must be specified',
+      flags.has('non-resource-url')
+        ? 'one of resource or nonResourceURL must be specified'
+        : 'at least one resource must be specified',
     );
-  if (resources.length > 0) for (const verb of verbs) if (!known.has(verb)) k.err(`Warning: '${verb}' is not a standard resource verb`);
+  if (resources.length > 0)
+    for (const verb of verbs)
+      if (!known.has(verb)) k.err(`Warning: '${verb}' is not a standard resource verb`);
   const byGroup = yield* groupResources(k, resources, verbs);
   const rules: PolicyRule[] = [...byGroup]
     .sort(([a], [b]) => ascending(a, b))
-    .map(([group, list]) => ({ verbs, apiGroups: [group], resources: list, ...omitEmpty({ resourceNames: [...new Set(names)] }) }));
+    .map(([group, list]) => ({
+      verbs,
+      apiGroups: [group],
+      resources: list,
+      ...omitEmpty({ resourceNames: [...new Set(names)] }),
+    }));
   return nonResource.length > 0 ? [...rules, nonResourceRule(verbs, nonResource)] : rules;
 }
 
 /** Resolves each TYPE[/SUBRESOURCE], and returns the resource names by API group. */
-function* groupResources(k: Kubectl, resources: readonly string[], verbs: readonly string[]): Task<Map<string, string[]>> {
+function* groupResources(
+  k: Kubectl,
+  resources: readonly string[],
+  verbs: readonly string[],
+): Task<Map<string, string[]>> {
   const byGroup = new Map<string, string[]>();
   for (const each of resources.includes('*') ? ['*'] : resources) {
     const [type = '', subresource] = each.split('/');
@@ -73,9 +86,12 @@ function* groupResources(k: Kubectl, resources: readonly string[], verbs: readon
     for (const verb of verbs) {
       const allowed = specialVerbs[verb];
       if (allowed !== undefined && !allowed.includes(`${mapping.resource}.${mapping.group}`))
-        throw new CommandError(`can not perform '${verb}' on '${mapping.resource}' in group '${mapping.group}'`);
+        throw new CommandError(
+          `can not perform '${verb}' on '${mapping.resource}' in group '${mapping.group}'`,
+        );
     }
-    const name = subresource === undefined ? mapping.resource : `${mapping.resource}/${subresource}`;
+    const name =
+      subresource === undefined ? mapping.resource : `${mapping.resource}/${subresource}`;
     const list = byGroup.get(mapping.group) ?? [];
     if (!list.includes(name)) byGroup.set(mapping.group, [...list, name]);
   }
@@ -89,16 +105,24 @@ function* requireMapping(k: Kubectl, type: string): Task<Mapping> {
     if (!(error instanceof NoResourceMatch)) throw error;
     // kubectl prints this without the usual prefix, and names the requested group.
     const dot = type.indexOf('.');
-    k.err(dot < 0 ? error.message : `${error.message} in group ${JSON.stringify(type.slice(dot + 1))}`);
+    k.err(
+      dot < 0 ? error.message : `${error.message} in group ${JSON.stringify(type.slice(dot + 1))}`,
+    );
     throw new SilentExit(1);
   }
 }
 
 function nonResourceRule(verbs: readonly string[], urls: readonly string[]): PolicyRule {
-  for (const verb of verbs) if (!nonResourceVerbs.has(verb)) throw new CommandError(`invalid verb: '${verb}' for nonResourceURL`);
+  for (const verb of verbs)
+    if (!nonResourceVerbs.has(verb))
+      throw new CommandError(`invalid verb: '${verb}' for nonResourceURL`);
   for (const url of urls) {
-    if (url !== '*' && !url.startsWith('/')) throw new CommandError('nonResourceURL should start with /');
-    if (url.slice(0, -1).includes('*')) throw new CommandError("nonResourceURL only supports wildcard matches when '*' is at the end");
+    if (url !== '*' && !url.startsWith('/'))
+      throw new CommandError('nonResourceURL should start with /');
+    if (url.slice(0, -1).includes('*'))
+      throw new CommandError(
+        "nonResourceURL only supports wildcard matches when '*' is at the end",
+      );
   }
   return { verbs, nonResourceURLs: urls };
 }
@@ -119,7 +143,13 @@ export const createRole: Command = {
     const rules = yield* rulesOf(k);
     yield* createAndPrint(
       k,
-      { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'roles', kind: 'Role', namespaced: true },
+      {
+        group: 'rbac.authorization.k8s.io',
+        version: 'v1',
+        resource: 'roles',
+        kind: 'Role',
+        namespaced: true,
+      },
       { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'Role', metadata: { name }, rules },
     );
   },
@@ -138,9 +168,20 @@ export const createClusterRole: Command = {
   *run(k, flags) {
     const name = oneName(k);
     const aggregation = flags.list('aggregation-rule');
-    if (aggregation.length > 0 && ['non-resource-url', 'verb', 'resource', 'resource-name'].some((each) => flags.list(each).length > 0))
-      throw new CommandError('aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames');
-    const base = { apiVersion: 'rbac.authorization.k8s.io/v1', kind: 'ClusterRole', metadata: { name } };
+    if (
+      aggregation.length > 0 &&
+      ['non-resource-url', 'verb', 'resource', 'resource-name'].some(
+        (each) => flags.list(each).length > 0,
+      )
+    )
+      throw new CommandError(
+        'aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames',
+      );
+    const base = {
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'ClusterRole',
+      metadata: { name },
+    };
     const object =
       aggregation.length > 0
         ? {
@@ -150,7 +191,9 @@ export const createClusterRole: Command = {
               clusterRoleSelectors: [
                 {
                   matchLabels: Object.fromEntries(
-                    aggregation.flatMap((each) => each.split(',')).map((pair) => pair.split('=') as [string, string]),
+                    aggregation
+                      .flatMap((each) => each.split(','))
+                      .map((pair) => pair.split('=') as [string, string]),
                   ),
                 },
               ],
@@ -159,7 +202,13 @@ export const createClusterRole: Command = {
         : { ...base, rules: yield* rulesOf(k) };
     yield* createAndPrint(
       k,
-      { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterroles', kind: 'ClusterRole', namespaced: false },
+      {
+        group: 'rbac.authorization.k8s.io',
+        version: 'v1',
+        resource: 'clusterroles',
+        kind: 'ClusterRole',
+        namespaced: false,
+      },
       object,
     );
   },
@@ -174,11 +223,14 @@ const subjectFlags = [
 function subjectsOf(k: Kubectl): Subject[] {
   const { flags } = k;
   const subjects: Subject[] = [];
-  for (const name of flags.list('user')) subjects.push({ kind: 'User', apiGroup: 'rbac.authorization.k8s.io', name });
-  for (const name of flags.list('group')) subjects.push({ kind: 'Group', apiGroup: 'rbac.authorization.k8s.io', name });
+  for (const name of flags.list('user'))
+    subjects.push({ kind: 'User', apiGroup: 'rbac.authorization.k8s.io', name });
+  for (const name of flags.list('group'))
+    subjects.push({ kind: 'Group', apiGroup: 'rbac.authorization.k8s.io', name });
   for (const each of flags.list('serviceaccount')) {
     const [namespace = '', name = '', ...more] = each.split(':');
-    if (namespace === '' || name === '' || more.length > 0) throw new CommandError('serviceaccount must be <namespace>:<name>');
+    if (namespace === '' || name === '' || more.length > 0)
+      throw new CommandError('serviceaccount must be <namespace>:<name>');
     subjects.push({ kind: 'ServiceAccount', name, namespace });
   }
   return subjects;
@@ -198,18 +250,29 @@ export const createRoleBinding: Command = {
     const name = oneName(k);
     const role = flags.string('role');
     const clusterRole = flags.string('clusterrole');
-    if ((role === '') === (clusterRole === '')) throw new CommandError('exactly one of clusterrole or role must be specified');
+    if ((role === '') === (clusterRole === ''))
+      throw new CommandError('exactly one of clusterrole or role must be specified');
     const subjects = subjectsOf(k);
     const object = {
       apiVersion: 'rbac.authorization.k8s.io/v1',
       kind: 'RoleBinding',
       metadata: { name },
       ...(subjects.length > 0 ? { subjects } : {}),
-      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: role !== '' ? 'Role' : 'ClusterRole', name: role || clusterRole },
+      roleRef: {
+        apiGroup: 'rbac.authorization.k8s.io',
+        kind: role !== '' ? 'Role' : 'ClusterRole',
+        name: role || clusterRole,
+      },
     };
     yield* createAndPrint(
       k,
-      { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'rolebindings', kind: 'RoleBinding', namespaced: true },
+      {
+        group: 'rbac.authorization.k8s.io',
+        version: 'v1',
+        resource: 'rolebindings',
+        kind: 'RoleBinding',
+        namespaced: true,
+      },
       object,
       { failure: 'failed to create rolebinding: ' },
     );
@@ -220,7 +283,11 @@ export const createClusterRoleBinding: Command = {
   name: 'clusterrolebinding',
   use: 'create clusterrolebinding NAME --clusterrole=NAME [--user=username] [--group=groupname] [--serviceaccount=namespace:serviceaccountname] [--dry-run=server|client|none] [options]',
   short: 'Grant a ClusterRole everywhere',
-  flags: [...createFlags, ...subjectFlags, flag.string('clusterrole', 'The ClusterRole to grant.', { required: true })],
+  flags: [
+    ...createFlags,
+    ...subjectFlags,
+    flag.string('clusterrole', 'The ClusterRole to grant.', { required: true }),
+  ],
   *run(k, flags) {
     const name = oneName(k);
     const subjects = subjectsOf(k);
@@ -229,11 +296,21 @@ export const createClusterRoleBinding: Command = {
       kind: 'ClusterRoleBinding',
       metadata: { name },
       ...(subjects.length > 0 ? { subjects } : {}),
-      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: flags.string('clusterrole') },
+      roleRef: {
+        apiGroup: 'rbac.authorization.k8s.io',
+        kind: 'ClusterRole',
+        name: flags.string('clusterrole'),
+      },
     };
     yield* createAndPrint(
       k,
-      { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'clusterrolebindings', kind: 'ClusterRoleBinding', namespaced: false },
+      {
+        group: 'rbac.authorization.k8s.io',
+        version: 'v1',
+        resource: 'clusterrolebindings',
+        kind: 'ClusterRoleBinding',
+        namespaced: false,
+      },
       object,
       { failure: 'failed to create clusterrolebinding: ' },
     );

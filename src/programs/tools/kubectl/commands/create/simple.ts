@@ -36,7 +36,13 @@ export const createServiceAccount: Command = {
   *run(k) {
     yield* createAndPrint(
       k,
-      { group: '', version: 'v1', resource: 'serviceaccounts', kind: 'ServiceAccount', namespaced: true },
+      {
+        group: '',
+        version: 'v1',
+        resource: 'serviceaccounts',
+        kind: 'ServiceAccount',
+        namespaced: true,
+      },
       { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: oneName(k) } },
       { failure: 'failed to create serviceaccount: ' },
     );
@@ -61,7 +67,8 @@ export const createQuota: Command = {
       .split(',')
       .filter((each) => each !== '')) {
       const [key = '', value, ...more] = pair.split('=');
-      if (value === undefined || more.length > 0) throw new CommandError(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
+      if (value === undefined || more.length > 0)
+        throw new CommandError(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
       const problem = parseQuantity(value);
       if (typeof problem === 'string') throw new CommandError(problem);
       hard[key] = value;
@@ -77,9 +84,20 @@ export const createQuota: Command = {
       spec: omitEmpty({ hard, scopes }),
       status: {},
     };
-    yield* createAndPrint(k, { group: '', version: 'v1', resource: 'resourcequotas', kind: 'ResourceQuota', namespaced: true }, object, {
-      failure: 'failed to create quota: ',
-    });
+    yield* createAndPrint(
+      k,
+      {
+        group: '',
+        version: 'v1',
+        resource: 'resourcequotas',
+        kind: 'ResourceQuota',
+        namespaced: true,
+      },
+      object,
+      {
+        failure: 'failed to create quota: ',
+      },
+    );
   },
 };
 
@@ -92,9 +110,13 @@ export const createPriorityClass: Command = {
     ...createFlags,
     flag.string('description', 'A note on when to use it.'),
     flag.bool('global-default', 'Pods without a class get this one.'),
-    flag.string('preemption-policy', 'Whether its pods may push others out: PreemptLowerPriority or Never.', {
-      value: 'PreemptLowerPriority',
-    }),
+    flag.string(
+      'preemption-policy',
+      'Whether its pods may push others out: PreemptLowerPriority or Never.',
+      {
+        value: 'PreemptLowerPriority',
+      },
+    ),
     flag.int('value', 'The priority; higher goes first.', { value: '0' }),
   ],
   *run(k, flags) {
@@ -104,19 +126,29 @@ export const createPriorityClass: Command = {
       kind: 'PriorityClass',
       metadata: { name },
       value: flags.int('value'),
-      ...omitEmpty({ globalDefault: flags.bool('global-default'), description: flags.string('description') }),
+      ...omitEmpty({
+        globalDefault: flags.bool('global-default'),
+        description: flags.string('description'),
+      }),
       preemptionPolicy: flags.string('preemption-policy'),
     };
     yield* createAndPrint(
       k,
-      { group: 'scheduling.k8s.io', version: 'v1', resource: 'priorityclasses', kind: 'PriorityClass', namespaced: false },
+      {
+        group: 'scheduling.k8s.io',
+        version: 'v1',
+        resource: 'priorityclasses',
+        kind: 'PriorityClass',
+        namespaced: false,
+      },
       object,
       { failure: 'failed to create priorityclass: ' },
     );
   },
 };
 
-const numberOrPercent = (text: string): number | string => (/^\d+$/.test(text) ? Number(text) : text);
+const numberOrPercent = (text: string): number | string =>
+  /^\d+$/.test(text) ? Number(text) : text;
 
 export const createPdb: Command = {
   name: 'poddisruptionbudget',
@@ -135,13 +167,16 @@ export const createPdb: Command = {
     if (selector === '') throw new CommandError('a selector must be specified');
     const min = flags.string('min-available');
     const max = flags.string('max-unavailable');
-    if (min === '' && max === '') throw new CommandError('one of min-available or max-unavailable must be specified');
-    if (min !== '' && max !== '') throw new CommandError('min-available and max-unavailable cannot be both specified');
+    if (min === '' && max === '')
+      throw new CommandError('one of min-available or max-unavailable must be specified');
+    if (min !== '' && max !== '')
+      throw new CommandError('min-available and max-unavailable cannot be both specified');
     for (const [flagName, value] of [
       ['min-available', min],
       ['max-unavailable', max],
     ] as const)
-      if (value !== '' && !/^\d+%?$/.test(value)) throw new CommandError(`invalid format specified for ${flagName}`);
+      if (value !== '' && !/^\d+%?$/.test(value))
+        throw new CommandError(`invalid format specified for ${flagName}`);
     const object = {
       apiVersion: 'policy/v1',
       kind: 'PodDisruptionBudget',
@@ -157,7 +192,13 @@ export const createPdb: Command = {
     };
     yield* createAndPrint(
       k,
-      { group: 'policy', version: 'v1', resource: 'poddisruptionbudgets', kind: 'PodDisruptionBudget', namespaced: true },
+      {
+        group: 'policy',
+        version: 'v1',
+        resource: 'poddisruptionbudgets',
+        kind: 'PodDisruptionBudget',
+        namespaced: true,
+      },
       object,
       { failure: 'failed to create poddisruptionbudgets: ' },
     );
@@ -171,9 +212,15 @@ export function labelSelector(text: string): LabelSelector {
   const matchLabels: Record<string, string> = {};
   const matchExpressions: LabelSelectorRequirement[] = [];
   for (const each of parsed.selector) {
-    if (each.operator === '=' || each.operator === '==') matchLabels[each.key] = each.values[0] as string;
+    if (each.operator === '=' || each.operator === '==')
+      matchLabels[each.key] = each.values[0] as string;
     else {
-      const operators: Record<string, string> = { in: 'In', notin: 'NotIn', '!=': 'NotIn', exists: 'Exists' };
+      const operators: Record<string, string> = {
+        in: 'In',
+        notin: 'NotIn',
+        '!=': 'NotIn',
+        exists: 'Exists',
+      };
       matchExpressions.push({
         key: each.key,
         operator: operators[each.operator] ?? 'DoesNotExist',
@@ -201,25 +248,40 @@ export const createToken: Command = {
   *run(k, flags) {
     const name = oneName(k);
     const kind = flags.string('bound-object-kind');
-    if (kind === '' && flags.string('bound-object-name') !== '') throw new CommandError('--bound-object-name requires --bound-object-kind');
+    if (kind === '' && flags.string('bound-object-name') !== '')
+      throw new CommandError('--bound-object-name requires --bound-object-kind');
     if (kind !== '' && !boundKinds.includes(kind))
       throw new CommandError(`supported --bound-object-kind values are ${boundKinds.join(', ')}`);
     if (kind !== '' && flags.string('bound-object-name') === '')
       throw new CommandError('--bound-object-name is required if --bound-object-kind is provided');
-    if (flags.duration('duration') < 0) throw new CommandError('--duration must be greater than or equal to 0');
+    if (flags.duration('duration') < 0)
+      throw new CommandError('--duration must be greater than or equal to 0');
     const request = {
       apiVersion: 'authentication.k8s.io/v1',
       kind: 'TokenRequest',
       metadata: {},
       spec: {
         audiences: flags.list('audience').length > 0 ? flags.list('audience') : null,
-        expirationSeconds: flags.duration('duration') > 0 ? flags.duration('duration') / 1000 : null,
+        expirationSeconds:
+          flags.duration('duration') > 0 ? flags.duration('duration') / 1000 : null,
         boundObjectRef:
-          kind === '' ? null : { kind, apiVersion: 'v1', name: flags.string('bound-object-name'), uid: flags.string('bound-object-uid') },
+          kind === ''
+            ? null
+            : {
+                kind,
+                apiVersion: 'v1',
+                name: flags.string('bound-object-name'),
+                uid: flags.string('bound-object-uid'),
+              },
       },
       status: { token: '', expirationTimestamp: null },
     };
-    const path = k.path(Kubectl.mapping('', 'v1', 'serviceaccounts', 'ServiceAccount'), k.namespace, name, 'token');
+    const path = k.path(
+      Kubectl.mapping('', 'v1', 'serviceaccounts', 'ServiceAccount'),
+      k.namespace,
+      name,
+      'token',
+    );
     let answer: TokenRequest;
     try {
       answer = yield* k.call('POST', path, { body: request });

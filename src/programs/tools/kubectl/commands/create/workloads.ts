@@ -1,7 +1,13 @@
 // kubectl create deployment | job | cronjob
 import type { CronJob, Job } from '#api/generated/batch-v1.ts';
 import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
-import { dryRunFlag, fieldManagerFlag, outputFlags, saveConfigFlag, validateFlag } from '../../command.ts';
+import {
+  dryRunFlag,
+  fieldManagerFlag,
+  outputFlags,
+  saveConfigFlag,
+  validateFlag,
+} from '../../command.ts';
 import type { Command } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
@@ -9,7 +15,13 @@ import { flag } from '#client/pflag.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { createAndPrint, oneName, trailingArgs } from './create-object.ts';
 
-export const createFlags = [...outputFlags, dryRunFlag, saveConfigFlag, validateFlag, fieldManagerFlag('kubectl-create')];
+export const createFlags = [
+  ...outputFlags,
+  dryRunFlag,
+  saveConfigFlag,
+  validateFlag,
+  fieldManagerFlag('kubectl-create'),
+];
 
 /** `docker.io/library/nginx:1.27` -> `nginx` */
 function containerNameOf(image: string): string {
@@ -22,7 +34,9 @@ function containerNameOf(image: string): string {
 /** Like containerNameOf, but adds a suffix if a character had to be replaced. */
 function uniqueContainerName(k: Kubectl, image: string): string {
   const name = containerNameOf(image);
-  return /[_.]/.test(name) ? `${name.replace(/[_.]/g, '-')}-${k.host.random.letters(5, 'bcdfghjklmnpqrstvwxz2456789')}` : name;
+  return /[_.]/.test(name)
+    ? `${name.replace(/[_.]/g, '-')}-${k.host.random.letters(5, 'bcdfghjklmnpqrstvwxz2456789')}`
+    : name;
 }
 
 export const createDeployment: Command = {
@@ -30,10 +44,13 @@ export const createDeployment: Command = {
   aliases: ['deploy'],
   use: 'create deployment NAME --image=image -- [COMMAND] [args...] [options]',
   short: 'Create a Deployment',
-  examples: '  # Three replicas of nginx\n  kubectl create deployment web --image=nginx --replicas=3',
+  examples:
+    '  # Three replicas of nginx\n  kubectl create deployment web --image=nginx --replicas=3',
   flags: [
     ...createFlags,
-    flag.strings('image', 'The image to run. Each further one adds a container.', { required: true }),
+    flag.strings('image', 'The image to run. Each further one adds a container.', {
+      required: true,
+    }),
     flag.int('port', 'The port on which the container listens.', { value: '-1' }),
     flag.int('replicas', 'How many pods.', { short: 'r', value: '1' }),
   ],
@@ -41,7 +58,8 @@ export const createDeployment: Command = {
     const name = oneName(k);
     const command = trailingArgs(k);
     const images = flags.list('image');
-    if (images.length > 1 && command.length > 0) throw new CommandError('cannot specify multiple --image options and command');
+    if (images.length > 1 && command.length > 0)
+      throw new CommandError('cannot specify multiple --image options and command');
     if (flags.int('replicas') < 0) throw new CommandError(`--replicas cannot be negative`);
     const used = new Set<string>();
     const containers = images.map((image, index) => {
@@ -54,7 +72,10 @@ export const createDeployment: Command = {
         image,
         ...definedFields({
           command: nonEmpty(command),
-          ports: index === 0 && flags.int('port') >= 0 ? [{ containerPort: flags.int('port') }] : undefined,
+          ports:
+            index === 0 && flags.int('port') >= 0
+              ? [{ containerPort: flags.int('port') }]
+              : undefined,
         }),
         resources: {},
       };
@@ -72,9 +93,20 @@ export const createDeployment: Command = {
       },
       status: {},
     };
-    yield* createAndPrint(k, { group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment', namespaced: true }, object, {
-      failure: 'failed to create deployment: ',
-    });
+    yield* createAndPrint(
+      k,
+      {
+        group: 'apps',
+        version: 'v1',
+        resource: 'deployments',
+        kind: 'Deployment',
+        namespaced: true,
+      },
+      object,
+      {
+        failure: 'failed to create deployment: ',
+      },
+    );
   },
 };
 
@@ -85,14 +117,20 @@ export const createJob: Command = {
   examples:
     '  # A job from an image\n  kubectl create job hello --image=busybox -- echo hello\n\n' +
     '  # A job from a cron job\n  kubectl create job now --from=cronjob/tick',
-  flags: [...createFlags, flag.string('from', 'Copy the Job of a CronJob, as cronjob/name.'), flag.string('image', 'The image to run.')],
+  flags: [
+    ...createFlags,
+    flag.string('from', 'Copy the Job of a CronJob, as cronjob/name.'),
+    flag.string('image', 'The image to run.'),
+  ],
   *run(k, flags) {
     const name = oneName(k);
     const image = flags.string('image');
     const from = flags.string('from');
-    if ((image === '') === (from === '')) throw new CommandError('either --image or --from must be specified');
+    if ((image === '') === (from === ''))
+      throw new CommandError('either --image or --from must be specified');
     const command = trailingArgs(k);
-    if (command.length > 0 && from !== '') throw new CommandError('cannot specify --from and command');
+    if (command.length > 0 && from !== '')
+      throw new CommandError('cannot specify --from and command');
     let object: Job;
     if (image !== '') {
       object = {
@@ -102,7 +140,12 @@ export const createJob: Command = {
         spec: {
           template: {
             metadata: {},
-            spec: { containers: [{ name, image, ...(command.length > 0 ? { command } : {}), resources: {} }], restartPolicy: 'Never' },
+            spec: {
+              containers: [
+                { name, image, ...(command.length > 0 ? { command } : {}), resources: {} },
+              ],
+              restartPolicy: 'Never',
+            },
           },
         },
         status: {},
@@ -110,28 +153,44 @@ export const createJob: Command = {
     } else {
       const [type = '', cronName] = from.split('/');
       const mapping = yield* k.discovery.find(type);
-      if (cronName === undefined) throw new CommandError('resource(s) were provided, but no name was specified');
+      if (cronName === undefined)
+        throw new CommandError('resource(s) were provided, but no name was specified');
       const cron: CronJob = yield* k.call('GET', k.path(mapping, k.namespace, cronName));
-      if (mapping.kind !== 'CronJob') throw new CommandError(`unknown object type *${mapping.version}.${mapping.kind}`);
+      if (mapping.kind !== 'CronJob')
+        throw new CommandError(`unknown object type *${mapping.version}.${mapping.kind}`);
       const template = cron.spec.jobTemplate;
       object = {
         apiVersion: 'batch/v1',
         kind: 'Job',
         metadata: {
           name,
-          annotations: { 'cronjob.kubernetes.io/instantiate': 'manual', ...(template.metadata?.annotations ?? {}) },
+          annotations: {
+            'cronjob.kubernetes.io/instantiate': 'manual',
+            ...(template.metadata?.annotations ?? {}),
+          },
           ...(template.metadata?.labels === undefined ? {} : { labels: template.metadata.labels }),
           ownerReferences: [
-            { apiVersion: 'batch/v1', kind: 'CronJob', name: cron.metadata.name, uid: cron.metadata.uid ?? '', controller: true },
+            {
+              apiVersion: 'batch/v1',
+              kind: 'CronJob',
+              name: cron.metadata.name,
+              uid: cron.metadata.uid ?? '',
+              controller: true,
+            },
           ],
         },
         spec: template.spec,
         status: {},
       };
     }
-    yield* createAndPrint(k, { group: 'batch', version: 'v1', resource: 'jobs', kind: 'Job', namespaced: true }, object, {
-      failure: 'failed to create job: ',
-    });
+    yield* createAndPrint(
+      k,
+      { group: 'batch', version: 'v1', resource: 'jobs', kind: 'Job', namespaced: true },
+      object,
+      {
+        failure: 'failed to create job: ',
+      },
+    );
   },
 };
 
@@ -140,7 +199,8 @@ export const createCronJob: Command = {
   aliases: ['cj'],
   use: "create cronjob NAME --image=image --schedule='0/5 * * * ?' -- [COMMAND] [args...] [flags] [options]",
   short: 'Create a CronJob',
-  examples: "  # Every five minutes\n  kubectl create cronjob tick --image=busybox --schedule='*/5 * * * *' -- date",
+  examples:
+    "  # Every five minutes\n  kubectl create cronjob tick --image=busybox --schedule='*/5 * * * *' -- date",
   flags: [
     ...createFlags,
     flag.string('image', 'The image to run.', { required: true }),
@@ -162,7 +222,14 @@ export const createCronJob: Command = {
             template: {
               metadata: {},
               spec: {
-                containers: [{ name, image: flags.string('image'), ...(command.length > 0 ? { command } : {}), resources: {} }],
+                containers: [
+                  {
+                    name,
+                    image: flags.string('image'),
+                    ...(command.length > 0 ? { command } : {}),
+                    resources: {},
+                  },
+                ],
                 restartPolicy: flags.string('restart') || 'OnFailure',
               },
             },
@@ -171,8 +238,13 @@ export const createCronJob: Command = {
       },
       status: {},
     };
-    yield* createAndPrint(k, { group: 'batch', version: 'v1', resource: 'cronjobs', kind: 'CronJob', namespaced: true }, object, {
-      failure: 'failed to create cronjob: ',
-    });
+    yield* createAndPrint(
+      k,
+      { group: 'batch', version: 'v1', resource: 'cronjobs', kind: 'CronJob', namespaced: true },
+      object,
+      {
+        failure: 'failed to create cronjob: ',
+      },
+    );
   },
 };

@@ -2,7 +2,14 @@
 import { lastAppliedAnnotation, revisionAnnotation } from '#api/meta/well-known.ts';
 import type { Task } from '#kernel/task.ts';
 import { formatTime } from '#api/meta/time.ts';
-import { dryRunFlag, fieldManagerFlag, fileFlags, outputFlags, selectorFlag, type Command } from '../../command.ts';
+import {
+  dryRunFlag,
+  fieldManagerFlag,
+  fileFlags,
+  outputFlags,
+  selectorFlag,
+  type Command,
+} from '../../command.ts';
 import type { Info } from '../../builder.ts';
 import { CommandError, throwAll } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
@@ -32,7 +39,11 @@ const changeCause = 'kubernetes.io/change-cause';
 const targetFlags = [...fileFlags, ...outputFlags, selectorFlag, dryRunFlag];
 
 function requireTarget(k: Kubectl): void {
-  if (k.flags.args.length === 0 && k.flags.list('filename').length === 0 && k.flags.string('kustomize') === '')
+  if (
+    k.flags.args.length === 0 &&
+    k.flags.list('filename').length === 0 &&
+    k.flags.string('kustomize') === ''
+  )
     throw new CommandError('required resource not specified');
 }
 
@@ -53,24 +64,41 @@ function* revisionsOf(k: Kubectl, { kind, metadata, spec }: Workload): Task<Revi
   const mapping = kind === 'Deployment' ? replicaSetMapping : controllerRevisionMapping;
   const query = { labelSelector: selectorText(spec.selector) };
   const found: Revision[] = [];
-  for (const object of yield* listObjects<Revision['object']>(k, mapping, metadata.namespace ?? '', query)) {
+  for (const object of yield* listObjects<Revision['object']>(
+    k,
+    mapping,
+    metadata.namespace ?? '',
+    query,
+  )) {
     const { ownerReferences = [], annotations = {} } = object.metadata;
-    if (!ownerReferences.some((owner) => owner.controller === true && owner.uid === metadata.uid)) continue;
-    const number = 'revision' in object ? object.revision : Number(annotations[revisionAnnotation] ?? 0);
+    if (!ownerReferences.some((owner) => owner.controller === true && owner.uid === metadata.uid))
+      continue;
+    const number =
+      'revision' in object ? object.revision : Number(annotations[revisionAnnotation] ?? 0);
     // The data of a ControllerRevision is a patch with the workload's template.
-    const template = ('revision' in object ? (object.data as Workload | undefined) : object)?.spec?.template;
-    if (number > 0 && template !== undefined) found.push({ number, cause: annotations[changeCause] ?? '', object, template });
+    const template = ('revision' in object ? (object.data as Workload | undefined) : object)?.spec
+      ?.template;
+    if (number > 0 && template !== undefined)
+      found.push({ number, cause: annotations[changeCause] ?? '', object, template });
   }
   return found.sort((a, b) => a.number - b.number);
 }
 
 /** Kinds that kubectl knows to have no revisions; of others it knows nothing. */
-const kindsWithoutRevisions = new Set(['Pod', 'ReplicationController', 'Job', 'CronJob', 'ReplicaSet']);
+const kindsWithoutRevisions = new Set([
+  'Pod',
+  'ReplicationController',
+  'Job',
+  'CronJob',
+  'ReplicaSet',
+]);
 
 function requireKind(info: Info, what: string): void {
   const kind = `${info.mapping.kind}${info.mapping.group === '' ? '' : `.${info.mapping.group}`}`;
   if (kindsWithoutRevisions.has(info.mapping.kind))
-    throw new CommandError(`no ${what === 'history' ? 'history viewer' : what} has been implemented for "${kind}"`);
+    throw new CommandError(
+      `no ${what === 'history' ? 'history viewer' : what} has been implemented for "${kind}"`,
+    );
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(info.mapping.kind))
     throw new CommandError(
       `error retrieving ${what} for "${kind}", no visitor method exists for {${info.mapping.group} ${info.mapping.kind}}`,
@@ -81,12 +109,21 @@ const history: Command = {
   name: 'history',
   use: 'rollout history (TYPE NAME | TYPE/NAME) [flags] [options]',
   short: "List a workload's revisions",
-  flags: [...fileFlags, ...outputFlags, selectorFlag, flag.int('revision', "Show this revision's pod template.", { value: '0' })],
+  flags: [
+    ...fileFlags,
+    ...outputFlags,
+    selectorFlag,
+    flag.int('revision', "Show this revision's pod template.", { value: '0' }),
+  ],
   *run(k, flags) {
     requireTarget(k);
     const wanted = flags.int('revision');
-    if (wanted < 0) throw new CommandError('revision must be a positive integer: ' + String(wanted));
-    const { infos, errors } = yield* fetchTargets<Workload>(k, flags.args, { selectAll: true, keepGoing: true });
+    if (wanted < 0)
+      throw new CommandError('revision must be a positive integer: ' + String(wanted));
+    const { infos, errors } = yield* fetchTargets<Workload>(k, flags.args, {
+      selectAll: true,
+      keepGoing: true,
+    });
     for (const info of infos) {
       requireKind(info, 'history');
       const revisions = yield* revisionsOf(k, info.object);
@@ -97,7 +134,8 @@ const history: Command = {
         continue;
       }
       if (printer !== undefined) {
-        const chosen = wanted === 0 ? revisions : revisions.filter((each) => each.number === wanted);
+        const chosen =
+          wanted === 0 ? revisions : revisions.filter((each) => each.number === wanted);
         if (chosen.length === 0) throw new CommandError('unable to find the specified revision');
         for (const each of chosen) k.out(printer(each.object));
         continue;
@@ -110,7 +148,13 @@ const history: Command = {
         if (chosen.cause !== '')
           template = {
             ...template,
-            metadata: { ...template.metadata, annotations: { ...(template.metadata?.annotations ?? {}), [changeCause]: chosen.cause } },
+            metadata: {
+              ...template.metadata,
+              annotations: {
+                ...(template.metadata?.annotations ?? {}),
+                [changeCause]: chosen.cause,
+              },
+            },
           };
         describePodTemplate(writer, template);
         k.line(`${nameOf(info.object)} with revision #${wanted}\n${writer.text()}`);
@@ -118,7 +162,8 @@ const history: Command = {
       }
       const writer = new DescribeWriter();
       writer.line('REVISION\tCHANGE-CAUSE');
-      for (const each of revisions) writer.line(`${each.number}\t${each.cause === '' ? '<none>' : each.cause}`);
+      for (const each of revisions)
+        writer.line(`${each.number}\t${each.cause === '' ? '<none>' : each.cause}`);
       k.line(`${nameOf(info.object)} \n${writer.text()}`);
     }
     throwAll(errors);
@@ -144,12 +189,18 @@ const undo: Command = {
   name: 'undo',
   use: 'rollout undo (TYPE NAME | TYPE/NAME) [flags] [options]',
   short: 'Go back to an earlier revision',
-  flags: [...targetFlags, flag.int('to-revision', 'Which revision; 0 is the one before the present.', { value: '0' })],
+  flags: [
+    ...targetFlags,
+    flag.int('to-revision', 'Which revision; 0 is the one before the present.', { value: '0' }),
+  ],
   *run(k, flags) {
     requireTarget(k);
     const printer = new ResultPrinter(k);
     const dryRun = dryRunOf(k);
-    const { infos, errors } = yield* fetchTargets<Workload>(k, flags.args, { keepGoing: true, selectAll: true });
+    const { infos, errors } = yield* fetchTargets<Workload>(k, flags.args, {
+      keepGoing: true,
+      selectAll: true,
+    });
     for (const info of infos) {
       try {
         requireKind(info, 'rollbacker');
@@ -168,25 +219,39 @@ const undo: Command = {
   },
 };
 
-function* rollBack(k: Kubectl, info: Info<Workload>, to: number, dryRun: 'none' | 'client' | 'server'): Task<string> {
+function* rollBack(
+  k: Kubectl,
+  info: Info<Workload>,
+  to: number,
+  dryRun: 'none' | 'client' | 'server',
+): Task<string> {
   if (to < 0) throw new CommandError(`unable to find specified revision ${to} in history`);
   const object = info.object;
   const revisions = yield* revisionsOf(k, object);
-  const chosen = to === 0 ? revisions[revisions.length - 2] : revisions.find((each) => each.number === to);
+  const chosen =
+    to === 0 ? revisions[revisions.length - 2] : revisions.find((each) => each.number === to);
   if (chosen === undefined) {
     if (to > 0) throw new CommandError(`unable to find specified revision ${to} in history`);
     if (object.kind === 'Deployment')
-      throw new CommandError(`no rollout history found for deployment ${JSON.stringify(object.metadata.name)}`);
+      throw new CommandError(
+        `no rollout history found for deployment ${JSON.stringify(object.metadata.name)}`,
+      );
     throw new CommandError('no last revision to roll back to');
   }
   if ('revision' in chosen.object) {
     if (goJson(chosen.template.spec) === goJson(object.spec.template.spec))
       return `skipped rollback (current template already matches revision ${chosen.number})`;
-    if (dryRun !== 'client') yield* patchObject(k, info, 'strategic', chosen.object.data, { manager: 'kubectl-rollout', dryRun });
+    if (dryRun !== 'client')
+      yield* patchObject(k, info, 'strategic', chosen.object.data, {
+        manager: 'kubectl-rollout',
+        dryRun,
+      });
     return 'rolled back';
   }
   if (object.spec.paused === true)
-    throw new CommandError(`you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again`);
+    throw new CommandError(
+      `you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again`,
+    );
   const labels = { ...(chosen.template.metadata?.labels ?? {}) };
   delete labels['pod-template-hash'];
   const template = { ...chosen.template, metadata: { ...chosen.template.metadata, labels } };
@@ -194,7 +259,8 @@ function* rollBack(k: Kubectl, info: Info<Workload>, to: number, dryRun: 'none' 
     return `skipped rollback (current template already matches revision ${chosen.number})`;
   const annotations: Record<string, string> = {};
   for (const key of skippedAnnotations)
-    if (object.metadata.annotations?.[key] !== undefined) annotations[key] = object.metadata.annotations[key];
+    if (object.metadata.annotations?.[key] !== undefined)
+      annotations[key] = object.metadata.annotations[key];
   for (const [key, value] of Object.entries(chosen.object.metadata.annotations ?? {}))
     if (!skippedAnnotations.includes(key)) annotations[key] = value;
   if (dryRun === 'client') {
@@ -232,8 +298,12 @@ function changeCommand(
     *run(k, flags) {
       requireTarget(k);
       const printer = new ResultPrinter(k);
-      const { infos, errors } = yield* fetchTargets<Workload>(k, flags.args, { keepGoing: true, selectAll: true });
-      if (infos.length === 0 && errors.length === 0) k.err(`No resources found in ${k.namespace} namespace.`);
+      const { infos, errors } = yield* fetchTargets<Workload>(k, flags.args, {
+        keepGoing: true,
+        selectAll: true,
+      });
+      if (infos.length === 0 && errors.length === 0)
+        k.err(`No resources found in ${k.namespace} namespace.`);
       for (const info of infos) {
         try {
           if (!kinds.includes(info.mapping.kind))
@@ -241,7 +311,9 @@ function changeCommand(
               `${resourceText(info)} ${{ restart: 'restarting', pause: 'pausing', resume: 'resuming' }[name]} is not supported`,
             );
           const patch = change(k, info);
-          const answer = yield* patchObject(k, info, 'strategic', patch, { manager: flags.string('field-manager') });
+          const answer = yield* patchObject(k, info, 'strategic', patch, {
+            manager: flags.string('field-manager'),
+          });
           printer.print(withKindOf(info.object, answer), done);
         } catch (error) {
           errors.push(error);
@@ -255,14 +327,28 @@ function changeCommand(
 const resourceText = (info: Info): string =>
   `${info.mapping.resource}${info.mapping.group === '' ? '' : `.${info.mapping.group}`} "${info.name}"`;
 
-const pause = changeCommand('pause', 'Hold back the updates of a Deployment', 'paused', ['Deployment'], (_, info) => {
-  if (info.object.spec.paused === true) throw new CommandError(`${resourceText(info)} is already paused`);
-  return { spec: { paused: true } };
-});
-const resume = changeCommand('resume', 'Let its updates go on', 'resumed', ['Deployment'], (_, info) => {
-  if (info.object.spec.paused !== true) throw new CommandError(`${resourceText(info)} is not paused`);
-  return { spec: { paused: null } };
-});
+const pause = changeCommand(
+  'pause',
+  'Hold back the updates of a Deployment',
+  'paused',
+  ['Deployment'],
+  (_, info) => {
+    if (info.object.spec.paused === true)
+      throw new CommandError(`${resourceText(info)} is already paused`);
+    return { spec: { paused: true } };
+  },
+);
+const resume = changeCommand(
+  'resume',
+  'Let its updates go on',
+  'resumed',
+  ['Deployment'],
+  (_, info) => {
+    if (info.object.spec.paused !== true)
+      throw new CommandError(`${resourceText(info)} is not paused`);
+    return { spec: { paused: null } };
+  },
+);
 const restart = changeCommand(
   'restart',
   'Replace all pods, as an update would',
@@ -270,13 +356,21 @@ const restart = changeCommand(
   ['Deployment', 'DaemonSet', 'StatefulSet'],
   (k, info) => {
     if (info.object.spec.paused === true)
-      throw new CommandError(`${resourceText(info)} can't restart paused deployment (run rollout resume first)`);
+      throw new CommandError(
+        `${resourceText(info)} can't restart paused deployment (run rollout resume first)`,
+      );
     const now = formatTime(k.nowMs());
-    if (info.object.spec.template.metadata?.annotations?.['kubectl.kubernetes.io/restartedAt'] === now)
+    if (
+      info.object.spec.template.metadata?.annotations?.['kubectl.kubernetes.io/restartedAt'] === now
+    )
       throw new CommandError(
         `failed to create patch for ${info.name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
       );
-    return { spec: { template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': now } } } } };
+    return {
+      spec: {
+        template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': now } } },
+      },
+    };
   },
 );
 

@@ -23,14 +23,25 @@ export const rolloutStatus: Command = {
     selectorFlag,
     flag.int('revision', 'Fail if the update is not to this revision.', { value: '0' }),
     flag.duration('timeout', 'How long to wait; 0 is for ever.', { value: '0s' }),
-    flag.bool('watch', 'With false, print the present state and return.', { short: 'w', value: 'true' }),
+    flag.bool('watch', 'With false, print the present state and return.', {
+      short: 'w',
+      value: 'true',
+    }),
   ],
   *run(k, flags) {
-    if (flags.args.length === 0 && flags.list('filename').length === 0 && flags.string('kustomize') === '')
+    if (
+      flags.args.length === 0 &&
+      flags.list('filename').length === 0 &&
+      flags.string('kustomize') === ''
+    )
       throw new CommandError('required resource not specified');
-    const { infos, errors } = yield* fetchTargets(k, flags.args, { keepGoing: true, selectAll: true });
+    const { infos, errors } = yield* fetchTargets(k, flags.args, {
+      keepGoing: true,
+      selectAll: true,
+    });
     throwAll(errors);
-    if (infos.length === 0) throw new CommandError(`No resources found in ${k.namespace} namespace.`);
+    if (infos.length === 0)
+      throw new CommandError(`No resources found in ${k.namespace} namespace.`);
     const unknown: CommandError[] = [];
     for (const info of infos) {
       const progress = progressOf(info.object.kind);
@@ -42,7 +53,8 @@ export const rolloutStatus: Command = {
         );
         continue;
       }
-      const timeoutMs = flags.duration('timeout') === 0 ? 365 * 24 * 3600 * 1000 : flags.duration('timeout');
+      const timeoutMs =
+        flags.duration('timeout') === 0 ? 365 * 24 * 3600 * 1000 : flags.duration('timeout');
       const revision = flags.int('revision');
       yield* watchUntil(
         k,
@@ -62,7 +74,8 @@ export const rolloutStatus: Command = {
 };
 
 function progressOf(kind: string): ((object: ApiObject, revision: number) => Progress) | undefined {
-  if (kind === 'Deployment') return (object, revision) => deploymentProgress(object as Deployment, revision);
+  if (kind === 'Deployment')
+    return (object, revision) => deploymentProgress(object as Deployment, revision);
   if (kind === 'DaemonSet') return (object) => daemonSetProgress(object as DaemonSet);
   if (kind === 'StatefulSet') return (object) => statefulSetProgress(object as StatefulSet);
   return undefined;
@@ -73,12 +86,16 @@ function deploymentProgress(object: Deployment, revision = 0): Progress {
   const name = metadata.name;
   if (revision > 0) {
     const current = Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
-    if (current !== revision) throw new CommandError(`desired revision (${revision}) is different from the running revision (${current})`);
+    if (current !== revision)
+      throw new CommandError(
+        `desired revision (${revision}) is different from the running revision (${current})`,
+      );
   }
   if ((metadata.generation ?? 0) > (status.observedGeneration ?? 0))
     return { text: 'Waiting for deployment spec update to be observed...\n', done: false };
   const progressing = (status.conditions ?? []).find((each) => each.type === 'Progressing');
-  if (progressing?.reason === 'ProgressDeadlineExceeded') throw new CommandError(`deployment "${name}" exceeded its progress deadline`);
+  if (progressing?.reason === 'ProgressDeadlineExceeded')
+    throw new CommandError(`deployment "${name}" exceeded its progress deadline`);
   const updated = status.updatedReplicas ?? 0;
   const total = status.replicas ?? 0;
   const available = status.availableReplicas ?? 0;
@@ -126,11 +143,15 @@ function statefulSetProgress(object: StatefulSet): Progress {
   const { metadata, spec, status } = object;
   if (spec.updateStrategy?.type !== 'RollingUpdate')
     throw new CommandError('rollout status is only available for RollingUpdate strategy type');
-  if ((status?.observedGeneration ?? 0) === 0 || (metadata.generation ?? 0) > (status?.observedGeneration ?? 0))
+  if (
+    (status?.observedGeneration ?? 0) === 0 ||
+    (metadata.generation ?? 0) > (status?.observedGeneration ?? 0)
+  )
     return { text: 'Waiting for statefulset spec update to be observed...\n', done: false };
   const replicas = spec.replicas ?? 1;
   const ready = status?.readyReplicas ?? 0;
-  if (ready < replicas) return { text: `Waiting for ${replicas - ready} pods to be ready...\n`, done: false };
+  if (ready < replicas)
+    return { text: `Waiting for ${replicas - ready} pods to be ready...\n`, done: false };
   const updated = status?.updatedReplicas ?? 0;
   const rolling = spec.updateStrategy.rollingUpdate;
   if (rolling !== undefined) {
@@ -139,7 +160,10 @@ function statefulSetProgress(object: StatefulSet): Progress {
         text: `Waiting for partitioned roll out to finish: ${updated} out of ${replicas - rolling.partition} new pods have been updated...\n`,
         done: false,
       };
-    return { text: `partitioned roll out complete: ${updated} new pods have been updated...\n`, done: true };
+    return {
+      text: `partitioned roll out complete: ${updated} new pods have been updated...\n`,
+      done: true,
+    };
   }
   if (status?.updateRevision !== status?.currentRevision)
     return {

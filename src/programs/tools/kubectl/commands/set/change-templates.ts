@@ -1,16 +1,32 @@
-// Shared by the subcommands of `kubectl set`: changes pod templates and sends the difference as a patch.
+// Shared by the subcommands of `kubectl set`: changes pod templates and sends the difference as a
+// patch.
 import { equal, isObject } from '#api/meta/patch/values.ts';
 import { ApiError } from '#client/api-error.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Info } from '../../builder.ts';
-import { allNamespacesFlag, dryRunFlag, fieldManagerFlag, fileFlags, outputFlags, selectorFlag } from '../../command.ts';
+import {
+  allNamespacesFlag,
+  dryRunFlag,
+  fieldManagerFlag,
+  fileFlags,
+  outputFlags,
+  selectorFlag,
+} from '../../command.ts';
 import { CommandError, throwAll } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
 import type { ApiObject, Json } from '#api/meta/object.ts';
 import type { PodSpec } from '#api/generated/core-v1.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { ResultPrinter } from '../../printers/print-object.ts';
-import { dryRunOf, dryRunSuffix, fetchTargets, patchObject, podSpecPath, atPath, computeChange } from '../act.ts';
+import {
+  dryRunOf,
+  dryRunSuffix,
+  fetchTargets,
+  patchObject,
+  podSpecPath,
+  atPath,
+  computeChange,
+} from '../act.ts';
 import { withKindOf, asJson, asObject } from '../../objects.ts';
 
 export const shared = [
@@ -26,8 +42,12 @@ export const shared = [
 
 /** Arguments up to the first `key=value` (or `key-`) name resources. */
 export function splitArgs(args: readonly string[]): { resources: string[]; changes: string[] } {
-  const index = args.findIndex((arg) => arg.includes('=') || (arg.endsWith('-') && !arg.includes('/')));
-  return index < 0 ? { resources: [...args], changes: [] } : { resources: args.slice(0, index), changes: args.slice(index) };
+  const index = args.findIndex(
+    (arg) => arg.includes('=') || (arg.endsWith('-') && !arg.includes('/')),
+  );
+  return index < 0
+    ? { resources: [...args], changes: [] }
+    : { resources: args.slice(0, index), changes: args.slice(index) };
 }
 
 /** A copy of the value with another value at a path. */
@@ -37,7 +57,10 @@ function withAtPath(value: Json | undefined, [key, ...rest]: readonly string[], 
   return { ...fields, [key]: withAtPath(fields[key], rest, inner) };
 }
 
-/** Sends the difference between an object and its changed copy as a patch. Returns undefined if there is none. */
+/**
+ * Sends the difference between an object and its changed copy as a patch. Returns undefined if
+ * there is none.
+ */
 export function* sendChange<T extends ApiObject>(
   k: Kubectl,
   info: Info,
@@ -82,7 +105,8 @@ export function* changeTemplates(
   for (const info of infos) {
     try {
       const path = podSpecPath(info.object);
-      if (path === undefined) throw new CommandError(`${info.mapping.resource}/${info.name} has no pod template`);
+      if (path === undefined)
+        throw new CommandError(`${info.mapping.resource}/${info.name} has no pod template`);
       const spec = change((atPath(info.object, path) ?? {}) as PodSpec, info);
       const changed = asObject(withAtPath(asJson(info.object), path, asJson(spec)));
       const answer = yield* withErrorPrefix(
@@ -90,7 +114,10 @@ export function* changeTemplates(
         sendChange(k, info, changed, flags.string('field-manager'), dryRun),
       );
       if (answer === undefined && !evenUnchanged) continue;
-      printer.print(withKindOf(info.object, answer ?? info.object), operation + dryRunSuffix(dryRun));
+      printer.print(
+        withKindOf(info.object, answer ?? info.object),
+        operation + dryRunSuffix(dryRun),
+      );
     } catch (error) {
       errors.push(error);
     }
@@ -99,4 +126,7 @@ export function* changeTemplates(
 }
 
 export const matches = (pattern: string, name: string): boolean =>
-  pattern === '' || pattern === '*' || pattern === name || (pattern.endsWith('*') && name.startsWith(pattern.slice(0, -1)));
+  pattern === '' ||
+  pattern === '*' ||
+  pattern === name ||
+  (pattern.endsWith('*') && name.startsWith(pattern.slice(0, -1)));

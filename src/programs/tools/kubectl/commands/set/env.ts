@@ -6,7 +6,14 @@ import type { Command } from '../../command.ts';
 import { CommandError, throwAll } from '../../errors.ts';
 import { flag } from '#client/pflag.ts';
 import { quote } from '#api/meta/go-text.ts';
-import type { PodSpec, EnvVar, EnvVarSource, Container, ConfigMap, Secret } from '#api/generated/core-v1.ts';
+import type {
+  PodSpec,
+  EnvVar,
+  EnvVarSource,
+  Container,
+  ConfigMap,
+  Secret,
+} from '#api/generated/core-v1.ts';
 import type { Kubectl } from '../../kubectl.ts';
 import { filesGiven, readStdin } from '../../manifest-files.ts';
 import { atPath, fetchTargets, podSpecPath } from '../act.ts';
@@ -43,7 +50,9 @@ export const env: Command = {
           .filter((line) => line.includes('=')),
       );
     if (split.resources.length < 1 && !filesGiven(k))
-      throw new CommandError('one or more resources must be specified as <resource> <name> or <resource>/<name>');
+      throw new CommandError(
+        'one or more resources must be specified as <resource> <name> or <resource>/<name>',
+      );
     const additions: EnvVar[] = [];
     const removals: string[] = [];
     for (const change of changes) {
@@ -51,10 +60,14 @@ export const env: Command = {
       if (equals > 0) {
         const name = change.slice(0, equals);
         const problems = isEnvVarName(name);
-        if (problems.length > 0) throw new CommandError(`"${name}" is not a valid key name: ${problems.join(';')}`);
+        if (problems.length > 0)
+          throw new CommandError(`"${name}" is not a valid key name: ${problems.join(';')}`);
         additions.push({ name, value: change.slice(equals + 1) });
       } else if (change.endsWith('-')) removals.push(change.slice(0, -1));
-      else throw new CommandError(`environment variables must be of the form key=value and can only be a single string: ${change}`);
+      else
+        throw new CommandError(
+          `environment variables must be of the form key=value and can only be a single string: ${change}`,
+        );
     }
     if (flags.string('from') !== '') additions.push(...(yield* importFrom(k)));
     const pattern = flags.string('containers');
@@ -62,7 +75,10 @@ export const env: Command = {
     yield* changeTemplates(k, split.resources, 'env updated', (spec, info) => {
       const containers = spec.containers ?? [];
       const chosen = containers.filter((container) => matches(pattern, container.name));
-      if (chosen.length === 0) k.warn(`${info.mapping.kind}/${info.name} does not have any containers matching ${quote(pattern)}`);
+      if (chosen.length === 0)
+        k.warn(
+          `${info.mapping.kind}/${info.name} does not have any containers matching ${quote(pattern)}`,
+        );
       if (!flags.bool('overwrite')) {
         for (const container of chosen)
           for (const existing of container.env ?? []) {
@@ -74,17 +90,24 @@ export const env: Command = {
       }
       return {
         ...spec,
-        containers: containers.map((container) => (matches(pattern, container.name) ? withEnv(container, additions, removals) : container)),
+        containers: containers.map((container) =>
+          matches(pattern, container.name) ? withEnv(container, additions, removals) : container,
+        ),
       };
     });
   },
 };
 
-function withEnv(container: Container, additions: readonly EnvVar[], removals: readonly string[]): Container {
+function withEnv(
+  container: Container,
+  additions: readonly EnvVar[],
+  removals: readonly string[],
+): Container {
   let list = (container.env ?? [])
     .filter((each) => !removals.includes(each.name))
     .map((each) => additions.find((added) => added.name === each.name) ?? each);
-  for (const added of additions) if (!list.some((each) => each.name === added.name)) list = [...list, added];
+  for (const added of additions)
+    if (!list.some((each) => each.name === added.name)) list = [...list, added];
   if (list.length === 0) {
     const { env: _, ...rest } = container;
     return rest;
@@ -97,7 +120,8 @@ function* importFrom(k: Kubectl): Task<EnvVar[]> {
   const mapping = yield* k.discovery.find(type);
   const object: ConfigMap | Secret = yield* k.call('GET', k.path(mapping, k.namespace, name));
   const keys = k.flags.list('keys');
-  if (mapping.kind !== 'Secret' && mapping.kind !== 'ConfigMap') throw new CommandError('unsupported resource specified in --from');
+  if (mapping.kind !== 'Secret' && mapping.kind !== 'ConfigMap')
+    throw new CommandError('unsupported resource specified in --from');
   const ref = mapping.kind === 'Secret' ? 'secretKeyRef' : 'configMapKeyRef';
   return Object.keys(object.data ?? {})
     .sort()
@@ -113,14 +137,19 @@ function* listEnv(k: Kubectl, resources: readonly string[], pattern: string): Ta
   const { infos, errors } = yield* fetchTargets(k, resources, { keepGoing: true });
   for (const info of infos) {
     const path = podSpecPath(info.object);
-    const spec = path === undefined ? undefined : (atPath(info.object, path) as PodSpec | undefined);
+    const spec =
+      path === undefined ? undefined : (atPath(info.object, path) as PodSpec | undefined);
     for (const container of [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]) {
       if (!matches(pattern, container.name)) continue;
       k.line(`# ${info.mapping.kind} ${info.name}, container ${container.name}`);
       const unresolved: string[] = [];
       for (const each of container.env ?? []) {
         if (each.valueFrom === undefined) k.line(`${each.name}=${each.value ?? ''}`);
-        else if (k.flags.bool('resolve') && each.valueFrom.fieldRef === undefined && each.valueFrom.resourceFieldRef === undefined)
+        else if (
+          k.flags.bool('resolve') &&
+          each.valueFrom.fieldRef === undefined &&
+          each.valueFrom.resourceFieldRef === undefined
+        )
           k.line(`${each.name}=${yield* resolveRef(k, each.valueFrom)}`);
         else {
           k.line(`# ${each.name} from ${refText(each.valueFrom)}`);
@@ -137,8 +166,10 @@ function* listEnv(k: Kubectl, resources: readonly string[], pattern: string): Ta
 }
 
 function refText(from: EnvVarSource): string {
-  if (from.configMapKeyRef !== undefined) return `configmap ${from.configMapKeyRef.name}, key ${from.configMapKeyRef.key}`;
-  if (from.secretKeyRef !== undefined) return `secret ${from.secretKeyRef.name}, key ${from.secretKeyRef.key}`;
+  if (from.configMapKeyRef !== undefined)
+    return `configmap ${from.configMapKeyRef.name}, key ${from.configMapKeyRef.key}`;
+  if (from.secretKeyRef !== undefined)
+    return `secret ${from.secretKeyRef.name}, key ${from.secretKeyRef.key}`;
   if (from.fieldRef !== undefined) return `field path ${from.fieldRef.fieldPath}`;
   return `resource ${from.resourceFieldRef?.resource ?? ''}`;
 }
@@ -146,7 +177,9 @@ function refText(from: EnvVarSource): string {
 function* resolveRef(k: Kubectl, from: EnvVarSource): Task<string> {
   const ref = from.configMapKeyRef ?? from.secretKeyRef;
   if (ref === undefined) return '';
-  const mapping = yield* k.discovery.find(from.configMapKeyRef === undefined ? 'secrets' : 'configmaps');
+  const mapping = yield* k.discovery.find(
+    from.configMapKeyRef === undefined ? 'secrets' : 'configmaps',
+  );
   const object: ConfigMap | Secret = yield* k.call('GET', k.path(mapping, k.namespace, ref.name));
   const value = object.data?.[ref.key] ?? '';
   return from.configMapKeyRef === undefined ? (decodeBase64(value) ?? '') : value;

@@ -30,16 +30,24 @@ const image: Command = {
     '  # ... for all\n  kubectl set image deployment/web *=nginx:1.27',
   flags: [recordFlag, ...shared],
   *run(k, flags) {
-    const { resources, changes } = { resources: flags.args.filter((arg) => !isPair(arg)), changes: flags.args.filter(isPair) };
+    const { resources, changes } = {
+      resources: flags.args.filter((arg) => !isPair(arg)),
+      changes: flags.args.filter(isPair),
+    };
     const errors: string[] = [];
     if (resources.length < 1 && !filesGiven(k)) errors.push(missingResource);
     if (changes.length === 0) errors.push('at least one image update is required');
     else if (changes.filter((change) => change.startsWith('*=')).length > 0 && changes.length > 1)
-      errors.push('all containers are already specified by *, but saw more than one container_name=container_image pairs');
+      errors.push(
+        'all containers are already specified by *, but saw more than one container_name=container_image pairs',
+      );
     if (errors.length > 0 && resources.length < 1) throw new CommandError(missingResource);
     const pairs = changes.map((change) => {
       const equals = change.indexOf('=');
-      if (equals <= 0) throw new CommandError(`invalid image expression ${quote(change)}: expected container=image`);
+      if (equals <= 0)
+        throw new CommandError(
+          `invalid image expression ${quote(change)}: expected container=image`,
+        );
       return [change.slice(0, equals), change.slice(equals + 1)] as const;
     });
     if (errors.length > 0) {
@@ -54,8 +62,13 @@ const image: Command = {
         const { initContainers, containers = [] } = result;
         if (![...(initContainers ?? []), ...containers].some(isNamed))
           throw new CommandError(`unable to find container named ${quote(name)}`);
-        const replace = (container: Container): Container => (isNamed(container) ? { ...container, image: value } : container);
-        result = { ...result, ...definedFields({ initContainers: initContainers?.map(replace) }), containers: containers.map(replace) };
+        const replace = (container: Container): Container =>
+          isNamed(container) ? { ...container, image: value } : container;
+        result = {
+          ...result,
+          ...definedFields({ initContainers: initContainers?.map(replace) }),
+          containers: containers.map(replace),
+        };
       }
       return result;
     });
@@ -79,7 +92,9 @@ const resources: Command = {
   *run(k, flags) {
     if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingResource);
     if (flags.string('limits') === '' && flags.string('requests') === '')
-      throw new CommandError('you must specify an update to requests or limits (in the form of --requests/--limits)');
+      throw new CommandError(
+        'you must specify an update to requests or limits (in the form of --requests/--limits)',
+      );
     const limits = parseList(flags.string('limits'));
     const requests = parseList(flags.string('requests'));
     const pattern = flags.string('containers');
@@ -91,11 +106,21 @@ const resources: Command = {
         ...spec,
         containers: containers.map((container) => {
           if (!matches(pattern, container.name)) return container;
-          const merged = (name: 'limits' | 'requests', list: Record<string, string>): ResourceRequirements => {
+          const merged = (
+            name: 'limits' | 'requests',
+            list: Record<string, string>,
+          ): ResourceRequirements => {
             const all = { ...(container.resources?.[name] ?? {}), ...list };
             return Object.keys(all).length === 0 ? {} : { [name]: all };
           };
-          return { ...container, resources: { ...container.resources, ...merged('limits', limits), ...merged('requests', requests) } };
+          return {
+            ...container,
+            resources: {
+              ...container.resources,
+              ...merged('limits', limits),
+              ...merged('requests', requests),
+            },
+          };
         }),
       };
     });
@@ -106,7 +131,8 @@ export function parseList(text: string): Record<string, string> {
   const found: Record<string, string> = {};
   for (const pair of text.split(',').filter((each) => each !== '')) {
     const [name = '', value, ...more] = pair.split('=');
-    if (value === undefined || more.length > 0) throw new CommandError(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
+    if (value === undefined || more.length > 0)
+      throw new CommandError(`Invalid argument syntax ${pair}, expected <resource>=<value>`);
     const problem = parseQuantity(value);
     if (typeof problem === 'string') throw new CommandError(problem);
     found[name] = value;
@@ -137,10 +163,16 @@ const selector: Command = {
   name: 'selector',
   use: 'set selector (-f FILENAME | TYPE NAME) EXPRESSIONS [--resource-version=version] [options]',
   short: 'Change which pods a Service selects',
-  flags: [recordFlag, ...shared, flag.string('resource-version', 'Fail unless the object still has this resourceVersion.')],
+  flags: [
+    recordFlag,
+    ...shared,
+    flag.string('resource-version', 'Fail unless the object still has this resourceVersion.'),
+  ],
   *run(k, flags) {
     const expression = flags.args[flags.args.length - 1];
-    const { infos, errors } = yield* fetchTargets<Service>(k, flags.args.slice(0, -1), { keepGoing: true });
+    const { infos, errors } = yield* fetchTargets<Service>(k, flags.args.slice(0, -1), {
+      keepGoing: true,
+    });
     if (expression === undefined) throw new CommandError('one selector is required');
     const dryRun = dryRunOf(k);
     const here = dryRun === 'client' || flags.bool('local');
@@ -148,20 +180,32 @@ const selector: Command = {
     const resourceVersion = flags.string('resource-version');
     for (const info of infos) {
       try {
-        if (info.mapping.kind !== 'Service') throw new CommandError('setting a selector is only supported for Services');
+        if (info.mapping.kind !== 'Service')
+          throw new CommandError('setting a selector is only supported for Services');
         const { matchLabels: selector = {}, matchExpressions = [] } = labelSelector(expression);
         if (matchExpressions.length > 0) {
           const expressionList = matchExpressions
             .map((each) => `{${each.key} ${each.operator} [${(each.values ?? []).join(' ')}]}`)
             .join(' ');
-          throw new CommandError(`match expression [${expressionList}] not supported on this object`);
+          throw new CommandError(
+            `match expression [${expressionList}] not supported on this object`,
+          );
         }
         const changed = k.recorded({ ...info.object, spec: { ...info.object.spec, selector } });
         const patch = withResourceVersion(
-          createStrategicPatch(asJson(info.object), asJson(changed), patchSchemaFor('v1', 'Service')),
+          createStrategicPatch(
+            asJson(info.object),
+            asJson(changed),
+            patchSchemaFor('v1', 'Service'),
+          ),
           resourceVersion,
         );
-        const answer = here ? changed : yield* patchObject(k, info, 'strategic', patch, { manager: flags.string('field-manager'), dryRun });
+        const answer = here
+          ? changed
+          : yield* patchObject(k, info, 'strategic', patch, {
+              manager: flags.string('field-manager'),
+              dryRun,
+            });
         printer.print(withKindOf(info.object, answer), `selector updated${dryRunSuffix(dryRun)}`);
       } catch (error) {
         errors.push(error);
@@ -174,7 +218,8 @@ const selector: Command = {
 /** `ns:name` of a service account. */
 function serviceAccountSubject(text: string): Subject {
   const [namespace = '', name = '', ...more] = text.split(':');
-  if (namespace === '' || name === '' || more.length > 0) throw new CommandError('serviceaccount must be <namespace>:<name>');
+  if (namespace === '' || name === '' || more.length > 0)
+    throw new CommandError('serviceaccount must be <namespace>:<name>');
   return { kind: 'ServiceAccount', name, namespace };
 }
 
@@ -197,7 +242,10 @@ const subject: Command = {
       ...flags.list('serviceaccount').map(serviceAccountSubject),
     ];
     if (flags.args.length === 0 && !filesGiven(k)) throw new CommandError(missingResource);
-    if (wanted.length === 0) throw new CommandError('you must specify at least one value of user, group or serviceaccount');
+    if (wanted.length === 0)
+      throw new CommandError(
+        'you must specify at least one value of user, group or serviceaccount',
+      );
     const dryRun = dryRunOf(k);
     const printer = new ResultPrinter(k);
     const { infos, errors } = yield* fetchTargets<RoleBinding>(k, flags.args, { keepGoing: true });
@@ -211,7 +259,10 @@ const subject: Command = {
         const added = wanted.filter(
           (each) =>
             !present.some(
-              (other) => other.kind === each.kind && other.name === each.name && (other.namespace ?? '') === (each.namespace ?? ''),
+              (other) =>
+                other.kind === each.kind &&
+                other.name === each.name &&
+                (other.namespace ?? '') === (each.namespace ?? ''),
             ),
         );
         const answer = yield* sendChange(
