@@ -1,5 +1,6 @@
 // Every sentence that the run can say, by key, with the parameters it takes. The texts are
 // src/ui/i18n/<language>/hops.json, one per key.
+import type { Sentence } from '#actions/text.ts';
 import type { EventId } from '#kernel/host.ts';
 
 export interface SentenceParams {
@@ -129,14 +130,8 @@ export interface SentenceParams {
 
 export type SentenceKey = keyof SentenceParams;
 
-/** The form sent to the page, which translates it. */
-export interface Sentence {
-  readonly key: string;
-  readonly params: Readonly<Record<string, string | number>>;
-}
-
 export function sentence<K extends SentenceKey>(key: K, params: SentenceParams[K]): Sentence {
   return { key, params: params as Readonly<Record<string, string | number>> };
 }
 
-export type { EventId };
+export type { EventId, Sentence };

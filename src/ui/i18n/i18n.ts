@@ -3,7 +3,7 @@
 import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import { actionTexts } from '#actions/actions.ts';
-import { addFormats } from './particles.ts';
+import { addFormats } from './formats.ts';
 import { settingsStore, type Language, keepLanguage } from '../store/settings.ts';
 import { runStore } from '../store/run-store.ts';
 

@@ -2,7 +2,7 @@
 import { createInstance } from 'i18next';
 import { readFileSync } from 'node:fs';
 import type { Sentence } from '../../sentences.ts';
-import { addFormats } from '#ui/i18n/particles.ts';
+import { addFormats, formatText } from '#ui/i18n/formats.ts';
 import { actionTexts } from '#actions/actions.ts';
 
 export const textsOf = (language: string, file = 'story'): Readonly<Record<string, string>> =>
@@ -39,7 +39,8 @@ await page.init({
 addFormats(page);
 
 /** `!key` when there is no text. */
-export function say(language: 'en' | 'ko', { key, params }: Sentence): string {
+export function say(language: 'en' | 'ko', { key, params, text }: Sentence): string {
+  if (text !== undefined) return formatText(text, { runtime: 'containerd', ...params }, language);
   const look = page.t.bind(page) as unknown as (
     key: string,
     options: Record<string, unknown>,

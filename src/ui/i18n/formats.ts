@@ -2,6 +2,7 @@
 // names, numbers as words, lists. In a text: `{{node, 이}}` is "w2가" or "w1이"; `{{nodes, and}}`
 // joins "w1, w3"; `{{kind, kind}}` names a kind; `{{count, word}}` is "three".
 import type { i18n } from 'i18next';
+import type { Sentence, Text } from '#actions/text.ts';
 
 /** After a consonant, after a vowel. */
 const particles: Readonly<Record<string, readonly [string, string]>> = {
@@ -110,32 +111,50 @@ const parts: Readonly<Record<string, readonly [string, string]>> = {
   'kube-apiserver': ['API server', 'API 서버'],
 };
 
-/** Call it after `init`. */
+type Format = (value: string, language: string) => string;
+
+const asWord = (value: string): string => numbers[Number(value)] ?? value;
+
+const formats: Readonly<Record<string, Format>> = {
+  ...Object.fromEntries(
+    Object.keys(particles).map((name) => [name, (value: string) => withParticle(value, name)]),
+  ),
+  and: joined,
+  word: asWord,
+  all: (value) => (value === '2' ? 'Both' : `All ${asWord(value)}`),
+  capital: (value) => value.replace(/^./, (first) => first.toUpperCase()),
+  part: (value, language) => parts[value]?.[language === 'ko' ? 1 : 0] ?? value,
+  kind: (value, language) => (language === 'ko' ? (koreanKinds[value] ?? value) : value),
+};
+
+/**
+ * Fills in a text's placeholders. Without a Korean template the result is English.
+ *
+ * @throws if a placeholder names a format that does not exist.
+ */
+export function formatText(text: Text, params: Sentence['params'], wanted: string): string {
+  const language = wanted === 'ko' && text.ko !== undefined ? 'ko' : 'en';
+  const forms = text[language] ?? text.en;
+  const template =
+    typeof forms === 'string' ? forms : forms[params['count'] === 1 ? 'one' : 'other'];
+  return template.replace(/\{\{(.+?)\}\}/g, (_, placeholder: string) => {
+    const [name = '', ...formatNames] = placeholder.split(/,\s*/);
+    let value = String(params[name]);
+    for (const formatName of formatNames) {
+      const format = formats[formatName];
+      if (format === undefined) throw new Error(`Unknown format in {{${placeholder}}}`);
+      value = format(value, language);
+    }
+    return value;
+  });
+}
+
+/** Gives i18next the same formats. Call it after `init`. */
 export function addFormats({ services }: i18n): void {
   // Korean grammar has no plural, so i18next would never take a text `_one`. But "all of the 1
   // pods" is as wrong there as in English.
   const plurals = new Intl.PluralRules('en');
   (services.pluralResolver as { getRule: () => Intl.PluralRules }).getRule = () => plurals;
-  const formatter = services.formatter;
-  if (formatter === undefined) return;
-  for (const particle of Object.keys(particles))
-    formatter.add(particle, (value: unknown) => withParticle(String(value), particle));
-  formatter.add('and', (value: unknown, language: string | undefined) =>
-    joined(String(value), language ?? 'en'),
-  );
-  formatter.add('word', (value: unknown) => numbers[Number(value)] ?? String(value));
-  formatter.add('all', (value: unknown) =>
-    value === 2 ? 'Both' : `All ${numbers[Number(value)] ?? String(value)}`,
-  );
-  formatter.add('capital', (value: unknown) =>
-    String(value).replace(/^./, (first) => first.toUpperCase()),
-  );
-  formatter.add(
-    'part',
-    (value: unknown, language: string | undefined) =>
-      parts[String(value)]?.[language === 'ko' ? 1 : 0] ?? String(value),
-  );
-  formatter.add('kind', (value: unknown, language: string | undefined) =>
-    language === 'ko' ? (koreanKinds[String(value)] ?? String(value)) : String(value),
-  );
+  for (const [name, format] of Object.entries(formats))
+    services.formatter?.add(name, (value, language) => format(String(value), language ?? 'en'));
 }

@@ -1,0 +1,36 @@
+// Typed texts, from their declaration to the words on the page.
+import { expect, it } from 'vitest';
+import { defineText, type Sentence } from '#actions/text.ts';
+import { formatText } from './formats.ts';
+
+const say = ({ text, params }: Sentence, language: string) => formatText(text!, params, language);
+
+const lost = defineText('lost', {
+  en: { one: '{{node}} lost a pod.', other: '{{node}} lost {{count, word}} pods.' },
+  ko: '{{node, 이}} 파드 {{count}}개를 잃었어요.',
+});
+
+it('fills in parameters, formats them and chooses by the count', () => {
+  expect(say(lost({ node: 'w1', count: 1 }), 'en')).toBe('w1 lost a pod.');
+  expect(say(lost({ node: 'w2', count: 3 }), 'en')).toBe('w2 lost three pods.');
+  expect(say(lost({ node: 'w2', count: 3 }), 'ko')).toBe('w2가 파드 3개를 잃었어요.');
+});
+
+it('falls back to English, with English formats', () => {
+  const joined = defineText('joined', { en: '{{nodes, and}} joined.' });
+  expect(say(joined({ nodes: 'w1, w2' }), 'ko')).toBe('w1 and w2 joined.');
+});
+
+it('does not read placeholders in a parameter', () => {
+  expect(say(lost({ node: '{{count}}', count: 1 }), 'en')).toBe('{{count}} lost a pod.');
+});
+
+it('does not compile with a misspelt or missing parameter', () => {
+  // @ts-expect-error The parameter is called `node`.
+  lost({ nod: 'w1', count: 1 });
+  // @ts-expect-error The count is missing.
+  lost({ node: 'w1' });
+  const slip = defineText('slip', { en: '{{service}}', ko: '{{servcie}}' });
+  // @ts-expect-error The Korean text asks for a parameter that nobody gives.
+  slip({ service: 'web' });
+});
