@@ -25,6 +25,22 @@ beforeAll(() => {
   );
 });
 
+it('kubectl get --watch prints a row for each change, under one header', () => {
+  const rows = shell(
+    'timeout 15 kubectl get pods -l run=watched -w & sleep 1; kubectl run watched --image=nginx >/dev/null; wait',
+  )
+    .trimEnd()
+    .split('\n')
+    .map((line) => line.split(/ +/).slice(0, 3).join(' '));
+  expect(rows.filter((row, at) => row !== rows[at - 1])).toEqual([
+    'NAME READY STATUS',
+    'watched 0/1 Pending',
+    'watched 0/1 ContainerCreating',
+    'watched 1/1 Running',
+  ]);
+  shell('kubectl delete pod watched');
+});
+
 describe('kubectl cp', () => {
   it('brings a folder into a container and back', () => {
     shell(

@@ -110,6 +110,8 @@ function eventPrinter(
   const withEvents = k.flags.bool('output-watch-events');
   const writer = new TabWriter(tableOptions);
   let headersDone = false;
+  // The server sends the columns only with the first event of a watch.
+  let columnDefinitions: NonNullable<Table['columnDefinitions']> = [];
   return (object: Answer, event: string): void => {
     if (printer !== undefined) {
       const format = k.flags.string('output');
@@ -118,9 +120,11 @@ function eventPrinter(
       else k.out(printer({ type: event, object: withoutManagedFields(object) }));
       return;
     }
+    const table = asTable(k, object);
+    if (table.columnDefinitions?.length) columnDefinitions = table.columnDefinitions;
     writeTable(
       writer,
-      asTable(k, object),
+      { ...table, columnDefinitions },
       styleOf(
         k,
         target.mapping,
