@@ -77,6 +77,26 @@ test('vi, kubectl edit, and nano on a node @walk', async ({ terrarium }) => {
     await expect.poll(() => said.textContent()).toMatch(/^ {2}yPath: a\npath: b\s*$/);
   });
 
+  await test.step('vi writes and reads other files, and leaves the open one alone', async () => {
+    await edit(
+      terrarium,
+      'echo one > x.txt; vi x.txt; tail x.txt y.txt',
+      ':set ai\n',
+      'o  two\nthree',
+    );
+    await page.keyboard.press('Escape');
+    await page.keyboard.type(':w case.txt\n');
+    await expect(status).toContainText('E13: File exists');
+    await page.keyboard.type(':r x.txt\n');
+    await expect(status).toContainText('"x.txt" 1L');
+    await page.keyboard.type(':w y.txt\n');
+    await expect(status).toContainText('"y.txt" [New] 4L written');
+    await page.keyboard.type(':set noai\n:q!\n');
+    await expect
+      .poll(() => said.textContent())
+      .toMatch(/^==> x.txt <==\none\n\n==> y.txt <==\none\n {2}two\n {2}three\none\s*$/);
+  });
+
   await test.step('nano writes a file on a node over ssh, and a reload keeps what it has not written', async () => {
     await terrarium.type('ssh w1-k8s');
     await expect(page.locator('[data-terminal] label')).toContainText('w1-k8s');

@@ -52,6 +52,8 @@ export type Command =
       readonly editor: number;
       readonly text?: string;
       readonly staysOpen?: true;
+      /** Reads or writes this file instead of the open one. The editor stays open. */
+      readonly other?: OtherFile;
     }
   | { readonly do: 'save'; readonly machine: string; readonly files: readonly HomeFile[] }
   /** What a real webhook answered to the relay's call number `id`. */
@@ -117,4 +119,10 @@ export interface ExternalData {
   /** The client's two messages of a TLS handshake; `certificate` as in a head, '' for none. */
   readonly tls?: { readonly serverName: string } | { readonly certificate: string };
   readonly text?: string;
+}
+
+/** A file that vi reads (`:r`) or writes (`:w`, or `:w!` to overwrite) beside the open one. */
+export interface OtherFile {
+  readonly verb: 'read' | 'write' | 'overwrite';
+  readonly name: string;
 }

@@ -77,7 +77,7 @@ export class LiveRun extends RecordedRun {
       if (this.watchedFamily !== undefined && type === 'net.message')
         this.countDeparture(event.data as MessageEvent);
       if (type === 'shell.done') this.linesDone++;
-      if (type.startsWith('shell.') || type === 'editor.opened') terminals.see(event);
+      if (type.startsWith('shell.') || type.startsWith('editor.')) terminals.see(event);
     });
   }
 

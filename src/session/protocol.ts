@@ -337,11 +337,23 @@ export interface TerminalOutput extends TerminalPlace {
   /**
    * line: the shell read this line at its prompt. typed: the user typed this into a running
    * command. edit: a program waits for the user to edit `text`. written: the user wrote `text` and
-   * goes on editing. edited: the user closed that editor.
+   * goes on editing. edited: the user closed that editor. reply: the editor has read or written
+   * another file.
    */
-  readonly kind: 'line' | 'typed' | 'stdout' | 'stderr' | 'exit' | 'edit' | 'written' | 'edited';
+  readonly kind:
+    | 'line'
+    | 'typed'
+    | 'stdout'
+    | 'stderr'
+    | 'exit'
+    | 'edit'
+    | 'written'
+    | 'edited'
+    | 'reply';
   readonly text: string;
   readonly edit?: OpenEditor;
+  /** The editor's line about another file, and that file's text if it was read. */
+  readonly reply?: { readonly message: string; readonly text?: string };
   readonly exitCode?: number;
   /** The prompt for the next line. */
   readonly prompt?: string;

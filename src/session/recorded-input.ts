@@ -66,6 +66,9 @@ export const commandSchema = v.variant('do', [
     editor: v.pipe(v.number(), v.integer(), v.minValue(1)),
     text: v.optional(text),
     staysOpen: v.optional(v.literal(true)),
+    other: v.optional(
+      v.strictObject({ verb: v.picklist(['read', 'write', 'overwrite']), name: header }),
+    ),
   }),
   v.strictObject({
     do: v.literal('save'),

@@ -6,7 +6,7 @@ import { definedFields } from '#api/meta/defined-fields.ts';
 import type { Mailbox, ProcessHandle } from '#kernel/host.ts';
 import type { TraceEvent, World } from '#kernel/world.ts';
 import type { ShellEvent } from '#programs/tools/shell/events.ts';
-import { findEditor, type EditorEvent } from '#wire/editor.ts';
+import { findEditor, type EditorEvent, type EditorReplyEvent } from '#wire/editor.ts';
 import { PrintedSum } from './printed-sum.ts';
 import { maxPrintedLength } from './opening.ts';
 import type { TerminalOutput } from './protocol.ts';
@@ -176,18 +176,31 @@ export class Terminals {
   }
 
   /** Writes an editor's text, closes the editor, or both. */
-  edit({ machine, editor, text, staysOpen }: Command & { readonly do: 'edit' }): void {
-    findEditor(this.world, machine, editor)?.put(definedFields({ text, staysOpen }));
+  edit({ machine, editor, text, staysOpen, other }: Command & { readonly do: 'edit' }): void {
+    findEditor(this.world, machine, editor)?.put(definedFields({ text, staysOpen, other }));
+    if (other !== undefined) return;
+    const kind = staysOpen === undefined ? 'edited' : 'written';
+    this.showInEditor(machine, editor, { kind, text: text ?? '' });
+  }
+
+  private showInEditor(
+    machine: string,
+    editor: number,
+    output: Pick<TerminalOutput, 'kind' | 'text' | 'reply'>,
+  ): void {
     const opened = this.outputs.findLast(
       ({ edit }) => edit?.machine === machine && edit.editor === editor,
     );
-    if (opened !== undefined)
-      this.show(opened, { kind: staysOpen === undefined ? 'edited' : 'written', text: text ?? '' });
+    if (opened !== undefined) this.show(opened, output);
   }
 
   see(event: TraceEvent): void {
-    const data = event.data as ShellEvent | EditorEvent;
+    const data = event.data as ShellEvent | EditorEvent | EditorReplyEvent;
     if (data.type === 'editor.opened') return this.showEditor(event.machine, data);
+    if (data.type === 'editor.replied') {
+      const reply = { message: data.message, ...definedFields({ text: data.text }) };
+      return this.showInEditor(event.machine, data.editor, { kind: 'reply', text: '', reply });
+    }
     const shell = this.shells.findLast(
       ({ place, process }) => place.machine === event.machine && process.name === event.process,
     );

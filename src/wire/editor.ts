@@ -1,5 +1,6 @@
 // Lets a simulated program ask the user to edit a text. The program traces an event and waits; the
 // session shows an editor, and hands over what the user writes.
+import { notSimulated } from '#api/limits/not-simulated.ts';
 import type { Host, Mailbox } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
 import type { World } from '#kernel/world.ts';
@@ -20,24 +21,40 @@ export interface EditorEvent extends EditRequest {
   readonly problem?: string;
 }
 
+/** The editor's line about another file, and that file's text if it was read. */
+export interface EditorReply {
+  readonly message: string;
+  readonly text?: string;
+}
+
+export interface EditorReplyEvent extends EditorReply {
+  readonly type: 'editor.replied';
+  readonly editor: number;
+}
+
+/** The files of the program that opened an editor. */
+export interface EditorFiles {
+  /** Writes the open file. Returns why it could not: then the editor opens again with that text. */
+  write(text: string): string | undefined;
+  otherFile(other: NonNullable<EditorStep['other']>, text: string): EditorReply;
+}
+
 /** The user's action in an editor: `:w` has both fields, `:wq` only the text, `:q!` neither. */
 export interface EditorStep {
   readonly text?: string;
   readonly staysOpen?: true;
+  /** Reads or writes this file instead of the open one. The editor stays open. */
+  readonly other?: { readonly verb: 'read' | 'write' | 'overwrite'; readonly name: string };
 }
 
 const view = 'editor';
+const noFiles: EditorReply = { message: notSimulated('other files in this editor') };
 
 /**
- * Waits until the user closes the editor, and returns the text as it was last written. `write` is
- * called each time it is written, and returns why it could not: then the editor opens again with
- * that text. A process can open one editor at a time.
+ * Waits until the user closes the editor, and returns the text as it was last written. A process
+ * can open one editor at a time.
  */
-export function* editText(
-  host: Host,
-  request: EditRequest,
-  write?: (text: string) => string | undefined,
-): Task<string> {
+export function* editText(host: Host, request: EditRequest, files?: EditorFiles): Task<string> {
   const steps = host.tasks.mailbox<EditorStep>();
   host.trace.expose(view, () => steps);
   const open = (again?: Partial<EditorEvent>) =>
@@ -46,11 +63,16 @@ export function* editText(
   let written = request.text;
   try {
     for (;;) {
-      const { text, staysOpen } = (yield* steps.take()) ?? {};
+      const { text, staysOpen, other } = (yield* steps.take()) ?? {};
       // Trace the following work back to the line that opened the editor.
       host.trace.follow(cause);
+      if (other !== undefined) {
+        const reply = files?.otherFile(other, text ?? '') ?? noFiles;
+        host.trace.emit<EditorReplyEvent>({ type: 'editor.replied', editor: host.pid, ...reply });
+        continue;
+      }
       if (text !== undefined) {
-        const problem = write?.(text);
+        const problem = files?.write(text);
         if (problem !== undefined) {
           open({ text, problem });
           continue;

@@ -1,7 +1,7 @@
 // The actions of menus and buttons. Where the terminal has a command for an action, the action
 // prints that command.
 import { t } from 'i18next';
-import type { Command, HomeFile } from '#actions/command.ts';
+import type { OtherFile, Command, HomeFile } from '#actions/command.ts';
 import type { InFlightMessage } from '#session/protocol.ts';
 import type { FaultRecord, PodRecord } from '#scene/records.ts';
 import type { Offer } from '#scene/story/story.ts';
@@ -115,12 +115,13 @@ export function stop(terminal: TerminalId): void {
  */
 export async function stepEditor(
   edit: OpenEdit,
-  step: { readonly text?: string; readonly staysOpen?: true },
+  step: { readonly text?: string; readonly staysOpen?: true; readonly other?: OtherFile },
 ): Promise<boolean> {
   const path = draftPathOf(edit);
   const draft = drafts.all()[path];
   const accepted = await send({ do: 'edit', machine: edit.machine, editor: edit.editor, ...step });
-  if (accepted !== undefined && drafts.all()[path] === draft) drafts.discard(path);
+  const isSaved = accepted !== undefined && step.other === undefined;
+  if (isSaved && drafts.all()[path] === draft) drafts.discard(path);
   return accepted !== undefined;
 }
 

@@ -23,7 +23,11 @@ export function placeOf(id: TerminalId): TerminalPlace {
  * `text` is the file as it was opened or last written. `turn` tells the editors apart that one
  * program opens one after the other.
  */
-export type OpenEdit = OpenEditor & { readonly text: string; readonly turn: number };
+export type OpenEdit = OpenEditor & {
+  readonly text: string;
+  readonly turn: number;
+  readonly reply?: TerminalOutput['reply'];
+};
 let nextTurn = 1;
 
 export interface TerminalState {
@@ -101,6 +105,8 @@ function take(state: TerminalState, output: TerminalOutput): TerminalState {
       };
     case 'written':
       return withEdit(state.edits[id] && { ...state.edits[id], text, problem: undefined });
+    case 'reply':
+      return withEdit(state.edits[id] && { ...state.edits[id], reply: output.reply });
     case 'edited':
       return withEdit(undefined);
     default:

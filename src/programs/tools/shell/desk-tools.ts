@@ -3,7 +3,7 @@ import { notSimulated } from '#api/limits/not-simulated.ts';
 import { readOptions } from '#client/options.ts';
 import { readImageFacts } from '#images/image-facts.ts';
 import type { Host, Program } from '#kernel/host.ts';
-import { editText, type EditRequest } from '#wire/editor.ts';
+import { editText, type EditorFiles, type EditRequest } from '#wire/editor.ts';
 import { applet, simple } from './coreutils/applet.ts';
 import { absolutePath, exists, readFileText, refusalOf, whyUnreadable } from './files.ts';
 
@@ -17,6 +17,28 @@ function tryToWrite({ disk }: Host, path: string, text: string): string | undefi
     if (refusal === undefined) throw error;
     return refusal.why;
   }
+}
+
+/** vi's `:r name` and `:w name`, with Vim's messages. */
+function filesOf(host: Host, openPath: string): EditorFiles {
+  const lineCount = (text: string) => text.match(/[^\n]*\n|[^\n]+$/g)?.length ?? 0;
+  return {
+    write: (text) => tryToWrite(host, openPath, text),
+    otherFile({ verb, name }, text) {
+      const path = absolutePath(host, name.replace(/^~(?=\/)/, host.env['HOME'] ?? '/root'));
+      if (verb === 'read') {
+        const read = readFileText(host.disk, path);
+        if (read === undefined) return { message: `E484: Can't open file ${name}` };
+        return { message: `"${name}" ${lineCount(read)}L`, text: read };
+      }
+      const isNew = !exists(host.disk, path);
+      if (!isNew && verb === 'write' && path !== openPath)
+        return { message: 'E13: File exists (add ! to override)' };
+      if (tryToWrite(host, path, text) !== undefined)
+        return { message: `"${name}" E212: Can't open file for writing` };
+      return { message: `"${name}" ${isNew ? '[New] ' : ''}${lineCount(text)}L written` };
+    },
+  };
 }
 
 function editor(name: string, keys: EditRequest['keys']): Program {
@@ -40,7 +62,7 @@ function editor(name: string, keys: EditRequest['keys']): Program {
         host.output.error(`${name}: ${what}: ${whyUnreadable(host.disk, path)}\n`);
         return 1;
       }
-      yield* editText(host, { what, text, keys }, (written) => tryToWrite(host, path, written));
+      yield* editText(host, { what, text, keys }, filesOf(host, path));
     }
     return 0;
   });

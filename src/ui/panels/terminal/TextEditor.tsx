@@ -7,7 +7,7 @@ import { Button } from '../../design/Button.tsx';
 import { stepEditor } from '../../store/actions.ts';
 import { draftPathOf, drafts } from '../../store/drafts.ts';
 import type { OpenEdit } from '../../store/terminal-store.ts';
-import { editorKeys, nanoAsks, type Leaving } from './editor-keys.ts';
+import { editorKeys, nanoAsks, type Leaving, type Reply } from './editor-keys.ts';
 import { KeyRow, type Key } from './KeyRow.tsx';
 import { useIsCoarse } from './Suggestions.tsx';
 import css from './terminal.module.css';
@@ -21,6 +21,8 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
   const { t } = useTranslation('desk');
   const element = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
+  /** One callback for each `:r` or `:w name` that the run has not answered yet. */
+  const awaited = useRef<((reply: Reply) => void)[]>([]);
   const [message, say] = useState(
     edit.problem === undefined ? '' : `Cannot write ${edit.what}: ${edit.problem}`,
   );
@@ -30,6 +32,11 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
     say,
     isChanged: () => edit.problem !== undefined || linesOf(text()) !== linesOf(edit.text),
     leave: (writes) => void stepEditor(edit, writes ? { text: text() } : {}),
+    name: edit.what,
+    otherFile(other, lines, onReply) {
+      awaited.current.push(onReply);
+      void stepEditor(edit, { text: lines, staysOpen: true, other });
+    },
     write() {
       const written = `"${edit.what}" ${view.current?.state.doc.lines}L written`;
       say('');
@@ -55,6 +62,8 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
         editorKeys(latest().edit.keys, {
           say,
           isChanged: () => now().isChanged(),
+          name: now().name,
+          otherFile: (...args) => now().otherFile(...args),
           write: () => now().write(),
           leave: (writes) => now().leave(writes),
         }),
@@ -70,6 +79,10 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
     made.focus();
     return () => made.destroy();
   }, []);
+
+  useEffect(() => {
+    if (edit.reply !== undefined) awaited.current.shift()?.(edit.reply);
+  }, [edit.reply]);
 
   /** While nano asks, the keys are its answer. */
   const answer = (event: KeyboardEvent) => {

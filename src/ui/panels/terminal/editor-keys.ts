@@ -1,6 +1,12 @@
 // The keys of vi and of nano, on CodeMirror. Vim's come from a library; only writing and leaving
 // are ours.
-import { defaultKeymap, history, historyKeymap, insertNewline } from '@codemirror/commands';
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  insertNewline,
+  insertNewlineKeepIndent,
+} from '@codemirror/commands';
 import { indentUnit } from '@codemirror/language';
 import { Facet, type Extension } from '@codemirror/state';
 import {
@@ -10,10 +16,19 @@ import {
   type Command,
   type EditorView,
 } from '@codemirror/view';
-import { CodeMirror, getCM, Vim, vim } from '@replit/codemirror-vim';
+import { CodeMirror, type ExParams, getCM, Vim, vim } from '@replit/codemirror-vim';
+import type { OtherFile } from '#actions/command.ts';
+import { notSimulated } from '#api/limits/not-simulated.ts';
+import type { TerminalOutput } from '#session/protocol.ts';
+
+export type Reply = NonNullable<TerminalOutput['reply']>;
 
 /** The editor's operations that keys can call. */
 export interface Leaving {
+  /** The open file, as the command line named it. */
+  readonly name: string;
+  /** Reads another file, or writes `lines` to it. */
+  readonly otherFile: (other: OtherFile, lines: string, onReply: (reply: Reply) => void) => void;
   readonly isChanged: () => boolean;
   readonly write: () => void;
   readonly leave: (writes: boolean) => void;
@@ -29,17 +44,76 @@ export const nanoAsks = {
 const leaving = Facet.define<Leaving>();
 const leavingOf = (view: EditorView): Leaving | undefined => view.state.facet(leaving)[0];
 
-Vim.defineEx('write', 'w', ({ cm6 }) => leavingOf(cm6)?.write());
-Vim.defineEx('wq', 'wq', ({ cm6 }) => leavingOf(cm6)?.leave(true));
-Vim.defineEx('xit', 'x', ({ cm6 }) => leavingOf(cm6)?.leave(true));
-Vim.defineEx('quit', 'q', ({ cm6 }, { argString }) => {
-  const editor = leavingOf(cm6);
-  if (editor?.isChanged() === true && argString?.trim() !== '!')
+/** What follows an Ex command: `:w! b.yaml` is forced, and has a name. */
+function parseArgument({ argString = '' }: ExParams) {
+  const isForced = argString.startsWith('!');
+  const name = argString.slice(isForced ? 1 : 0).trim();
+  // A pipe to a program, or appending.
+  const isUnsupported = /^(!|>>)/.test(name);
+  return { isForced, name, isUnsupported };
+}
+
+function quit(editor: Leaving, isForced: boolean): void {
+  if (editor.isChanged() && !isForced)
     editor.say('E37: No write since last change (add ! to override)');
-  else editor?.leave(false);
+  else editor.leave(false);
+}
+
+function write(view: EditorView, params: ExParams, quits: boolean): void {
+  const editor = leavingOf(view);
+  if (editor === undefined) return;
+  const { isForced, name, isUnsupported } = parseArgument(params);
+  if (isUnsupported) return editor.say(notSimulated(`:${params.input}`));
+  const { doc } = view.state;
+  const first = (params.line ?? 0) + 1;
+  const last = params.line === undefined ? doc.lines : (params.lineEnd ?? params.line) + 1;
+  if (first < 1 || first > last || last > doc.lines) return editor.say('E16: Invalid range');
+  const isWhole = first === 1 && last === doc.lines;
+  const isOpenFile = name === '' || name === '%' || name === editor.name;
+  if (isOpenFile && isWhole) return quits ? editor.leave(true) : editor.write();
+  if (isOpenFile && !isForced) return editor.say('E140: Use ! to write partial buffer');
+  const lines = `${doc.sliceString(doc.line(first).from, doc.line(last).to)}\n`;
+  const verb = isForced ? 'overwrite' : 'write';
+  editor.otherFile({ verb, name: isOpenFile ? editor.name : name }, lines, ({ message }) => {
+    editor.say(message);
+    if (quits && message.endsWith('written')) quit(editor, isForced);
+  });
+}
+
+/** `:r name` puts the file below the cursor's line, or below the line before the `r`. */
+function read(view: EditorView, params: ExParams): void {
+  const editor = leavingOf(view);
+  if (editor === undefined) return;
+  const { isForced, name, isUnsupported } = parseArgument(params);
+  if (isForced || isUnsupported) return editor.say(notSimulated(`:${params.input}`));
+  const cursorLine = view.state.doc.lineAt(view.state.selection.main.head).number;
+  const below = params.line === undefined ? cursorLine : params.line + 1;
+  editor.otherFile({ verb: 'read', name: name || editor.name }, '', ({ message, text }) => {
+    if (text !== undefined && text !== '') {
+      const { doc } = view.state;
+      const lines = text.replace(/\n$/, '');
+      const from = below < 1 ? 0 : doc.line(Math.min(below, doc.lines)).to;
+      const insert = below < 1 ? `${lines}\n` : `\n${lines}`;
+      view.dispatch({ changes: { from, insert }, selection: { anchor: below < 1 ? 0 : from + 1 } });
+    }
+    editor.say(message);
+  });
+}
+
+/** Vim continues the indent of the line above only after `:set autoindent`. */
+const breakLine: Command = (view) =>
+  Vim.getOption('autoindent') === true ? insertNewlineKeepIndent(view) : insertNewline(view);
+
+Vim.defineEx('write', 'w', ({ cm6 }, params) => write(cm6, params, false));
+Vim.defineEx('wq', 'wq', ({ cm6 }, params) => write(cm6, params, true));
+Vim.defineEx('xit', 'x', ({ cm6 }, params) => write(cm6, params, true));
+Vim.defineEx('read', 'r', ({ cm6 }, params) => read(cm6, params));
+Vim.defineEx('quit', 'q', ({ cm6 }, params) => {
+  const editor = leavingOf(cm6);
+  if (editor !== undefined) quit(editor, parseArgument(params).isForced);
 });
-// `o` would indent, and Enter does not.
-CodeMirror.commands.newlineAndIndent = (editor: CodeMirror) => editor.replaceSelection('\n');
+Vim.defineOption('autoindent', false, 'boolean', ['ai']);
+CodeMirror.commands.newlineAndIndent = ({ cm6 }: CodeMirror) => void breakLine(cm6);
 // The library ignores case in a pattern without capitals, so `:s/path/…/` would also change
 // `mountPath`. Vim needs the flag `i` for that.
 const { getSearchCursor } = CodeMirror.prototype;
@@ -113,10 +187,10 @@ export function editorKeys(keys: 'vi' | 'nano', editor: Leaving): Extension {
     drawSelection(),
     lineNumbers(),
     indentUnit.of('  '),
-    // Neither editor indents by itself, so text that is typed as a book prints it arrives that way.
+    // Neither editor indents unasked, so text that is typed as a book prints it arrives that way.
     keymap.of([
       { key: 'Tab', run: insertSpaces },
-      { key: 'Enter', run: insertNewline },
+      { key: 'Enter', run: keys === 'vi' ? breakLine : insertNewline },
       ...defaultKeymap,
       ...historyKeymap,
     ]),
