@@ -1,16 +1,13 @@
 // The root component: the desktop page, the phone page or the embed.
-import { createElement, lazy, Suspense, useEffect } from 'react';
-import { useTranslation } from 'react-i18next';
+import { createElement, lazy, useEffect } from 'react';
 import { Boundary } from '../design/Boundary.tsx';
-import { Button } from '../design/Button.tsx';
-import { embedOptions } from '../store/embed-options.ts';
 import { listenToKeys } from './shortcuts.ts';
 import { Notices, Transcript } from './Notices.tsx';
 import { DesktopPage } from './DesktopPage.tsx';
 import { PhonePage } from './PhonePage.tsx';
 import { useIsWide } from '../design/wide.ts';
-import { useRun } from '../store/run-store.ts';
-import { useView } from '../store/view-store.ts';
+import { useRun, useView, usePage } from '../store/use-page.ts';
+import { Part, Failure } from '../design/Part.tsx';
 
 const EmbedApp = lazy(() =>
   import('./embed/EmbedApp.tsx').then((module) => ({ default: module.EmbedApp })),
@@ -51,35 +48,28 @@ const desktop = <DesktopPage />;
 const phone = <PhonePage />;
 
 export function App() {
+  const page = usePage();
   const isWide = useIsWide();
   const state = useRun((run) => (run.isRecorded ? 'recorded' : run.phase));
   const speed = useRun((run) => run.speed);
   const dialog = useView((view) => view.dialog);
-  useEffect(() => (embedOptions === undefined ? listenToKeys() : undefined), []);
-  const page = isWide ? desktop : phone;
+  useEffect(() => (page.can.captureKeys ? listenToKeys(page) : undefined), [page]);
+  const layout = isWide ? desktop : phone;
+  const { embed } = page.address;
   return (
     <>
       <div style={{ display: 'contents' }} data-run={state} data-speed={speed}>
-        <Boundary fallback={<Broken />}>
-          {embedOptions === undefined ? page : <EmbedApp options={embedOptions} page={page} />}
+        <Boundary fallback={(error, retry) => <Failure name="page" error={error} retry={retry} />}>
+          {embed === undefined ? layout : <EmbedApp options={embed} layout={layout} />}
         </Boundary>
       </div>
-      <Suspense fallback={null}>{dialog && createElement(dialogs[dialog])}</Suspense>
+      {dialog !== undefined && (
+        <Part key={dialog} name="dialog" close={() => page.view.closeDialog()}>
+          {createElement(dialogs[dialog])}
+        </Part>
+      )}
       <Notices />
       <Transcript />
     </>
-  );
-}
-
-/** A bug of the page itself. */
-function Broken() {
-  const { t } = useTranslation();
-  return (
-    <div role="alert" style={{ padding: 24, display: 'grid', gap: 12, justifyItems: 'start' }}>
-      <p>{t('phase.broken')}</p>
-      <Button kind="primary" onClick={() => location.reload()}>
-        {t('phase.reload')}
-      </Button>
-    </div>
   );
 }

@@ -1,22 +1,20 @@
 // Chooses the card's content: a lesson, else the current story, else the ways to begin.
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isShop, shop } from '../store/first-visit.ts';
-import { useStory } from '../store/story-store.ts';
-import { useView } from '../store/view-store.ts';
-import { useLesson } from '../store/lesson-state.ts';
 import { PlayCard } from '../panels/story/PlayCard.tsx';
 import { StoryCard } from '../panels/story/StoryCard.tsx';
 import { OpeningLink, Welcome } from '../panels/story/Welcome.tsx';
 import { Problem } from './Problem.tsx';
-import { useKept } from '../store/kept/this-tab.ts';
-import { useRun } from '../store/run-store.ts';
+import { useRun, useLesson, useStory, useKept, useView, usePage } from '../store/use-page.ts';
+import { Part } from '../design/Part.tsx';
 
 const LessonPanel = lazy(() =>
   import('../panels/lesson/LessonPanel.tsx').then((module) => ({ default: module.LessonPanel })),
 );
 
 export function Card() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const phase = useRun((run) => run.phase);
   const lesson = useLesson((state) => state.phase);
@@ -30,11 +28,11 @@ export function Card() {
   if (phase === 'crashed' || phase === 'unsupported') return <Problem />;
   if (lesson !== 'list' || (card === 'lessons' && told === undefined))
     return (
-      <Suspense fallback={<p role="status">{t('phase.starting')}</p>}>
+      <Part name="lesson" loading={<p role="status">{t('phase.starting')}</p>}>
         <LessonPanel />
-      </Suspense>
+      </Part>
     );
-  if (phase === 'starting' && location.hash.startsWith('#run=')) return <OpeningLink />;
+  if (phase === 'starting' && page.address.hash.startsWith('#run=')) return <OpeningLink />;
   if (told !== undefined) return <StoryCard told={told} />;
   return card === 'welcome' && isUntouched && !isBare && !hasWayBack ? <Welcome /> : <PlayCard />;
 }

@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import { Picture } from '../pictures/Picture.tsx';
 import { IconButton } from '../design/Button.tsx';
 import { useHasThreeColumns } from '../design/wide.ts';
-import { useView, type Drawer, toggleCard } from '../store/view-store.ts';
+import type { Drawer } from '../store/view-store.ts';
 import { Subtitle } from '../panels/story/Subtitle.tsx';
 import { Card } from './Card.tsx';
 import { Dock, Tool } from './Dock.tsx';
@@ -15,9 +15,8 @@ import { Past } from './Past.tsx';
 import { Split, type Pane } from './Split.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { TopBar } from './TopBar.tsx';
-import { isInExam, isWithoutPicture, useLesson } from '../store/lesson-state.ts';
-import { useRun } from '../store/run-store.ts';
-import { useApps } from '../store/apps-store.ts';
+import { isInExam, isWithoutPicture } from '../store/lesson-state.ts';
+import { useLesson, useView, useRun, useApps, usePage } from '../store/use-page.ts';
 import css from './page.module.css';
 
 const cardWidth = 372;
@@ -212,13 +211,14 @@ function Desk() {
 }
 
 function Fold() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const folded = useView((view) => view.cardFolded);
   return (
     <IconButton
       className={css.fold}
       label={t(folded ? 'card.open' : 'card.fold')}
-      onClick={() => toggleCard()}
+      onClick={() => page.view.toggleCard()}
       data-fold-card={folded ? 'folded' : 'open'}
     >
       {folded ? <PanelLeftOpen size={16} /> : <PanelLeftClose size={16} />}

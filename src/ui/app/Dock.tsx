@@ -1,12 +1,13 @@
 // The tools: the buttons that open them, and the frame around an open one.
-import { lazy, Suspense, useState } from 'react';
+import { lazy, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Boundary } from '../design/Boundary.tsx';
 import { Button, IconButton } from '../design/Button.tsx';
 import { ToolHead } from '../design/TabStrip.tsx';
-import { closeDrawer, openDrawer, useView, type Drawer } from '../store/view-store.ts';
+import type { Drawer } from '../store/view-store.ts';
 import { showPanel } from '../store/show-panel.ts';
 import { Maximize2, Minimize2, X } from 'lucide-react';
+import { useView, usePage } from '../store/use-page.ts';
+import { Part } from '../design/Part.tsx';
 import css from './page.module.css';
 
 const terminal = () =>
@@ -31,12 +32,16 @@ const panels = {
   ),
 } as const;
 
-// Preload the terminal, because users type as soon as they open it.
-setTimeout(() => void terminal(), 1500);
+/** Loads the terminal early, because users type as soon as they open it. */
+export function preloadTerminal(): void {
+  // If this fails, the drawer says so when it is opened.
+  terminal().catch(() => undefined);
+}
 
 const docked: readonly Drawer[] = ['files', 'terminal', 'browser', 'etcd'];
 
 export function Dock({ tools = docked }: { readonly tools?: readonly Drawer[] }) {
+  const page = usePage();
   const { t } = useTranslation('page');
   const open = useView((view) => view.drawers);
   return (
@@ -46,9 +51,9 @@ export function Dock({ tools = docked }: { readonly tools?: readonly Drawer[] })
           key={name}
           aria-pressed={open.includes(name)}
           onClick={() => {
-            if (open.includes(name)) closeDrawer(name);
-            else if (name === 'terminal') showPanel('terminal');
-            else openDrawer(name);
+            if (open.includes(name)) page.view.closeDrawer(name);
+            else if (name === 'terminal') showPanel(page, 'terminal');
+            else page.view.openDrawer(name);
           }}
         >
           {t(`dock.${name}`)}
@@ -61,11 +66,9 @@ export function Dock({ tools = docked }: { readonly tools?: readonly Drawer[] })
 export function DrawerBody({ name }: { readonly name: Drawer }) {
   const Panel = panels[name];
   return (
-    <Boundary fallback={null}>
-      <Suspense fallback={null}>
-        <Panel />
-      </Suspense>
-    </Boundary>
+    <Part key={name} name={name}>
+      <Panel />
+    </Part>
   );
 }
 
@@ -73,6 +76,7 @@ export function DrawerBody({ name }: { readonly name: Drawer }) {
 const titled: readonly Drawer[] = ['etcd', 'time'];
 
 export function Tool({ name }: { readonly name: Drawer }) {
+  const page = usePage();
   const { t } = useTranslation('page');
   const { t: desk } = useTranslation('desk');
   const [isMaximised, setMaximised] = useState(false);
@@ -98,7 +102,7 @@ export function Tool({ name }: { readonly name: Drawer }) {
         >
           {isMaximised ? <Minimize2 size={14} /> : <Maximize2 size={14} />}
         </IconButton>
-        <IconButton label={t('inspector.close')} onClick={() => closeDrawer(name)}>
+        <IconButton label={t('inspector.close')} onClick={() => page.view.closeDrawer(name)}>
           <X size={15} />
         </IconButton>
       </div>

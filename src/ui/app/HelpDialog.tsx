@@ -1,7 +1,7 @@
 // Keys and marks on one card. A lazily loaded chunk.
 import { useTranslation } from 'react-i18next';
 import { DialogFrame } from '../design/DialogFrame.tsx';
-import { closeDialog } from '../store/view-store.ts';
+import { usePage } from '../store/use-page.ts';
 import css from './help.module.css';
 
 const keys = [
@@ -23,9 +23,15 @@ const keys = [
 ] as const;
 
 export function HelpDialog() {
+  const page = usePage();
   const { t } = useTranslation();
   return (
-    <DialogFrame title={t('header.help')} closeLabel={t('help.close')} close={closeDialog} wide>
+    <DialogFrame
+      title={t('header.help')}
+      closeLabel={t('help.close')}
+      close={() => page.view.closeDialog()}
+      wide
+    >
       <div className={css.columns}>
         <section>
           <h3>{t('help.title')}</h3>

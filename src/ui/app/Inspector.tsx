@@ -1,9 +1,10 @@
 // Shows the selected thing in a panel on the right. Escape closes it.
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../design/Button.tsx';
-import { select, useView } from '../store/view-store.ts';
+import { useView, usePage } from '../store/use-page.ts';
+import { Part } from '../design/Part.tsx';
 import css from './page.module.css';
 
 const InspectorPanel = lazy(() =>
@@ -13,18 +14,19 @@ const InspectorPanel = lazy(() =>
 );
 
 export function Inspector() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const selected = useView((view) => view.selected);
   if (selected === undefined) return null;
   return (
     <aside className={css.inspector} data-inspecting>
-      <Suspense fallback={null}>
+      <Part name="inspector">
         <InspectorPanel />
-      </Suspense>
+      </Part>
       <IconButton
         className={css.close}
         label={t('inspector.close')}
-        onClick={() => select(undefined)}
+        onClick={() => page.view.select(undefined)}
       >
         <X size={16} />
       </IconButton>

@@ -3,10 +3,8 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../design/Button.tsx';
 import { exportCluster } from '../panels/clusters/cluster-file.ts';
 import { download } from '../panels/download.ts';
-import { useCopyOffer, withdrawCopyOffer } from '../store/kept/copy-offer.ts';
-import { useKept } from '../store/kept/this-tab.ts';
-import { useRun } from '../store/run-store.ts';
 import { openCopy } from '../store/switch-cluster.ts';
+import { useKept, useNotices, useRun, usePage } from '../store/use-page.ts';
 import css from './notices.module.css';
 
 export function UnsavedNotice() {
@@ -27,8 +25,9 @@ export function UnsavedNotice() {
 }
 
 export function CopyNotice() {
+  const page = usePage();
   const { t } = useTranslation('clusters');
-  const offer = useCopyOffer();
+  const offer = useNotices((state) => state.copyOffer);
   const isReplaying = useRun(
     (run) => run.phase === 'starting' || run.isRecorded || run.replayed !== undefined,
   );
@@ -39,7 +38,7 @@ export function CopyNotice() {
     <div className={css.notice} data-kept={why} data-problem={why === 'differs'}>
       <span>{t(`offer.${why}`)}</span>
       {copy !== undefined && (
-        <Button kind="primary" onClick={() => openCopy(copy)}>
+        <Button kind="primary" onClick={() => openCopy(page, copy)}>
           {t('copy.menu', { ns: 'page' })}
         </Button>
       )}
@@ -48,7 +47,9 @@ export function CopyNotice() {
           {t('offer.objects')}
         </Button>
       )}
-      <Button onClick={withdrawCopyOffer}>{t(why === 'long' ? 'offer.wait' : 'close')}</Button>
+      <Button onClick={() => page.notices.withdrawCopyOffer()}>
+        {t(why === 'long' ? 'offer.wait' : 'close')}
+      </Button>
     </div>
   );
 }

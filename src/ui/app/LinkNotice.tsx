@@ -3,12 +3,13 @@
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../design/Button.tsx';
-import { dismissLinkNotice, useLinkNotice } from '../store/link-notice.ts';
+import { useNotices, usePage } from '../store/use-page.ts';
 import css from './notices.module.css';
 
 export function LinkNotice() {
+  const page = usePage();
   const { t } = useTranslation();
-  const notice = useLinkNotice();
+  const notice = useNotices((state) => state.link);
   if (notice === undefined) return null;
   const { kind, original } = notice;
   return (
@@ -19,7 +20,7 @@ export function LinkNotice() {
           <a href={original.url}>{t('notice.link.original', { release: original.release })}</a>
         )}
       </span>
-      <IconButton label={t('notice.close')} onClick={dismissLinkNotice}>
+      <IconButton label={t('notice.close')} onClick={() => page.notices.dismissLinkNotice()}>
         <X size={14} />
       </IconButton>
     </div>

@@ -4,16 +4,16 @@ import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../design/Button.tsx';
 import { say } from '../i18n/say.ts';
-import { runStore } from '../store/run-store.ts';
-import { dismiss, useNotices } from '../store/notices.ts';
 import { LinkNotice } from './LinkNotice.tsx';
 import { CopyNotice, UnsavedNotice } from './KeptNotices.tsx';
 import { UpdateNotice } from './UpdateNotice.tsx';
+import { useNotices, usePage } from '../store/use-page.ts';
 import css from './notices.module.css';
 
 export function Notices() {
+  const page = usePage();
   const { t } = useTranslation();
-  const notices = useNotices();
+  const notices = useNotices((state) => state.messages);
   return (
     <div className={css.notices} role="alert">
       <LinkNotice />
@@ -23,7 +23,7 @@ export function Notices() {
       {notices.map((notice) => (
         <div key={notice.id} className={css.notice} data-problem={notice.isProblem}>
           <span>{notice.text}</span>
-          <IconButton label={t('notice.close')} onClick={() => dismiss(notice.id)}>
+          <IconButton label={t('notice.close')} onClick={() => page.notices.dismiss(notice.id)}>
             <X size={14} />
           </IconButton>
         </div>
@@ -35,12 +35,13 @@ export function Notices() {
 const everyMs = 1500;
 /** Reads new moments to screen readers, at most every second and a half. */
 export function Transcript() {
+  const page = usePage();
   const { t } = useTranslation();
   const [lines, setLines] = useState<readonly string[]>([]);
   const seen = useRef(new Set<number>());
   useEffect(() => {
     const timer = setInterval(() => {
-      const run = runStore.getState();
+      const run = page.run.state;
       const spoken: string[] = [];
       for (const moment of run.moments.slice(-12)) {
         if (moment.atMs > run.nowMs || seen.current.has(moment.id)) continue;
@@ -50,7 +51,7 @@ export function Transcript() {
       if (spoken.length > 0) setLines((old) => [...old, ...spoken.slice(-4)].slice(-40));
     }, everyMs);
     return () => clearInterval(timer);
-  }, []);
+  }, [page]);
   return (
     <div
       className="visually-hidden"

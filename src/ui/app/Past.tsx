@@ -2,11 +2,8 @@
 import { useTranslation } from 'react-i18next';
 import { Button } from '../design/Button.tsx';
 import { clock } from '../i18n/format.ts';
-import { holdsTime, useLesson } from '../store/lesson-state.ts';
-import { useRun } from '../store/run-store.ts';
-import { session } from '../store/session-client.ts';
-import { useStory } from '../store/story-store.ts';
-import { useIsUnattended } from '../store/unattended.ts';
+import { holdsTime } from '../store/lesson-state.ts';
+import { useRun, useLesson, useStory, useNotices, usePage } from '../store/use-page.ts';
 import css from './page.module.css';
 
 /** A recorded picture hides the replay of a run that is no longer than this. */
@@ -19,7 +16,7 @@ export function Past() {
   const isAtOldest = useRun((run) => run.oldestMs > 0 && run.nowMs <= run.oldestMs);
   const isHeld = useLesson((state) => holdsTime(state) || state.attempt.verdict !== undefined);
   const isTold = useStory((state) => state.told !== undefined);
-  const isUnattended = useIsUnattended();
+  const isUnattended = useNotices((state) => state.isUnattended);
   const isReplaying = useRun((run) => run.phase === 'starting' || run.replayed !== undefined);
   const isHidden = useRun((run) => run.isRecorded && run.endMs <= shortRunMs);
   const hasStopped = useRun((run) => run.phase === 'crashed');
@@ -42,6 +39,7 @@ export function Past() {
 }
 
 function Replaying() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const percent = useRun((run) => Math.round((run.replayed ?? 0) * 100));
   const isNew = useRun((run) => run.phase === 'starting' || run.inputs === 0);
@@ -62,7 +60,7 @@ function Replaying() {
           </span>
           {!isLesson && (
             <Button
-              onClick={() => session.control({ control: 'cancel-replay' })}
+              onClick={() => page.session.control({ control: 'cancel-replay' })}
               data-cancel-replay
             >
               {t('phase.cancel')}

@@ -1,17 +1,10 @@
 // Below 900 px, for a thumb: the picture with its subtitle, or one tool, and five tabs at the foot.
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Picture } from '../pictures/Picture.tsx';
 import { Button } from '../design/Button.tsx';
 import { ShareButton } from '../panels/share/ShareButton.tsx';
-import { useStory } from '../store/story-store.ts';
-import {
-  useView,
-  type Drawer,
-  type PhoneTab,
-  openOnlyDrawer,
-  openPhoneTab,
-} from '../store/view-store.ts';
+import type { Drawer, PhoneTab } from '../store/view-store.ts';
 import { Subtitle } from '../panels/story/Subtitle.tsx';
 import { Card } from './Card.tsx';
 import { DrawerBody } from './Dock.tsx';
@@ -19,7 +12,9 @@ import { Inspector } from './Inspector.tsx';
 import { Past } from './Past.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { TopBar } from './TopBar.tsx';
-import { isWithoutPicture, useLesson } from '../store/lesson-state.ts';
+import { isWithoutPicture } from '../store/lesson-state.ts';
+import { useView, useLesson, useStory, usePage } from '../store/use-page.ts';
+import { Part } from '../design/Part.tsx';
 import css from './page.module.css';
 
 const BreakList = lazy(() =>
@@ -33,6 +28,7 @@ const plainTabs: readonly PhoneTab[] = ['story', 'files', 'terminal'];
 const tabs: readonly PhoneTab[] = [...plainTabs, 'break', 'more'];
 
 export function PhonePage() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const tab = useView((view) => view.phoneTab);
   // Stories and lessons have their own controls of time.
@@ -44,10 +40,18 @@ export function PhonePage() {
       <TopBar compact />
       <div className={css.body} data-tab={tab}>
         {tab === 'story' && <StoryTab hasPicture={hasPicture} />}
-        <Suspense fallback={null}>{tab !== 'story' && isInLesson && <Reminder />}</Suspense>
+        {tab !== 'story' && isInLesson && (
+          <Part name="lesson">
+            <Reminder />
+          </Part>
+        )}
         {tab !== 'story' && <Past />}
         {(tab === 'terminal' || tab === 'files') && <DrawerBody name={tab} />}
-        <Suspense fallback={null}>{tab === 'break' && <BreakList />}</Suspense>
+        {tab === 'break' && (
+          <Part name="disasters">
+            <BreakList />
+          </Part>
+        )}
         {tab === 'more' && <More />}
       </div>
       {tab === 'story' && !isTold && !isInLesson && <TimeBar compact />}
@@ -57,7 +61,7 @@ export function PhonePage() {
             key={name}
             type="button"
             aria-pressed={tab === name}
-            onClick={() => openPhoneTab(name)}
+            onClick={() => page.view.openPhoneTab(name)}
             data-tab={name}
           >
             {t(name === 'story' && !hasPicture ? 'tabs.task' : `tabs.${name}`)}
@@ -93,6 +97,7 @@ const edges = { left: 12, top: 4, right: 12, bottom: 8 };
 const rest: readonly Drawer[] = ['browser', 'etcd', 'time'];
 
 function More() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const open =
     useView((view) => view.drawers.findLast((drawer) => rest.includes(drawer))) ?? 'browser';
@@ -100,7 +105,11 @@ function More() {
     <>
       <div className={css.choice} role="group" aria-label={t('tabs.more')}>
         {rest.map((name) => (
-          <Button key={name} aria-pressed={open === name} onClick={() => openOnlyDrawer(name)}>
+          <Button
+            key={name}
+            aria-pressed={open === name}
+            onClick={() => page.view.openOnlyDrawer(name)}
+          >
             {t(`dock.${name}`)}
           </Button>
         ))}

@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../design/Button.tsx';
 import { startPreset } from '../store/boot.ts';
 import { recover } from '../store/kept/open-cluster.ts';
-import { keeper } from '../store/kept/this-tab.ts';
-import { useRun } from '../store/run-store.ts';
+import { useRun, usePage } from '../store/use-page.ts';
 import css from '../panels/story/story.module.css';
 
 export function Problem() {
+  const page = usePage();
   const { t } = useTranslation('clusters');
   const crash = useRun((run) => run.crash);
   if (crash === undefined)
@@ -16,7 +16,7 @@ export function Problem() {
         <p className={css.text}>{t('phase.unsupported', { ns: 'page' })}</p>
       </div>
     );
-  const run = keeper.place?.run;
+  const run = page.keeper.place?.run;
   const last = run?.inputs.at(-1)?.command;
   return (
     <div className={css.card} role="alert" data-stopped={crash.why}>
@@ -28,15 +28,15 @@ export function Problem() {
           <Button
             kind="primary"
             className={css.choice}
-            onClick={() => recover('before-last-input')}
+            onClick={() => recover(page, 'before-last-input')}
           >
             {t('stopped.back')}
           </Button>
         )}
-        <Button className={css.choice} onClick={() => recover('end')}>
+        <Button className={css.choice} onClick={() => recover(page, 'end')}>
           {t('stopped.replay')}
         </Button>
-        <Button className={css.choice} onClick={() => startPreset('default')}>
+        <Button className={css.choice} onClick={() => startPreset(page, 'default')}>
           {t('stopped.new')}
         </Button>
       </div>

@@ -6,20 +6,19 @@ import { t } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import { DialogFrame } from '../design/DialogFrame.tsx';
 import type { MenuItems } from '../design/Menu.tsx';
-import { loadLibrary, startLesson } from '../panels/lesson/lesson-store.ts';
+import { startLesson } from '../panels/lesson/lesson-store.ts';
 import { undo } from '../store/controls.ts';
-import { files, nameOf } from '../store/files-store.ts';
+import { nameOf } from '../store/files-store.ts';
 import { proseOf } from '../store/lesson-library.ts';
-import { scene } from '../store/scene-store.ts';
-import { settingsStore } from '../store/settings.ts';
 import { showPanel } from '../store/show-panel.ts';
-import { closeDialog, select, openDialog } from '../store/view-store.ts';
 import { moreItems } from './more-items.ts';
 import { findEntries, type Entry } from './search.ts';
+import type { Page } from '../store/page.ts';
+import { usePage } from '../store/use-page.ts';
 import css from './search.module.css';
 
-function inCluster(): readonly Entry[] {
-  const { objects, pods, machines } = scene.store.getState();
+function inCluster(page: Page): readonly Entry[] {
+  const { objects, pods, machines } = page.scene.state;
   const stored = [
     ...objects.values(),
     ...[...pods.values()].map((pod) => ({ ...pod, kind: 'Pod' })),
@@ -31,7 +30,7 @@ function inCluster(): readonly Entry[] {
     ...[...machines.values()].map(({ id, name }) => ({
       title: name,
       about: t('search.machine', { ns: 'desk' }),
-      run: () => select(id),
+      run: () => page.view.select(id),
     })),
     ...stored
       .toSorted((a, b) => isOwn(b) - isOwn(a))
@@ -39,7 +38,7 @@ function inCluster(): readonly Entry[] {
         title: name,
         about: `${kind} ${namespace}`.trim(),
         labels: Object.entries(labels).map((label) => label.join('=')),
-        run: () => select(id),
+        run: () => page.view.select(id),
       })),
   ];
 }
@@ -52,23 +51,26 @@ function ofMenu(items: MenuItems, about: string): readonly Entry[] {
     );
 }
 
-function actions(): readonly Entry[] {
+function actions(page: Page): readonly Entry[] {
   const tools = (['files', 'terminal', 'browser', 'etcd', 'time'] as const).map((name) => ({
     label: t(`dock.${name}`, { ns: 'page' }),
-    run: () => showPanel(name),
+    run: () => showPanel(page, name),
   }));
   const others = [
-    { label: t('top.break', { ns: 'page' }), run: () => openDialog('break') },
-    { label: t('time.undoLong', { ns: 'page' }), run: undo },
+    { label: t('top.break', { ns: 'page' }), run: () => page.view.openDialog('break') },
+    { label: t('time.undoLong', { ns: 'page' }), run: () => undo(page) },
   ];
-  return ofMenu([...tools, ...others, ...moreItems(false)], t('search.action', { ns: 'desk' }));
+  return ofMenu(
+    [...tools, ...others, ...moreItems(page, false)],
+    t('search.action', { ns: 'desk' }),
+  );
 }
 
-async function filesAndLessons(): Promise<readonly Entry[]> {
-  const [library] = await Promise.all([loadLibrary(), files.refresh()]);
+async function filesAndLessons(page: Page): Promise<readonly Entry[]> {
+  const [library] = await Promise.all([page.lesson.loadLibrary(), page.files.refresh()]);
   const openFile = (path: string) => () => {
-    files.open(path);
-    showPanel('files');
+    page.files.open(path);
+    showPanel(page, 'files');
   };
   // A teacher's link may hide the course.
   const lessons =
@@ -76,15 +78,15 @@ async function filesAndLessons(): Promise<readonly Entry[]> {
       ? []
       : Object.values(library.lessons);
   return [
-    ...Object.keys(files.texts()).map((path) => ({
+    ...Object.keys(page.files.texts()).map((path) => ({
       title: nameOf(path),
       about: t('search.file', { ns: 'desk' }),
       run: openFile(path),
     })),
     ...lessons.map((lesson) => ({
-      title: proseOf(lesson, settingsStore.getState().language).title,
+      title: proseOf(lesson, page.settings.state.language).title,
       about: t('search.lesson', { ns: 'desk' }),
-      run: () => void startLesson(lesson.id),
+      run: () => page.errors.catch(startLesson(page, lesson.id)),
     })),
   ];
 }
@@ -92,20 +94,28 @@ async function filesAndLessons(): Promise<readonly Entry[]> {
 const focus = (input: HTMLElement | null): void => input?.focus();
 
 export function SearchDialog() {
+  const page = usePage();
   const { t: desk } = useTranslation('desk');
-  const [entries, setEntries] = useState(() => [...actions(), ...inCluster()]);
+  const [entries, setEntries] = useState(() => [...actions(page), ...inCluster(page)]);
   const [text, setText] = useState('');
   useEffect(
-    () => void filesAndLessons().then((more) => setEntries((before) => [...before, ...more])),
-    [],
+    () =>
+      page.errors.catch(
+        filesAndLessons(page).then((more) => setEntries((before) => [...before, ...more])),
+      ),
+    [page],
   );
   const choose = ({ run }: Entry) => {
-    closeDialog();
+    page.view.closeDialog();
     // The dialog gives the focus back first, so that the entry may take it.
     setTimeout(run, 50);
   };
   return (
-    <DialogFrame title={desk('search.title')} closeLabel={t('help.close')} close={closeDialog}>
+    <DialogFrame
+      title={desk('search.title')}
+      closeLabel={t('help.close')}
+      close={() => page.view.closeDialog()}
+    >
       <Command
         className={css.search}
         label={desk('search.title')}

@@ -1,32 +1,14 @@
 // Panes with borders that can be dragged. This device remembers their sizes.
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, useMemo, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Group, Panel, Separator, useDefaultLayout, type PanelProps } from 'react-resizable-panels';
-import { embedOptions } from '../store/embed-options.ts';
+import { usePage } from '../store/use-page.ts';
 import css from './page.module.css';
 
 export interface Pane extends Pick<PanelProps, 'defaultSize' | 'minSize' | 'groupResizeBehavior'> {
   readonly id: string;
   readonly content: ReactNode;
 }
-
-/** A full or forbidden storage, or an embed, only means that nothing is remembered. */
-const storage = {
-  getItem(key: string): string | null {
-    try {
-      return embedOptions === undefined ? localStorage.getItem(key) : null;
-    } catch {
-      return null;
-    }
-  },
-  setItem(key: string, value: string): void {
-    try {
-      if (embedOptions === undefined) localStorage.setItem(key, value);
-    } catch {
-      // See above.
-    }
-  },
-};
 
 /** Shadows, and a tool that is maximised, reach beyond their pane. */
 const unclipped = { overflow: 'visible' } as const;
@@ -39,7 +21,15 @@ interface Props {
 }
 
 export function Split({ id, orientation, panes }: Props) {
+  const page = usePage();
   const { t } = useTranslation('desk');
+  const storage = useMemo(
+    () => ({
+      getItem: (key: string) => page.preferences.read(key) ?? null,
+      setItem: (key: string, value: string) => page.preferences.write(key, value),
+    }),
+    [page],
+  );
   const open = panes.filter((pane) => pane !== false);
   const panelIds = open.map((pane) => `pane-${pane.id}`);
   const { defaultLayout, onLayoutChanged } = useDefaultLayout({

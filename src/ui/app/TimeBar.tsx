@@ -8,17 +8,15 @@ import { Button } from '../design/Button.tsx';
 import { clock, speedText } from '../i18n/format.ts';
 import { say } from '../i18n/say.ts';
 import { setSpeed, speeds, togglePlay, undo } from '../store/controls.ts';
-import { useRun } from '../store/run-store.ts';
-import { session } from '../store/session-client.ts';
-import { useStory } from '../store/story-store.ts';
 import { axisFor, type Axis } from '../panels/timeline/axis.ts';
-import { closeDrawer, openDrawer, useView } from '../store/view-store.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
 import { Scrubber } from '../panels/timeline/Scrubber.tsx';
+import { useStory, useRun, useView, usePage } from '../store/use-page.ts';
 import line from '../panels/timeline/track.module.css';
 import css from './page.module.css';
 
 export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
+  const page = usePage();
   const { t } = useTranslation('page');
   const isTold = useStory((state) => state.told !== undefined && !state.told.isAtEnd);
   const playsOn = useStory((state) => state.playsOn);
@@ -33,7 +31,7 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
         type="button"
         className={css.play}
         aria-label={t(playing ? 'time.pause' : 'time.play')}
-        onClick={togglePlay}
+        onClick={() => togglePlay(page)}
         data-play-pause
       >
         {playing ? <Pause size={17} fill="currentColor" /> : <Play size={17} fill="currentColor" />}
@@ -42,7 +40,7 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
       <Track />
       {past && !isTold ? (
         <Button
-          onClick={() => session.control({ control: 'live' })}
+          onClick={() => page.session.control({ control: 'live' })}
           title={t('time.live')}
           data-live
         >
@@ -50,7 +48,7 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
         </Button>
       ) : (
         <Button
-          onClick={() => session.control({ control: 'next-moment' })}
+          onClick={() => page.session.control({ control: 'next-moment' })}
           title={t('time.skipLong')}
           data-skip
         >
@@ -61,13 +59,13 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
       {!compact && (
         <Button
           aria-pressed={hasLanes}
-          onClick={() => (hasLanes ? closeDrawer('time') : openDrawer('time'))}
+          onClick={() => (hasLanes ? page.view.closeDrawer('time') : page.view.openDrawer('time'))}
         >
           {t('dock.time')}
         </Button>
       )}
       <Button
-        onClick={undo}
+        onClick={() => undo(page)}
         disabled={inputs === 0}
         title={`${t('time.undoLong')} (Ctrl Z)`}
         data-undo
@@ -88,13 +86,14 @@ function Clock() {
 }
 
 function Speed() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const speed = useRun((run) => run.speed);
   const items = () =>
     speeds.map((one) => ({
       label: speedText(one),
       isChecked: one === speed,
-      run: () => setSpeed(one),
+      run: () => setSpeed(page, one),
     }));
   return (
     <MenuButton label={t('time.speed', { speed: speedText(speed) })} items={items} data-speed>
@@ -108,6 +107,7 @@ const describeMark = ({ atMs, sentence }: Moment): string =>
   `${clock(atMs).slice(0, -4)} ${say(sentence)}`;
 
 const Track = memo(function Track() {
+  const page = usePage();
   const { language } = useTranslation().i18n;
   const run = useRun((state) => state.run);
   const moments = useRun((state) => state.moments);
@@ -142,7 +142,7 @@ const Track = memo(function Track() {
             style={{ left: `${axis.toPart(moment.atMs) * 100}%` }}
             title={text}
             aria-label={text}
-            onClick={() => session.control({ control: 'seek', toMs: moment.atMs })}
+            onClick={() => page.session.control({ control: 'seek', toMs: moment.atMs })}
           />
         );
       })}

@@ -3,24 +3,20 @@
 import { Ellipsis } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { cloudPresets } from '#actions/run.ts';
-import { useRun } from '../store/run-store.ts';
 import { Button } from '../design/Button.tsx';
 import { Logo } from '../design/Logo.tsx';
-import { setLanguage } from '../i18n/i18n.ts';
 import { PictureSwitch } from '../pictures/Picture.tsx';
 import { ApiProxyButton } from '../panels/api-proxy/ApiProxyButton.tsx';
 import { ShareButton } from '../panels/share/ShareButton.tsx';
-import { goBack } from '../store/kept/open-cluster.ts';
-import { useKept, wayBackText } from '../store/kept/this-tab.ts';
-import { isInExam, isWithoutPicture, useLesson } from '../store/lesson-state.ts';
-import { useScene } from '../store/scene-store.ts';
-import { useSettings } from '../store/settings.ts';
-import { openDialog } from '../store/view-store.ts';
+import { goBack, wayBackText } from '../store/kept/open-cluster.ts';
+import { isInExam, isWithoutPicture } from '../store/lesson-state.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
 import { moreItems } from './more-items.ts';
+import { useLesson, usePage, useScene, useRun, useKept, useSettings } from '../store/use-page.ts';
 import css from './page.module.css';
 
 export function TopBar({ compact = false }: { readonly compact?: boolean }) {
+  const page = usePage();
   const { t } = useTranslation('page');
   const hasPicture = !useLesson(isWithoutPicture);
   // One leaves an exam by handing in. Otherwise the picture would show the question's cluster.
@@ -41,7 +37,11 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
       {mayLeave && (
         <Button
           onClick={() =>
-            void import('../panels/lesson/lesson-store.ts').then(({ leaveLesson }) => leaveLesson())
+            page.errors.catch(
+              import('../panels/lesson/lesson-store.ts').then(({ leaveLesson }) =>
+                leaveLesson(page),
+              ),
+            )
           }
           data-lessons
         >
@@ -52,7 +52,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
         <>
           <OwnCluster />
           {hasPicture && (
-            <Button onClick={() => openDialog('break')} data-break>
+            <Button onClick={() => page.view.openDialog('break')} data-break>
               {t('top.break')}
             </Button>
           )}
@@ -63,7 +63,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
       )}
       <MenuButton
         label={t('top.more')}
-        items={() => moreItems(compact)}
+        items={() => moreItems(page, compact)}
         className={css.square}
         data-more
       >
@@ -104,18 +104,20 @@ function Place() {
 }
 
 function OwnCluster() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const isAway = useKept(wayBackText) === 'top.back';
-  return isAway ? <Button onClick={goBack}>{t('top.back')}</Button> : null;
+  return isAway ? <Button onClick={() => goBack(page)}>{t('top.back')}</Button> : null;
 }
 
 export function LanguageButton() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const language = useSettings((settings) => settings.language);
   return (
     <Button
       aria-label={t('top.languageLabel')}
-      onClick={() => void setLanguage(language === 'ko' ? 'en' : 'ko')}
+      onClick={() => page.errors.catch(page.settings.setLanguage(language === 'ko' ? 'en' : 'ko'))}
       data-language
     >
       {t('top.language')}

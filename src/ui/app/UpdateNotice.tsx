@@ -1,14 +1,14 @@
 // Says that a newer build has been downloaded. The page never reloads by itself in the middle of a
 // lesson.
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { Button } from '../design/Button.tsx';
-import { offlineStore, postponeUpdate } from '../store/offline.ts';
+import { useNotices, usePage } from '../store/use-page.ts';
 import css from './notices.module.css';
 
 export function UpdateNotice() {
+  const page = usePage();
   const { t } = useTranslation('panels');
-  const { update } = useStore(offlineStore);
+  const update = useNotices((state) => state.update);
   if (update === undefined) return null;
   return (
     <div className={css.notice} data-update>
@@ -16,7 +16,7 @@ export function UpdateNotice() {
       <Button kind="primary" onClick={update}>
         {t('offline.reload')}
       </Button>
-      <Button onClick={() => postponeUpdate()}>{t('offline.later')}</Button>
+      <Button onClick={() => page.notices.postponeUpdate()}>{t('offline.later')}</Button>
     </div>
   );
 }

@@ -3,17 +3,14 @@
 import i18next from 'i18next';
 import { disasters } from '#scene/story/disasters.ts';
 import { openLessonAt } from '../panels/class/open-lesson.ts';
-import { loadLibrary } from '../panels/lesson/lesson-store.ts';
 import { showWhatApplyDoes } from '../panels/story/first-story.ts';
 import { applyYaml, runAndTell } from '../store/actions.ts';
-import { address, namesScene } from '../store/address.ts';
 import { startRun } from '../store/boot.ts';
 import { playDisaster } from '../store/disaster.ts';
-import { files, pathOf } from '../store/files-store.ts';
+import { pathOf } from '../store/files-store.ts';
 import { goToStep } from '../store/go-to-step.ts';
-import { keeper } from '../store/kept/this-tab.ts';
-import { setCard } from '../store/view-store.ts';
 import type { Opening } from '../store/read-run.ts';
+import type { Page } from '../store/page.ts';
 
 /**
  * Resolves when the scene's first step is shown. `opening` is the cluster for scenes that do not
@@ -21,29 +18,29 @@ import type { Opening } from '../store/read-run.ts';
  * @throws an error in the reader's language if the story or lesson does not exist. Nothing has been
  *   started then.
  */
-export async function openAddress({ run, options }: Opening): Promise<void> {
-  const { story, lesson, yaml, command, step } = address;
+export async function openAddress(page: Page, { run, options }: Opening): Promise<void> {
+  const { story, lesson, yaml, command, step } = page.address;
   if (lesson !== undefined) {
-    const known = Object.keys((await loadLibrary()).lessons);
+    const known = Object.keys((await page.lesson.loadLibrary()).lessons);
     if (!known.includes(lesson)) throw unknown(lesson, known);
-    return openLessonAt(lesson, step);
+    return openLessonAt(page, lesson, step);
   }
-  setCard('play');
+  page.view.setCard('play');
   if (story !== undefined && story !== 'apply') {
     const disaster = disasters.find(({ id }) => id === story);
     if (disaster === undefined) throw unknown(story, ['apply', ...disasters.map(({ id }) => id)]);
-    await playDisaster(disaster);
-    return goToStep(step);
+    await playDisaster(page, disaster);
+    return goToStep(page, step);
   }
-  startRun(run, options);
-  if (namesScene) keeper.expectScripted(1);
-  if (story === 'apply') await showWhatApplyDoes();
+  startRun(page, run, options);
+  if (page.address.namesScene) page.keeper.expectScripted(1);
+  if (story === 'apply') await showWhatApplyDoes(page);
   else if (yaml !== undefined) {
-    await applyYaml(yaml);
-    files.open(pathOf('my.yaml'), yaml);
-  } else if (command !== undefined) await runAndTell(command);
+    await applyYaml(page, yaml);
+    page.files.open(pathOf('my.yaml'), yaml);
+  } else if (command !== undefined) await runAndTell(page, command);
   else return;
-  await goToStep(step);
+  await goToStep(page, step);
 }
 
 function unknown(name: string, known: readonly string[]): Error {

@@ -1,19 +1,27 @@
-// An error boundary: shows a fallback instead of letting one part crash the page.
+// An error boundary: shows a fallback instead of letting one part crash the page. React logs the
+// error.
 import { Component, type ReactNode } from 'react';
 
 interface Props {
-  readonly fallback: ReactNode;
+  /** `retry` mounts the children anew. */
+  readonly fallback: (error: unknown, retry: () => void) => ReactNode;
   readonly children: ReactNode;
 }
 
-export class Boundary extends Component<Props, { readonly failed: boolean }> {
-  override state = { failed: false };
+interface State {
+  readonly failure: { readonly error: unknown } | undefined;
+}
 
-  static getDerivedStateFromError(): { readonly failed: boolean } {
-    return { failed: true };
+export class Boundary extends Component<Props, State> {
+  override state: State = { failure: undefined };
+
+  static getDerivedStateFromError(error: unknown): State {
+    return { failure: { error } };
   }
 
   override render(): ReactNode {
-    return this.state.failed ? this.props.fallback : this.props.children;
+    const { failure } = this.state;
+    if (failure === undefined) return this.props.children;
+    return this.props.fallback(failure.error, () => this.setState({ failure: undefined }));
   }
 }

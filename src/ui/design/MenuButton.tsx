@@ -1,7 +1,8 @@
 // A button that opens a menu. The menu's code loads on first use.
-import { lazy, Suspense, useState, type ComponentProps } from 'react';
+import { lazy, useState, type ComponentProps } from 'react';
 import { Button } from './Button.tsx';
 import type { MenuItems } from './Menu.tsx';
+import { Part } from './Part.tsx';
 
 const Menu = lazy(() => import('./Menu.tsx').then((module) => ({ default: module.Menu })));
 
@@ -24,8 +25,8 @@ export function MenuButton({ label, items, ...rest }: MenuButtonProps) {
         onClick={(event) => setOpener(event.currentTarget)}
         {...rest}
       />
-      <Suspense fallback={null}>
-        {isOpen && (
+      {isOpen && (
+        <Part name="menu" close={() => setOpener(undefined)}>
           <Menu
             label={label}
             items={items()}
@@ -33,8 +34,8 @@ export function MenuButton({ label, items, ...rest }: MenuButtonProps) {
             opener={opener}
             close={() => setOpener(undefined)}
           />
-        )}
-      </Suspense>
+        </Part>
+      )}
     </>
   );
 }

@@ -1,20 +1,11 @@
 // How much the window's width has room for.
-import { useSyncExternalStore } from 'react';
+import { useMediaQuery } from './media.ts';
 
-function watchWidth(pixels: number) {
-  const query = matchMedia(`(min-width: ${pixels}px)`);
-  function subscribe(changed: () => void): () => void {
-    query.addEventListener('change', changed);
-    return () => query.removeEventListener('change', changed);
-  }
-  return [subscribe, () => query.matches] as const;
-}
+const wide = '(min-width: 900px)';
 
-const [onWide, isWide] = watchWidth(900);
-const threeColumns = watchWidth(1240);
-
-export { isWide };
 /** Whether the desktop layout fits. */
-export const useIsWide = (): boolean => useSyncExternalStore(onWide, isWide);
+export const isWide = (): boolean => matchMedia(wide).matches;
+/** As `isWide`, for components. */
+export const useIsWide = (): boolean => useMediaQuery(wide);
 /** Whether the card, Files and the picture fit side by side. */
-export const useHasThreeColumns = (): boolean => useSyncExternalStore(...threeColumns);
+export const useHasThreeColumns = (): boolean => useMediaQuery('(min-width: 1240px)');

@@ -4,8 +4,8 @@ import i18next from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import { actionTexts } from '#actions/actions.ts';
 import { addFormats } from './formats.ts';
-import { settingsStore, type Language, keepLanguage } from '../store/settings.ts';
-import { runStore } from '../store/run-store.ts';
+
+type Language = 'en' | 'ko';
 
 /** Each file `<language>/<namespace>.json` is one namespace. */
 const files = import.meta.glob<Record<string, unknown>>('./*/*.json', {
@@ -23,17 +23,22 @@ function textsOf(language: Language) {
 
 const runtimeTitles = { containerd: 'containerd', 'cri-o': 'CRI-O', docker: 'Docker' };
 
-/** Parameters that every text can use. */
-const defaultVariables = {
-  get runtime() {
-    return runtimeTitles[runStore.getState().run?.runtime ?? 'containerd'];
-  },
-};
-
-export async function startTexts(): Promise<void> {
+/**
+ * Sets up i18next, which all texts of a document share. It needs no page. `runtimeOf` names the
+ * container runtime of the shown cluster, which every text can use as `{{runtime}}`.
+ */
+export async function startTexts(
+  language: Language,
+  runtimeOf?: () => keyof typeof runtimeTitles | undefined,
+): Promise<void> {
+  const defaultVariables = {
+    get runtime() {
+      return runtimeTitles[runtimeOf?.() ?? 'containerd'];
+    },
+  };
   i18next.use(initReactI18next);
   await i18next.init({
-    lng: settingsStore.getState().language,
+    lng: language,
     resources: { en: textsOf('en'), ko: textsOf('ko') },
     defaultNS: 'ui',
     fallbackLng: false,
@@ -47,8 +52,8 @@ export async function startTexts(): Promise<void> {
   addFormats(i18next);
 }
 
-export async function setLanguage(language: Language): Promise<void> {
+/** Changes the texts and the `lang` of the document. `page.settings.setLanguage` also saves it. */
+export async function changeLanguage(language: Language): Promise<void> {
   await i18next.changeLanguage(language);
   document.documentElement.lang = language;
-  keepLanguage(language);
 }

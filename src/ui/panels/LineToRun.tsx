@@ -3,15 +3,16 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../design/Button.tsx';
 import { showPanel } from '../store/show-panel.ts';
 import { runLine } from '../store/actions.ts';
-import { chooseTerminal } from '../store/terminal-store.ts';
+import { usePage } from '../store/use-page.ts';
 import css from './panels.module.css';
 
 export function LineToRun({ machine, line }: { readonly machine: string; readonly line: string }) {
+  const page = usePage();
   const { t } = useTranslation();
   const run = () => {
-    chooseTerminal(machine);
-    showPanel('terminal');
-    void runLine(line, machine);
+    page.terminal.choose(machine);
+    showPanel(page, 'terminal');
+    page.errors.catch(runLine(page, line, machine));
   };
   return (
     <div className={css.line}>

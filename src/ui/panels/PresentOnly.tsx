@@ -2,7 +2,7 @@
 // it is folded away and says why.
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useRun } from '../store/run-store.ts';
+import { useRun } from '../store/use-page.ts';
 import css from './panels.module.css';
 
 export function PresentOnly({ children }: { readonly children: ReactNode }) {

@@ -1,24 +1,18 @@
 // The stage: the machines, the application, one pod from inside, or the told story as a sequence
 // diagram.
-import { lazy, Suspense, useLayoutEffect } from 'react';
+import { lazy, useLayoutEffect } from 'react';
 import { Network, Server } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { storyStore, type StoryState, useStory } from '../store/story-store.ts';
-import {
-  appsStore,
-  type PictureName,
-  pictures,
-  pinnedPicture,
-  showPicture,
-  useApps,
-} from '../store/apps-store.ts';
-import { isAttached } from '../store/attach-mode.ts';
+import type { StoryState } from '../store/story-store.ts';
+import { type PictureName, pictures } from '../store/apps-store.ts';
 import { useShownProblems } from '../store/shown-problems.ts';
-import { useView } from '../store/view-store.ts';
 import { AppsCanvas } from './apps/AppsCanvas.tsx';
 import { flyPods } from './fly-pods.ts';
 import { Canvas } from './machines/Canvas.tsx';
 import { nothingCovered, type StageProps } from './stage.ts';
+import type { Page } from '../store/page.ts';
+import { useApps, useView, useStory, usePage } from '../store/use-page.ts';
+import { Part } from '../design/Part.tsx';
 import css from './picture.module.css';
 
 const ThingMenu = lazy(() =>
@@ -40,20 +34,21 @@ const pictureOf = ({ told }: StoryState): PictureName | undefined =>
  * A story that begins, or comes to a beat of the other picture, shows that picture. The reader may
  * switch back at any time.
  */
-function followStory(now: StoryState, before: StoryState | undefined): void {
+function followStory(page: Page, now: StoryState, before: StoryState | undefined): void {
   const picture = pictureOf(now);
-  if (picture === undefined || pinnedPicture !== undefined) return;
+  if (picture === undefined || page.apps.pinnedPicture !== undefined) return;
   if (before === undefined || now.told?.story.root !== before.told?.story.root)
-    showPicture(picture);
-  else if (picture !== pictureOf(before) && !appsStore.getState().isSequence)
-    queueMicrotask(() => flyPods(() => showPicture(picture)));
+    page.apps.showPicture(picture);
+  else if (picture !== pictureOf(before) && !page.apps.state.isSequence)
+    queueMicrotask(() => flyPods(() => page.apps.showPicture(picture)));
 }
 
 export function Picture(props: StageProps) {
+  const page = usePage();
   useLayoutEffect(() => {
-    followStory(storyStore.getState(), undefined);
-    return storyStore.subscribe(followStory);
-  }, []);
+    followStory(page, page.story.state, undefined);
+    return page.story.subscribe((now, before) => followStory(page, now, before));
+  }, [page]);
   const picture = useApps((state) => state.picture);
   const isSequence = useApps((state) => state.isSequence);
   const isInside = useApps((state) => state.inside !== undefined);
@@ -68,19 +63,26 @@ export function Picture(props: StageProps) {
           className={css.sheet}
           style={{ left, top, right, bottom: isTold ? bottom : bottom - spare }}
         >
-          <Suspense fallback={null}>{isSequence ? <Sequence /> : <InsidePod />}</Suspense>
+          <Part key={String(isSequence)} name="picture">
+            {isSequence ? <Sequence /> : <InsidePod />}
+          </Part>
         </div>
       ) : (
         <Drawing {...props} />
       )}
       {/* Outside of the graph's element: its keys are not the graph's. */}
-      <Suspense fallback={null}>{hasMenu && !isAttached && <ThingMenu />}</Suspense>
+      {hasMenu && page.can.runCommands && (
+        <Part name="menu" close={() => page.view.closeMenu()}>
+          <ThingMenu />
+        </Part>
+      )}
     </div>
   );
 }
 
 /** The two buttons, Machines and Apps. */
 export function PictureSwitch() {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const shown = useApps((state) => state.picture);
   const problems = useShownProblems().filter(({ level }) => level === 'broken').length;
@@ -92,7 +94,7 @@ export function PictureSwitch() {
           type="button"
           aria-pressed={name === shown}
           data-picture={name}
-          onClick={() => flyPods(() => showPicture(name))}
+          onClick={() => flyPods(() => page.apps.showPicture(name))}
         >
           {name === 'apps' ? (
             <Network size={17} aria-hidden="true" />

@@ -7,11 +7,9 @@ import { Marked } from '../design/Marked.tsx';
 import { useSay } from '../i18n/say.ts';
 import { runLine } from '../store/actions.ts';
 import { installAddOn } from '../store/add-ons.ts';
-import { pageUrl } from '../store/address.ts';
-import { pointAt, selectObject } from '../store/apps-store.ts';
-import { isAttached } from '../store/attach-mode.ts';
-import { revealInFiles } from '../store/files-store.ts';
 import { showPanel } from '../store/show-panel.ts';
+import { revealInFiles } from '../store/file-actions.ts';
+import { usePage } from '../store/use-page.ts';
 import css from './picture.module.css';
 
 export function ProblemNote({
@@ -21,17 +19,18 @@ export function ProblemNote({
   readonly problem: Problem;
   readonly isOpen: boolean;
 }) {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const say = useSay();
   const { rule, level, object, params, commands, lesson, install, places } = problem;
   const [place = { object, field: [] }] = places;
   const goToLine = async () => {
     // An object that no file describes is shown as the API server holds it.
-    if (!(await revealInFiles(place.object, place.field))) selectObject(object);
+    if (!(await revealInFiles(page, place.object, place.field))) page.apps.selectObject(object);
   };
   const run = (line: string) => {
-    showPanel('terminal');
-    void runLine(line);
+    showPanel(page, 'terminal');
+    page.errors.catch(runLine(page, line));
   };
   return (
     <details
@@ -40,8 +39,8 @@ export function ProblemNote({
       data-rule={rule}
       data-level={level}
       open={isOpen}
-      onPointerEnter={() => pointAt(object)}
-      onPointerLeave={() => pointAt(undefined)}
+      onPointerEnter={() => page.apps.pointAt(object)}
+      onPointerLeave={() => page.apps.pointAt(undefined)}
     >
       <summary>
         <b>{say({ key: `problem.${rule}.title`, params })}</b>
@@ -53,29 +52,31 @@ export function ProblemNote({
           key={line}
           type="button"
           className={css.command}
-          disabled={isAttached}
+          disabled={!page.can.runCommands}
           onClick={() => run(line)}
         >
           {line}
         </button>
       ))}
-      {!isAttached && (
+      {page.can.runCommands && (
         <div className={css.actions}>
           {install === undefined ? (
-            <Button onClick={() => void goToLine()} data-go-to-line>
+            <Button onClick={() => page.errors.catch(goToLine())} data-go-to-line>
               {t('problem.line')}
             </Button>
           ) : (
             <Button
               kind="primary"
-              onClick={() => void installAddOn(install)}
+              onClick={() => page.errors.catch(installAddOn(page, install))}
               data-install={install}
             >
               {t(`problem.install.${install}`)}
             </Button>
           )}
           {lesson !== undefined && (
-            <Button onClick={() => open(`${pageUrl}?lesson=${lesson}`, '_blank', 'noopener')}>
+            <Button
+              onClick={() => open(`${page.address.pageUrl}?lesson=${lesson}`, '_blank', 'noopener')}
+            >
               {t('problem.lesson')}
             </Button>
           )}

@@ -9,9 +9,8 @@ import type { StoryStep, Thing } from '#scene/story/story.ts';
 import { Marked } from '../design/Marked.tsx';
 import { span } from '../i18n/format.ts';
 import { useSay } from '../i18n/say.ts';
-import { useApps } from '../store/apps-store.ts';
-import { useStory } from '../store/story-store.ts';
 import { tell } from '../store/telling.ts';
+import { useStory, useApps, usePage } from '../store/use-page.ts';
 import css from './picture.module.css';
 
 const longWaitMs = 5000;
@@ -32,6 +31,7 @@ function nameOf(thing: Thing): readonly [string, string] {
 const revealLast = (row: HTMLElement | null) => row?.scrollIntoView({ block: 'nearest' });
 
 export function Sequence() {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const say = useSay();
   const told = useStory((state) => state.told?.story);
@@ -74,7 +74,7 @@ export function Sequence() {
               title={say(step.sentence)}
               ref={isLast ? revealLast : undefined}
               disabled={told === undefined}
-              onClick={() => tell(story.root, index + 1)}
+              onClick={() => tell(page, story.root, index + 1)}
             >
               <time>{span(step.atMs - (steps[0]?.atMs ?? 0))}</time>
               {step.letters.map(({ from, to, text, lost }, at) => (

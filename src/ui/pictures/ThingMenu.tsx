@@ -2,12 +2,13 @@
 import { useTranslation } from 'react-i18next';
 import { Menu } from '../design/Menu.tsx';
 import { actionsFor } from './thing-actions.ts';
-import { select, useView, closeMenu } from '../store/view-store.ts';
+import { useView, usePage } from '../store/use-page.ts';
 
 export function ThingMenu() {
+  const page = usePage();
   const { t } = useTranslation();
   const menu = useView((view) => view.menu);
-  const actions = menu && actionsFor(menu.thing);
+  const actions = menu && actionsFor(page, menu.thing);
   if (menu === undefined || actions === undefined) return null;
   const { name, main, more = [], forecast = [] } = actions;
   return (
@@ -15,10 +16,14 @@ export function ThingMenu() {
       key={menu.thing}
       label={t('menu.title', { name })}
       notes={[name, ...forecast]}
-      items={[{ label: t('menu.inspect'), run: () => select(menu.thing) }, ...main, ...more]}
+      items={[
+        { label: t('menu.inspect'), run: () => page.view.select(menu.thing) },
+        ...main,
+        ...more,
+      ]}
       anchor={new DOMRect(menu.x, menu.y)}
       opener={document.querySelector(`[data-thing="${CSS.escape(menu.thing)}"]`)}
-      close={() => closeMenu()}
+      close={() => page.view.closeMenu()}
     />
   );
 }

@@ -1,7 +1,7 @@
 // When the picture changes, each pod flies from its place in the old one to its place in the new
 // one.
 import { flushSync } from 'react-dom';
-import { prefersReducedMotion } from '../store/presentation.ts';
+import { prefersReducedMotion } from '../design/media.ts';
 
 const flightMs = 650;
 const maxPods = 200;
@@ -17,7 +17,7 @@ export function flyPods(changePicture: () => void): void {
     drawnPods().map((pod) => [pod.dataset['thing'], pod.getBoundingClientRect()]),
   );
   flushSync(changePicture);
-  if (prefersReducedMotion.matches) return;
+  if (prefersReducedMotion()) return;
   // The new picture learns its size before the next paint, and has its final layout in the frame
   // after.
   const stage = document.querySelector('[data-view]');

@@ -1,7 +1,6 @@
 // Arrow keys on the graph: from the focused thing to the nearest one in that direction. The graph
 // is one stop of the Tab key.
-import { openMenu, viewStore } from '../store/view-store.ts';
-import { storyStore } from '../store/story-store.ts';
+import type { Page } from '../store/page.ts';
 
 const directions: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],
@@ -10,7 +9,11 @@ const directions: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 };
 
-export function moveAmongThings(event: React.KeyboardEvent, wrapper: HTMLElement | null): void {
+export function moveAmongThings(
+  page: Page,
+  event: React.KeyboardEvent,
+  wrapper: HTMLElement | null,
+): void {
   if (wrapper === null || event.altKey || event.ctrlKey || event.metaKey) return;
   const focused =
     document.activeElement instanceof HTMLElement &&
@@ -31,12 +34,12 @@ export function moveAmongThings(event: React.KeyboardEvent, wrapper: HTMLElement
   ) {
     event.preventDefault();
     const rect = focused.getBoundingClientRect();
-    openMenu(focused.dataset['thing'] ?? '', rect.left + rect.width / 2, rect.bottom);
+    page.view.openMenu(focused.dataset['thing'] ?? '', rect.left + rect.width / 2, rect.bottom);
     return;
   }
   // During a story, left and right mean Back and Next.
   if (
-    storyStore.getState().told !== undefined &&
+    page.story.state.told !== undefined &&
     (event.code === 'ArrowLeft' || event.code === 'ArrowRight')
   )
     return;
@@ -47,7 +50,7 @@ export function moveAmongThings(event: React.KeyboardEvent, wrapper: HTMLElement
   const things = [...wrapper.querySelectorAll<HTMLElement>('button[data-thing]')];
   if (focused === undefined || direction === undefined) {
     (
-      things.find((thing) => thing.dataset['thing'] === viewStore.getState().selected) ?? things[0]
+      things.find((thing) => thing.dataset['thing'] === page.view.state.selected) ?? things[0]
     )?.focus();
     return;
   }

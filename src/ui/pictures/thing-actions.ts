@@ -20,11 +20,10 @@ import { say } from '../i18n/say.ts';
 import { showPanel } from '../store/show-panel.ts';
 import * as act from '../store/actions.ts';
 import { refOf } from '#scene/apps/catalog.ts';
-import { lookInside } from '../store/apps-store.ts';
 import { followRequest, toggleVisitors, visitorsOf } from '../store/requests.ts';
-import { recordOf, scene } from '../store/scene-store.ts';
-import { chooseTerminal } from '../store/terminal-store.ts';
-import { toggleChosen, viewStore, type ThingId, select } from '../store/view-store.ts';
+import { recordOf } from '../store/scene-store.ts';
+import type { ThingId } from '../store/view-store.ts';
+import type { Page } from '../store/page.ts';
 
 export interface ThingActions {
   readonly name: string;
@@ -36,84 +35,95 @@ export interface ThingActions {
 }
 
 /** Returns undefined if the thing is gone. */
-export function actionsFor(thing: ThingId): ThingActions | undefined {
-  const record = recordOf(scene.store.getState(), thing);
+export function actionsFor(page: Page, thing: ThingId): ThingActions | undefined {
+  const record = recordOf(page.scene.state, thing);
   switch (record?.table) {
     case 'machine':
-      return { ...machineActions(record), forecast: forecastOf(record) };
+      return { ...machineActions(page, record), forecast: forecastOf(page, record) };
     case 'process':
-      return { ...processActions(record), forecast: forecastOf(record) };
+      return { ...processActions(page, record), forecast: forecastOf(page, record) };
     case 'pod':
-      return { ...podActions(record), forecast: forecastOf(record) };
+      return { ...podActions(page, record), forecast: forecastOf(page, record) };
     case 'wire':
-      return wireActions(record);
+      return wireActions(page, record);
     case 'object':
-      return objectActions(record);
+      return objectActions(page, record);
     default:
       return undefined;
   }
 }
 
-const forecastOf = (lost: MachineRecord | ProcessRecord | PodRecord): readonly string[] =>
-  forecastLoss([...scene.records()], lost)
+const forecastOf = (
+  page: Page,
+  lost: MachineRecord | ProcessRecord | PodRecord,
+): readonly string[] =>
+  forecastLoss([...page.scene.records()], lost)
     .slice(0, 3)
     .map(say);
 
 const plain = (label: string, run: () => void): MenuItem => ({ label, run });
 const danger = (label: string, run: () => void): MenuItem => ({ label, run, isDanger: true });
-const healing = ({ name, rule }: FaultRecord) =>
-  plain(`${t('menu.heal')}: ${say(faultSentence(name, rule))}`, () => act.heal(name));
+const healing = (page: Page, { name, rule }: FaultRecord) =>
+  plain(`${t('menu.heal')}: ${say(faultSentence(name, rule))}`, () => act.heal(page, name));
 
-function machineActions({ name, role, on }: MachineRecord): ThingActions {
-  const state = scene.store.getState();
+function machineActions(page: Page, { name, role, on }: MachineRecord): ThingActions {
+  const state = page.scene.state;
   const isNode = isNodeRole(role);
   const node = state.nodes.get(name);
-  const isChosen = viewStore.getState().chosenMachines.includes(name);
+  const isChosen = page.view.state.chosenMachines.includes(name);
   const others = [...state.machines.keys()].filter((other) => other !== name);
   const faults = [...state.faults.values()].filter(
     ({ rule }) => rule.from.includes(name) || rule.to.includes(name),
   );
   const isolation = faults.find((fault) => partsTheCluster(fault) && cutSide(fault).includes(name));
   const powerOff = danger(t(role === 'registry' ? 'menu.registryDown' : 'menu.powerOff'), () =>
-    act.power(name, false),
+    act.power(page, name, false),
   );
   const openTerminal = () => {
-    chooseTerminal(name);
-    select(undefined);
-    showPanel('terminal');
+    page.terminal.choose(name);
+    page.view.select(undefined);
+    showPanel(page, 'terminal');
   };
   return {
     name: role === 'client' ? t('role.client') : name,
     main: [
-      on ? powerOff : plain(t('menu.powerOn'), () => act.power(name, true)),
+      on ? powerOff : plain(t('menu.powerOn'), () => act.power(page, name, true)),
       isolation === undefined
-        ? danger(t('menu.isolate'), () => act.isolate(name))
-        : plain(t('menu.plugIn'), () => act.heal(isolation.name)),
+        ? danger(t('menu.isolate'), () => act.isolate(page, name))
+        : plain(t('menu.plugIn'), () => act.heal(page, isolation.name)),
     ],
     more: [
-      ...faults.filter((fault) => fault !== isolation).map(healing),
+      ...faults.filter((fault) => fault !== isolation).map((item) => healing(page, item)),
       (isNode || role === 'client') && plain(t('menu.terminal'), openTerminal),
       node !== undefined &&
         plain(t(node.unschedulable ? 'menu.uncordon' : 'menu.cordon'), () =>
-          act.cordon(name, !node.unschedulable),
+          act.cordon(page, name, !node.unschedulable),
         ),
-      node !== undefined && plain(t('menu.drain'), () => act.drain(name)),
+      node !== undefined && plain(t('menu.drain'), () => act.drain(page, name)),
       node !== undefined &&
         on &&
-        danger(t('menu.exhaustMemory'), () => act.exhaustMemory(name, node.capacity.memoryBytes)),
+        danger(t('menu.exhaustMemory'), () =>
+          act.exhaustMemory(page, name, node.capacity.memoryBytes),
+        ),
       {
         label: t('menu.cutTo'),
-        items: others.map((other) => danger(other, () => act.cut(name, other))),
+        items: others.map((other) => danger(other, () => act.cut(page, name, other))),
       },
-      isNode && plain(t(isChosen ? 'menu.unchoose' : 'menu.choose'), () => toggleChosen(name)),
-      ...faultItems(name, role, on),
+      isNode &&
+        plain(t(isChosen ? 'menu.unchoose' : 'menu.choose'), () => page.view.toggleChosen(name)),
+      ...faultItems(page, name, role, on),
     ],
   };
 }
 
 /** The entries that the files in src/actions/kinds offer for a machine. */
-function faultItems(machine: string, role: MachineRecord['role'], on: boolean): MenuItems {
-  const members = (scene.store.getState().processesByMachine.get(machine) ?? []).filter(
+function faultItems(
+  page: Page,
+  machine: string,
+  role: MachineRecord['role'],
+  on: boolean,
+): MenuItems {
+  const members = (page.scene.state.processesByMachine.get(machine) ?? []).filter(
     (one) => one.program === 'etcd',
   );
   const member = members.find((one) => one.state === 'running') ?? members[0];
@@ -128,7 +138,7 @@ function faultItems(machine: string, role: MachineRecord['role'], on: boolean): 
       .map((entry) => ({
         label: say({ key: entry.label, params: {} }),
         isDanger: entry.isRepair !== true,
-        run: () => void act.runMenuEntry(entry),
+        run: () => page.errors.catch(act.runMenuEntry(page, entry)),
       }));
   if (!isNodeRole(role)) return role === 'registry' && on ? itemsOf('registry') : [];
   return [
@@ -138,67 +148,77 @@ function faultItems(machine: string, role: MachineRecord['role'], on: boolean): 
   ];
 }
 
-function processActions({ machine, name, state }: ProcessRecord): ThingActions {
+function processActions(page: Page, { machine, name, state }: ProcessRecord): ThingActions {
   return {
     name: `${name} · ${machine}`,
     main: [
-      state === 'running' && danger(t('menu.freeze'), () => act.freeze(machine, name)),
-      state === 'frozen' && plain(t('menu.thaw'), () => act.thaw(machine, name)),
+      state === 'running' && danger(t('menu.freeze'), () => act.freeze(page, machine, name)),
+      state === 'frozen' && plain(t('menu.thaw'), () => act.thaw(page, machine, name)),
       (state === 'running' || state === 'frozen') &&
-        danger(t('menu.kill'), () => act.kill(machine, name)),
+        danger(t('menu.kill'), () => act.kill(page, machine, name)),
     ],
   };
 }
 
-function podActions(pod: PodRecord): ThingActions {
+function podActions(page: Page, pod: PodRecord): ThingActions {
   const running = pod.containers.filter(({ state }) => state === 'running');
   return {
     name: pod.name,
     main: [
-      plain(t('apps:inside.open'), () => lookInside(refOf('Pod', pod.namespace, pod.name))),
-      danger(t('menu.deletePod'), () => act.deletePod(pod)),
+      plain(t('apps:inside.open'), () =>
+        page.apps.lookInside(refOf('Pod', pod.namespace, pod.name)),
+      ),
+      danger(t('menu.deletePod'), () => act.deletePod(page, pod)),
       ...running.map(({ name }) =>
-        danger(t('menu.killContainer', { name }), () => act.killContainer(pod, name)),
+        danger(t('menu.killContainer', { name }), () => act.killContainer(page, pod, name)),
       ),
     ],
   };
 }
 
-function wireActions({ from: { machine: a }, to: { machine: b } }: WireRecord): ThingActions {
+function wireActions(
+  page: Page,
+  { from: { machine: a }, to: { machine: b } }: WireRecord,
+): ThingActions {
   const name = `${a} ↔ ${b}`;
-  const fault = faultBetween(scene.store.getState().faults.values(), a, b);
-  if (fault !== undefined) return { name, main: [healing(fault)] };
+  const fault = faultBetween(page.scene.state.faults.values(), a, b);
+  if (fault !== undefined) return { name, main: [healing(page, fault)] };
   return {
     name,
     main: [
-      danger(t('menu.cut'), () => act.cut(a, b)),
-      plain(t('menu.slow'), () => act.slow(a, b)),
-      plain(t('menu.lossy'), () => act.lossy(a, b)),
+      danger(t('menu.cut'), () => act.cut(page, a, b)),
+      plain(t('menu.slow'), () => act.slow(page, a, b)),
+      plain(t('menu.lossy'), () => act.lossy(page, a, b)),
     ],
   };
 }
 
-function objectActions({ kind, name, namespace, wantedPods = 0 }: ObjectRecord): ThingActions {
+function objectActions(
+  page: Page,
+  { kind, name, namespace, wantedPods = 0 }: ObjectRecord,
+): ThingActions {
   const target = `${kind.toLowerCase()} ${name} -n ${namespace || 'default'}`;
   const scaleTo = (count: number) =>
-    plain(
-      t('menu.scale', { replicas: count }),
-      () => void act.runAndTell(`kubectl scale ${target} --replicas=${count}`),
+    plain(t('menu.scale', { replicas: count }), () =>
+      page.errors.catch(act.runAndTell(page, `kubectl scale ${target} --replicas=${count}`)),
     );
   const ref = refOf(kind, namespace, name);
   const scales = kind === 'Deployment' || kind === 'StatefulSet';
   return {
     name,
     main: [
-      kind === 'Service' && plain(t('apps:card.follow'), () => void followRequest(ref)),
+      kind === 'Service' &&
+        plain(t('apps:card.follow'), () => page.errors.catch(followRequest(page, ref))),
       kind === 'Service' &&
         plain(
-          t(visitorsOf(ref) === undefined ? 'apps:service.visit' : 'apps:service.stop'),
-          () => void toggleVisitors(ref),
+          t(visitorsOf(page, ref) === undefined ? 'apps:service.visit' : 'apps:service.stop'),
+          () => page.errors.catch(toggleVisitors(page, ref)),
         ),
       scales && wantedPods > 0 && scaleTo(wantedPods - 1),
       scales && scaleTo(wantedPods + 1),
-      danger(t('menu.delete'), () => void act.runAndTell(`kubectl delete ${target} --wait=false`)),
+      danger(t('menu.delete'), () =>
+        page.errors.catch(act.runAndTell(page, `kubectl delete ${target} --wait=false`)),
+      ),
     ],
   };
 }

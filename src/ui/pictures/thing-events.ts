@@ -1,7 +1,7 @@
 // Handles the pointer and the keys on the things of either picture: choose, open a menu, hover.
 import { useRef } from 'react';
-import { openMenu, select, viewStore, setHover } from '../store/view-store.ts';
 import { moveAmongThings } from './roving.ts';
+import { usePage } from '../store/use-page.ts';
 
 const longPressMs = 480;
 
@@ -19,6 +19,7 @@ export function thingOf(target: EventTarget): string | undefined {
  * and has no menu.
  */
 export function useThingEvents(quiet: boolean) {
+  const page = usePage();
   const press = useRef<{ timer: number; x: number; y: number } | undefined>(undefined);
   const endPress = () => {
     window.clearTimeout(press.current?.timer);
@@ -27,7 +28,7 @@ export function useThingEvents(quiet: boolean) {
   return {
     id: 'cluster',
     tabIndex: quiet ? -1 : 0,
-    onKeyDown: (event) => moveAmongThings(event, event.currentTarget),
+    onKeyDown: (event) => moveAmongThings(page, event, event.currentTarget),
     onFocus(event) {
       if (event.target !== event.currentTarget) event.currentTarget.tabIndex = -1;
     },
@@ -36,7 +37,7 @@ export function useThingEvents(quiet: boolean) {
     },
     onClick(event) {
       const thing = thingOf(event.target);
-      if (thing !== undefined) select(thing);
+      if (thing !== undefined) page.view.select(thing);
     },
     onContextMenu(event) {
       const thing = thingOf(event.target);
@@ -44,7 +45,7 @@ export function useThingEvents(quiet: boolean) {
       event.preventDefault();
       const rect = (event.target as Element).getBoundingClientRect();
       const byKey = event.clientX === 0 && event.clientY === 0;
-      openMenu(
+      page.view.openMenu(
         thing,
         byKey ? rect.left + rect.width / 2 : event.clientX,
         byKey ? rect.bottom : event.clientY,
@@ -54,7 +55,11 @@ export function useThingEvents(quiet: boolean) {
       const thing = thingOf(target);
       if (pointerType === 'mouse' || quiet || thing === undefined) return;
       endPress();
-      press.current = { x, y, timer: window.setTimeout(() => openMenu(thing, x, y), longPressMs) };
+      press.current = {
+        x,
+        y,
+        timer: window.setTimeout(() => page.view.openMenu(thing, x, y), longPressMs),
+      };
     },
     onPointerUp: endPress,
     onPointerCancel: endPress,
@@ -71,8 +76,8 @@ export function useThingEvents(quiet: boolean) {
         thing === undefined
           ? undefined
           : { thing, x: event.clientX - bounds.left, y: event.clientY - bounds.top };
-      if (thing !== viewStore.getState().hover?.thing) setHover(hover);
+      if (thing !== page.view.state.hover?.thing) page.view.setHover(hover);
     },
-    onPointerLeave: () => setHover(undefined),
+    onPointerLeave: () => page.view.setHover(undefined),
   } satisfies React.HTMLAttributes<HTMLDivElement>;
 }

@@ -3,12 +3,13 @@
 import type { AddOn } from '#api/add-ons/add-ons.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { takeOffer } from './actions.ts';
+import type { Page } from './page.ts';
 
-export async function installAddOn(name: AddOn): Promise<void> {
+export async function installAddOn(page: Page, name: AddOn): Promise<void> {
   const { manifest, kinds } = (await import('#api/add-ons/add-ons.ts')).addOns[name];
   const file = { name: `${name}.yaml`, text: manifest };
   const line = `${kinds === undefined ? '' : 'kubectl apply -f - && sleep 2 && '}kubectl apply -f ${file.name}`;
-  await takeOffer({
+  await takeOffer(page, {
     command: { do: 'run', machine: 'laptop', line, file, ...definedFields({ stdin: kinds }) },
   });
 }

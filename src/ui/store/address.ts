@@ -1,6 +1,9 @@
-// The scene that the page's address names. The whole page and an embed read the same parameters
+// What the page's address says. The whole page and an embed read the same parameters
 // (docs/embedding.md).
-export interface Address {
+import { parseEmbed, type EmbedOptions } from './embed-options.ts';
+import { pinnedFolderOf } from './pinned.ts';
+
+interface AddressedScene {
   /** `apply`, or the id of a ready disaster. */
   readonly story: string | undefined;
   readonly lesson: string | undefined;
@@ -15,44 +18,66 @@ export interface Address {
   readonly step: number;
 }
 
-function parseAddress({ search, hash }: Location): Address {
-  const query = new URLSearchParams(search);
+/** The address at which the page was opened. It does not follow later changes of the location. */
+export interface Address extends AddressedScene {
+  /** Whether it names a story, a lesson, a manifest or a command. */
+  readonly namesScene: boolean;
+  /** Whether it brings a cluster of its own. Otherwise the one that was worked on last opens. */
+  readonly namesCluster: boolean;
+  readonly namesLanguage: boolean;
+  /** The picture that `?view=` asks for, unchecked. */
+  readonly view: string | undefined;
+  readonly isProjector: boolean;
+  /** Undefined unless the page is embedded. Components ask `page.can` instead. */
+  readonly embed: EmbedOptions | undefined;
+  /** The page is a release that its host keeps under `/v1.2.3/`. */
+  readonly isPinned: boolean;
+  /** This page without parameters: the base of every link that it hands out. */
+  readonly pageUrl: string;
+  /** The query with its `?`, and the fragment with its `#`; or ''. */
+  readonly search: string;
+  readonly hash: string;
+}
+
+const clusterParameters = ['preset', 'seed', 'nodes', 'story', 'lesson', 'command', 'step'];
+
+/** Reads an absolute URL. A parameter that makes no sense gets its default. */
+export function parseAddress(href: string): Address {
+  const { origin, pathname, search, searchParams: query, hash } = new URL(href);
   const step = Number(query.get('step'));
-  return {
+  const scene = {
     story: query.get('story') ?? undefined,
     lesson: query.get('lesson') ?? undefined,
     yaml: new URLSearchParams(hash.slice(1)).get('yaml') ?? undefined,
     command: query.get('command') ?? undefined,
+  };
+  const namesScene = Object.values(scene).some((part) => part !== undefined);
+  return {
+    ...scene,
     step: Number.isSafeInteger(step) && step > 0 ? step : 1,
+    namesScene,
+    namesCluster:
+      namesScene ||
+      /^#(run|lesson|task|lesson-files|replay)=/.test(hash) ||
+      clusterParameters.some((name) => query.has(name)),
+    namesLanguage: query.has('lang'),
+    view: query.get('view') ?? undefined,
+    isProjector: query.has('projector'),
+    embed: parseEmbed(search),
+    isPinned: pinnedFolderOf(pathname) !== '',
+    pageUrl: origin + pathname,
+    search,
+    hash,
   };
 }
 
-export const address = parseAddress(location);
-export const namesScene = [address.story, address.lesson, address.yaml, address.command].some(
-  (part) => part !== undefined,
-);
-
-const clusterParameters = ['preset', 'seed', 'nodes', 'story', 'lesson', 'command', 'step'];
-
-/**
- * Whether the address brings a cluster of its own. Any other address opens the one that was worked
- * on.
- */
-export const namesCluster =
-  namesScene ||
-  /^#(run|lesson|task|lesson-files|replay)=/.test(location.hash) ||
-  clusterParameters.some((name) => new URLSearchParams(location.search).has(name));
-
-/** Takes the cluster out of the address, and leaves the language and the like. */
+/** Takes the cluster out of the browser's address bar, and leaves the language and the like. */
 export function forgetAddress(): void {
   const url = new URL(location.href);
   for (const name of clusterParameters) url.searchParams.delete(name);
-  if (url.hash.startsWith('#run=') || parseAddress(location).yaml !== undefined) url.hash = '';
+  if (url.hash.startsWith('#run=') || parseAddress(url.href).yaml !== undefined) url.hash = '';
   history.replaceState(history.state, '', url);
 }
-
-/** This page without parameters: the base of every link that it hands out. */
-export const pageUrl = location.origin + location.pathname;
 
 /** The parts that a teacher's link can hide with `?hide=a,b`. `design/base.css` hides them. */
 export const hideable = ['solutions', 'hints', 'course', 'disasters'] as const;

@@ -1,22 +1,23 @@
-// Which picture is shown, and the application as the session last described it. `followApps` asks
+// Which picture is shown, and the application as the session last described it. The store asks
 // again whenever the scene has moved.
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Apps } from '#scene/apps/apps.ts';
 import { parseRef, type Ref } from '#scene/apps/catalog.ts';
 import { sameData } from '#scene/diff.ts';
 import type { Story } from '#scene/story/story.ts';
-import { runStore } from './run-store.ts';
-import { scene } from './scene-store.ts';
-import { session } from './session-client.ts';
-import { storyStore } from './story-store.ts';
-import { select } from './view-store.ts';
+import type { RunStore } from './run-store.ts';
+import type { SceneStore } from './scene-store.ts';
+import type { SessionClient } from './session-client.ts';
+import type { StoryStore } from './story-store.ts';
+import type { ViewStore } from './view-store.ts';
+import { Store } from './store.ts';
+import type { Address } from './address.ts';
+import type { ErrorReporter } from './errors.ts';
 
 export const pictures = ['machines', 'apps'] as const;
 export type PictureName = (typeof pictures)[number];
 
-interface AppsState extends Apps {
+export interface AppsState extends Apps {
   readonly picture: PictureName;
   /** The told story is shown as a sequence diagram instead of the picture. */
   readonly isSequence: boolean;
@@ -29,65 +30,7 @@ interface AppsState extends Apps {
   readonly plan: readonly ApiObject[];
 }
 
-const parameters = new URLSearchParams(globalThis.location?.search);
-const namedPicture = pictures.find((name) => name === parameters.get('view'));
-/**
- * The picture that an embed's author has chosen. Its reader has no switch, so no story changes it.
- */
-export const pinnedPicture = parameters.has('embed') ? namedPicture : undefined;
-
-const store = createStore<AppsState>(() => ({
-  picture: namedPicture ?? 'machines',
-  isSequence: false,
-  sequenceOf: undefined,
-  inside: undefined,
-  pointed: undefined,
-  plan: [],
-  spaces: [],
-  disks: [],
-  rates: {},
-  dropped: {},
-  problems: [],
-}));
-
-export const appsStore = { getState: store.getState, subscribe: store.subscribe };
-
-export function useApps<T>(select: (state: AppsState) => T): T {
-  return useStore(store, select);
-}
-
-export const showPicture = (picture: PictureName): void =>
-  store.setState({ picture, inside: undefined, isSequence: false });
-export const showSequence = (isSequence: boolean): void => store.setState({ isSequence });
-export const showSequenceOf = (story: Story | undefined): void =>
-  store.setState({ sequenceOf: story, isSequence: story !== undefined });
-export const pointAt = (pointed: Ref | undefined): void => store.setState({ pointed });
-
-/** Shows a pod from inside; undefined goes back to the whole application. */
-export function lookInside(inside: Ref | undefined): void {
-  store.setState({ inside, picture: 'apps', isSequence: false });
-  select(undefined);
-}
-
-/**
- * Draws the objects of an unapplied edit dashed, where they differ from the stored ones. An empty
- * list ends that.
- */
-export function showPlan(plan: readonly ApiObject[]): void {
-  if (!sameData(plan, store.getState().plan)) store.setState({ plan });
-}
-
-/** The id of an object's record, if the shown moment has it. */
-export function recordIdOf(ref: Ref): string | undefined {
-  const { kind, namespace, name } = parseRef(ref);
-  const { objects, podsByThing, nodes } = scene.store.getState();
-  if (kind === 'Pod') return podsByThing.get(`pod:${namespace}/${name}`)?.id;
-  if (kind === 'Node') return `machine:${nodes.get(name)?.machine ?? name}`;
-  return [...objects.values()].find(
-    (each) => each.kind === kind && each.namespace === namespace && each.name === name,
-  )?.id;
-}
-export const selectObject = (ref: Ref): void => select(recordIdOf(ref));
+const pictureNamed = (name: string | undefined) => pictures.find((each) => each === name);
 
 /** Keeps the parts of `before` that did not change, so that only what changed is rendered again. */
 function share<T>(before: unknown, after: T): T {
@@ -101,13 +44,6 @@ function share<T>(before: unknown, after: T): T {
   ) as T;
 }
 
-export function showApps(apps: Apps): void {
-  const { spaces, disks, rates, dropped, problems, interior } = store.getState();
-  const before: Apps = { spaces, disks, rates, dropped, problems, interior };
-  const after = share(before, { interior: undefined, ...apps });
-  if (after !== before) store.setState(after);
-}
-
 const leastPauseMs = 120;
 /**
  * A large cluster takes long to describe. The worker spends at most about a tenth of its time on
@@ -116,50 +52,151 @@ const leastPauseMs = 120;
 const pausePerMs = 9;
 const mostPauseMs = 4000;
 
-/** Asks for the application now, and shows the answer. */
-export async function refreshApps(): Promise<void> {
-  const { plan, inside } = store.getState();
-  const { epoch } = scene.store.getState();
-  const apps = runStore.getState().isRecorded
-    ? undefined
-    : await session.query({ query: 'apps', plan, pod: inside });
-  if (apps !== undefined && epoch === scene.store.getState().epoch) showApps(apps);
+interface Dependencies {
+  readonly address: Address;
+  readonly errors: ErrorReporter;
+  readonly run: RunStore;
+  readonly scene: SceneStore;
+  readonly session: SessionClient;
+  readonly story: StoryStore;
+  readonly view: ViewStore;
 }
 
-/** Call this once. */
-export function followApps(): void {
-  let [isAsking, isStale] = [false, false];
-  const ask = async (): Promise<void> => {
-    isStale = true;
-    if (isAsking) return;
-    isAsking = true;
-    while (isStale) {
-      isStale = false;
-      const startMs = performance.now();
-      await refreshApps();
-      const isLarge = scene.store.getState().pods.size > 150;
-      const pauseMs = isLarge
-        ? Math.min(mostPauseMs, pausePerMs * (performance.now() - startMs))
-        : 0;
-      await new Promise((resolve) => setTimeout(resolve, Math.max(leastPauseMs, pauseMs)));
-    }
-    isAsking = false;
-  };
-  // Some changes, such as an edited ConfigMap, leave the scene's records as they are. So each new
-  // second asks too.
-  const secondOf = ({ nowMs, playing }: { readonly nowMs: number; readonly playing: boolean }) =>
-    playing ? Math.floor(nowMs / 1000) : nowMs;
-  runStore.subscribe(
-    (now, before) => (secondOf(now) !== secondOf(before) || now.run !== before.run) && void ask(),
-  );
-  scene.store.subscribe(
-    (now, before) =>
-      (now.podsByNode !== before.podsByNode || now.objects !== before.objects) && void ask(),
-  );
-  store.subscribe(
-    (now, before) => (now.plan !== before.plan || now.inside !== before.inside) && void ask(),
-  );
-  storyStore.subscribe(
-    ({ told }, before) => told === undefined && before.told !== undefined && showSequence(false),
-  );
+/** `page.apps`: the chosen picture and the application. Components read it with `useApps`. */
+export class AppsStore extends Store<AppsState> {
+  /** The picture that an embed's author has chosen. Its reader has no switch, so it never changes. */
+  readonly pinnedPicture: PictureName | undefined;
+  private readonly errors: ErrorReporter;
+  private readonly run: RunStore;
+  private readonly scene: SceneStore;
+  private readonly session: SessionClient;
+  private readonly story: StoryStore;
+  private readonly view: ViewStore;
+
+  constructor({ address, errors, run, scene, session, story, view }: Dependencies) {
+    super({
+      picture: pictureNamed(address.view) ?? 'machines',
+      isSequence: false,
+      sequenceOf: undefined,
+      inside: undefined,
+      pointed: undefined,
+      plan: [],
+      spaces: [],
+      disks: [],
+      rates: {},
+      dropped: {},
+      problems: [],
+    });
+    this.errors = errors;
+    this.run = run;
+    this.scene = scene;
+    this.session = session;
+    this.story = story;
+    this.view = view;
+    this.pinnedPicture = address.embed === undefined ? undefined : pictureNamed(address.view);
+    this.refreshOnChange();
+  }
+
+  showPicture(picture: PictureName): void {
+    this.setState({ picture, inside: undefined, isSequence: false });
+  }
+
+  showSequence(isSequence: boolean): void {
+    this.setState({ isSequence });
+  }
+
+  showSequenceOf(story: Story | undefined): void {
+    this.setState({ sequenceOf: story, isSequence: story !== undefined });
+  }
+
+  pointAt(pointed: Ref | undefined): void {
+    this.setState({ pointed });
+  }
+
+  /** Shows a pod from inside; undefined goes back to the whole application. */
+  lookInside(inside: Ref | undefined): void {
+    this.setState({ inside, picture: 'apps', isSequence: false });
+    this.view.select(undefined);
+  }
+
+  /**
+   * Draws the objects of an unapplied edit dashed, where they differ from the stored ones. An empty
+   * list ends that.
+   */
+  showPlan(plan: readonly ApiObject[]): void {
+    if (!sameData(plan, this.state.plan)) this.setState({ plan });
+  }
+
+  /** The id of an object's record, if the shown moment has it. */
+  recordIdOf(ref: Ref): string | undefined {
+    const { kind, namespace, name } = parseRef(ref);
+    const { objects, podsByThing, nodes } = this.scene.state;
+    if (kind === 'Pod') return podsByThing.get(`pod:${namespace}/${name}`)?.id;
+    if (kind === 'Node') return `machine:${nodes.get(name)?.machine ?? name}`;
+    return [...objects.values()].find(
+      (each) => each.kind === kind && each.namespace === namespace && each.name === name,
+    )?.id;
+  }
+
+  selectObject(ref: Ref): void {
+    this.view.select(this.recordIdOf(ref));
+  }
+
+  showApps(apps: Apps): void {
+    const { spaces, disks, rates, dropped, problems, interior } = this.state;
+    const before: Apps = { spaces, disks, rates, dropped, problems, interior };
+    const after = share(before, { interior: undefined, ...apps });
+    if (after !== before) this.setState(after);
+  }
+
+  /** Asks for the application now, and shows the answer. */
+  async refresh(): Promise<void> {
+    const { plan, inside } = this.state;
+    const { epoch } = this.scene.state;
+    const apps = this.run.state.isRecorded
+      ? undefined
+      : await this.session.query({ query: 'apps', plan, pod: inside });
+    if (apps !== undefined && epoch === this.scene.state.epoch) this.showApps(apps);
+  }
+
+  private refreshOnChange(): void {
+    let [isAsking, isStale] = [false, false];
+    const ask = async (): Promise<void> => {
+      isStale = true;
+      if (isAsking) return;
+      isAsking = true;
+      while (isStale) {
+        isStale = false;
+        const startMs = performance.now();
+        await this.refresh();
+        const isLarge = this.scene.state.pods.size > 150;
+        const pauseMs = isLarge
+          ? Math.min(mostPauseMs, pausePerMs * (performance.now() - startMs))
+          : 0;
+        await new Promise((resolve) => setTimeout(resolve, Math.max(leastPauseMs, pauseMs)));
+      }
+      isAsking = false;
+    };
+    // Some changes, such as an edited ConfigMap, leave the scene's records as they are. So each new
+    // second asks too.
+    const secondOf = ({ nowMs, playing }: { readonly nowMs: number; readonly playing: boolean }) =>
+      playing ? Math.floor(nowMs / 1000) : nowMs;
+    this.run.subscribe(
+      (now, before) =>
+        (secondOf(now) !== secondOf(before) || now.run !== before.run) && this.errors.catch(ask()),
+    );
+    this.scene.subscribe(
+      (now, before) =>
+        (now.podsByNode !== before.podsByNode || now.objects !== before.objects) &&
+        this.errors.catch(ask()),
+    );
+    this.subscribe(
+      (now, before) =>
+        (now.plan !== before.plan || now.inside !== before.inside) && this.errors.catch(ask()),
+    );
+    this.story.subscribe(
+      ({ told }, before) =>
+        told === undefined && before.told !== undefined && this.showSequence(false),
+    );
+  }
 }

@@ -1,19 +1,12 @@
 // Starting a run. Every run begins at a moment at which its cluster is up: the worker replays it to
 // there in a fraction of the time.
 import type { PresetName, Run } from '#actions/run.ts';
-import { openingMs } from '#session/opening.ts';
+import { newRun, openingMs } from '#session/opening.ts';
 import type { Landmark } from '#session/protocol.ts';
 import { isWide } from '../design/wide.ts';
-import { embedOptions } from './embed-options.ts';
-import { awaitLink, type LinkSource } from './link-notice.ts';
-import { withdrawCopyOffer } from './kept/copy-offer.ts';
-import { pinnedPicture, showPicture } from './apps-store.ts';
+import type { LinkSource } from './notices.ts';
 import type { Purpose } from './kept/keeper.ts';
-import { keeper } from './kept/this-tab.ts';
-import { newRun, session } from './session-client.ts';
-import { runStore } from './run-store.ts';
-import { offerStory } from './story-store.ts';
-import { viewStore, setCamera } from './view-store.ts';
+import type { Page } from './page.ts';
 
 export interface StartOptions {
   readonly untilMs?: number;
@@ -28,22 +21,31 @@ export interface StartOptions {
 const maxNodesWithSpare = 20;
 
 /** Starts a cluster that nobody has worked on yet. The one that was shown stays in its record. */
-export function startRun(run: Run, options: StartOptions = {}, purpose: Purpose = 'own'): void {
+export function startRun(
+  page: Page,
+  run: Run,
+  options: StartOptions = {},
+  purpose: Purpose = 'own',
+): void {
   const untilMs = options.untilMs ?? run.inputs.at(-1)?.atMs ?? openingMs(run.preset, run.nodes);
   // Lessons and ready disasters are about the machines.
-  if (purpose !== 'own') showPicture(pinnedPicture ?? 'machines');
-  keeper.begin({ run, atMs: untilMs, landmark: options.landmark }, purpose);
-  playRun(run, { ...options, untilMs });
+  if (purpose !== 'own') page.apps.showPicture(page.apps.pinnedPicture ?? 'machines');
+  page.keeper.begin({ run, atMs: untilMs, landmark: options.landmark }, purpose);
+  playRun(page, run, { ...options, untilMs });
 }
 
 /** Has the worker play a run that the keeper knows of. */
-export function playRun(run: Run, options: StartOptions & { readonly untilMs: number }): void {
+export function playRun(
+  page: Page,
+  run: Run,
+  options: StartOptions & { readonly untilMs: number },
+): void {
   // Another cluster is seen as a whole; a link brings its own view.
-  if (run.inputs.length === 0) setCamera(undefined);
-  offerStory(undefined);
-  awaitLink(options.link);
-  withdrawCopyOffer();
-  session.control({
+  if (run.inputs.length === 0) page.view.setCamera(undefined);
+  page.story.offerStory(undefined);
+  page.notices.awaitLink(options.link);
+  page.notices.withdrawCopyOffer();
+  page.session.control({
     control: 'start',
     run,
     playing: options.playing ?? true,
@@ -51,14 +53,14 @@ export function playRun(run: Run, options: StartOptions & { readonly untilMs: nu
     landmark: options.landmark,
     keepsSpare:
       isWide() &&
-      embedOptions === undefined &&
+      page.can.keepSpareWorld &&
       (run.nodes ?? run.shape?.workers ?? 0) <= maxNodesWithSpare,
     untilMs: options.untilMs,
   });
-  session.control({ control: 'fold-idle', on: runStore.getState().foldIdle });
-  session.control({ control: 'families', show: viewStore.getState().families });
+  page.session.control({ control: 'fold-idle', on: page.run.state.foldIdle });
+  page.session.control({ control: 'families', show: page.view.state.families });
 }
 
-export function startPreset(preset: PresetName, seed?: number): void {
-  startRun(newRun(preset, seed));
+export function startPreset(page: Page, preset: PresetName, seed?: number): void {
+  startRun(page, newRun(preset, seed));
 }

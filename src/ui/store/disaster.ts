@@ -2,37 +2,33 @@
 // told. The reader's own cluster waits.
 import type { Disaster } from '#scene/story/disasters.ts';
 import { startRun } from './boot.ts';
-import { keeper } from './kept/this-tab.ts';
-import { scene } from './scene-store.ts';
-import { session } from './session-client.ts';
-import { awaitStory } from './story-store.ts';
 import { tell } from './telling.ts';
-import { closeDialog, revealCard, setCard } from './view-store.ts';
+import type { Page } from './page.ts';
 
-export async function startDisaster(disaster: Disaster): Promise<void> {
-  closeDialog();
-  setCard('play');
-  revealCard();
-  await playDisaster(disaster);
+export async function startDisaster(page: Page, disaster: Disaster): Promise<void> {
+  page.view.closeDialog();
+  page.view.setCard('play');
+  page.view.revealCard();
+  await playDisaster(page, disaster);
 }
 
 /** Replaces the current cluster with the disaster's and opens its story. */
-export async function playDisaster(disaster: Disaster): Promise<void> {
-  awaitStory();
-  const isThere = nextRestart();
-  startRun(disaster.run, { untilMs: disaster.atMs, playing: false }, 'practice');
+export async function playDisaster(page: Page, disaster: Disaster): Promise<void> {
+  page.story.awaitStory();
+  const isThere = nextRestart(page);
+  startRun(page, disaster.run, { untilMs: disaster.atMs, playing: false }, 'practice');
   await isThere;
   const roots: number[] = [];
-  const faults = disaster.faults(scene.records());
-  keeper.expectScripted(faults.length);
-  for (const command of faults) roots.push((await session.command(command)).event);
+  const faults = disaster.faults(page.scene.records());
+  page.keeper.expectScripted(faults.length);
+  for (const command of faults) roots.push((await page.session.command(command)).event);
   const root = roots[disaster.tells];
-  if (root !== undefined) tell(root);
+  if (root !== undefined) tell(page, root);
 }
 
-function nextRestart(): Promise<void> {
+function nextRestart(page: Page): Promise<void> {
   return new Promise((resolve) => {
-    const stop = session.onRestart(() => {
+    const stop = page.session.onRestart(() => {
       stop();
       resolve();
     });

@@ -1,9 +1,8 @@
 // Text that was typed into a file and is not saved yet. Typing is not an input of the run, so it is
 // kept beside the run.
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { home } from '#actions/home.ts';
 import type { OpenEditor } from '#session/protocol.ts';
+import { Store } from './store.ts';
 
 /** Unsaved text by the file's absolute path. */
 export type Drafts = Readonly<Record<string, string>>;
@@ -34,18 +33,23 @@ export function findUnsavedIn(line: string, unsaved: Drafts): string | undefined
     ?.slice(home.length + 1);
 }
 
-const store = createStore<Drafts>(() => ({}));
+/** `page.drafts`. Components read it with `useDrafts`. */
+export class DraftStore extends Store<Drafts> {
+  constructor() {
+    super({});
+  }
 
-export const drafts = {
-  all: (): Drafts => store.getState(),
-  write: (path: string, text: string): void => store.setState({ [path]: text }),
+  write(path: string, text: string): void {
+    this.setState({ [path]: text });
+  }
+
   discard(path: string): void {
-    const { [path]: _discarded, ...rest } = store.getState();
-    store.setState(rest, true);
-  },
-  /** Another cluster was opened, and these are its drafts. */
-  replace: (all: Drafts): void => store.setState(all, true),
-  subscribe: store.subscribe,
-};
+    const { [path]: _discarded, ...rest } = this.state;
+    this.setState(rest, true);
+  }
 
-export const useDrafts = (): Drafts => useStore(store);
+  /** Replaces all drafts by those of another cluster. */
+  replace(all: Drafts): void {
+    this.setState(all, true);
+  }
+}

@@ -12,7 +12,8 @@ export interface EmbedOptions {
   readonly heading: string | undefined;
 }
 
-function parseEmbed(search: string): EmbedOptions | undefined {
+/** Reads the query of an address. Undefined unless it has `embed`. */
+export function parseEmbed(search: string): EmbedOptions | undefined {
   const query = new URLSearchParams(search.toLowerCase());
   if (!query.has('embed')) return undefined;
   const start = query.get('start');
@@ -24,6 +25,3 @@ function parseEmbed(search: string): EmbedOptions | undefined {
     autoplay: !['0', 'false'].includes(query.get('autoplay') ?? '0'),
   };
 }
-
-/** undefined unless the page is embedded. */
-export const embedOptions = parseEmbed(location.search);

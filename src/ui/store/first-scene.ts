@@ -3,27 +3,28 @@
 // for it.
 import type { Opening } from '#session/opening.ts';
 import type { Run } from '#actions/run.ts';
-import { showApps } from './apps-store.ts';
-import { restartRun, runStore } from './run-store.ts';
-import { scene } from './scene-store.ts';
+import type { Page } from './page.ts';
 
 const presets = import.meta.glob<Opening>(
   ['../generated/openings/*.json', '!../generated/openings/shop.json'],
   { import: 'default' },
 );
 
-export function showOpening({ run, moments, nowMs, scene: records, apps }: Opening): void {
-  if (runStore.getState().phase !== 'starting') return;
-  restartRun(run, moments, nowMs, true);
-  scene.restart(records);
-  showApps(apps);
+export function showOpening(
+  page: Page,
+  { run, moments, nowMs, scene: records, apps }: Opening,
+): void {
+  if (page.run.state.phase !== 'starting') return;
+  page.run.restart(run, moments, nowMs, true);
+  page.scene.restart(records);
+  page.apps.showApps(apps);
 }
 
 /**
  * Shows the recorded scene of the cluster that `run` begins with, if there is one and the worker is
  * not there before it.
  */
-export async function showFirstScene(run: Run): Promise<void> {
+export async function showFirstScene(page: Page, run: Run): Promise<void> {
   const opening = await presets[`../generated/openings/${run.preset}.json`]?.();
   if (
     opening !== undefined &&
@@ -31,18 +32,5 @@ export async function showFirstScene(run: Run): Promise<void> {
     (run.nodes ?? run.shape) === undefined &&
     run.inputs.length === 0
   )
-    showOpening(opening);
-}
-
-let resolvePainted: () => void;
-/** Resolves after the first picture was painted, or after a second: a hidden tab paints nothing. */
-export const firstPaint = new Promise<void>((resolve) => {
-  resolvePainted = resolve;
-  setTimeout(resolve, 1000);
-});
-
-/** bench/start.ts reads the first of these marks. */
-export function markFirstPicture(): void {
-  performance.mark('first-node');
-  requestAnimationFrame(() => setTimeout(resolvePainted));
+    showOpening(page, opening);
 }

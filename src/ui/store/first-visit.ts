@@ -3,24 +3,22 @@
 import type { Run } from '#actions/run.ts';
 import { newRun, type Opening } from '#session/opening.ts';
 import recorded from '../generated/openings/shop.json';
-import { showPicture } from './apps-store.ts';
 import { startRun } from './boot.ts';
-import { device } from './kept/this-tab.ts';
-import { setCard } from './view-store.ts';
+import type { Page } from './page.ts';
 
 const emptyKey = 'terrarium.starts-empty';
 
 export const shop = recorded as unknown as Opening;
 
-export const startsEmpty = (): boolean => device.read(emptyKey) !== undefined;
+export const startsEmpty = (page: Page): boolean => page.device.read(emptyKey) !== undefined;
 
 /** Whether the run is the shop of the first visit, with or without later inputs. */
 export const isShop = (run: Run | undefined): boolean =>
   JSON.stringify(run?.inputs[0]) === JSON.stringify(shop.run.inputs[0]);
 
-export function startEmpty(): void {
-  device.write(emptyKey, 'yes');
-  setCard('play');
-  showPicture('machines');
-  startRun(newRun('default'));
+export function startEmpty(page: Page): void {
+  page.device.write(emptyKey, 'yes');
+  page.view.setCard('play');
+  page.apps.showPicture('machines');
+  startRun(page, newRun('default'));
 }

@@ -1,17 +1,16 @@
 // The state of the lesson card, and the saved progress. The machine of `lesson/machine.ts` decides
 // most of the state.
 import { t } from 'i18next';
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { atRest, type Attempt, type AttemptState, type SavedStep } from '#lesson/attempt.ts';
 import type { Exam, Question } from '#lesson/exam.ts';
 import type { Lesson } from '#lesson/lesson.ts';
 import { mark, resultOf } from '#lesson/marks.ts';
 import { dayMs } from '#lesson/on-call.ts';
 import { importLibrary, type Library } from './lesson-library.ts';
-import { device } from './kept/this-tab.ts';
 import { progressKey, readProgress, type Progress } from './lesson-progress.ts';
-import { showProblem } from './notices.ts';
+import type { NoticeStore } from './notices.ts';
+import { Store } from './store.ts';
+import type { WebStorage } from './kept/web-storage.ts';
 
 export const shelves = ['course', 'tasks', 'onCall', 'exam', 'write'] as const;
 
@@ -41,41 +40,6 @@ const noLesson = {
   machines: [],
 } as const;
 
-export const lessonStore = createStore<LessonState>(() => ({
-  ...noLesson,
-  library: undefined,
-  shelf: 'course',
-  isForeign: false,
-  stepStartedMs: 0,
-  printedBefore: 0,
-  progress: readProgress(device),
-}));
-
-export function useLesson<T>(select: (state: LessonState) => T): T {
-  return useStore(lessonStore, select);
-}
-
-export async function loadLibrary(): Promise<Library> {
-  const library = lessonStore.getState().library ?? (await importLibrary());
-  lessonStore.setState({ library });
-  return library;
-}
-
-export const chooseShelf = (shelf: LessonState['shelf']): void => lessonStore.setState({ shelf });
-export const showShelf = (): void => lessonStore.setState(noLesson);
-export const showAttempt = (change: Partial<AttemptState>): void => lessonStore.setState(change);
-
-export function showLesson(lesson: Lesson, isForeign: boolean): void {
-  lessonStore.setState({ ...noLesson, lesson, isForeign, phase: 'preparing' });
-}
-
-export function showStepStart(
-  printedBefore: number,
-  machines = lessonStore.getState().machines,
-): void {
-  lessonStore.setState({ printedBefore, machines });
-}
-
 export function isInExam({ attempt }: LessonState): boolean {
   return attempt.question !== undefined && attempt.verdict === undefined;
 }
@@ -91,8 +55,6 @@ export function isWithoutPicture(state: LessonState): boolean {
   return isInExam(state) || (isOutage && attempt.sawPicture !== true);
 }
 
-// ------------------------------------------------------------ the saved progress
-
 export function today(): number {
   return Math.floor(Date.now() / dayMs);
 }
@@ -106,64 +68,9 @@ export function isExamRunning(exam: Exam | undefined): exam is Exam {
   return exam !== undefined && Date.now() < exam.endsAtMs;
 }
 
-export function changeQuestion(at: number, change: Partial<Question>): void {
-  const { exam } = lessonStore.getState().progress;
-  if (exam !== undefined)
-    setProgress({
-      exam: {
-        ...exam,
-        questions: exam.questions.map((each, index) =>
-          index === at ? { ...each, ...change } : each,
-        ),
-      },
-    });
-}
-
-export function keepPlace(id: string, saved: SavedStep): void {
-  const { left, exam } = lessonStore.getState().progress;
-  const { question } = saved.attempt;
-  if (question === undefined)
-    return setProgress({ current: id, last: id, left: { ...left, [id]: saved } });
-  if (!isExamRunning(exam) || exam.questions[question]?.id !== id) return;
-  changeQuestion(question, { saved });
-  setProgress({ current: examMark });
-}
-
-export function keepFinished(lesson: Lesson, attempt: Attempt): void {
-  const { progress } = lessonStore.getState();
-  const { id } = lesson;
-  const solvedDays = attempt.day === undefined || attempt.wasShown === true ? [] : [attempt.day];
-  setProgress({
-    ...mark(progress, id, resultOf(lesson, attempt), today()),
-    current: '',
-    left: without(progress.left, id),
-    rounds: { ...progress.rounds, [id]: (progress.rounds[id] ?? 0) + 1 },
-    days: [...new Set([...progress.days, ...solvedDays])],
-  });
-}
-
-export function forgetDrafts(id: string): void {
-  setProgress({ drafts: without(lessonStore.getState().progress.drafts, id) });
-}
-
 function without<T>(all: Readonly<Record<string, T>>, id: string): Record<string, T> {
   return Object.fromEntries(Object.entries(all).filter(([other]) => other !== id));
 }
-
-let wasSaved = true;
-
-export function setProgress(change: Partial<Progress>): void {
-  const progress = { ...lessonStore.getState().progress, ...change };
-  lessonStore.setState({ progress });
-  const isSaved = device.write(progressKey, JSON.stringify(progress));
-  if (wasSaved && !isSaved) showProblem(t('clusters:progressUnsaved'));
-  wasSaved = isSaved;
-}
-
-// Another tab has made progress, which this one must not overwrite.
-addEventListener('storage', ({ key }) => {
-  if (key === progressKey) lessonStore.setState({ progress: readProgress(device) });
-});
 
 /**
  * The lesson slows or stops time. The picture may then be slightly behind the run, which is not
@@ -171,4 +78,109 @@ addEventListener('storage', ({ key }) => {
  */
 export function holdsTime({ step }: LessonState): boolean {
   return step !== undefined && (step.step.speed !== undefined || (step.done && step.step.pause));
+}
+
+interface Dependencies {
+  readonly device: WebStorage;
+  readonly notices: NoticeStore;
+}
+
+/** `page.lesson`: the lesson card and the progress. Components read it with `useLesson`. */
+export class LessonStore extends Store<LessonState> {
+  private readonly device: WebStorage;
+  private readonly notices: NoticeStore;
+  private wasSaved = true;
+
+  constructor({ device, notices }: Dependencies) {
+    super({
+      ...noLesson,
+      library: undefined,
+      shelf: 'course',
+      isForeign: false,
+      stepStartedMs: 0,
+      printedBefore: 0,
+      progress: readProgress(device),
+    });
+    this.device = device;
+    this.notices = notices;
+  }
+
+  async loadLibrary(): Promise<Library> {
+    const library = this.state.library ?? (await importLibrary());
+    this.setState({ library });
+    return library;
+  }
+
+  chooseShelf(shelf: LessonState['shelf']): void {
+    this.setState({ shelf });
+  }
+
+  showShelf(): void {
+    this.setState(noLesson);
+  }
+
+  showAttempt(change: Partial<AttemptState>): void {
+    this.setState(change);
+  }
+
+  showLesson(lesson: Lesson, isForeign: boolean): void {
+    this.setState({ ...noLesson, lesson, isForeign, phase: 'preparing' });
+  }
+
+  showStepStart(printedBefore: number, machines = this.state.machines): void {
+    this.setState({ printedBefore, machines });
+  }
+
+  changeQuestion(at: number, change: Partial<Question>): void {
+    const { exam } = this.state.progress;
+    if (exam !== undefined)
+      this.setProgress({
+        exam: {
+          ...exam,
+          questions: exam.questions.map((each, index) =>
+            index === at ? { ...each, ...change } : each,
+          ),
+        },
+      });
+  }
+
+  savePlace(id: string, saved: SavedStep): void {
+    const { left, exam } = this.state.progress;
+    const { question } = saved.attempt;
+    if (question === undefined)
+      return this.setProgress({ current: id, last: id, left: { ...left, [id]: saved } });
+    if (!isExamRunning(exam) || exam.questions[question]?.id !== id) return;
+    this.changeQuestion(question, { saved });
+    this.setProgress({ current: examMark });
+  }
+
+  saveFinished(lesson: Lesson, attempt: Attempt): void {
+    const { progress } = this.state;
+    const { id } = lesson;
+    const solvedDays = attempt.day === undefined || attempt.wasShown === true ? [] : [attempt.day];
+    this.setProgress({
+      ...mark(progress, id, resultOf(lesson, attempt), today()),
+      current: '',
+      left: without(progress.left, id),
+      rounds: { ...progress.rounds, [id]: (progress.rounds[id] ?? 0) + 1 },
+      days: [...new Set([...progress.days, ...solvedDays])],
+    });
+  }
+
+  forgetDrafts(id: string): void {
+    this.setProgress({ drafts: without(this.state.progress.drafts, id) });
+  }
+
+  setProgress(change: Partial<Progress>): void {
+    const progress = { ...this.state.progress, ...change };
+    this.setState({ progress });
+    const isSaved = this.device.write(progressKey, JSON.stringify(progress));
+    if (this.wasSaved && !isSaved) this.notices.showProblem(t('clusters:progressUnsaved'));
+    this.wasSaved = isSaved;
+  }
+
+  /** Reads the progress again if `key` of localStorage holds it, so as not to overwrite another tab's. */
+  storageChanged(key: string | null): void {
+    if (key === progressKey) this.setState({ progress: readProgress(this.device) });
+  }
 }

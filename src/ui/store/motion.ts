@@ -1,6 +1,8 @@
 // Loads the animation library late.
-import { firstPaint } from './first-scene.ts';
+import type { Page } from './page.ts';
 
 /** For `LazyMotion`: the code that animates is fetched after the first paint. */
-export const loadMotion = () =>
-  firstPaint.then(() => import('../design/motion-features.ts')).then((module) => module.features);
+export const loadMotion = (page: Page) =>
+  page.firstPaint.done
+    .then(() => import('../design/motion-features.ts'))
+    .then((module) => module.features);

@@ -1,26 +1,139 @@
-// Short messages that are shown in a corner and read aloud.
-import { createStore } from 'zustand/vanilla';
-import { useStore } from 'zustand';
+// What the page tells the reader beside the picture: short messages, warnings and offers.
+import type { OwnCopy } from '#session/own-copy.ts';
+import { release as ownRelease } from '#session/release.ts';
+import type { Address } from './address.ts';
+import { findRelease } from './releases.ts';
+import { Store } from './store.ts';
 
-export interface Notice {
+/** A short message that is shown in a corner and read aloud. */
+export interface Message {
   readonly id: number;
   readonly text: string;
   readonly isProblem: boolean;
 }
-let nextId = 1;
-const noticeStore = createStore<{ readonly notices: readonly Notice[] }>(() => ({ notices: [] }));
-export function useNotices(): readonly Notice[] {
-  return useStore(noticeStore, (state) => state.notices);
+
+/** Where a run came from. */
+export interface LinkSource {
+  /** The link's fragment, with its `#`. */
+  readonly hash: string;
+  readonly release: string | undefined;
+  readonly hasDigest: boolean;
 }
-export const showProblem = (text: string) => show(text, true);
-export const showNews = (text: string) => show(text, false);
-function show(text: string, isProblem: boolean): void {
-  const notice = { id: nextId++, text, isProblem };
-  noticeStore.setState((state) => ({ notices: [...state.notices.slice(-2), notice] }));
-  setTimeout(() => dismiss(notice.id), isProblem ? 8000 : 4000);
+
+/** The warning that an opened link does not show what its author saw, or may not. */
+export interface LinkNotice {
+  /**
+   * `unchecked`: the link has no digest. Its release proves nothing, because a host may serve many
+   * builds under one number.
+   */
+  readonly kind: 'differs' | 'unchecked';
+  /** The same link in the release that made it, if this host has that release. */
+  readonly original?: { readonly release: string; readonly url: string };
 }
-export function dismiss(id: number): void {
-  noticeStore.setState((state) => ({
-    notices: state.notices.filter((notice) => notice.id !== id),
-  }));
+
+/** The offer to continue from a saved cluster's last objects and files instead of its replay. */
+export interface CopyOffer {
+  readonly why: 'long' | 'differs' | 'stopped';
+  /** Undefined if the cluster has none. That it differs is still worth saying. */
+  readonly copy: OwnCopy | undefined;
+}
+
+export interface NoticeState {
+  /** At most three, the newest last. */
+  readonly messages: readonly Message[];
+  readonly link: LinkNotice | undefined;
+  readonly copyOffer: CopyOffer | undefined;
+  /** Switches to a newer build and reloads. Undefined while none is waiting. */
+  readonly update: (() => void) | undefined;
+  /** Every file is cached: the page works without a network. */
+  readonly worksOffline: boolean;
+  /** The page has paused the cluster because nobody is there. */
+  readonly isUnattended: boolean;
+}
+
+/** `page.notices`. Components read it with `useNotices`. */
+export class NoticeStore extends Store<NoticeState> {
+  private readonly address: Address;
+  private nextId = 1;
+  private awaitedLink: LinkSource | undefined;
+
+  constructor(address: Address) {
+    super({
+      messages: [],
+      link: undefined,
+      copyOffer: undefined,
+      update: undefined,
+      worksOffline: false,
+      isUnattended: false,
+    });
+    this.address = address;
+  }
+
+  /** Shows a message about something that went wrong, for eight seconds. */
+  showProblem(text: string): void {
+    this.show(text, true);
+  }
+
+  /** Shows a message for four seconds. */
+  showNews(text: string): void {
+    this.show(text, false);
+  }
+
+  private show(text: string, isProblem: boolean): void {
+    const message = { id: this.nextId++, text, isProblem };
+    this.setState(({ messages }) => ({ messages: [...messages.slice(-2), message] }));
+    setTimeout(() => this.dismiss(message.id), isProblem ? 8000 : 4000);
+  }
+
+  dismiss(id: number): void {
+    this.setState(({ messages }) => ({ messages: messages.filter((each) => each.id !== id) }));
+  }
+
+  /** Call when another run starts. `source` is undefined unless it comes from a link. */
+  awaitLink(source: LinkSource | undefined): void {
+    this.awaitedLink = source;
+    this.dismissLinkNotice();
+  }
+
+  /** Call when the replay has reached the link's moment. Warns unless it is known to match. */
+  async checkLink(differs: boolean): Promise<void> {
+    if (this.awaitedLink === undefined) return;
+    const { hash, release, hasDigest } = this.awaitedLink;
+    if (!differs && hasDigest) return;
+    const link: LinkNotice = { kind: hasDigest ? 'differs' : 'unchecked' };
+    this.setState({ link });
+    if (release === undefined || release === ownRelease) return;
+    const folder = await findRelease(this.address.pageUrl, release);
+    if (folder === undefined || this.state.link !== link) return;
+    const url = `${folder}${location.search}${hash}`;
+    this.setState({ link: { ...link, original: { release, url } } });
+  }
+
+  dismissLinkNotice(): void {
+    this.setState({ link: undefined });
+  }
+
+  offerCopy(copyOffer: CopyOffer): void {
+    this.setState({ copyOffer });
+  }
+
+  withdrawCopyOffer(): void {
+    this.setState({ copyOffer: undefined });
+  }
+
+  offerUpdate(update: () => void): void {
+    this.setState({ update });
+  }
+
+  postponeUpdate(): void {
+    this.setState({ update: undefined });
+  }
+
+  showWorksOffline(): void {
+    this.setState({ worksOffline: true });
+  }
+
+  setUnattended(isUnattended: boolean): void {
+    this.setState({ isUnattended });
+  }
 }

@@ -1,25 +1,6 @@
 // Installs the service worker that keeps the whole build on this device, and reports when a newer
 // build is waiting.
-import { createStore } from 'zustand/vanilla';
-import { isPinned } from './pinned.ts';
-import { runStore } from './run-store.ts';
-import { waitFor } from './wait-for.ts';
-
-export interface OfflineState {
-  /** Every file is cached: the page works without a network. */
-  readonly isReady: boolean;
-  /** Switches to the waiting build and reloads. undefined while none is waiting. */
-  readonly update: (() => void) | undefined;
-}
-
-export const offlineStore = createStore<OfflineState>(() => ({
-  isReady: false,
-  update: undefined,
-}));
-
-export function postponeUpdate(): void {
-  offlineStore.setState({ update: undefined });
-}
+import type { Page } from './page.ts';
 
 /**
  * On a first visit the download waits this long after the cluster runs, so that the first command
@@ -27,11 +8,11 @@ export function postponeUpdate(): void {
  */
 const headStartMs = 8000;
 
-export async function keepOffline(): Promise<void> {
+export async function keepOffline(page: Page): Promise<void> {
   try {
-    if (import.meta.env.DEV || isPinned) return;
+    if (import.meta.env.DEV || page.address.isPinned) return;
     if (navigator.serviceWorker.controller === null) {
-      await waitFor(runStore, ({ phase, isRecorded }) => phase === 'live' && !isRecorded);
+      await page.run.waitFor(({ phase, isRecorded }) => phase === 'live' && !isRecorded);
       await new Promise((resolve) => setTimeout(resolve, headStartMs));
     }
     const { Workbox } = await import('workbox-window');
@@ -39,11 +20,11 @@ export async function keepOffline(): Promise<void> {
     workbox.addEventListener('waiting', () => {
       // Every open tab reloads, because the old build's lazy chunks are deleted.
       workbox.addEventListener('controlling', () => location.reload());
-      offlineStore.setState({ update: () => workbox.messageSkipWaiting() });
+      page.notices.offerUpdate(() => workbox.messageSkipWaiting());
     });
     await workbox.register();
     await navigator.serviceWorker.ready;
-    offlineStore.setState({ isReady: true });
+    page.notices.showWorksOffline();
   } catch {
     // Plain HTTP and some private windows have no service workers. The page then works online only.
   }

@@ -1,35 +1,37 @@
 // Which run the page opens with: the one that a link carries, or a new one of the preset that the
 // address names.
-import { maxPageNodes } from '#session/opening.ts';
+import { maxPageNodes, newRun } from '#session/opening.ts';
 import { presetNames } from '#actions/run.ts';
-import { newRun } from './session-client.ts';
 import type { Opening } from './read-run.ts';
+import type { Page } from './page.ts';
 
 /**
  * Links that carry a whole run (`#run=...`) are read by the share panel, which is loaded only then.
  */
-async function linkedRun(isFirst: boolean): Promise<Opening | undefined> {
-  if (!location.hash.startsWith('#run=')) return undefined;
+async function linkedRun(page: Page, hash: string, isFirst: boolean): Promise<Opening | undefined> {
+  if (!hash.startsWith('#run=')) return undefined;
   const { readRun } = await import('./read-run.ts');
-  return readRun(location.hash, isFirst);
+  return readRun(page, hash, isFirst);
 }
 
 /**
  * A link that is put into the address of the open page opens there; one that cannot be opened
  * leaves the cluster as it is.
  */
-export function followAddress(open: (opening: Opening) => void): void {
+export function followAddress(page: Page, open: (opening: Opening) => void): void {
   addEventListener('hashchange', () => {
-    void linkedRun(false).then((opening) => {
-      if (opening !== undefined) open(opening);
-    });
+    page.errors.catch(
+      linkedRun(page, location.hash, false).then((opening) => {
+        if (opening !== undefined) open(opening);
+      }),
+    );
   });
 }
 
-export async function openingRun(): Promise<Opening> {
-  const linked = await linkedRun(true);
+export async function openingRun(page: Page): Promise<Opening> {
+  const linked = await linkedRun(page, page.address.hash, true);
   if (linked !== undefined) return linked;
-  const query = new URLSearchParams(location.search);
+  const query = new URLSearchParams(page.address.search);
   const preset = presetNames.find((name) => name === query.get('preset')) ?? 'default';
   const seed = Number(query.get('seed') ?? 1);
   const nodes = Number(query.get('nodes') ?? 0);

@@ -1,25 +1,22 @@
-import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Frame, ShownStory } from '#session/protocol.ts';
-import { clearPresentation, letterMs, receiveFrame } from './presentation.ts';
-import { runStore } from './run-store.ts';
-import { storyStore } from './story-store.ts';
+import type { Page } from './page.ts';
+import { letterMs } from './presentation.ts';
+import { fakePage } from './testing/fake-page.ts';
 
-const page = vi.hoisted(() => {
-  const document = { hidden: false };
+const tab = { hidden: false };
+let page: Page;
+beforeEach(() => {
+  tab.hidden = false;
   vi.useFakeTimers();
-  vi.stubGlobal('document', document);
+  vi.stubGlobal('document', tab);
   vi.stubGlobal('matchMedia', () => ({ matches: false }));
   vi.stubGlobal('requestAnimationFrame', (paint: (nowMs: number) => void) =>
     setTimeout(() => paint(performance.now()), 16),
   );
-  return document;
+  page = fakePage().page;
 });
-beforeEach(() => {
-  page.hidden = false;
-  clearPresentation();
-  runStore.setState({ nowMs: 0 });
-});
-afterAll(() => {
+afterEach(() => {
   vi.useRealTimers();
   vi.unstubAllGlobals();
 });
@@ -48,27 +45,27 @@ function step(n: number): Frame {
 }
 function shownAfter(ms: number): number {
   vi.advanceTimersByTime(ms);
-  return runStore.getState().nowMs;
+  return page.run.state.nowMs;
 }
 
 test('frames wait for the next paint, except in a hidden tab', () => {
-  receiveFrame(frame(1));
-  receiveFrame(frame(2));
+  page.presentation.receiveFrame(frame(1));
+  page.presentation.receiveFrame(frame(2));
   expect([shownAfter(0), shownAfter(20)]).toEqual([0, 2]);
-  page.hidden = true;
-  receiveFrame(frame(3));
+  tab.hidden = true;
+  page.presentation.receiveFrame(frame(3));
   expect(shownAfter(0)).toBe(3);
 });
 
 test("a step's sentence appears at once, and its effect when the letter arrives", () => {
-  receiveFrame(step(1));
-  expect(storyStore.getState().told?.story.steps).toHaveLength(1);
+  page.presentation.receiveFrame(step(1));
+  expect(page.story.state.told?.story.steps).toHaveLength(1);
   expect([shownAfter(letterMs - 50), shownAfter(100)]).toEqual([0, 1000]);
 });
 
 test('a quick Next shows the effect of the previous step first', () => {
-  receiveFrame(step(1));
-  receiveFrame(step(2));
+  page.presentation.receiveFrame(step(1));
+  page.presentation.receiveFrame(step(2));
   expect(shownAfter(20)).toBe(1000);
 });
 
@@ -76,14 +73,14 @@ test.each([
   ['going back', step(1)],
   ['leaving the story', { ...frame(1000), story: null }],
 ])('%s does not wait for a letter', (_, next) => {
-  receiveFrame(step(2));
-  receiveFrame(next);
+  page.presentation.receiveFrame(step(2));
+  page.presentation.receiveFrame(next);
   expect(shownAfter(20)).toBe(1000);
-  expect(storyStore.getState().letters).toEqual([]);
+  expect(page.story.state.letters).toEqual([]);
 });
 
 test('an old frame does not undo a change of speed', () => {
-  receiveFrame(frame(1));
-  runStore.setState({ speed: 5 });
-  expect([shownAfter(20), runStore.getState().speed]).toEqual([1, 5]);
+  page.presentation.receiveFrame(frame(1));
+  page.run.showPace({ speed: 5 });
+  expect([shownAfter(20), page.run.state.speed]).toEqual([1, 5]);
 });

@@ -3,12 +3,8 @@
 import i18next from 'i18next';
 import { decodeLink, trimLink, type LinkProblem } from '#session/link.ts';
 import type { Run } from '#actions/run.ts';
-import { setLanguage } from '../i18n/i18n.ts';
-import { showPicture } from './apps-store.ts';
-import { embedOptions } from './embed-options.ts';
-import { showProblem } from './notices.ts';
-import { setCamera, setCard } from './view-store.ts';
 import type { StartOptions } from './boot.ts';
+import type { Page } from './page.ts';
 
 export interface Opening {
   readonly run: Run;
@@ -27,24 +23,28 @@ export function problemText({ key, params }: LinkProblem): string {
 }
 
 /** `isFirst`: no cluster is there yet, and without this one a new one starts. */
-export async function readRun(hash: string, isFirst: boolean): Promise<Opening | undefined> {
+export async function readRun(
+  page: Page,
+  hash: string,
+  isFirst: boolean,
+): Promise<Opening | undefined> {
   const packed = trimLink(hash.replace(/^#run=/, ''));
   const { value, problems } = decodeLink(packed);
   if (value === undefined) {
     whenTextsAreThere(() => {
       const instead = isFirst ? ` ${i18next.t('panels:share.instead' as 'app.title')}` : '';
-      showProblem(problems.map(problemText).join(' ') + instead);
+      page.notices.showProblem(problems.map(problemText).join(' ') + instead);
     });
     return undefined;
   }
   const { run, momentMs, language, camera, view = 'machines', release, landmark = {} } = value;
   // An embed has its own size, and an address that names a language overrides the link's.
-  if (camera !== undefined && embedOptions === undefined) setCamera(camera);
-  if (language !== undefined && !new URLSearchParams(location.search).has('lang'))
-    whenTextsAreThere(() => void setLanguage(language));
-  if (!new URLSearchParams(location.search).has('view')) showPicture(view);
+  if (camera !== undefined && page.can.useLinkCamera) page.view.setCamera(camera);
+  if (language !== undefined && !page.address.namesLanguage)
+    whenTextsAreThere(() => page.errors.catch(page.settings.setLanguage(language)));
+  if (page.address.view === undefined) page.apps.showPicture(view);
   // A cluster with a history opens on its objects and on what was done, not on the welcome.
-  if (run.inputs.length > 0) setCard('play');
+  if (run.inputs.length > 0) page.view.setCard('play');
   const lastMs = run.inputs.at(-1)?.atMs ?? 0;
   const link = { hash: `#run=${packed}`, release, hasDigest: landmark.digest !== undefined };
   return {

@@ -1,12 +1,11 @@
 // A host may keep each release under a path of its own, `<base>/v1.2.3/`. A link shows there
 // exactly what its author saw.
-import { pageUrl } from './address.ts';
 
 /**
  * The folder of that release on this host; undefined if the host does not have it, or cannot be
  * reached.
  */
-export async function findRelease(release: string): Promise<string | undefined> {
+export async function findRelease(pageUrl: string, release: string): Promise<string | undefined> {
   const base = new URL('./', pageUrl).href.replace(/\/v\d+\.\d+\.\d+\/$/, '/');
   const folder = `${base}v${release}/`;
   // Some hosts answer every unknown path with the page, so ask for a script.

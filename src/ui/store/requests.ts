@@ -4,17 +4,14 @@ import type { Endpoints, Service } from '#api/generated/core-v1.ts';
 import { parseRef, type Ref } from '#scene/apps/catalog.ts';
 import type { Space } from '#scene/apps/graph.ts';
 import { runAndTell, traffic } from './actions.ts';
-import { showProblem } from './notices.ts';
-import { whenLive } from './run-store.ts';
-import { scene } from './scene-store.ts';
-import { session } from './session-client.ts';
+import type { Page } from './page.ts';
 
 const visitorsPerSecond = 10;
 
-async function readService(ref: Ref): Promise<Service | undefined> {
+async function readService(page: Page, ref: Ref): Promise<Service | undefined> {
   const { namespace, name } = parseRef(ref);
-  await whenLive();
-  return (await session.query({
+  await page.run.whenLive();
+  return (await page.session.query({
     query: 'object',
     apiVersion: 'v1',
     resource: 'services',
@@ -44,13 +41,13 @@ export function firstService(spaces: readonly Space[]): Ref | undefined {
 }
 
 /** A headless Service has no address, so a client calls one of its pods. */
-async function addressOf({
-  metadata: { namespace = '', name = '' },
-  spec,
-}: Service): Promise<string | undefined> {
+async function addressOf(
+  page: Page,
+  { metadata: { namespace = '', name = '' }, spec }: Service,
+): Promise<string | undefined> {
   if (spec?.clusterIP !== 'None')
     return spec?.clusterIP && spec.ports?.[0] && `${spec.clusterIP}:${spec.ports[0].port}`;
-  const endpoints = await session.query({
+  const endpoints = await page.session.query({
     query: 'object',
     apiVersion: 'v1',
     resource: 'endpoints',
@@ -66,18 +63,19 @@ async function addressOf({
  * A node port is reached from the laptop. A cluster IP exists only on the nodes, so that request
  * starts on one.
  */
-export async function followRequest(ref: Ref): Promise<void> {
-  const service = await readService(ref);
-  const address = service && (await addressOf(service));
-  if (address === undefined) return void showProblem(t('apps:service.noAddress'));
+export async function followRequest(page: Page, ref: Ref): Promise<void> {
+  const service = await readService(page, ref);
+  const address = service && (await addressOf(page, service));
+  if (address === undefined) return void page.notices.showProblem(t('apps:service.noAddress'));
   const nodePort = service?.spec?.ports?.[0]?.nodePort;
-  const { nodes, machines } = scene.store.getState();
+  const { nodes, machines } = page.scene.state;
   const node = [...nodes.values()].findLast(
     ({ ready, machine }) => ready === 'True' && machines.get(machine)?.on === true,
   )?.machine;
   if (node === undefined) return;
   const inside = `ssh ${node} curl -sS -m 10 http://${address}/`;
   await runAndTell(
+    page,
     nodePort === undefined
       ? inside
       : `curl -sS -m 10 http://${machines.get(node)?.address}:${nodePort}/`,
@@ -85,19 +83,20 @@ export async function followRequest(ref: Ref): Promise<void> {
 }
 
 /** The name of the running client that visits a Service. */
-export function visitorsOf(ref: Ref): string | undefined {
+export function visitorsOf(page: Page, ref: Ref): string | undefined {
   const { namespace, name } = parseRef(ref);
-  return [...scene.store.getState().traffic.values()].find(
+  return [...page.scene.state.traffic.values()].find(
     ({ target, ratePerSecond }) =>
       ratePerSecond > 0 && target.split(':')[0] === `${name}.${namespace}`,
   )?.name;
 }
 
-export async function toggleVisitors(ref: Ref): Promise<void> {
+export async function toggleVisitors(page: Page, ref: Ref): Promise<void> {
   const { namespace, name } = parseRef(ref);
-  const running = visitorsOf(ref);
-  const port = (await readService(ref))?.spec?.ports?.[0]?.port ?? 80;
+  const running = visitorsOf(page, ref);
+  const port = (await readService(page, ref))?.spec?.ports?.[0]?.port ?? 80;
   traffic(
+    page,
     running ?? `${name}.${namespace}`,
     `${name}.${namespace}:${port}`,
     running === undefined ? visitorsPerSecond : 0,

@@ -1,9 +1,8 @@
 // How the run is being watched: the moment shown, the end of the run, speed, what has been marked.
-import { createStore } from 'zustand/vanilla';
-import { useStore } from 'zustand';
 import type { Frame } from '#session/protocol.ts';
 import type { Moment } from '#scene/moments.ts';
 import type { Run } from '#actions/run.ts';
+import { Store } from './store.ts';
 
 export type Phase = 'starting' | 'live' | 'crashed' | 'unsupported';
 
@@ -67,97 +66,8 @@ const fresh: RunState = {
   crash: undefined,
 };
 
-export const runStore = createStore<RunState>(() => fresh);
-
-export function useRun<T>(select: (state: RunState) => T): T {
-  return useStore(runStore, select);
-}
-
-export function restartRun(
-  run: Run,
-  moments: readonly Moment[],
-  nowMs: number,
-  isRecorded = false,
-): void {
-  runStore.setState({
-    phase: 'live',
-    run,
-    isRecorded,
-    replayed: undefined,
-    replayLeftMs: undefined,
-    moments,
-    nowMs,
-    endMs: nowMs,
-    oldestMs: 0,
-    past: false,
-    inputs: run.inputs.length,
-    crash: undefined,
-  });
-}
-
 const isLive = ({ isRecorded, replayed }: RunState): boolean =>
   !isRecorded && replayed === undefined;
-
-/**
- * Resolves once the picture is the worker's own. Until then it is a recorded one, or that of the
- * run before.
- */
-export function whenLive(): Promise<void> {
-  return new Promise((resolve) => {
-    if (isLive(runStore.getState())) return resolve();
-    const stop = runStore.subscribe((state) => {
-      if (!isLive(state)) return;
-      stop();
-      resolve();
-    });
-  });
-}
-
-/** Without arguments: the replay is over. */
-export function showReplay(replayed?: number, replayLeftMs?: number): void {
-  runStore.setState({ replayed, replayLeftMs });
-}
-
-export function stopRun(crash: Crash): void {
-  runStore.setState({ phase: 'crashed', crash, replayed: undefined, playing: false });
-}
-
-export function forgetCrash(): void {
-  runStore.setState(({ run }) => ({
-    phase: run === undefined ? 'starting' : 'live',
-    crash: undefined,
-  }));
-}
-
-export function markUnsupported(): void {
-  runStore.setState({ phase: 'unsupported' });
-}
-
-export function countInput(): void {
-  runStore.setState(({ inputs }) => ({ inputs: inputs + 1 }));
-}
-
-/** Shows the pace that the page has asked for, before the worker answers. */
-export function notePace(pace: Partial<Pick<RunState, 'playing' | 'speed' | 'foldIdle'>>): void {
-  runStore.setState(pace);
-}
-
-/** Puts the facts of a frame in place; those of its scene are applied apart (see presentation). */
-export function showFrames(frames: readonly Frame[]): void {
-  const last = frames.at(-1);
-  if (last === undefined) return;
-  const state = runStore.getState();
-  const moments = frames.flatMap((frame) => frame.moments);
-  runStore.setState({
-    nowMs: last.nowMs,
-    endMs: last.endMs,
-    oldestMs: last.oldestMs ?? 0,
-    playing: last.playing,
-    actualSpeed: last.actualSpeed,
-    past: last.nowMs < last.endMs - 0.0005,
-    ...(moments.length === 0 ? {} : { moments: mergeMoments(state.moments, moments) }),
-  });
-}
 
 function mergeMoments(old: readonly Moment[], more: readonly Moment[]): readonly Moment[] {
   const known = new Set(old.map((moment) => moment.id));
@@ -165,4 +75,82 @@ function mergeMoments(old: readonly Moment[], more: readonly Moment[]): readonly
   return added.length === 0
     ? old
     : [...old, ...added].sort((a, b) => a.atMs - b.atMs || a.id - b.id);
+}
+
+/** `page.run`: the shown moment and the pace. Components read it with `useRun`. */
+export class RunStore extends Store<RunState> {
+  constructor() {
+    super(fresh);
+  }
+
+  restart(run: Run, moments: readonly Moment[], nowMs: number, isRecorded = false): void {
+    this.setState({
+      phase: 'live',
+      run,
+      isRecorded,
+      replayed: undefined,
+      replayLeftMs: undefined,
+      moments,
+      nowMs,
+      endMs: nowMs,
+      oldestMs: 0,
+      past: false,
+      inputs: run.inputs.length,
+      crash: undefined,
+    });
+  }
+
+  /**
+   * Resolves once the picture is the worker's own. Until then it is a recorded one, or that of the
+   * run before.
+   */
+  async whenLive(): Promise<void> {
+    await this.waitFor(isLive);
+  }
+
+  /** Without arguments: the replay is over. */
+  showReplay(replayed?: number, replayLeftMs?: number): void {
+    this.setState({ replayed, replayLeftMs });
+  }
+
+  stop(crash: Crash): void {
+    this.setState({ phase: 'crashed', crash, replayed: undefined, playing: false });
+  }
+
+  forgetCrash(): void {
+    this.setState(({ run }) => ({
+      phase: run === undefined ? 'starting' : 'live',
+      crash: undefined,
+    }));
+  }
+
+  markUnsupported(): void {
+    this.setState({ phase: 'unsupported' });
+  }
+
+  countInput(): void {
+    this.setState(({ inputs }) => ({ inputs: inputs + 1 }));
+  }
+
+  /** Shows the pace that the page has asked for, before the worker answers. */
+  showPace(pace: Partial<Pick<RunState, 'playing' | 'speed' | 'foldIdle'>>): void {
+    this.setState(pace);
+  }
+
+  /** Puts the facts of a frame in place; those of its scene are applied apart (see presentation). */
+  showFrames(frames: readonly Frame[]): void {
+    const last = frames.at(-1);
+    if (last === undefined) return;
+    const state = this.state;
+    const moments = frames.flatMap((frame) => frame.moments);
+    this.setState({
+      nowMs: last.nowMs,
+      endMs: last.endMs,
+      oldestMs: last.oldestMs ?? 0,
+      playing: last.playing,
+      actualSpeed: last.actualSpeed,
+      past: last.nowMs < last.endMs - 0.0005,
+      ...(moments.length === 0 ? {} : { moments: mergeMoments(state.moments, moments) }),
+    });
+  }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { MachineRecord, PodRecord } from '#scene/records.ts';
-import { createSceneStore } from './scene-store.ts';
+import { SceneStore } from './scene-store.ts';
 
 function pod(name: string, node: string, more: Partial<PodRecord> = {}): PodRecord {
   return {
@@ -29,15 +29,12 @@ const none = { added: [], updated: [], removed: [] };
 
 describe('scene store', () => {
   test('a pod keeps its slot, and the slot of a gone one stays empty while its ghost is there', () => {
-    const room = createSceneStore();
+    const room = new SceneStore();
     room.restart([pod('a', 'n'), pod('b', 'n'), pod('c', 'n')]);
     room.applyFrame([{ ...none, removed: [pod('a', 'n')] }], 1000);
     room.applyFrame([{ ...none, added: [pod('d', 'n')] }], 1001);
     const slot = (name: string) =>
-      room.store
-        .getState()
-        .podsByNode.get('n')
-        ?.find((each) => each.name === name)?.slot;
+      room.state.podsByNode.get('n')?.find((each) => each.name === name)?.slot;
     expect([slot('b'), slot('c'), slot('d')]).toEqual([1, 2, 3]);
     room.sweepGhosts(60_000);
     room.applyFrame([{ ...none, added: [pod('e', 'n')] }], 60_001);
@@ -45,21 +42,18 @@ describe('scene store', () => {
   });
 
   test('a pod that is bound moves from waiting to its node', () => {
-    const room = createSceneStore();
+    const room = new SceneStore();
     room.restart([pod('a', '')]);
     room.applyFrame([{ ...none, updated: [pod('a', 'n')] }], 0);
-    const { podsByNode } = room.store.getState();
+    const { podsByNode } = room.state;
     expect([podsByNode.get('')?.length, podsByNode.get('n')?.length]).toEqual([0, 1]);
   });
 
   test("a phone folds a cloud's system pods away while they are ready", () => {
-    const room = createSceneStore(() => true);
+    const room = new SceneStore(() => true);
     const agent = pod('agent', 'n', { namespace: 'kube-system' });
     const names = (table: 'podsByNode' | 'foldedByNode') =>
-      room.store
-        .getState()
-        [table].get('n')
-        ?.map(({ name }) => name);
+      room.state[table].get('n')?.map(({ name }) => name);
     room.restart([
       { table: 'machine', name: 'master-1', provider: 'Google' } as MachineRecord,
       agent,
@@ -74,31 +68,31 @@ describe('scene store', () => {
   });
 
   test('lists of machines that did not change stay the same', () => {
-    const room = createSceneStore();
+    const room = new SceneStore();
     room.restart([pod('a', 'n1'), pod('b', 'n2')]);
-    const before = room.store.getState().podsByNode.get('n1');
+    const before = room.state.podsByNode.get('n1');
     room.applyFrame([{ ...none, added: [pod('c', 'n2')] }], 0);
-    expect(room.store.getState().podsByNode.get('n1')).toBe(before);
+    expect(room.state.podsByNode.get('n1')).toBe(before);
   });
 
   test('a pod is found by its name until it goes or the run restarts, and no frame copies the table', () => {
-    const room = createSceneStore();
+    const room = new SceneStore();
     room.restart([pod('a', 'n'), pod('b', 'n')]);
-    const { pods } = room.store.getState();
+    const { pods } = room.state;
     const successor = pod('a', 'm', { id: 'pod:a2' });
     room.applyFrame([{ ...none, removed: [...pods.values()], added: [successor] }], 0);
-    expect(room.store.getState().pods).toBe(pods);
-    expect([...room.store.getState().podsByThing]).toEqual([['pod:default/a', successor]]);
+    expect(room.state.pods).toBe(pods);
+    expect([...room.state.podsByThing]).toEqual([['pod:default/a', successor]]);
     room.restart([]);
-    expect(room.store.getState()).toMatchObject({ pods: new Map(), podsByThing: new Map() });
+    expect(room.state).toMatchObject({ pods: new Map(), podsByThing: new Map() });
   });
 
   test('applying a diff and then its reverse gives the same scene', () => {
-    const room = createSceneStore();
+    const room = new SceneStore();
     room.restart([pod('a', 'n')]);
     const after = pod('a', 'n', { mark: 'failing' });
     room.applyFrame([{ added: [pod('b', 'n')], updated: [after], removed: [] }], 0);
     room.applyFrame([{ added: [], updated: [pod('a', 'n')], removed: [pod('b', 'n')] }], 0);
-    expect([...room.store.getState().pods.values()]).toEqual([pod('a', 'n')]);
+    expect([...room.state.pods.values()]).toEqual([pod('a', 'n')]);
   });
 });

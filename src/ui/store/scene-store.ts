@@ -3,8 +3,6 @@
 // that changed, so that a component that selects one machine's pods renders again only when those
 // pods did. The tables with an entry for each pod are too large to copy in every frame and change
 // in place: select a record from them, never the table (decision 310).
-import { createStore } from 'zustand/vanilla';
-import { useStore } from 'zustand';
 import type {
   FaultRecord,
   MachineRecord,
@@ -18,9 +16,9 @@ import type {
   WireRecord,
 } from '#scene/records.ts';
 import { podThing, type Thing } from '#scene/story/story.ts';
-import { phoneWidth } from '../design/size.ts';
 import { createPodSlots, type Ghost } from './pod-slots.ts';
 import { isSystem } from './system-pods.ts';
+import { Store } from './store.ts';
 
 /** `slot`: its place among the pods of its node. */
 export type PlacedPod = PodRecord & { readonly slot: number };
@@ -127,31 +125,41 @@ export function hasStandIn(state: SceneState, pod: PodRecord): boolean {
   );
 }
 
-export function createSceneStore(isPhone = () => false) {
-  const store = createStore<SceneState>(() => emptyScene(0));
-  const byNode = new Map<string, Map<string, PlacedPod>>();
-  const byMachine = new Map<string, Map<string, ProcessRecord>>();
-  const folded = new Map<string, Map<string, PodRecord>>();
-  const slots = createPodSlots();
-  let foldsSystemPods = false;
+/** The number of `owner-n` colours in design/tokens.css. */
+const ownerColours = 7;
 
-  function index<T>(
-    groups: Map<string, Map<string, T>>,
-    group: string,
-    id: string,
-    value: T | undefined,
-  ): void {
-    let members = groups.get(group);
-    if (value === undefined) {
-      members?.delete(id);
-      return;
-    }
-    if (members === undefined) groups.set(group, (members = new Map()));
-    members.set(id, value);
+function index<T>(
+  groups: Map<string, Map<string, T>>,
+  group: string,
+  id: string,
+  value: T | undefined,
+): void {
+  let members = groups.get(group);
+  if (value === undefined) {
+    members?.delete(id);
+    return;
+  }
+  if (members === undefined) groups.set(group, (members = new Map()));
+  members.set(id, value);
+}
+
+/** `page.scene`. Components read it with `useScene`. */
+export class SceneStore extends Store<SceneState> {
+  private readonly isPhone: () => boolean;
+  private readonly byNode = new Map<string, Map<string, PlacedPod>>();
+  private readonly byMachine = new Map<string, Map<string, ProcessRecord>>();
+  private readonly folded = new Map<string, Map<string, PodRecord>>();
+  private readonly slots = createPodSlots();
+  private readonly colours = new Map<string, number>();
+  private foldsSystemPods = false;
+
+  constructor(isPhone = () => false) {
+    super(emptyScene(0));
+    this.isPhone = isPhone;
   }
 
   /** One batch of changes, written at once. */
-  function write(state: SceneState, diffs: readonly SceneDiff[], realMs: number): SceneState {
+  private write(state: SceneState, diffs: readonly SceneDiff[], realMs: number): SceneState {
     const next: { -readonly [K in keyof SceneState]: SceneState[K] } = { ...state };
     const touchedNodes = new Set<string>();
     const touchedMachines = new Set<string>();
@@ -167,24 +175,24 @@ export function createSceneStore(isPhone = () => false) {
       return next[name] as Map<string, SceneRecord>;
     };
     const unplace = (pod: PodRecord, asGhost: boolean): void => {
-      index(byNode, pod.node, pod.id, undefined);
-      index(folded, pod.node, pod.id, undefined);
-      slots.leave(pod, asGhost, realMs);
+      index(this.byNode, pod.node, pod.id, undefined);
+      index(this.folded, pod.node, pod.id, undefined);
+      this.slots.leave(pod, asGhost, realMs);
       touchedNodes.add(pod.node);
     };
     const put = (record: SceneRecord): void => {
       if (record.table === 'process') {
-        index(byMachine, record.machine, record.id, record);
+        index(this.byMachine, record.machine, record.id, record);
         touchedMachines.add(record.machine);
       }
       if (record.table === 'pod' && !isChipPod(record)) {
         const before = next.pods.get(record.id);
-        const isFolded = foldsSystemPods && record.mark === 'ready' && isSystem(record);
+        const isFolded = this.foldsSystemPods && record.mark === 'ready' && isSystem(record);
         if (before !== undefined && (before.node !== record.node || isFolded))
           unplace(before, false);
-        index(folded, record.node, record.id, isFolded ? record : undefined);
+        index(this.folded, record.node, record.id, isFolded ? record : undefined);
         if (!isFolded)
-          index(byNode, record.node, record.id, { ...record, slot: slots.enter(record) });
+          index(this.byNode, record.node, record.id, { ...record, slot: this.slots.enter(record) });
         touchedNodes.add(record.node);
       }
       if (record.table === 'pod') podsByThing.set(thingOfPod(record), record);
@@ -192,7 +200,7 @@ export function createSceneStore(isPhone = () => false) {
     };
     const drop = (record: SceneRecord): void => {
       if (record.table === 'process') {
-        index(byMachine, record.machine, record.id, undefined);
+        index(this.byMachine, record.machine, record.id, undefined);
         touchedMachines.add(record.machine);
       }
       if (record.table === 'pod' && !isChipPod(record)) unplace(record, record.node !== '');
@@ -209,59 +217,66 @@ export function createSceneStore(isPhone = () => false) {
     if (touchedMachines.size > 0) {
       const groups = new Map(state.processesByMachine);
       for (const machine of touchedMachines)
-        groups.set(machine, [...(byMachine.get(machine)?.values() ?? [])]);
+        groups.set(machine, [...(this.byMachine.get(machine)?.values() ?? [])]);
       next.processesByMachine = groups;
     }
     if (touchedNodes.size > 0) {
       const groups = new Map(state.podsByNode);
-      for (const node of touchedNodes) groups.set(node, [...(byNode.get(node)?.values() ?? [])]);
+      for (const node of touchedNodes)
+        groups.set(node, [...(this.byNode.get(node)?.values() ?? [])]);
       next.podsByNode = groups;
-      if (foldsSystemPods)
-        next.foldedByNode = new Map([...folded].map(([node, pods]) => [node, [...pods.values()]]));
-      next.ghosts = slots.ghosts();
+      if (this.foldsSystemPods)
+        next.foldedByNode = new Map(
+          [...this.folded].map(([node, pods]) => [node, [...pods.values()]]),
+        );
+      next.ghosts = this.slots.ghosts();
     }
     return next;
   }
 
-  return {
-    store,
-    /** The only way in while a run goes on. */
-    applyFrame(diffs: readonly SceneDiff[], realMs: number): void {
-      if (
-        diffs.every((diff) => diff.added.length + diff.updated.length + diff.removed.length === 0)
-      )
-        return;
-      store.setState((state) => write(state, diffs, realMs), true);
-    },
-    /** Replaces all records for a new run. */
-    restart(records: readonly SceneRecord[]): void {
-      byNode.clear();
-      byMachine.clear();
-      folded.clear();
-      slots.clear();
-      foldsSystemPods =
-        isPhone() &&
-        records.some((record) => record.table === 'machine' && record.provider !== undefined);
-      const epoch = store.getState().epoch + 1;
-      store.setState(
-        write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }], 0),
-        true,
-      );
-    },
-    /** Everything that is drawn now, flat. */
-    *records(): Iterable<SceneRecord> {
-      for (const name of Object.values(tableNames)) yield* store.getState()[name].values();
-    },
-    /** Frees the slots of pods that were deleted a while ago. Returns true while some remain. */
-    sweepGhosts(realMs: number): boolean {
-      if (slots.sweep(realMs)) store.setState({ ghosts: slots.ghosts() });
-      return slots.ghosts().size > 0;
-    },
-  };
-}
+  /** Applies the diffs of frames. `realMs` is `performance.now()`, by which ghosts expire. */
+  applyFrame(diffs: readonly SceneDiff[], realMs: number): void {
+    if (diffs.every((diff) => diff.added.length + diff.updated.length + diff.removed.length === 0))
+      return;
+    this.setState((state) => this.write(state, diffs, realMs), true);
+  }
 
-export const scene = createSceneStore(() => globalThis.innerWidth < phoneWidth);
+  /** Replaces all records for a new run. */
+  restart(records: readonly SceneRecord[]): void {
+    this.byNode.clear();
+    this.byMachine.clear();
+    this.folded.clear();
+    this.slots.clear();
+    this.colours.clear();
+    this.foldsSystemPods =
+      this.isPhone() &&
+      records.some((record) => record.table === 'machine' && record.provider !== undefined);
+    const epoch = this.state.epoch + 1;
+    this.setState(
+      this.write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }], 0),
+      true,
+    );
+  }
 
-export function useScene<T>(select: (state: SceneState) => T): T {
-  return useStore(scene.store, select);
+  /** Everything that is drawn now, flat. */
+  *records(): Iterable<SceneRecord> {
+    for (const name of Object.values(tableNames)) yield* this.state[name].values();
+  }
+
+  /** Frees the slots of pods that were deleted a while ago. Returns true while some remain. */
+  sweepGhosts(realMs: number): boolean {
+    if (this.slots.sweep(realMs)) this.setState({ ghosts: this.slots.ghosts() });
+    return this.slots.ghosts().size > 0;
+  }
+
+  /**
+   * The name of a colour in design/tokens.css. Workloads get theirs in the order in which they
+   * appear, and keep it in both pictures until another run starts.
+   */
+  workloadColour(namespace: string, name: string): string {
+    const key = `${namespace}/${name}`;
+    const number = this.colours.get(key) ?? this.colours.size;
+    this.colours.set(key, number);
+    return `owner-${number % ownerColours}`;
+  }
 }

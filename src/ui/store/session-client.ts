@@ -11,26 +11,15 @@ import type {
 import type { RecordedInput, Run } from '#actions/run.ts';
 import type { Answer, Answers } from '#session/answers.ts';
 import i18next from 'i18next';
-import { judgeLink } from './link-notice.ts';
-import { showProblem } from './notices.ts';
-import { clearPresentation, receiveFrame } from './presentation.ts';
-import {
-  restartRun,
-  runStore,
-  showReplay,
-  stopRun,
-  type Crash,
-  countInput,
-  forgetCrash,
-  markUnsupported,
-  notePace,
-  whenLive,
-} from './run-store.ts';
-import { scene } from './scene-store.ts';
-import { restartTerminals, showOutput } from './terminal-store.ts';
-import { chooseMachines, closeMenu, revealCard, select, setHover } from './view-store.ts';
+import type { NoticeStore } from './notices.ts';
+import type { Presentation } from './presentation.ts';
+import type { Crash, RunStore } from './run-store.ts';
+import type { SceneStore } from './scene-store.ts';
+import type { TerminalStore } from './terminal-store.ts';
+import type { ViewStore } from './view-store.ts';
 import type { EventId } from './types.ts';
-import { watchedPort, type SessionPort } from './watched-port.ts';
+import type { SessionPort } from './watched-port.ts';
+import type { ErrorReporter } from './errors.ts';
 
 export interface Accepted {
   readonly event: EventId;
@@ -39,204 +28,223 @@ export interface Accepted {
 
 type Restart = FromSession & { readonly kind: 'restart' };
 
-export const workerPort = (): SessionPort => watchedPort(startWorker);
-
-export const newWorker = (): Worker =>
-  new Worker(new URL('../../worker/worker.main.ts', import.meta.url), {
-    type: 'module',
-    name: 'terrarium',
-  });
-
-function startWorker(): SessionPort {
-  const worker = newWorker();
-  return {
-    post: (message) => worker.postMessage(message),
-    listen: (take) => {
-      worker.addEventListener('message', (event: MessageEvent<FromSession>) => take(event.data));
-      worker.addEventListener('error', ({ message }) =>
-        take({ kind: 'crashed', message: message || 'The simulation could not be loaded.' }),
-      );
-    },
-    close: () => worker.terminate(),
-  };
+interface Dependencies {
+  readonly errors: ErrorReporter;
+  readonly notices: NoticeStore;
+  readonly presentation: Presentation;
+  readonly run: RunStore;
+  readonly scene: SceneStore;
+  readonly terminal: TerminalStore;
+  readonly view: ViewStore;
 }
 
-let port: SessionPort | undefined;
-let ready: Promise<void> = Promise.resolve();
-let lentFiles: Answers['files'] | undefined;
-let nextId = 1;
-const commands = new Map<
-  number,
-  { resolve(accepted: Accepted): void; reject(problem: Error): void }
->();
-const queries = new Map<number, (answer: unknown) => void>();
-const outsideListeners = new Set<(id: number, answer: ExternalResponse) => void>();
-const restartListeners = new Set<(run: Run, restart: Restart) => void>();
-const differenceListeners = new Set<() => void>();
-const inputListeners = new Set<(input: RecordedInput) => void>();
+/** `page.session`: sends commands, controls and queries, and hands what arrives to the stores. */
+export class SessionClient {
+  private readonly errors: ErrorReporter;
+  private readonly notices: NoticeStore;
+  private readonly presentation: Presentation;
+  private readonly run: RunStore;
+  private readonly scene: SceneStore;
+  private readonly terminal: TerminalStore;
+  private readonly view: ViewStore;
+  private port: SessionPort | undefined;
+  private ready: Promise<void> = Promise.resolve();
+  private standInFiles: Answers['files'] | undefined;
+  private nextId = 1;
+  private readonly commands = new Map<
+    number,
+    { resolve(accepted: Accepted): void; reject(problem: Error): void }
+  >();
+  private readonly queries = new Map<number, (answer: unknown) => void>();
+  private readonly responseListeners = new Set<(id: number, answer: ExternalResponse) => void>();
+  private readonly restartListeners = new Set<(run: Run, restart: Restart) => void>();
+  private readonly differenceListeners = new Set<() => void>();
+  private readonly inputListeners = new Set<(input: RecordedInput) => void>();
 
-/** Messages wait until the port is there. */
-export function connect(coming: SessionPort | Promise<SessionPort>): void {
-  ready = new Promise((resolve) => {
-    const listen = (opened: SessionPort): void => {
-      port = opened;
-      opened.listen(take);
-      resolve();
-    };
-    if (coming instanceof Promise) coming.then(listen, () => markUnsupported());
-    else listen(coming);
-  });
-}
-
-function take(message: FromSession): void {
-  switch (message.kind) {
-    case 'frame':
-      // A recorded picture stays as it is until its own run arrives.
-      if (!runStore.getState().isRecorded) receiveFrame(message.frame);
-      break;
-    case 'restart':
-      lentFiles = undefined;
-      clearPresentation();
-      restartRun(message.run, message.moments, message.nowMs);
-      scene.restart(message.scene);
-      restartTerminals(message.terminal);
-      closeMenu();
-      setHover(undefined);
-      chooseMachines([]);
-      for (const listener of restartListeners) listener(message.run, message);
-      for (const { refusal } of message.leftOut?.slice(0, 3) ?? [])
-        showProblem(
-          i18next.t('notice.leftOut', {
-            why: i18next.t(`refusal.${refusal.key}`, { ...refusal.params }),
-          }),
-        );
-      break;
-    case 'replaying':
-      showReplay(message.nowMs / message.untilMs, message.leftMs);
-      break;
-    case 'replay-cancelled':
-      showReplay();
-      break;
-    case 'arrived':
-      void judgeLink(message.differs);
-      if (message.differs) for (const listener of differenceListeners) listener();
-      break;
-    case 'terminal':
-      showOutput([message.output]);
-      break;
-    case 'accepted':
-      commands.get(message.id)?.resolve({ event: message.event, atMs: message.atMs });
-      commands.delete(message.id);
-      break;
-    case 'refused':
-      commands
-        .get(message.id)
-        ?.reject(
-          new Error(i18next.t(`refusal.${message.refusal.key}`, { ...message.refusal.params })),
-        );
-      commands.delete(message.id);
-      break;
-    case 'answer':
-      queries.get(message.id)?.(message.answer);
-      queries.delete(message.id);
-      break;
-    case 'outside':
-      for (const listener of outsideListeners) listener(message.id, message.answer);
-      break;
-    case 'tools':
-      showProblem(i18next.t('notice.noTools'));
-      break;
-    case 'crashed':
-      session.stop({
-        why: message.isSilent === true ? 'silent' : 'crashed',
-        message: message.message,
-      });
-      break;
+  constructor({ errors, notices, presentation, run, scene, terminal, view }: Dependencies) {
+    this.errors = errors;
+    this.notices = notices;
+    this.presentation = presentation;
+    this.run = run;
+    this.scene = scene;
+    this.terminal = terminal;
+    this.view = view;
   }
-}
 
-function post(message: ToSession): void {
-  void ready.then(() => port?.post(message));
-}
+  /** Messages wait until the port is there. */
+  connect(coming: SessionPort | Promise<SessionPort>): void {
+    this.ready = new Promise((resolve) => {
+      const listen = (opened: SessionPort): void => {
+        this.port = opened;
+        opened.listen((message) => this.receive(message));
+        resolve();
+      };
+      if (coming instanceof Promise) coming.then(listen, () => this.run.markUnsupported());
+      else listen(coming);
+    });
+  }
 
-export { newRun } from '#session/opening.ts';
+  private receive(message: FromSession): void {
+    switch (message.kind) {
+      case 'frame':
+        // A recorded picture stays as it is until its own run arrives.
+        if (!this.run.state.isRecorded) this.presentation.receiveFrame(message.frame);
+        break;
+      case 'restart':
+        this.standInFiles = undefined;
+        this.presentation.clear();
+        this.run.restart(message.run, message.moments, message.nowMs);
+        this.scene.restart(message.scene);
+        this.terminal.restart(message.terminal);
+        this.view.closeMenu();
+        this.view.setHover(undefined);
+        this.view.chooseMachines([]);
+        for (const listener of this.restartListeners) listener(message.run, message);
+        for (const { refusal } of message.leftOut?.slice(0, 3) ?? [])
+          this.notices.showProblem(
+            i18next.t('notice.leftOut', {
+              why: i18next.t(`refusal.${refusal.key}`, { ...refusal.params }),
+            }),
+          );
+        break;
+      case 'replaying':
+        this.run.showReplay(message.nowMs / message.untilMs, message.leftMs);
+        break;
+      case 'replay-cancelled':
+        this.run.showReplay();
+        break;
+      case 'arrived':
+        this.errors.catch(this.notices.checkLink(message.differs));
+        if (message.differs) for (const listener of this.differenceListeners) listener();
+        break;
+      case 'terminal':
+        this.terminal.showOutput([message.output]);
+        break;
+      case 'accepted':
+        this.commands.get(message.id)?.resolve({ event: message.event, atMs: message.atMs });
+        this.commands.delete(message.id);
+        break;
+      case 'refused':
+        this.commands
+          .get(message.id)
+          ?.reject(
+            new Error(i18next.t(`refusal.${message.refusal.key}`, { ...message.refusal.params })),
+          );
+        this.commands.delete(message.id);
+        break;
+      case 'answer':
+        this.queries.get(message.id)?.(message.answer);
+        this.queries.delete(message.id);
+        break;
+      case 'outside':
+        for (const listener of this.responseListeners) listener(message.id, message.answer);
+        break;
+      case 'tools':
+        this.notices.showProblem(i18next.t('notice.noTools'));
+        break;
+      case 'crashed':
+        this.stop({
+          why: message.isSilent === true ? 'silent' : 'crashed',
+          message: message.message,
+        });
+        break;
+    }
+  }
 
-export const session = {
+  private post(message: ToSession): void {
+    this.errors.catch(this.ready.then(() => this.port?.post(message)));
+  }
+
   /**
    * Resolves with the event that is the root of what follows; rejects with the reason, in the
    * page's language, when refused.
    */
   command(command: Command, isTold = false): Promise<Accepted> {
-    const id = nextId++;
-    post({ kind: 'command', id, command, ...(isTold ? { isTold } : {}) });
+    const id = this.nextId++;
+    this.post({ kind: 'command', id, command, ...(isTold ? { isTold } : {}) });
     return new Promise((resolve, reject) => {
-      commands.set(id, {
+      this.commands.set(id, {
         resolve: (accepted) => {
-          countInput();
-          for (const listener of inputListeners) listener({ atMs: accepted.atMs, command });
+          this.run.countInput();
+          for (const listener of this.inputListeners) listener({ atMs: accepted.atMs, command });
           resolve(accepted);
         },
         reject,
       });
     });
-  },
+  }
+
   /** Resolves with undefined before a run has started, and on a real cluster. */
   query<Q extends Query>(query: Q): Promise<Answer<Q> | undefined> {
-    if (query.query === 'files' && lentFiles !== undefined)
-      return Promise.resolve(lentFiles as Answer<Q>);
-    const id = nextId++;
-    post({ kind: 'query', id, query });
+    if (query.query === 'files' && this.standInFiles !== undefined)
+      return Promise.resolve(this.standInFiles as Answer<Q>);
+    const id = this.nextId++;
+    this.post({ kind: 'query', id, query });
     return new Promise((resolve) =>
-      queries.set(id, (answer) => resolve(answer as Answer<Q> | undefined)),
+      this.queries.set(id, (answer) => resolve(answer as Answer<Q> | undefined)),
     );
-  },
+  }
+
+  /** Resolves once the session has handled everything that was sent before. */
+  async flush(): Promise<void> {
+    // The session handles messages in order, so the answer to any query will do.
+    await this.query({ query: 'presets' });
+  }
+
   /** Until the next run is there, these are the laptop's files. */
-  lendFiles(files: Answers['files'] | undefined): void {
-    lentFiles = files;
-  },
+  setStandInFiles(files: Answers['files'] | undefined): void {
+    this.standInFiles = files;
+  }
+
   /** The run as recorded so far. Rejects before a run has started. */
-  async run(): Promise<Run> {
-    await whenLive();
-    const run = await session.query({ query: 'run' });
+  async readRun(): Promise<Run> {
+    await this.run.whenLive();
+    const run = await this.query({ query: 'run' });
     if (run === undefined) throw new Error(i18next.t('refusal.no-run'));
     return run;
-  },
+  }
+
   control(control: Control): void {
     if (control.control === 'start') {
       // A cluster that is shown already stays until the new run is there.
-      forgetCrash();
-      select(undefined);
+      this.run.forgetCrash();
+      this.view.select(undefined);
     }
-    if ('speed' in control && control.speed !== runStore.getState().speed)
-      notePace({ speed: control.speed });
-    if (control.control === 'fold-idle') notePace({ foldIdle: control.on });
-    post({ kind: 'control', control });
-  },
+    if ('speed' in control && control.speed !== this.run.state.speed)
+      this.run.showPace({ speed: control.speed });
+    if (control.control === 'fold-idle') this.run.showPace({ foldIdle: control.on });
+    this.post({ kind: 'control', control });
+  }
+
   /** Ends the worker and whatever waits for it. The next `start` gets a new one. */
   stop(crash: Crash): void {
-    port?.close();
-    for (const id of commands.keys())
-      take({ kind: 'refused', id, refusal: { key: 'no-run', params: {} } });
-    for (const id of queries.keys()) take({ kind: 'answer', id, answer: undefined });
-    stopRun(crash);
-    revealCard();
-  },
+    this.port?.close();
+    for (const id of this.commands.keys())
+      this.receive({ kind: 'refused', id, refusal: { key: 'no-run', params: {} } });
+    for (const id of this.queries.keys()) this.receive({ kind: 'answer', id, answer: undefined });
+    this.run.stop(crash);
+    this.view.revealCard();
+  }
+
   /** Subscribes to the commands that the run has recorded. */
   onInput(listener: (input: RecordedInput) => void): () => void {
-    inputListeners.add(listener);
-    return () => inputListeners.delete(listener);
-  },
+    this.inputListeners.add(listener);
+    return () => this.inputListeners.delete(listener);
+  }
+
   /** Calls back when a run that was started with a landmark shows something else there. */
   onDifference(listener: () => void): void {
-    differenceListeners.add(listener);
-  },
+    this.differenceListeners.add(listener);
+  }
+
   /** Subscribes to the responses to external requests. */
-  onOutside(listener: (id: number, answer: ExternalResponse) => void): () => void {
-    outsideListeners.add(listener);
-    return () => outsideListeners.delete(listener);
-  },
+  onExternalResponse(listener: (id: number, answer: ExternalResponse) => void): () => void {
+    this.responseListeners.add(listener);
+    return () => this.responseListeners.delete(listener);
+  }
+
   onRestart(listener: (run: Run, restart: Restart) => void): () => void {
-    restartListeners.add(listener);
-    return () => restartListeners.delete(listener);
-  },
-};
+    this.restartListeners.add(listener);
+    return () => this.restartListeners.delete(listener);
+  }
+}

@@ -1,25 +1,24 @@
 // Brings a part of the page into view, whatever the size of the page.
-import { lessonStore } from './lesson-state.ts';
-import { terminalStore } from './terminal-store.ts';
-import { closeDrawer, openDrawer, type Drawer, revealCard } from './view-store.ts';
+import type { Drawer } from './view-store.ts';
+import type { Page } from './page.ts';
 
 export type Panel = 'lesson' | 'story' | Drawer;
 
-export function showPanel(panel: Panel): void {
+export function showPanel(page: Page, panel: Panel): void {
   switch (panel) {
     case 'lesson':
     case 'story':
       // Outside a lesson, Files hides the card.
-      if (lessonStore.getState().phase === 'list') closeDrawer('files');
-      revealCard();
+      if (page.lesson.state.phase === 'list') page.view.closeDrawer('files');
+      page.view.revealCard();
       return;
 
     case 'terminal':
-      openDrawer('terminal');
+      page.view.openDrawer('terminal');
       focusWhenThere('#terminal-line');
       return;
     default:
-      openDrawer(panel);
+      page.view.openDrawer(panel);
   }
 }
 
@@ -30,8 +29,3 @@ function focusWhenThere(selector: string, frames = patienceFrames): void {
   if (element !== null) element.focus();
   else if (frames > 0) requestAnimationFrame(() => focusWhenThere(selector, frames - 1));
 }
-
-// An editor that a program opens comes into view.
-terminalStore.subscribe(({ edits, active }, before) => {
-  if (edits[active] !== undefined && before.edits[active] === undefined) openDrawer('terminal');
-});

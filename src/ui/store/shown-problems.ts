@@ -1,8 +1,7 @@
 // The problems that the reader may see. Where a lesson leaves the diagnosis to the learner, none
 // are shown.
 import type { Problem } from '#scene/apps/problem.ts';
-import { useApps } from './apps-store.ts';
-import { useLesson } from './lesson-state.ts';
+import { useLesson, useApps } from './use-page.ts';
 
 const none: readonly Problem[] = [];
 

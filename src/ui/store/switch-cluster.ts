@@ -5,39 +5,34 @@ import { loadCopy } from '#session/load-copy.ts';
 import type { OwnCopy } from '#session/own-copy.ts';
 import type { MenuItems } from '../design/Menu.tsx';
 import { startRun } from './boot.ts';
-import { drafts } from './drafts.ts';
-import { keeper } from './kept/this-tab.ts';
-import { showNews, showProblem } from './notices.ts';
-import { runStore } from './run-store.ts';
-import { session } from './session-client.ts';
-import { setCard } from './view-store.ts';
+import type { Page } from './page.ts';
 
-export function switchCluster(run: Run): void {
-  if (keeper.store.getState().held !== undefined) {
-    setCard('play');
-    showNews(t('top.kept', { ns: 'page' }));
+export function switchCluster(page: Page, run: Run): void {
+  if (page.keeper.state.held !== undefined) {
+    page.view.setCard('play');
+    page.notices.showNews(t('top.kept', { ns: 'page' }));
   }
-  startRun(run);
+  startRun(page, run);
 }
 
 /** Starts a new cluster from the copy of another one, which stays as it is. */
-export function openCopy(copy: OwnCopy): void {
+export function openCopy(page: Page, copy: OwnCopy): void {
   const { run, momentMs } = loadCopy(copy);
-  const texts = drafts.all();
-  setCard('play');
-  startRun(run, { untilMs: momentMs });
+  const texts = page.drafts.state;
+  page.view.setCard('play');
+  startRun(page, run, { untilMs: momentMs });
   // The text in the editor comes along, and this gives the copy a record of its own.
-  drafts.replace({ ...texts });
-  showNews(t('copy.opened', { ns: 'page' }));
+  page.drafts.replace({ ...texts });
+  page.notices.showNews(t('copy.opened', { ns: 'page' }));
   if (copy.withoutData.length > 0)
-    showProblem(
+    page.notices.showProblem(
       t('copy.withoutData', { ns: 'page', names: copy.withoutData.slice(0, 5).join(', ') }),
     );
 }
 
-export async function continueFromCopy(): Promise<void> {
-  const copy = await session.query({ query: 'copy' });
-  if (copy !== undefined) openCopy(copy);
+export async function continueFromCopy(page: Page): Promise<void> {
+  const copy = await page.session.query({ query: 'copy' });
+  if (copy !== undefined) openCopy(page, copy);
 }
 
 const software = { proxyMode: proxyModes, runtime: runtimeNames };
@@ -46,9 +41,10 @@ const software = { proxyMode: proxyModes, runtime: runtimeNames };
  * A submenu that starts the present preset again with another kube-proxy mode or container runtime.
  */
 export function softwareMenu(
+  page: Page,
   field: keyof typeof software,
 ): { readonly label: string; readonly items: MenuItems } | false {
-  const { run } = runStore.getState();
+  const { run } = page.run.state;
   // A provider chooses for its customers, and on bare machines the user runs kubeadm.
   if (
     run === undefined ||
@@ -60,7 +56,7 @@ export function softwareMenu(
   const items = software[field].map((value) => ({
     label: t(`software.${value}`),
     isChecked: value === (run[field] ?? software[field][0]),
-    run: () => switchCluster({ ...run, inputs: [], [field]: value }),
+    run: () => switchCluster(page, { ...run, inputs: [], [field]: value }),
   }));
   return { label: t(`software.${field}`), items };
 }

@@ -3,7 +3,10 @@ import { openLine, type TerminalEntry, write } from './terminal-screen.ts';
 
 type Written = readonly [TerminalEntry['kind'], string];
 const after = (...parts: readonly Written[]): readonly TerminalEntry[] =>
-  parts.reduce<readonly TerminalEntry[]>((entries, [kind, text]) => write(entries, kind, text), []);
+  parts.reduce<readonly TerminalEntry[]>(
+    (entries, [kind, text], id) => write(entries, kind, text, id),
+    [],
+  );
 const texts = (...parts: readonly Written[]) => after(...parts).map(({ text }) => text);
 
 describe('the screen of a terminal', () => {

@@ -12,7 +12,6 @@ export interface TerminalEntry {
 const maxEntries = 2000;
 /** A program that never ends its line gets a new entry after so many characters. */
 const longestLine = 50_000;
-let nextId = 1;
 
 /** `ESC[3J` (clear) empties everything, `ESC[2J` (watch) what the running command has written. */
 const clearCode = /\u001b\[(?:H\u001b\[)?([0-3]?)J/g;
@@ -32,11 +31,12 @@ function overwrite(text: string): string {
   return text.replace(/\r+\n/g, '\n').replace(/[^\n]*\r(?=[^\r\n])/g, '');
 }
 
-/** The entries after a program wrote `text`, or the user typed it. */
+/** The entries after a program wrote `text`, or the user typed it. A new entry gets `newId`. */
 export function write(
   entries: readonly TerminalEntry[],
   kind: TerminalEntry['kind'],
   text: string,
+  newId: number,
 ): readonly TerminalEntry[] {
   let rest = text.replace(silentCodes, '');
   let before = entries;
@@ -55,7 +55,7 @@ export function write(
     isOpen(open) && open.text.length < longestLine && (open.kind === kind || kind === 'typed');
   const whole = goesOn
     ? [...before.slice(0, -1), { ...open, text: overwrite(open.text + rest) }]
-    : [...before, { id: nextId++, kind, text: overwrite(rest) }];
+    : [...before, { id: newId, kind, text: overwrite(rest) }];
   let length = 0;
   const lastDropped = whole.findLastIndex(
     (entry) => (length += entry.text.length) > maxPrintedLength,

@@ -2,13 +2,13 @@
 import { useEffect, useState } from 'react';
 import type { Answer } from '#session/answers.ts';
 import type { Query } from '#session/protocol.ts';
-import { runStore } from './run-store.ts';
-import { session } from './session-client.ts';
+import { usePage } from './use-page.ts';
 
 const everyRealMs = 700;
 
 /** undefined until the first answer, and when there is none. */
 export function useAnswer<Q extends Query>(query: Q | undefined): Answer<Q> | undefined {
+  const page = usePage();
   const [state, setState] = useState<{
     readonly key: string | undefined;
     readonly value: Answer<Q> | undefined;
@@ -24,12 +24,14 @@ export function useAnswer<Q extends Query>(query: Q | undefined): Answer<Q> | un
     let stopped = false;
     let askedAt = -1;
     const ask = (): void => {
-      const { nowMs } = runStore.getState();
+      const { nowMs } = page.run.state;
       if (nowMs === askedAt) return;
       askedAt = nowMs;
-      void session.query(asked).then((value) => {
-        if (!stopped) setState({ key, value });
-      });
+      page.errors.catch(
+        page.session.query(asked).then((value) => {
+          if (!stopped) setState({ key, value });
+        }),
+      );
     };
     ask();
     const timer = setInterval(ask, everyRealMs);
@@ -37,7 +39,7 @@ export function useAnswer<Q extends Query>(query: Q | undefined): Answer<Q> | un
       stopped = true;
       clearInterval(timer);
     };
-  }, [key]);
+  }, [page, key]);
   return state.key === key ? state.value : undefined;
 }
 

@@ -1,7 +1,7 @@
 // View state: selection, open panels, hover and highlights. Nothing here affects the cluster.
-import { createStore } from 'zustand/vanilla';
-import { useStore } from 'zustand';
 import type { TrafficClass, Place } from './types.ts';
+import { Store } from './store.ts';
+import type { Address } from './address.ts';
 
 /**
  * Anything on the graph that can be chosen. `id` is a record's id, e.g. `machine:w1-k8s`,
@@ -20,6 +20,14 @@ export type Dialog =
   | 'questions'
   | 'search';
 export type PhoneTab = 'story' | 'files' | 'terminal' | 'break' | 'more';
+
+/** The optional layers of the machines' picture. */
+export interface Layers {
+  readonly messages: boolean;
+  readonly addresses: boolean;
+  /** Registries, the client that sends traffic, the provider. */
+  readonly outside: boolean;
+}
 
 export interface ViewState {
   readonly selected: ThingId | undefined;
@@ -47,111 +55,10 @@ export interface ViewState {
   readonly dialog: Dialog | undefined;
   /** Kinds of messages that are drawn. */
   readonly families: readonly TrafficClass[];
-}
-
-export const viewStore = createStore<ViewState>(() => ({
-  selected: undefined,
-  chosenMachines: [],
-  menu: undefined,
-  hover: undefined,
-
-  camera: undefined,
-  way: [],
-  card: 'welcome',
-  cardFolded: false,
-  isProjector: new URLSearchParams(globalThis.location?.search).has('projector'),
-  drawers: [],
-  drawingCut: false,
-  phoneTab: 'story',
-  dialog: undefined,
-  families: ['client', 'watch', 'etcd', 'raft', 'kubelet', 'data', 'image', 'control'],
-}));
-
-export function useView<T>(select: (state: ViewState) => T): T {
-  return useStore(viewStore, select);
-}
-
-export function select(thing: ThingId | undefined): void {
-  viewStore.setState({ selected: thing });
-}
-
-/** Also closes the menu. */
-export function selectFromMenu(thing: ThingId | undefined): void {
-  viewStore.setState({ selected: thing, menu: undefined });
-}
-export function setHover(hover: ViewState['hover']): void {
-  viewStore.setState({ hover });
-}
-export function setCamera(camera: ViewState['camera']): void {
-  viewStore.setState({ camera });
-}
-export function showWay(way: readonly Place[]): void {
-  viewStore.setState({ way });
-}
-export function setDrawingCut(drawingCut: boolean): void {
-  viewStore.setState({ drawingCut });
-}
-export function setProjector(isProjector: boolean): void {
-  viewStore.setState({ isProjector });
-}
-
-export function setCard(card: ViewState['card']): void {
-  viewStore.setState({ card });
-}
-/** Brings the card into view, whatever the size of the page. */
-export function revealCard(): void {
-  viewStore.setState({ cardFolded: false, phoneTab: 'story' });
-}
-export function toggleCard(): void {
-  viewStore.setState(({ cardFolded }) => ({ cardFolded: !cardFolded }));
-}
-export function openPhoneTab(phoneTab: PhoneTab): void {
-  viewStore.setState({ phoneTab });
+  readonly layers: Layers;
 }
 
 const maxDrawers = 2;
-/** Opens a drawer beside the one that is open, whatever the size of the page. */
-export function openDrawer(drawer: Drawer): void {
-  const { drawers } = viewStore.getState();
-  const open = drawers.includes(drawer) ? drawers : [...drawers, drawer];
-  const below = open.filter((each) => each !== 'files').slice(-maxDrawers);
-  viewStore.setState({
-    drawers: open.includes('files') ? ['files', ...below] : below,
-    phoneTab: drawer === 'terminal' || drawer === 'files' ? drawer : 'more',
-  });
-}
-export function openOnlyDrawer(drawer: Drawer): void {
-  viewStore.setState({ drawers: [drawer] });
-}
-export function closeDrawer(drawer: Drawer): void {
-  viewStore.setState(({ drawers }) => ({ drawers: drawers.filter((each) => each !== drawer) }));
-}
-export function openSearch(): void {
-  viewStore.setState({ dialog: 'search' });
-}
-export function openDialog(dialog: Dialog): void {
-  viewStore.setState({ dialog });
-}
-export function closeDialog(): void {
-  viewStore.setState({ dialog: undefined });
-}
-export function openMenu(thing: ThingId, x: number, y: number): void {
-  viewStore.setState({ menu: { thing, x, y } });
-}
-export function closeMenu(): void {
-  viewStore.setState({ menu: undefined });
-}
-export function chooseMachines(chosenMachines: readonly string[]): void {
-  viewStore.setState({ chosenMachines });
-}
-export function toggleChosen(machine: string): void {
-  const chosen = viewStore.getState().chosenMachines;
-  viewStore.setState({
-    chosenMachines: chosen.includes(machine)
-      ? chosen.filter((name) => name !== machine)
-      : [...chosen, machine],
-  });
-}
 export function parseThing(id: ThingId): {
   readonly table: string;
   readonly machine: string;
@@ -168,4 +75,133 @@ export function parseThing(id: ThingId): {
     machine: slash < 0 ? rest : rest.slice(0, slash),
     process: slash < 0 ? '' : rest.slice(slash + 1),
   };
+}
+
+interface Dependencies {
+  readonly address: Address;
+}
+
+/** `page.view`: what is selected and open. Components read it with `useView`. */
+export class ViewStore extends Store<ViewState> {
+  constructor({ address }: Dependencies) {
+    super({
+      selected: undefined,
+      chosenMachines: [],
+      menu: undefined,
+      hover: undefined,
+      camera: undefined,
+      way: [],
+      card: 'welcome',
+      cardFolded: false,
+      isProjector: address.isProjector,
+      drawers: [],
+      drawingCut: false,
+      phoneTab: 'story',
+      dialog: undefined,
+      families: ['client', 'watch', 'etcd', 'raft', 'kubelet', 'data', 'image', 'control'],
+      layers: { messages: false, addresses: false, outside: false },
+    });
+  }
+
+  select(thing: ThingId | undefined): void {
+    this.setState({ selected: thing });
+  }
+
+  /** Also closes the menu. */
+  selectFromMenu(thing: ThingId | undefined): void {
+    this.setState({ selected: thing, menu: undefined });
+  }
+
+  setHover(hover: ViewState['hover']): void {
+    this.setState({ hover });
+  }
+
+  setCamera(camera: ViewState['camera']): void {
+    this.setState({ camera });
+  }
+
+  showWay(way: readonly Place[]): void {
+    this.setState({ way });
+  }
+
+  setDrawingCut(drawingCut: boolean): void {
+    this.setState({ drawingCut });
+  }
+
+  setProjector(isProjector: boolean): void {
+    this.setState({ isProjector });
+  }
+
+  toggleLayer(name: keyof Layers): void {
+    this.setState(({ layers }) => ({ layers: { ...layers, [name]: !layers[name] } }));
+  }
+
+  setCard(card: ViewState['card']): void {
+    this.setState({ card });
+  }
+
+  /** Brings the card into view, whatever the size of the page. */
+  revealCard(): void {
+    this.setState({ cardFolded: false, phoneTab: 'story' });
+  }
+
+  toggleCard(): void {
+    this.setState(({ cardFolded }) => ({ cardFolded: !cardFolded }));
+  }
+
+  openPhoneTab(phoneTab: PhoneTab): void {
+    this.setState({ phoneTab });
+  }
+
+  /** Opens a drawer beside the one that is open, whatever the size of the page. */
+  openDrawer(drawer: Drawer): void {
+    const { drawers } = this.state;
+    const open = drawers.includes(drawer) ? drawers : [...drawers, drawer];
+    const below = open.filter((each) => each !== 'files').slice(-maxDrawers);
+    this.setState({
+      drawers: open.includes('files') ? ['files', ...below] : below,
+      phoneTab: drawer === 'terminal' || drawer === 'files' ? drawer : 'more',
+    });
+  }
+
+  openOnlyDrawer(drawer: Drawer): void {
+    this.setState({ drawers: [drawer] });
+  }
+
+  closeDrawer(drawer: Drawer): void {
+    this.setState(({ drawers }) => ({ drawers: drawers.filter((each) => each !== drawer) }));
+  }
+
+  openSearch(): void {
+    this.setState({ dialog: 'search' });
+  }
+
+  openDialog(dialog: Dialog): void {
+    this.setState({ dialog });
+  }
+
+  closeDialog(): void {
+    this.setState({ dialog: undefined });
+  }
+
+  openMenu(thing: ThingId, x: number, y: number): void {
+    this.setState({ menu: { thing, x, y } });
+  }
+
+  closeMenu(): void {
+    this.setState({ menu: undefined });
+  }
+
+  chooseMachines(chosenMachines: readonly string[]): void {
+    this.setState({ chosenMachines });
+  }
+
+  toggleChosen(machine: string): void {
+    const chosen = this.state.chosenMachines;
+    this.setState({
+      chosenMachines: chosen.includes(machine)
+        ? chosen.filter((name) => name !== machine)
+        : [...chosen, machine],
+    });
+  }
 }

@@ -1,40 +1,42 @@
 // The page on a real cluster: the usual picture, story card and subtitle, without time controls,
 // faults, terminal and lessons.
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { maxWholePods } from '#attach/cache.ts';
 import type { Connection } from '#attach/reflector.ts';
 import { Picture, PictureSwitch } from '../../pictures/Picture.tsx';
 import { Logo } from '../../design/Logo.tsx';
 import { LanguageButton } from '../TopBar.tsx';
 import { useIsWide } from '../../design/wide.ts';
-import { useApps } from '../../store/apps-store.ts';
-import { useStory } from '../../store/story-store.ts';
-import { useView } from '../../store/view-store.ts';
 import { StoryCard } from '../../panels/story/StoryCard.tsx';
 import { Subtitle } from '../../panels/story/Subtitle.tsx';
-import { attachStore, cache, settings, useCluster } from './attach-store.ts';
+import { useCluster, AttachStore } from './attach-store.ts';
 import { ApplyDialog, ChangeDialog } from './ChangeDialog.tsx';
 import { CopyDialog } from './CopyDialog.tsx';
 import { ObjectCard } from './ObjectCard.tsx';
 import { Overview } from './Overview.tsx';
+import { useStoreState } from '../../store/store.ts';
+import { useStory, useView, usePage, useApps } from '../../store/use-page.ts';
 import css from './attach.module.css';
 
 /** On a wide page the subtitle and the picture's tools lie over the foot of the picture. */
 const wideEdges = { left: 0, top: 0, right: 0, bottom: 104 };
 
 export function AttachedPage() {
+  const page = usePage();
+  const cluster = page.part(AttachStore);
   const { t } = useTranslation('attach');
   const isWide = useIsWide();
   const told = useStory((state) => state.told);
   const selected = useView((view) => view.selected);
-  const dialog = useStore(attachStore, (state) => state.dialog);
+  const dialog = useStoreState(cluster, (state) => state.dialog);
   return (
     <div className={css.page}>
       <header className={css.top}>
         <Logo />
-        <h1>{settings.context}</h1>
-        <span data-write={settings.canWrite}>{t(settings.canWrite ? 'canWrite' : 'readOnly')}</span>
+        <h1>{cluster.settings.context}</h1>
+        <span data-write={cluster.settings.canWrite}>
+          {t(cluster.settings.canWrite ? 'canWrite' : 'readOnly')}
+        </span>
         <PictureSwitch />
         <LanguageButton />
       </header>
@@ -61,10 +63,12 @@ export function AttachedPage() {
 
 /** Says why the picture is incomplete or out of date. */
 function Connections() {
+  const page = usePage();
+  const cluster = page.part(AttachStore);
   const { t } = useTranslation('attach');
   useCluster();
   const having = (state: Connection['state']) =>
-    [...cache.connections].filter(([, connection]) => connection.state === state);
+    [...cluster.cache.connections].filter(([, connection]) => connection.state === state);
   const isApps = useApps(({ picture }) => picture === 'apps');
   const [lost] = having('lost');
   const forbidden = having('forbidden').map(([kind]) => kind);
@@ -81,13 +85,15 @@ function Connections() {
       {lost === undefined && having('loading').length > 0 && (
         <p data-connection="loading">{t('connection.loading')}</p>
       )}
-      {isApps && !cache.hasWholePods && (
+      {isApps && !cluster.cache.hasWholePods && (
         <p data-connection="forbidden">{t('connection.tooManyPods', { count: maxWholePods })}</p>
       )}
       {forbidden.length > 0 && (
         <p data-connection="forbidden">
           {t('connection.forbidden', { kinds: forbidden.join(', ') })}{' '}
-          {forbidden.includes('Pod') && settings.namespace === '' && t('connection.tryNamespace')}
+          {forbidden.includes('Pod') &&
+            cluster.settings.namespace === '' &&
+            t('connection.tryNamespace')}
         </p>
       )}
     </div>

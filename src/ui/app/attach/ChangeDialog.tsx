@@ -7,35 +7,49 @@ import { dryRun, type DryRun } from '#attach/write.ts';
 import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { Field, Fields } from '../../design/Field.tsx';
-import { select } from '../../store/view-store.ts';
-import { apiBase, closeDialog, settings } from './attach-store.ts';
+import { AttachStore } from './attach-store.ts';
+import { usePage } from '../../store/use-page.ts';
 import panels from '../../panels/panels.module.css';
 import css from './attach.module.css';
 
 export function ChangeDialog({ change }: { readonly change: Change }) {
+  const page = usePage();
+  const cluster = page.part(AttachStore);
   const { t } = useTranslation('attach');
   return (
-    <DialogFrame title={t('change.title')} closeLabel={t('close')} close={closeDialog} wide>
-      <Review change={change} cancel={closeDialog} />
+    <DialogFrame
+      title={t('change.title')}
+      closeLabel={t('close')}
+      close={() => cluster.closeDialog()}
+      wide
+    >
+      <Review change={change} cancel={() => cluster.closeDialog()} />
     </DialogFrame>
   );
 }
 
 export function ApplyDialog() {
+  const page = usePage();
+  const cluster = page.part(AttachStore);
   const { t } = useTranslation('attach');
   const [yaml, setYaml] = useState('');
   const [problem, setProblem] = useState('');
   const [change, setChange] = useState<Change>();
   const review = () => {
     try {
-      setChange(apply(yaml, settings.defaultNamespace));
+      setChange(apply(yaml, cluster.settings.defaultNamespace));
       setProblem('');
     } catch (error) {
       setProblem((error as Error).message);
     }
   };
   return (
-    <DialogFrame title={t('change.title')} closeLabel={t('close')} close={closeDialog} wide>
+    <DialogFrame
+      title={t('change.title')}
+      closeLabel={t('close')}
+      close={() => cluster.closeDialog()}
+      wide
+    >
       {change === undefined ? (
         <div className={css.form}>
           <Field label="YAML">
@@ -64,21 +78,23 @@ type Progress =
   | { readonly state: 'refused' | 'failed'; readonly message: string };
 
 function Review({ change, cancel }: { readonly change: Change; readonly cancel: () => void }) {
+  const page = usePage();
+  const cluster = page.part(AttachStore);
   const { t } = useTranslation('attach', { keyPrefix: 'change' });
   const [progress, setProgress] = useState<Progress>({ state: 'waiting' });
   const [written, setWritten] = useState<readonly string[]>([]);
   useEffect(() => {
-    dryRun(apiBase, change).then(
+    dryRun(cluster.apiBase, change).then(
       (result) => setProgress({ state: 'passed', result }),
       ({ message }: Error) => setProgress({ state: 'refused', message }),
     );
-  }, [change]);
+  }, [cluster, change]);
   const commit = async (result: DryRun) => {
     setProgress({ state: 'waiting' });
     try {
       await result.commit((title) => setWritten((titles) => [...titles, title]));
-      select(undefined);
-      closeDialog();
+      page.view.select(undefined);
+      cluster.closeDialog();
     } catch (error) {
       setProgress({ state: 'failed', message: (error as Error).message });
     }
@@ -86,7 +102,9 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
   return (
     <div className={css.form}>
       <p>{t('line')}</p>
-      <pre className={panels.code}>{kubectlLine([...change.args, ...settings.kubectlFlags])}</pre>
+      <pre className={panels.code}>
+        {kubectlLine([...change.args, ...cluster.settings.kubectlFlags])}
+      </pre>
       <p role="status">{t(progress.state)}</p>
       {'message' in progress && <p role="alert">{progress.message}</p>}
       {written.length > 0 && <p>{t('written', { titles: written.join(', ') })}</p>}
@@ -110,10 +128,10 @@ function Review({ change, cancel }: { readonly change: Change; readonly cancel: 
           // The second half of a double click on the previous button must not confirm.
           <Button
             kind="danger"
-            onClick={({ detail }) => detail < 2 && void commit(progress.result)}
+            onClick={({ detail }) => detail < 2 && page.errors.catch(commit(progress.result))}
             data-commit
           >
-            {t('commit', { cluster: settings.context })}
+            {t('commit', { cluster: cluster.settings.context })}
           </Button>
         )}
       </Fields>

@@ -8,13 +8,16 @@ import { encodeLink } from '#session/encode-link.ts';
 import { decodeLink } from '#session/link.ts';
 import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
-import { apiBase, cache, closeDialog, settings } from './attach-store.ts';
+import { AttachStore } from './attach-store.ts';
+import { usePage } from '../../store/use-page.ts';
 import panels from '../../panels/panels.module.css';
 import css from './attach.module.css';
 
 export function CopyDialog() {
+  const page = usePage();
+  const cluster = page.part(AttachStore);
   const { t, i18n } = useTranslation('attach');
-  const [namespaces] = useState(() => copyableNamespaces(cache));
+  const [namespaces] = useState(() => copyableNamespaces(cluster.cache));
   const countPods = (names: readonly string[]) =>
     names.reduce((sum, name) => sum + (namespaces.get(name) ?? 0), 0);
   const [chosen, setChosen] = useState(() =>
@@ -33,17 +36,25 @@ export function CopyDialog() {
     setReading(true);
     setProblem('');
     try {
-      const made = await copyCluster(apiBase, cache, chosen, metrics);
+      const made = await copyCluster(cluster.apiBase, cluster.cache, chosen, metrics);
       const link = encodeLink({ run: made.run, momentMs: made.momentMs });
       if (decodeLink(link).value === undefined) setProblem(t('copy.tooLarge'));
-      else setCopy({ ...made, url: `${settings.simulatorUrl}?lang=${i18n.language}#run=${link}` });
+      else
+        setCopy({
+          ...made,
+          url: `${cluster.settings.simulatorUrl}?lang=${i18n.language}#run=${link}`,
+        });
     } catch (error) {
       setProblem((error as Error).message);
     }
     setReading(false);
   };
   return (
-    <DialogFrame title={t('copy.title')} closeLabel={t('close')} close={closeDialog}>
+    <DialogFrame
+      title={t('copy.title')}
+      closeLabel={t('close')}
+      close={() => cluster.closeDialog()}
+    >
       <div className={css.form}>
         <p>{t('copy.about')}</p>
         <p>{t('copy.limits')}</p>
@@ -66,7 +77,7 @@ export function CopyDialog() {
           <Button
             kind="primary"
             disabled={isReading || chosen.length === 0 || pods > copyLimits.pods}
-            onClick={() => void prepare()}
+            onClick={() => page.errors.catch(prepare())}
           >
             {t(isReading ? 'connection.loading' : 'copy.prepare')}
           </Button>

@@ -11,11 +11,11 @@ import type { Kind, Target } from '#attach/resources.ts';
 import { refOf } from '#scene/apps/catalog.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { Field, Fields } from '../../design/Field.tsx';
-import { lookInside } from '../../store/apps-store.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { parseThing, select } from '../../store/view-store.ts';
-import { apiBase, cache, openDialog, settings, useCluster } from './attach-store.ts';
+import { parseThing } from '../../store/view-store.ts';
+import { useCluster, AttachStore } from './attach-store.ts';
 import { Events, List, nodeRow, objectRow, podRow } from './lists.tsx';
+import type { Page } from '../../store/page.ts';
+import { useScene, usePage } from '../../store/use-page.ts';
 import panels from '../../panels/panels.module.css';
 import css from './attach.module.css';
 
@@ -27,18 +27,19 @@ interface Subject extends Target {
 }
 
 /** `key` is a node's name, or the uid of any other object. */
-function findSubject(key: string): Subject | undefined {
-  const pod = cache.pods.items.get(key)?.record;
+function findSubject(page: Page, key: string): Subject | undefined {
+  const cluster = page.part(AttachStore);
+  const pod = cluster.cache.pods.items.get(key)?.record;
   if (pod !== undefined)
     return {
       ...pod,
       kind: 'Pod',
       facts: [pod.status, pod.ip, ...pod.containers.map(({ image }) => image)],
     };
-  const object = cache.objects.items.get(key)?.record;
+  const object = cluster.cache.objects.items.get(key)?.record;
   if (object !== undefined)
     return { ...object, kind: object.kind as Kind, facts: [object.summary] };
-  const [node] = cache.nodes.group(key);
+  const [node] = cluster.cache.nodes.group(key);
   if (node === undefined) return undefined;
   const conditions = (node.status?.conditions ?? []).filter(
     ({ type, status }) => type === 'Ready' || status === 'True',
@@ -53,15 +54,16 @@ function findSubject(key: string): Subject | undefined {
 }
 
 export function ObjectCard({ thing }: { readonly thing: string }) {
+  const page = usePage();
   const { t } = useTranslation('attach');
   useCluster();
   const { table, rest } = parseThing(useScene((scene) => scene.processes.get(thing)?.pod ?? thing));
-  const subject = findSubject(rest);
+  const subject = findSubject(page, rest);
   return (
     <div className={css.body} data-inspector>
       <header>
         <h2>{subject?.name ?? (table === 'machine' || table === 'process' ? rest : t('none'))}</h2>
-        <IconButton label={t('close')} onClick={() => select(undefined)}>
+        <IconButton label={t('close')} onClick={() => page.view.select(undefined)}>
           <X size={16} />
         </IconButton>
       </header>
@@ -74,38 +76,48 @@ const byName = (a: { record: { name: string } }, b: typeof a) =>
   compareNames(a.record.name, b.record.name);
 
 function Details({ subject }: { readonly subject: Subject }) {
+  const page = usePage();
+  const cluster = page.part(AttachStore);
   const { t } = useTranslation('attach');
   const [yaml, setYaml] = useState('');
   const { kind, namespace, name, uid, facts, node } = subject;
-  const owner = cache.objects.items.get(subject.owner?.uid ?? '');
-  const pods = kind === 'Node' ? cache.pods.group(`node:${name}`) : cache.podsOf(uid);
+  const owner = cluster.cache.objects.items.get(subject.owner?.uid ?? '');
+  const pods =
+    kind === 'Node' ? cluster.cache.pods.group(`node:${name}`) : cluster.cache.podsOf(uid);
   const loadYaml = () =>
-    getObject(apiBase, subject).then(
+    getObject(cluster.apiBase, subject).then(
       (object) => setYaml(printYaml(object)),
       (error: Error) => setYaml(error.message),
     );
   return (
     <>
       <p>{[kind, namespace, ...facts].filter(Boolean).join(' · ')}</p>
-      {settings.canWrite ? <Actions subject={subject} /> : <p>{t('change.hint')}</p>}
+      {cluster.settings.canWrite ? <Actions subject={subject} /> : <p>{t('change.hint')}</p>}
       {kind === 'Pod' && (
-        <Button onClick={() => lookInside(refOf(kind, namespace, name))}>
+        <Button onClick={() => page.apps.lookInside(refOf(kind, namespace, name))}>
           {t('inside.open', { ns: 'apps' })}
         </Button>
       )}
       <List title={t('owner')} items={owner === undefined ? [] : [owner]} row={objectRow} />
-      <List title={t('node')} items={node ? [node] : []} row={nodeRow} />
+      <List title={t('node')} items={node ? [node] : []} row={(name) => nodeRow(page, name)} />
       <List
         title={t('owned')}
-        items={cache.objects.group(uid).sort((a, b) => b.record.createdMs - a.record.createdMs)}
+        items={cluster.cache.objects
+          .group(uid)
+          .sort((a, b) => b.record.createdMs - a.record.createdMs)}
         row={objectRow}
       />
-      <List title={t('pods')} items={pods.sort(byName)} row={podRow} />
+      <List title={t('pods')} items={pods.sort(byName)} row={(item) => podRow(page, item)} />
       {/* A kubelet puts its node's name in the place of the uid. */}
       <Events
-        events={[...cache.events.group(uid), ...(kind === 'Node' ? cache.events.group(name) : [])]}
+        events={[
+          ...cluster.cache.events.group(uid),
+          ...(kind === 'Node' ? cluster.cache.events.group(name) : []),
+        ]}
       />
-      <details onToggle={({ currentTarget }) => currentTarget.open && void loadYaml()}>
+      <details
+        onToggle={({ currentTarget }) => currentTarget.open && page.errors.catch(loadYaml())}
+      >
         <summary>YAML</summary>
         <pre className={panels.code}>{yaml}</pre>
       </details>
@@ -114,12 +126,14 @@ function Details({ subject }: { readonly subject: Subject }) {
 }
 
 function Actions({ subject }: { readonly subject: Subject }) {
+  const page = usePage();
+  const cluster = page.part(AttachStore);
   const { t } = useTranslation('attach', { keyPrefix: 'change' });
   const { kind, uid } = subject;
   const [replicas, setReplicas] = useState(
-    String(cache.objects.items.get(uid)?.object.spec?.replicas ?? 1),
+    String(cluster.cache.objects.items.get(uid)?.object.spec?.replicas ?? 1),
   );
-  const isCordoned = cache.nodes.items.get(uid)?.spec?.unschedulable === true;
+  const isCordoned = cluster.cache.nodes.items.get(uid)?.spec?.unschedulable === true;
   const canScale = kind === 'Deployment' || kind === 'StatefulSet';
   return (
     <Fields>
@@ -135,20 +149,22 @@ function Actions({ subject }: { readonly subject: Subject }) {
           </Field>
           <Button
             disabled={!/^\d{1,9}$/.test(replicas)}
-            onClick={() => openDialog(scale(subject, Number(replicas)))}
+            onClick={() => cluster.openDialog(scale(subject, Number(replicas)))}
           >
             {t('scale')}
           </Button>
         </>
       )}
       {(canScale || kind === 'DaemonSet') && (
-        <Button onClick={() => openDialog(restart(subject, new Date()))}>{t('restart')}</Button>
+        <Button onClick={() => cluster.openDialog(restart(subject, new Date()))}>
+          {t('restart')}
+        </Button>
       )}
       {kind === 'Pod' && (
-        <Button onClick={() => openDialog(deletePod(subject, uid))}>{t('delete')}</Button>
+        <Button onClick={() => cluster.openDialog(deletePod(subject, uid))}>{t('delete')}</Button>
       )}
       {kind === 'Node' && (
-        <Button onClick={() => openDialog(cordon(subject, !isCordoned))}>
+        <Button onClick={() => cluster.openDialog(cordon(subject, !isCordoned))}>
           {t(isCordoned ? 'uncordon' : 'cordon')}
         </Button>
       )}

@@ -8,23 +8,27 @@ import { Button } from '../../design/Button.tsx';
 import { Field, Fields } from '../../design/Field.tsx';
 import { say } from '../../i18n/say.ts';
 import { tell } from '../../store/telling.ts';
-import { attached, cache, openDialog, settings, useCluster } from './attach-store.ts';
+import { useCluster, AttachStore } from './attach-store.ts';
 import { Events, List, nodeRow, objectRow, podRow, Row } from './lists.tsx';
 import { Problems, Workloads } from '../../panels/story/Workloads.tsx';
+import type { Page } from '../../store/page.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './attach.module.css';
 
-const storyRow = ({ story, manager = '' }: ChangeStory) => (
+const storyRow = (page: Page, { story, manager = '' }: ChangeStory) => (
   <Row
     key={story.root}
     name={say(story.title)}
     note={manager}
     state="›"
-    onClick={() => tell(story.root)}
+    onClick={() => tell(page, story.root)}
   />
 );
 
 /** Stays mounted while hidden, to keep the search. */
 export function Overview({ isHidden }: { readonly isHidden: boolean }) {
+  const page = usePage();
+  const cluster = page.part(AttachStore);
   const { t } = useTranslation('attach');
   const [search, setSearch] = useState('');
   useCluster();
@@ -32,27 +36,31 @@ export function Overview({ isHidden }: { readonly isHidden: boolean }) {
   const word = search.trim().toLowerCase();
   const matches = ({ record }: { record: { name: string; namespace: string } }) =>
     record.name.includes(word) || record.namespace === word;
-  const leases = cache.objects
+  const leases = cluster.cache.objects
     .group('Lease')
     .sort((a, b) => compareNames(a.record.name, b.record.name));
   const countOf = (kind: 'Node' | 'Pod', size: number) =>
-    size === 0 && cache.connections.get(kind)?.state !== 'live' ? '?' : size.toLocaleString('en');
+    size === 0 && cluster.cache.connections.get(kind)?.state !== 'live'
+      ? '?'
+      : size.toLocaleString('en');
   return (
     <div className={css.body}>
       <h2>{t('title')}</h2>
       <p data-counts>
         {t('counts', {
-          nodes: countOf('Node', cache.nodes.items.size),
-          pods: countOf('Pod', cache.pods.items.size),
+          nodes: countOf('Node', cluster.cache.nodes.items.size),
+          pods: countOf('Pod', cluster.cache.pods.items.size),
         })}
       </p>
-      {settings.namespace !== '' && <p>{t('onlyNamespace', { namespace: settings.namespace })}</p>}
+      {cluster.settings.namespace !== '' && (
+        <p>{t('onlyNamespace', { namespace: cluster.settings.namespace })}</p>
+      )}
       <Fields>
-        <Button kind="primary" onClick={() => openDialog('copy')}>
+        <Button kind="primary" onClick={() => cluster.openDialog('copy')}>
           {t('copy.title')}
         </Button>
-        {settings.canWrite && (
-          <Button onClick={() => openDialog('apply')}>{t('change.apply')}</Button>
+        {cluster.settings.canWrite && (
+          <Button onClick={() => cluster.openDialog('apply')}>{t('change.apply')}</Button>
         )}
       </Fields>
       <details>
@@ -65,8 +73,8 @@ export function Overview({ isHidden }: { readonly isHidden: boolean }) {
       {word === '' && (
         <List
           title={t('changes')}
-          items={attached.stories}
-          row={storyRow}
+          items={cluster.session.stories}
+          row={(item) => storyRow(page, item)}
           ifEmpty={t('noChanges')}
         />
       )}
@@ -76,23 +84,27 @@ export function Overview({ isHidden }: { readonly isHidden: boolean }) {
         <>
           <List
             title={t('workloads')}
-            items={workloadKinds.flatMap((kind) => cache.objects.group(kind)).filter(matches)}
+            items={workloadKinds
+              .flatMap((kind) => cluster.cache.objects.group(kind))
+              .filter(matches)}
             row={objectRow}
           />
           <List
             title={t('node')}
-            items={attached.workers.filter((name) => name.includes(word))}
-            row={nodeRow}
+            items={cluster.session.workers.filter((name) => name.includes(word))}
+            row={(name) => nodeRow(page, name)}
           />
           <List
             title={t('pods')}
-            items={[...cache.pods.items.values()].filter(matches)}
-            row={podRow}
+            items={[...cluster.cache.pods.items.values()].filter(matches)}
+            row={(item) => podRow(page, item)}
           />
         </>
       )}
       <Events
-        events={[...cache.events.items.values()].filter(({ about }) => about.name.includes(word))}
+        events={[...cluster.cache.events.items.values()].filter(({ about }) =>
+          about.name.includes(word),
+        )}
       />
       <List title={t('leases')} items={leases.filter(matches)} row={objectRow} />
     </div>

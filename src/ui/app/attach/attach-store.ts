@@ -1,34 +1,52 @@
 // The attached page's cluster and its open dialog.
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { AttachedSession } from '#attach/attached-session.ts';
 import { ClusterCache } from '#attach/cache.ts';
 import type { Change } from '#attach/changes.ts';
 import type { AttachSettings } from '#attach/settings.ts';
-import { attachTag } from '../../store/attach-mode.ts';
-
-export const settings = JSON.parse(decodeURIComponent(attachTag?.content ?? '')) as AttachSettings;
-export const apiBase = new URL('./cluster', location.href).href;
-export const cache = new ClusterCache(() => performance.now());
-export const attached = new AttachedSession(cache);
+import type { Page } from '../../store/page.ts';
+import { Store, useStoreState } from '../../store/store.ts';
+import { usePage } from '../../store/use-page.ts';
+import { findAttachTag } from './attach-tag.ts';
 
 type Dialog = 'copy' | 'apply' | Change | undefined;
-export const attachStore = createStore<{ readonly version: number; readonly dialog: Dialog }>(
-  () => ({
-    version: 0,
-    dialog: undefined,
-  }),
-);
-export const openDialog = (dialog: Dialog): void => attachStore.setState({ dialog });
-export const closeDialog = (): void => openDialog(undefined);
 
-/** Brings the picture and the lists up to date with the cache. */
-export function refresh(): void {
-  attached.tick();
-  attachStore.setState({ version: cache.version });
+interface AttachState {
+  /** The version of the cache at the last refresh. */
+  readonly version: number;
+  readonly dialog: Dialog;
 }
 
-/** Renders the component again when `cache` or `attached` has changed. */
+/** The real cluster of a page: `page.part(AttachStore)`. */
+export class AttachStore extends Store<AttachState> {
+  readonly settings = JSON.parse(
+    decodeURIComponent(findAttachTag()?.content ?? ''),
+  ) as AttachSettings;
+  readonly apiBase: string;
+  readonly cache = new ClusterCache(() => performance.now());
+  /** The page's port leads here instead of to a worker. */
+  readonly session = new AttachedSession(this.cache);
+
+  constructor({ address }: Page) {
+    super({ version: 0, dialog: undefined });
+    this.apiBase = new URL('./cluster', address.pageUrl).href;
+  }
+
+  openDialog(dialog: Dialog): void {
+    this.setState({ dialog });
+  }
+
+  closeDialog(): void {
+    this.openDialog(undefined);
+  }
+
+  /** Brings the picture and the lists up to date with the cache. */
+  refresh(): void {
+    this.session.tick();
+    this.setState({ version: this.cache.version });
+  }
+}
+
+/** Renders the component again when the cache or the session has changed. */
 export function useCluster(): void {
-  useStore(attachStore, ({ version }) => version);
+  useStoreState(usePage().part(AttachStore), ({ version }) => version);
 }

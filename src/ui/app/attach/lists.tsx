@@ -9,7 +9,8 @@ import {
   type CachedPod,
 } from '#attach/cache.ts';
 import { rolloutOf } from '#attach/rollout.ts';
-import { select } from '../../store/view-store.ts';
+import { usePage } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 import css from './attach.module.css';
 
 interface ListProps<T> {
@@ -57,9 +58,10 @@ export function Row({ name, note, state, onClick }: RowProps) {
 }
 
 function ObjectRow({ record, object }: CachedObject) {
+  const page = usePage();
   const { t } = useTranslation('attach');
   const { kind, name, namespace, summary } = record;
-  const onClick = () => select(record.id);
+  const onClick = () => page.view.select(record.id);
   if (kind === 'Lease') return <Row name={name} note={summary || t('none')} onClick={onClick} />;
   const { state, ...counts } = rolloutOf(object);
   const hasNews =
@@ -71,16 +73,19 @@ function ObjectRow({ record, object }: CachedObject) {
 }
 
 export const objectRow = (cached: CachedObject) => <ObjectRow key={cached.record.id} {...cached} />;
-export const nodeRow = (name: string) => (
-  <Row key={name} name={name} note="Node" onClick={() => select(`machine:${name}`)} />
+export const nodeRow = (page: Page, name: string) => (
+  <Row key={name} name={name} note="Node" onClick={() => page.view.select(`machine:${name}`)} />
 );
-export const podRow = ({ record: { id, name, namespace, node, status } }: CachedPod) => (
+export const podRow = (
+  page: Page,
+  { record: { id, name, namespace, node, status } }: CachedPod,
+) => (
   <Row
     key={id}
     name={name}
     state={status}
     note={[namespace, node].filter(Boolean).join(' · ')}
-    onClick={() => select(id)}
+    onClick={() => page.view.select(id)}
   />
 );
 

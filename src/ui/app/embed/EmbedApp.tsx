@@ -3,7 +3,6 @@
 import { useEffect, type ReactNode } from 'react';
 import { ExternalLink, Play, RotateCcw } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { disasters } from '#scene/story/disasters.ts';
 import { Picture } from '../../pictures/Picture.tsx';
 import { Button } from '../../design/Button.tsx';
@@ -11,47 +10,49 @@ import { useSay } from '../../i18n/say.ts';
 import { DrawerBody } from '../Dock.tsx';
 import { TimeBar } from '../TimeBar.tsx';
 import { takeOffer } from '../../store/actions.ts';
-import { address, namesScene } from '../../store/address.ts';
 import { openingRun } from '../../store/opening.ts';
 import { showFirstScene } from '../../store/first-scene.ts';
-import { useRun } from '../../store/run-store.ts';
-import { useStory } from '../../store/story-store.ts';
 import { Subtitle } from '../../panels/story/Subtitle.tsx';
 import { confineFocusAndScroll } from './confine.ts';
-import { embedStore, followVisibility, restartScene, startScene } from './embed-store.ts';
+import { EmbedStore } from './embed-store.ts';
 import { connectToHost } from './host.ts';
 import type { EmbedOptions } from '../../store/embed-options.ts';
+import { useStoreState } from '../../store/store.ts';
+import { useRun, useStory, usePage } from '../../store/use-page.ts';
 import css from './embed.module.css';
-
-const disaster = disasters.find(({ id }) => id === address.story);
 
 export function EmbedApp({
   options,
-  page,
+  layout,
 }: {
   readonly options: EmbedOptions;
-  readonly page: ReactNode;
+  readonly layout: ReactNode;
 }) {
+  const page = usePage();
+  const embed = page.part(EmbedStore);
   const { t } = useTranslation();
   const say = useSay();
-  const { phase, problem } = useStore(embedStore);
+  const disaster = disasters.find(({ id }) => id === page.address.story);
+  const { phase, problem } = useStoreState(embed, (state) => state);
   const failure = useRun((run) => run.crash?.message) ?? problem;
   const title = useStory((state) => state.told?.story.title) ?? disaster?.title;
   useEffect(() => {
     confineFocusAndScroll();
-    connectToHost();
-    followVisibility();
+    connectToHost(page);
+    embed.followVisibility();
     // The poster is the scene's own cluster before anything was done to it, if the build has
     // recorded that.
-    void (disaster === undefined ? openingRun() : Promise.resolve(disaster)).then(
-      ({ run }) => showFirstScene({ ...run, inputs: [] }),
-      () => undefined,
+    page.errors.catch(
+      (disaster === undefined ? openingRun(page) : Promise.resolve(disaster)).then(
+        ({ run }) => showFirstScene(page, { ...run, inputs: [] }),
+        () => undefined,
+      ),
     );
-    if (options.start === 'now') void startScene();
-  }, [options]);
+    if (options.start === 'now') page.errors.catch(embed.startScene());
+  }, [page, embed, disaster, options]);
 
-  if (address.lesson !== undefined && phase === 'running')
-    return <div className={css.lesson}>{page}</div>;
+  if (page.address.lesson !== undefined && phase === 'running')
+    return <div className={css.lesson}>{layout}</div>;
   const tools = options.controls.filter((name) => name === 'terminal' || name === 'yaml');
   return (
     <div className={css.embed} data-embed-phase={phase}>
@@ -74,7 +75,7 @@ export function EmbedApp({
             type="button"
             className={css.poster}
             disabled={phase === 'starting'}
-            onClick={() => void startScene()}
+            onClick={() => page.errors.catch(embed.startScene())}
           >
             <span>
               {phase === 'poster' && <Play size={18} fill="currentColor" aria-hidden="true" />}
@@ -99,6 +100,8 @@ export function EmbedApp({
 
 /** During a story its subtitle, at its end the conclusion, and otherwise the time bar. */
 function Foot({ controls }: Pick<EmbedOptions, 'controls'>) {
+  const page = usePage();
+  const embed = page.part(EmbedStore);
   const { t } = useTranslation();
   const say = useSay();
   const told = useStory((state) => state.told);
@@ -106,7 +109,7 @@ function Foot({ controls }: Pick<EmbedOptions, 'controls'>) {
     (state) => state.told !== undefined || state.isComing || state.offered !== undefined,
   );
   const again = (
-    <Button onClick={() => void restartScene()} data-again>
+    <Button onClick={() => page.errors.catch(embed.restartScene())} data-again>
       <RotateCcw size={15} aria-hidden="true" /> {t('embed.again')}
     </Button>
   );
@@ -115,7 +118,7 @@ function Foot({ controls }: Pick<EmbedOptions, 'controls'>) {
       controls.includes('time') && (
         <footer className={css.time}>
           <TimeBar compact />
-          {namesScene && again}
+          {page.address.namesScene && again}
         </footer>
       )
     );
@@ -127,7 +130,11 @@ function Foot({ controls }: Pick<EmbedOptions, 'controls'>) {
         <div className={css.end} data-story-end>
           {told.story.end !== undefined && <p role="status">{say(told.story.end.sentence)}</p>}
           {offer !== undefined && (
-            <Button kind="primary" onClick={() => void takeOffer(offer)} data-offer>
+            <Button
+              kind="primary"
+              onClick={() => page.errors.catch(takeOffer(page, offer))}
+              data-offer
+            >
               {say(offer.label)}
             </Button>
           )}

@@ -1,14 +1,10 @@
 // The life of an embedded scene: it starts once, can start over, and pauses while it is not
 // visible.
-import { createStore } from 'zustand/vanilla';
 import { openAddress } from '../open-address.ts';
 import { openingRun } from '../../store/opening.ts';
-import { prefersReducedMotion, setOnScreen } from '../../store/presentation.ts';
-import { runStore } from '../../store/run-store.ts';
-import { connect, session, workerPort } from '../../store/session-client.ts';
-import { storyStore, setPlaysOn } from '../../store/story-store.ts';
-import { waitFor } from '../../store/wait-for.ts';
-import { embedOptions } from '../../store/embed-options.ts';
+import { prefersReducedMotion } from '../../design/media.ts';
+import { Store } from '../../store/store.ts';
+import type { Page } from '../../store/page.ts';
 
 export interface EmbedState {
   readonly phase: 'poster' | 'starting' | 'running';
@@ -16,75 +12,85 @@ export interface EmbedState {
   readonly problem: string | undefined;
 }
 
-export const embedStore = createStore<EmbedState>(() => ({ phase: 'poster', problem: undefined }));
+/** The scene of an embedded page: `page.part(EmbedStore)`. */
+export class EmbedStore extends Store<EmbedState> {
+  private readonly page: Page;
+  private started: Promise<void> | undefined;
+  private resumesInView = false;
 
-let started: Promise<void> | undefined;
-
-/**
- * Starts the scene unless it has been started. Never rejects: a failure becomes the store's
- * `problem`.
- */
-export function startScene(): Promise<void> {
-  return (started ??= restartScene());
-}
-
-export async function restartScene(): Promise<void> {
-  try {
-    if (embedStore.getState().phase === 'poster') connect(workerPort());
-    embedStore.setState({ phase: 'starting' });
-    const before = runStore.getState().run;
-    await openAddress(await openingRun());
-    await waitFor(runStore, ({ run, isRecorded }) => run !== before && !isRecorded);
-    embedStore.setState({ phase: 'running' });
-    if (embedOptions?.autoplay === true && !prefersReducedMotion.matches) setPlaying(true);
-  } catch (error) {
-    embedStore.setState({ problem: error instanceof Error ? error.message : String(error) });
+  constructor(page: Page) {
+    super({ phase: 'poster', problem: undefined });
+    this.page = page;
   }
-}
 
-const isInStory = (): boolean => storyStore.getState().told?.isAtEnd === false;
+  /**
+   * Starts the scene unless it has been started. Never rejects: a failure becomes the store's
+   * `problem`.
+   */
+  startScene(): Promise<void> {
+    return (this.started ??= this.restartScene());
+  }
 
-/**
- * In a story: whether its steps advance by themselves. Otherwise: whether the cluster's time
- * passes.
- */
-export function isPlaying(): boolean {
-  return isInStory() ? storyStore.getState().playsOn : runStore.getState().playing;
-}
+  async restartScene(): Promise<void> {
+    try {
+      if (this.state.phase === 'poster') this.page.connect();
+      this.setState({ phase: 'starting' });
+      const before = this.page.run.state.run;
+      await openAddress(this.page, await openingRun(this.page));
+      await this.page.run.waitFor(({ run, isRecorded }) => run !== before && !isRecorded);
+      this.setState({ phase: 'running' });
+      if (this.page.address.embed?.autoplay === true && !prefersReducedMotion())
+        this.setPlaying(true);
+    } catch (error) {
+      this.setState({ problem: error instanceof Error ? error.message : String(error) });
+    }
+  }
 
-let resumesInView = false;
+  private isInStory(): boolean {
+    return this.page.story.state.told?.isAtEnd === false;
+  }
 
-export function setPlaying(playing: boolean): void {
-  resumesInView = false;
-  if (isInStory()) setPlaysOn(playing);
-  else session.control({ control: playing ? 'play' : 'pause' });
-}
+  /**
+   * In a story: whether its steps advance by themselves. Otherwise: whether the cluster's time
+   * passes.
+   */
+  isPlaying(): boolean {
+    return this.isInStory() ? this.page.story.state.playsOn : this.page.run.state.playing;
+  }
 
-/**
- * Starts the scene when it scrolls into view, and pauses it while it is off-screen or its tab is
- * hidden.
- */
-export function followVisibility(): void {
-  let isOnScreen = false;
-  const update = (): void => {
-    const isSeen = isOnScreen && !document.hidden;
-    if (isSeen && resumesInView) setPlaying(true);
-    if (
-      isSeen ||
-      embedStore.getState().phase !== 'running' ||
-      storyStore.getState().isComing ||
-      !isPlaying()
-    )
-      return;
-    setPlaying(false);
-    resumesInView = true;
-  };
-  new IntersectionObserver((entries) => {
-    isOnScreen = entries.at(-1)?.isIntersecting === true;
-    setOnScreen(isOnScreen);
-    if (isOnScreen && embedOptions?.start === 'view') void startScene();
-    update();
-  }).observe(document.body);
-  document.addEventListener('visibilitychange', update);
-  for (const store of [runStore, storyStore, embedStore]) store.subscribe(update);
+  setPlaying(playing: boolean): void {
+    this.resumesInView = false;
+    if (this.isInStory()) this.page.story.setPlaysOn(playing);
+    else this.page.session.control({ control: playing ? 'play' : 'pause' });
+  }
+
+  /**
+   * Starts the scene when it scrolls into view, and pauses it while it is off-screen or its tab is
+   * hidden.
+   */
+  followVisibility(): void {
+    let isOnScreen = false;
+    const update = (): void => {
+      const isSeen = isOnScreen && !document.hidden;
+      if (isSeen && this.resumesInView) this.setPlaying(true);
+      if (
+        isSeen ||
+        this.state.phase !== 'running' ||
+        this.page.story.state.isComing ||
+        !this.isPlaying()
+      )
+        return;
+      this.setPlaying(false);
+      this.resumesInView = true;
+    };
+    new IntersectionObserver((entries) => {
+      isOnScreen = entries.at(-1)?.isIntersecting === true;
+      this.page.presentation.setOnScreen(isOnScreen);
+      if (isOnScreen && this.page.address.embed?.start === 'view')
+        this.page.errors.catch(this.startScene());
+      update();
+    }).observe(document.body);
+    document.addEventListener('visibilitychange', update);
+    for (const store of [this.page.run, this.page.story, this]) store.subscribe(update);
+  }
 }

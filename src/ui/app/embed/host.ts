@@ -1,14 +1,11 @@
 // The embedded page's end of the postMessage interface. Only the parent window can send commands.
 import { say } from '../../i18n/say.ts';
-import { lessonStore } from '../../panels/lesson/lesson-store.ts';
 import { runAndTell } from '../../store/actions.ts';
 import { goToStep } from '../../store/go-to-step.ts';
-import { runStore } from '../../store/run-store.ts';
-import { settingsStore } from '../../store/settings.ts';
-import { storyStore } from '../../store/story-store.ts';
 import { nextStep, pauseAt, previousStep, settledStory } from '../../store/telling.ts';
-import { embedStore, isPlaying, restartScene, setPlaying, startScene } from './embed-store.ts';
+import { EmbedStore } from './embed-store.ts';
 import { parseCommand, type SceneCommand, type SceneEvent } from '../../store/embed-messages.ts';
+import type { Page } from '../../store/page.ts';
 
 /**
  * Any site may embed the page and hear its events: an embed reads nothing from the reader's
@@ -18,31 +15,32 @@ function post(event: SceneEvent): void {
   parent.postMessage({ terrarium: 1, ...event }, '*');
 }
 
-function currentState(): Extract<SceneEvent, { event: 'state' }> {
-  const started = embedStore.getState().phase === 'running';
-  const { lesson, stepIndex } = lessonStore.getState();
+function currentState(page: Page): Extract<SceneEvent, { event: 'state' }> {
+  const embed = page.part(EmbedStore);
+  const started = embed.state.phase === 'running';
+  const { lesson, stepIndex } = page.lesson.state;
   const step =
-    lesson === undefined ? (storyStore.getState().told?.story.steps.length ?? 0) : stepIndex + 1;
+    lesson === undefined ? (page.story.state.told?.story.steps.length ?? 0) : stepIndex + 1;
   return {
     event: 'state',
     started,
-    playing: started && isPlaying(),
+    playing: started && embed.isPlaying(),
     step,
-    atMs: runStore.getState().nowMs,
+    atMs: page.run.state.nowMs,
   };
 }
 
 /** The last step of the current story or lesson, or its end. */
-function currentProgress(): Extract<SceneEvent, { event: 'step' | 'done' }> | undefined {
-  const { lesson, phase, stepIndex } = lessonStore.getState();
+function currentProgress(page: Page): Extract<SceneEvent, { event: 'step' | 'done' }> | undefined {
+  const { lesson, phase, stepIndex } = page.lesson.state;
   if (lesson !== undefined) {
-    const text = lesson.prose[settingsStore.getState().language]?.title ?? '';
+    const text = lesson.prose[page.settings.state.language]?.title ?? '';
     if (phase === 'finished') return { event: 'done', text };
     return phase === 'running'
-      ? { event: 'step', step: stepIndex + 1, text, atMs: runStore.getState().nowMs }
+      ? { event: 'step', step: stepIndex + 1, text, atMs: page.run.state.nowMs }
       : undefined;
   }
-  const { told } = storyStore.getState();
+  const { told } = page.story.state;
   const last = told?.story.steps.at(-1);
   if (told === undefined || last === undefined) return undefined;
   if (told.isAtEnd)
@@ -55,43 +53,45 @@ function currentProgress(): Extract<SceneEvent, { event: 'step' | 'done' }> | un
   };
 }
 
-async function execute(message: SceneCommand): Promise<void> {
-  if (message.command === 'state') return post({ ...currentState(), requested: true });
-  await startScene();
-  const { problem } = embedStore.getState();
+async function execute(page: Page, message: SceneCommand): Promise<void> {
+  const embed = page.part(EmbedStore);
+  if (message.command === 'state') return post({ ...currentState(page), requested: true });
+  await embed.startScene();
+  const { problem } = embed.state;
   if (problem !== undefined) throw new Error(problem);
-  const told = await settledStory();
+  const told = await settledStory(page);
   if (told === undefined && ['next', 'back', 'goto'].includes(message.command))
     throw new Error(`${message.command}: no story is open`);
   switch (message.command) {
     case 'play':
     case 'pause':
-      return setPlaying(message.command === 'play');
+      return embed.setPlaying(message.command === 'play');
     case 'next':
-      return nextStep();
+      return nextStep(page);
     case 'back':
-      return previousStep();
+      return previousStep(page);
     case 'goto':
-      return goToStep(message.step);
+      return goToStep(page, message.step);
     case 'seek':
-      return pauseAt(message.atMs);
+      return pauseAt(page, message.atMs);
     case 'restart':
-      return restartScene();
+      return embed.restartScene();
     case 'run':
-      if ((await runAndTell(message.line)) === undefined)
+      if ((await runAndTell(page, message.line)) === undefined)
         throw new Error('run: the cluster refused the line');
   }
 }
 
-async function receive(data: unknown): Promise<void> {
+async function receive(page: Page, data: unknown): Promise<void> {
   const message = parseCommand(data);
   if (message === undefined) return;
-  await execute(message);
-  if (message.command !== 'state') await settledStory();
+  await execute(page, message);
+  if (message.command !== 'state') await settledStory(page);
 }
 
 /** Posts the event whenever anything but its time has changed. */
-function postChanges(read: () => SceneEvent | undefined): void {
+function postChanges(page: Page, read: () => SceneEvent | undefined): void {
+  const embed = page.part(EmbedStore);
   let posted = '';
   const update = (): void => {
     const event = read();
@@ -99,23 +99,24 @@ function postChanges(read: () => SceneEvent | undefined): void {
     if (event !== undefined && key !== posted) post(event);
     posted = key;
   };
-  for (const store of [runStore, storyStore, lessonStore, embedStore]) store.subscribe(update);
+  for (const store of [page.run, page.story, page.lesson, embed]) store.subscribe(update);
 }
 
-export function connectToHost(): void {
+export function connectToHost(page: Page): void {
+  const embed = page.part(EmbedStore);
   if (parent === window) return;
   // One command at a time, so that two `next` in a row advance two steps.
   let queue = Promise.resolve();
   addEventListener('message', ({ source, data }) => {
     if (source !== parent) return;
     queue = queue
-      .then(() => receive(data))
+      .then(() => receive(page, data))
       .catch((error: Error) => post({ event: 'error', message: error.message }));
   });
-  postChanges(currentProgress);
-  postChanges(currentState);
-  postChanges(() => {
-    const message = embedStore.getState().problem ?? runStore.getState().crash?.message;
+  postChanges(page, () => currentProgress(page));
+  postChanges(page, () => currentState(page));
+  postChanges(page, () => {
+    const message = embed.state.problem ?? page.run.state.crash?.message;
     return message === undefined ? undefined : { event: 'error', message };
   });
   post({ event: 'ready' });

@@ -1,10 +1,11 @@
 // Shows in the header that this page is connected to the API proxy, and opens the instructions for
 // kubectl.
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { lazy, useState } from 'react';
 import { Plug } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../design/Button.tsx';
-import { setProxyLabel, useApiProxy } from '../../store/api-proxy.ts';
+import { useApiProxy } from '../../store/use-page.ts';
+import { Part } from '../../design/Part.tsx';
 
 const ApiProxyDialog = lazy(() =>
   import('./ApiProxyDialog.tsx').then((module) => ({ default: module.ApiProxyDialog })),
@@ -14,7 +15,6 @@ export function ApiProxyButton() {
   const { t } = useTranslation();
   const link = useApiProxy((proxy) => proxy.link);
   const [open, setOpen] = useState(false);
-  useEffect(() => setProxyLabel(t('apiProxy.from')), [t]);
   if (link === 'absent') return null;
   return (
     <>
@@ -26,9 +26,9 @@ export function ApiProxyButton() {
         <Plug size={16} style={link === 'joined' ? { color: 'var(--good)' } : {}} />
       </IconButton>
       {open && (
-        <Suspense fallback={null}>
+        <Part name="dialog" close={() => setOpen(false)}>
           <ApiProxyDialog close={() => setOpen(false)} />
-        </Suspense>
+        </Part>
       )}
     </>
   );

@@ -1,7 +1,7 @@
 // How to use the reader's own kubectl on the cluster in this tab.
 import { useTranslation } from 'react-i18next';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
-import { useApiProxy } from '../../store/api-proxy.ts';
+import { useApiProxy } from '../../store/use-page.ts';
 import css from '../share/share.module.css';
 
 export function ApiProxyDialog({ close }: { readonly close: () => void }) {

@@ -5,17 +5,19 @@ import { RotateCw } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { ToolHead } from '../../design/TabStrip.tsx';
-import { browserTerminal, useTerminal } from '../../store/terminal-store.ts';
+import { browserTerminal } from '../../store/terminal-store.ts';
 import { useAnswer } from '../../store/use-answer.ts';
 import { LineToRun } from '../LineToRun.tsx';
 import { followSite, lastVisit, nodeAddress, openSite, siteQuery, type Visit } from './request.ts';
 import { sitesOf, type Site } from './sites.ts';
 import { MakeService, useTargets, Visitors } from './Visitors.tsx';
+import { useTerminal, usePage } from '../../store/use-page.ts';
 import css from './browser.module.css';
 
 export function BrowserPanel() {
+  const page = usePage();
   const { t } = useTranslation('desk');
-  const sites = sitesOf(useAnswer(siteQuery) ?? [], nodeAddress());
+  const sites = sitesOf(useAnswer(siteQuery) ?? [], nodeAddress(page));
   const visit = lastVisit(useTerminal((state) => state.entries[browserTerminal]) ?? []);
   const isLoading = useTerminal((state) => state.busy[browserTerminal] === true);
   // The typed address stays in the bar until the next request.
@@ -33,7 +35,7 @@ export function BrowserPanel() {
       className={css.browser}
       onSubmit={(event) => {
         event.preventDefault();
-        if (!isEmpty && !isLoading) void openSite(address.trim());
+        if (!isEmpty && !isLoading) page.errors.catch(openSite(page, address.trim()));
       }}
     >
       <ToolHead>
@@ -54,7 +56,7 @@ export function BrowserPanel() {
         <Button
           disabled={isEmpty}
           title={t('browser.followLong')}
-          onClick={() => void followSite(address.trim())}
+          onClick={() => page.errors.catch(followSite(page, address.trim()))}
         >
           {t('browser.follow')}
         </Button>
@@ -80,6 +82,7 @@ export function BrowserPanel() {
 
 /** The start page: what can be opened, or how to get something. */
 function Sites({ sites }: { readonly sites: readonly Site[] }) {
+  const page = usePage();
   const { t } = useTranslation('desk');
   const [target] = useTargets();
   const [, name, namespace, port = '80'] = /^(.*)\.([^.:]*)(?::(\d+))?$/.exec(target ?? '') ?? [];
@@ -88,7 +91,7 @@ function Sites({ sites }: { readonly sites: readonly Site[] }) {
       <ul className={css.text}>
         {sites.map(({ address, object }) => (
           <li key={address}>
-            <button type="button" onClick={() => void openSite(address)}>
+            <button type="button" onClick={() => page.errors.catch(openSite(page, address))}>
               {address}
             </button>{' '}
             {object}

@@ -4,10 +4,10 @@ import { useTranslation } from 'react-i18next';
 import type { TrafficRecord } from '#scene/records.ts';
 import { Button } from '../../design/Button.tsx';
 import { traffic as setTraffic } from '../../store/actions.ts';
-import { useScene } from '../../store/scene-store.ts';
 import { LineToRun } from '../LineToRun.tsx';
 import panels from '../panels.module.css';
 import { targetsOf } from './targets.ts';
+import { useScene, usePage } from '../../store/use-page.ts';
 import css from './browser.module.css';
 
 export function useTargets(): readonly string[] {
@@ -18,6 +18,7 @@ export function useTargets(): readonly string[] {
 const rates = [1, 10, 40, 100, 200];
 
 export function Visitors() {
+  const page = usePage();
   const { t } = useTranslation();
   const running = [...useScene((scene) => scene.traffic).values()].filter(
     ({ ratePerSecond }) => ratePerSecond > 0,
@@ -30,7 +31,9 @@ export function Visitors() {
     return running.map((one) => (
       <div key={one.id} className={css.visitors}>
         <Outcome traffic={one} />
-        <Button onClick={() => setTraffic(one.name, one.target, 0)}>{t('traffic.stop')}</Button>
+        <Button onClick={() => setTraffic(page, one.name, one.target, 0)}>
+          {t('traffic.stop')}
+        </Button>
       </div>
     ));
   if (target === undefined) return null;
@@ -59,7 +62,7 @@ export function Visitors() {
           </option>
         ))}
       </select>
-      <Button onClick={() => setTraffic('client', target, rate)}>{t('traffic.start')}</Button>
+      <Button onClick={() => setTraffic(page, 'client', target, rate)}>{t('traffic.start')}</Button>
     </div>
   );
 }

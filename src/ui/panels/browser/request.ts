@@ -1,40 +1,39 @@
 // The Browser's requests. Each is a recorded `curl` on the laptop, so a replay shows the same page.
 import { runAndTell, runLine } from '../../store/actions.ts';
-import { scene } from '../../store/scene-store.ts';
-import { session } from '../../store/session-client.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import type { TerminalEntry } from '../../store/terminal-screen.ts';
 import { browserTerminal } from '../../store/terminal-store.ts';
 import { curlLine, siteKinds, sitesOf } from './sites.ts';
+import type { Page } from '../../store/page.ts';
 
 export const siteQuery = { query: 'objects', kinds: siteKinds } as const;
 
 /** The address of a machine that serves node ports, a worker if there is one. */
-export function nodeAddress(): string | undefined {
-  const on = [...scene.store.getState().machines.values()].filter((machine) => machine.on);
+export function nodeAddress(page: Page): string | undefined {
+  const on = [...page.scene.state.machines.values()].filter((machine) => machine.on);
   return (on.find(({ role }) => role === 'worker') ?? on.find(({ role }) => role === 'master'))
     ?.address;
 }
 
-const lineFor = async (address: string): Promise<string> =>
-  curlLine(address, sitesOf((await session.query(siteQuery)) ?? [], nodeAddress()), [
+const lineFor = async (page: Page, address: string): Promise<string> =>
+  curlLine(address, sitesOf((await page.session.query(siteQuery)) ?? [], nodeAddress(page)), [
     '-isSkL',
     '-m',
     '10',
   ]);
 
-export async function openSite(address: string): Promise<void> {
-  showPanel('browser');
-  await runLine(await lineFor(address), browserTerminal);
+export async function openSite(page: Page, address: string): Promise<void> {
+  showPanel(page, 'browser');
+  await runLine(page, await lineFor(page, address), browserTerminal);
 }
 
 /**
  * Sends the same request, and tells its story. A command that runs in the person's terminal cannot
  * swallow it.
  */
-export async function followSite(address: string): Promise<void> {
-  await runAndTell(await lineFor(address), undefined, browserTerminal);
-  showPanel('story');
+export async function followSite(page: Page, address: string): Promise<void> {
+  await runAndTell(page, await lineFor(page, address), undefined, browserTerminal);
+  showPanel(page, 'story');
 }
 
 export interface Visit {

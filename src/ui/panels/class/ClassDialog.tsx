@@ -2,37 +2,34 @@
 // page lists them.
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { allExams, examName, passPercent } from '#lesson/exam.ts';
 import type { Lesson } from '#lesson/lesson.ts';
 import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { Choice, Field, Fields } from '../../design/Field.tsx';
-import { address, hideable, pageUrl } from '../../store/address.ts';
-import { offlineStore } from '../../store/offline.ts';
-import { useSettings } from '../../store/settings.ts';
-import { closeDialog } from '../../store/view-store.ts';
+import { hideable } from '../../store/address.ts';
 import { download } from '../download.ts';
-import { loadLibrary, useLesson } from '../lesson/lesson-store.ts';
 import { lessonIds, randomSeed, tasksOf } from '../../store/lesson-library.ts';
 import { Copyable } from '../share/Copyable.tsx';
 import { encodeReport, findReports, type Report } from './report.ts';
+import { useLesson, useNotices, usePage, useSettings } from '../../store/use-page.ts';
 import css from './class.module.css';
 
 export function ClassDialog() {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const library = useLesson((state) => state.library);
-  const { isReady } = useStore(offlineStore);
-  useEffect(() => void loadLibrary(), []);
+  const isReady = useNotices((state) => state.worksOffline);
+  useEffect(() => page.errors.catch(page.lesson.loadLibrary()), [page]);
   const lessons =
     library === undefined ? [] : lessonIds(library).flatMap((id) => library.lessons[id] ?? []);
-  const usualTab = address.lesson === undefined ? 0 : 1;
+  const usualTab = page.address.lesson === undefined ? 0 : 1;
   return (
     <DialogFrame
       title={t('class.title')}
       closeLabel={t('share.close')}
-      close={() => closeDialog()}
+      close={() => page.view.closeDialog()}
       focusAfter="[data-more]"
       wide
     >
@@ -52,6 +49,7 @@ export function ClassDialog() {
 }
 
 function Assign({ lessons }: { readonly lessons: readonly Lesson[] }) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const own = useSettings((settings) => settings.language);
   const [place, setPlace] = useState({ id: useLesson((state) => state.lesson?.id), step: 1 });
@@ -65,8 +63,8 @@ function Assign({ lessons }: { readonly lessons: readonly Lesson[] }) {
   const hide = hidden.length === 0 ? '' : `&hide=${hidden.join(',')}`;
   const link =
     what === 'lesson'
-      ? `${pageUrl}?lesson=${lesson.id}&step=${place.step}&lang=${language}${hide}`
-      : `${pageUrl}?lang=${language}${hide}#task=${chosen.map((id) => `${id}:${seed}`).join(',')}`;
+      ? `${page.address.pageUrl}?lesson=${lesson.id}&step=${place.step}&lang=${language}${hide}`
+      : `${page.address.pageUrl}?lang=${language}${hide}#task=${chosen.map((id) => `${id}:${seed}`).join(',')}`;
   return (
     <>
       <Fields>
@@ -174,6 +172,7 @@ function TaskChoice({
 }
 
 function HandIn() {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const { done, alone, scores, left } = useLesson((state) => state.progress);
   const [name, setName] = useState('');
@@ -181,7 +180,8 @@ function HandIn() {
     Object.entries(left).map(([id, { place }]) => [id, place.step + 1]),
   );
   const link =
-    pageUrl + encodeReport({ name, done: [...done], started, alone: [...alone], scores });
+    page.address.pageUrl +
+    encodeReport({ name, done: [...done], started, alone: [...alone], scores });
   return (
     <>
       <Field label={t('class.name')}>
@@ -206,6 +206,7 @@ function HandIn() {
 const maxFileBytes = 4 * 1024 * 1024;
 
 function Collect({ lessons }: { readonly lessons: readonly Lesson[] }) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const language = useSettings((settings) => settings.language);
   const [text, setText] = useState(
@@ -247,7 +248,7 @@ function Collect({ lessons }: { readonly lessons: readonly Lesson[] }) {
         <input
           type="file"
           multiple
-          onChange={({ target }) => void addFiles([...(target.files ?? [])])}
+          onChange={({ target }) => page.errors.catch(addFiles([...(target.files ?? [])]))}
         />
       </Field>
       {damaged > 0 && <p role="status">{t('class.damaged', { links: damaged })}</p>}

@@ -8,9 +8,8 @@ import { startPreset } from '../../store/boot.ts';
 import { openCluster } from '../../store/kept/open-cluster.ts';
 import type { Snapshot } from '../../store/kept/saved-cluster.ts';
 import type { Shelved } from '../../store/kept/shelf.ts';
-import { keeper, useKept } from '../../store/kept/this-tab.ts';
-import { closeDialog } from '../../store/view-store.ts';
 import { exportCluster } from './cluster-file.ts';
+import { useKept, usePage } from '../../store/use-page.ts';
 import css from './clusters.module.css';
 
 export interface Listed extends Shelved {
@@ -24,6 +23,7 @@ interface ClusterRowProps {
 }
 
 export function ClusterRow({ listed: { id, cluster, stored, snapshot }, follow }: ClusterRowProps) {
+  const page = usePage();
   const { t, i18n } = useTranslation('clusters');
   const [mode, setMode] = useState<'rename' | 'delete'>();
   const isShown = useKept((kept) => kept.held === id);
@@ -42,17 +42,17 @@ export function ClusterRow({ listed: { id, cluster, stored, snapshot }, follow }
   ];
 
   function rename(form: FormData): void {
-    follow(keeper.rename(id, String(form.get('name')).trim()));
+    follow(page.keeper.rename(id, String(form.get('name')).trim()));
     setMode(undefined);
   }
   function remove(): void {
-    if (isShown) startPreset('default');
-    follow(keeper.remove(id));
+    if (isShown) startPreset(page, 'default');
+    follow(page.keeper.remove(id));
     setMode(undefined);
   }
   function open(): void {
-    closeDialog();
-    void openCluster(id);
+    page.view.closeDialog();
+    page.errors.catch(openCluster(page, id));
   }
 
   return (

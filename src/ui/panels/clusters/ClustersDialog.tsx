@@ -5,13 +5,14 @@ import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { shelf } from '../../store/kept/shelf.ts';
 import { takeSnapshot } from '../../store/kept/snapshot.ts';
-import { closeDialog } from '../../store/view-store.ts';
 import { importCluster } from './cluster-file.ts';
 import { ClusterRow, type Listed } from './ClusterRow.tsx';
+import type { Page } from '../../store/page.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './clusters.module.css';
 
-async function list(): Promise<readonly Listed[]> {
-  await takeSnapshot();
+async function list(page: Page): Promise<readonly Listed[]> {
+  await takeSnapshot(page);
   return Promise.all(
     (await shelf.list()).map(async (each) => ({
       ...each,
@@ -21,11 +22,15 @@ async function list(): Promise<readonly Listed[]> {
 }
 
 export function ClustersDialog() {
+  const page = usePage();
   const { t } = useTranslation('clusters');
   const [clusters, setClusters] = useState<readonly Listed[]>();
   const [problem, setProblem] = useState<'busy' | 'noStorage' | 'notACluster'>();
   const chooser = useRef<HTMLInputElement>(null);
-  useEffect(() => void list().then(setClusters, () => setProblem('noStorage')), []);
+  useEffect(
+    () => page.errors.catch(list(page).then(setClusters, () => setProblem('noStorage'))),
+    [page],
+  );
 
   async function follow(
     change: Promise<boolean>,
@@ -33,7 +38,7 @@ export function ClustersDialog() {
   ): Promise<void> {
     try {
       setProblem((await change) ? undefined : refusal);
-      setClusters(await list());
+      setClusters(await list(page));
     } catch {
       setProblem('noStorage');
     }
@@ -43,7 +48,7 @@ export function ClustersDialog() {
     <DialogFrame
       title={t('title')}
       closeLabel={t('close')}
-      close={closeDialog}
+      close={() => page.view.closeDialog()}
       focusAfter="[data-more]"
       wide
     >
@@ -56,7 +61,8 @@ export function ClustersDialog() {
           accept=".json"
           hidden
           onChange={({ target }) => {
-            for (const file of target.files ?? []) void follow(importCluster(file), 'notACluster');
+            for (const file of target.files ?? [])
+              page.errors.catch(follow(importCluster(page, file), 'notACluster'));
             target.value = '';
           }}
         />
@@ -66,7 +72,11 @@ export function ClustersDialog() {
       </p>
       <ul data-clusters>
         {clusters?.map((listed) => (
-          <ClusterRow key={listed.id} listed={listed} follow={(change) => void follow(change)} />
+          <ClusterRow
+            key={listed.id}
+            listed={listed}
+            follow={(change) => page.errors.catch(follow(change))}
+          />
         ))}
       </ul>
     </DialogFrame>

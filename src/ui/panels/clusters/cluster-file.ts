@@ -1,8 +1,8 @@
 // A saved cluster as a file: its record and its latest objects, as JSON.
 import type { Snapshot } from '../../store/kept/saved-cluster.ts';
 import { loadSchemas } from '../../store/kept/shelf.ts';
-import { keeper } from '../../store/kept/this-tab.ts';
 import { download } from '../download.ts';
+import type { Page } from '../../store/page.ts';
 
 /** A record that cannot be read is exported as it is. */
 export function exportCluster(cluster: unknown, name = '', snapshot?: Snapshot): void {
@@ -11,13 +11,13 @@ export function exportCluster(cluster: unknown, name = '', snapshot?: Snapshot):
 }
 
 /** Stores the file's cluster as a new record. False if it holds none. */
-export async function importCluster(file: File): Promise<boolean> {
+export async function importCluster(page: Page, file: File): Promise<boolean> {
   const { readFile } = await loadSchemas();
   const found = await file
     .text()
     .then((text) => readFile(JSON.parse(text)))
     .catch(() => undefined);
   if (found !== undefined)
-    await keeper.add({ ...found.cluster, savedAt: Date.now() }, found.snapshot);
+    await page.keeper.add({ ...found.cluster, savedAt: Date.now() }, found.snapshot);
   return found !== undefined;
 }

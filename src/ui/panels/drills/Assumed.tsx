@@ -6,7 +6,8 @@ import type { Report } from '#drill/campaign.ts';
 import { sentence, wordCoverage } from '#drill/report/rows.ts';
 import { Choice, Field } from '../../design/Field.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { changeAssumptions } from './drills-store.ts';
+import { DrillsStore } from './drills-store.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './drills.module.css';
 
 export function Assumed({
@@ -16,6 +17,8 @@ export function Assumed({
   readonly assumptions: Assumptions;
   readonly report: Report | undefined;
 }) {
+  const page = usePage();
+  const drills = page.part(DrillsStore);
   const say = useSay();
   const seconds = (values: readonly number[]) =>
     values.map((value) => [value * 1000, say(sentence('assumed.seconds', { value }))] as const);
@@ -28,7 +31,7 @@ export function Assumed({
       label={say(sentence(`assumed.${label}`))}
       value={assumptions[name]}
       options={options}
-      onChange={(value) => changeAssumptions({ [name]: value })}
+      onChange={(value) => drills.changeAssumptions({ [name]: value })}
     />
   );
   const setCalls = (caller: string, input: HTMLInputElement) => {
@@ -36,7 +39,7 @@ export function Assumed({
     const isValid = standInAnnotations.calls.read(callees) !== undefined;
     input.setCustomValidity(isValid ? '' : say(sentence('assumed.example')));
     input.reportValidity();
-    if (isValid) changeAssumptions({ calls: { ...assumptions.calls, [caller]: callees } });
+    if (isValid) drills.changeAssumptions({ calls: { ...assumptions.calls, [caller]: callees } });
   };
   return (
     <div className={css.assumed}>

@@ -12,17 +12,16 @@ import { sameData } from '#scene/diff.ts';
 import type { Sentence } from '#scene/sentences.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { pageUrl } from '../../store/address.ts';
-import { closeDialog } from '../../store/view-store.ts';
 import { download } from '../download.ts';
 import { Assumed } from './Assumed.tsx';
-import { cancelDrills, drillAgain, drillIfChanged, useDrills } from './drills-store.ts';
+import { type DrillsState, DrillsStore } from './drills-store.ts';
 import { ResultRow } from './ResultRow.tsx';
+import type { Page } from '../../store/page.ts';
+import { usePage } from '../../store/use-page.ts';
+import { useStoreState } from '../../store/store.ts';
 import css from './drills.module.css';
 
-type Drills = ReturnType<typeof useDrills>;
-
-function describeState({ phase, report, error, assumptions }: Drills): Sentence {
+function describeState({ phase, report, error, assumptions }: DrillsState): Sentence {
   if (phase === 'failed') return sentence('page.failed', { message: error });
   if (phase === 'nothing' || phase === 'cancelled') return sentence(`page.${phase}`);
   if (report === undefined) return sentence('page.preparing');
@@ -35,27 +34,29 @@ function describeState({ phase, report, error, assumptions }: Drills): Sentence 
   return sentence('page.more', { done: results.filter(({ isDone }) => isDone).length, drills });
 }
 
-function saveReport(report: Report, { sources }: Drills, sayMarked: Say): void {
+function saveReport(page: Page, report: Report, { sources }: DrillsState, sayMarked: Say): void {
   const say: Say = (each) => sayMarked(each).replaceAll('`', '');
-  const page = new URL('./', pageUrl).href;
-  const html = printHtml(wordReport(report, { say, sources, page, notes: [] }), say, {
-    page,
+  const folder = new URL('./', page.address.pageUrl).href;
+  const html = printHtml(wordReport(report, { say, sources, page: folder, notes: [] }), say, {
+    page: folder,
     language: i18next.language,
   });
   download(new File([html], 'drills.html', { type: 'text/html' }));
 }
 
 export function DrillsPanel() {
+  const page = usePage();
+  const drills = page.part(DrillsStore);
   const say = useSay();
-  const drills = useDrills();
-  const { phase, report, subject, sources } = drills;
-  useEffect(() => void drillIfChanged(), []);
+  const state = useStoreState(drills, (all) => all);
+  const { phase, report, subject, sources } = state;
+  useEffect(() => page.errors.catch(drills.drillIfChanged()), [page, drills]);
   const name = nameApplication(subject?.workloads ?? []) ?? say(sentence('report.yours'));
   const rows = report === undefined ? [] : rowsOf(report);
   const waiting =
     phase === 'running' ? (report?.results.filter(({ shown }) => shown === undefined) ?? []) : [];
   return (
-    <Dialog.Root open modal={false} onOpenChange={closeDialog}>
+    <Dialog.Root open modal={false} onOpenChange={() => page.view.closeDialog()}>
       <Dialog.Content
         className={css.panel}
         aria-describedby={undefined}
@@ -65,29 +66,33 @@ export function DrillsPanel() {
         <section className={css.card}>
           <div className={css.head}>
             <Dialog.Title>{say(sentence('report.title', { name }))}</Dialog.Title>
-            <IconButton label={say(sentence('page.close'))} onClick={closeDialog}>
+            <IconButton label={say(sentence('page.close'))} onClick={() => page.view.closeDialog()}>
               <X size={16} />
             </IconButton>
           </div>
           <p>{say(sentence('page.about'))}</p>
           <p role="status" className={css.state}>
-            {say(describeState(drills))}
+            {say(describeState(state))}
           </p>
           <div className={css.pair}>
             <Button
               kind={phase === 'running' ? 'plain' : 'primary'}
-              onClick={phase === 'running' ? cancelDrills : () => void drillAgain()}
+              onClick={
+                phase === 'running'
+                  ? () => drills.cancel()
+                  : () => page.errors.catch(drills.drillAgain())
+              }
             >
               {say(sentence(phase === 'running' ? 'page.cancel' : 'page.run'))}
             </Button>
             <Button
               disabled={rows.length === 0}
-              onClick={() => report && saveReport(report, drills, say)}
+              onClick={() => report && saveReport(page, report, state, say)}
             >
               {say(sentence('page.save'))}
             </Button>
           </div>
-          <Assumed assumptions={drills.assumptions} report={report} />
+          <Assumed assumptions={state.assumptions} report={report} />
           <h3>{say(sentence('page.ci'))}</h3>
           <code>terrarium drill manifests/</code>
         </section>

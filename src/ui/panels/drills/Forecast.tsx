@@ -7,35 +7,40 @@ import { sentence } from '#drill/report/rows.ts';
 import type { Sentence } from '#scene/sentences.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
-import type { UnappliedEdit } from '../../store/unapplied-edit.ts';
+import type { UnappliedEdit } from '../../store/files-store.ts';
 import story from '../story/story.module.css';
 import { readSubject, startLane, watch } from './copies.ts';
-import { currentAssumptions } from './drills-store.ts';
+import { DrillsStore } from './drills-store.ts';
+import type { Page } from '../../store/page.ts';
+import { usePage } from '../../store/use-page.ts';
 
 /** The reader may still be typing. */
 const pauseMs = 1000;
 
 /** Undefined if the cluster has no copy that works. */
 async function forecast(
+  page: Page,
   objects: readonly ApiObject[],
   signal: AbortSignal,
 ): Promise<Outcome | undefined> {
-  const subject = await readSubject();
+  const drills = page.part(DrillsStore);
+  const subject = await readSubject(page);
   if (subject === undefined) return undefined;
   const edit = objects.map((object) => ({
     ...object,
     metadata: { namespace: 'default', ...object.metadata },
   }));
-  const setup = { subject, assumptions: currentAssumptions(), seed: subject.settings.seed };
+  const setup = { subject, assumptions: drills.state.assumptions, seed: subject.settings.seed };
   const { survey, outcome } = await startLane(signal)({ job: 'forecast', setup, edit });
   return survey.refusal === undefined ? outcome : undefined;
 }
 
-function wordTrial(outcome: Outcome): readonly Sentence[] {
+function wordTrial(page: Page, outcome: Outcome): readonly Sentence[] {
+  const drills = page.part(DrillsStore);
   const { sent } = outcome;
   const [cause] = causesOf(outcome);
   const lost = lostOf(outcome);
-  const { listensAfterMs, stopsAfterMs } = currentAssumptions();
+  const { listensAfterMs, stopsAfterMs } = drills.state.assumptions;
   const context = sent === 0 ? 'unvisited' : 'none';
   return [
     sentence('forecast.tried', { lost, sent, context: lost > 0 ? '' : context }),
@@ -45,6 +50,7 @@ function wordTrial(outcome: Outcome): readonly Sentence[] {
 }
 
 export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
+  const page = usePage();
   const say = useSay();
   const [tried, setTried] = useState<{
     readonly edit: UnappliedEdit;
@@ -54,16 +60,16 @@ export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
     const controller = new AbortController();
     const run = async () => {
       // The edit can be applied without a forecast, so a failure only takes the subtitle away.
-      const outcome = await forecast(edit.objects, controller.signal).catch(() => undefined);
+      const outcome = await forecast(page, edit.objects, controller.signal).catch(() => undefined);
       if (!controller.signal.aborted) setTried({ edit, outcome });
       controller.abort();
     };
-    const timer = setTimeout(() => void run(), pauseMs);
+    const timer = setTimeout(() => page.errors.catch(run()), pauseMs);
     return () => {
       clearTimeout(timer);
       controller.abort();
     };
-  }, [edit]);
+  }, [page, edit]);
 
   if (tried?.edit !== edit)
     return (
@@ -84,11 +90,11 @@ export function Forecast({ edit }: { readonly edit: UnappliedEdit }) {
           )}
         </p>
         <small>
-          <Marked text={wordTrial(outcome).map(say).join(' ')} />
+          <Marked text={wordTrial(page, outcome).map(say).join(' ')} />
         </small>
       </div>
       <div className={story.keys}>
-        <button type="button" className={story.key} onClick={() => watch(outcome)}>
+        <button type="button" className={story.key} onClick={() => watch(page, outcome)}>
           {say(sentence(lostOf(outcome) > 0 ? 'forecast.why' : 'report.watch'))}
         </button>
         <button type="button" className={story.next} onClick={edit.apply}>

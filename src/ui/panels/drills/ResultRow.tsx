@@ -8,10 +8,11 @@ import { sentence, wordProof, wordSteps, type Row } from '#drill/report/rows.ts'
 import { Button } from '../../design/Button.tsx';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { files, pathOf } from '../../store/files-store.ts';
+import { pathOf } from '../../store/files-store.ts';
 import { showPanel } from '../../store/show-panel.ts';
-import { closeDialog } from '../../store/view-store.ts';
 import { isWatching, watch } from './copies.ts';
+import { usePage } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 import css from './drills.module.css';
 
 interface Props {
@@ -26,6 +27,7 @@ function labelOf({ result, verdict }: Row): string {
 }
 
 export function ResultRow({ row, ...props }: Props & { readonly row: Row }) {
+  const page = usePage();
   const say = useSay();
   const [isOpen, setOpen] = useState(false);
   const { title, verdict, badge, facts, advice, losses, result } = row;
@@ -50,7 +52,7 @@ export function ResultRow({ row, ...props }: Props & { readonly row: Row }) {
           </Button>
         )}
         {result !== undefined && (
-          <Button onClick={() => watch(result.shown)}>{say(sentence('report.watch'))}</Button>
+          <Button onClick={() => watch(page, result.shown)}>{say(sentence('report.watch'))}</Button>
         )}
       </div>
       {isOpen && (
@@ -69,12 +71,12 @@ export function ResultRow({ row, ...props }: Props & { readonly row: Row }) {
 }
 
 /** The repaired text opens unsaved, so the reader can still read it, apply it or drop it. */
-function openInFiles({ name, text, patch }: Change): void {
-  files.open(pathOf(name), '');
-  files.edit(pathOf(name), text);
-  files.goTo(Number(/^@@ \S+ \+(\d+)/m.exec(patch)?.[1] ?? 1));
-  closeDialog();
-  showPanel('files');
+function openInFiles(page: Page, { name, text, patch }: Change): void {
+  page.files.open(pathOf(name), '');
+  page.files.edit(pathOf(name), text);
+  page.files.goTo(Number(/^@@ \S+ \+(\d+)/m.exec(patch)?.[1] ?? 1));
+  page.view.closeDialog();
+  showPanel(page, 'files');
 }
 
 function Repair({
@@ -83,6 +85,7 @@ function Repair({
   plan,
   sources,
 }: Props & { readonly offer: Offer; readonly before: Outcome }) {
+  const page = usePage();
   const say = useSay();
   const changes = useMemo(
     () => writeEdits(offer.edits, sources, plan.subject.objects),
@@ -108,7 +111,11 @@ function Repair({
                 </span>
               ))}
           </pre>
-          <Button kind="primary" disabled={isWatching()} onClick={() => openInFiles(change)}>
+          <Button
+            kind="primary"
+            disabled={isWatching(page)}
+            onClick={() => openInFiles(page, change)}
+          >
             {say(sentence('page.take', { name: change.name }))}
           </Button>
         </div>

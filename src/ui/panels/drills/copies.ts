@@ -14,26 +14,21 @@ import { refOf, type Ref } from '#scene/apps/catalog.ts';
 import { objectsIn } from '#scene/apps/manifest-lines.ts';
 import { sameData } from '#scene/diff.ts';
 import { say } from '../../i18n/say.ts';
-import { showPicture } from '../../store/apps-store.ts';
 import { startRun } from '../../store/boot.ts';
-import { lessonStore } from '../../store/lesson-state.ts';
-import { showNews } from '../../store/notices.ts';
-import { runStore } from '../../store/run-store.ts';
-import { newWorker, session } from '../../store/session-client.ts';
 import { showPanel } from '../../store/show-panel.ts';
-import { closeDialog } from '../../store/view-store.ts';
-import { waitFor } from '../../store/wait-for.ts';
+import { newWorker } from '../../store/worker-port.ts';
+import type { Page } from '../../store/page.ts';
 
 // The first paint does not wait for these texts.
 i18next.addResourceBundle('en', 'drills', en).addResourceBundle('ko', 'drills', ko);
 
 /** Undefined if the cluster has no copy, and in a lesson, where the learner makes the diagnosis. */
-export async function readSubject(): Promise<Subject | undefined> {
-  if (lessonStore.getState().phase !== 'list') return undefined;
-  await waitFor(runStore, ({ isRecorded, replayed }) => !isRecorded && replayed === undefined);
+export async function readSubject(page: Page): Promise<Subject | undefined> {
+  if (page.lesson.state.phase !== 'list') return undefined;
+  await page.run.whenLive();
   const [copy, run] = await Promise.all([
-    session.query({ query: 'copy' }),
-    session.query({ query: 'run' }),
+    page.session.query({ query: 'copy' }),
+    page.session.query({ query: 'run' }),
   ]);
   if (copy === undefined || run === undefined) return undefined;
   const objects = [copy.definitions ?? '', copy.manifest]
@@ -80,18 +75,23 @@ export function startLane(signal: AbortSignal): Lane {
     });
 }
 
-let watched: Run | undefined;
+/** The run that `watch` started last. */
+class Watched {
+  run: Run | undefined;
+}
 
-export const isWatching = (): boolean =>
-  watched !== undefined && sameData(watched.inputs, runStore.getState().run?.inputs);
+export function isWatching(page: Page): boolean {
+  const { run } = page.part(Watched);
+  return run !== undefined && sameData(run.inputs, page.run.state.run?.inputs);
+}
 
 /** Replays the run in the reader's place, and tells its story. The reader's own cluster waits. */
-export function watch(outcome: Outcome): void {
+export function watch(page: Page, outcome: Outcome): void {
   const { run, momentMs, landmark } = placeOf(outcome);
-  watched = run;
-  closeDialog();
-  startRun(run, { untilMs: momentMs, playing: false, landmark }, 'practice');
-  showPicture('apps');
-  showPanel('story');
-  showNews(say({ key: 'page.watching', params: {} }));
+  page.part(Watched).run = run;
+  page.view.closeDialog();
+  startRun(page, run, { untilMs: momentMs, playing: false, landmark }, 'practice');
+  page.apps.showPicture('apps');
+  showPanel(page, 'story');
+  page.notices.showNews(say({ key: 'page.watching', params: {} }));
 }

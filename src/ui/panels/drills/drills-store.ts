@@ -1,17 +1,17 @@
 // The drills of the reader's application. They go on while their panel is closed, so that a result
 // can be watched meanwhile.
-import { useStore } from 'zustand';
-import { createStore } from 'zustand/vanilla';
 import { usualAssumptions, type Assumptions } from '#drill/assumptions.ts';
 import { runDrills, type Report } from '#drill/campaign.ts';
 import { drillNames } from '#drill/drill.ts';
 import type { Source } from '#drill/report/diff.ts';
 import type { Subject } from '#drill/subject.ts';
 import { sameData } from '#scene/diff.ts';
-import { files, nameOf } from '../../store/files-store.ts';
+import { nameOf } from '../../store/files-store.ts';
 import { isWatching, readSubject, startLane } from './copies.ts';
+import { Store } from '../../store/store.ts';
+import type { Page } from '../../store/page.ts';
 
-interface DrillsState {
+export interface DrillsState {
   readonly phase: 'running' | 'done' | 'cancelled' | 'failed' | 'nothing';
   readonly assumptions: Assumptions;
   readonly subject?: Subject | undefined;
@@ -21,75 +21,81 @@ interface DrillsState {
   readonly error: string;
 }
 
-const store = createStore<DrillsState>(() => ({
-  phase: 'running',
-  assumptions: usualAssumptions,
-  sources: [],
-  error: '',
-}));
-let running: AbortController | undefined;
+/** The drills of one page: `page.part(DrillsStore)`. */
+export class DrillsStore extends Store<DrillsState> {
+  private readonly page: Page;
+  private running: AbortController | undefined;
 
-export const useDrills = (): DrillsState => useStore(store);
-export const currentAssumptions = (): Assumptions => store.getState().assumptions;
+  constructor(page: Page) {
+    super({
+      phase: 'running',
+      assumptions: usualAssumptions,
+      sources: [],
+      error: '',
+    });
+    this.page = page;
+  }
 
-export function changeAssumptions(change: Partial<Assumptions>): void {
-  store.setState({ assumptions: { ...currentAssumptions(), ...change } });
-}
+  changeAssumptions(change: Partial<Assumptions>): void {
+    this.setState({ assumptions: { ...this.state.assumptions, ...change } });
+  }
 
-/** Reads the cluster and the files again. True if the application has changed. */
-async function refresh(): Promise<boolean> {
-  // A run that is watched is no application of the reader's.
-  if (isWatching() && store.getState().subject !== undefined) return false;
-  const [subject] = await Promise.all([readSubject(), files.refresh()]);
-  const manifests = Object.entries(files.texts()).filter(([path]) => /\.(ya?ml|json)$/.test(path));
-  const isNew =
-    subject === undefined || !sameData(subject.objects, store.getState().subject?.objects);
-  store.setState({
-    subject,
-    sources: manifests.map(([path, text]) => ({ name: nameOf(path), text })),
-  });
-  return isNew;
-}
-
-export async function drillIfChanged(): Promise<void> {
-  if (await refresh()) await drill();
-}
-
-export async function drillAgain(): Promise<void> {
-  await refresh();
-  await drill();
-}
-
-export function cancelDrills(): void {
-  running?.abort();
-  store.setState({ phase: 'cancelled' });
-}
-
-async function drill(): Promise<void> {
-  running?.abort();
-  const { subject, assumptions } = store.getState();
-  if (subject === undefined || subject.workloads.length === 0)
-    return store.setState({ phase: 'nothing', report: undefined });
-  const controller = (running = new AbortController());
-  store.setState({ phase: 'running', report: undefined });
-  // One core is left to the page and its own cluster.
-  const count = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 1));
-  const lanes = Array.from({ length: count }, () => startLane(controller.signal));
-  try {
-    const plan = {
+  /** Reads the cluster and the files again. True if the application has changed. */
+  private async refresh(): Promise<boolean> {
+    // A run that is watched is no application of the reader's.
+    if (isWatching(this.page) && this.state.subject !== undefined) return false;
+    const [subject] = await Promise.all([readSubject(this.page), this.page.files.refresh()]);
+    const manifests = Object.entries(this.page.files.texts()).filter(([path]) =>
+      /\.(ya?ml|json)$/.test(path),
+    );
+    const isNew = subject === undefined || !sameData(subject.objects, this.state.subject?.objects);
+    this.setState({
       subject,
-      assumptions,
-      only: drillNames,
-      seeds: 3,
-      maxLost: 0,
-      triesRepairs: true,
-    };
-    await runDrills(plan, lanes, (report) => store.setState({ report }));
-    store.setState({ phase: 'done' });
-  } catch (error) {
-    if (!controller.signal.aborted)
-      store.setState({ phase: 'failed', error: (error as Error).message });
-  } finally {
-    controller.abort();
+      sources: manifests.map(([path, text]) => ({ name: nameOf(path), text })),
+    });
+    return isNew;
+  }
+
+  async drillIfChanged(): Promise<void> {
+    if (await this.refresh()) await this.drill();
+  }
+
+  async drillAgain(): Promise<void> {
+    await this.refresh();
+    await this.drill();
+  }
+
+  cancel(): void {
+    this.running?.abort();
+    this.setState({ phase: 'cancelled' });
+  }
+
+  private async drill(): Promise<void> {
+    this.running?.abort();
+    const { subject, assumptions } = this.state;
+    if (subject === undefined || subject.workloads.length === 0)
+      return this.setState({ phase: 'nothing', report: undefined });
+    const controller = (this.running = new AbortController());
+    this.setState({ phase: 'running', report: undefined });
+    // One core is left to the page and its own cluster.
+    const count = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 1));
+    const lanes = Array.from({ length: count }, () => startLane(controller.signal));
+    try {
+      const plan = {
+        subject,
+        assumptions,
+        only: drillNames,
+        seeds: 3,
+        maxLost: 0,
+        triesRepairs: true,
+      };
+      await runDrills(plan, lanes, (report) => this.setState({ report }));
+      this.setState({ phase: 'done' });
+    } catch (error) {
+      if (!controller.signal.aborted)
+        this.setState({ phase: 'failed', error: (error as Error).message });
+    } finally {
+      controller.abort();
+    }
   }
 }

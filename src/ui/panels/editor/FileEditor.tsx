@@ -1,22 +1,24 @@
 // The open file: its text, what is wrong with it, and the buttons that save and apply it. Monaco
 // needs room and a fine pointer.
+import i18next from 'i18next';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Boundary } from '../../design/Boundary.tsx';
 import { Button } from '../../design/Button.tsx';
-import { files, nameOf } from '../../store/files-store.ts';
-import { settingsStore } from '../../store/settings.ts';
+import { nameOf } from '../../store/files-store.ts';
 import { sendFile } from './apply.ts';
 import { isBinary } from './incoming.ts';
 import { useMarks, type OpenFile } from './notes.ts';
 import { PlainEditor } from './PlainEditor.tsx';
 import { projectOf } from './project.ts';
 import { useForecast, usePlan } from './use-picture.ts';
+import { saveChanged } from '../../store/file-actions.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './editor.module.css';
 
 const MonacoEditor = lazy(async () => {
   // Monaco reads its translations when its modules first run, so load them first.
-  if (settingsStore.getState().language === 'ko') await import('monaco-editor/nls/lang/ko.js');
+  if (i18next.language === 'ko') await import('monaco-editor/nls/lang/ko.js');
   return import('./MonacoEditor.tsx');
 });
 
@@ -28,6 +30,7 @@ interface Props {
 }
 
 export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
+  const page = usePage();
   const { t } = useTranslation('desk');
   const { t: panels } = useTranslation('panels');
   const text = texts[path] ?? '';
@@ -40,12 +43,12 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
   const { notes, differing } = marks;
   usePlan(marks.objects, file.project?.kind === 'manifest');
   useForecast(file, marks);
-  const save = () => void files.save([path]);
+  const save = () => page.errors.catch(saveChanged(page, [path]));
   const editor = {
     file,
     label: panels('editor.label'),
     save,
-    apply: () => void sendFile(file, 'apply'),
+    apply: () => page.errors.catch(sendFile(page, file, 'apply')),
   };
   const isRich = matchMedia('(pointer: fine) and (min-width: 900px)').matches;
   const plain = <PlainEditor {...editor} />;
@@ -55,7 +58,7 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
     <div className={css.editor} hidden={isHidden}>
       <div className={css.body}>
         {isRich ? (
-          <Boundary fallback={plain}>
+          <Boundary fallback={() => plain}>
             <Suspense fallback={<pre className={css.waiting}>{text}</pre>}>
               <MonacoEditor {...editor} marks={marks} />
             </Suspense>
@@ -70,7 +73,7 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
             <li key={index}>
               <button
                 type="button"
-                onClick={() => files.goTo(line, column)}
+                onClick={() => page.files.goTo(line, column)}
                 data-severity={severity}
               >
                 <span className={css.place}>{t('files.line', { line })}</span>
@@ -86,7 +89,7 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
             type="button"
             className={css.badge}
             data-kind="problems"
-            onClick={() => files.goTo(notes[0]?.line ?? 1)}
+            onClick={() => page.files.goTo(notes[0]?.line ?? 1)}
           >
             {t('files.problems', { count: notes.length })}
           </button>
@@ -96,7 +99,7 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
             type="button"
             className={css.badge}
             title={t('files.differLong')}
-            onClick={() => files.goTo(differing[0] ?? 1)}
+            onClick={() => page.files.goTo(differing[0] ?? 1)}
           >
             {t('files.differ', { count: differing.length })}
           </button>
@@ -109,8 +112,12 @@ export function FileEditor({ path, texts, isSaved, isHidden }: Props) {
         )}
         {file.project !== undefined && (
           <>
-            <Button onClick={() => void sendFile(file, 'diff')}>{panels('editor.diff')}</Button>
-            <Button onClick={() => void sendFile(file, 'tell')}>{t('files.stepByStep')}</Button>
+            <Button onClick={() => page.errors.catch(sendFile(page, file, 'diff'))}>
+              {panels('editor.diff')}
+            </Button>
+            <Button onClick={() => page.errors.catch(sendFile(page, file, 'tell'))}>
+              {t('files.stepByStep')}
+            </Button>
             <Button kind="primary" onClick={editor.apply} title="Ctrl Enter">
               {panels('editor.apply')}
             </Button>

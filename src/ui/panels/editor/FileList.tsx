@@ -4,8 +4,9 @@ import { useTranslation } from 'react-i18next';
 import { isHomeName } from '#actions/home.ts';
 import { Button } from '../../design/Button.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
-import { files, nameOf, pathOf } from '../../store/files-store.ts';
+import { nameOf, pathOf } from '../../store/files-store.ts';
 import { exampleNames, openExample } from './examples.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './editor.module.css';
 
 interface Props {
@@ -14,6 +15,7 @@ interface Props {
 }
 
 export function FileList({ paths, pick }: Props) {
+  const page = usePage();
   const { t } = useTranslation('desk');
   const { t: panels } = useTranslation('panels');
   const [name, setName] = useState('');
@@ -29,7 +31,7 @@ export function FileList({ paths, pick }: Props) {
           items={() =>
             exampleNames.map((example) => ({
               label: panels(`editor.example.${example}`),
-              run: () => openExample(example),
+              run: () => openExample(page, example),
             }))
           }
         >
@@ -41,7 +43,7 @@ export function FileList({ paths, pick }: Props) {
         className={css.ways}
         onSubmit={(event) => {
           event.preventDefault();
-          files.open(pathOf(name.trim()), '');
+          page.files.open(pathOf(name.trim()), '');
         }}
       >
         <input
@@ -66,7 +68,7 @@ export function FileList({ paths, pick }: Props) {
                 key={path}
                 type="button"
                 title={nameOf(path)}
-                onClick={() => files.open(path)}
+                onClick={() => page.files.open(path)}
               >
                 {nameOf(path).slice(folder.length)}
               </button>

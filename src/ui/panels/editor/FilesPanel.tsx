@@ -5,34 +5,34 @@ import { useTranslation } from 'react-i18next';
 import { IconButton } from '../../design/Button.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { TabStrip } from '../../design/TabStrip.tsx';
-import { draftPathOf, useDrafts, type Drafts } from '../../store/drafts.ts';
-import { files, nameOf, tabsOf, textsOf, useFiles } from '../../store/files-store.ts';
+import { draftPathOf, type Drafts } from '../../store/drafts.ts';
+import { nameOf, tabsOf, textsOf } from '../../store/files-store.ts';
 import { objectsIn } from '#scene/apps/manifest-lines.ts';
-import { scene } from '../../store/scene-store.ts';
-import { useTerminal } from '../../store/terminal-store.ts';
 import { bringFiles } from './bring-files.ts';
 import { openExample } from './examples.ts';
 import { FileEditor } from './FileEditor.tsx';
 import { FileList } from './FileList.tsx';
 import { downloadFile, downloadFolder, downloadObjects } from './take-files.ts';
+import type { Page } from '../../store/page.ts';
+import { useTerminal, useDrafts, useFiles, usePage } from '../../store/use-page.ts';
 import css from './editor.module.css';
 
 /** The panel does not begin empty: it shows a manifest that has been applied, or an example. */
-async function openSomething(): Promise<void> {
-  await files.refresh();
-  if (files.tabs().length > 0) return;
+async function openSomething(page: Page): Promise<void> {
+  await page.files.refresh();
+  if (page.files.tabs().length > 0) return;
   const stored = new Set(
-    [...scene.store.getState().objects.values()].map(({ kind, name }) => `${kind} ${name}`),
+    [...page.scene.state.objects.values()].map(({ kind, name }) => `${kind} ${name}`),
   );
   const isApplied = (text: string): boolean =>
     objectsIn(text).some(({ kind, name }) => stored.has(`${kind} ${name}`));
-  const [manifest] = Object.entries(files.texts()).find(([, text]) => isApplied(text)) ?? [];
-  if (manifest === undefined) openExample('nginx');
-  else files.open(manifest);
+  const [manifest] = Object.entries(page.files.texts()).find(([, text]) => isApplied(text)) ?? [];
+  if (manifest === undefined) openExample(page, 'nginx');
+  else page.files.open(manifest);
 }
 
-function onChosen({ target }: ChangeEvent<HTMLInputElement>): void {
-  void bringFiles([...(target.files ?? [])]);
+function onChosen(page: Page, { target }: ChangeEvent<HTMLInputElement>): void {
+  page.errors.catch(bringFiles(page, [...(target.files ?? [])]));
   // The same file may be chosen again.
   target.value = '';
 }
@@ -54,25 +54,26 @@ function useUnsaved(): Drafts {
 }
 
 export function FilesPanel() {
+  const page = usePage();
   const { t } = useTranslation('desk');
-  const state = useFiles();
+  const state = useFiles((all) => all);
   const unsaved = useUnsaved();
   const filePicker = useRef<HTMLInputElement>(null);
   const folderPicker = useRef<HTMLInputElement>(null);
   const [isListed, setListed] = useState(false);
-  useEffect(() => void openSomething(), []);
-  useEffect(() => files.onOpen(() => setListed(false)), []);
+  useEffect(() => page.errors.catch(openSomething(page)), [page]);
+  useEffect(() => page.files.onOpen(() => setListed(false)), [page]);
   const texts = textsOf(state, unsaved);
   const tabs = tabsOf(state, unsaved);
   const path = tabs.find((each) => each === state.chosen) ?? tabs.at(-1);
   const close = (closed: string) => {
     if (!(closed in unsaved) || confirm(t('files.discard', { name: nameOf(closed) })))
-      files.close(closed);
+      page.files.close(closed);
   };
   const downloads = () => [
-    path !== undefined && { label: nameOf(path), run: () => downloadFile(path) },
-    { label: t('files.downloadFolder'), run: downloadFolder },
-    { label: t('files.downloadObjects'), run: () => void downloadObjects() },
+    path !== undefined && { label: nameOf(path), run: () => downloadFile(page, path) },
+    { label: t('files.downloadFolder'), run: () => downloadFolder(page) },
+    { label: t('files.downloadObjects'), run: () => page.errors.catch(downloadObjects(page)) },
   ];
   return (
     <div className={css.panel} data-files>
@@ -84,7 +85,7 @@ export function FilesPanel() {
           mark: texts[id] === state.saved[id] ? undefined : t('files.unsaved'),
         }))}
         shown={isListed ? [] : [path]}
-        choose={(id) => files.open(id)}
+        choose={(id) => page.files.open(id)}
         close={close}
         closeLabel={(title) => t('closeTab', { title })}
       >
@@ -99,12 +100,19 @@ export function FilesPanel() {
           <Download size={16} aria-hidden="true" />
         </MenuButton>
       </TabStrip>
-      <input ref={filePicker} type="file" multiple hidden onChange={onChosen} data-open />
+      <input
+        ref={filePicker}
+        type="file"
+        multiple
+        hidden
+        onChange={(event) => onChosen(page, event)}
+        data-open
+      />
       <input
         ref={folderPicker}
         type="file"
         hidden
-        onChange={onChosen}
+        onChange={(event) => onChosen(page, event)}
         {...{ webkitdirectory: '' }}
         data-open-folder
       />

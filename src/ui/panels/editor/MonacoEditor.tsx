@@ -1,14 +1,13 @@
 // One Monaco with a model for each file, kept in step with the files' store. A file keeps its undo
 // history and its scroll position.
 import { useEffect, useEffectEvent, useRef } from 'react';
-import { files, useFiles } from '../../store/files-store.ts';
-import { useSettings } from '../../store/settings.ts';
-import { openSearch } from '../../store/view-store.ts';
 import { registerCompletion } from './completion.ts';
 import { monaco, useTheme as paint } from './monaco.ts';
 import type { Marks, Note } from './notes.ts';
 import type { EditorProps } from './PlainEditor.tsx';
 import { pointAtLine, useChosenLine } from './use-picture.ts';
+import type { Page } from '../../store/page.ts';
+import { useSettings, useFiles, usePage } from '../../store/use-page.ts';
 import css from './editor.module.css';
 
 type Editor = monaco.editor.IStandaloneCodeEditor;
@@ -16,12 +15,12 @@ type Editor = monaco.editor.IStandaloneCodeEditor;
 const lineHeight = 21;
 const views = new WeakMap<monaco.editor.ITextModel, monaco.editor.ICodeEditorViewState | null>();
 
-function modelOf(path: string): monaco.editor.ITextModel {
+function modelOf(page: Page, path: string): monaco.editor.ITextModel {
   const uri = monaco.Uri.file(path);
   const language = /\.(ya?ml|json|tpl)$/.test(path) ? 'yaml' : 'plaintext';
   return (
     monaco.editor.getModel(uri) ??
-    monaco.editor.createModel(files.texts()[path] ?? '', language, uri)
+    monaco.editor.createModel(page.files.texts()[path] ?? '', language, uri)
   );
 }
 
@@ -124,10 +123,11 @@ export default function MonacoEditor({
   save,
   apply,
 }: EditorProps & { readonly marks: Marks }) {
+  const page = usePage();
   const element = useRef<HTMLDivElement>(null);
   const editor = useRef<Editor>(undefined);
   const theme = useSettings((settings) => settings.theme);
-  const { reveal } = useFiles();
+  const reveal = useFiles((files) => files.reveal);
   const { path, text } = file;
   const { objects, notes, related, differing } = marks;
   const chosenLine = useChosenLine(objects);
@@ -142,38 +142,41 @@ export default function MonacoEditor({
     const { CtrlCmd } = monaco.KeyMod;
     made.addCommand(CtrlCmd | monaco.KeyCode.Enter, () => onApply());
     made.addCommand(CtrlCmd | monaco.KeyCode.KeyS, () => onSave());
-    made.addCommand(CtrlCmd | monaco.KeyCode.KeyK, openSearch);
-    const completion = registerCompletion(monaco);
+    made.addCommand(CtrlCmd | monaco.KeyCode.KeyK, () => page.view.openSearch());
+    const completion = registerCompletion(page, monaco);
     return () => {
       completion.dispose();
       made.dispose();
     };
-  }, []);
+  }, [page]);
   useEffect(() => editor.current?.updateOptions({ ariaLabel: label }), [label]);
 
   useEffect(() => {
-    const [made, model] = [editor.current, modelOf(path)];
+    const [made, model] = [editor.current, modelOf(page, path)];
     made?.setModel(model);
     made?.restoreViewState(views.get(model) ?? null);
     return () => void views.set(model, made?.saveViewState() ?? null);
-  }, [path]);
+  }, [page, path]);
 
   // The text may also change from outside, by `>` in the terminal. The store is read again, because
   // typing may be ahead of this render.
   useEffect(() => {
-    const model = modelOf(path);
-    const stored = files.texts()[path] ?? text;
+    const model = modelOf(page, path);
+    const stored = page.files.texts()[path] ?? text;
     if (model.getValue() !== stored)
       model.pushEditOperations(
         [],
         [{ range: model.getFullModelRange(), text: stored }],
         () => null,
       );
-    const typed = model.onDidChangeContent(() => files.edit(path, model.getValue()));
+    const typed = model.onDidChangeContent(() => page.files.edit(path, model.getValue()));
     return () => typed.dispose();
-  }, [path, text]);
+  }, [page, path, text]);
 
-  useEffect(() => editor.current && showNotes(editor.current, modelOf(path), notes), [path, notes]);
+  useEffect(
+    () => editor.current && showNotes(editor.current, modelOf(page, path), notes),
+    [page, path, notes],
+  );
 
   useEffect(() => editor.current && markLines(editor.current, related, css.relatedLine), [related]);
   useEffect(() => editor.current && markLines(editor.current, differing, css.litLine), [differing]);
@@ -188,6 +191,7 @@ export default function MonacoEditor({
     const made = editor.current;
     const point = () =>
       pointAtLine(
+        page,
         objects,
         made?.hasTextFocus() === true ? made.getPosition()?.lineNumber : undefined,
       );
@@ -199,9 +203,9 @@ export default function MonacoEditor({
     point();
     return () => {
       for (const listener of listeners) listener?.dispose();
-      pointAtLine(objects, undefined);
+      pointAtLine(page, objects, undefined);
     };
-  }, [objects]);
+  }, [page, objects]);
 
   useEffect(() => {
     if (reveal === undefined) return;

@@ -1,8 +1,8 @@
 // A textarea, for phones and narrow embeds. Everything else (checks, saving, applying) is the same
 // as with Monaco.
 import { useEffect, useRef } from 'react';
-import { files, useFiles } from '../../store/files-store.ts';
 import type { OpenFile } from './notes.ts';
+import { useFiles, usePage } from '../../store/use-page.ts';
 import css from './editor.module.css';
 
 export interface EditorProps {
@@ -23,7 +23,8 @@ function keepIndent(area: HTMLTextAreaElement, input: Event): void {
 }
 
 export function PlainEditor({ file, label, save, apply }: EditorProps) {
-  const { reveal } = useFiles();
+  const page = usePage();
+  const reveal = useFiles((files) => files.reveal);
   const area = useRef<HTMLTextAreaElement>(null);
   const numbers = useRef<HTMLPreElement>(null);
   useEffect(() => {
@@ -59,7 +60,7 @@ export function PlainEditor({ file, label, save, apply }: EditorProps) {
         }
         onChange={({ target, nativeEvent }) => {
           keepIndent(target, nativeEvent);
-          files.edit(file.path, target.value);
+          page.files.edit(file.path, target.value);
         }}
         onKeyDown={(event) => {
           const run = { Enter: apply, KeyS: save }[event.code];

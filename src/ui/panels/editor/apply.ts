@@ -1,37 +1,35 @@
 // Sends the open file to the cluster, by the line that a person would type.
 import { runAndTell, runLine } from '../../store/actions.ts';
-import { drafts, isEditorDraft } from '../../store/drafts.ts';
-import { files, nameOf } from '../../store/files-store.ts';
+import { isEditorDraft } from '../../store/drafts.ts';
+import { nameOf } from '../../store/files-store.ts';
 import { showPanel } from '../../store/show-panel.ts';
-import {
-  chooseTerminal,
-  firstPrompt,
-  promptOf,
-  terminalStore,
-} from '../../store/terminal-store.ts';
-import { openDrawer } from '../../store/view-store.ts';
+import { firstPrompt, promptOf } from '../../store/terminal-store.ts';
 import type { OpenFile } from './notes.ts';
 import { commandOf } from './project.ts';
+import { saveChanged } from '../../store/file-actions.ts';
+import type { Page } from '../../store/page.ts';
 
 /** `tell` applies it too, and tells the story step by step. */
 export async function sendFile(
+  page: Page,
   { path, project }: Omit<OpenFile, 'text'>,
   how: 'apply' | 'tell' | 'diff',
 ): Promise<void> {
   if (project === undefined) return;
   // An overlay reads its base, and a template its values.
   if (project.kind !== 'manifest')
-    await files.save(
-      Object.keys(drafts.all()).filter((other) => other !== path && !isEditorDraft(other)),
+    await saveChanged(
+      page,
+      Object.keys(page.drafts.state).filter((other) => other !== path && !isEditorDraft(other)),
     );
-  const isAtHome = promptOf(terminalStore.getState(), 'laptop') === firstPrompt('laptop');
+  const isAtHome = promptOf(page.terminal.state, 'laptop') === firstPrompt('laptop');
   const line = commandOf(project, how === 'diff' ? 'diff' : 'apply', isAtHome);
-  const file = { name: nameOf(path), text: files.texts()[path] ?? '' };
+  const file = { name: nameOf(path), text: page.files.texts()[path] ?? '' };
   if (how === 'tell') {
-    await runAndTell(line, file);
-    return showPanel('story');
+    await runAndTell(page, line, file);
+    return showPanel(page, 'story');
   }
-  chooseTerminal('laptop');
-  openDrawer('terminal');
-  await runLine(line, 'laptop', { file });
+  page.terminal.choose('laptop');
+  page.view.openDrawer('terminal');
+  await runLine(page, line, 'laptop', { file });
 }

@@ -2,8 +2,7 @@
 // opens one of them.
 import { t } from 'i18next';
 import { saveFiles } from '../../store/actions.ts';
-import { files, pathOf } from '../../store/files-store.ts';
-import { showNews, showProblem } from '../../store/notices.ts';
+import { pathOf } from '../../store/files-store.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import {
   isUnwanted,
@@ -13,6 +12,7 @@ import {
   type Incoming,
   type LeftOut,
 } from './incoming.ts';
+import type { Page } from '../../store/page.ts';
 
 const incoming = (file: File, name = file.webkitRelativePath || file.name): Incoming => ({
   name,
@@ -21,12 +21,12 @@ const incoming = (file: File, name = file.webkitRelativePath || file.name): Inco
 });
 
 /** Files that were chosen in the browser's dialog, or dropped without their folders. */
-export const bringFiles = (chosen: readonly File[]): Promise<void> =>
-  bring(async () => chosen.map((file) => incoming(file)));
+export const bringFiles = (page: Page, chosen: readonly File[]): Promise<void> =>
+  bring(page, async () => chosen.map((file) => incoming(file)));
 
 /** Files and folders that were dropped on the page. */
-export const bringEntries = (entries: readonly FileSystemEntry[]): Promise<void> =>
-  bring(() => walk(entries, []));
+export const bringEntries = (page: Page, entries: readonly FileSystemEntry[]): Promise<void> =>
+  bring(page, () => walk(entries, []));
 
 const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => entry.isDirectory;
 
@@ -59,23 +59,23 @@ async function entriesOf(folder: FileSystemDirectoryEntry): Promise<readonly Fil
   }
 }
 
-async function bring(list: () => Promise<readonly Incoming[]>): Promise<void> {
+async function bring(page: Page, list: () => Promise<readonly Incoming[]>): Promise<void> {
   try {
     const { files: taken, leftOut } = await readIncoming(await list());
-    if (leftOut.length > 0) showProblem(describe(leftOut));
-    else if (taken.length === 0) showProblem(t('bring.empty', { ns: 'desk' }));
-    if (taken.length === 0 || (await saveFiles(taken)) === undefined) return;
-    await files.refresh();
+    if (leftOut.length > 0) page.notices.showProblem(describe(leftOut));
+    else if (taken.length === 0) page.notices.showProblem(t('bring.empty', { ns: 'desk' }));
+    if (taken.length === 0 || (await saveFiles(page, taken)) === undefined) return;
+    await page.files.refresh();
     const names = taken.map(({ name }) => name).toSorted();
     const first = [/(kustomization|values)\.ya?ml$/, /\.ya?ml$/, /./]
       .map((pattern) => names.find((name) => pattern.test(name)))
       .find(Boolean);
-    if (first !== undefined) files.open(pathOf(first));
-    showPanel('files');
-    showNews(t('bring.done', { ns: 'desk', count: taken.length }));
+    if (first !== undefined) page.files.open(pathOf(first));
+    showPanel(page, 'files');
+    page.notices.showNews(t('bring.done', { ns: 'desk', count: taken.length }));
   } catch (error) {
     const megabytes = limits.allBytes / 2 ** 20;
-    showProblem(
+    page.notices.showProblem(
       t(error instanceof TooMuch ? 'bring.tooMuch' : 'bring.failed', {
         ns: 'desk',
         files: limits.files,

@@ -1,9 +1,9 @@
 // Field names and values as the API's structure knows them, offered while typing.
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { monaco as Monaco } from './monaco.ts';
-import { session } from '../../store/session-client.ts';
+import type { Page } from '../../store/page.ts';
 
-export function registerCompletion(monaco: typeof Monaco): { dispose(): void } {
+export function registerCompletion(page: Page, monaco: typeof Monaco): { dispose(): void } {
   return monaco.languages.registerCompletionItemProvider('yaml', {
     triggerCharacters: ['\n', ' ', ':', '-'],
     async provideCompletionItems(model, position) {
@@ -14,7 +14,7 @@ export function registerCompletion(monaco: typeof Monaco): { dispose(): void } {
         startColumn: word.startColumn,
         endColumn: word.endColumn,
       };
-      const answer = await session.query({
+      const answer = await page.session.query({
         query: 'complete-yaml',
         text: model.getValue(),
         line: position.lineNumber,

@@ -2,7 +2,7 @@
 import { metrics } from '#api/add-ons/metrics.ts';
 import { storage } from '#api/add-ons/storage.ts';
 import { applyYaml } from '../../store/actions.ts';
-import { files, pathOf } from '../../store/files-store.ts';
+import { pathOf } from '../../store/files-store.ts';
 import autoscaling from './examples/autoscaling.yaml?raw';
 import blog from './examples/blog.yaml?raw';
 import database from './examples/database.yaml?raw';
@@ -13,6 +13,7 @@ import nginx from './examples/nginx.yaml?raw';
 import notes from './examples/notes.yaml?raw';
 import service from './examples/service.yaml?raw';
 import shop from './examples/shop.yaml?raw';
+import type { Page } from '../../store/page.ts';
 
 const examples = {
   nginx,
@@ -30,10 +31,10 @@ const examples = {
 export type Example = keyof typeof examples;
 export const exampleNames = Object.keys(examples) as readonly Example[];
 
-export const openExample = (name: Example): void =>
-  files.open(pathOf(`${name}.yaml`), examples[name]);
+export const openExample = (page: Page, name: Example): void =>
+  page.files.open(pathOf(`${name}.yaml`), examples[name]);
 
-export function applyExample(name: Example): Promise<unknown> {
-  openExample(name);
-  return applyYaml(examples[name], `${name}.yaml`);
+export function applyExample(page: Page, name: Example): Promise<unknown> {
+  openExample(page, name);
+  return applyYaml(page, examples[name], `${name}.yaml`);
 }

@@ -11,10 +11,10 @@ import {
   objectsIn,
   type WrittenObject,
 } from '#scene/apps/manifest-lines.ts';
-import { session } from '../../store/session-client.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
 import { useAnswer } from '../../store/use-answer.ts';
 import type { Project } from './project.ts';
+import { usePage } from '../../store/use-page.ts';
 
 /**
  * Lines and columns count from 1. A note without a column speaks of the whole line, and is written
@@ -69,10 +69,11 @@ function appliesTo(path: string, kind: Project['kind'] | undefined, { key }: Mis
  * the marks do not flicker.
  */
 function useReading({ path, text }: OpenFile): Reading {
+  const page = usePage();
   const [reading, setReading] = useState(unread);
   useEffect(() => {
     const read = async () => {
-      const mistakes = (await session.query({ query: 'check-yaml', text }))?.problems ?? [];
+      const mistakes = (await page.session.query({ query: 'check-yaml', text }))?.problems ?? [];
       const isYaml = !mistakes.some(({ key }) => isUnreadable(key));
       setReading((last) => ({
         path,
@@ -80,9 +81,9 @@ function useReading({ path, text }: OpenFile): Reading {
         objects: !isYaml && last.path === path ? last.objects : objectsIn(text),
       }));
     };
-    const timer = setTimeout(() => void read(), pauseMs);
+    const timer = setTimeout(() => page.errors.catch(read()), pauseMs);
     return () => clearTimeout(timer);
-  }, [path, text]);
+  }, [page, path, text]);
   return reading.path === path ? reading : unread;
 }
 

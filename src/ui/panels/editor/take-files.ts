@@ -2,27 +2,26 @@
 import { zipSync } from 'fflate';
 import { t } from 'i18next';
 import { bytesOfText } from '#api/meta/byte-text.ts';
-import { files, nameOf } from '../../store/files-store.ts';
-import { showNews } from '../../store/notices.ts';
-import { session } from '../../store/session-client.ts';
+import { nameOf } from '../../store/files-store.ts';
 import { download } from '../download.ts';
 import { cleanManifest } from './clean-objects.ts';
+import type { Page } from '../../store/page.ts';
 
 const save = (name: string, bytes: Uint8Array): void =>
   download(new File([new Uint8Array(bytes)], name));
 
-export const downloadFile = (path: string): void =>
-  save(path.slice(path.lastIndexOf('/') + 1), bytesOfText(files.texts()[path] ?? ''));
+export const downloadFile = (page: Page, path: string): void =>
+  save(path.slice(path.lastIndexOf('/') + 1), bytesOfText(page.files.texts()[path] ?? ''));
 
-export function downloadFolder(): void {
-  const entries = Object.entries(files.texts()).map(
+export function downloadFolder(page: Page): void {
+  const entries = Object.entries(page.files.texts()).map(
     ([path, text]) => [nameOf(path), bytesOfText(text)] as const,
   );
   save('terrarium-files.zip', zipSync(Object.fromEntries(entries)));
 }
 
-export async function downloadObjects(): Promise<void> {
-  const manifest = cleanManifest((await session.query({ query: 'objects' })) ?? []);
-  if (manifest === '') showNews(t('files.noObjects', { ns: 'desk' }));
+export async function downloadObjects(page: Page): Promise<void> {
+  const manifest = cleanManifest((await page.session.query({ query: 'objects' })) ?? []);
+  if (manifest === '') page.notices.showNews(t('files.noObjects', { ns: 'desk' }));
   else save('cluster.yaml', bytesOfText(manifest));
 }

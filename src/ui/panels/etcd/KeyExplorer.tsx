@@ -6,10 +6,10 @@ import { diffLines } from 'diff';
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import type { KeyVersion } from '#session/answers.ts';
 import { clock } from '../../i18n/format.ts';
-import { session } from '../../store/session-client.ts';
 import { EtcdKeys } from '../inspector/EtcdKeys.tsx';
 import { useAnswer } from '../../store/use-answer.ts';
 import { Button } from '../../design/Button.tsx';
+import { usePage } from '../../store/use-page.ts';
 import panels from '../panels.module.css';
 import css from './etcd.module.css';
 
@@ -32,6 +32,7 @@ export function KeyExplorer() {
 }
 
 function KeyHistory({ name }: { readonly name: string }) {
+  const page = usePage();
   const { t } = useTranslation('etcd');
   const versions = useAnswer({ query: 'key-history', key: name }) ?? [];
   const [chosen, setChosen] = useState<number>();
@@ -54,7 +55,7 @@ function KeyHistory({ name }: { readonly name: string }) {
                 type="button"
                 aria-pressed={each === version}
                 onClick={() => setChosen(each.revision)}
-                onDoubleClick={() => session.control({ control: 'seek', toMs: each.atMs })}
+                onDoubleClick={() => page.session.control({ control: 'seek', toMs: each.atMs })}
               >
                 {t('keys.revision', { revision: each.revision })}
                 <small>

@@ -5,11 +5,9 @@ import { useTranslation } from 'react-i18next';
 import { Flag } from 'lucide-react';
 import type { ProcessRecord, RaftRecord } from '#scene/records.ts';
 import { useProcessView } from '../../store/use-answer.ts';
-import { useRun } from '../../store/run-store.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { select } from '../../store/view-store.ts';
 import { rankQuorum, type MemberState, type Quorum } from './quorum.ts';
 import { processLook } from '../../pictures/machines/looks.ts';
+import { useScene, useRun, usePage } from '../../store/use-page.ts';
 import panels from '../panels.module.css';
 import css from './etcd.module.css';
 
@@ -124,6 +122,7 @@ function Member({
   readonly leads: boolean;
   readonly last: number;
 }) {
+  const page = usePage();
   const { t } = useTranslation('etcd');
   const { t: ui } = useTranslation();
   const { process, running, on, machine } = member;
@@ -149,7 +148,7 @@ function Member({
       data-member={machine}
       data-role={running ? raft.role : 'away'}
     >
-      <button type="button" onClick={() => select(process?.id ?? `machine:${machine}`)}>
+      <button type="button" onClick={() => page.view.select(process?.id ?? `machine:${machine}`)}>
         <strong>{machine}</strong>
         <span data-leads={leads}>
           {leads && <Flag size={11} aria-hidden="true" />}

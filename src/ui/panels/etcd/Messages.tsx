@@ -6,14 +6,15 @@ import type { InFlightMessage } from '#session/protocol.ts';
 import { Button } from '../../design/Button.tsx';
 import { clock } from '../../i18n/format.ts';
 import { delayMessage, dropMessage } from '../../store/actions.ts';
-import { useRun } from '../../store/run-store.ts';
-import { session } from '../../store/session-client.ts';
+import { useRun, usePage } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 import panels from '../panels.module.css';
 import css from './etcd.module.css';
 
 const holdMs = 2000;
 
 export function Messages() {
+  const page = usePage();
   const { t } = useTranslation('etcd');
   const playing = useRun((run) => run.playing);
   const nowMs = useRun((run) => (run.playing ? 0 : run.nowMs));
@@ -21,16 +22,18 @@ export function Messages() {
   const [messages, setMessages] = useState<readonly InFlightMessage[]>([]);
   const look = useCallback(
     () =>
-      void session
-        .query({ query: 'in-flight', family: 'raft' })
-        .then((found) => setMessages(found ?? [])),
-    [],
+      page.errors.catch(
+        page.session
+          .query({ query: 'in-flight', family: 'raft' })
+          .then((found) => setMessages(found ?? [])),
+      ),
+    [page],
   );
   useEffect(() => {
     if (!playing) look();
   }, [playing, nowMs, look]);
-  const next = () => session.control({ control: 'next-message', family: 'raft' });
-  const doTo = (work: Promise<unknown>) => void work.then(look);
+  const next = () => page.session.control({ control: 'next-message', family: 'raft' });
+  const doTo = (work: Promise<unknown>) => page.errors.catch(work.then(look));
   return (
     <>
       <p className={panels.soft}>{t('messages.about')}</p>
@@ -39,7 +42,7 @@ export function Messages() {
           {t('messages.next')}
         </Button>
         {!playing && messages.length > 0 && (
-          <Button onClick={() => doTo(dropAll(messages))}>{t('messages.dropAll')}</Button>
+          <Button onClick={() => doTo(dropAll(page, messages))}>{t('messages.dropAll')}</Button>
         )}
       </div>
       {playing || past ? (
@@ -51,8 +54,8 @@ export function Messages() {
               key={message.id}
               message={message}
               nowMs={nowMs}
-              drop={() => doTo(dropMessage(message))}
-              hold={() => doTo(delayMessage(message, holdMs))}
+              drop={() => doTo(dropMessage(page, message))}
+              hold={() => doTo(delayMessage(page, message, holdMs))}
             />
           ))}
           {messages.length === 0 && <li className={panels.soft}>{t('messages.none')}</li>}
@@ -62,8 +65,8 @@ export function Messages() {
   );
 }
 
-async function dropAll(messages: readonly InFlightMessage[]): Promise<void> {
-  for (const message of messages) await dropMessage(message);
+async function dropAll(page: Page, messages: readonly InFlightMessage[]): Promise<void> {
+  for (const message of messages) await dropMessage(page, message);
 }
 
 function Message({
@@ -77,15 +80,18 @@ function Message({
   readonly drop: () => void;
   readonly hold: () => void;
 }) {
+  const page = usePage();
   const { t } = useTranslation('etcd');
   const [body, setBody] = useState<string>();
   const read = () =>
     body === undefined
-      ? void session
-          .query({ query: 'message', id: message.id })
-          .then((answer) =>
-            setBody(JSON.stringify(answer?.body ?? null, undefined, 2).slice(0, 4000)),
-          )
+      ? page.errors.catch(
+          page.session
+            .query({ query: 'message', id: message.id })
+            .then((answer) =>
+              setBody(JSON.stringify(answer?.body ?? null, undefined, 2).slice(0, 4000)),
+            ),
+        )
       : setBody(undefined);
   return (
     <li data-message={message.id}>

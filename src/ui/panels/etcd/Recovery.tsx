@@ -3,15 +3,16 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
 import { loseDisk } from '../../store/actions.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { session } from '../../store/session-client.ts';
 import type { LostWrites } from '#session/protocol.ts';
 import { LineToRun } from '../LineToRun.tsx';
 import { drillLines, snapshotFile } from './drill.ts';
+import { useScene, usePage } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 import panels from '../panels.module.css';
 import css from './etcd.module.css';
 
 export function Recovery() {
+  const page = usePage();
   const { t } = useTranslation('etcd');
   const machines = useScene((scene) => scene.machines);
   const lines = drillLines(machines.values());
@@ -27,7 +28,7 @@ export function Recovery() {
           <li key={n} data-step={step}>
             <p>{t(`recovery.step.${step}`, { machine })}</p>
             {line === undefined ? (
-              <Button kind="danger" onClick={() => void loseAll(masters)}>
+              <Button kind="danger" onClick={() => page.errors.catch(loseAll(page, masters))}>
                 {t('recovery.lose')}
               </Button>
             ) : (
@@ -45,12 +46,15 @@ const maxShown = 40;
 
 /** Lists the writes that the snapshot lacks. Leases come last, because they change constantly. */
 function Lost({ machine }: { readonly machine: string }) {
+  const page = usePage();
   const { t } = useTranslation('etcd');
   const [answer, setAnswer] = useState<LostWrites | 'none'>();
   const look = () =>
-    void session
-      .query({ query: 'lost-writes', machine, snapshot: snapshotFile })
-      .then((found) => setAnswer(found ?? 'none'));
+    page.errors.catch(
+      page.session
+        .query({ query: 'lost-writes', machine, snapshot: snapshotFile })
+        .then((found) => setAnswer(found ?? 'none')),
+    );
   const isLease = (key: string): boolean => key.startsWith('/registry/leases/');
   const writes =
     answer === undefined || answer === 'none'
@@ -79,6 +83,6 @@ function Lost({ machine }: { readonly machine: string }) {
   );
 }
 
-async function loseAll(masters: readonly string[]): Promise<void> {
-  for (const machine of masters) await loseDisk(machine, '/var/lib/etcd');
+async function loseAll(page: Page, masters: readonly string[]): Promise<void> {
+  for (const machine of masters) await loseDisk(page, machine, '/var/lib/etcd');
 }

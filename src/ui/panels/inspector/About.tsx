@@ -4,10 +4,10 @@ import { selects } from '#scene/impact.ts';
 import { jobOf, policyAgent } from '#scene/well-known.ts';
 import { isNodeRole } from '../../pictures/machines/layout.ts';
 import { chipProcess, processLook, sideOf } from '../../pictures/machines/looks.ts';
-import { useRun } from '../../store/run-store.ts';
-import { hasStandIn, useScene } from '../../store/scene-store.ts';
+import { hasStandIn } from '../../store/scene-store.ts';
 import { parseThing } from '../../store/view-store.ts';
 import { NetworkSummary } from './NetworkSummary.tsx';
+import { useRun, useScene } from '../../store/use-page.ts';
 import css from '../panels.module.css';
 
 type Lookup = (key: string, options?: Record<string, unknown>) => string;

@@ -1,8 +1,8 @@
 // "Why there": the scheduler's verdict on every node in a pod's last scheduling cycle.
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useScene } from '../../store/scene-store.ts';
 import { useProcessView } from '../../store/use-answer.ts';
+import { useScene } from '../../store/use-page.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
 

@@ -1,7 +1,7 @@
 // The detail tabs of the selected thing.
 import { useState, type ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { containerProcess, hasStandIn, useScene } from '../../store/scene-store.ts';
+import { containerProcess, hasStandIn } from '../../store/scene-store.ts';
 import { PresentOnly } from '../PresentOnly.tsx';
 import { parseThing } from '../../store/view-store.ts';
 import { EtcdKeys } from './EtcdKeys.tsx';
@@ -15,6 +15,7 @@ import { Gaps } from './Gaps.tsx';
 import { HealthChecks } from './HealthChecks.tsx';
 import { StandIn } from './StandIn.tsx';
 import { cloudBalancer } from '#scene/well-known.ts';
+import { useScene } from '../../store/use-page.ts';
 
 type DetailTab =
   | 'why'

@@ -12,7 +12,8 @@ import { processLook } from '../../pictures/machines/looks.ts';
 import { wiresBeside } from '../../pictures/machines/WireLayer.tsx';
 import { bytes, cpu } from '../../i18n/format.ts';
 import type { SceneState } from '../../store/scene-store.ts';
-import { select } from '../../store/view-store.ts';
+import { usePage } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 import css from '../panels.module.css';
 
 /** A row without a value is not shown. */
@@ -26,7 +27,8 @@ export function Facts({
   readonly record: SceneRecord;
   readonly state: SceneState;
 }) {
-  const rows = rowsOf(record, state).filter(([, first]) => first);
+  const page = usePage();
+  const rows = rowsOf(page, record, state).filter(([, first]) => first);
   return (
     <details className={css.facts}>
       <summary>{t('facts', { ns: 'about' })}</summary>
@@ -44,8 +46,8 @@ export function Facts({
   );
 }
 
-const link = (id: string, text: string) => (
-  <button type="button" className={css.link} onClick={() => select(id)}>
+const link = (page: Page, id: string, text: string) => (
+  <button type="button" className={css.link} onClick={() => page.view.select(id)}>
     {text}
   </button>
 );
@@ -60,14 +62,14 @@ const identityOf = ({ identity }: WireRecord) =>
 const statusOf = (process: ProcessRecord, on = true) =>
   t(`state.${processLook(process, on)}`, { code: process.exitCode ?? 0 });
 
-function rowsOf(record: SceneRecord, state: SceneState): readonly Row[] {
+function rowsOf(page: Page, record: SceneRecord, state: SceneState): readonly Row[] {
   switch (record.table) {
     case 'machine':
-      return machineRows(record, state);
+      return machineRows(page, record, state);
     case 'process':
-      return processRows(record, state);
+      return processRows(page, record, state);
     case 'pod':
-      return podRows(record);
+      return podRows(page, record);
     case 'wire':
       return wiresBeside(state.wires.values(), record).map((wire) => [
         t(`family.${wire.family}`),
@@ -87,6 +89,7 @@ function rowsOf(record: SceneRecord, state: SceneState): readonly Row[] {
 }
 
 function machineRows(
+  page: Page,
   { name, address, on, images }: MachineRecord,
   state: SceneState,
 ): readonly Row[] {
@@ -112,19 +115,21 @@ function machineRows(
     [t('machine.cached'), ...images.map((image) => `${image.name} (${bytes(image.sizeBytes)})`)],
     [
       t('inspector.processes'),
-      ...processes.map((process) => link(process.id, `${process.name} (${statusOf(process, on)})`)),
+      ...processes.map((process) =>
+        link(page, process.id, `${process.name} (${statusOf(process, on)})`),
+      ),
     ],
-    [t('inspector.pods'), ...pods.map((pod) => link(pod.id, `${pod.name} (${pod.status})`))],
+    [t('inspector.pods'), ...pods.map((pod) => link(page, pod.id, `${pod.name} (${pod.status})`))],
   ];
 }
 
-function processRows(process: ProcessRecord, state: SceneState): readonly Row[] {
+function processRows(page: Page, process: ProcessRecord, state: SceneState): readonly Row[] {
   const { machine, name, raft } = process;
   const wires = [...state.wires.values()].filter(({ from, to }) =>
     [from, to].some((end) => end.machine === machine && end.process === name),
   );
   return [
-    [t('inspector.node'), link(`machine:${machine}`, machine)],
+    [t('inspector.node'), link(page, `machine:${machine}`, machine)],
     [t('inspector.status'), statusOf(process, state.machines.get(machine)?.on)],
     [t('inspector.incarnation'), t('inspector.times', { count: process.incarnation })],
     [t('inspector.lease'), process.lease],
@@ -137,16 +142,16 @@ function processRows(process: ProcessRecord, state: SceneState): readonly Row[] 
       t('inspector.wires'),
       ...wires
         .slice(0, maxValues)
-        .map((wire) => link(wire.id, `${wireName(wire)} (${identityOf(wire)})`)),
+        .map((wire) => link(page, wire.id, `${wireName(wire)} (${identityOf(wire)})`)),
     ],
   ];
 }
 
-function podRows(pod: PodRecord): readonly Row[] {
+function podRows(page: Page, pod: PodRecord): readonly Row[] {
   return [
     [t('inspector.status'), pod.status],
     [t('inspector.namespace'), pod.namespace],
-    [t('inspector.node'), pod.node && link(`machine:${pod.node}`, pod.node)],
+    [t('inspector.node'), pod.node && link(page, `machine:${pod.node}`, pod.node)],
     ['IP', pod.ip],
     ownerRow(pod),
     [t('inspector.restarts'), String(pod.restarts)],

@@ -2,8 +2,7 @@
 // the difference.
 import { useTranslation } from 'react-i18next';
 import { computeGaps, type Gap } from '#scene/gaps.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { select } from '../../store/view-store.ts';
+import { useScene, usePage } from '../../store/use-page.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
 
@@ -11,6 +10,7 @@ const maxRows = 40;
 
 /** With `uid`, shows only that object and the objects that it owns. */
 export function Gaps({ uid }: { readonly uid?: string }) {
+  const page = usePage();
   const { t } = useTranslation('about', { keyPrefix: 'gaps' });
   const { objects, pods } = useScene((scene) => scene);
   const all = computeGaps([...objects.values()], pods.values());
@@ -46,7 +46,11 @@ export function Gaps({ uid }: { readonly uid?: string }) {
             data-open={gap.wanted !== gap.present || gap.isRolling || gap.unready > 0}
           >
             <td>
-              <button type="button" className={panels.link} onClick={() => select(gap.object.id)}>
+              <button
+                type="button"
+                className={panels.link}
+                onClick={() => page.view.select(gap.object.id)}
+              >
                 {gap.object.kind} {gap.object.name}
               </button>
             </td>

@@ -3,13 +3,11 @@
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
-import { recordOf, useScene } from '../../store/scene-store.ts';
+import { recordOf } from '../../store/scene-store.ts';
 import { actionsFor } from '../../pictures/thing-actions.ts';
-import { useView } from '../../store/view-store.ts';
 import { refOf } from '#scene/apps/catalog.ts';
 import type { Space } from '#scene/apps/graph.ts';
 import { ProblemNote } from '../../pictures/ProblemNote.tsx';
-import { useApps } from '../../store/apps-store.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
 import { Access } from './Access.tsx';
 import { Links } from './Links.tsx';
@@ -17,6 +15,7 @@ import { About } from './About.tsx';
 import { Details } from './Details.tsx';
 import { Facts } from './Facts.tsx';
 import { Software } from './Software.tsx';
+import { useView, useScene, useApps, usePage } from '../../store/use-page.ts';
 import css from '../panels.module.css';
 
 /** The workload of a pod that is in trouble. A ready pod does not share its workload's problems. */
@@ -30,6 +29,7 @@ const ownerOfPod = (spaces: readonly Space[], id: string): string =>
     )?.ref ?? '';
 
 export function InspectorPanel() {
+  const page = usePage();
   const { t } = useTranslation('about');
   const selected = useView((view) => view.selected);
   const state = useScene((scene) => scene);
@@ -42,7 +42,7 @@ export function InspectorPanel() {
       ? refOf(record.kind, record.namespace, record.name)
       : ownerOfPod(spaces, selected);
   const problems = all.filter(({ object, affects }) => object === ref || affects.includes(ref));
-  const { main = [], more, forecast = [] } = actionsFor(selected) ?? {};
+  const { main = [], more, forecast = [] } = actionsFor(page, selected) ?? {};
   const buttons = main.filter((item) => item !== false);
   return (
     <div

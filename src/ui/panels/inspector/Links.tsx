@@ -2,7 +2,7 @@
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
 import { describeLinks } from '../../pictures/apps/links.ts';
-import { useApps } from '../../store/apps-store.ts';
+import { useApps } from '../../store/use-page.ts';
 import css from './inspector.module.css';
 
 export function Links({ of }: { readonly of: string }) {

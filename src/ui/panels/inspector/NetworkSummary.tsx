@@ -3,9 +3,9 @@ import { useTranslation } from 'react-i18next';
 import type { Service } from '#api/generated/core-v1.ts';
 import type { NetworkPolicy } from '#api/generated/networking-v1.ts';
 import type { ObjectRecord } from '#scene/records.ts';
-import { useScene } from '../../store/scene-store.ts';
 import { useAnswer } from '../../store/use-answer.ts';
 import { describePolicy, describeService } from './network-texts.ts';
+import { useScene } from '../../store/use-page.ts';
 import css from './inspector.module.css';
 
 export function NetworkSummary({

@@ -2,12 +2,12 @@
 // wires; in words here, as a line on the picture.
 import { useEffect, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { scene, useScene } from '../../store/scene-store.ts';
 import type { Place } from '../../store/types.ts';
-import { showWay } from '../../store/view-store.ts';
 import panels from '../panels.module.css';
 import { targetsOf } from '../browser/targets.ts';
 import { useAnswer } from '../../store/use-answer.ts';
+import { useScene, usePage } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 import css from './inspector.module.css';
 
 interface WayHop {
@@ -38,6 +38,7 @@ const always = ['kubernetes.default:443', 'kube-dns.kube-system:53'];
 
 /** `from`: a pod's record id or a machine's name; `start`: where that is drawn. */
 export function PacketWay({ from, start }: { readonly from: string; readonly start: Place }) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const listId = useId();
   const services = useScene((scene) =>
@@ -51,11 +52,13 @@ export function PacketWay({ from, start }: { readonly from: string; readonly sta
   const to = typed ?? targets[0] ?? '';
   const way = useAnswer(to.trim() === '' ? undefined : { query: 'path', from, to: to.trim() });
   useEffect(() => {
-    showWay(
-      way === undefined ? [] : placesOf({ machine: start.machine, process: start.process }, way),
+    page.view.showWay(
+      way === undefined
+        ? []
+        : placesOf(page, { machine: start.machine, process: start.process }, way),
     );
-  }, [way, start.machine, start.process]);
-  useEffect(() => () => showWay([]), []);
+  }, [page, way, start.machine, start.process]);
+  useEffect(() => () => page.view.showWay([]), [page]);
   return (
     <>
       <label className={css.target}>
@@ -99,8 +102,8 @@ export function PacketWay({ from, start }: { readonly from: string; readonly sta
   );
 }
 
-function placesOf(start: Place, { hops, process: taker = '' }: Way): readonly Place[] {
-  const { podsByNode } = scene.store.getState();
+function placesOf(page: Page, start: Place, { hops, process: taker = '' }: Way): readonly Place[] {
+  const { podsByNode } = page.scene.state;
   const places: Place[] = [start];
   for (const { machine, kind, what } of hops) {
     // Names are looked up where the packet starts, a wire is what lies between two places, and a

@@ -6,9 +6,11 @@ import { chipProgram } from '../../pictures/machines/layout.ts';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { softwareMenu } from '../../store/switch-cluster.ts';
 import { useProcessView } from '../../store/use-answer.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from '../panels.module.css';
 
 export function Software({ process }: { readonly process: ProcessRecord }) {
+  const page = usePage();
   const { t } = useTranslation('about');
   const isProxy = chipProgram(process) === 'kube-proxy';
   // The process knows best: the reader may have changed its ConfigMap.
@@ -18,7 +20,7 @@ export function Software({ process }: { readonly process: ProcessRecord }) {
       : undefined,
   );
   if (!isProxy && chipProgram(process) !== 'containerd') return null;
-  const menu = softwareMenu(isProxy ? 'proxyMode' : 'runtime');
+  const menu = softwareMenu(page, isProxy ? 'proxyMode' : 'runtime');
   return (
     <>
       <p className={css.about}>

@@ -7,11 +7,11 @@ import type { PodRecord } from '#scene/records.ts';
 import { Button } from '../../design/Button.tsx';
 import { Field } from '../../design/Field.tsx';
 import { runAndTell } from '../../store/actions.ts';
-import { useScene } from '../../store/scene-store.ts';
 import { useAnswer } from '../../store/use-answer.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
 import { findTemplateOwner, tellingLine } from './tell-stand-in.ts';
+import { useScene, usePage } from '../../store/use-page.ts';
 
 const examples: Readonly<Record<string, string>> = {
   'listens-after': '40s',
@@ -29,6 +29,7 @@ const examples: Readonly<Record<string, string>> = {
 };
 
 export function StandIn({ pod }: { readonly pod: PodRecord }) {
+  const page = usePage();
   const { t } = useTranslation('about', { keyPrefix: 'tell' });
   const objects = useScene((scene) => scene.objects);
   const stored = useAnswer({
@@ -57,7 +58,7 @@ export function StandIn({ pod }: { readonly pod: PodRecord }) {
       data-stand-in
       onSubmit={(event) => {
         event.preventDefault();
-        void runAndTell(line);
+        page.errors.catch(runAndTell(page, line));
       }}
     >
       <p className={panels.soft}>{t('about', owner)}</p>

@@ -4,10 +4,9 @@ import { useTranslation } from 'react-i18next';
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import { clock } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
-import { session } from '../../store/session-client.ts';
 import { useAnswer, useProcessView } from '../../store/use-answer.ts';
 import { reasonFor } from '#scene/reason.ts';
-import { useScene } from '../../store/scene-store.ts';
+import { useScene, usePage } from '../../store/use-page.ts';
 import panels from '../panels.module.css';
 import css from './inspector.module.css';
 
@@ -138,6 +137,7 @@ export function Logs({ machine, process }: { readonly machine: string; readonly 
 
 /** The causal chain back to the user's input. Each step links to its moment. */
 export function Why({ of }: { readonly of: string }) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const say = useSay();
   const steps = useAnswer({ query: 'why', of });
@@ -158,7 +158,7 @@ export function Why({ of }: { readonly of: string }) {
             <li key={step.event}>
               <button
                 type="button"
-                onClick={() => session.control({ control: 'seek', toMs: step.atMs })}
+                onClick={() => page.session.control({ control: 'seek', toMs: step.atMs })}
                 title={t('inspector.goto')}
               >
                 <time>{clock(step.atMs)}</time>

@@ -6,6 +6,7 @@ import type { Ask, StepProse } from '#lesson/lesson.ts';
 import { answer } from './lesson-store.ts';
 import css from './ask.module.css';
 import { Inlines, plainText } from './Prose.tsx';
+import { usePage } from '../../store/use-page.ts';
 
 /** The id of the form. Its button stands in the card's footer, where it is always in view. */
 export const orderForm = 'lesson-order';
@@ -21,6 +22,7 @@ export function AskBox(props: AskProps) {
 }
 
 function Choose({ ask, texts, answered }: AskProps) {
+  const page = usePage();
   // An author tends to put the right option in the same place.
   const [options] = useState(() => shuffle(ask.options));
   return (
@@ -30,7 +32,7 @@ function Choose({ ask, texts, answered }: AskProps) {
           <button
             type="button"
             aria-pressed={answered?.[0] === option}
-            onClick={() => answer([option])}
+            onClick={() => answer(page, [option])}
             data-option={option}
           >
             <Inlines inlines={texts[option]} />
@@ -47,6 +49,7 @@ function shuffle(options: readonly string[]): readonly string[] {
 }
 
 function Order({ ask, texts, answered }: AskProps) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const [list, setList] = useState<readonly string[]>(answered ?? ask.options);
   const move = (index: number, by: number) => {
@@ -62,7 +65,7 @@ function Order({ ask, texts, answered }: AskProps) {
       className={css.ordering}
       onSubmit={(event) => {
         event.preventDefault();
-        answer(list);
+        answer(page, list);
       }}
     >
       <ol className={css.order}>

@@ -3,79 +3,41 @@
 import { strToU8, zipSync } from 'fflate';
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import * as v from 'valibot';
-import { create } from 'zustand';
-import { persist } from 'zustand/middleware';
 import type { LessonProse, LessonFiles } from '#lesson/lesson.ts';
-import { filesSchema, packLesson } from '#lesson/pack.ts';
+import { packLesson } from '#lesson/pack.ts';
 import { parseLesson } from '#lesson/parse-lesson.ts';
-import { draftLesson, draftTask, type Mark } from '#lesson/record.ts';
+import { draftLesson, draftTask } from '#lesson/record.ts';
 import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
-import { runStore } from '../../store/run-store.ts';
-import { session } from '../../store/session-client.ts';
-import { settingsStore } from '../../store/settings.ts';
-import { setTellsAtOnce } from '../../store/story-store.ts';
 import { CopyButton } from './CopyButton.tsx';
-import { lastEntryId, lastOutput, view } from './lesson-cluster.ts';
 import { openForeignLesson } from './lesson-store.ts';
 import { proseOf } from '../../store/lesson-library.ts';
 import { linkTo } from './links.ts';
 import { Prose } from './Prose.tsx';
+import { Recording } from './recording.ts';
+import { useStoreState } from '../../store/store.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './shelf.module.css';
 
-interface Draft {
-  /** Empty unless a recording is running. */
-  readonly marks: readonly Mark[];
-  readonly printedBefore: number;
-  readonly files: LessonFiles;
-}
-
-const useDraft = create<Draft>()(
-  persist((): Draft => ({ marks: [], printedBefore: 0, files: {} }), {
-    name: 'terrarium.lesson-draft',
-    partialize: ({ files }) => files,
-    merge: (kept, draft) => (v.is(filesSchema, kept) ? { ...draft, files: kept } : draft),
-  }),
-);
-
-// An undo, or another cluster, discards the steps whose actions are gone.
-session.onRestart(({ inputs }) =>
-  useDraft.setState(({ marks }) => ({
-    marks: marks.filter((mark) => mark.inputs <= inputs.length && mark.atMs <= view.nowMs),
-  })),
-);
-
-function addMark(): void {
-  const { marks, printedBefore } = useDraft.getState();
-  const { nowMs, inputs } = runStore.getState();
-  const mark = {
-    atMs: nowMs,
-    inputs,
-    records: [...view.records()],
-    printed: lastOutput(printedBefore) ?? '',
-  };
-  useDraft.setState({ marks: [...marks, mark], printedBefore: lastEntryId() });
-}
-
 export function Author() {
+  const page = usePage();
   const { t } = useTranslation('lesson');
-  const { marks, files } = useDraft();
+  const recording = page.part(Recording);
+  const { marks, files } = useStoreState(recording, (state) => state);
   const [isEditing, setEditing] = useState(false);
   const isRecording = marks.length > 0;
   const hasDraft = Object.keys(files).length > 0;
   // A story would replace this card after every action.
-  useEffect(() => setTellsAtOnce(!isRecording), [isRecording]);
+  useEffect(() => page.story.setTellsAtOnce(!isRecording), [page, isRecording]);
   const finish = async (draft: typeof draftLesson): Promise<void> => {
-    if (runStore.getState().inputs !== marks.at(-1)?.inputs) addMark();
-    const [start, ...ends] = useDraft.getState().marks;
-    useDraft.setState({ marks: [] });
+    if (page.run.state.inputs !== marks.at(-1)?.inputs) recording.addMark();
+    const [start, ...ends] = recording.takeMarks();
     if (start === undefined || ends.length === 0) return;
     const words = {
       ...t('write.draft', { returnObjects: true }),
-      language: settingsStore.getState().language,
+      language: page.settings.state.language,
     };
-    useDraft.setState({ files: draft(await session.run(), [start, ...ends], words) });
+    recording.setFiles(draft(await page.session.readRun(), [start, ...ends], words));
     setEditing(true);
   };
   return (
@@ -83,16 +45,16 @@ export function Author() {
       <p role="status">
         {isRecording ? t('write.recording', { step: marks.length }) : t('write.about')}
       </p>
-      <Button kind="primary" onClick={addMark}>
+      <Button kind="primary" onClick={() => recording.addMark()}>
         {t(isRecording ? 'write.endStep' : 'write.record')}
       </Button>
       {isRecording && (
-        <Button onClick={() => void finish(draftLesson)}>
+        <Button onClick={() => page.errors.catch(finish(draftLesson))}>
           {t(hasDraft ? 'write.replace' : 'write.finish')}
         </Button>
       )}
       {isRecording && (
-        <Button onClick={() => void finish(draftTask)}>
+        <Button onClick={() => page.errors.catch(finish(draftTask))}>
           {t(hasDraft ? 'write.replaceByTask' : 'write.finishTask')}
         </Button>
       )}
@@ -103,6 +65,7 @@ export function Author() {
 }
 
 function Editor({ files, close }: { readonly files: LessonFiles; readonly close: () => void }) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const [name, setName] = useState(Object.keys(files)[0] ?? '');
   const { value: lesson, problems } = useMemo(() => parseLesson(files), [files]);
@@ -126,7 +89,7 @@ function Editor({ files, close }: { readonly files: LessonFiles; readonly close:
           spellCheck={false}
           value={files[name]}
           onChange={(event) =>
-            useDraft.setState({ files: { ...files, [name]: event.target.value } })
+            page.part(Recording).setFiles({ ...files, [name]: event.target.value })
           }
         />
         <div tabIndex={0} data-preview>
@@ -138,14 +101,14 @@ function Editor({ files, close }: { readonly files: LessonFiles; readonly close:
       </div>
       {lesson !== undefined && (
         <div className={css.actions}>
-          <Button kind="primary" onClick={() => openForeignLesson(lesson)}>
+          <Button kind="primary" onClick={() => openForeignLesson(page, lesson)}>
             {t('write.try')}
           </Button>
           <Button onClick={() => download(lesson.id, files)}>{t('write.download')}</Button>
           <CopyButton
             key={files[name]}
             label={t('write.copy')}
-            makeText={() => linkTo('lesson-files', packLesson(files))}
+            makeText={() => linkTo(page, 'lesson-files', packLesson(files))}
           />
         </div>
       )}

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
+import { usePage } from '../../store/use-page.ts';
 import css from './shelf.module.css';
 
 interface Props {
@@ -12,6 +13,7 @@ interface Props {
 }
 
 export function CopyButton({ label, makeText, isQuiet = false }: Props) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const [made, setMade] = useState<{
     readonly text: string;
@@ -29,7 +31,7 @@ export function CopyButton({ label, makeText, isQuiet = false }: Props) {
   const Press = isQuiet ? 'button' : Button;
   return (
     <div className={css.copy}>
-      <Press type="button" onClick={() => void copy()}>
+      <Press type="button" onClick={() => page.errors.catch(copy())}>
         {label}
       </Press>
       {made !== undefined && (

@@ -3,14 +3,13 @@ import { useTranslation } from 'react-i18next';
 import type { Incident, LessonProse } from '#lesson/lesson.ts';
 import { actionsBetween, dayMs, type Milestone } from '#lesson/on-call.ts';
 import { span } from '../../i18n/format.ts';
-import { useRun } from '../../store/run-store.ts';
 import { CopyButton } from './CopyButton.tsx';
-import { useLesson } from '../../store/lesson-state.ts';
 import css from './lesson.module.css';
 import { linkTo } from './links.ts';
 import { Inlines } from './Prose.tsx';
 import { Replay } from './Replay.tsx';
 import { packReplay } from './replay-link.ts';
+import { useLesson, usePage, useRun } from '../../store/use-page.ts';
 import shelf from './shelf.module.css';
 
 export function Debrief({
@@ -22,6 +21,7 @@ export function Debrief({
   readonly incident: Incident;
   readonly prose: LessonProse;
 }) {
+  const page = usePage();
   const { t, i18n } = useTranslation('lesson');
   const attempt = useLesson((state) => state.attempt);
   const isForeign = useLesson((state) => state.isForeign);
@@ -59,11 +59,11 @@ export function Debrief({
         <>
           <CopyButton
             label={t('onCall.copyResult')}
-            makeText={() => `Terrarium ${name}: ${result}\n${linkTo('lesson', id)}`}
+            makeText={() => `Terrarium ${name}: ${result}\n${linkTo(page, 'lesson', id)}`}
           />
           <CopyButton
             label={t('onCall.copyReplay')}
-            makeText={async () => linkTo('replay', await packReplay(id, attempt))}
+            makeText={async () => linkTo(page, 'replay', await packReplay(page, id, attempt))}
           />
         </>
       )}

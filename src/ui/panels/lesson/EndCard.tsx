@@ -3,15 +3,15 @@ import { useTranslation } from 'react-i18next';
 import type { Lesson, LessonProse } from '#lesson/lesson.ts';
 import { resultOf } from '#lesson/marks.ts';
 import { Button } from '../../design/Button.tsx';
-import { useSettings } from '../../store/settings.ts';
 import { Debrief } from './Debrief.tsx';
 import { EarlierSteps } from './EarlierSteps.tsx';
 import css from './lesson.module.css';
-import { leaveLesson, startLesson, useLesson } from './lesson-store.ts';
+import { leaveLesson, startLesson } from './lesson-store.ts';
 import { lessonAfter } from '../../store/lesson-library.ts';
 import { Printed } from './Printed.tsx';
 import { Inlines, Prose } from './Prose.tsx';
 import { Terms } from './Terms.tsx';
+import { useSettings, useLesson, usePage } from '../../store/use-page.ts';
 
 export function EndCard({
   lesson,
@@ -20,6 +20,7 @@ export function EndCard({
   readonly lesson: Lesson;
   readonly prose: LessonProse;
 }) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
   const library = useLesson((state) => state.library);
@@ -73,13 +74,13 @@ export function EndCard({
         <Terms blocks={prose.end.blocks} texts={Object.values(prose.end.texts)} />
       </div>
       <footer className={css.footer}>
-        <Button onClick={leaveLesson} data-all-lessons>
+        <Button onClick={() => leaveLesson(page)} data-all-lessons>
           {t('all')}
         </Button>
         {next !== undefined && (
           <Button
             kind="primary"
-            onClick={() => void startLesson(next.id)}
+            onClick={() => page.errors.catch(startLesson(page, next.id))}
             data-next-lesson={next.id}
           >
             {isShared ? t('onCall.tryIt') : t('nextLesson', { title: next.prose[language]?.title })}

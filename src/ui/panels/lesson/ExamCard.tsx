@@ -4,23 +4,22 @@ import { useTranslation } from 'react-i18next';
 import type { Exam } from '#lesson/exam.ts';
 import { Button } from '../../design/Button.tsx';
 import { clock } from '../../i18n/format.ts';
-import { changeQuestion } from '../../store/lesson-state.ts';
-import { useRun } from '../../store/run-store.ts';
-import { session } from '../../store/session-client.ts';
 import { handIn, openQuestion } from './exam-store.ts';
 import css from './lesson.module.css';
-import { restartStep, useLesson } from './lesson-store.ts';
+import { restartStep } from './lesson-store.ts';
 import { scrollTo } from './Prose.tsx';
 import { Obstacles } from './StepCard.tsx';
 import task from './task.module.css';
 import { Preparing } from './TaskCard.tsx';
 import { Situation, TaskGoals, type TaskProps } from './TaskParts.tsx';
+import { useLesson, useRun, usePage } from '../../store/use-page.ts';
 
 export function ExamCard({
   exam,
   at,
   ...props
 }: TaskProps & { readonly exam: Exam; readonly at: number }) {
+  const page = usePage();
   const { t } = useTranslation(['practice', 'lesson']);
   const isRunning = useLesson((state) => state.phase === 'running');
   const isPaused = useRun((run) => !run.playing);
@@ -48,7 +47,7 @@ export function ExamCard({
               key={question.id}
               type="button"
               aria-current={index === at}
-              onClick={() => void openQuestion(index)}
+              onClick={() => page.errors.catch(openQuestion(page, index))}
               data-question={index + 1}
               data-touched={isTouched(index)}
             >
@@ -61,7 +60,9 @@ export function ExamCard({
         <TaskGoals {...props} verdict={{}} />
         <Obstacles />
         {isRunning && isPaused && (
-          <Button onClick={() => session.control({ control: 'play' })}>{t('lesson:play')}</Button>
+          <Button onClick={() => page.session.control({ control: 'play' })}>
+            {t('lesson:play')}
+          </Button>
         )}
         {isAsking && (
           <div className={task.ask} role="alert" ref={scrollTo}>
@@ -71,14 +72,18 @@ export function ExamCard({
                 flagged: questions.filter((each) => each.isFlagged === true).length,
               })}
             </p>
-            <Button kind="primary" onClick={() => void handIn()} data-hand-in="now">
+            <Button
+              kind="primary"
+              onClick={() => page.errors.catch(handIn(page))}
+              data-hand-in="now"
+            >
               {t('exam.handInNow')}
             </Button>
             <Button onClick={() => setAsking(false)}>{t('exam.goOn')}</Button>
           </div>
         )}
         <p className={css.ways}>
-          <button type="button" onClick={restartStep} data-restart-step>
+          <button type="button" onClick={() => restartStep(page)} data-restart-step>
             {t('restart')}
           </button>
           {!isLast && (
@@ -91,7 +96,7 @@ export function ExamCard({
       <footer className={css.footer}>
         <Button
           aria-pressed={isFlagged}
-          onClick={() => changeQuestion(at, { isFlagged: !isFlagged })}
+          onClick={() => page.lesson.changeQuestion(at, { isFlagged: !isFlagged })}
           data-flag
         >
           {t('exam.flag')}
@@ -100,7 +105,9 @@ export function ExamCard({
         {isRunning && (
           <Button
             kind="primary"
-            onClick={() => (isLast ? setAsking(true) : void openQuestion(at + 1))}
+            onClick={() =>
+              isLast ? setAsking(true) : page.errors.catch(openQuestion(page, at + 1))
+            }
             data-next
           >
             {t(isLast ? 'exam.handIn' : 'exam.next')}
@@ -113,14 +120,15 @@ export function ExamCard({
 
 /** Hands the exam in when the time is up. */
 export function TimeLeft({ endsAtMs }: { readonly endsAtMs: number }) {
+  const page = usePage();
   const { t } = useTranslation('practice');
   const [nowMs, setNowMs] = useState(() => Date.now());
   useEffect(() => {
     const timer = setInterval(
-      () => (Date.now() < endsAtMs ? setNowMs(Date.now()) : void handIn()),
+      () => (Date.now() < endsAtMs ? setNowMs(Date.now()) : page.errors.catch(handIn(page))),
       1000,
     );
     return () => clearInterval(timer);
-  }, [endsAtMs]);
+  }, [page, endsAtMs]);
   return <time role="timer">{t('exam.left', { time: clock(endsAtMs - nowMs).slice(0, -4) })}</time>;
 }

@@ -13,16 +13,17 @@ import {
 } from '#lesson/exam.ts';
 import { Button } from '../../design/Button.tsx';
 import { randomSeed, type Library } from '../../store/lesson-library.ts';
-import { isExamRunning, useLesson } from '../../store/lesson-state.ts';
-import { useSettings } from '../../store/settings.ts';
+import { isExamRunning } from '../../store/lesson-state.ts';
 import { continueExam, gradeQuestion, reviewQuestion, startExam } from './exam-store.ts';
 import { TimeLeft } from './ExamCard.tsx';
 import css from './lesson.module.css';
 import shelf from './shelf.module.css';
 import { Row } from './ShelfEntry.tsx';
+import { useLesson, usePage, useSettings } from '../../store/use-page.ts';
 import task from './task.module.css';
 
 export function ExamShelf({ library }: { readonly library: Library }) {
+  const page = usePage();
   const { t } = useTranslation('practice');
   const { exam } = useLesson((state) => state.progress);
   const isRunning = isExamRunning(exam);
@@ -31,7 +32,11 @@ export function ExamShelf({ library }: { readonly library: Library }) {
       {isRunning && (
         <section className={shelf.today}>
           <TimeLeft endsAtMs={exam.endsAtMs} />
-          <Button kind="primary" onClick={() => void continueExam()} data-continue-exam>
+          <Button
+            kind="primary"
+            onClick={() => page.errors.catch(continueExam(page))}
+            data-continue-exam
+          >
             {t('exam.goOn')}
           </Button>
         </section>
@@ -60,6 +65,7 @@ export function ExamEntry({
   readonly plan: Omit<ExamPlan, 'seed'> & Partial<ExamPlan>;
   readonly score?: number | undefined;
 }) {
+  const page = usePage();
   const { t } = useTranslation('practice');
   const isRunning = useLesson((state) => isExamRunning(state.progress.exam));
   return (
@@ -68,16 +74,23 @@ export function ExamEntry({
       mark={examSizes[plan.size].tasks}
       title={t(`exam.${plan.size}`, { name: plan.curriculum.toUpperCase() })}
       facts={[t('exam.size', examSizes[plan.size]), score !== undefined && `${score} %`]}
-      open={() => void (isRunning ? continueExam() : startExam({ seed: randomSeed(), ...plan }))}
+      open={() =>
+        page.errors.catch(
+          isRunning ? continueExam(page) : startExam(page, { seed: randomSeed(), ...plan }),
+        )
+      }
     />
   );
 }
 
 function LastResult({ library }: { readonly library: Library }) {
+  const page = usePage();
   const { t } = useTranslation('practice');
   const { exam } = useLesson((state) => state.progress);
   const waiting = exam?.questions.findIndex(({ verdict }) => verdict === undefined) ?? -1;
-  useEffect(() => void (waiting >= 0 && gradeQuestion(waiting)), [waiting]);
+  useEffect(() => {
+    if (waiting >= 0) page.errors.catch(gradeQuestion(page, waiting));
+  }, [page, waiting]);
   if (exam === undefined) return null;
   if (waiting < 0) return <Result exam={exam} library={library} />;
   return (
@@ -88,6 +101,7 @@ function LastResult({ library }: { readonly library: Library }) {
 }
 
 function Result({ exam, library }: { readonly exam: Exam; readonly library: Library }) {
+  const page = usePage();
   const { t } = useTranslation('practice');
   const language = useSettings((settings) => settings.language);
   const total = countPoints(exam.questions);
@@ -135,7 +149,7 @@ function Result({ exam, library }: { readonly exam: Exam; readonly library: Libr
             title={library.tasks.find((each) => each.id === id)?.title[language] ?? id}
             facts={[t(isSolved(verdict) ? 'exam.solved' : 'exam.missed')]}
             action={t('exam.review')}
-            open={() => void reviewQuestion(at)}
+            open={() => page.errors.catch(reviewQuestion(page, at))}
           />
         ))}
       </ul>

@@ -4,12 +4,11 @@ import type { StepState } from '#lesson/judge.ts';
 import type { LessonCheck, StepProse } from '#lesson/lesson.ts';
 import { actionsBetween } from '#lesson/on-call.ts';
 import { span } from '../../i18n/format.ts';
-import { useRun } from '../../store/run-store.ts';
 import { GoalPicture } from './GoalPicture.tsx';
-import { useLesson } from '../../store/lesson-state.ts';
 import css from './lesson.module.css';
 import { Inlines, scrollTo } from './Prose.tsx';
 import { Saw } from './Saw.tsx';
+import { useLesson, useRun } from '../../store/use-page.ts';
 
 export function Goals({
   state: { step, checks, verdict },

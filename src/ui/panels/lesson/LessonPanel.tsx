@@ -1,23 +1,23 @@
 // The card of the course: its map, or the lesson that is being taken. It fills the height it is
 // given; its buttons are always in view.
 import { useEffect } from 'react';
-import { useSettings } from '../../store/settings.ts';
 import { EndCard } from './EndCard.tsx';
 import { ExamCard } from './ExamCard.tsx';
 import css from './lesson.module.css';
-import { loadLibrary, useLesson } from './lesson-store.ts';
 import { proseOf } from '../../store/lesson-library.ts';
 import { Shelf } from './Shelf.tsx';
 import { StepCard } from './StepCard.tsx';
 import { TaskCard } from './TaskCard.tsx';
 import { TaskEnd } from './TaskEnd.tsx';
 import type { TaskProps } from './TaskParts.tsx';
+import { useLesson, useSettings, usePage } from '../../store/use-page.ts';
 
 export function LessonPanel() {
+  const page = usePage();
   const phase = useLesson((state) => state.phase);
   const lesson = useLesson((state) => state.lesson);
   const language = useSettings((settings) => settings.language);
-  useEffect(() => void loadLibrary(), []);
+  useEffect(() => page.errors.catch(page.lesson.loadLibrary()), [page]);
   const prose = lesson === undefined ? undefined : proseOf(lesson, language);
   const isTaken = phase !== 'list' && lesson !== undefined && prose !== undefined;
   return (

@@ -3,15 +3,20 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { gap } from '#lesson/lesson.ts';
 import { runLine } from '../../store/actions.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './lesson.module.css';
 
 export function LineToComplete({ line }: { readonly line: string }) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const parts = line.split(gap);
   const [typed, setTyped] = useState(parts.slice(1).map(() => ''));
   const isWhole = typed.every((text) => text.trim() !== '');
   const run = (): void => {
-    if (isWhole) void runLine(parts.map((part, at) => part + (typed[at]?.trim() ?? '')).join(''));
+    if (isWhole)
+      page.errors.catch(
+        runLine(page, parts.map((part, at) => part + (typed[at]?.trim() ?? '')).join('')),
+      );
   };
   return (
     <span className={css.fill} role="group" aria-label={t('fill.label')} data-fill>

@@ -3,9 +3,10 @@
 import { useEffect } from 'react';
 import { excerpt } from '#lesson/staging.ts';
 import type { Staging } from '#lesson/lesson.ts';
-import { files, pathOf, useFiles } from '../../store/files-store.ts';
+import { pathOf } from '../../store/files-store.ts';
 import css from './lesson.module.css';
 import { Inlines } from './Prose.tsx';
+import { useFiles, usePage } from '../../store/use-page.ts';
 
 interface Props {
   readonly manifest: NonNullable<Staging['manifest']>;
@@ -14,9 +15,11 @@ interface Props {
 }
 
 export function Manifest({ manifest: { file, marks }, original }: Props) {
+  const page = usePage();
   // While no tab is open, Files may still hold the disk of an earlier lesson.
-  useEffect(() => void files.refresh(), [file]);
-  const lines = excerpt(useFiles().saved[pathOf(file)] ?? original, marks);
+  useEffect(() => page.errors.catch(page.files.refresh()), [page, file]);
+  const saved = useFiles((files) => files.saved[pathOf(file)]);
+  const lines = excerpt(saved ?? original, marks);
   return (
     <figure className={css.manifest} data-manifest={file}>
       <figcaption>

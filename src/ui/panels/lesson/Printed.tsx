@@ -5,19 +5,18 @@ import { useTranslation } from 'react-i18next';
 import { useIsWide } from '../../design/wide.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import { hasColumns } from '../../store/terminal-screen.ts';
-import { useTerminal } from '../../store/terminal-store.ts';
-import { useView } from '../../store/view-store.ts';
 import { AnsiText } from '../terminal/AnsiText.tsx';
 import { lastOutput } from './lesson-cluster.ts';
-import { useLesson } from '../../store/lesson-state.ts';
+import { useLesson, useTerminal, useView, usePage } from '../../store/use-page.ts';
 import css from './lesson.module.css';
 
 const maxLines = 8;
 
 export function Printed() {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const after = useLesson((state) => state.printedBefore);
-  const text = useTerminal(() => lastOutput(after));
+  const text = useTerminal(() => lastOutput(page, after));
   const isBusy = useTerminal((state) => Object.values(state.busy).includes(true));
   const lines = useTerminal((state) => state.history.length);
   const line = useTerminal((state) => state.history.at(-1));
@@ -42,7 +41,7 @@ export function Printed() {
           <AnsiText text={text === '' ? t(isBusy ? 'noOutputYet' : 'noOutput') : text} />
         </pre>
       )}
-      <button type="button" onClick={() => showPanel('terminal')}>
+      <button type="button" onClick={() => showPanel(page, 'terminal')}>
         {count <= maxLines ? t('openTerminal') : t('readInTerminal', { lines: count })}
       </button>
     </div>

@@ -5,11 +5,11 @@ import { useTranslation } from 'react-i18next';
 import type { Block, Inline } from '#lesson/lesson.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import { runLine } from '../../store/actions.ts';
-import { files, pathOf } from '../../store/files-store.ts';
-import { useLesson } from '../../store/lesson-state.ts';
+import { pathOf } from '../../store/files-store.ts';
 import css from './lesson.module.css';
 import { LineToComplete, Words } from './LineToComplete.tsx';
 import { Scene } from './Scene.tsx';
+import { usePage, useLesson } from '../../store/use-page.ts';
 
 export function Prose({ blocks }: { readonly blocks: readonly Block[] }) {
   return (
@@ -42,6 +42,7 @@ function BlockOf({ block }: { readonly block: Block }) {
 }
 
 export function Inlines({ inlines }: { readonly inlines: readonly Inline[] | undefined }) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   return inlines?.map((inline, index) => {
     switch (inline.kind) {
@@ -66,7 +67,7 @@ export function Inlines({ inlines }: { readonly inlines: readonly Inline[] | und
             type="button"
             className={css.run}
             title={t('run')}
-            onClick={() => void runLine(inline.line)}
+            onClick={() => page.errors.catch(runLine(page, inline.line))}
           >
             <CommandText line={inline.line} />
           </button>
@@ -98,13 +99,14 @@ function Text({ text }: { readonly text: string }) {
 
 /** The name of one of the lesson's manifests opens it in the editor. */
 function Code({ text }: { readonly text: string }) {
+  const page = usePage();
   const manifest = useLesson(({ lesson }) =>
     text.endsWith('.yaml') ? lesson?.files[text] : undefined,
   );
   if (manifest === undefined) return <CommandText line={text} />;
   const open = (): void => {
-    files.open(pathOf(text), manifest);
-    showPanel('files');
+    page.files.open(pathOf(text), manifest);
+    showPanel(page, 'files');
   };
   return (
     <button type="button" className={css.link} onClick={open}>
@@ -115,13 +117,14 @@ function Code({ text }: { readonly text: string }) {
 
 /** The name of a tool opens that tool. */
 function Label({ textKey }: { readonly textKey: string }) {
+  const page = usePage();
   const name = <strong>{i18next.t(textKey as 'ui:menu.powerOff')}</strong>;
   const panel = (['files', 'terminal', 'browser', 'etcd'] as const).find(
     (each) => textKey === `page:dock.${each}`,
   );
   if (panel === undefined) return name;
   return (
-    <button type="button" className={css.link} onClick={() => showPanel(panel)}>
+    <button type="button" className={css.link} onClick={() => showPanel(page, panel)}>
       {name}
     </button>
   );

@@ -3,14 +3,15 @@
 import { useTranslation } from 'react-i18next';
 import type { Block, Inline } from '#lesson/lesson.ts';
 import { proseOf } from '../../store/lesson-library.ts';
-import { isInExam, useLesson } from '../../store/lesson-state.ts';
-import { useSettings } from '../../store/settings.ts';
+import { isInExam } from '../../store/lesson-state.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import { TimeLeft } from './ExamCard.tsx';
 import css from './lesson.module.css';
 import { plainText, Prose } from './Prose.tsx';
+import { useSettings, useLesson, usePage } from '../../store/use-page.ts';
 
 export function Reminder() {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
   const lesson = useLesson((state) => (state.phase === 'running' ? state.lesson : undefined));
@@ -26,7 +27,7 @@ export function Reminder() {
       <button
         type="button"
         className={css.reminderDone}
-        onClick={() => showPanel('lesson')}
+        onClick={() => showPanel(page, 'lesson')}
         data-reminder="done"
       >
         <span role="status">✓ {t('reminder.done')}</span>

@@ -5,8 +5,8 @@ import { useTranslation } from 'react-i18next';
 import type { Moment } from '#scene/moments.ts';
 import { Button } from '../../design/Button.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { session } from '../../store/session-client.ts';
 import { scrollTo } from './Prose.tsx';
+import { usePage } from '../../store/use-page.ts';
 import shelf from './shelf.module.css';
 
 export interface Stop {
@@ -28,6 +28,7 @@ export function Replay({
   readonly stops: readonly Stop[];
   readonly label: string;
 }) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const say = useSay();
   const [shown, setShown] = useState<{ readonly index: number; readonly playsOn: boolean }>();
@@ -35,13 +36,13 @@ export function Replay({
   const count = stops.length;
   useEffect(() => {
     if (shown === undefined) return undefined;
-    session.control({ control: toMs === undefined ? 'play' : 'pause' });
-    session.control(toMs === undefined ? { control: 'live' } : { control: 'seek', toMs });
+    page.session.control({ control: toMs === undefined ? 'play' : 'pause' });
+    page.session.control(toMs === undefined ? { control: 'live' } : { control: 'seek', toMs });
     if (!shown.playsOn) return undefined;
     const index = shown.index + 1;
     const timer = setTimeout(() => setShown({ index, playsOn: index < count }), readingMs);
     return () => clearTimeout(timer);
-  }, [shown, toMs, count]);
+  }, [page, shown, toMs, count]);
   const isPlaying = shown?.playsOn === true;
   return (
     <>

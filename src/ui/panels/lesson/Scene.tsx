@@ -4,11 +4,11 @@ import { useState } from 'react';
 import { Play, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { disasters } from '#scene/story/disasters.ts';
-import { pageUrl } from '../../store/address.ts';
-import { useSettings } from '../../store/settings.ts';
+import { useSettings, usePage } from '../../store/use-page.ts';
 import css from './pictures.module.css';
 
 export function Scene({ story, caption }: { readonly story: string; readonly caption: string }) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const lang = useSettings((settings) => settings.language);
   const theme = useSettings((settings) => settings.theme);
@@ -43,7 +43,7 @@ export function Scene({ story, caption }: { readonly story: string; readonly cap
           <Play size={16} fill="currentColor" aria-hidden="true" />
         )}
       </button>
-      {isOpen && <iframe title={caption} src={`${pageUrl}?${query}`} />}
+      {isOpen && <iframe title={caption} src={`${page.address.pageUrl}?${query}`} />}
     </figure>
   );
 }

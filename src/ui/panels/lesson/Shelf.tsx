@@ -1,25 +1,27 @@
 // The map of the course: its sections, how long each lesson takes, what is done, and where one
 // stopped.
-import { lazy, Suspense } from 'react';
+import { lazy } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findDue } from '#lesson/marks.ts';
 import { computeStreak, incidentOfDay } from '#lesson/on-call.ts';
 import { Button } from '../../design/Button.tsx';
-import { useSettings } from '../../store/settings.ts';
 import { CopyButton } from './CopyButton.tsx';
 import { ExamShelf } from './ExamShelf.tsx';
 import css from './lesson.module.css';
-import { chooseShelf, shelves, today, useLesson } from '../../store/lesson-state.ts';
+import { shelves, today } from '../../store/lesson-state.ts';
 import { incidentsOf, lessonIds, type Library } from '../../store/lesson-library.ts';
 import { openTodaysIncident, progressLink } from './links.ts';
 import shelf from './shelf.module.css';
 import { ShelfEntry } from './ShelfEntry.tsx';
 import { Standing } from './Standing.tsx';
 import { TaskShelf } from './TaskShelf.tsx';
+import { useLesson, usePage, useSettings } from '../../store/use-page.ts';
+import { Part } from '../../design/Part.tsx';
 
 const Author = lazy(() => import('./Author.tsx').then((module) => ({ default: module.Author })));
 
 export function Shelf() {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const library = useLesson((state) => state.library);
   const shown = useLesson((state) => state.shelf);
@@ -33,7 +35,7 @@ export function Shelf() {
             key={name}
             type="button"
             aria-pressed={name === shown}
-            onClick={() => chooseShelf(name)}
+            onClick={() => page.lesson.chooseShelf(name)}
             data-shelf={name}
           >
             {t(`${name}.title`)}
@@ -44,13 +46,18 @@ export function Shelf() {
       {shown === 'tasks' && <TaskShelf library={library} />}
       {shown === 'exam' && <ExamShelf library={library} />}
       {shown === 'onCall' && <OnCall library={library} />}
-      <Suspense>{shown === 'write' && <Author />}</Suspense>
+      {shown === 'write' && (
+        <Part name="author">
+          <Author />
+        </Part>
+      )}
     </div>
   );
 }
 
 /** Opens at the lesson to take next: the one opened last, or the first unfinished one after it. */
 function Course({ library }: { readonly library: Library }) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
   const { done, left, last } = useLesson((state) => state.progress);
@@ -95,13 +102,14 @@ function Course({ library }: { readonly library: Library }) {
         </details>
       ))}
       {done.length + Object.keys(left).length > 0 && (
-        <CopyButton label={t('course.carry')} makeText={progressLink} />
+        <CopyButton label={t('course.carry')} makeText={() => progressLink(page)} />
       )}
     </>
   );
 }
 
 function OnCall({ library }: { readonly library: Library }) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const language = useSettings((settings) => settings.language);
   const days = useLesson((state) => state.progress.days);
@@ -116,7 +124,7 @@ function OnCall({ library }: { readonly library: Library }) {
           {streak > 0 && ` · ${t('onCall.streak', { count: streak })}`}
         </small>
         <strong>{incidentOfDay(incidents, today())?.lesson.prose[language]?.title}</strong>
-        <Button kind="primary" onClick={() => openTodaysIncident(library)} data-today>
+        <Button kind="primary" onClick={() => openTodaysIncident(page, library)} data-today>
           {t(days.includes(today()) ? 'onCall.again' : 'onCall.start')}
         </Button>
       </section>

@@ -1,9 +1,9 @@
 // One line of the course's map: a lesson, an incident, a task or an exam.
 import { useTranslation } from 'react-i18next';
-import { useSettings } from '../../store/settings.ts';
 import css from './lesson.module.css';
-import { continueLesson, startLesson, startTask, useLesson } from './lesson-store.ts';
+import { continueLesson, startLesson, startTask } from './lesson-store.ts';
 import { scrollTo } from './Prose.tsx';
+import { useSettings, useLesson, usePage } from '../../store/use-page.ts';
 
 interface RowProps {
   readonly id: string;
@@ -61,6 +61,7 @@ interface EntryProps {
 }
 
 export function ShelfEntry({ id, number, isNext = false, seed }: EntryProps) {
+  const page = usePage();
   const { t } = useTranslation(['lesson', 'practice']);
   const language = useSettings((settings) => settings.language);
   const lesson = useLesson((state) => state.library?.lessons[id]);
@@ -79,7 +80,11 @@ export function ShelfEntry({ id, number, isNext = false, seed }: EntryProps) {
       : isDone && t(isAlone ? 'practice:doneAlone' : 'done'),
   ];
   const open = () =>
-    void (seed === undefined ? (isBegun ? continueLesson : startLesson)(id) : startTask(id, seed));
+    page.errors.catch(
+      seed === undefined
+        ? (isBegun ? continueLesson : startLesson)(page, id)
+        : startTask(page, id, seed),
+    );
   const title = lesson?.prose[language]?.title ?? task?.title[language];
   if (title === undefined) return null;
   return (

@@ -3,10 +3,10 @@
 import { useTranslation } from 'react-i18next';
 import { findDue } from '#lesson/marks.ts';
 import { incidentsOf, tasksOf, type Library } from '../../store/lesson-library.ts';
-import { today, useLesson } from '../../store/lesson-state.ts';
-import { useSettings } from '../../store/settings.ts';
+import { today } from '../../store/lesson-state.ts';
 import css from './lesson.module.css';
 import { ShelfEntry } from './ShelfEntry.tsx';
+import { useSettings, useLesson } from '../../store/use-page.ts';
 import task from './task.module.css';
 
 /** More would push the course off the card. The others follow when these are done. */

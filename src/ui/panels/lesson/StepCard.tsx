@@ -7,10 +7,6 @@ import type { Lesson, LessonProse } from '#lesson/lesson.ts';
 import { nowYou } from '#lesson/staging.ts';
 import { Button } from '../../design/Button.tsx';
 import { isWithoutPicture } from '../../store/lesson-state.ts';
-import { useRun } from '../../store/run-store.ts';
-import { useStory } from '../../store/story-store.ts';
-import { session } from '../../store/session-client.ts';
-import { useTerminal } from '../../store/terminal-store.ts';
 import { Task } from './Task.tsx';
 import { AskBox, orderForm } from './AskBox.tsx';
 import { EarlierSteps } from './EarlierSteps.tsx';
@@ -26,7 +22,6 @@ import {
   showMe,
   skipWait,
   turnPictureOn,
-  useLesson,
 } from './lesson-store.ts';
 import { Manifest } from './Manifest.tsx';
 import { Printed } from './Printed.tsx';
@@ -34,6 +29,7 @@ import { Inlines, plainText, Prose, scrollTo } from './Prose.tsx';
 import { Needs } from './TaskParts.tsx';
 import { Terms } from './Terms.tsx';
 import { useStaging } from './use-staging.ts';
+import { useLesson, useTerminal, usePage, useStory, useRun } from '../../store/use-page.ts';
 
 export function StepCard({
   lesson,
@@ -42,6 +38,7 @@ export function StepCard({
   readonly lesson: Lesson;
   readonly prose: LessonProse;
 }) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const step = useLesson((state) => (state.rebuildsTo === undefined ? state.step : undefined));
   const index = useLesson((state) => state.rebuildsTo ?? state.stepIndex);
@@ -59,7 +56,7 @@ export function StepCard({
   const isDone = step?.done === true;
   // The outcome appears below the goals, which is off screen on a small display. Late output pushes
   // it down again.
-  const lastEntry = useTerminal(lastEntryId);
+  const lastEntry = useTerminal(() => lastEntryId(page));
   useEffect(() => {
     if (isDone) scrollTo(outcome.current);
   }, [isDone, index, lastEntry]);
@@ -117,7 +114,7 @@ export function StepCard({
               </p>
             )}
             {isBlind && (
-              <Button onClick={turnPictureOn} data-show-picture>
+              <Button onClick={() => turnPictureOn(page)} data-show-picture>
                 {t('onCall.showPicture')}
               </Button>
             )}
@@ -166,11 +163,11 @@ export function StepCard({
         {step !== undefined && <EarlierSteps lesson={lesson} prose={prose} count={index} />}
         {lesson.incident !== undefined && <Needs lesson={lesson} />}
         <p className={css.ways}>
-          <button type="button" onClick={leaveLesson} data-all-lessons>
+          <button type="button" onClick={() => leaveLesson(page)} data-all-lessons>
             {t('all')}
           </button>
           {!isBlocked && step?.done === false && step.checks.length > 0 && (
-            <button type="button" onClick={restartStep} data-restart-step>
+            <button type="button" onClick={() => restartStep(page)} data-restart-step>
               {t('restart')}
             </button>
           )}
@@ -218,6 +215,7 @@ function GuessBox({ guess, prose }: { readonly guess: Guess; readonly prose: Les
 
 /** Names the obstacles that block the step, and offers to restore the cluster. */
 export function Obstacles() {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const obstacles = useLesson((state) => state.obstacles);
   const isElsewhere = useLesson((state) => state.isElsewhere);
@@ -237,7 +235,7 @@ export function Obstacles() {
           ))}
         </>
       )}
-      <Button onClick={restartStep} data-restart-step>
+      <Button onClick={() => restartStep(page)} data-restart-step>
         {t(isElsewhere ? 'obstacle.back' : 'obstacle.repair')}
       </Button>
     </div>
@@ -245,6 +243,7 @@ export function Obstacles() {
 }
 
 function Footer() {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const step = useLesson((state) => state.step);
   const isLast = useLesson((state) => state.stepIndex + 1 === state.lesson?.steps.length);
@@ -262,12 +261,12 @@ function Footer() {
         </Button>
       )}
       {isOpen && hints < step.step.hints.length && (
-        <Button onClick={showHint} data-hint>
+        <Button onClick={() => showHint(page)} data-hint>
           {t('hint')}
         </Button>
       )}
       {isOpen && (
-        <Button onClick={showMe} disabled={!canShow} data-show-me>
+        <Button onClick={() => showMe(page)} disabled={!canShow} data-show-me>
           {t('showMe')}
         </Button>
       )}
@@ -277,10 +276,11 @@ function Footer() {
 }
 
 export function CheckButton() {
+  const page = usePage();
   const { t } = useTranslation('practice');
   const isChecking = useLesson((state) => state.isChecking || state.isShowing);
   return (
-    <Button kind="primary" onClick={check} disabled={isChecking} data-check-goals>
+    <Button kind="primary" onClick={() => check(page)} disabled={isChecking} data-check-goals>
       {t(isChecking ? 'checking' : 'check')}
     </Button>
   );
@@ -298,6 +298,7 @@ interface MainButtonProps {
 const guardMs = 500;
 
 function MainButton({ isDone, isLast }: MainButtonProps) {
+  const page = usePage();
   const { t } = useTranslation('lesson');
   const canSkip = useLesson((state) => state.canSkip);
   const canCheck = useLesson(
@@ -323,7 +324,7 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
   if (!isDone && canCheck) return <CheckButton />;
   if (!isDone && !isPlaying)
     return (
-      <Button kind="primary" onClick={() => session.control({ control: 'play' })} data-play-on>
+      <Button kind="primary" onClick={() => page.session.control({ control: 'play' })} data-play-on>
         {t('play')}
       </Button>
     );
@@ -331,7 +332,7 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
     return (
       <Button
         kind={isOutage === true || isOverdue ? 'plain' : 'primary'}
-        onClick={skipWait}
+        onClick={() => skipWait(page)}
         disabled={isSkipping}
         data-skip-wait
       >
@@ -339,7 +340,7 @@ function MainButton({ isDone, isLast }: MainButtonProps) {
       </Button>
     );
   return (
-    <Button kind="primary" disabled={!isDone || isGuarded} onClick={nextStep} data-next>
+    <Button kind="primary" disabled={!isDone || isGuarded} onClick={() => nextStep(page)} data-next>
       {t(isLast ? 'finish' : 'next')}
     </Button>
   );

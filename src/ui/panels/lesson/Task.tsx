@@ -5,6 +5,7 @@ import type { Action, Block } from '#lesson/lesson.ts';
 import { perform } from './lesson-store.ts';
 import css from './lesson.module.css';
 import { CommandText, Prose } from './Prose.tsx';
+import { usePage } from '../../store/use-page.ts';
 
 interface TaskProps {
   readonly blocks: readonly Block[];
@@ -54,9 +55,10 @@ function ActionButtons({ solution }: { readonly solution: readonly Action[] }) {
 }
 
 function ActionButton({ action }: { readonly action: Action }) {
+  const page = usePage();
   const { t } = useTranslation(['lesson', 'ui', 'picture']);
   const button = (label: React.ReactNode) => (
-    <button type="button" className={css.run} onClick={() => perform(action)} data-action>
+    <button type="button" className={css.run} onClick={() => perform(page, action)} data-action>
       {label}
     </button>
   );

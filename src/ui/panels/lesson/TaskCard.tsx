@@ -4,17 +4,19 @@ import { useTranslation } from 'react-i18next';
 import type { Lesson } from '#lesson/lesson.ts';
 import { Button } from '../../design/Button.tsx';
 import { clock } from '../../i18n/format.ts';
-import { useRun } from '../../store/run-store.ts';
 import { CopyButton } from './CopyButton.tsx';
 import css from './lesson.module.css';
-import { leaveLesson, restartStep, showHint, startTask, useLesson } from './lesson-store.ts';
+import { leaveLesson, restartStep, showHint, startTask } from './lesson-store.ts';
 import { linkTo } from './links.ts';
 import { Inlines, scrollTo } from './Prose.tsx';
 import { CheckButton, Obstacles } from './StepCard.tsx';
 import task from './task.module.css';
 import { Needs, partsOf, Situation, Solution, TaskGoals, type TaskProps } from './TaskParts.tsx';
+import { useLesson, usePage, useRun } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 
 export function TaskCard(props: TaskProps) {
+  const page = usePage();
   const { t } = useTranslation(['practice', 'lesson']);
   const { lesson } = props;
   const { step, section } = partsOf(props);
@@ -60,21 +62,21 @@ export function TaskCard(props: TaskProps) {
         <Obstacles />
         <Needs lesson={lesson} />
         <div className={css.ways}>
-          <button type="button" onClick={leaveLesson} data-all-lessons>
+          <button type="button" onClick={() => leaveLesson(page)} data-all-lessons>
             {t('all')}
           </button>
-          <button type="button" onClick={restartStep} data-restart-step>
+          <button type="button" onClick={() => restartStep(page)} data-restart-step>
             {t('restart')}
           </button>
           {!isForeign && (
-            <button type="button" onClick={() => startAnother(lesson)} data-another>
+            <button type="button" onClick={() => startAnother(page, lesson)} data-another>
               {t('another')}
             </button>
           )}
           {!isForeign && (
             <CopyButton
               label={t('copy')}
-              makeText={() => linkTo('task', `${lesson.id}:${lesson.setup.seed}`)}
+              makeText={() => linkTo(page, 'task', `${lesson.id}:${lesson.setup.seed}`)}
               isQuiet
             />
           )}
@@ -82,12 +84,12 @@ export function TaskCard(props: TaskProps) {
       </div>
       <footer className={css.footer}>
         {isRunning && left > 0 && (
-          <Button onClick={showHint} data-hint>
+          <Button onClick={() => showHint(page)} data-hint>
             {t('lesson:hint')}
           </Button>
         )}
         {isRunning && left === 0 && (
-          <Button onClick={showHint} data-show-me>
+          <Button onClick={() => showHint(page)} data-show-me>
             {t('showSolution')}
           </Button>
         )}
@@ -98,8 +100,8 @@ export function TaskCard(props: TaskProps) {
 }
 
 /** The next seed has the next cause. */
-export function startAnother({ id, setup }: Lesson): void {
-  void startTask(id, setup.seed + 1);
+export function startAnother(page: Page, { id, setup }: Lesson): void {
+  page.errors.catch(startTask(page, id, setup.seed + 1));
 }
 
 export function Preparing() {

@@ -5,16 +5,17 @@ import { useTranslation } from 'react-i18next';
 import { isSolved } from '#lesson/exam.ts';
 import { actionsBetween } from '#lesson/on-call.ts';
 import { Button } from '../../design/Button.tsx';
-import { runStore } from '../../store/run-store.ts';
 import css from './lesson.module.css';
-import { leaveLesson, useLesson } from './lesson-store.ts';
+import { leaveLesson } from './lesson-store.ts';
 import { Inlines, Prose } from './Prose.tsx';
 import { Replay } from './Replay.tsx';
 import task from './task.module.css';
 import { startAnother } from './TaskCard.tsx';
 import { Needs, partsOf, Situation, Solution, TaskGoals, type TaskProps } from './TaskParts.tsx';
+import { useLesson, usePage } from '../../store/use-page.ts';
 
 export function TaskEnd(props: TaskProps) {
+  const page = usePage();
   const { t } = useTranslation('practice');
   const { lesson, prose } = props;
   const { verdict = {}, wasHelped, question } = useLesson((state) => state.attempt);
@@ -46,11 +47,14 @@ export function TaskEnd(props: TaskProps) {
         <Needs lesson={lesson} />
       </div>
       <footer className={css.footer}>
-        <Button onClick={leaveLesson} data-all-lessons={question === undefined || undefined}>
+        <Button
+          onClick={() => leaveLesson(page)}
+          data-all-lessons={question === undefined || undefined}
+        >
           {t(question === undefined ? 'all' : 'exam.back')}
         </Button>
         {!isForeign && (
-          <Button kind="primary" onClick={() => startAnother(lesson)} data-another>
+          <Button kind="primary" onClick={() => startAnother(page, lesson)} data-another>
             {t('another')}
           </Button>
         )}
@@ -63,11 +67,12 @@ export function TaskEnd(props: TaskProps) {
 const effectMs = 15_000;
 
 function OwnAttempt() {
+  const page = usePage();
   const { t } = useTranslation('practice');
   const startedMs = useLesson((state) => state.stepStartedMs);
   // What the learner types during the review is not part of the attempt.
   const stops = useMemo(() => {
-    const actions = actionsBetween(runStore.getState().moments, startedMs, Infinity);
+    const actions = actionsBetween(page.run.state.moments, startedMs, Infinity);
     const after = actions.map((action, at) => ({
       id: `action-${at}`,
       atMs: Math.max(
@@ -77,7 +82,7 @@ function OwnAttempt() {
       actions: [action],
     }));
     return [{ id: 'start', atMs: startedMs, title: t('attempt.start'), actions: [] }, ...after];
-  }, [startedMs, t]);
+  }, [page, startedMs, t]);
   return (
     <section className={task.attempt}>
       <h3>{t('attempt.title')}</h3>

@@ -4,11 +4,11 @@ import { useTranslation } from 'react-i18next';
 import { isHidden } from '#lesson/actions.ts';
 import type { Action, Lesson, LessonProse, LessonStep, StepProse } from '#lesson/lesson.ts';
 import type { Verdict } from '#lesson/trial.ts';
-import { useSettings } from '../../store/settings.ts';
 import css from './lesson.module.css';
-import { startLesson, useLesson } from './lesson-store.ts';
+import { startLesson } from './lesson-store.ts';
 import { Inlines, Prose } from './Prose.tsx';
 import { Saw } from './Saw.tsx';
+import { useSettings, useLesson, usePage } from '../../store/use-page.ts';
 import task from './task.module.css';
 
 export interface TaskProps {
@@ -91,6 +91,7 @@ export function Solution({ lesson }: { readonly lesson: Lesson }) {
 
 /** The lessons that a task or an incident builds on. */
 export function Needs({ lesson }: { readonly lesson: Lesson }) {
+  const page = usePage();
   const { t } = useTranslation('practice');
   const language = useSettings((settings) => settings.language);
   const library = useLesson((state) => state.library);
@@ -107,7 +108,11 @@ export function Needs({ lesson }: { readonly lesson: Lesson }) {
       </summary>
       {needed.map(({ id, prose }) => (
         <p key={id}>
-          <button type="button" className={css.link} onClick={() => void startLesson(id)}>
+          <button
+            type="button"
+            className={css.link}
+            onClick={() => page.errors.catch(startLesson(page, id))}
+          >
             {prose[language]?.title}
           </button>
           {done.includes(id) && ' ✓'}

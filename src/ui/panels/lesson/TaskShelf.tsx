@@ -3,12 +3,11 @@ import { useTranslation } from 'react-i18next';
 import { allExams, examName } from '#lesson/exam.ts';
 import { tasksOf, type Library } from '../../store/lesson-library.ts';
 import { scoreKey } from '../../store/lesson-progress.ts';
-import { useLesson } from '../../store/lesson-state.ts';
-import { useSettings } from '../../store/settings.ts';
 import { ExamEntry } from './ExamShelf.tsx';
 import css from './lesson.module.css';
 import shelf from './shelf.module.css';
 import { ShelfEntry } from './ShelfEntry.tsx';
+import { useSettings, useLesson } from '../../store/use-page.ts';
 
 export function TaskShelf({ library }: { readonly library: Library }) {
   const { t } = useTranslation('practice');

@@ -2,10 +2,9 @@
 // took it a week ago.
 import { useTranslation } from 'react-i18next';
 import type { Block, Inline } from '#lesson/lesson.ts';
-import { useSettings } from '../../store/settings.ts';
-import { useLesson } from '../../store/lesson-state.ts';
 import css from './lesson.module.css';
 import { plainText, scrollTo } from './Prose.tsx';
+import { useSettings, useLesson } from '../../store/use-page.ts';
 
 /** A Korean noun may go on with a particle, but 리스너 is no 리스. */
 const wordEnd = '(?:(?![a-z가-힣])|[이가은는을를과와의에로으도만인예였들처부까나라보마끼])';

@@ -13,81 +13,82 @@ import { mark } from '#lesson/marks.ts';
 import { trialOf, verdictOf, type Verdict } from '#lesson/trial.ts';
 import { findLesson } from '../../store/lesson-library.ts';
 import { scoreKey } from '../../store/lesson-progress.ts';
-import {
-  changeQuestion,
-  chooseShelf,
-  isExamRunning,
-  lessonStore,
-  loadLibrary,
-  setProgress,
-  today,
-} from '../../store/lesson-state.ts';
-import { session } from '../../store/session-client.ts';
+import { isExamRunning, today } from '../../store/lesson-state.ts';
 import { leaveLesson, openReview, resumeLesson } from './lesson-store.ts';
+import type { Page } from '../../store/page.ts';
 
 /** In a real exam a cluster goes on while one works on the next task. Virtual milliseconds. */
 const afterwardsMs = 60_000;
 
-const present = () => lessonStore.getState().progress.exam;
+const present = (page: Page) => page.lesson.state.progress.exam;
 
-export async function startExam(plan: ExamPlan): Promise<void> {
-  const { curricula, tasks } = await loadLibrary();
+export async function startExam(page: Page, plan: ExamPlan): Promise<void> {
+  const { curricula, tasks } = await page.lesson.loadLibrary();
   const curriculum = curricula.find(({ id }) => id === plan.curriculum);
   if (curriculum === undefined) return;
   const endsAtMs = Date.now() + examSizes[plan.size].minutes * 60_000;
-  setProgress({
+  page.lesson.setProgress({
     exam: { ...plan, endsAtMs, questions: drawQuestions(plan, curriculum, tasks), at: 0 },
   });
-  await openQuestion(0);
+  await openQuestion(page, 0);
 }
 
 /** False if no exam is running. */
-export async function continueExam(): Promise<boolean> {
-  const exam = present();
-  if (isExamRunning(exam)) return openQuestion(exam.at);
-  await handIn();
+export async function continueExam(page: Page): Promise<boolean> {
+  const exam = present(page);
+  if (isExamRunning(exam)) return openQuestion(page, exam.at);
+  await handIn(page);
   return false;
 }
 
-export async function openQuestion(at: number): Promise<boolean> {
-  const task = await taskOf(present()?.questions[at]);
-  const exam = present();
+export async function openQuestion(page: Page, at: number): Promise<boolean> {
+  const task = await taskOf(page, present(page)?.questions[at]);
+  const exam = present(page);
   if (task === undefined || exam === undefined) return false;
-  setProgress({ exam: { ...exam, at } });
-  await resumeLesson(task, { seed: task.setup.seed, question: at }, exam.questions[at]?.saved);
+  page.lesson.setProgress({ exam: { ...exam, at } });
+  await resumeLesson(
+    page,
+    task,
+    { seed: task.setup.seed, question: at },
+    exam.questions[at]?.saved,
+  );
   return true;
 }
 
 /** Ends the exam and shows its result, which `gradeExam` fills in. */
-export async function handIn(): Promise<void> {
-  await loadLibrary();
-  leaveLesson();
-  const exam = present();
-  if (isExamRunning(exam)) setProgress({ exam: { ...exam, endsAtMs: Date.now() } });
-  chooseShelf('exam');
+export async function handIn(page: Page): Promise<void> {
+  await page.lesson.loadLibrary();
+  leaveLesson(page);
+  const exam = present(page);
+  if (isExamRunning(exam)) page.lesson.setProgress({ exam: { ...exam, endsAtMs: Date.now() } });
+  page.lesson.chooseShelf('exam');
 }
 
 /** Judges one question of an exam that is over. The last one also records the score. */
-export async function gradeQuestion(at: number): Promise<void> {
-  const question = present()?.questions[at];
-  const verdict = await judge(question);
+export async function gradeQuestion(page: Page, at: number): Promise<void> {
+  const question = present(page)?.questions[at];
+  const verdict = await judge(page, question);
   // Another call, or another exam, may have come between.
-  if (question === undefined || verdict === undefined || present()?.questions[at] !== question)
+  if (question === undefined || verdict === undefined || present(page)?.questions[at] !== question)
     return;
-  changeQuestion(at, { verdict });
-  const { exam, scores, ...marks } = lessonStore.getState().progress;
-  setProgress(mark(marks, question.id, isSolved(verdict) ? 'alone' : 'missed', today()));
+  page.lesson.changeQuestion(at, { verdict });
+  const { exam, scores, ...marks } = page.lesson.state.progress;
+  page.lesson.setProgress(
+    mark(marks, question.id, isSolved(verdict) ? 'alone' : 'missed', today()),
+  );
   if (exam?.questions.every((each) => each.verdict !== undefined) === true)
-    setProgress({ scores: { ...scores, [scoreKey(exam)]: countPoints(exam.questions).percent } });
+    page.lesson.setProgress({
+      scores: { ...scores, [scoreKey(exam)]: countPoints(exam.questions).percent },
+    });
 }
 
-async function judge(question: Question | undefined): Promise<Verdict | undefined> {
-  const task = await taskOf(question);
+async function judge(page: Page, question: Question | undefined): Promise<Verdict | undefined> {
+  const task = await taskOf(page, question);
   const [step, saved] = [task?.steps[0], question?.saved];
   const left = saved && runOf(saved);
   if (task === undefined || step === undefined || left === undefined || !saved?.work?.inputs.length)
     return {};
-  const outcome = await session.query({
+  const outcome = await page.session.query({
     query: 'trial',
     trial: trialOf(step, left.run, saved.atMs ?? 0, left.atMs + afterwardsMs),
   });
@@ -95,15 +96,15 @@ async function judge(question: Question | undefined): Promise<Verdict | undefine
 }
 
 /** Shows the learner's own attempt, now with the picture. */
-export async function reviewQuestion(at: number): Promise<void> {
-  const question = present()?.questions[at];
-  const task = await taskOf(question);
+export async function reviewQuestion(page: Page, at: number): Promise<void> {
+  const question = present(page)?.questions[at];
+  const task = await taskOf(page, question);
   if (task === undefined || question === undefined) return;
   const left = question.saved && runOf(question.saved);
   const attempt = { seed: question.seed, question: at, verdict: question.verdict ?? {} };
-  openReview(task, attempt, left && { ...left, atMs: left.atMs + afterwardsMs });
+  openReview(page, task, attempt, left && { ...left, atMs: left.atMs + afterwardsMs });
 }
 
-async function taskOf(question: Question | undefined) {
-  return question && findLesson(await loadLibrary(), question.id, question.seed);
+async function taskOf(page: Page, question: Question | undefined) {
+  return question && findLesson(await page.lesson.loadLibrary(), question.id, question.seed);
 }

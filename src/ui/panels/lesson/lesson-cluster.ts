@@ -2,31 +2,27 @@
 import type { LessonView } from '#lesson/judge.ts';
 import type { TimedRun } from '#lesson/actions.ts';
 import { startRun } from '../../store/boot.ts';
-import { drafts } from '../../store/drafts.ts';
-import { keeper } from '../../store/kept/this-tab.ts';
-import { lessonStore, setProgress } from '../../store/lesson-state.ts';
-import { runStore } from '../../store/run-store.ts';
-import { scene } from '../../store/scene-store.ts';
 import type { TerminalEntry } from '../../store/terminal-screen.ts';
-import { terminalStore } from '../../store/terminal-store.ts';
+import type { Page } from '../../store/page.ts';
 
-export const view: LessonView = {
+/** What the judge sees of the page. Each field is read when the judge asks for it. */
+export const lessonView = (page: Page): LessonView => ({
   get nowMs() {
-    return runStore.getState().nowMs;
+    return page.run.state.nowMs;
   },
   get inputs() {
-    return runStore.getState().inputs;
+    return page.run.state.inputs;
   },
   *records() {
-    const { machines, processes, nodes, pods, objects, faults, traffic } = scene.store.getState();
+    const { machines, processes, nodes, pods, objects, faults, traffic } = page.scene.state;
     for (const table of [machines, processes, nodes, pods, objects, faults, traffic])
       yield* table.values();
   },
   get moments() {
-    return runStore.getState().moments;
+    return page.run.state.moments;
   },
   get printed() {
-    const { entries } = terminalStore.getState();
+    const { entries } = page.terminal.state;
     const shown = Object.values(entries).flatMap((list) =>
       list.filter((entry) => entry.kind === 'stdout' || entry.kind === 'stderr'),
     );
@@ -37,41 +33,31 @@ export const view: LessonView = {
       .map((tool) => tool.innerText)
       .join('\n');
   },
-};
+});
 
-export function startCluster({ run, atMs, landmark }: TimedRun): void {
-  const { lesson, isForeign, progress } = lessonStore.getState();
+export function startCluster(page: Page, { run, atMs, landmark }: TimedRun): void {
+  const { lesson, isForeign, progress } = page.lesson.state;
   // A lesson from a link saves no progress, so work on its cluster gets a record.
-  startRun(run, { untilMs: atMs, landmark }, isForeign ? 'practice' : 'lesson');
-  if (lesson !== undefined && !isForeign) drafts.replace(progress.drafts[lesson.id] ?? {});
+  startRun(page, run, { untilMs: atMs, landmark }, isForeign ? 'practice' : 'lesson');
+  if (lesson !== undefined && !isForeign) page.drafts.replace(progress.drafts[lesson.id] ?? {});
 }
 
-// A lesson keeps the text that is typed in it.
-drafts.subscribe((all) => {
-  const { lesson, progress } = lessonStore.getState();
-  if (lesson !== undefined && keeper.store.getState().purpose === 'lesson')
-    setProgress({ drafts: { ...progress.drafts, [lesson.id]: all } });
-});
-lessonStore.subscribe(({ phase }) => {
-  if (phase === 'list' || phase === 'finished') keeper.endLesson();
-});
-
 /** The entries of the terminal that changed last. */
-function newestEntries(): readonly TerminalEntry[] {
-  return Object.values(terminalStore.getState().entries).reduce(
+function newestEntries(page: Page): readonly TerminalEntry[] {
+  return Object.values(page.terminal.state.entries).reduce(
     (a, b) => ((a.at(-1)?.id ?? 0) > (b.at(-1)?.id ?? 0) ? a : b),
     [],
   );
 }
 
 /** The id of the newest terminal entry; 0 when there is none. */
-export function lastEntryId(): number {
-  return newestEntries().at(-1)?.id ?? 0;
+export function lastEntryId(page: Page): number {
+  return newestEntries(page).at(-1)?.id ?? 0;
 }
 
 /** The output of the last command; undefined if no command came after the entry `afterId`. */
-export function lastOutput(afterId: number): string | undefined {
-  const entries = newestEntries();
+export function lastOutput(page: Page, afterId: number): string | undefined {
+  const entries = newestEntries(page);
   const at = entries.findLastIndex(({ id, kind }) => kind === 'line' && id > afterId);
   if (at < 0) return undefined;
   const texts = entries

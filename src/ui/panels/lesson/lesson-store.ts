@@ -8,50 +8,46 @@ import { LessonMachine, type Surroundings } from '#lesson/machine.ts';
 import { provenSeeds } from '#lesson/on-call.ts';
 import { newRun, openingMs } from '#session/opening.ts';
 import { isWide } from '../../design/wide.ts';
-import { showPicture } from '../../store/apps-store.ts';
-import { files, pathOf } from '../../store/files-store.ts';
+import { pathOf } from '../../store/files-store.ts';
 import { findLesson, randomSeed } from '../../store/lesson-library.ts';
-import {
-  forgetDrafts,
-  keepFinished,
-  keepPlace,
-  lessonStore,
-  loadLibrary,
-  setProgress,
-  showAttempt,
-  showLesson,
-  showShelf,
-  showStepStart,
-} from '../../store/lesson-state.ts';
-import { runStore } from '../../store/run-store.ts';
-import { session } from '../../store/session-client.ts';
 import { showPanel } from '../../store/show-panel.ts';
-import { storyStore, offerStory, setTellsAtOnce } from '../../store/story-store.ts';
 import { leaveStory } from '../../store/telling.ts';
-import { terminalStore } from '../../store/terminal-store.ts';
-import { closeDrawer, openDrawer, revealCard, setCard } from '../../store/view-store.ts';
-import { lastEntryId, startCluster, view } from './lesson-cluster.ts';
+import { lastEntryId, lessonView, startCluster } from './lesson-cluster.ts';
+import { prefersReducedMotion } from '../../design/media.ts';
+import type { Page } from '../../store/page.ts';
 
-export { lessonStore, loadLibrary, useLesson } from '../../store/lesson-state.ts';
+/** The machine of the open lesson. It is made when a page enters its first lesson. */
+class OpenLesson {
+  machine: LessonMachine | undefined;
+  /** The functions that end the machine's subscriptions. */
+  stops: readonly (() => void)[] = [];
 
-const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  constructor(page: Page) {
+    followPage(page);
+  }
 
-/** The open lesson's machine, and what ends its subscriptions. */
-let taken: { readonly machine: LessonMachine; readonly stops: readonly (() => void)[] } | undefined;
+  stop(): void {
+    for (const each of this.stops) each();
+    this.machine?.stop();
+    this.machine = undefined;
+    this.stops = [];
+  }
+}
 
 // ------------------------------------------------------------ into a lesson, and out of it
 
 /** Starts a lesson of the library at the step with this index, or a new variant of a task. */
-export async function startLesson(id: string, step = 0): Promise<void> {
-  const library = await loadLibrary();
+export async function startLesson(page: Page, id: string, step = 0): Promise<void> {
+  const library = await page.lesson.loadLibrary();
   const lesson = library.lessons[id];
-  if (library.tasks.some((task) => task.id === id)) return startTask(id, randomSeed());
+  if (library.tasks.some((task) => task.id === id)) return startTask(page, id, randomSeed());
   if (lesson === undefined) return;
   const seeds = provenSeeds(lesson);
   const round = lesson.setup.actions.some((action) => action.do === 'one-of')
-    ? (lessonStore.getState().progress.rounds[id] ?? 0)
+    ? (page.lesson.state.progress.rounds[id] ?? 0)
     : 0;
   openLesson(
+    page,
     lesson,
     { seed: seeds[round % seeds.length] as number },
     { step: Math.min(step, lesson.steps.length - 1), answers: {} },
@@ -59,38 +55,39 @@ export async function startLesson(id: string, step = 0): Promise<void> {
 }
 
 /** Continues this variant of the task if the learner has begun it. */
-export async function startTask(id: string, seed: number): Promise<void> {
-  const task = await findLesson(await loadLibrary(), id, seed);
-  const left = lessonStore.getState().progress.left[id];
+export async function startTask(page: Page, id: string, seed: number): Promise<void> {
+  const task = await findLesson(await page.lesson.loadLibrary(), id, seed);
+  const left = page.lesson.state.progress.left[id];
   if (task !== undefined)
-    await resumeLesson(task, { seed }, left?.attempt.seed === seed ? left : undefined);
+    await resumeLesson(page, task, { seed }, left?.attempt.seed === seed ? left : undefined);
 }
 
-export function openLesson(lesson: Lesson, attempt: Attempt, place?: Place): void {
-  enter(lesson, attempt).open(place);
+export function openLesson(page: Page, lesson: Lesson, attempt: Attempt, place?: Place): void {
+  enter(page, lesson, attempt).open(place);
 }
 
 /** Starts a lesson from a link or from the editor. */
-export function openForeignLesson(lesson: Lesson): void {
-  enter(lesson, {}, true).open();
+export function openForeignLesson(page: Page, lesson: Lesson): void {
+  enter(page, lesson, {}, true).open();
 }
 
 /** Shows the end of an incident or a task on a run that is over. */
 export function openReview(
+  page: Page,
   lesson: Lesson,
   attempt: Attempt,
   ...run: Parameters<LessonMachine['review']>
 ): void {
-  enter(lesson, attempt).review(...run);
+  enter(page, lesson, attempt).review(...run);
 }
 
 /** Continues where the lesson was left, with the cluster as it was. */
-export async function continueLesson(id: string): Promise<void> {
-  const left = lessonStore.getState().progress.left[id];
-  const lesson = await findLesson(await loadLibrary(), id, left?.attempt.seed ?? 1);
+export async function continueLesson(page: Page, id: string): Promise<void> {
+  const left = page.lesson.state.progress.left[id];
+  const lesson = await findLesson(await page.lesson.loadLibrary(), id, left?.attempt.seed ?? 1);
   return lesson === undefined || left === undefined
-    ? startLesson(id)
-    : resumeLesson(lesson, left.attempt, left);
+    ? startLesson(page, id)
+    : resumeLesson(page, lesson, left.attempt, left);
 }
 
 /**
@@ -98,117 +95,121 @@ export async function continueLesson(id: string): Promise<void> {
  * the cluster.
  */
 export async function resumeLesson(
+  page: Page,
   lesson: Lesson,
   attempt: Attempt,
   saved: SavedStep | undefined,
 ): Promise<void> {
   if (saved === undefined) {
-    forgetDrafts(lesson.id);
-    return openLesson(lesson, attempt);
+    page.lesson.forgetDrafts(lesson.id);
+    return openLesson(page, lesson, attempt);
   }
   const { readWholeRun } = await import('#session/link.ts');
   const { place, stepId } = saved;
   const isWhole = readWholeRun(runOf(saved)?.run) !== undefined;
-  enter(lesson, saved.attempt).resume(isWhole ? saved : { place, stepId, attempt: saved.attempt });
+  enter(page, lesson, saved.attempt).resume(
+    isWhole ? saved : { place, stepId, attempt: saved.attempt },
+  );
 }
 
 /** Continues the lesson that was open before a reload; false when there was none. */
-export async function continueAfterReload(): Promise<boolean> {
-  const { current, left } = lessonStore.getState().progress;
-  const { lessons, tasks } = await loadLibrary();
+export async function continueAfterReload(page: Page): Promise<boolean> {
+  const { current, left } = page.lesson.state.progress;
+  const { lessons, tasks } = await page.lesson.loadLibrary();
   if (
     !Object.hasOwn(left, current) ||
     !(Object.hasOwn(lessons, current) || tasks.some(({ id }) => id === current))
   )
     return false;
-  await continueLesson(current);
+  await continueLesson(page, current);
   return true;
 }
 
 /** Shows the map of the course. The place in the lesson is kept. */
-export function leaveLesson(): void {
+export function leaveLesson(page: Page): void {
   // Otherwise a reload would open the linked lesson again.
   if (/^#(lesson-files|replay)=/.test(location.hash))
     history.replaceState(null, '', location.pathname + location.search);
-  stop();
-  showShelf();
-  setTellsAtOnce(true);
-  if (storyStore.getState().told !== undefined) leaveStory();
-  setCard('lessons');
-  revealCard();
-  setProgress({ current: '' });
+  page.part(OpenLesson).stop();
+  page.lesson.showShelf();
+  page.story.setTellsAtOnce(true);
+  if (page.story.state.told !== undefined) leaveStory(page);
+  page.view.setCard('lessons');
+  page.view.revealCard();
+  page.lesson.setProgress({ current: '' });
 }
 
-function stop(): void {
-  for (const each of taken?.stops ?? []) each();
-  taken?.machine.stop();
-  taken = undefined;
-}
-
-function enter(lesson: Lesson, attempt: Attempt, isForeign = false): LessonMachine {
-  stop();
+function enter(page: Page, lesson: Lesson, attempt: Attempt, isForeign = false): LessonMachine {
+  const open = page.part(OpenLesson);
+  open.stop();
   // The lesson does the explaining, so actions start no stories.
-  setTellsAtOnce(false);
-  offerStory(undefined);
-  if (storyStore.getState().told !== undefined) leaveStory();
-  showLesson(lesson, isForeign);
-  const machine = new LessonMachine(lesson, attempt, surround(lesson, isForeign));
-  taken = { machine, stops: follow(machine) };
+  page.story.setTellsAtOnce(false);
+  page.story.offerStory(undefined);
+  if (page.story.state.told !== undefined) leaveStory(page);
+  page.lesson.showLesson(lesson, isForeign);
+  const machine = new LessonMachine(lesson, attempt, surround(page, lesson, isForeign));
+  open.machine = machine;
+  open.stops = follow(page, machine);
   // The files of the lesson before would look like this one's.
-  files.closeSaved();
-  closeDrawer('files');
-  if (isWide() && (lesson.task ?? lesson.incident) !== undefined) openDrawer('terminal');
-  showPanel('lesson');
-  openFile(lesson, 'web.yaml' in lesson.files ? 'web.yaml' : (lesson.setup.apply[0] ?? ''));
+  page.files.closeSaved();
+  page.view.closeDrawer('files');
+  if (isWide() && (lesson.task ?? lesson.incident) !== undefined) page.view.openDrawer('terminal');
+  showPanel(page, 'lesson');
+  openFile(page, lesson, 'web.yaml' in lesson.files ? 'web.yaml' : (lesson.setup.apply[0] ?? ''));
   return machine;
 }
 
 // ------------------------------------------------------------ between the machine and the page
 
-function surround(lesson: Lesson, isForeign: boolean): Surroundings {
+function surround(page: Page, lesson: Lesson, isForeign: boolean): Surroundings {
   return {
-    view,
+    view: lessonView(page),
     emptyRun: (preset, seed) => ({ run: newRun(preset, seed), atMs: openingMs(preset) }),
     start(timed) {
-      startCluster(timed);
+      startCluster(page, timed);
       if (lesson.task !== undefined)
-        showPicture(lesson.steps[0]?.staging.picture === 'machines' ? 'machines' : 'apps');
+        page.apps.showPicture(
+          lesson.steps[0]?.staging.picture === 'machines' ? 'machines' : 'apps',
+        );
     },
-    control: session.control,
+    control: (control) => page.session.control(control),
     command: (command, then) =>
-      void session.command(command).then(
-        ({ atMs }) => then(atMs),
-        () => then(),
+      page.errors.catch(
+        page.session.command(command).then(
+          ({ atMs }) => then(atMs),
+          () => then(),
+        ),
       ),
-    trial: (trial, then) => void session.query({ query: 'trial', trial }).then(then),
+    trial: (trial, then) =>
+      page.errors.catch(page.session.query({ query: 'trial', trial }).then(then)),
     realMs: () => Date.now(),
-    isBusy: () => Object.values(terminalStore.getState().busy).includes(true),
-    isImpatient: () => reducedMotion.matches,
-    onChange: showAttempt,
-    onStep: (step) => showWhatIsNeeded(lesson, step),
-    onSave: (saved) => isForeign || keepPlace(lesson.id, saved),
+    isBusy: () => Object.values(page.terminal.state.busy).includes(true),
+    isImpatient: () => prefersReducedMotion(),
+    onChange: (change) => page.lesson.showAttempt(change),
+    onStep: (step) => showWhatIsNeeded(page, lesson, step),
+    onSave: (saved) => isForeign || page.lesson.savePlace(lesson.id, saved),
     onFinish(attempt) {
-      showStepStart(lastEntryId(), []);
-      if (!isForeign) keepFinished(lesson, attempt);
+      page.lesson.showStepStart(lastEntryId(page), []);
+      if (!isForeign) page.lesson.saveFinished(lesson, attempt);
     },
   };
 }
 
-function follow(machine: LessonMachine): readonly (() => void)[] {
+function follow(page: Page, machine: LessonMachine): readonly (() => void)[] {
   // A restart replaces the run, the records and the terminals one after the other.
-  let wholeRun = runStore.getState().run;
-  const look = () => runStore.getState().run === wholeRun && machine.look();
+  let wholeRun = page.run.state.run;
+  const look = () => page.run.state.run === wholeRun && machine.look();
   const hintTimer = setInterval(() => machine.showDueHints(), 1000);
   return [
     () => clearInterval(hintTimer),
     // The machine sets the speed while it judges, so a change of speed must not start the judging
     // again.
-    runStore.subscribe((now, before) => now.speed === before.speed && look()),
-    terminalStore.subscribe(look),
-    session.onInput((input) => machine.accepted(input)),
-    session.onRestart((run) => {
+    page.run.subscribe((now, before) => now.speed === before.speed && look()),
+    page.terminal.subscribe(look),
+    page.session.onInput((input) => machine.accepted(input)),
+    page.session.onRestart((run) => {
       wholeRun = run;
-      showStepStart(lastEntryId());
+      page.lesson.showStepStart(lastEntryId(page));
       machine.restarted(run);
     }),
   ];
@@ -218,42 +219,59 @@ function follow(machine: LessonMachine): readonly (() => void)[] {
  * Loads the step's manifest into the editor, and brings the machines that the lesson acts on into
  * the picture.
  */
-function showWhatIsNeeded(lesson: Lesson, { solution }: LessonStep): void {
-  for (const action of solution) if (action.do === 'apply') openFile(lesson, action.file);
+function showWhatIsNeeded(page: Page, lesson: Lesson, { solution }: LessonStep): void {
+  for (const action of solution) if (action.do === 'apply') openFile(page, lesson, action.file);
   const actions = [...solution, ...lesson.steps.flatMap((step) => step.solution)];
-  showStepStart(
-    lastEntryId(),
+  page.lesson.showStepStart(
+    lastEntryId(page),
     actions.flatMap((action) =>
       'machine' in action && action.do !== 'run' ? [action.machine] : [],
     ),
   );
 }
 
-function openFile(lesson: Lesson, name: string): void {
+function openFile(page: Page, lesson: Lesson, name: string): void {
   const text = lesson.files[name];
-  if (text !== undefined && !isHidden(name)) files.open(pathOf(name), text);
+  if (text !== undefined && !isHidden(name)) page.files.open(pathOf(name), text);
 }
 
-// A disaster that starts after a lesson's end needs the card for its story.
-storyStore.subscribe(({ isComing }, before) => {
-  if (!isComing || before.isComing || lessonStore.getState().phase !== 'finished') return;
-  leaveLesson();
-  setCard('play');
-});
+/** Subscribes to what lessons need of the page, for as long as the page lives. */
+function followPage(page: Page): void {
+  // A lesson keeps the text that is typed in it.
+  page.drafts.subscribe((all) => {
+    const { lesson, progress } = page.lesson.state;
+    if (lesson !== undefined && page.keeper.state.purpose === 'lesson')
+      page.lesson.setProgress({ drafts: { ...progress.drafts, [lesson.id]: all } });
+  });
+  page.lesson.subscribe(({ phase }) => {
+    if (phase === 'list' || phase === 'finished') page.keeper.endLesson();
+  });
 
-// The offer to tell a story would compete with the lesson's own buttons.
-storyStore.subscribe(({ offered }) => {
-  if (offered !== undefined && lessonStore.getState().phase !== 'list') offerStory(undefined);
-});
+  // A disaster that starts after a lesson's end needs the card for its story.
+  page.story.subscribe(({ isComing }, before) => {
+    if (!isComing || before.isComing || page.lesson.state.phase !== 'finished') return;
+    leaveLesson(page);
+    page.view.setCard('play');
+  });
+
+  // The offer to tell a story would compete with the lesson's own buttons.
+  page.story.subscribe(({ offered }) => {
+    if (offered !== undefined && page.lesson.state.phase !== 'list')
+      page.story.offerStory(undefined);
+  });
+}
 
 // ------------------------------------------------------------ the card's buttons
 
-export const answer = (values: readonly string[]): void => taken?.machine.answer(values);
-export const check = (): void => taken?.machine.check();
-export const nextStep = (): void => taken?.machine.nextStep();
-export const perform = (action: Action): void => taken?.machine.perform(action);
-export const restartStep = (): void => taken?.machine.restartStep();
-export const showHint = (): void => taken?.machine.showHint();
-export const showMe = (): void => taken?.machine.showMe();
-export const skipWait = (): void => taken?.machine.skipWait();
-export const turnPictureOn = (): void => taken?.machine.showPicture();
+const machineOf = (page: Page): LessonMachine | undefined => page.part(OpenLesson).machine;
+
+export const answer = (page: Page, values: readonly string[]): void =>
+  machineOf(page)?.answer(values);
+export const check = (page: Page): void => machineOf(page)?.check();
+export const nextStep = (page: Page): void => machineOf(page)?.nextStep();
+export const perform = (page: Page, action: Action): void => machineOf(page)?.perform(action);
+export const restartStep = (page: Page): void => machineOf(page)?.restartStep();
+export const showHint = (page: Page): void => machineOf(page)?.showHint();
+export const showMe = (page: Page): void => machineOf(page)?.showMe();
+export const skipWait = (page: Page): void => machineOf(page)?.skipWait();
+export const turnPictureOn = (page: Page): void => machineOf(page)?.showPicture();

@@ -3,100 +3,107 @@
 import i18next from 'i18next';
 import { allExams, examName } from '#lesson/exam.ts';
 import { incidentOfDay } from '#lesson/on-call.ts';
-import { pageUrl } from '../../store/address.ts';
-import { showProblem } from '../../store/notices.ts';
-import { chooseShelf, lessonStore, setProgress, today } from '../../store/lesson-state.ts';
+import { today } from '../../store/lesson-state.ts';
 import {
   leaveLesson,
-  loadLibrary,
   openForeignLesson,
   openLesson,
   startLesson,
   startTask,
 } from './lesson-store.ts';
 import { incidentsOf, type Library } from '../../store/lesson-library.ts';
+import type { Page } from '../../store/page.ts';
 
 export function linkTo(
+  page: Page,
   kind: 'lesson' | 'task' | 'lesson-files' | 'progress' | 'replay',
   value: string,
 ): string {
-  return `${pageUrl}#${kind}=${value}`;
+  return `${page.address.pageUrl}#${kind}=${value}`;
 }
 
-export function openTodaysIncident(library: Library): void {
+export function openTodaysIncident(page: Page, library: Library): void {
   const day = today();
   const chosen = incidentOfDay(incidentsOf(library), day);
-  if (chosen !== undefined) openLesson(chosen.lesson, { day, seed: chosen.seed });
+  if (chosen !== undefined) openLesson(page, chosen.lesson, { day, seed: chosen.seed });
 }
 
-export async function openLink(kind: string, value: string): Promise<void> {
-  if (kind === 'lesson-files') return openFiles(value);
-  const library = await loadLibrary();
-  if (kind === 'replay') return (await import('./replay-link.ts')).openReplay(library, value);
+export async function openLink(page: Page, kind: string, value: string): Promise<void> {
+  if (kind === 'lesson-files') return openFiles(page, value);
+  const library = await page.lesson.loadLibrary();
+  if (kind === 'replay') return (await import('./replay-link.ts')).openReplay(page, library, value);
   // Without the hash, a reload continues the lesson instead of starting it over.
   history.replaceState(null, '', location.pathname + location.search);
-  if (kind === 'task') return openTasks(library, value.split(','));
+  if (kind === 'task') return openTasks(page, library, value.split(','));
   const named = [...Object.values(library.lessons), ...library.tasks].filter(({ id }) =>
     value.split(',').includes(id),
   );
   if (kind === 'progress') {
-    addProgress(library, value.split(','));
-    leaveLesson();
-  } else if (value === 'today') openTodaysIncident(library);
-  else if (named[0] === undefined) showProblem(i18next.t('lesson:link.unknown'));
-  else await startLesson(named[0].id);
+    addProgress(page, library, value.split(','));
+    leaveLesson(page);
+  } else if (value === 'today') openTodaysIncident(page, library);
+  else if (named[0] === undefined) page.notices.showProblem(i18next.t('lesson:link.unknown'));
+  else await startLesson(page, named[0].id);
 }
 
 /** One task opens at once. Several, or an exam, are listed as the teacher's. */
-async function openTasks({ tasks, curricula }: Library, parts: readonly string[]): Promise<void> {
+async function openTasks(
+  page: Page,
+  { tasks, curricula }: Library,
+  parts: readonly string[],
+): Promise<void> {
   const known = [...tasks.map(({ id }) => id), ...allExams(curricula).map(examName)];
   const assigned = parts.flatMap((part) => {
     const [, id = '', seed] = /^([\w-]+):(\d{1,9})\b/.exec(part) ?? [];
     return known.includes(id) ? [{ id, seed: Number(seed) }] : [];
   });
   const [first] = assigned;
-  if (assigned.length < parts.length) showProblem(i18next.t('practice:unknown'));
+  if (assigned.length < parts.length) page.notices.showProblem(i18next.t('practice:unknown'));
   if (parts.length === 1 && first !== undefined && tasks.some(({ id }) => id === first.id))
-    return startTask(first.id, first.seed);
+    return startTask(page, first.id, first.seed);
   if (first !== undefined)
-    setProgress({ assigned: [...new Map(assigned.map((each) => [each.id, each])).values()] });
-  chooseShelf('tasks');
-  leaveLesson();
+    page.lesson.setProgress({
+      assigned: [...new Map(assigned.map((each) => [each.id, each])).values()],
+    });
+  page.lesson.chooseShelf('tasks');
+  leaveLesson(page);
 }
 
 /** What is finished, with a `!` if alone, and the step at which each begun lesson was left. */
-export function progressLink(): string {
-  const { done, alone, left } = lessonStore.getState().progress;
+export function progressLink(page: Page): string {
+  const { done, alone, left } = page.lesson.state.progress;
   const finished = done.map((id) => (alone.includes(id) ? `${id}!` : id));
   return linkTo(
+    page,
     'progress',
     [...finished, ...Object.entries(left).map(([id, { stepId }]) => `${id}:${stepId}`)].join(','),
   );
 }
 
 /** Never takes back what the device has. */
-function addProgress(library: Library, parts: readonly string[]): void {
-  const { done, alone } = lessonStore.getState().progress;
+function addProgress(page: Page, library: Library, parts: readonly string[]): void {
+  const { done, alone } = page.lesson.state.progress;
   const ids = [...Object.keys(library.lessons), ...library.tasks.map(({ id }) => id)];
   const doneAlone = ids.filter((id) => parts.includes(`${id}!`));
-  setProgress({
+  page.lesson.setProgress({
     done: [...new Set([...done, ...ids.filter((id) => parts.includes(id)), ...doneAlone])],
     alone: [...new Set([...alone, ...doneAlone])],
   });
   for (const { id, steps } of Object.values(library.lessons)) {
-    const { left } = lessonStore.getState().progress;
+    const { left } = page.lesson.state.progress;
     for (const [step, { id: stepId }] of steps.entries())
       if (parts.includes(`${id}:${stepId}`) && step > (left[id]?.place.step ?? 0))
-        setProgress({
+        page.lesson.setProgress({
           last: id,
           left: { ...left, [id]: { stepId, place: { step, answers: {} }, attempt: {} } },
         });
   }
 }
 
-async function openFiles(packed: string): Promise<void> {
+async function openFiles(page: Page, packed: string): Promise<void> {
   const { unpackLesson } = await import('#lesson/pack.ts');
   const { value, problems } = unpackLesson(packed);
-  if (value === undefined) showProblem(i18next.t('lesson:link.damaged', { ...problems[0] }));
-  else openForeignLesson(value);
+  if (value === undefined)
+    page.notices.showProblem(i18next.t('lesson:link.damaged', { ...problems[0] }));
+  else openForeignLesson(page, value);
 }

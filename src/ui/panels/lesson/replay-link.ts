@@ -5,33 +5,41 @@ import type { Attempt } from '#lesson/attempt.ts';
 import { readReplay, writeReplay } from '#lesson/replay-text.ts';
 import { encodeLink } from '#session/encode-link.ts';
 import { decodeLink } from '#session/link.ts';
-import { awaitLink } from '../../store/link-notice.ts';
-import { showProblem } from '../../store/notices.ts';
-import { session } from '../../store/session-client.ts';
 import { openReview } from './lesson-store.ts';
 import { incidentsOf, type Library } from '../../store/lesson-library.ts';
+import type { Page } from '../../store/page.ts';
 
 /** The text after `#replay=`, with the present run up to the recovery. */
 export async function packReplay(
+  page: Page,
   id: string,
   { milestones = [], wasShown = false }: Attempt,
 ): Promise<string> {
-  const run = await session.run();
+  const run = await page.session.readRun();
   const momentMs = milestones.at(-1)?.atMs ?? 0;
-  const landmark = await session.query({ query: 'landmark', atMs: momentMs });
+  const landmark = await page.session.query({ query: 'landmark', atMs: momentMs });
   const inputs = run.inputs.filter(({ atMs }) => atMs <= momentMs);
   const packed = encodeLink({ run: { ...run, inputs }, momentMs, ...definedFields({ landmark }) });
   return writeReplay({ id, wasShown, packed, milestones });
 }
 
-export function openReplay(library: Library, text: string): void {
+export function openReplay(page: Page, library: Library, text: string): void {
   const solved = readReplay(text);
   const lesson = incidentsOf(library).find(({ id }) => id === solved?.id);
   const linked = solved && decodeLink(solved.packed).value;
   if (solved === undefined || lesson === undefined || linked?.momentMs === undefined)
-    return showProblem(i18next.t('lesson:link.damagedReplay'));
+    return page.notices.showProblem(i18next.t('lesson:link.damagedReplay'));
   const { milestones, wasShown } = solved;
   const { run, momentMs, release, landmark = {} } = linked;
-  openReview(lesson, { milestones, wasShown, isShared: true }, { run, atMs: momentMs, landmark });
-  awaitLink({ hash: `#replay=${text}`, release, hasDigest: landmark.digest !== undefined });
+  openReview(
+    page,
+    lesson,
+    { milestones, wasShown, isShared: true },
+    { run, atMs: momentMs, landmark },
+  );
+  page.notices.awaitLink({
+    hash: `#replay=${text}`,
+    release,
+    hasDigest: landmark.digest !== undefined,
+  });
 }

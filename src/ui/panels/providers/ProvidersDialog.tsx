@@ -6,7 +6,7 @@ import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { switchCluster } from '../../store/switch-cluster.ts';
-import { closeDialog } from '../../store/view-store.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './providers.module.css';
 
 const clouds = ['eks', 'aks', 'gke'] as const;
@@ -20,6 +20,7 @@ const others = [
 ] as const;
 
 export function ProvidersDialog() {
+  const page = usePage();
   const { t } = useTranslation('providers');
   const cloudColumns = clouds.map((cloud) => (
     <section key={cloud} className={css.cloud}>
@@ -32,8 +33,8 @@ export function ProvidersDialog() {
       ))}
       <Button
         onClick={() => {
-          closeDialog();
-          switchCluster(newRun(cloud));
+          page.view.closeDialog();
+          switchCluster(page, newRun(cloud));
         }}
       >
         {t('start')}
@@ -57,7 +58,7 @@ export function ProvidersDialog() {
     <DialogFrame
       title={t('title')}
       closeLabel={t('close')}
-      close={closeDialog}
+      close={() => page.view.closeDialog()}
       focusAfter="[data-more]"
       wide
     >

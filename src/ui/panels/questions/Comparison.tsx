@@ -5,10 +5,10 @@ import { useTranslation } from 'react-i18next';
 import { diffSeries, valueAt, type Difference } from '#scene/series.ts';
 import type { Run } from '#actions/run.ts';
 import { clock } from '../../i18n/format.ts';
-import { pageUrl } from '../../store/address.ts';
 import { Chart } from './Chart.tsx';
 import { replayAside, type Outcome } from './replay-aside.ts';
 import { RunPicture } from './RunPicture.tsx';
+import { usePage } from '../../store/use-page.ts';
 import css from './questions.module.css';
 
 export interface Experiment {
@@ -26,6 +26,7 @@ interface Compared {
 }
 
 export function Comparison({ experiment }: { readonly experiment: Experiment }) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const [result, setResult] = useState<Error | Compared>();
   const [shownMs, setShownMs] = useState(experiment.toMs);
@@ -51,7 +52,12 @@ export function Comparison({ experiment }: { readonly experiment: Experiment }) 
       <p role="status">
         {first === undefined ? t('ask.same') : t('ask.differ', { time: clock(first.atMs) })}{' '}
         {skipped > 0 && t('ask.skipped', { actions: skipped })}{' '}
-        <a className={css.link} href={`${pageUrl}#run=${packed}`} target="_blank" rel="noopener">
+        <a
+          className={css.link}
+          href={`${page.address.pageUrl}#run=${packed}`}
+          target="_blank"
+          rel="noopener"
+        >
           {t('ask.open')}
         </a>
       </p>

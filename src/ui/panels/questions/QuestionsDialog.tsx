@@ -2,13 +2,13 @@
 import { useTranslation } from 'react-i18next';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
-import { closeDialog } from '../../store/view-store.ts';
 import { WhatIf } from './WhatIf.tsx';
 import { When } from './When.tsx';
-
-const close = () => closeDialog();
+import { usePage } from '../../store/use-page.ts';
 
 export function QuestionsDialog() {
+  const page = usePage();
+  const close = () => page.view.closeDialog();
   const { t } = useTranslation('panels');
   return (
     <DialogFrame

@@ -2,8 +2,7 @@
 // axis.
 import { useEffect, useMemo, useRef } from 'react';
 import { useStarted } from '../use-embed-started.ts';
-import { pageUrl } from '../../store/address.ts';
-import { settingsStore } from '../../store/settings.ts';
+import { usePage } from '../../store/use-page.ts';
 
 interface RunPictureProps {
   readonly heading: string;
@@ -13,10 +12,11 @@ interface RunPictureProps {
 }
 
 export function RunPicture({ heading, packed, atMs }: RunPictureProps) {
+  const page = usePage();
   const frame = useRef<HTMLIFrameElement>(null);
   const isStarted = useStarted(frame);
   const src = useMemo(() => {
-    const { theme, language } = settingsStore.getState();
+    const { theme, language } = page.settings.state;
     const query = new URLSearchParams({
       embed: 'v1',
       start: 'now',
@@ -25,8 +25,8 @@ export function RunPicture({ heading, packed, atMs }: RunPictureProps) {
       theme,
       lang: language,
     });
-    return `${pageUrl}?${query}#run=${packed}`;
-  }, [heading, packed]);
+    return `${page.address.pageUrl}?${query}#run=${packed}`;
+  }, [page, heading, packed]);
   useEffect(() => {
     if (isStarted)
       frame.current?.contentWindow?.postMessage(

@@ -7,9 +7,9 @@ import { Button } from '../../design/Button.tsx';
 import { Choice, Field, Fields } from '../../design/Field.tsx';
 import { clock, span } from '../../i18n/format.ts';
 import { say } from '../../i18n/say.ts';
-import { runStore, whenLive } from '../../store/run-store.ts';
-import { session } from '../../store/session-client.ts';
 import { Comparison, type Experiment } from './Comparison.tsx';
+import type { Page } from '../../store/page.ts';
+import { usePage } from '../../store/use-page.ts';
 
 type Change = 'remove' | 'delay' | 'rewrite';
 const delayMs = 60_000;
@@ -20,12 +20,13 @@ const horizonsMs = [120_000, 420_000, 900_000];
  * The inputs that have a name: typed lines, writes of external clients, and actions marked on the
  * timeline.
  */
-function namedInputs({ inputs }: Run): readonly (readonly [index: number, name: string])[] {
-  const marks = runStore
-    .getState()
-    .moments.filter(
-      ({ sentence }) => sentence.key.startsWith('input.') && !('line' in sentence.params),
-    );
+function namedInputs(
+  page: Page,
+  { inputs }: Run,
+): readonly (readonly [index: number, name: string])[] {
+  const marks = page.run.state.moments.filter(
+    ({ sentence }) => sentence.key.startsWith('input.') && !('line' in sentence.params),
+  );
   const nameOf = ({ atMs, command }: RecordedInput): string | undefined => {
     if (command.do === 'run') return command.line;
     if (command.do === 'request')
@@ -45,6 +46,7 @@ function namedInputs({ inputs }: Run): readonly (readonly [index: number, name: 
 }
 
 export function WhatIf() {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const [run, setRun] = useState<Run>();
   const [form, setForm] = useState<{ index?: number; change: Change; line?: string }>({
@@ -54,13 +56,16 @@ export function WhatIf() {
   const [experiment, setExperiment] = useState<Experiment>();
   useEffect(
     () =>
-      void whenLive()
-        .then(() => session.query({ query: 'run' }))
-        .then(setRun),
-    [],
+      page.errors.catch(
+        page.run
+          .whenLive()
+          .then(() => page.session.query({ query: 'run' }))
+          .then(setRun),
+      ),
+    [page],
   );
   if (run === undefined) return null;
-  const named = namedInputs(run);
+  const named = namedInputs(page, run);
   const index = form.index ?? named.at(-1)?.[0] ?? -1;
   const input = run.inputs[index];
   if (input === undefined) return <p>{t('ask.nothingDone')}</p>;

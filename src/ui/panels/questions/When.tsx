@@ -6,11 +6,10 @@ import { findPeriods, type Series } from '#scene/series.ts';
 import { Button } from '../../design/Button.tsx';
 import { Choice, Field, Fields } from '../../design/Field.tsx';
 import { clock, span } from '../../i18n/format.ts';
-import { runStore } from '../../store/run-store.ts';
-import { session } from '../../store/session-client.ts';
 import { pauseAt } from '../../store/telling.ts';
 import { Chart } from './Chart.tsx';
 import { parseQuestion } from './question.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './questions.module.css';
 
 /** The sign of (value - number), and its name. */
@@ -21,18 +20,19 @@ const comparisons = [
 ] as const;
 
 export function When({ close }: { readonly close: () => void }) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const [all, setAll] = useState<readonly Series[]>();
   const [id, setId] = useState('');
   const [sign, setSign] = useState(0);
   const [number, setNumber] = useState('0');
   const [typed, setTyped] = useState('');
-  useEffect(() => void session.query({ query: 'series' }).then(setAll), []);
+  useEffect(() => page.errors.catch(page.session.query({ query: 'series' }).then(setAll)), [page]);
   const series = all?.find((each) => each.id === id) ?? all?.[0];
   if (all === undefined || series === undefined) return null;
   const periods = findPeriods(series, (value) => Math.sign(value - Number(number)) === sign);
   const jump = (toMs: number): void => {
-    pauseAt(toMs);
+    pauseAt(page, toMs);
     close();
   };
   const question = typed.trim() === '' ? undefined : parseQuestion(typed, all);
@@ -93,12 +93,7 @@ export function When({ close }: { readonly close: () => void }) {
           </Field>
         </Fields>
       </div>
-      <Chart
-        lines={[series]}
-        fromMs={0}
-        toMs={runStore.getState().endMs}
-        markMs={periods[0]?.fromMs}
-      />
+      <Chart lines={[series]} fromMs={0} toMs={page.run.state.endMs} markMs={periods[0]?.fromMs} />
       <p role="status">{typeof question === 'string' ? t(`ask.missing.${question}`) : answer}</p>
       <ol className={css.periods}>
         {typeof question !== 'string' &&

@@ -4,7 +4,7 @@ import type { Series } from '#scene/series.ts';
 import type { Run } from '#actions/run.ts';
 import { encodeLink } from '#session/encode-link.ts';
 import type { Landmark } from '#session/protocol.ts';
-import { workerPort } from '../../store/session-client.ts';
+import { workerPort } from '../../store/worker-port.ts';
 
 export interface Outcome {
   readonly series: readonly Series[];

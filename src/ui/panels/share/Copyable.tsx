@@ -3,6 +3,7 @@ import { useId, useRef, useState } from 'react';
 import { Check, Copy } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
+import { usePage } from '../../store/use-page.ts';
 import css from './share.module.css';
 
 export function Copyable({
@@ -16,6 +17,7 @@ export function Copyable({
   readonly text: string;
   readonly id: string;
 }) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const field = useRef<HTMLTextAreaElement>(null);
   const labelId = useId();
@@ -45,7 +47,7 @@ export function Copyable({
         onFocus={(event) => event.currentTarget.select()}
       />
       <div className={css.row}>
-        <Button onClick={() => void copy()}>
+        <Button onClick={() => page.errors.catch(copy())}>
           {state === 'copied' ? (
             <Check size={14} aria-hidden="true" />
           ) : (

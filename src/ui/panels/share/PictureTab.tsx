@@ -4,13 +4,13 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
 import { Choice, Fields } from '../../design/Field.tsx';
 import { useStarted } from '../use-embed-started.ts';
-import { pageUrl } from '../../store/address.ts';
-import { settingsStore, type Theme } from '../../store/settings.ts';
+import type { Theme } from '../../store/settings.ts';
 import { download } from '../download.ts';
 import { encodePicture, type Format } from './picture/encode.ts';
 import type { Film } from './picture/film.ts';
 import { recordMoment, recordStory } from './picture/record.ts';
 import { Preview } from './Preview.tsx';
+import { usePage } from '../../store/use-page.ts';
 import css from './share.module.css';
 
 interface PictureProps {
@@ -20,8 +20,9 @@ interface PictureProps {
 }
 
 export function PictureTab(props: PictureProps) {
+  const page = usePage();
   const { t } = useTranslation('panels');
-  const [theme, setTheme] = useState(settingsStore.getState().theme);
+  const [theme, setTheme] = useState(page.settings.state.theme);
   const [width, setWidth] = useState(700);
   return (
     <>
@@ -56,6 +57,7 @@ function Recorder({
   theme,
   width,
 }: PictureProps & { readonly theme: Theme; readonly width: number }) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const frame = useRef<HTMLIFrameElement>(null);
   const story = useRef<Film>(undefined);
@@ -88,7 +90,7 @@ function Recorder({
     <>
       <Preview
         frame={frame}
-        src={`${pageUrl}?embed=v1&start=now&controls=caption&theme=${theme}#run=${packed}`}
+        src={`${page.address.pageUrl}?embed=v1&start=now&controls=caption&theme=${theme}#run=${packed}`}
         width={width}
         height={height}
       />
@@ -97,7 +99,7 @@ function Recorder({
           <Button
             key={format}
             disabled={!isStarted || status.isBusy || (moves(format) && step === undefined)}
-            onClick={() => void save(format)}
+            onClick={() => page.errors.catch(save(format))}
             data-save={format}
           >
             {t(`share.format.${format}`)}

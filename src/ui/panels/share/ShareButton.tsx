@@ -1,7 +1,8 @@
 // Share; what it opens (and what packs a run into a link) is a lazily loaded chunk.
-import { lazy, Suspense, useState } from 'react';
+import { lazy, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
+import { Part } from '../../design/Part.tsx';
 
 const ShareDialog = lazy(() =>
   import('./ShareDialog.tsx').then((module) => ({ default: module.ShareDialog })),
@@ -16,9 +17,9 @@ export function ShareButton() {
         {t('header.share')}
       </Button>
       {open && (
-        <Suspense fallback={null}>
+        <Part name="share" close={() => setOpen(false)}>
           <ShareDialog close={() => setOpen(false)} />
-        </Suspense>
+        </Part>
       )}
     </>
   );

@@ -9,16 +9,8 @@ import { Button } from '../../design/Button.tsx';
 import { release } from '#session/release.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
-import { appsStore } from '../../store/apps-store.ts';
 import { clock } from '../../i18n/format.ts';
-import { pageUrl } from '../../store/address.ts';
-import { catchUp } from '../../store/presentation.ts';
 import { findRelease } from '../../store/releases.ts';
-import { runStore } from '../../store/run-store.ts';
-import { session } from '../../store/session-client.ts';
-import { settingsStore } from '../../store/settings.ts';
-import { storyStore } from '../../store/story-store.ts';
-import { viewStore } from '../../store/view-store.ts';
 import { savedCluster } from '../../store/kept/saved-cluster.ts';
 import { exportCluster } from '../clusters/cluster-file.ts';
 import { Carried } from './Carried.tsx';
@@ -26,6 +18,8 @@ import { Copyable } from './Copyable.tsx';
 import { PictureTab } from './PictureTab.tsx';
 import { Preview } from './Preview.tsx';
 import { problemText } from '../../store/read-run.ts';
+import type { Page } from '../../store/page.ts';
+import { usePage } from '../../store/use-page.ts';
 
 interface Shared {
   readonly run: Run;
@@ -38,25 +32,25 @@ interface Shared {
   readonly problem: string | undefined;
 }
 
-async function packMoment(): Promise<Shared> {
+async function packMoment(page: Page): Promise<Shared> {
   // The session answers in order, so the frame of an earlier pause has arrived by then. The picture
   // may still lag behind it.
-  const run = await session.run();
-  catchUp();
-  const told = storyStore.getState().told?.story;
-  const momentMs = runStore.getState().nowMs;
+  const run = await page.session.readRun();
+  page.presentation.catchUp();
+  const told = page.story.state.told?.story;
+  const momentMs = page.run.state.nowMs;
   const story =
     told === undefined ? undefined : { root: told.root, step: Math.max(1, told.steps.length) };
-  const { camera } = viewStore.getState();
-  const landmark = await session.query({ query: 'landmark', atMs: momentMs, told: story });
+  const { camera } = page.view.state;
+  const landmark = await page.session.query({ query: 'landmark', atMs: momentMs, told: story });
   const packed = encodeLink({
     run,
     momentMs,
-    language: settingsStore.getState().language,
+    language: page.settings.state.language,
     ...definedFields({
       camera,
       landmark,
-      view: appsStore.getState().picture === 'apps' ? ('apps' as const) : undefined,
+      view: page.apps.state.picture === 'apps' ? ('apps' as const) : undefined,
     }),
   });
   return {
@@ -69,9 +63,10 @@ async function packMoment(): Promise<Shared> {
 }
 
 export function ShareDialog({ close }: { readonly close: () => void }) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   const [shared, setShared] = useState<Shared>();
-  useEffect(() => void packMoment().then(setShared), []);
+  useEffect(() => page.errors.catch(packMoment(page).then(setShared)), [page]);
   return (
     <DialogFrame
       title={t('share.title')}
@@ -105,15 +100,19 @@ function AsFile({ run, momentMs }: Shared) {
 }
 
 function Ways({ packed, momentMs, step }: Shared) {
+  const page = usePage();
   const { t } = useTranslation('panels');
   // An article outlives many releases, so its embed names this one where the host keeps it.
   const [pinnedUrl, setPinnedUrl] = useState<string>();
-  useEffect(() => void findRelease(release).then(setPinnedUrl), []);
-  const embedUrl = pinnedUrl ?? pageUrl;
+  useEffect(
+    () => page.errors.catch(findRelease(page.address.pageUrl, release).then(setPinnedUrl)),
+    [page],
+  );
+  const embedUrl = pinnedUrl ?? page.address.pageUrl;
   const scene = `?embed=v1#run=${packed}`;
   const iframe = `<iframe src="${embedUrl}${scene}" title="Terrarium" width="100%" height="660" loading="lazy" style="border:0"></iframe>`;
   const element = `<script src="${embedUrl}embed.js" defer></script><terrarium-scene moment="${packed}"></terrarium-scene>`;
-  const preview = <Preview src={pageUrl + scene} width={700} height={660} />;
+  const preview = <Preview src={page.address.pageUrl + scene} width={700} height={660} />;
   const link = (
     <>
       {preview}
@@ -121,7 +120,7 @@ function Ways({ packed, momentMs, step }: Shared) {
         id="link"
         name={t('share.link')}
         about={t('share.linkAbout', { time: clock(momentMs) })}
-        text={`${pageUrl}#run=${packed}`}
+        text={`${page.address.pageUrl}#run=${packed}`}
       />
     </>
   );

@@ -1,16 +1,17 @@
 // Reopens the run that a shared picture carries.
 import i18next from 'i18next';
 import { startRun } from '../../store/boot.ts';
-import { showProblem } from '../../store/notices.ts';
 import { findRun } from './picture/carried-run.ts';
 import { readRun } from '../../store/read-run.ts';
+import type { Page } from '../../store/page.ts';
 
 const maxBytes = 64 * 1024 * 1024;
 
 /** A picture without a valid run leaves the cluster as it is and shows why. */
-export async function openPicture(file: File): Promise<void> {
+export async function openPicture(page: Page, file: File): Promise<void> {
   const packed = findRun(new Uint8Array(await file.slice(0, maxBytes).arrayBuffer()));
-  if (packed === undefined) return showProblem(i18next.t('share.noRun', { ns: 'panels' }));
-  const opening = await readRun(packed, false);
-  if (opening !== undefined) startRun(opening.run, opening.options);
+  if (packed === undefined)
+    return page.notices.showProblem(i18next.t('share.noRun', { ns: 'panels' }));
+  const opening = await readRun(page, packed, false);
+  if (opening !== undefined) startRun(page, opening.run, opening.options);
 }

@@ -1,7 +1,7 @@
 // Machines without a cluster: how one is made of them.
 import { useTranslation } from 'react-i18next';
-import { useScene } from '../../store/scene-store.ts';
 import { LineToRun } from '../LineToRun.tsx';
+import { useScene } from '../../store/use-page.ts';
 import css from './story.module.css';
 
 export function BareGuide() {

@@ -5,16 +5,17 @@ import { disasters } from '#scene/story/disasters.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { useSay } from '../../i18n/say.ts';
 import { startDisaster } from '../../store/disaster.ts';
-import { closeDialog, openDialog } from '../../store/view-store.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './story.module.css';
 
 export function BreakMenu() {
+  const page = usePage();
   const { t } = useTranslation('page');
   return (
     <DialogFrame
       title={t('break.title')}
       closeLabel={t('break.close')}
-      close={closeDialog}
+      close={() => page.view.closeDialog()}
       focusAfter="[data-break]"
     >
       <BreakList />
@@ -23,13 +24,14 @@ export function BreakMenu() {
 }
 
 export function BreakList() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const say = useSay();
   return (
     <div className={css.disasters}>
       <ul>
         <li>
-          <button type="button" onClick={() => openDialog('drills')}>
+          <button type="button" onClick={() => page.view.openDialog('drills')}>
             {t('break.drills')}
           </button>
         </li>
@@ -40,7 +42,7 @@ export function BreakList() {
           <li key={disaster.id}>
             <button
               type="button"
-              onClick={() => void startDisaster(disaster)}
+              onClick={() => page.errors.catch(startDisaster(page, disaster))}
               data-disaster={disaster.id}
             >
               {say(disaster.title)}

@@ -6,21 +6,19 @@ import { openingMs } from '#session/opening.ts';
 import { Button } from '../../design/Button.tsx';
 import { clock } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useApps } from '../../store/apps-store.ts';
 import { firstService, followRequest } from '../../store/requests.ts';
-import { useRun } from '../../store/run-store.ts';
-import { goBack } from '../../store/kept/open-cluster.ts';
-import { useKept, wayBackText } from '../../store/kept/this-tab.ts';
+import { goBack, wayBackText } from '../../store/kept/open-cluster.ts';
 import { retell } from '../../store/telling.ts';
-import { openSearch, openDialog, setCard } from '../../store/view-store.ts';
 import { BareGuide } from './BareGuide.tsx';
 import { showWhatApplyDoes } from './first-story.ts';
 import { Problems, Workloads } from './Workloads.tsx';
+import { useRun, useKept, useApps, usePage } from '../../store/use-page.ts';
 import css from './story.module.css';
 
 const maxDone = 8;
 
 export function PlayCard() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const say = useSay();
   const moments = useRun((run) => run.moments);
@@ -43,7 +41,7 @@ export function PlayCard() {
       {isBare && <BareGuide />}
       {!isBare && !hasWorkloads && <p className={css.text}>{t('play.text')}</p>}
       {hasWorkloads && (
-        <button type="button" className={css.search} onClick={openSearch}>
+        <button type="button" className={css.search} onClick={() => page.view.openSearch()}>
           <Search size={16} aria-hidden="true" />
           {t('card.search', { ns: 'apps' })}
         </button>
@@ -55,31 +53,31 @@ export function PlayCard() {
           <Button
             kind="primary"
             className={css.choice}
-            onClick={() => void followRequest(service)}
+            onClick={() => page.errors.catch(followRequest(page, service))}
             data-follow-request
           >
             {t('card.follow', { ns: 'apps' })}
           </Button>
         )}
         {hasWorkloads && (
-          <Button className={css.choice} onClick={() => openDialog('drills')} data-drills>
+          <Button className={css.choice} onClick={() => page.view.openDialog('drills')} data-drills>
             {t('break.drills')}
           </Button>
         )}
         {wayBack !== undefined && (
-          <Button className={css.choice} onClick={goBack}>
+          <Button className={css.choice} onClick={() => goBack(page)}>
             {t(wayBack)}
           </Button>
         )}
         {!isBare && !isAway && !hasWorkloads && (
-          <Button className={css.choice} onClick={() => void showWhatApplyDoes()}>
+          <Button className={css.choice} onClick={() => page.errors.catch(showWhatApplyDoes(page))}>
             {t('play.again')}
           </Button>
         )}
-        <Button className={css.choice} onClick={() => openDialog('break')}>
+        <Button className={css.choice} onClick={() => page.view.openDialog('break')}>
           {t('play.break')}
         </Button>
-        <Button className={css.choice} onClick={() => setCard('lessons')}>
+        <Button className={css.choice} onClick={() => page.view.setCard('lessons')}>
           {t('play.lessons')}
         </Button>
       </div>
@@ -89,7 +87,11 @@ export function PlayCard() {
           <ul className={css.done}>
             {done.map((moment) => (
               <li key={moment.id}>
-                <button type="button" onClick={() => void retell(moment.id)} title={t('play.tell')}>
+                <button
+                  type="button"
+                  onClick={() => page.errors.catch(retell(page, moment.id))}
+                  title={t('play.tell')}
+                >
                   <time>{clock(moment.atMs).slice(0, -4)}</time>
                   <span>{say(moment.sentence)}</span>
                 </button>

@@ -4,7 +4,7 @@ import { parseRef } from '#scene/apps/catalog.ts';
 import type { Row } from '#scene/story/story.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { useSay } from '../../i18n/say.ts';
-import { pointAt, selectObject } from '../../store/apps-store.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './story.module.css';
 
 const order: readonly Row['state'][] = [
@@ -30,6 +30,7 @@ const tones: Partial<Record<Row['state'], string>> = {
 };
 
 export function Rows({ rows }: { readonly rows: readonly Row[] }) {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const say = useSay();
   return (
@@ -42,9 +43,9 @@ export function Rows({ rows }: { readonly rows: readonly Row[] }) {
             type="button"
             data-row={object}
             data-state={state}
-            onClick={() => selectObject(object)}
-            onPointerEnter={() => pointAt(object)}
-            onPointerLeave={() => pointAt(undefined)}
+            onClick={() => page.apps.selectObject(object)}
+            onPointerEnter={() => page.apps.pointAt(object)}
+            onPointerLeave={() => page.apps.pointAt(undefined)}
           >
             <b>{parseRef(object).name}</b>
             <span>{parseRef(object).kind}</span>

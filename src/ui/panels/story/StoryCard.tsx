@@ -10,13 +10,14 @@ import { takeOffer } from '../../store/actions.ts';
 import { parseRef } from '#scene/apps/catalog.ts';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { installAddOn } from '../../store/add-ons.ts';
-import { showSequence, useApps } from '../../store/apps-store.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
 import { tell } from '../../store/telling.ts';
 import { Rows } from './Rows.tsx';
+import { useApps, usePage } from '../../store/use-page.ts';
 import css from './story.module.css';
 
 export function StoryCard({ told }: { readonly told: ShownStory }) {
+  const page = usePage();
   const say = useSay();
   const { story, isAtEnd } = told;
   const { t } = useTranslation('apps');
@@ -64,7 +65,11 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
         })}
       </ol>
       {remedy !== undefined && !(isAtEnd && story.end?.next !== undefined) && (
-        <Button className={css.wide} onClick={() => void takeOffer(remedy)} data-remedy>
+        <Button
+          className={css.wide}
+          onClick={() => page.errors.catch(takeOffer(page, remedy))}
+          data-remedy
+        >
           {say(remedy.label)}
         </Button>
       )}
@@ -77,15 +82,17 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
             items={() =>
               closeUps.map(({ root, object }) => ({
                 label: parseRef(object).name,
-                run: () => tell(root),
+                run: () => tell(page, root),
               }))
             }
           >
             {t('story.closely')}
           </MenuButton>
         )}
-        {partOf !== undefined && <Button onClick={() => tell(partOf)}>{t('story.whole')}</Button>}
-        <Button aria-pressed={isSequence} onClick={() => showSequence(!isSequence)}>
+        {partOf !== undefined && (
+          <Button onClick={() => tell(page, partOf)}>{t('story.whole')}</Button>
+        )}
+        <Button aria-pressed={isSequence} onClick={() => page.apps.showSequence(!isSequence)}>
           {t('sequence.show')}
         </Button>
       </div>
@@ -95,13 +102,14 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
 }
 
 function AddOnOffers() {
+  const page = usePage();
   const { t } = useTranslation('apps');
   return [...new Set(useShownProblems().flatMap(({ install }) => install ?? []))].map((name) => (
     <Button
       key={name}
       kind="primary"
       className={css.wide}
-      onClick={() => void installAddOn(name)}
+      onClick={() => page.errors.catch(installAddOn(page, name))}
       data-install={name}
     >
       {t(`problem.install.${name}`)}

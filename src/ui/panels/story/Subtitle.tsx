@@ -1,6 +1,6 @@
 // The subtitle at the foot of the picture: one sentence of the story, and the reader's way on and
 // back.
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { lazy, useEffect, useState } from 'react';
 import { ChevronLeft, ChevronRight, X } from 'lucide-react';
 import { LazyMotion, MotionConfig } from 'motion/react';
 import * as m from 'motion/react-m';
@@ -10,12 +10,11 @@ import type { ShownStory } from '#session/protocol.ts';
 import { Marked } from '../../design/Marked.tsx';
 import { span } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useRun } from '../../store/run-store.ts';
-import { useStory, offerStory, setPlaysOn } from '../../store/story-store.ts';
 import { leaveStory, nextStep, previousStep, retell } from '../../store/telling.ts';
 import { takeOffer } from '../../store/actions.ts';
-import { useUnappliedEdit } from '../../store/unapplied-edit.ts';
 import { loadMotion } from '../../store/motion.ts';
+import { useStory, useFiles, useRun, usePage } from '../../store/use-page.ts';
+import { Part } from '../../design/Part.tsx';
 import css from './story.module.css';
 
 const Forecast = lazy(() =>
@@ -29,15 +28,16 @@ const rise = {
 };
 
 export function Subtitle() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const told = useStory((state) => state.told);
   const offered = useStory((state) => state.offered);
   const isComing = useStory((state) => state.isComing);
-  const edit = useUnappliedEdit();
+  const edit = useFiles((files) => files.unappliedEdit);
   // Nothing can be told any more, and the card needs the room for the ways back.
   if (useRun((run) => run.phase === 'crashed')) return null;
   return (
-    <LazyMotion features={loadMotion}>
+    <LazyMotion features={() => loadMotion(page)}>
       <MotionConfig reducedMotion="user">
         {(told !== undefined || isComing) && (
           <m.section
@@ -60,9 +60,9 @@ export function Subtitle() {
         {told === undefined && !isComing && offered !== undefined && (
           <Offered key="offered" root={offered.root} line={offered.line} />
         )}
-        <Suspense fallback={null}>
+        <Part name="forecast">
           {told === undefined && !isComing && edit !== undefined && <Forecast edit={edit} />}
-        </Suspense>
+        </Part>
       </MotionConfig>
     </LazyMotion>
   );
@@ -78,6 +78,7 @@ export function readingMs(text: string): number {
 const longWaitMs = 5000;
 
 function Step({ told }: { readonly told: ShownStory }) {
+  const page = usePage();
   const { t } = useTranslation('page');
   const say = useSay();
   const playsOn = useStory((state) => state.playsOn);
@@ -91,12 +92,12 @@ function Step({ told }: { readonly told: ShownStory }) {
   useEffect(() => {
     if (!playsOn || isSearching) return undefined;
     if (isAtEnd) {
-      setPlaysOn(false);
+      page.story.setPlaysOn(false);
       return undefined;
     }
-    const timer = setTimeout(nextStep, readingMs(text));
+    const timer = setTimeout(() => nextStep(page), readingMs(text));
     return () => clearTimeout(timer);
-  }, [playsOn, isSearching, isAtEnd, text, story.steps.length]);
+  }, [page, playsOn, isSearching, isAtEnd, text, story.steps.length]);
 
   const position = [
     t('story.part', { part: story.beats.indexOf(step?.beat ?? '') + 1, parts: story.beats.length }),
@@ -129,7 +130,7 @@ function Step({ told }: { readonly told: ShownStory }) {
           aria-label={t('story.back')}
           title={t('story.back')}
           disabled={!isAtEnd && story.steps.length < 2}
-          onClick={previousStep}
+          onClick={() => previousStep(page)}
         >
           <ChevronLeft size={18} />
         </button>
@@ -140,7 +141,7 @@ function Step({ told }: { readonly told: ShownStory }) {
               type="button"
               className={css.key}
               aria-pressed={playsOn}
-              onClick={() => setPlaysOn(!playsOn)}
+              onClick={() => page.story.setPlaysOn(!playsOn)}
             >
               {t(playsOn ? 'story.stop' : 'story.play')}
             </button>
@@ -149,7 +150,7 @@ function Step({ told }: { readonly told: ShownStory }) {
               type="button"
               className={css.next}
               aria-disabled={isSearching}
-              onClick={nextStep}
+              onClick={() => nextStep(page)}
               data-next
             >
               {t('story.next')} <ChevronRight size={16} />
@@ -161,7 +162,7 @@ function Step({ told }: { readonly told: ShownStory }) {
           className={css.key}
           aria-label={t('story.leave')}
           title={`${t('story.leave')} (Esc)`}
-          onClick={leaveStory}
+          onClick={() => leaveStory(page)}
         >
           {isAtEnd ? t('story.leave') : <X size={16} />}
         </button>
@@ -177,6 +178,7 @@ const calmMs = 700;
  * pressing for a moment.
  */
 function TryNext({ offer }: { readonly offer: Offer }) {
+  const page = usePage();
   const say = useSay();
   const [earlyPresses, setEarlyPresses] = useState(0);
   const [isReady, setReady] = useState(false);
@@ -184,7 +186,8 @@ function TryNext({ offer }: { readonly offer: Offer }) {
     const timer = setTimeout(() => setReady(true), calmMs);
     return () => clearTimeout(timer);
   }, [earlyPresses]);
-  const press = () => (isReady ? void takeOffer(offer) : setEarlyPresses(earlyPresses + 1));
+  const press = () =>
+    isReady ? page.errors.catch(takeOffer(page, offer)) : setEarlyPresses(earlyPresses + 1);
   return (
     <button type="button" className={css.next} aria-disabled={!isReady} onClick={press} data-offer>
       {say(offer.label)}
@@ -194,12 +197,13 @@ function TryNext({ offer }: { readonly offer: Offer }) {
 
 /** Offers the story of a typed line. */
 function Offered({ root, line }: { readonly root: number; readonly line: string }) {
+  const page = usePage();
   const { t } = useTranslation('page');
-  const dismiss = () => offerStory(undefined);
+  const dismiss = () => page.story.offerStory(undefined);
   useEffect(() => {
-    const timer = setTimeout(dismiss, 12_000);
+    const timer = setTimeout(() => page.story.offerStory(undefined), 12_000);
     return () => clearTimeout(timer);
-  }, [root]);
+  }, [page, root]);
   return (
     <m.section className={css.film} data-quiet {...rise}>
       <div className={css.say}>
@@ -210,7 +214,7 @@ function Offered({ root, line }: { readonly root: number; readonly line: string 
         <button
           type="button"
           className={css.next}
-          onClick={() => void retell(root)}
+          onClick={() => page.errors.catch(retell(page, root))}
           data-watch-story
         >
           {t('story.watch')}

@@ -2,12 +2,12 @@
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
 import { isShop, startEmpty } from '../../store/first-visit.ts';
-import { useRun } from '../../store/run-store.ts';
-import { setCard } from '../../store/view-store.ts';
 import { showWhatApplyDoes } from './first-story.ts';
+import { useRun, usePage } from '../../store/use-page.ts';
 import css from './story.module.css';
 
 export function Welcome() {
+  const page = usePage();
   const { t } = useTranslation('page');
   const hasShop = useRun(({ run }) => isShop(run));
   return (
@@ -18,25 +18,34 @@ export function Welcome() {
         <Button
           kind="primary"
           className={css.choice}
-          onClick={() => void showWhatApplyDoes()}
+          onClick={() => page.errors.catch(showWhatApplyDoes(page))}
           data-choice="apply"
         >
           {t('welcome.apply')} <small>{t('welcome.minute')}</small>
         </Button>
-        <Button className={css.choice} onClick={() => setCard('lessons')} data-choice="lessons">
+        <Button
+          className={css.choice}
+          onClick={() => page.view.setCard('lessons')}
+          data-choice="lessons"
+        >
           {t('welcome.lessons')}
         </Button>
         <div className={css.quietRow}>
           <button
             type="button"
             className={css.quiet}
-            onClick={() => setCard('play')}
+            onClick={() => page.view.setCard('play')}
             data-choice="play"
           >
             {t('welcome.play')}
           </button>
           {hasShop && (
-            <button type="button" className={css.quiet} onClick={startEmpty} data-choice="empty">
+            <button
+              type="button"
+              className={css.quiet}
+              onClick={() => startEmpty(page)}
+              data-choice="empty"
+            >
               {t('card.startEmpty', { ns: 'apps' })}
             </button>
           )}

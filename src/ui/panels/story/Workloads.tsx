@@ -3,11 +3,9 @@ import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Problem } from '#scene/apps/problem.ts';
 import { healthWords, toneOf } from '../../pictures/apps/words.ts';
-import { workloadColour } from '../../pictures/owner-colours.ts';
 import { ProblemNote } from '../../pictures/ProblemNote.tsx';
-import { pointAt, useApps } from '../../store/apps-store.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
-import { select, useView } from '../../store/view-store.ts';
+import { useApps, useView, usePage } from '../../store/use-page.ts';
 import css from './story.module.css';
 
 const maxWorkloads = 14;
@@ -50,6 +48,7 @@ export function Problems() {
 }
 
 export function Workloads() {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const spaces = useApps((state) => state.spaces);
   const selected = useView((view) => view.selected);
@@ -68,11 +67,13 @@ export function Workloads() {
             type="button"
             aria-pressed={card.id === selected}
             data-workload={card.ref}
-            onClick={() => select(card.id)}
-            onPointerEnter={() => pointAt(card.ref)}
-            onPointerLeave={() => pointAt(undefined)}
+            onClick={() => page.view.select(card.id)}
+            onPointerEnter={() => page.apps.pointAt(card.ref)}
+            onPointerLeave={() => page.apps.pointAt(undefined)}
           >
-            <i style={{ background: `var(--${workloadColour(namespace, card.name)})` }} />
+            <i
+              style={{ background: `var(--${page.scene.workloadColour(namespace, card.name)})` }}
+            />
             <b>{card.name}</b>
             <small data-tone={toneOf(card)}>{healthWords(t, card)[0]}</small>
           </button>

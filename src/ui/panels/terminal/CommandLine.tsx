@@ -2,13 +2,7 @@
 import { useLayoutEffect, useRef, useState, type SyntheticEvent, type KeyboardEvent } from 'react';
 import { useTranslation } from 'react-i18next';
 import { interrupt, stop, typeIn } from '../../store/actions.ts';
-import { session } from '../../store/session-client.ts';
-import {
-  clearTerminal,
-  placeOf,
-  terminalStore,
-  type TerminalId,
-} from '../../store/terminal-store.ts';
+import { placeOf, type TerminalId } from '../../store/terminal-store.ts';
 import { KeyRow, type Key } from './KeyRow.tsx';
 import {
   choose,
@@ -22,6 +16,7 @@ import {
   splitPaste,
 } from './line-editor.ts';
 import { Suggestions, useIsCoarse } from './Suggestions.tsx';
+import { usePage } from '../../store/use-page.ts';
 import css from './terminal.module.css';
 
 interface Props {
@@ -49,6 +44,7 @@ function keyOf(event: KeyboardEvent): string {
 }
 
 export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }: Props) {
+  const page = usePage();
   const { t } = useTranslation();
   const { t: own } = useTranslation('terminal');
   const [line, setLine] = useState<Line>(emptyLine);
@@ -75,7 +71,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
     cursor: input.current?.selectionStart ?? line.text.length,
   });
   const ask = async (of: Line): Promise<Completion | undefined> => {
-    const answer = await session.query({
+    const answer = await page.session.query({
       query: 'completions',
       ...placeOf(terminal),
       line: of.text,
@@ -92,15 +88,15 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
     if (done.isOpen) setOptions(completion);
   };
   const pressCtrlC = () => {
-    interrupt(terminal);
+    interrupt(page, terminal);
     put(emptyLine);
   };
   /** A key of the row above a touch keyboard. */
   const tap = (key: Key) => {
     const { text, cursor: at } = current();
-    const next = pressKey(current(), names[key] ?? key, terminalStore.getState().history);
+    const next = pressKey(current(), names[key] ?? key, page.terminal.state.history);
     if (next !== undefined) put(next);
-    else if (key === 'Tab') void completeNow();
+    else if (key === 'Tab') page.errors.catch(completeNow());
     else if (key === 'Escape') put(emptyLine);
     else if (key.length === 1) put(lineOf(text.slice(0, at) + key + text.slice(at), at + 1));
     else put({ ...line, cursor: Math.max(0, at + (key === 'ArrowLeft' ? -1 : 1)) });
@@ -109,11 +105,12 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
   const onKey = (event: KeyboardEvent<HTMLInputElement>) => {
     if (event.nativeEvent.isComposing) return;
     const key = keyOf(event);
-    const next = pressKey(current(), key, terminalStore.getState().history);
+    const next = pressKey(current(), key, page.terminal.state.history);
     if (next !== undefined) put(next);
-    else if (key === 'Tab' && !event.shiftKey && line.text.trim() !== '') void completeNow();
-    else if (key === 'Ctrl-L') clearTerminal(terminal);
-    else if (key === 'Ctrl-D' && line.text === '' && isBusy) typeIn(terminal, endOfInput);
+    else if (key === 'Tab' && !event.shiftKey && line.text.trim() !== '')
+      page.errors.catch(completeNow());
+    else if (key === 'Ctrl-L') page.terminal.clear(terminal);
+    else if (key === 'Ctrl-D' && line.text === '' && isBusy) typeIn(page, terminal, endOfInput);
     // With a selection it copies, as everywhere.
     else if (
       key === 'Ctrl-C' &&
@@ -138,7 +135,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
     put(rest);
   };
   const found =
-    line.search === undefined ? undefined : findLine(terminalStore.getState().history, line.search);
+    line.search === undefined ? undefined : findLine(page.terminal.state.history, line.search);
   return (
     <>
       <form
@@ -176,7 +173,7 @@ export function CommandLine({ terminal, inputId, prompt, isBusy, send, onGrown }
           onBeforeInput={(event) => event.data.length > 1 && paste(event, event.data)}
         />
         {isBusy && (
-          <button type="button" className={css.stop} onClick={() => stop(terminal)}>
+          <button type="button" className={css.stop} onClick={() => stop(page, terminal)}>
             {t('terminal.interrupt')}
           </button>
         )}

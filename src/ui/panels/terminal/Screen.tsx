@@ -1,26 +1,21 @@
 // One terminal: the output, followed by a real input line (so that Hangul and on-screen keyboards
 // work), or the editor that runs in it.
-import { lazy, Suspense, useEffect, useRef, useState } from 'react';
+import { lazy, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { shortPod } from '#scene/story/names.ts';
 import { Button } from '../../design/Button.tsx';
 import { runLine, typeIn } from '../../store/actions.ts';
-import { useScene } from '../../store/scene-store.ts';
 import { showPanel } from '../../store/show-panel.ts';
 import { openLine, type TerminalEntry } from '../../store/terminal-screen.ts';
-import {
-  placeOf,
-  promptOf,
-  setBusy,
-  terminalStore,
-  useTerminal,
-  type TerminalId,
-} from '../../store/terminal-store.ts';
+import { placeOf, promptOf, type TerminalId } from '../../store/terminal-store.ts';
 import { openSite } from '../browser/request.ts';
 import { CommandLine } from './CommandLine.tsx';
 import { fetchAddresses, type Ask } from './fetch-addresses.ts';
 import { FirstSteps } from './FirstSteps.tsx';
 import { Output } from './Output.tsx';
+import type { Page } from '../../store/page.ts';
+import { useTerminal, usePage, useScene } from '../../store/use-page.ts';
+import { Part } from '../../design/Part.tsx';
 import css from './terminal.module.css';
 
 const TextEditor = lazy(() => import('./TextEditor.tsx'));
@@ -30,17 +25,19 @@ const TextEditor = lazy(() => import('./TextEditor.tsx'));
  * next commands. This is the only way to `fetchAddresses`, so the page fetches nothing that a
  * person has not entered here.
  */
-async function submit(id: TerminalId, text: string, ask: Ask): Promise<void> {
-  const { busy, prompts } = terminalStore.getState();
-  if (busy[id] === true) return typeIn(id, `${text}\n`);
+async function submit(page: Page, id: TerminalId, text: string, ask: Ask): Promise<void> {
+  const { busy, prompts } = page.terminal.state;
+  if (busy[id] === true) return typeIn(page, id, `${text}\n`);
   if (text.trim() === '' && prompts[id] !== '> ') return;
   const downloads = text.includes('https://')
-    ? await fetchAddresses(text, placeOf(id).machine, ask)
+    ? await fetchAddresses(page, text, placeOf(id).machine, ask)
     : [];
-  setBusy(id, true);
-  void runLine(text, id, downloads.length > 0 ? { downloads } : {}).then((accepted) => {
-    if (accepted === undefined) setBusy(id, false);
-  });
+  page.terminal.setBusy(id, true);
+  page.errors.catch(
+    runLine(page, text, id, downloads.length > 0 ? { downloads } : {}).then((accepted) => {
+      if (accepted === undefined) page.terminal.setBusy(id, false);
+    }),
+  );
 }
 
 interface Props {
@@ -49,24 +46,26 @@ interface Props {
 }
 
 export function Screen(props: Props) {
+  const page = usePage();
   const edit = useTerminal((state) => state.edits[props.id]);
   const hadEditor = useRef(false);
   // The shell gets the keys back from the editor.
   useEffect(() => {
-    if (hadEditor.current && edit === undefined) showPanel('terminal');
+    if (hadEditor.current && edit === undefined) showPanel(page, 'terminal');
     hadEditor.current = edit !== undefined;
-  }, [edit]);
+  }, [page, edit]);
   if (edit === undefined) return <Shell {...props} />;
   return (
     <div className={css.editor} data-edit={edit.what}>
-      <Suspense fallback={null}>
+      <Part name="editor">
         <TextEditor key={edit.turn} edit={edit} />
-      </Suspense>
+      </Part>
     </div>
   );
 }
 
 function Shell({ id, isActive }: Props) {
+  const page = usePage();
   const { t } = useTranslation();
   const { machine } = placeOf(id);
   const entries = useTerminal((state) => state.entries[id]);
@@ -90,12 +89,14 @@ function Shell({ id, isActive }: Props) {
   const ask: Ask = (host) =>
     new Promise<boolean>((answer) => setQuestion({ host, answer })).finally(() => {
       setQuestion(undefined);
-      showPanel('terminal');
+      showPanel(page, 'terminal');
     });
   const send = (text: string) => {
     isAtEnd.current = true;
     // A line waits for an earlier one whose files are still being fetched.
-    submitted.current = submitted.current.then(() => submit(id, text, ask));
+    submitted.current = submitted.current
+      .then(() => submit(page, id, text, ask))
+      .catch((error: unknown) => page.errors.report(error));
   };
   return (
     <div
@@ -170,6 +171,7 @@ function Question({
 
 /** Links to the ports that the running `kubectl port-forward` has opened. */
 function ForwardedPorts({ entries }: { readonly entries: readonly TerminalEntry[] }) {
+  const page = usePage();
   const { t } = useTranslation('desk');
   const output = entries.slice(entries.findLastIndex(({ kind }) => kind === 'line') + 1);
   const ports = output.flatMap(({ text }) =>
@@ -180,7 +182,7 @@ function ForwardedPorts({ entries }: { readonly entries: readonly TerminalEntry[
       key={port}
       type="button"
       className={css.hint}
-      onClick={() => void openSite(`localhost:${port}`)}
+      onClick={() => page.errors.catch(openSite(page, `localhost:${port}`))}
     >
       {t('terminal.openPort', { port })}
     </button>

@@ -1,21 +1,14 @@
 // Suggestions to tap above a touch keyboard. On an empty line whole commands, then the words that
 // Tab would offer.
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { choose, type Completion, type Line, lineOf } from './line-editor.ts';
+import { usePage } from '../../store/use-page.ts';
+import { useMediaQuery } from '../../design/media.ts';
 import css from './terminal.module.css';
 
-const coarse = matchMedia('(pointer: coarse)');
-
-export function useIsCoarse(): boolean {
-  return useSyncExternalStore(
-    (changed) => {
-      coarse.addEventListener('change', changed);
-      return () => coarse.removeEventListener('change', changed);
-    },
-    () => coarse.matches,
-  );
-}
+/** Whether the main pointer is a finger. */
+export const useIsCoarse = (): boolean => useMediaQuery('(pointer: coarse)');
 
 const starts = [
   'kubectl get pods',
@@ -58,6 +51,7 @@ interface Props {
 }
 
 export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
+  const page = usePage();
   const { t } = useTranslation('terminal');
   const [offered, setOffered] = useState<
     { readonly text: string; readonly completion: Completion } | undefined
@@ -67,16 +61,18 @@ export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
     if (text === '') return undefined;
     let isCurrent = true;
     const timer = setTimeout(() => {
-      void ask(line).then((completion) => {
-        if (isCurrent && completion !== undefined) setOffered({ text, completion });
-      });
+      page.errors.catch(
+        ask(line).then((completion) => {
+          if (isCurrent && completion !== undefined) setOffered({ text, completion });
+        }),
+      );
     }, 80);
     return () => {
       isCurrent = false;
       clearTimeout(timer);
     };
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- a new line is asked about, not a new function
-  }, [text]);
+  }, [page, text]);
   const completion = text !== '' && offered?.text === text ? offered.completion : undefined;
   // The keyboard stays open: a tap must not take the focus away.
   const keep = (event: React.PointerEvent) => event.preventDefault();

@@ -5,26 +5,19 @@ import { IconButton } from '../../design/Button.tsx';
 import { MenuButton } from '../../design/MenuButton.tsx';
 import { TabStrip } from '../../design/TabStrip.tsx';
 import { stop } from '../../store/actions.ts';
-import { scene } from '../../store/scene-store.ts';
 import { showPanel } from '../../store/show-panel.ts';
-import {
-  addTerminal,
-  chooseTerminal,
-  closeTerminal,
-  terminalStore,
-  toggleSplit,
-  useTerminal,
-  type TerminalId,
-} from '../../store/terminal-store.ts';
+import type { TerminalId } from '../../store/terminal-store.ts';
 import { Screen } from './Screen.tsx';
+import type { Page } from '../../store/page.ts';
+import { useTerminal, usePage } from '../../store/use-page.ts';
 import css from './terminal.module.css';
 
 /** In a large cluster, `ssh` reaches the machines that the menu leaves out. */
 const maxMachines = 30;
 
-function machinesToLogIn(): readonly string[] {
+function machinesToLogIn(page: Page): readonly string[] {
   return (
-    [...scene.store.getState().machines.values()]
+    [...page.scene.state.machines.values()]
       .filter(
         ({ role }) =>
           role === 'client' || role === 'master' || role === 'etcd' || role === 'worker',
@@ -36,27 +29,28 @@ function machinesToLogIn(): readonly string[] {
   );
 }
 
-function close(id: TerminalId): void {
-  if (terminalStore.getState().busy[id] === true) stop(id);
-  closeTerminal(id);
+function close(page: Page, id: TerminalId): void {
+  if (page.terminal.state.busy[id] === true) stop(page, id);
+  page.terminal.closeTab(id);
 }
 
 /** Does something to the tabs, and then gives the keys to the active terminal. */
-function andFocus(change: () => void): void {
+function andFocus(page: Page, change: () => void): void {
   change();
-  requestAnimationFrame(() => showPanel('terminal'));
+  requestAnimationFrame(() => showPanel(page, 'terminal'));
 }
 
 export function TerminalPanel() {
+  const page = usePage();
   const { t } = useTranslation('desk');
   const tabs = useTerminal((state) => state.tabs);
   const active = useTerminal((state) => state.active);
   const beside = useTerminal((state) => state.beside);
   const busy = useTerminal((state) => state.busy);
   const machines = () =>
-    machinesToLogIn().map((name) => ({
+    machinesToLogIn(page).map((name) => ({
       label: name,
-      run: () => andFocus(() => addTerminal(name)),
+      run: () => andFocus(page, () => page.terminal.addTab(name)),
     }));
   return (
     <div className={css.terminal} data-terminal>
@@ -68,8 +62,8 @@ export function TerminalPanel() {
           mark: busy[id] === true && id !== active ? t('terminal.busy') : undefined,
         }))}
         shown={[active, beside]}
-        choose={(id) => andFocus(() => chooseTerminal(id))}
-        close={tabs.length > 1 ? close : undefined}
+        choose={(id) => andFocus(page, () => page.terminal.choose(id))}
+        close={tabs.length > 1 ? (id) => close(page, id) : undefined}
         closeLabel={(title) => t('closeTab', { title })}
       >
         <MenuButton label={t('terminal.add')} items={machines}>
@@ -78,7 +72,7 @@ export function TerminalPanel() {
         <IconButton
           label={t('terminal.split')}
           aria-pressed={beside !== undefined}
-          onClick={() => andFocus(toggleSplit)}
+          onClick={() => andFocus(page, () => page.terminal.toggleSplit())}
         >
           <Columns2 size={16} />
         </IconButton>
@@ -90,7 +84,7 @@ export function TerminalPanel() {
             <div
               key={id}
               className={css.pane}
-              onFocus={() => id !== active && chooseTerminal(id)}
+              onFocus={() => id !== active && page.terminal.choose(id)}
               data-pane={id}
             >
               <Screen id={id} isActive={id === active} />

@@ -5,11 +5,12 @@ import { EditorView } from '@codemirror/view';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
 import { stepEditor } from '../../store/actions.ts';
-import { draftPathOf, drafts } from '../../store/drafts.ts';
+import { draftPathOf } from '../../store/drafts.ts';
 import type { OpenEdit } from '../../store/terminal-store.ts';
 import { editorKeys, nanoAsks, type Leaving, type Reply } from './editor-keys.ts';
 import { KeyRow, type Key } from './KeyRow.tsx';
 import { useIsCoarse } from './Suggestions.tsx';
+import { usePage } from '../../store/use-page.ts';
 import css from './terminal.module.css';
 
 /** A file's last newline ends its last line. It begins no new one. */
@@ -18,6 +19,7 @@ const fileOf = (view: EditorView): string =>
   view.state.doc.length === 0 ? '' : `${view.state.doc.toString()}\n`;
 
 export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
+  const page = usePage();
   const { t } = useTranslation('desk');
   const element = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(undefined);
@@ -31,19 +33,21 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
   const editor: Leaving = {
     say,
     isChanged: () => edit.problem !== undefined || linesOf(text()) !== linesOf(edit.text),
-    leave: (writes) => void stepEditor(edit, writes ? { text: text() } : {}),
+    leave: (writes) => page.errors.catch(stepEditor(page, edit, writes ? { text: text() } : {})),
     name: edit.what,
     otherFile(other, lines, onReply) {
       awaited.current.push(onReply);
-      void stepEditor(edit, { text: lines, staysOpen: true, other });
+      page.errors.catch(stepEditor(page, edit, { text: lines, staysOpen: true, other }));
     },
     write() {
       const written = `"${edit.what}" ${view.current?.state.doc.lines}L written`;
       say('');
       // A reload loses a write that the run does not have yet. If nano has asked something
       // meanwhile, its question stays.
-      void stepEditor(edit, { text: text(), staysOpen: true }).then(
-        (isAccepted) => isAccepted && say((shown) => shown || written),
+      page.errors.catch(
+        stepEditor(page, edit, { text: text(), staysOpen: true }).then(
+          (isAccepted) => isAccepted && say((shown) => shown || written),
+        ),
       );
     },
   };
@@ -57,7 +61,7 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
     const now = (): Leaving => latest().editor;
     const made = new EditorView({
       parent: element.current,
-      doc: linesOf(drafts.all()[draftPathOf(latest().edit)] ?? latest().edit.text),
+      doc: linesOf(page.drafts.state[draftPathOf(latest().edit)] ?? latest().edit.text),
       extensions: [
         editorKeys(latest().edit.keys, {
           say,
@@ -70,7 +74,7 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
         EditorView.contentAttributes.of({ 'aria-label': latest().label, tabindex: '0' }),
         EditorView.updateListener.of(({ docChanged }) => {
           if (!docChanged) return;
-          drafts.write(draftPathOf(latest().edit), fileOf(made));
+          page.drafts.write(draftPathOf(latest().edit), fileOf(made));
           say('');
         }),
       ],
@@ -78,7 +82,7 @@ export default function TextEditor({ edit }: { readonly edit: OpenEdit }) {
     view.current = made;
     made.focus();
     return () => made.destroy();
-  }, []);
+  }, [page]);
 
   useEffect(() => {
     if (edit.reply !== undefined) awaited.current.shift()?.(edit.reply);

@@ -3,19 +3,20 @@
 import { t } from 'i18next';
 import type { Download } from '#actions/command.ts';
 import { ByteTextDecoder } from '#api/meta/byte-text.ts';
-import { embedOptions } from '../../store/embed-options.ts';
-import { showNews, showProblem } from '../../store/notices.ts';
-import { session } from '../../store/session-client.ts';
 import { addressesIn, sourceOf } from './addresses.ts';
 import { ownManifestFor } from './release-files.ts';
+import type { Page } from '../../store/page.ts';
 
 /** Asks the person whether the page may fetch from this host. */
 export type Ask = (host: string) => Promise<boolean>;
 
 const maxMegabytes = 2;
 const patienceMs = 20_000;
-/** Forgotten with the page. */
-const allowedHosts = new Set<string>();
+
+/** The hosts that the person has allowed. They are forgotten with the page. */
+class AllowedHosts {
+  readonly names = new Set<string>();
+}
 
 class FetchProblem extends Error {}
 
@@ -39,7 +40,7 @@ async function get(url: URL): Promise<string> {
     if (piece === undefined) return text + decoder.decode(new Uint8Array(), true);
     bytes += piece.length;
     if (bytes > maxMegabytes * 2 ** 20) {
-      void reader?.cancel();
+      reader?.cancel().catch(() => undefined);
       throw new FetchProblem(t('fetch.tooLarge', { ns: 'desk', host, megabytes: maxMegabytes }));
     }
     text += decoder.decode(piece);
@@ -51,31 +52,34 @@ async function get(url: URL): Promise<string> {
  * without internet.
  */
 export async function fetchAddresses(
+  page: Page,
   line: string,
   machine: string,
   ask: Ask,
 ): Promise<readonly Download[]> {
+  const allowedHosts = page.part(AllowedHosts).names;
   const downloads: Download[] = [];
-  for (const url of embedOptions === undefined ? addressesIn(line) : []) {
+  for (const url of page.can.fetchFromInternet ? addressesIn(line) : []) {
     const own = await ownManifestFor(url);
     if (own !== undefined) {
-      showNews(t('fetch.standsIn', { ns: 'desk' }));
+      page.notices.showNews(t('fetch.standsIn', { ns: 'desk' }));
       downloads.push({ url, text: own });
       continue;
     }
     const source = sourceOf(url);
     if (
       source === undefined ||
-      (await session.query({ query: 'knows-host', machine, name: new URL(url).hostname })) !== false
+      (await page.session.query({ query: 'knows-host', machine, name: new URL(url).hostname })) !==
+        false
     )
       continue;
     if (!allowedHosts.has(source.host) && !(await ask(source.host))) continue;
     allowedHosts.add(source.host);
-    showNews(t('fetch.started', { ns: 'desk', host: source.host }));
+    page.notices.showNews(t('fetch.started', { ns: 'desk', host: source.host }));
     try {
       downloads.push({ url, text: await get(source) });
     } catch (error) {
-      showProblem(
+      page.notices.showProblem(
         error instanceof FetchProblem
           ? error.message
           : t('fetch.failed', { ns: 'desk', host: source.host }),

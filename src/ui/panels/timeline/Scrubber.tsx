@@ -2,9 +2,8 @@
 // present.
 import { useTranslation } from 'react-i18next';
 import { clock } from '../../i18n/format.ts';
-import { useRun } from '../../store/run-store.ts';
-import { session } from '../../store/session-client.ts';
 import type { Axis } from './axis.ts';
+import { useRun, usePage } from '../../store/use-page.ts';
 import css from './track.module.css';
 
 /** Whole steps: the browser rounds a fraction, and React takes that for another change. */
@@ -17,6 +16,7 @@ const keySteps: Readonly<Record<string, number>> = {
 };
 
 export function Scrubber({ axis }: { readonly axis: Axis }) {
+  const page = usePage();
   const { t } = useTranslation();
   const nowMs = useRun((run) => Math.floor(run.nowMs / 1000) * 1000);
   return (
@@ -29,7 +29,7 @@ export function Scrubber({ axis }: { readonly axis: Axis }) {
       value={Math.round(axis.toPart(nowMs) * steps)}
       onChange={(event) => {
         const toMs = axis.toMs(event.target.valueAsNumber / steps);
-        session.control(
+        page.session.control(
           toMs >= axis.endMs - 1000 ? { control: 'live' } : { control: 'seek', toMs },
         );
       }}
@@ -37,7 +37,7 @@ export function Scrubber({ axis }: { readonly axis: Axis }) {
         const byMs = keySteps[event.code];
         if (byMs === undefined) return;
         event.preventDefault();
-        session.control({ control: 'seek-by', byMs });
+        page.session.control({ control: 'seek-by', byMs });
       }}
     />
   );

@@ -4,12 +4,11 @@ import { useTranslation } from 'react-i18next';
 import type { Moment } from '#scene/moments.ts';
 import { clock, span } from '../../i18n/format.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useRun } from '../../store/run-store.ts';
-import { session } from '../../store/session-client.ts';
 import { axisFor, type Axis } from './axis.ts';
 import { spansOf } from './spans.ts';
 import { Scrubber } from './Scrubber.tsx';
 import { useSize } from '../../design/use-size.ts';
+import { useRun, usePage } from '../../store/use-page.ts';
 import css from './timeline.module.css';
 
 type Lane = 'fault' | 'leadership' | 'quorum' | 'api' | 'node' | 'traffic';
@@ -178,6 +177,7 @@ const MarkButton = memo(function MarkButton({
   readonly linked: boolean;
   readonly point: (root: number | undefined) => void;
 }) {
+  const page = usePage();
   const say = useSay();
   const { t } = useTranslation();
   const first = mark.moments[0];
@@ -202,7 +202,7 @@ const MarkButton = memo(function MarkButton({
       style={{ left: `${mark.part * 100}%`, top: `calc(${row} * var(--lane) + var(--lane) / 2)` }}
       title={text}
       aria-label={text}
-      onClick={() => session.control({ control: 'seek', toMs: first.atMs })}
+      onClick={() => page.session.control({ control: 'seek', toMs: first.atMs })}
       onPointerEnter={() => point(rootOf(first))}
       onPointerLeave={() => point(undefined)}
     >

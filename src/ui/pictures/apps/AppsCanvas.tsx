@@ -11,11 +11,7 @@ import { Button, IconButton } from '../../design/Button.tsx';
 import { phoneWidth, type Size } from '../../design/size.ts';
 import { useSize } from '../../design/use-size.ts';
 import { useSay } from '../../i18n/say.ts';
-import { useApps } from '../../store/apps-store.ts';
-import { embedOptions } from '../../store/embed-options.ts';
-import { markFirstPicture } from '../../store/first-scene.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
-import { useStory } from '../../store/story-store.ts';
 import { ProblemNote } from '../ProblemNote.tsx';
 import { nothingCovered, type StageProps } from '../stage.ts';
 import { useThingEvents } from '../thing-events.ts';
@@ -30,6 +26,7 @@ import { ChipView, PillView } from './pieces.tsx';
 import type { Rect } from './place-graph.ts';
 import type { Detail } from './shapes.ts';
 import { Wires } from './Wires.tsx';
+import { useApps, useStory, usePage } from '../../store/use-page.ts';
 import css from './apps.module.css';
 
 type ShapeNode = Node<{ readonly placed: PlacedNode; readonly detail: Detail }, 'shape'>;
@@ -111,6 +108,7 @@ export function AppsCanvas({
   scale = 1,
   explains = false,
 }: StageProps) {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const wrapper = useRef<HTMLDivElement>(null);
   const size = useSize(wrapper);
@@ -201,7 +199,7 @@ export function AppsCanvas({
     layout.nodes.find(
       ({ key }) => key === (target as Element).closest('[data-id]')?.getAttribute('data-id'),
     );
-  useEffect(markFirstPicture, []);
+  useEffect(() => page.firstPaint.mark(), [page]);
   const isCalled = ({ space, card }: (typeof order)[number]) =>
     space.wires.some(
       ({ from, to }) => to === card.ref && space.wires.some((wire) => wire.to === from),
@@ -259,10 +257,10 @@ export function AppsCanvas({
           panActivationKeyCode={null}
           minZoom={0.4}
           maxZoom={2}
-          panOnScroll={embedOptions === undefined}
+          panOnScroll={page.can.captureWheel}
           zoomOnScroll={false}
           zoomOnDoubleClick={false}
-          preventScrolling={embedOptions === undefined}
+          preventScrolling={page.can.captureWheel}
           attributionPosition="bottom-left"
           proOptions={{ hideAttribution: quiet || isPhone }}
         >

@@ -5,7 +5,6 @@ import { Check, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { parseRef } from '#scene/apps/catalog.ts';
 import type { Card, Fence, Pill, PodSet } from '#scene/apps/graph.ts';
-import { workloadColour } from '../owner-colours.ts';
 import { KindIcon } from './KindIcon.tsx';
 import { MarksContext, refsOn, useMarked } from './marks.ts';
 import { useMeasure } from './measure.ts';
@@ -21,6 +20,7 @@ import {
   type Detail,
 } from './shapes.ts';
 import { dataWords, fenceWords, healthWords, setWords, toneOf } from './words.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './apps.module.css';
 
 interface CardProps {
@@ -34,12 +34,13 @@ export function CardView({
   badges,
   detail,
 }: CardProps & { readonly badges: readonly Pill[]; readonly detail: Detail }) {
+  const page = usePage();
   const { lit } = use(MarksContext);
   const { 'data-thing': thing, 'data-light': light, ...marked } = useMarked(card);
   const holdsLight =
     lit !== undefined &&
     [...refsOn(card), ...badges.map(({ ref }) => ref)].some((ref) => lit.has(ref));
-  const colour = workloadColour(parseRef(card.ref).namespace, card.name);
+  const colour = page.scene.workloadColour(parseRef(card.ref).namespace, card.name);
   return (
     <div
       className={css.card}

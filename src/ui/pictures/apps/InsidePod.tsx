@@ -7,13 +7,9 @@ import type { ContainerInterior, Mount } from '#scene/apps/pod-interior.ts';
 import { shortPod } from '#scene/story/names.ts';
 import { Button } from '../../design/Button.tsx';
 import { bytes, cpu, span } from '../../i18n/format.ts';
-import { lookInside, useApps } from '../../store/apps-store.ts';
-import { isAttached } from '../../store/attach-mode.ts';
-import { useRun } from '../../store/run-store.ts';
-import { select, useView } from '../../store/view-store.ts';
-import { workloadColour } from '../owner-colours.ts';
 import { KindIcon } from './KindIcon.tsx';
 import type { Tone } from './words.ts';
+import { useApps, useRun, usePage, useView } from '../../store/use-page.ts';
 import shapes from './apps.module.css';
 import css from './inside.module.css';
 
@@ -21,6 +17,7 @@ import css from './inside.module.css';
 const windowMs = 180_000;
 
 export function InsidePod() {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const inside = useApps((state) => state.inside);
   const interior = useApps((state) => state.interior);
@@ -30,13 +27,13 @@ export function InsidePod() {
   return (
     <>
       <nav className={css.trail} aria-label={t('inside.trail')}>
-        <Button onClick={() => lookInside(undefined)} data-leave-pod>
+        <Button onClick={() => page.apps.lookInside(undefined)} data-leave-pod>
           ‹ {t('inside.back')}
         </Button>
         <span>{[namespace, owner !== name && owner].filter(Boolean).join(' › ')} ›</span>{' '}
         <b>{shortPod(name)}</b>
         {interior !== undefined && (
-          <Button onClick={() => select(interior.pod.id)}>{t('inside.inspect')}</Button>
+          <Button onClick={() => page.view.select(interior.pod.id)}>{t('inside.inspect')}</Button>
         )}
       </nav>
       {interior === undefined ? (
@@ -46,7 +43,11 @@ export function InsidePod() {
           className={css.pod}
           data-object={inside}
           data-inside
-          style={{ '--owner': `var(--${workloadColour(namespace, owner)})` } as React.CSSProperties}
+          style={
+            {
+              '--owner': `var(--${page.scene.workloadColour(namespace, owner)})`,
+            } as React.CSSProperties
+          }
           tabIndex={0}
         >
           <h2>
@@ -97,6 +98,7 @@ function ContainerView({
   readonly container: ContainerInterior;
   readonly nowMs: number;
 }) {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const { name, role, image, state, reason, restarts, end, checks, mounts, backoffs, deaths } =
     container;
@@ -130,7 +132,7 @@ function ContainerView({
           <small>{t('inside.every', { what, seconds: periodSeconds })}</small>
           <span>
             {/* The trace has a passing probe only where it changes something. */}
-            {!isAttached &&
+            {page.can.showInternals &&
               !container.probes.some(
                 ({ probe, atMs }) => probe === kind && atMs > nowMs - windowMs,
               ) && <small>{t('inside.noFailure')}</small>}
@@ -159,6 +161,7 @@ function ContainerView({
 }
 
 function MountView({ mount: { ref, id, kind, name, how, isReadOnly } }: { readonly mount: Mount }) {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const isChosen = useView(({ selected }) => selected === id);
   return (
@@ -170,7 +173,7 @@ function MountView({ mount: { ref, id, kind, name, how, isReadOnly } }: { readon
         data-object={ref}
         data-chosen={isChosen}
         disabled={id === ''}
-        onClick={() => select(id)}
+        onClick={() => page.view.select(id)}
       >
         <KindIcon kind={kind} />
         <b>{name}</b>
@@ -195,6 +198,7 @@ function Usage({
   readonly container: ContainerInterior;
   readonly nowMs: number;
 }) {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const [amount, setAmount] = useState<'memoryBytes' | 'cpuMilli'>('memoryBytes');
   const format = amount === 'cpuMilli' ? cpu : bytes;
@@ -228,7 +232,7 @@ function Usage({
         ))}
         <small>
           {usage.length === 0
-            ? t(isAttached ? 'inside.notRead' : 'inside.noSample')
+            ? t(page.can.showInternals ? 'inside.noSample' : 'inside.notRead')
             : t('inside.now', { value: format(points.at(-1)?.value ?? 0) })}
         </small>
       </figcaption>

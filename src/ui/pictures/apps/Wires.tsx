@@ -3,13 +3,12 @@
 import { memo, use, useEffect, useRef } from 'react';
 import { wireId, type Dropped, type Wire } from '#scene/apps/graph.ts';
 import type { Rate } from '#scene/apps/observations.ts';
-import { useApps } from '../../store/apps-store.ts';
-import { prefersReducedMotion } from '../../store/presentation.ts';
-import { useRun } from '../../store/run-store.ts';
 import type { AppsLayout, PlacedWire } from './layout.ts';
 import { MarksContext, refsOn } from './marks.ts';
 import { pathOf, type Point } from './place-graph.ts';
 import { fenceGap, seatPods, type Detail } from './shapes.ts';
+import { prefersReducedMotion } from '../../design/media.ts';
+import { useApps, useRun } from '../../store/use-page.ts';
 import css from './apps.module.css';
 
 /** One drawn line. A Service's wire is one strand for each of its endpoints. */
@@ -122,7 +121,7 @@ export const Wires = memo(function Wires({ layout }: { readonly layout: AppsLayo
       ? chosen.includes(wire.from) || chosen.includes(wire.to)
       : ends.some((ref) => lit.has(ref)) && refsAt(wire.from).some((ref) => lit.has(ref));
   const dots =
-    lit === undefined && !prefersReducedMotion.matches
+    lit === undefined && !prefersReducedMotion()
       ? strands.flatMap((strand) => dotsOf(strand, rates[strand.id]))
       : [];
   return (

@@ -5,9 +5,7 @@ import type { Card, Drawn } from '#scene/apps/graph.ts';
 import type { Problem } from '#scene/apps/problem.ts';
 import { objectThing } from '#scene/story/story.ts';
 import { useShownProblems } from '../../store/shown-problems.ts';
-import { useApps } from '../../store/apps-store.ts';
-import { useStory } from '../../store/story-store.ts';
-import { useView } from '../../store/view-store.ts';
+import { useStory, useView, useApps } from '../../store/use-page.ts';
 
 export interface Marks {
   /** Undefined while a step speaks of nothing that this picture shows. Then nothing is dimmed. */

@@ -3,12 +3,12 @@ import { Check, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { Ref } from '#scene/apps/catalog.ts';
 import type { Card, Chip, Pill, PodMark, PodSet } from '#scene/apps/graph.ts';
-import { lookInside, useApps } from '../../store/apps-store.ts';
 import { KindIcon } from './KindIcon.tsx';
 import { describeLinks } from './links.ts';
 import { useMarked } from './marks.ts';
 import { tile } from './shapes.ts';
 import { chipWord, pillWords, podEnding, podWord } from './words.ts';
+import { useApps, usePage } from '../../store/use-page.ts';
 import css from './apps.module.css';
 
 /**
@@ -87,6 +87,7 @@ interface PodProps {
 }
 
 export function PodView({ pod, card, set, tileWidth, style }: PodProps) {
+  const page = usePage();
   const { t } = useTranslation('apps');
   const Sign = { ready: Check, done: Check, failing: X }[pod.mark as string];
   const isRoomy = (tileWidth ?? 0) >= tile.width - 10;
@@ -105,7 +106,7 @@ export function PodView({ pod, card, set, tileWidth, style }: PodProps) {
         status: pod.status,
         word: podWord(t, pod),
       })}
-      onDoubleClick={() => lookInside(pod.ref)}
+      onDoubleClick={() => page.apps.lookInside(pod.ref)}
     >
       {tileWidth !== undefined && <b>{podEnding(pod, card) || 'Pod'}</b>}
       {isRoomy && <small>{podWord(t, pod)}</small>}

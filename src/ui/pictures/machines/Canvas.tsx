@@ -12,16 +12,6 @@ import {
   type Viewport,
 } from '@xyflow/react';
 import { useTranslation } from 'react-i18next';
-import { scene, useScene } from '../../store/scene-store.ts';
-import { useRun } from '../../store/run-store.ts';
-import { useStory } from '../../store/story-store.ts';
-import {
-  toggleChosen,
-  useView,
-  viewStore,
-  chooseMachines,
-  setCamera,
-} from '../../store/view-store.ts';
 import { fittingZoom, layoutMachines, roomAt } from './layout.ts';
 import { phoneWidth, type Size } from '../../design/size.ts';
 import { LayoutContext } from './layout-context.ts';
@@ -38,13 +28,11 @@ import { CutLayer } from './CutLayer.tsx';
 import { CanvasTools } from './CanvasTools.tsx';
 import { HoverCard } from './HoverCard.tsx';
 import { useWish } from './wish.ts';
-import { markFirstPicture } from '../../store/first-scene.ts';
-import { embedOptions } from '../../store/embed-options.ts';
 import { nothingCovered, type StageProps } from '../stage.ts';
 import { thingOf, useThingEvents } from '../thing-events.ts';
 import { useSize } from '../../design/use-size.ts';
-import { isAttached } from '../../store/attach-mode.ts';
-import { holdsTime, useLesson } from '../../store/lesson-state.ts';
+import { holdsTime } from '../../store/lesson-state.ts';
+import { useScene, useView, useRun, useStory, useLesson, usePage } from '../../store/use-page.ts';
 import css from './canvas.module.css';
 
 const nodeTypes = { machine: MachineCard };
@@ -74,6 +62,7 @@ function useLayout(room: Size, scale: number) {
 }
 
 export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: StageProps) {
+  const page = usePage();
   const { t } = useTranslation();
   const wrapper = useRef<HTMLDivElement>(null);
   const size = useSize(wrapper);
@@ -124,16 +113,19 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
   // React Flow also reports a plain click as the end of a move.
   const hasMoved = useRef(false);
   const lasso = useRef(false);
-  const onNodesChange = useCallback((changes: NodeChange<Node>[]) => {
-    if (!lasso.current) return;
-    const chosen = new Set(viewStore.getState().chosenMachines);
-    for (const change of changes) {
-      if (change.type !== 'select') continue;
-      if (change.selected) chosen.add(change.id);
-      else chosen.delete(change.id);
-    }
-    chooseMachines([...chosen]);
-  }, []);
+  const onNodesChange = useCallback(
+    (changes: NodeChange<Node>[]) => {
+      if (!lasso.current) return;
+      const chosen = new Set(page.view.state.chosenMachines);
+      for (const change of changes) {
+        if (change.type !== 'select') continue;
+        if (change.selected) chosen.add(change.id);
+        else chosen.delete(change.id);
+      }
+      page.view.chooseMachines([...chosen]);
+    },
+    [page],
+  );
 
   /** A swipe on a phone brings the neighbour of the machine under the thumb. */
   const swipe = (fromX: number, fromY: number, toX: number): void => {
@@ -144,7 +136,7 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
       (one) => one.isFocus === true && y >= one.y && y <= one.y + one.h,
     );
     if (box === undefined) return;
-    const row = neighbours([...scene.store.getState().machines.values()], box);
+    const row = neighbours([...page.scene.state.machines.values()], box);
     const next = row[row.indexOf(box.name) + (toX < fromX ? 1 : -1)];
     if (next !== undefined) turnTo(next);
   };
@@ -168,7 +160,7 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
         onClick={(event) => {
           const thing = thingOf(event.target);
           if (thing !== undefined && event.shiftKey && thing.startsWith('machine:')) {
-            toggleChosen(thing.slice('machine:'.length));
+            page.view.toggleChosen(thing.slice('machine:'.length));
             return;
           }
           // On a phone a tapped worker stays wide after the inspector closes.
@@ -227,12 +219,12 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
                 x: Math.round((size.width / 2 - x) / near),
                 y: Math.round((size.height / 2 - y) / near),
               };
-              setCamera({ ...middle, zoom: Number(near.toPrecision(3)) });
+              page.view.setCamera({ ...middle, zoom: Number(near.toPrecision(3)) });
             }}
             minZoom={0.12}
             maxZoom={layout.cells.length > 0 ? 20 : 3}
-            zoomOnScroll={embedOptions === undefined}
-            preventScrolling={embedOptions === undefined}
+            zoomOnScroll={page.can.captureWheel}
+            preventScrolling={page.can.captureWheel}
             panOnDrag={!quiet && !layout.isPhone}
             zoomOnPinch={!quiet && !layout.isPhone}
             zoomOnDoubleClick={false}
@@ -240,7 +232,7 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
             proOptions={{ hideAttribution: quiet || layout.isPhone }}
           >
             <ViewportPortal>
-              {!isAttached && <WireLayer />}
+              {page.can.showInternals && <WireLayer />}
               <DotLayer />
               <PodLayer />
               {layout.cells.length > 0 && <NodeCells />}
@@ -264,16 +256,18 @@ const noEdges: never[] = [];
 
 /** Moves the view before the next paint, also when React Flow's panning is not set up yet. */
 function Camera({ x, y, zoom }: Viewport) {
+  const page = usePage();
   const flow = useStoreApi();
   useLayoutEffect(() => {
-    void flow.getState().panZoom?.setViewport({ x, y, zoom });
+    page.errors.catch(flow.getState().panZoom?.setViewport({ x, y, zoom }));
     flow.setState({ transform: [x, y, zoom] });
-  }, [flow, x, y, zoom]);
+  }, [page, flow, x, y, zoom]);
   return null;
 }
 
 /** Mounts last, with the wires and pods. */
 function FirstPicture() {
-  useEffect(markFirstPicture, []);
+  const page = usePage();
+  useEffect(() => page.firstPaint.mark(), [page]);
   return null;
 }

@@ -4,15 +4,12 @@ import { Eye, HeartPulse, Maximize, Scissors, X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { healAll, partition } from '../../store/actions.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { useStory } from '../../store/story-store.ts';
-import { useView, chooseMachines, setCamera, setDrawingCut } from '../../store/view-store.ts';
-import { useShown, toggleShown } from './shown.ts';
 import { MenuButton } from '../../design/MenuButton.tsx';
-import { isAttached } from '../../store/attach-mode.ts';
+import { useView, useScene, useStory, usePage } from '../../store/use-page.ts';
 import css from './canvas.module.css';
 
 export function CanvasTools() {
+  const page = usePage();
   const { t } = useTranslation();
   const { t: cut } = useTranslation('etcd', { keyPrefix: 'cut' });
   const { t: word } = useTranslation('picture');
@@ -22,16 +19,16 @@ export function CanvasTools() {
   const isHurt = useScene((scene) => scene.faults.size > 0);
   // During a story the subtitle and its buttons take this place.
   const isTold = useStory((story) => story.told !== undefined);
-  const clear = () => chooseMachines([]);
+  const clear = () => page.view.chooseMachines([]);
   if (isTold) return null;
   return (
     <div className={css.tools}>
-      {chosen.length > 0 && !isAttached && (
+      {chosen.length > 0 && page.can.runCommands && (
         <>
           <Button
             kind="danger"
             onClick={() => {
-              partition(chosen);
+              partition(page, chosen);
               clear();
             }}
           >
@@ -44,22 +41,22 @@ export function CanvasTools() {
         </>
       )}
       {isHurt && (
-        <Button onClick={() => healAll()}>
+        <Button onClick={() => healAll(page)}>
           <HeartPulse size={14} />
           {t('canvas.healAll')}
         </Button>
       )}
       {isMoved && (
-        <IconButton label={t('canvas.fit')} onClick={() => setCamera(undefined)}>
+        <IconButton label={t('canvas.fit')} onClick={() => page.view.setCamera(undefined)}>
           <Maximize size={15} />
         </IconButton>
       )}
       <ShowMenu />
-      {!isAttached && (
+      {page.can.runCommands && (
         <Button
           aria-label={cut('draw')}
           aria-pressed={isDrawing}
-          onClick={() => setDrawingCut(!isDrawing)}
+          onClick={() => page.view.setDrawingCut(!isDrawing)}
         >
           <Scissors size={15} />
           {word('cut')}
@@ -69,19 +66,19 @@ export function CanvasTools() {
   );
 }
 
-const kinds = isAttached
-  ? (['addresses'] as const)
-  : (['messages', 'addresses', 'outside'] as const);
-
 /** The menu of optional layers. */
 function ShowMenu() {
+  const page = usePage();
   const { t } = useTranslation('picture');
-  const shown = useShown((all) => all);
+  const shown = useView((view) => view.layers);
+  const kinds = page.can.showInternals
+    ? (['messages', 'addresses', 'outside'] as const)
+    : (['addresses'] as const);
   const items = () =>
     kinds.map((kind) => ({
       label: t(`show.${kind}`),
       isChecked: shown[kind],
-      run: () => toggleShown(kind),
+      run: () => page.view.toggleLayer(kind),
     }));
   return (
     <MenuButton label={t('show.title')} items={items}>

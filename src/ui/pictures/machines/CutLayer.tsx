@@ -6,10 +6,10 @@ import { useTranslation } from 'react-i18next';
 import { X } from 'lucide-react';
 import { IconButton } from '../../design/Button.tsx';
 import { partition } from '../../store/actions.ts';
-import { useView, setDrawingCut } from '../../store/view-store.ts';
 import { cutOff } from './cut-line.ts';
 import type { Point } from './routes.ts';
 import { useGraphLayout } from './layout-context.ts';
+import { useView, usePage } from '../../store/use-page.ts';
 import css from './canvas.module.css';
 
 export function CutLayer() {
@@ -18,19 +18,20 @@ export function CutLayer() {
 }
 
 function Sheet() {
+  const page = usePage();
   const { t } = useTranslation();
   const { t: cut } = useTranslation('etcd', { keyPrefix: 'cut' });
   const flow = useReactFlow();
   const layout = useGraphLayout();
   const [line, setLine] = useState<{ readonly from: Point; readonly to: Point }>();
-  const done = () => setDrawingCut(false);
+  const done = () => page.view.setDrawingCut(false);
   useEffect(() => {
     const leave = (event: KeyboardEvent) => {
-      if (event.code === 'Escape') done();
+      if (event.code === 'Escape') page.view.setDrawingCut(false);
     };
     window.addEventListener('keydown', leave);
     return () => window.removeEventListener('keydown', leave);
-  }, []);
+  }, [page]);
   const side =
     line === undefined
       ? []
@@ -54,7 +55,7 @@ function Sheet() {
         if (line === undefined) return;
         setLine(undefined);
         if (side.length === 0) return;
-        partition(side);
+        partition(page, side);
         done();
       }}
     >

@@ -1,14 +1,12 @@
 // Background messages, as dots: none during a story, a few faint ones otherwise, all of them on
 // request.
 import { useEffect, useRef } from 'react';
-import { prefersReducedMotion, onFlights } from '../../store/presentation.ts';
-import { runStore } from '../../store/run-store.ts';
-import { storyStore } from '../../store/story-store.ts';
 import type { Place } from '../../store/types.ts';
 import type { Layout } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { along, letterWay, portOf, wiresOf, type Point } from './routes.ts';
-import { shownStore } from './shown.ts';
+import { prefersReducedMotion } from '../../design/media.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './canvas.module.css';
 
 const dotMs = 700;
@@ -60,6 +58,7 @@ function fly(layer: HTMLElement, way: readonly Point[], isLost: boolean): void {
 }
 
 export function DotLayer() {
+  const page = usePage();
   const element = useRef<HTMLDivElement>(null);
   const layout = useGraphLayout();
   useEffect(() => {
@@ -68,11 +67,7 @@ export function DotLayer() {
     const wayOf = createWays(layout);
     const lastOnWay = new Map<readonly Point[], number>();
     const launch = (from: Place, to: Place, lost: boolean): void => {
-      if (
-        prefersReducedMotion.matches ||
-        document.hidden ||
-        storyStore.getState().told?.isAtEnd === false
-      )
+      if (prefersReducedMotion() || document.hidden || page.story.state.told?.isAtEnd === false)
         return;
       const way = wayOf(from, to);
       const nowMs = performance.now();
@@ -86,15 +81,15 @@ export function DotLayer() {
       fly(layer, way, lost);
     };
     let lastSampleMs = 0;
-    return onFlights((flights) => {
-      if (shownStore.getState().messages)
+    return page.presentation.onFlights((flights) => {
+      if (page.view.state.layers.messages)
         return flights.forEach(({ from, to, lost }) => launch(from, to, lost));
-      if (runStore.getState().speed > 1 || performance.now() - lastSampleMs < sampleMs) return;
+      if (page.run.state.speed > 1 || performance.now() - lastSampleMs < sampleMs) return;
       const sample = flights.find(({ from, to }) => from.machine !== to.machine);
       if (sample === undefined) return;
       lastSampleMs = performance.now();
       launch(sample.from, sample.to, sample.lost);
     });
-  }, [layout]);
+  }, [page, layout]);
   return <div ref={element} className={css.dots} aria-hidden="true" />;
 }

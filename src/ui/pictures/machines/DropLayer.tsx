@@ -2,9 +2,8 @@
 import { X } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { MachineRecord } from '#scene/records.ts';
-import { useRun } from '../../store/run-store.ts';
-import { useScene } from '../../store/scene-store.ts';
 import { useGraphLayout } from './layout-context.ts';
+import { useScene, useRun } from '../../store/use-page.ts';
 import css from './canvas.module.css';
 
 /** In the cluster's time. It outlasts the time-out of most clients. */

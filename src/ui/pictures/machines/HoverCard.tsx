@@ -2,10 +2,10 @@
 import { Fragment, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { jobOf } from '#scene/well-known.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { parseThing, useView, type ThingId } from '../../store/view-store.ts';
+import { parseThing, type ThingId } from '../../store/view-store.ts';
 import type { Place } from '../../store/types.ts';
 import { wiresBeside } from './WireLayer.tsx';
+import { useView, useScene } from '../../store/use-page.ts';
 import css from './canvas.module.css';
 
 export function HoverCard() {

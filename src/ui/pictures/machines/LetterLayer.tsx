@@ -4,13 +4,13 @@ import { useEffect, useRef, useState } from 'react';
 import { podThing, type Letter } from '#scene/story/story.ts';
 import { useSay } from '../../i18n/say.ts';
 import { letterMs } from '../../store/presentation.ts';
-import { scene } from '../../store/scene-store.ts';
-import { storyStore, useStory } from '../../store/story-store.ts';
 import type { Layout, Rect } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { cutSide, partsTheCluster } from './looks.ts';
 import { gridOf, podArea, slotRect } from './pod-grid.ts';
 import { along, cutLines, letterWay, portOf, type Point } from './routes.ts';
+import { useStory, usePage } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 import css from './canvas.module.css';
 
 /** Letters of one step set out one after the other. */
@@ -20,11 +20,12 @@ const nothing: readonly Letter[] = [];
 
 /** Letters end their way, also when the scene of their step is in place before. */
 export function LetterLayer() {
+  const page = usePage();
   const isTold = useStory((story) => story.lit !== undefined);
   const [flying, setFlying] = useState({ letters: nothing, step: 0 });
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const stop = storyStore.subscribe(({ letters }, before) => {
+    const stop = page.story.subscribe(({ letters }, before) => {
       if (letters === before.letters || letters.length === 0) return;
       setFlying((old) => ({ letters, step: old.step + 1 }));
       clearTimeout(timer);
@@ -34,7 +35,7 @@ export function LetterLayer() {
       stop();
       clearTimeout(timer);
     };
-  }, []);
+  }, [page]);
   if (!isTold) return null;
   return flying.letters.map((letter, at) => (
     <Travelling key={`${flying.step} ${at}`} letter={letter} at={at} of={flying.letters.length} />
@@ -50,6 +51,7 @@ function Travelling({
   readonly at: number;
   readonly of: number;
 }) {
+  const page = usePage();
   const say = useSay();
   const layout = useGraphLayout();
   const pill = useRef<HTMLDivElement>(null);
@@ -58,13 +60,13 @@ function Travelling({
     // Measuring the letter forces a layout, so it waits for the next frame.
     const frame = requestAnimationFrame(() => {
       if (pill.current !== null)
-        flight = fly(pill.current, letter, layout, at * Math.min(apartMs, letterMs / 3 / of));
+        flight = fly(page, pill.current, letter, layout, at * Math.min(apartMs, letterMs / 3 / of));
     });
     return () => {
       cancelAnimationFrame(frame);
       flight?.cancel();
     };
-  }, [letter, layout, at, of]);
+  }, [page, letter, layout, at, of]);
   return (
     <div ref={pill} className={css.letter} data-letter data-lost={letter.lost}>
       {say(letter.text)}
@@ -72,10 +74,16 @@ function Travelling({
   );
 }
 
-function fly(element: HTMLElement, letter: Letter, layout: Layout, delayMs: number): Animation {
+function fly(
+  page: Page,
+  element: HTMLElement,
+  letter: Letter,
+  layout: Layout,
+  delayMs: number,
+): Animation {
   const { offsetWidth, offsetHeight } = element;
-  const way = wayOf(layout, letter);
-  const end = letter.lost ? partUntilCut(layout, way, offsetWidth / 2 + 8) : 1;
+  const way = wayOf(page, layout, letter);
+  const end = letter.lost ? partUntilCut(page, layout, way, offsetWidth / 2 + 8) : 1;
   const steps = 24;
   const frames = Array.from({ length: steps + 1 }, (_, step) => {
     const time = step / steps;
@@ -102,19 +110,19 @@ function fly(element: HTMLElement, letter: Letter, layout: Layout, delayMs: numb
 
 const eased = (part: number) => (part < 0.5 ? 4 * part ** 3 : 1 - (-2 * part + 2) ** 3 / 2);
 
-function wayOf(layout: Layout, letter: Letter): readonly Point[] {
+function wayOf(page: Page, layout: Layout, letter: Letter): readonly Point[] {
   // A thing that is not shown (another worker, on a phone) is placed at the edge.
   const elsewhere = { x: layout.width, y: layout.gap.y + Math.min(18, layout.gap.h / 2) };
-  const from = portOf(layout, letter.from, podRect(layout)) ?? elsewhere;
-  const to = portOf(layout, letter.to, podRect(layout)) ?? elsewhere;
+  const from = portOf(layout, letter.from, podRect(page, layout)) ?? elsewhere;
+  const to = portOf(layout, letter.to, podRect(page, layout)) ?? elsewhere;
   return letterWay(layout, from, to);
 }
 
 /** Where a pod is drawn, by `namespace/name`. */
 const podRect =
-  (layout: Layout) =>
+  (page: Page, layout: Layout) =>
   (name: string): Rect | undefined => {
-    const state = scene.store.getState();
+    const state = page.scene.state;
     const pod = state.podsByThing.get(podThing(name));
     const area = pod === undefined ? undefined : podArea(layout, state, pod.node);
     if (pod === undefined || area === undefined) return undefined;
@@ -126,8 +134,8 @@ const podRect =
  * How far a letter comes that does not arrive: to the line of the cut, else somewhat more than half
  * of the way.
  */
-function partUntilCut(layout: Layout, way: readonly Point[], margin: number): number {
-  const cuts = [...scene.store.getState().faults.values()]
+function partUntilCut(page: Page, layout: Layout, way: readonly Point[], margin: number): number {
+  const cuts = [...page.scene.state.faults.values()]
     .filter(partsTheCluster)
     .flatMap((fault) => cutLines(layout, cutSide(fault)));
   for (let part = 0.02; part < 1; part += 0.02) {

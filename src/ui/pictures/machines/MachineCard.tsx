@@ -7,9 +7,6 @@ import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/shallow';
 import type { MachineRecord } from '#scene/records.ts';
 import { bytes } from '../../i18n/format.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { useStory } from '../../store/story-store.ts';
-import { useView } from '../../store/view-store.ts';
 import {
   agentRows,
   agents,
@@ -23,11 +20,10 @@ import { useGraphLayout } from './layout-context.ts';
 import { isAboutEtcd, useMachineLight } from './light.ts';
 import { nodeState, sideOf } from './looks.ts';
 import { AgentDot, PartTile } from './PartTile.tsx';
-import { useApps } from '../../store/apps-store.ts';
 import { OutsideCard } from './OutsideCard.tsx';
-import { useShown } from './shown.ts';
 import { shortMachine } from '#scene/story/names.ts';
 import { isSystem } from '../../store/system-pods.ts';
+import { useScene, useView, useStory, useApps } from '../../store/use-page.ts';
 import css from './machine.module.css';
 
 export type MachineNodeType = Node<{ readonly name: string }, 'machine'>;
@@ -64,7 +60,7 @@ export const MachineCard = memo(function MachineCard({
   const isGrown = useStory(
     (story) => machine?.role !== 'worker' && layout.etcd.members > 1 && isAboutEtcd(story),
   );
-  const shown = useShown((all) => all);
+  const shown = useView((view) => view.layers);
   // The providers' clusters have no Calico.
   const isCloud = useScene((scene) => scene.machines.has('cloud-api'));
   const [isOpened, setOpened] = useState(false);

@@ -2,8 +2,6 @@
 // readers. PodLayer paints the cells.
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { scene, useScene } from '../../store/scene-store.ts';
-import { useView } from '../../store/view-store.ts';
 import type { MachineBox } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { useLitMachines } from './light.ts';
@@ -11,6 +9,8 @@ import { nodeState, type NodeState } from './looks.ts';
 import { cellGrid, detailedHeight } from './paint-cells.ts';
 import { slotAt, slotsOf } from './pod-grid.ts';
 import { podHandlers } from './PodTiles.tsx';
+import { useScene, useView, usePage } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 import css from './pods.module.css';
 
 export const NodeCells = memo(function NodeCells() {
@@ -53,6 +53,7 @@ const Cell = memo(function Cell({
   readonly state: string;
   readonly isMarked: boolean;
 }) {
+  const page = usePage();
   return (
     <button
       type="button"
@@ -62,16 +63,16 @@ const Cell = memo(function Cell({
       data-thing={`machine:${box.name}`}
       data-chosen={isMarked}
       aria-label={`${box.name}: ${state}`}
-      {...podHandlers((event) => podAt(event, box.name))}
+      {...podHandlers(page, (event) => podAt(page, event, box.name))}
     />
   );
 });
 
 /** The pod under the pointer, if the cell is large enough to show pods. */
-function podAt({ currentTarget, clientX, clientY }: React.MouseEvent, node: string) {
+function podAt(page: Page, { currentTarget, clientX, clientY }: React.MouseEvent, node: string) {
   const { x, y, width, height } = currentTarget.getBoundingClientRect();
   if (height < detailedHeight) return undefined;
-  const state = scene.store.getState();
+  const state = page.scene.state;
   const { area, grid } = cellGrid({ x, y, w: width, h: height }, slotsOf(state, node));
   const slot = slotAt(grid, clientX - area.x, clientY - area.y);
   return state.podsByNode.get(node)?.find((pod) => pod.slot === slot);

@@ -3,9 +3,8 @@
 import { useTranslation } from 'react-i18next';
 import type { MachineRecord } from '#scene/records.ts';
 import { jobOf } from '#scene/well-known.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { useView } from '../../store/view-store.ts';
 import type { MachineBox } from './layout.ts';
+import { useView, useScene } from '../../store/use-page.ts';
 import css from './machine.module.css';
 
 interface OutsideProps {

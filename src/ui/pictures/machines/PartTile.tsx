@@ -9,13 +9,11 @@ import { activityOf, gates, gatesOf, loopsOf, type GateState } from '#scene/stor
 import { partThing } from '#scene/story/story.ts';
 import type { RaftRecord } from '#scene/records.ts';
 import { Pictogram } from '../../design/pictograms.tsx';
-import { useScene, type SceneState } from '../../store/scene-store.ts';
-import { useStory } from '../../store/story-store.ts';
-import { useView } from '../../store/view-store.ts';
+import type { SceneState } from '../../store/scene-store.ts';
 import type { agents, Face, Part, Rect } from './layout.ts';
 import { useIsOnWay } from './light.ts';
 import { chipProcess, processLook, sideOf } from './looks.ts';
-import { isAttached } from '../../store/attach-mode.ts';
+import { useScene, useView, useStory, usePage } from '../../store/use-page.ts';
 import css from './part.module.css';
 
 function usePart(machine: string, program: string, on: boolean) {
@@ -224,10 +222,11 @@ interface AgentProps {
 }
 
 export const AgentDot = memo(function AgentDot({ machine, agent, on }: AgentProps) {
+  const page = usePage();
   const { t } = useTranslation();
   const { process, id, isChosen, light, look } = usePart(machine, agent, on);
   // This cluster has another pod network, or none. A real cluster may have any agents.
-  if ((agent === 'calico-node' || isAttached) && process === undefined) return null;
+  if ((agent === 'calico-node' || !page.can.showInternals) && process === undefined) return null;
   const name = t(`process.${agent}`);
   const label = t('process.label', { name, machine, state: t(`state.${look}`, { code: '' }) });
   return (

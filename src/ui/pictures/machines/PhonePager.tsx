@@ -1,9 +1,9 @@
 // A phone has room for three machines of a row. A button in the lane counts the others and turns to
 // them.
 import { useTranslation } from 'react-i18next';
-import { useScene } from '../../store/scene-store.ts';
 import type { MachineBox } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
+import { useScene } from '../../store/use-page.ts';
 import css from './canvas.module.css';
 
 const nodeRoles = ['master', 'worker', 'etcd'] as const;

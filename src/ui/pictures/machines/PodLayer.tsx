@@ -2,15 +2,13 @@
 // moves with the picture, so panning paints nothing until a new part comes into view.
 import { useEffect, useRef } from 'react';
 import { useStoreApi, type ReactFlowState } from '@xyflow/react';
-import { scene } from '../../store/scene-store.ts';
-import { settingsStore } from '../../store/settings.ts';
-import { storyStore } from '../../store/story-store.ts';
-import { viewStore } from '../../store/view-store.ts';
 import type { Rect } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { paintCells } from './paint-cells.ts';
 import { gridOf, podArea } from './pod-grid.ts';
 import { createPalette, isCrowded, isPainted, paintPods } from './paint-pods.ts';
+import type { Page } from '../../store/page.ts';
+import { usePage } from '../../store/use-page.ts';
 import css from './canvas.module.css';
 
 const paintedTables = ['podsByNode', 'ghosts', 'machines', 'nodes', 'faults'] as const;
@@ -34,10 +32,11 @@ function frameOf(
   return [...span('x', 'w', left, width), ...span('y', 'h', top, height), zoom] as const;
 }
 
-const currentPalette = () =>
-  createPalette(scene.store.getState(), viewStore.getState().selected, storyStore.getState().lit);
+const currentPalette = (page: Page) =>
+  createPalette(page, page.scene.state, page.view.state.selected, page.story.state.lit);
 
 export function PodLayer() {
+  const page = usePage();
   const canvas = useRef<HTMLCanvasElement>(null);
   const flow = useStoreApi();
   const layout = useGraphLayout();
@@ -45,14 +44,14 @@ export function PodLayer() {
   useEffect(() => {
     const element = canvas.current;
     if (element === null) return undefined;
-    let palette = currentPalette();
+    let palette = currentPalette(page);
     let asked = 0;
     let rects: readonly Rect[] = [];
     let paintedFrame = '';
 
     const draw = (): void => {
       asked = 0;
-      const state = scene.store.getState();
+      const state = page.scene.state;
       const areas = [...state.podsByNode].flatMap(([node, pods]) => {
         const area = podArea(layout, state, node);
         if (area === undefined || pods.length === 0 || node === '') return [];
@@ -85,7 +84,7 @@ export function PodLayer() {
       asked ||= requestAnimationFrame(draw);
     };
     const recolour = (): void => {
-      palette = currentPalette();
+      palette = currentPalette(page);
       redraw();
     };
     redraw();
@@ -93,18 +92,18 @@ export function PodLayer() {
       flow.subscribe(
         (view) => rects.length > 0 && frameOf(rects, view).join() !== paintedFrame && redraw(),
       ),
-      scene.store.subscribe(
+      page.scene.subscribe(
         (now, before) => paintedTables.some((table) => now[table] !== before[table]) && redraw(),
       ),
-      viewStore.subscribe((now, before) => now.selected !== before.selected && recolour()),
-      storyStore.subscribe((now, before) => now.lit !== before.lit && recolour()),
-      settingsStore.subscribe(recolour),
+      page.view.subscribe((now, before) => now.selected !== before.selected && recolour()),
+      page.story.subscribe((now, before) => now.lit !== before.lit && recolour()),
+      page.settings.subscribe(recolour),
     ];
     return () => {
       for (const stop of stops) stop();
       cancelAnimationFrame(asked);
     };
-  }, [flow, layout]);
+  }, [page, flow, layout]);
 
   return <canvas ref={canvas} className={css.podLayer} hidden aria-hidden="true" />;
 }

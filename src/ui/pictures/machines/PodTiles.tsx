@@ -5,19 +5,10 @@ import { LazyMotion, useReducedMotion } from 'motion/react';
 import * as m from 'motion/react-m';
 import { useTranslation } from 'react-i18next';
 import type { PodRecord } from '#scene/records.ts';
-import {
-  scene,
-  thingOfPod,
-  useScene,
-  type PlacedPod,
-  type SceneState,
-} from '../../store/scene-store.ts';
-import { useLight } from '../../store/story-store.ts';
-import { openMenu, select, useView } from '../../store/view-store.ts';
+import { thingOfPod, type PlacedPod, type SceneState } from '../../store/scene-store.ts';
 import type { Rect } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { useIsOnWay, useMachineLight } from './light.ts';
-import { useApps } from '../../store/apps-store.ts';
 import { isOld, podLook, signs } from './looks.ts';
 import { isCrowded, isPainted } from './paint-pods.ts';
 import { shortPod } from '#scene/story/names.ts';
@@ -25,6 +16,8 @@ import { fitName, gridOf, podArea, slotAt, slotRect, type PodGrid, ownerOf } fro
 import { loadMotion } from '../../store/motion.ts';
 import { selects } from '#scene/impact.ts';
 import { isSystem } from '../../store/system-pods.ts';
+import { useScene, usePage, useView, useLight, useApps } from '../../store/use-page.ts';
+import type { Page } from '../../store/page.ts';
 import css from './pods.module.css';
 
 export const PodTiles = memo(function PodTiles() {
@@ -40,10 +33,11 @@ const Tiles = memo(function Tiles({
   ghosts,
   crowded,
 }: Pick<SceneState, 'podsByNode' | 'ghosts'> & { readonly crowded: boolean }) {
+  const page = usePage();
   const layout = useGraphLayout();
   const machines = useScene((state) => state.machines);
   const areas = [...podsByNode].flatMap(([node, pods]) => {
-    const area = podArea(layout, scene.store.getState(), node);
+    const area = podArea(layout, page.scene.state, node);
     if (area === undefined || (pods.length === 0 && !ghosts.has(node))) return [];
     return [{ node, pods, area, grid: gridOf(area, { podsByNode, ghosts }, node) }];
   });
@@ -53,7 +47,7 @@ const Tiles = memo(function Tiles({
   );
   const drawn = areas.filter((each) => each !== queue && !isPainted(crowded, each.grid));
   return (
-    <LazyMotion features={loadMotion} strict>
+    <LazyMotion features={() => loadMotion(page)} strict>
       <div className={css.pods}>
         {queue !== undefined && <WaitingPods pods={queue.pods} area={queue.area} />}
         {areas
@@ -99,6 +93,7 @@ interface TileProps extends Rect {
 }
 
 const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TileProps) {
+  const page = usePage();
   const { t } = useTranslation();
   const { t: word } = useTranslation('picture');
   const selected = useView((view) => view.selected);
@@ -109,7 +104,7 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
   const isCalm = useReducedMotion() === true || mode === 'mark';
   // Its colour changes when its ReplicaSet becomes an old one.
   useApps(({ spaces }) => isOld(pod, spaces));
-  const { colour, isFilled, sign } = podLook(pod);
+  const { colour, isFilled, sign } = podLook(page, pod);
   const hasName = mode !== 'mark';
   const isOneLine = mode === 'low' || (mode === 'chip' && h < 30);
   const names =
@@ -169,6 +164,7 @@ interface PaintedProps {
 
 /** The number of pods without a node. A click opens one of them. */
 function WaitingPods({ pods, area }: Omit<PaintedProps, 'node'>) {
+  const page = usePage();
   const { t } = useTranslation('picture');
   const count = pods.length;
   if (count === 0) return null;
@@ -178,7 +174,7 @@ function WaitingPods({ pods, area }: Omit<PaintedProps, 'node'>) {
       className={css.waiting}
       style={{ left: area.x, top: area.y, maxWidth: area.w }}
       data-pods={count}
-      {...podHandlers(() => pods[0])}
+      {...podHandlers(page, () => pods[0])}
     >
       {area.w < 200 ? t('waitingShort', { pods: count }) : t('waiting', { count })}
     </button>
@@ -187,12 +183,13 @@ function WaitingPods({ pods, area }: Omit<PaintedProps, 'node'>) {
 
 /** PodLayer paints the marks. This component adds their labels and click handling. */
 const PaintedPods = memo(function PaintedPods({ node, pods, area }: PaintedProps) {
+  const page = usePage();
   const { t } = useTranslation();
   const marks = new Map<PodRecord['mark'], number>();
   for (const { mark } of pods) marks.set(mark, (marks.get(mark) ?? 0) + 1);
   const summary = [...marks].map(([mark, count]) => `${count} ${t(`pod.mark.${mark}`)}`).join(', ');
   const podAt = (event: React.MouseEvent): PodRecord | undefined => {
-    const grid = gridOf(area, scene.store.getState(), node);
+    const grid = gridOf(area, page.scene.state, node);
     const bounds = event.currentTarget.getBoundingClientRect();
     const scale = area.w / bounds.width;
     const slot = slotAt(
@@ -209,20 +206,20 @@ const PaintedPods = memo(function PaintedPods({ node, pods, area }: PaintedProps
       aria-label={t('pod.field', { count: pods.length, summary })}
       data-pods={pods.length}
       data-node={node}
-      {...podHandlers(podAt)}
+      {...podHandlers(page, podAt)}
     />
   );
 });
 
 /** Selects a painted pod or opens its menu. Events that miss a pod go on to the canvas. */
-export function podHandlers(podAt: (event: React.MouseEvent) => PodRecord | undefined) {
+export function podHandlers(page: Page, podAt: (event: React.MouseEvent) => PodRecord | undefined) {
   const handle = (event: React.MouseEvent): void => {
     const pod = podAt(event);
     if (pod === undefined) return;
     event.preventDefault();
     event.stopPropagation();
-    if (event.type === 'click') select(pod.id);
-    else openMenu(pod.id, event.clientX, event.clientY);
+    if (event.type === 'click') page.view.select(pod.id);
+    else page.view.openMenu(pod.id, event.clientX, event.clientY);
   };
   return { onClick: handle, onContextMenu: handle };
 }

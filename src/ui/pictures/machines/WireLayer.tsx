@@ -2,12 +2,11 @@
 import { memo, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FaultRecord, WireRecord } from '#scene/records.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { useView } from '../../store/view-store.ts';
 import { useGraphLayout } from './layout-context.ts';
 import { cutSide, partsTheCluster } from './looks.ts';
 import { along, cutLines, packetLegs, toPath, wiresOf } from './routes.ts';
 import { selects } from '#scene/impact.ts';
+import { useScene, useView } from '../../store/use-page.ts';
 import css from './canvas.module.css';
 
 /** The fault that holds between two machines, if one does. */

@@ -1,16 +1,10 @@
 // Highlights the things that a story's step mentions and dims the rest.
-import { useSyncExternalStore } from 'react';
+import { useCallback, useSyncExternalStore } from 'react';
 import type { Letter, Thing } from '#scene/story/story.ts';
-import { scene } from '../../store/scene-store.ts';
-import { storyStore, useLight, type StoryState } from '../../store/story-store.ts';
-import { useView } from '../../store/view-store.ts';
+import type { StoryState } from '../../store/story-store.ts';
+import { usePage, useLight, useView } from '../../store/use-page.ts';
 
 const machineOfThing = (thing: Thing): string => /^(?:machine|part):([^/]+)/.exec(thing)?.[1] ?? '';
-
-function onStepOrScene(changed: () => void): () => void {
-  const stops = [storyStore.subscribe(changed), scene.store.subscribe(changed)];
-  return () => stops.forEach((stop) => stop());
-}
 
 /**
  * Selects from the machines that hold something lit. The component renders only when the selected
@@ -19,11 +13,19 @@ function onStepOrScene(changed: () => void): () => void {
 export function useLitMachines<T extends string | boolean>(
   select: (machines: readonly string[]) => T,
 ): T {
+  const page = usePage();
+  const onStepOrScene = useCallback(
+    (changed: () => void) => {
+      const stops = [page.story.subscribe(changed), page.scene.subscribe(changed)];
+      return () => stops.forEach((stop) => stop());
+    },
+    [page],
+  );
   return useSyncExternalStore(onStepOrScene, () => {
-    const { lit = [] } = storyStore.getState();
+    const { lit = [] } = page.story.state;
     return select(
       [...lit].map(
-        (thing) => scene.store.getState().podsByThing.get(thing)?.node ?? machineOfThing(thing),
+        (thing) => page.scene.state.podsByThing.get(thing)?.node ?? machineOfThing(thing),
       ),
     );
   });

@@ -10,10 +10,9 @@ import { chipProgram } from './layout.ts';
 import { isolates } from '#scene/story/faults/etcd-group.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { Space } from '#scene/apps/graph.ts';
-import { appsStore } from '../../store/apps-store.ts';
-import { workloadColour } from '../owner-colours.ts';
 import { ownerOf } from './pod-grid.ts';
 import { isSystem } from '../../store/system-pods.ts';
+import type { Page } from '../../store/page.ts';
 
 /** The process that a tile shows: the running one, else the latest. */
 export function chipProcess(
@@ -87,10 +86,10 @@ export function sideOf(
 }
 
 /** Pods of an old version are grey, so that a rollout shows old and new. */
-function ownerColour(pod: PodRecord): string {
+function ownerColour(page: Page, pod: PodRecord): string {
   if (isSystem(pod)) return 'owner-system';
-  if (isOld(pod, appsStore.getState().spaces)) return 'cold';
-  return workloadColour(
+  if (isOld(pod, page.apps.state.spaces)) return 'cold';
+  return page.scene.workloadColour(
     pod.namespace,
     pod.owner?.kind === 'Job' ? pod.owner.name.replace(/-\d{8}$/, '') : ownerOf(pod),
   );
@@ -120,10 +119,10 @@ export const signs = {
 };
 
 /** How a pod is drawn: as a tile from near, and as a painted mark from far. */
-export function podLook(pod: PodRecord): PodLook {
+export function podLook(page: Page, pod: PodRecord): PodLook {
   switch (pod.mark) {
     case 'ready':
-      return { colour: ownerColour(pod), isFilled: true, sign: 'tick' };
+      return { colour: ownerColour(page, pod), isFilled: true, sign: 'tick' };
     case 'failing':
       return { colour: 'bad', isFilled: true, sign: 'cross' };
     case 'done':
@@ -131,6 +130,6 @@ export function podLook(pod: PodRecord): PodLook {
     case 'terminating':
       return { colour: 'cold', isFilled: false, sign: undefined };
     default:
-      return { colour: ownerColour(pod), isFilled: false, sign: undefined };
+      return { colour: ownerColour(page, pod), isFilled: false, sign: undefined };
   }
 }

@@ -8,6 +8,7 @@ import { thingOfPod, type PlacedPod, type SceneState } from '../../store/scene-s
 import type { Rect } from './layout.ts';
 import { podLook, signs, type PodLook } from './looks.ts';
 import { slotRect, type PodGrid } from './pod-grid.ts';
+import type { Page } from '../../store/page.ts';
 
 /**
  * Above this many pods in the cluster, marks are painted instead of being elements. Pods with names
@@ -32,6 +33,7 @@ export type Palette = ReturnType<typeof createPalette>;
  * of take the accent.
  */
 export function createPalette(
+  page: Page,
   scene: SceneState,
   selected: string | undefined,
   lit: ReadonlySet<Thing> | undefined,
@@ -44,8 +46,8 @@ export function createPalette(
       lit?.has(thingOfPod(pod)) === true;
     // A failing pod stays red among its lit siblings.
     return isLit && (pod.mark !== 'failing' || pod.id === selected)
-      ? { ...podLook(pod), colour: 'accent' }
-      : podLook(pod);
+      ? { ...podLook(page, pod), colour: 'accent' }
+      : podLook(page, pod);
   };
   return {
     lookOf,

@@ -1,14 +1,12 @@
 // Chooses the optional machines to show: external ones that are active, and on a phone the relevant
 // ones.
 import { useMemo, useState } from 'react';
-import { useLesson } from '../../store/lesson-state.ts';
-import { useScene } from '../../store/scene-store.ts';
-import { parseThing, useView } from '../../store/view-store.ts';
+import { parseThing } from '../../store/view-store.ts';
 import type { Wish } from './layout.ts';
 import { useLitMachines } from './light.ts';
-import { useShown } from './shown.ts';
 import { cloudBalancer } from '#scene/well-known.ts';
 import { isSystem } from '../../store/system-pods.ts';
+import { useScene, useView, useLesson } from '../../store/use-page.ts';
 
 const isOptional = (role: string | undefined): boolean =>
   role === 'registry' || role === 'traffic' || role === 'cloud';
@@ -48,7 +46,7 @@ export function useWish(isPhone: boolean): {
         )
       : undefined,
   );
-  const showAll = useShown((shown) => shown.outside);
+  const showAll = useView((view) => view.layers.outside);
   const needed = useLesson((state) => state.machines);
   const [turned, setTurned] = useState<{ readonly from: string; readonly to: readonly string[] }>({
     from: '',

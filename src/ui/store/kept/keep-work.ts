@@ -1,66 +1,64 @@
 // Tells the keeper what happens in this tab.
 import { forgetAddress } from '../address.ts';
-import { drafts } from '../drafts.ts';
-import { runStore } from '../run-store.ts';
-import { session } from '../session-client.ts';
-import { storyStore } from '../story-store.ts';
 import { offerCopy } from './copy-offer.ts';
 import { takeSnapshot } from './snapshot.ts';
-import { keeper } from './this-tab.ts';
+import type { Page } from '../page.ts';
 
 const everyMs = 4000;
 
-export function keepWork(): void {
-  session.onRestart((run, { nowMs, leftOut }) => {
-    keeper.restarted(run, nowMs, leftOut?.length);
-    if (leftOut !== undefined) void offerCopy('differs');
+export function keepWork(page: Page): void {
+  page.session.onRestart((run, { nowMs, leftOut }) => {
+    page.keeper.restarted(run, nowMs, leftOut?.length);
+    if (leftOut !== undefined) page.errors.catch(offerCopy(page, 'differs'));
   });
-  session.onDifference(() => {
+  page.session.onDifference(() => {
     // A link's difference is not ours to tell.
-    if (keeper.record === undefined) return;
-    keeper.letGo();
-    void offerCopy('differs');
+    if (page.keeper.record === undefined) return;
+    page.keeper.releaseRecord();
+    page.errors.catch(offerCopy(page, 'differs'));
   });
-  session.onInput((input) => keeper.accepted(input, !input.command.do.startsWith('request')));
-  drafts.subscribe((all) => keeper.typed(all));
-  runStore.subscribe(({ phase, playing }, before) => {
+  page.session.onInput((input) =>
+    page.keeper.accepted(input, !input.command.do.startsWith('request')),
+  );
+  page.drafts.subscribe((all) => page.keeper.typed(all));
+  page.run.subscribe(({ phase, playing }, before) => {
     if (phase === 'crashed' && before.phase !== phase) {
-      keeper.crashed();
-      void offerCopy('stopped');
+      page.keeper.crashed();
+      page.errors.catch(offerCopy(page, 'stopped'));
     }
-    if (!playing && before.playing) void notePlace();
+    if (!playing && before.playing) page.errors.catch(notePlace(page));
   });
-  storyStore.subscribe(({ told }, before) => {
+  page.story.subscribe(({ told }, before) => {
     if (told !== undefined && told.story.steps.length !== before.told?.story.steps.length)
-      void notePlace();
+      page.errors.catch(notePlace(page));
   });
-  keeper.store.subscribe(({ held }, before) => {
+  page.keeper.subscribe(({ held }, before) => {
     // The address would open its own cluster again, without the work.
     if (held !== undefined && held !== before.held) forgetAddress();
   });
   setInterval(() => {
-    void notePlace();
-    keeper.retryWrites();
-    void takeSnapshot();
+    page.errors.catch(notePlace(page));
+    page.keeper.retryWrites();
+    page.errors.catch(takeSnapshot(page));
   }, everyMs);
 
-  keeper.setVisible(!document.hidden);
-  document.addEventListener('visibilitychange', () => keeper.setVisible(!document.hidden));
-  addEventListener('pagehide', () => keeper.setVisible(false));
+  page.keeper.setVisible(!document.hidden);
+  document.addEventListener('visibilitychange', () => page.keeper.setVisible(!document.hidden));
+  addEventListener('pagehide', () => page.keeper.setVisible(false));
   addEventListener('beforeunload', (event) => {
-    if (keeper.store.getState().unsaved.size > 0) event.preventDefault();
+    if (page.keeper.state.unsaved.size > 0) event.preventDefault();
   });
 }
 
-async function notePlace(): Promise<void> {
-  const run = keeper.place?.run;
-  if (!keeper.isPlaceShown) return;
-  const { told } = storyStore.getState();
-  const { endMs } = runStore.getState();
+async function notePlace(page: Page): Promise<void> {
+  const run = page.keeper.place?.run;
+  if (!page.keeper.isPlaceShown) return;
+  const { told } = page.story.state;
+  const { endMs } = page.run.state;
   const step =
     told === undefined || told.isAtEnd
       ? undefined
       : { root: told.story.root, step: told.story.steps.length };
-  const landmark = await session.query({ query: 'landmark', atMs: endMs, told: step });
-  if (landmark !== undefined && run === keeper.place?.run) keeper.moved(endMs, landmark);
+  const landmark = await page.session.query({ query: 'landmark', atMs: endMs, told: step });
+  if (landmark !== undefined && run === page.keeper.place?.run) page.keeper.moved(endMs, landmark);
 }

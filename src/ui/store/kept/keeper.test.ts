@@ -45,7 +45,7 @@ describe('the keeper', () => {
     first.enter('mine');
     browser.close(first);
     const linked = await browser.visit({ link, before: first });
-    expect(linked.keeper.store.getState().wayBack).toBe(first.keeper.store.getState().held);
+    expect(linked.keeper.state.wayBack).toBe(first.keeper.state.held);
     browser.close(linked);
     expect((await browser.visit({ before: linked })).lines).toEqual(['mine']);
   });
@@ -101,7 +101,7 @@ describe('the keeper', () => {
     const browser = new Browser();
     const holder = await browser.visit();
     holder.enter('mine');
-    const id = holder.keeper.store.getState().held ?? '';
+    const id = holder.keeper.state.held ?? '';
     const other = await browser.visit();
     expect([await other.keeper.rename(id, 'x'), await other.keeper.remove(id)]).toEqual([
       false,
@@ -145,7 +145,7 @@ class Day {
    */
   async replace(tab: Tab, next: () => Promise<Tab>): Promise<Tab> {
     if (this.isFull) await settle();
-    this.downloads.push(...tab.keeper.store.getState().unsaved.values());
+    this.downloads.push(...tab.keeper.state.unsaved.values());
     const successor = await next();
     this.tabs[this.tabs.indexOf(tab)] = successor;
     return successor;
@@ -153,7 +153,7 @@ class Day {
 
   async findLost(): Promise<readonly string[]> {
     const stored = (await shelf.list()).flatMap(({ cluster }) => cluster ?? []);
-    const offered = this.tabs.flatMap((tab) => [...tab.keeper.store.getState().unsaved.values()]);
+    const offered = this.tabs.flatMap((tab) => [...tab.keeper.state.unsaved.values()]);
     const found = [...stored, ...offered, ...this.downloads].flatMap(({ run, drafts }) => [
       ...linesOf(run),
       ...Object.values(drafts),
@@ -184,7 +184,7 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
   },
   wait: (_day, { keeper }) => keeper.moved((keeper.place?.atMs ?? 0) + 4000, undefined),
   async reload(day, tab) {
-    const isHeld = tab.keeper.store.getState().held !== undefined && !day.isFull;
+    const isHeld = tab.keeper.state.held !== undefined && !day.isFull;
     const after = await day.replace(tab, () => day.browser.reload(tab));
     if (isHeld)
       expect([after.keeper.place?.run, after.drafts]).toEqual([tab.keeper.place?.run, tab.drafts]);
@@ -209,7 +209,7 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
     tab.keeper.expectScripted(1);
     tab.enter('fault');
   },
-  goBack: (_day, tab) => tab.open(tab.keeper.store.getState().wayBack ?? ''),
+  goBack: (_day, tab) => tab.open(tab.keeper.state.wayBack ?? ''),
   async openSaved(_day, tab, choice) {
     const all = await shelf.list();
     await tab.open(all[choice % all.length]?.id ?? '');
@@ -228,7 +228,7 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
     vi.restoreAllMocks();
     for (const { keeper } of day.tabs) keeper.retryWrites();
     await settle();
-    for (const { keeper } of day.tabs) expect(keeper.store.getState().unsaved.size).toBe(0);
+    for (const { keeper } of day.tabs) expect(keeper.state.unsaved.size).toBe(0);
   },
   killWorker(_day, tab) {
     tab.keeper.crashed();

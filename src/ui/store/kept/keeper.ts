@@ -1,7 +1,6 @@
 // Keeps the work of one tab (decision 400). A cluster gets a record at the person's first input or
 // key press, and the tab writes only records that it has claimed. The keeper knows neither the
 // worker nor the page: `keep-work.ts` tells it what happens.
-import { createStore } from 'zustand/vanilla';
 import type { RecordedInput, Run } from '#actions/run.ts';
 import type { Drafts } from '../drafts.ts';
 import { Claims } from './claims.ts';
@@ -16,6 +15,7 @@ import {
 import { loadSchemas, shelf } from './shelf.ts';
 import type { WebStorage } from './web-storage.ts';
 import { Writer, type Unsaved } from './writer.ts';
+import { Store } from '../store.ts';
 
 /**
  * `practice`: a ready disaster, behind which the person's own cluster waits. `lesson`: the same,
@@ -47,7 +47,7 @@ export interface Opened {
   readonly isSuspect?: boolean;
 }
 
-export interface Surroundings {
+export interface Dependencies {
   readonly locks: LockManager | undefined;
   /** Shared by all tabs. */
   readonly device: WebStorage;
@@ -66,14 +66,9 @@ const playingKey = (id = 'practice'): string => `terrarium.playing.${id}`;
 
 const newId = (): string => crypto.getRandomValues(new BigUint64Array(2)).join('-');
 
-export class Keeper {
-  readonly store = createStore<KeptState>(() => ({
-    held: undefined,
-    purpose: 'own',
-    wayBack: undefined,
-    unsaved: new Map(),
-  }));
-  private readonly around: Surroundings;
+/** `page.keeper`. Components read it with `useKept`. */
+export class Keeper extends Store<KeptState> {
+  private readonly dependencies: Dependencies;
   private readonly claims: Claims;
   private readonly writer: Writer;
   /** The record that the shown cluster came from, whether this tab holds it or not. */
@@ -94,11 +89,12 @@ export class Keeper {
   /** Without locks, a tab writes only the records that it made. */
   private ownIds = new Set<string>();
 
-  constructor(around: Surroundings) {
-    this.around = around;
-    this.claims = new Claims(around.locks);
-    this.writer = new Writer(this.claims, around.device, (unsaved) =>
-      this.store.setState({ unsaved }),
+  constructor(dependencies: Dependencies) {
+    super({ held: undefined, purpose: 'own', wayBack: undefined, unsaved: new Map() });
+    this.dependencies = dependencies;
+    this.claims = new Claims(dependencies.locks);
+    this.writer = new Writer(this.claims, dependencies.device, (unsaved) =>
+      this.setState({ unsaved }),
     );
   }
 
@@ -114,12 +110,12 @@ export class Keeper {
   }
   /** False on a first visit, which then waits for no database. */
   get remembersSomething(): boolean {
-    const { device, tab } = this.around;
+    const { device, tab } = this.dependencies;
     return (tab.read(noteKey) ?? device.read(lastKey) ?? device.read(oldSlotKey)) !== undefined;
   }
   /** The last tab that played a lesson or a disaster died. */
   get isPracticeSuspect(): boolean {
-    return this.around.device.read(playingKey()) !== undefined;
+    return this.dependencies.device.read(playingKey()) !== undefined;
   }
 
   // ------------------------------------------------------------ from cluster to cluster
@@ -130,7 +126,7 @@ export class Keeper {
    */
   async recall(isReload: boolean): Promise<Recalled | undefined> {
     if (!this.remembersSomething) return undefined;
-    const { device, tab } = this.around;
+    const { device, tab } = this.dependencies;
     await this.carryOver();
     await this.writer.unstash();
     const stored = (await loadSchemas()).readNote(tab.readJson(noteKey));
@@ -142,7 +138,7 @@ export class Keeper {
     const purpose = shown !== undefined && note?.isPractice === true ? 'practice' : 'own';
     this.source = typeof target === 'string' ? target : undefined;
     if (isReload) this.ownIds = new Set(note?.ownIds);
-    this.store.setState({
+    this.setState({
       purpose: note?.isPractice === true ? 'practice' : 'own',
       wayBack: note?.wayBack,
     });
@@ -176,7 +172,7 @@ export class Keeper {
       .read(target)
       .catch(() => ({ cluster: undefined, stored: undefined }));
     const cluster =
-      target === this.store.getState().held ? this.work() : (this.writer.newest(target) ?? stored);
+      target === this.state.held ? this.work() : (this.writer.newest(target) ?? stored);
     if (cluster === undefined || turn !== this.turn) {
       if (isHeld) this.claims.drop(target);
       if (turn !== this.turn) return 'overtaken';
@@ -188,22 +184,22 @@ export class Keeper {
     this.name = cluster.name;
     this.showDrafts(cluster.drafts);
     this.isSuspect =
-      (isHeld || !mayWrite) && this.around.device.read(playingKey(target)) !== undefined;
-    if (isHeld) this.store.setState({ held: target });
-    this.around.device.write(lastKey, target);
+      (isHeld || !mayWrite) && this.dependencies.device.read(playingKey(target)) !== undefined;
+    if (isHeld) this.setState({ held: target });
+    this.dependencies.device.write(lastKey, target);
     this.remember();
     return { place, isElsewhere: mayWrite && !isHeld, isSuspect: this.isSuspect };
   }
 
   private enter(target: Target, place: Place, purpose: Purpose): void {
-    const before = this.store.getState();
+    const before = this.state;
     const waiting = before.purpose === 'own' ? undefined : before.wayBack;
     const left =
       this.source ?? (before.purpose === 'own' && purpose !== 'own' ? this.shownPlace : undefined);
     const wayBack = [waiting, left, before.wayBack].find(
       (each) => each !== undefined && each !== target,
     );
-    this.letGo();
+    this.releaseRecord();
     this.turn++;
     this.source = typeof target === 'string' ? target : undefined;
     this.name = '';
@@ -211,23 +207,23 @@ export class Keeper {
     this.isAwaited = true;
     this.isSuspect = false;
     this.scriptedInputs = 0;
-    this.store.setState({ purpose, wayBack });
+    this.setState({ purpose, wayBack });
   }
 
   /** Leaves the record as it is. Further work goes to a new one. */
-  letGo(): void {
-    const { held } = this.store.getState();
+  releaseRecord(): void {
+    const { held } = this.state;
     this.markPlaying(false);
     if (held === undefined) return;
     this.save();
-    this.store.setState({ held: undefined });
+    this.setState({ held: undefined });
     this.claims.drop(held);
   }
 
   /** The lesson is over and its cluster stays. From now on, work on it is kept here. */
   endLesson(): void {
-    if (this.store.getState().purpose !== 'lesson') return;
-    this.store.setState({ purpose: 'practice' });
+    if (this.state.purpose !== 'lesson') return;
+    this.setState({ purpose: 'practice' });
     this.remember();
   }
 
@@ -256,9 +252,9 @@ export class Keeper {
     this.isAwaited = false;
     this.isSuspect = false;
     // The record keeps the inputs that this version cannot replay.
-    if (wasAwaited && leftOut > 0) this.letGo();
+    if (wasAwaited && leftOut > 0) this.releaseRecord();
     // A record keeps its moment, also when the person has cancelled the replay before that.
-    if (!wasAwaited || this.store.getState().held === undefined) this.shownPlace = { run, atMs };
+    if (!wasAwaited || this.state.held === undefined) this.shownPlace = { run, atMs };
     if (!wasAwaited) this.save();
     this.remember();
   }
@@ -278,7 +274,7 @@ export class Keeper {
       atMs: input.atMs,
     };
     if (this.scriptedInputs > 0) this.scriptedInputs--;
-    else if (isUrgent || this.store.getState().held === undefined) this.keepWork();
+    else if (isUrgent || this.state.held === undefined) this.keepWork();
   }
 
   typed(drafts: Drafts): void {
@@ -315,17 +311,17 @@ export class Keeper {
   // ------------------------------------------------------------ writing
 
   private keepWork(): void {
-    const { held, purpose } = this.store.getState();
+    const { held, purpose } = this.state;
     if (purpose === 'lesson' || this.shownPlace === undefined) return;
     if (held === undefined) {
       this.markPlaying(false);
       this.source = newId();
       this.ownIds.add(this.source);
       this.claims.add(this.source);
-      this.store.setState({ held: this.source });
+      this.setState({ held: this.source });
       this.remember();
     }
-    this.around.device.write(lastKey, this.source);
+    this.dependencies.device.write(lastKey, this.source);
     this.save();
   }
 
@@ -335,7 +331,7 @@ export class Keeper {
 
   /** Writes the held record. */
   private save(): void {
-    const { held } = this.store.getState();
+    const { held } = this.state;
     const work = this.work();
     if (held !== undefined && work !== undefined) void this.writer.write(held, work);
   }
@@ -347,17 +343,17 @@ export class Keeper {
 
   /** A snapshot is a convenience. If it cannot be stored, the work itself soon says so. */
   keepSnapshot(id: string, snapshot: Snapshot): void {
-    if (id === this.store.getState().held) shelf.writeSnapshot(id, snapshot).catch(() => undefined);
+    if (id === this.state.held) shelf.writeSnapshot(id, snapshot).catch(() => undefined);
   }
 
   private showDrafts(drafts: Drafts): void {
     this.drafts = drafts;
-    this.around.showDrafts(drafts);
+    this.dependencies.showDrafts(drafts);
   }
 
   private remember(): void {
     if (this.shownPlace === undefined) return;
-    const { purpose, wayBack } = this.store.getState();
+    const { purpose, wayBack } = this.state;
     // A first visit that nobody touched begins anew, and a lesson finds its own place.
     const isWorthIt = purpose === 'practice' || (purpose === 'own' && wayBack !== undefined);
     const note: TabNote = {
@@ -366,7 +362,7 @@ export class Keeper {
       isPractice: purpose !== 'own',
       ownIds: [...this.ownIds],
     };
-    this.around.tab.write(
+    this.dependencies.tab.write(
       noteKey,
       (note.shown ?? wayBack) === undefined ? undefined : JSON.stringify(note),
     );
@@ -374,9 +370,9 @@ export class Keeper {
   }
 
   private markPlaying(isPlaying: boolean): void {
-    const { held, purpose } = this.store.getState();
+    const { held, purpose } = this.state;
     if (this.shownPlace === undefined || (held === undefined && purpose === 'own')) return;
-    this.around.device.write(
+    this.dependencies.device.write(
       playingKey(held),
       isPlaying || (this.isSuspect && held !== undefined) ? 'yes' : undefined,
     );
@@ -397,7 +393,7 @@ export class Keeper {
   rename(id: string, name: string): Promise<boolean> {
     return this.withClaim(id, async () => {
       const { cluster } = await shelf.read(id);
-      const isHeld = id === this.store.getState().held;
+      const isHeld = id === this.state.held;
       if (isHeld) this.name = name;
       const newest = isHeld ? this.work() : (this.writer.newest(id) ?? cluster);
       if (newest !== undefined) await this.writer.write(id, { ...newest, name });
@@ -407,10 +403,10 @@ export class Keeper {
   /** False if another tab has the record. */
   remove(id: string): Promise<boolean> {
     return this.withClaim(id, async () => {
-      if (id === this.store.getState().held) this.letGo();
+      if (id === this.state.held) this.releaseRecord();
       this.writer.giveUp(id);
       this.forget(id);
-      this.around.device.write(playingKey(id), undefined);
+      this.dependencies.device.write(playingKey(id), undefined);
       await shelf.remove(id);
     });
   }
@@ -424,19 +420,20 @@ export class Keeper {
   /** Nothing leads to this record any more. */
   private forget(id: string): void {
     if (this.source === id) this.source = undefined;
-    if (this.store.getState().wayBack === id) this.store.setState({ wayBack: undefined });
-    if (this.around.device.read(lastKey) === id) this.around.device.write(lastKey, undefined);
+    if (this.state.wayBack === id) this.setState({ wayBack: undefined });
+    if (this.dependencies.device.read(lastKey) === id)
+      this.dependencies.device.write(lastKey, undefined);
     this.remember();
   }
 
   /** Gives each cluster in the one slot of earlier versions its own record. */
   private async carryOver(): Promise<void> {
-    const { device } = this.around;
+    const { device } = this.dependencies;
     if (device.read(oldSlotKey) === undefined) return;
     const places = (await loadSchemas()).readOldSlot(device.readJson(oldSlotKey));
     if (places === undefined) device.setAside(oldSlotKey);
     for (const place of places ?? []) device.write(lastKey, await this.add(savedCluster(place)));
-    if (this.store.getState().unsaved.size === 0) device.write(oldSlotKey, undefined);
+    if (this.state.unsaved.size === 0) device.write(oldSlotKey, undefined);
   }
 }
 

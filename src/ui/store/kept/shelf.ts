@@ -1,9 +1,11 @@
 // The saved clusters of this browser, in IndexedDB. A call rejects if the browser refuses. Only the
 // keeper writes here.
 import { createStore, del, entries, get, set } from 'idb-keyval';
-import { pinnedFolder } from '../pinned.ts';
+import { pinnedFolderOf } from '../pinned.ts';
 import type { SavedCluster, Snapshot } from './saved-cluster.ts';
 
+// The databases belong to the browser, so all pages share them. Each opens at its first use.
+const pinnedFolder = pinnedFolderOf(globalThis.location?.pathname ?? '');
 const clusters = createStore(`terrarium.clusters${pinnedFolder}`, 'clusters');
 const snapshots = createStore(`terrarium.snapshots${pinnedFolder}`, 'snapshots');
 

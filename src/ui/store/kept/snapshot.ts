@@ -1,12 +1,8 @@
 // Stores what the held cluster looks like and holds: for "My clusters", for the time that its
 // replay takes, and for a copy.
-import { appsStore } from '../apps-store.ts';
-import { runStore } from '../run-store.ts';
-import { scene } from '../scene-store.ts';
-import { session } from '../session-client.ts';
 import type { Snapshot } from './saved-cluster.ts';
-import { keeper } from './this-tab.ts';
 import { isSystem } from '../system-pods.ts';
+import type { Page } from '../page.ts';
 
 /** The name of the page's script holds a hash of its contents. */
 const build = import.meta.url;
@@ -15,36 +11,42 @@ const build = import.meta.url;
 const quietMs = 20_000;
 const most = { machines: 8, pods: 12, workloads: 4 };
 
-let last = { summary: '', endMs: 0, realMs: 0 };
+/** The state of the cluster at the last snapshot. */
+class LastSnapshot {
+  summary = '';
+  endMs = 0;
+  realMs = 0;
+}
 
-export async function takeSnapshot(): Promise<void> {
-  const { held: id } = keeper.store.getState();
-  const { inputs, endMs, past, phase } = runStore.getState();
+export async function takeSnapshot(page: Page): Promise<void> {
+  const { held: id } = page.keeper.state;
+  const { inputs, endMs, past, phase } = page.run.state;
   // A cancelled replay stands before the record's moment, and its objects are not the latest.
-  const isLatest = keeper.isPlaceShown && !past && endMs >= (keeper.place?.atMs ?? 0);
+  const isLatest = page.keeper.isPlaceShown && !past && endMs >= (page.keeper.place?.atMs ?? 0);
   if (id === undefined || !isLatest || phase !== 'live') return;
-  const { picture, spaces, disks, rates, dropped, problems } = appsStore.getState();
-  const drawn = outline();
+  const { picture, spaces, disks, rates, dropped, problems } = page.apps.state;
+  const drawn = outline(page);
   const summary = JSON.stringify([id, inputs, picture, drawn]);
   const realMs = performance.now();
+  const last = page.part(LastSnapshot);
   if (summary === last.summary && (endMs === last.endMs || realMs - last.realMs < quietMs)) return;
-  last = { summary, endMs, realMs };
+  Object.assign(last, { summary, endMs, realMs });
   const shown = {
     build,
-    records: [...scene.records()],
+    records: [...page.scene.records()],
     apps: { spaces, disks, rates, dropped, problems },
   };
   const [copy, files] = await Promise.all([
-    session.query({ query: 'copy' }),
-    session.query({ query: 'files' }),
+    page.session.query({ query: 'copy' }),
+    page.session.query({ query: 'files' }),
   ]);
   // A worker that has crashed meanwhile gave no copy, and the last one must stay.
   if (files !== undefined)
-    keeper.keepSnapshot(id, { ...drawn, picture, scene: shown, copy, files });
+    page.keeper.keepSnapshot(id, { ...drawn, picture, scene: shown, copy, files });
 }
 
-function outline(): Pick<Snapshot, 'workloads' | 'thumbnail'> {
-  const { machines, podsByNode, objects } = scene.store.getState();
+function outline(page: Page): Pick<Snapshot, 'workloads' | 'thumbnail'> {
+  const { machines, podsByNode, objects } = page.scene.state;
   const podsOn = (node: string) =>
     (podsByNode.get(node) ?? []).filter((pod) => !isSystem(pod)).slice(0, most.pods);
   const nodes = [...machines.values()]

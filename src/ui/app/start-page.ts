@@ -1,0 +1,132 @@
+// Starts the ordinary page: it opens the first cluster, and listens to the window. An embed and a
+// page on a real cluster start in their own folders.
+import { t } from 'i18next';
+import { shop, startsEmpty } from '../store/first-visit.ts';
+import { importCluster } from '../panels/clusters/cluster-file.ts';
+import { followAddress, openingRun } from '../store/opening.ts';
+import { keepOffline } from '../store/offline.ts';
+import { pauseWhenUnattended } from '../store/unattended.ts';
+import { startRun } from '../store/boot.ts';
+import { showFirstScene, showOpening } from '../store/first-scene.ts';
+import { keepWork } from '../store/kept/keep-work.ts';
+import { openCluster } from '../store/kept/open-cluster.ts';
+import { examMark } from '../store/lesson-state.ts';
+import type { Page } from '../store/page.ts';
+
+/**
+ * Resolves once the first run has been requested, so that no press can come before it. `texts`
+ * resolves when i18next is ready.
+ */
+export function startPage(page: Page, texts: Promise<void>): Promise<void> {
+  const started = openFirstCluster(page, texts);
+  followAddress(page, ({ run, options }) => startRun(page, run, options));
+  pauseWhenUnattended(page);
+  page.apiProxy.join();
+  openDroppedFiles(page);
+  showHandedInReport(page);
+  addEventListener('hashchange', () => showHandedInReport(page));
+  addEventListener('storage', ({ key }) => page.lesson.storageChanged(key));
+  page.errors.catch(keepOffline(page));
+  return started;
+}
+
+async function openFirstCluster(page: Page, texts: Promise<void>): Promise<void> {
+  const opening = openingRun(page);
+  // A first visit shows the recorded cluster, and a starting worker would only compete with that
+  // paint.
+  const isFirstVisit =
+    !page.address.namesCluster &&
+    !page.keeper.remembersSomething &&
+    page.lesson.state.progress.current === '';
+  try {
+    page.connect(isFirstVisit ? page.firstPaint.done : undefined);
+  } catch {
+    page.run.markUnsupported();
+    return;
+  }
+  const { run, options } = await opening;
+  if (await returnToWork(page, texts)) return;
+  // Whoever comes with a real kubectl brings their own application.
+  if (!page.address.namesCluster && !startsEmpty(page) && !page.apiProxy.isPresent()) {
+    showOpening(page, shop);
+    if (page.address.view === undefined) page.apps.showPicture('apps');
+    return startRun(page, shop.run, { untilMs: shop.nowMs });
+  }
+  if (options.untilMs === undefined) page.errors.catch(showFirstScene(page, run));
+  if (!page.address.namesScene) return startRun(page, run, options);
+  await texts;
+  const { openAddress } = await import('./open-address.ts');
+  page.errors.catch(
+    openAddress(page, { run, options }).catch((error: Error) => {
+      page.notices.showProblem(error.message);
+      startRun(page, run, options);
+    }),
+  );
+}
+
+/**
+ * Opens what this tab showed before its reload, or else the lesson that was left open, or else the
+ * cluster that was worked on last.
+ */
+async function returnToWork(page: Page, texts: Promise<void>): Promise<boolean> {
+  const isReload = performance
+    .getEntriesByType('navigation')
+    .some((entry) => 'type' in entry && entry.type === 'reload');
+  const recalled = await page.keeper.recall(isReload);
+  keepWork(page);
+  if (page.address.namesCluster) return false;
+  await texts;
+  if (recalled?.isThisTabs !== true && (await returnToLesson(page))) return true;
+  return recalled !== undefined && openCluster(page, recalled.target, recalled.purpose);
+}
+
+async function returnToLesson(page: Page): Promise<boolean> {
+  const { current } = page.lesson.state.progress;
+  if (current === '' || page.keeper.isPracticeSuspect) return false;
+  if (current === examMark)
+    return (await import('../panels/lesson/exam-store.ts')).continueExam(page);
+  return (await import('../panels/lesson/lesson-store.ts')).continueAfterReload(page);
+}
+
+/**
+ * A picture reopens the run that it carries, and a saved cluster joins the others. Everything else
+ * lands on the laptop.
+ */
+function openDroppedFiles(page: Page): void {
+  addEventListener('dragover', (event) => {
+    if (event.dataTransfer?.types.includes('Files') === true) event.preventDefault();
+  });
+  addEventListener('drop', (event) => {
+    const dropped = [...(event.dataTransfer?.files ?? [])];
+    const [file] = dropped;
+    if (file === undefined) return;
+    event.preventDefault();
+    if (dropped.length === 1 && file.type.startsWith('image/'))
+      return page.errors.catch(
+        import('../panels/share/open-picture.ts').then(({ openPicture }) =>
+          openPicture(page, file),
+        ),
+      );
+    if (file.name.endsWith('.terrarium.json'))
+      return page.errors.catch(
+        importCluster(page, file).then((isCluster) =>
+          isCluster
+            ? page.view.openDialog('clusters')
+            : page.notices.showProblem(t('bring.noCluster', { ns: 'desk' })),
+        ),
+      );
+    // Folders can be read only by their entries, which the browser hands out only during the event.
+    const entries = [...(event.dataTransfer?.items ?? [])].flatMap(
+      (item) => item.webkitGetAsEntry() ?? [],
+    );
+    page.errors.catch(
+      import('../panels/editor/bring-files.ts').then(({ bringEntries, bringFiles }) =>
+        entries.length > 0 ? bringEntries(page, entries) : bringFiles(page, dropped),
+      ),
+    );
+  });
+}
+
+function showHandedInReport(page: Page): void {
+  if (location.hash.startsWith('#report=')) page.view.openDialog('class');
+}

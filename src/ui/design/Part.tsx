@@ -1,0 +1,55 @@
+// A part of the page that loads late and may fail alone. If it does, its place says which part
+// failed and offers to try again, and the rest of the page goes on.
+import { Suspense, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import type texts from '../i18n/en/ui.json';
+import { Boundary } from './Boundary.tsx';
+import { Button } from './Button.tsx';
+import { isLoadError } from './load-error.ts';
+import css from './part.module.css';
+
+interface PartProps {
+  /** The part's name among the texts, under `failure.parts`. */
+  readonly name: keyof typeof texts.failure.parts;
+  /** Shown while the part loads. */
+  readonly loading?: ReactNode;
+  /** For a dialog or a menu. Having no place of its own, its failure floats and can be closed. */
+  readonly close?: () => void;
+  readonly children: ReactNode;
+}
+
+/** Wraps `lazy` components. Mount it only while the part is open, so that closing it resets it. */
+export function Part({ loading, children, ...part }: PartProps) {
+  return (
+    <Boundary fallback={(error, retry) => <Failure {...part} error={error} retry={retry} />}>
+      <Suspense fallback={loading}>{children}</Suspense>
+    </Boundary>
+  );
+}
+
+interface FailureProps extends Pick<PartProps, 'name' | 'close'> {
+  readonly error: unknown;
+  readonly retry: () => void;
+}
+
+/** Says which part failed and why. */
+export function Failure({ name, close, error, retry }: FailureProps) {
+  const { t } = useTranslation();
+  const part = t(`failure.parts.${name}`);
+  // Browsers remember a failed import(), and Vite a failed style sheet, so only a reload asks again.
+  const needsReload = isLoadError(error);
+  const failure = (
+    <div className={css.failure} role="alert" data-failed={name} data-floats={close !== undefined}>
+      <p>{t(needsReload ? 'failure.notLoaded' : 'failure.crashed', { part })}</p>
+      {!needsReload && <code>{String(error)}</code>}
+      <div className={css.buttons}>
+        <Button kind="primary" onClick={needsReload ? () => location.reload() : retry}>
+          {t(needsReload ? 'failure.reload' : 'failure.retry')}
+        </Button>
+        {close !== undefined && <Button onClick={close}>{t('failure.close')}</Button>}
+      </div>
+    </div>
+  );
+  return close === undefined ? failure : createPortal(failure, document.body);
+}

@@ -1,0 +1,9 @@
+// Tells a script that did not arrive from a script that has a bug.
+
+/** The words of Chromium, Firefox and Safari for a failed `import()`, and Vite's for its styles. */
+const loadMessages =
+  /dynamically imported module|Importing a module script failed|Unable to preload CSS/;
+
+/** Whether the error says that a chunk of the page could not be fetched. */
+export const isLoadError = (error: unknown): boolean =>
+  error instanceof Error && loadMessages.test(error.message);

@@ -1,0 +1,42 @@
+// What a page may do and show. This file alone knows how an embed, a pinned release and a page on a
+// real cluster differ from the ordinary page.
+import type { Address } from './address.ts';
+
+export interface Capabilities {
+  /** Store clusters and the progress of lessons on this device. */
+  readonly saveWork: boolean;
+  /** Store the theme, the language and the sizes of panes. */
+  readonly savePreferences: boolean;
+  /** Use the mouse wheel for the picture. Otherwise it scrolls the article around the page. */
+  readonly captureWheel: boolean;
+  /** Listen to the keyboard shortcuts. */
+  readonly captureKeys: boolean;
+  /** Fetch the addresses in a typed line from the real internet, if the reader agrees. */
+  readonly fetchFromInternet: boolean;
+  /** Let the worker keep a second world, which makes Undo instant and doubles the memory. */
+  readonly keepSpareWorld: boolean;
+  /** Take over the camera of a link. It was chosen for a picture that fills the window. */
+  readonly useLinkCamera: boolean;
+  /** Offer shell lines, faults and repairs. */
+  readonly runCommands: boolean;
+  /** Show what only a simulation knows: messages, wires, probes and the agents of a node. */
+  readonly showInternals: boolean;
+}
+
+export function decideCapabilities(
+  { embed, isPinned }: Address,
+  isRealCluster: boolean,
+): Capabilities {
+  const ownsWindow = embed === undefined;
+  return {
+    saveWork: ownsWindow && !isRealCluster && !isPinned,
+    savePreferences: ownsWindow,
+    captureWheel: ownsWindow,
+    captureKeys: ownsWindow,
+    fetchFromInternet: ownsWindow,
+    keepSpareWorld: ownsWindow,
+    useLinkCamera: ownsWindow,
+    runCommands: !isRealCluster,
+    showInternals: !isRealCluster,
+  };
+}

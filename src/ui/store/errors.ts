@@ -1,0 +1,32 @@
+// The one place for errors that no caller expects. `design/Part.tsx` shows those of rendering.
+import { t } from 'i18next';
+import { isLoadError } from '../design/load-error.ts';
+import type { NoticeStore } from './notices.ts';
+
+/** The message of anything that was thrown. */
+export const messageOf = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);
+
+export class ErrorReporter {
+  private readonly notices: NoticeStore;
+
+  constructor(notices: NoticeStore) {
+    this.notices = notices;
+  }
+
+  /** Lets work go on that nobody awaits, and reports it if it fails. Use this instead of `void`. */
+  catch(work: Promise<unknown> | undefined): void {
+    work?.catch((error: unknown) => this.report(error));
+  }
+
+  /** Logs the error with its stack, and tells the reader unless the same notice is still shown. */
+  report(error: unknown): void {
+    // To the console and to browser tests, it remains an uncaught error.
+    reportError(error);
+    const text = isLoadError(error)
+      ? t('failure.actionNotLoaded')
+      : t('failure.action', { message: messageOf(error) });
+    if (!this.notices.state.messages.some((message) => message.text === text))
+      this.notices.showProblem(text);
+  }
+}

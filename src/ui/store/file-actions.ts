@@ -1,0 +1,55 @@
+// Saves the files that are open in Files, and finds the line that describes an object.
+import type { Field } from '#scene/apps/relations.ts';
+import { saveFiles } from './actions.ts';
+import { nameOf } from './files-store.ts';
+import { showPanel } from './show-panel.ts';
+import type { Page } from './page.ts';
+
+/** Writes those of the files that differ from the laptop's disk, as one input of the run. */
+export async function saveChanged(page: Page, paths: readonly string[]): Promise<void> {
+  const texts = page.files.texts();
+  const changed = paths.filter((path) => texts[path] !== page.files.state.saved[path]);
+  if (changed.length > 0)
+    await saveFiles(
+      page,
+      changed.map((path) => ({ name: nameOf(path), text: texts[path] ?? '' })),
+    );
+}
+
+export interface FileLine {
+  readonly path: string;
+  readonly line: number;
+}
+
+/**
+ * Where a file of the laptop describes the object (`Kind/namespace/name`), or that field of it.
+ * Open files come first.
+ */
+export async function findInFiles(
+  page: Page,
+  object: string,
+  field: Field = [],
+): Promise<FileLine | undefined> {
+  const [{ findObject, lineOf, objectsIn }] = await Promise.all([
+    import('#scene/apps/manifest-lines.ts'),
+    page.files.refresh(),
+  ]);
+  const texts = page.files.texts();
+  for (const path of new Set([...page.files.tabs(), ...Object.keys(texts)])) {
+    const found = findObject(objectsIn(texts[path] ?? ''), object);
+    if (found !== undefined) return { path, line: lineOf(found, field) };
+  }
+  return undefined;
+}
+
+/**
+ * Opens Files at that line. Resolves with false, and does nothing, if no file describes the object.
+ */
+export async function revealInFiles(page: Page, object: string, field?: Field): Promise<boolean> {
+  const found = await findInFiles(page, object, field);
+  if (found === undefined) return false;
+  page.files.open(found.path);
+  page.files.goTo(found.line);
+  showPanel(page, 'files');
+  return true;
+}

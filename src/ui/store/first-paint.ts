@@ -1,0 +1,19 @@
+// Lets work that would delay the first picture wait until it has been painted.
+
+/** A hidden tab paints nothing, so nobody waits longer than this. */
+const maxWaitMs = 1000;
+
+export class FirstPaint {
+  private resolve = (): void => undefined;
+  /** Resolves after the first picture was painted, or after a second. */
+  readonly done = new Promise<void>((resolve) => {
+    this.resolve = resolve;
+    setTimeout(resolve, maxWaitMs);
+  });
+
+  /** A picture calls this when it has mounted. bench/start.ts reads the first of these marks. */
+  mark(): void {
+    performance.mark('first-node');
+    requestAnimationFrame(() => setTimeout(this.resolve));
+  }
+}

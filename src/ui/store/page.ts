@@ -1,0 +1,133 @@
+// The page as one object (decision 710). It owns the line to the worker and all state. Components
+// get it from `usePage`, and other functions take it as their first parameter.
+import { parseAddress, type Address } from './address.ts';
+import { ApiProxyStore } from './api-proxy.ts';
+import { AppsStore } from './apps-store.ts';
+import { decideCapabilities, type Capabilities } from './capabilities.ts';
+import { DraftStore } from './drafts.ts';
+import { ErrorReporter } from './errors.ts';
+import { FilesStore } from './files-store.ts';
+import { FirstPaint } from './first-paint.ts';
+import { Keeper } from './kept/keeper.ts';
+import { WebStorage } from './kept/web-storage.ts';
+import { LessonStore } from './lesson-state.ts';
+import { NoticeStore } from './notices.ts';
+import { Presentation } from './presentation.ts';
+import { RunStore } from './run-store.ts';
+import { SceneStore } from './scene-store.ts';
+import { SessionClient } from './session-client.ts';
+import { SettingsStore, type Settings } from './settings.ts';
+import { StoryStore } from './story-store.ts';
+import { TerminalStore } from './terminal-store.ts';
+import { ViewStore } from './view-store.ts';
+import type { SessionPort } from './watched-port.ts';
+
+/** What a page is made from. Only the first two are needed; without the rest it stores nothing. */
+export interface PageOptions {
+  /** The absolute URL at which the page was opened. */
+  readonly href: string;
+  /** Opens the line to the session. `connect` calls it. */
+  readonly openPort: () => SessionPort;
+  /** The port leads to a real cluster (`terrarium attach`), not to the simulation. */
+  readonly isRealCluster?: boolean;
+  /** The first language and theme; English and light by default. */
+  readonly settings?: Settings;
+  /** These are functions, because in some frames even reading `window.localStorage` throws. */
+  readonly localStorage?: () => Storage;
+  readonly sessionStorage?: () => Storage;
+  readonly locks?: LockManager | undefined;
+  /** Whether the window is as narrow as a phone's. It is asked whenever a run starts. */
+  readonly isPhone?: () => boolean;
+}
+
+export class Page {
+  readonly address: Address;
+  /** What this page may do and show. */
+  readonly can: Capabilities;
+  readonly session: SessionClient;
+  readonly errors: ErrorReporter;
+
+  // The cluster, as the session reports it.
+  readonly run = new RunStore();
+  readonly scene: SceneStore;
+  readonly apps: AppsStore;
+  readonly story = new StoryStore();
+  readonly terminal: TerminalStore;
+  readonly presentation: Presentation;
+
+  // The reader's own state.
+  readonly view: ViewStore;
+  readonly files: FilesStore;
+  readonly drafts = new DraftStore();
+  readonly lesson: LessonStore;
+  readonly settings: SettingsStore;
+  readonly notices: NoticeStore;
+  readonly keeper: Keeper;
+  readonly apiProxy: ApiProxyStore;
+
+  /** localStorage for the reader's work. It stays empty unless `can.saveWork`. */
+  readonly device: WebStorage;
+  /** localStorage for settings and sizes. It stays empty unless `can.savePreferences`. */
+  readonly preferences: WebStorage;
+  readonly firstPaint = new FirstPaint();
+
+  private readonly openPort: () => SessionPort;
+  private readonly parts = new Map<new (page: Page) => object, object>();
+
+  /** Needs no DOM, and starts no worker. */
+  constructor(options: PageOptions) {
+    const { href, openPort, isRealCluster = false, locks } = options;
+    this.openPort = openPort;
+    this.address = parseAddress(href);
+    this.can = decideCapabilities(this.address, isRealCluster);
+    this.device = storageIf(this.can.saveWork, options.localStorage);
+    this.preferences = storageIf(this.can.savePreferences, options.localStorage);
+    this.keeper = new Keeper({
+      locks,
+      device: this.device,
+      tab: storageIf(this.can.saveWork, options.sessionStorage),
+      showDrafts: (all) => this.drafts.replace(all),
+    });
+    this.settings = new SettingsStore(this.preferences, options.settings);
+    this.scene = new SceneStore(options.isPhone);
+    this.notices = new NoticeStore(this.address);
+    this.errors = new ErrorReporter(this.notices);
+
+    // Each of these takes the fields that its `Dependencies` names, so it must come after them.
+    this.view = new ViewStore(this);
+    this.terminal = new TerminalStore(this);
+    this.lesson = new LessonStore(this);
+    this.presentation = new Presentation(this);
+    this.session = new SessionClient(this);
+    this.apps = new AppsStore(this);
+    this.files = new FilesStore(this);
+    this.apiProxy = new ApiProxyStore(this);
+
+    // An editor that a program opens comes into view.
+    this.terminal.subscribe(({ edits, active }, before) => {
+      if (edits[active] !== undefined && before.edits[active] === undefined)
+        this.view.openDrawer('terminal');
+    });
+  }
+
+  /**
+   * Opens the port, at once or when `after` resolves. Messages that are sent until then wait.
+   * @throws if it is opened at once and that fails. A later failure marks the run as unsupported.
+   */
+  connect(after?: Promise<void>): void {
+    this.session.connect(after === undefined ? this.openPort() : after.then(this.openPort));
+  }
+
+  /**
+   * This page's one instance of a class, made at the first call. Code that loads late, such as the
+   * drills, keeps its state this way, so that the first script need not contain it.
+   */
+  part<Part extends object>(Class: new (page: Page) => Part): Part {
+    if (!this.parts.has(Class)) this.parts.set(Class, new Class(this));
+    return this.parts.get(Class) as Part;
+  }
+}
+
+function storageIf(isAllowed: boolean, area: (() => Storage) | undefined): WebStorage {
+  return new WebStorage(() => (isAllowed ? area?.() : undefined));
+}

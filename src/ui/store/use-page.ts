@@ -1,0 +1,101 @@
+// How components get the page and read its stores. A hook with a selector renders its component
+// again only when the selected value is another one.
+import { createContext, use } from 'react';
+import type { Thing } from '#scene/story/story.ts';
+import type { Drafts } from './drafts.ts';
+import type { Page } from './page.ts';
+import { useStoreState } from './store.ts';
+import type { ApiProxyState } from './api-proxy.ts';
+import type { AppsState } from './apps-store.ts';
+import type { FilesState } from './files-store.ts';
+import type { KeptState } from './kept/keeper.ts';
+import type { LessonState } from './lesson-state.ts';
+import type { NoticeState } from './notices.ts';
+import type { RunState } from './run-store.ts';
+import type { SceneState } from './scene-store.ts';
+import type { Settings } from './settings.ts';
+import { lightOf, type StoryState } from './story-store.ts';
+import type { TerminalState } from './terminal-store.ts';
+import type { ViewState } from './view-store.ts';
+
+export const PageContext = createContext<Page | undefined>(undefined);
+
+/**
+ * The page that the component is part of. It stays the same for the component's whole life.
+ * @throws outside a `PageContext`.
+ */
+export function usePage(): Page {
+  const page = use(PageContext);
+  if (page === undefined) throw new Error('usePage needs a PageContext around the component');
+  return page;
+}
+
+/** Selects from the shown moment and the pace. */
+export function useRun<T>(select: (state: RunState) => T): T {
+  return useStoreState(usePage().run, select);
+}
+
+/** Selects from the records of the cluster. */
+export function useScene<T>(select: (state: SceneState) => T): T {
+  return useStoreState(usePage().scene, select);
+}
+
+/** Selects from the chosen picture and the application. */
+export function useApps<T>(select: (state: AppsState) => T): T {
+  return useStoreState(usePage().apps, select);
+}
+
+/** Selects from the open story. */
+export function useStory<T>(select: (state: StoryState) => T): T {
+  return useStoreState(usePage().story, select);
+}
+
+/** Selects from the terminals. */
+export function useTerminal<T>(select: (state: TerminalState) => T): T {
+  return useStoreState(usePage().terminal, select);
+}
+
+/** Selects from the selection and the open panels. */
+export function useView<T>(select: (state: ViewState) => T): T {
+  return useStoreState(usePage().view, select);
+}
+
+/** Selects from the laptop's files. */
+export function useFiles<T>(select: (state: FilesState) => T): T {
+  return useStoreState(usePage().files, select);
+}
+
+/** Selects from the lesson and the progress. */
+export function useLesson<T>(select: (state: LessonState) => T): T {
+  return useStoreState(usePage().lesson, select);
+}
+
+/** Selects from the language and the theme. */
+export function useSettings<T>(select: (state: Settings) => T): T {
+  return useStoreState(usePage().settings, select);
+}
+
+/** Selects from the notices. */
+export function useNotices<T>(select: (state: NoticeState) => T): T {
+  return useStoreState(usePage().notices, select);
+}
+
+/** Selects from the state of this tab's saved work. */
+export function useKept<T>(select: (state: KeptState) => T): T {
+  return useStoreState(usePage().keeper, select);
+}
+
+/** Selects from the connection to the API proxy. */
+export function useApiProxy<T>(select: (state: ApiProxyState) => T): T {
+  return useStoreState(usePage().apiProxy, select);
+}
+
+/** All unsaved text, by the file's path. */
+export function useDrafts(): Drafts {
+  return useStoreState(usePage().drafts, (drafts) => drafts);
+}
+
+/** `lit` if the story's step mentions the thing, `dim` if not, and undefined without a step. */
+export function useLight(thing: Thing): 'lit' | 'dim' | undefined {
+  return useStory(({ lit }) => lightOf(lit, thing));
+}

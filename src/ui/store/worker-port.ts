@@ -1,0 +1,27 @@
+// Starts the Web Worker that runs the simulation.
+import type { FromSession } from '#session/protocol.ts';
+import { watchedPort, type SessionPort } from './watched-port.ts';
+
+/** A port to a new worker, which is replaced if it crashes or hangs. Throws if there are no workers. */
+export const workerPort = (): SessionPort => watchedPort(startWorker);
+
+/** A bare worker, for jobs that are not a session. */
+export const newWorker = (): Worker =>
+  new Worker(new URL('../../worker/worker.main.ts', import.meta.url), {
+    type: 'module',
+    name: 'terrarium',
+  });
+
+function startWorker(): SessionPort {
+  const worker = newWorker();
+  return {
+    post: (message) => worker.postMessage(message),
+    listen: (take) => {
+      worker.addEventListener('message', (event: MessageEvent<FromSession>) => take(event.data));
+      worker.addEventListener('error', ({ message }) =>
+        take({ kind: 'crashed', message: message || 'The simulation could not be loaded.' }),
+      );
+    },
+    close: () => worker.terminate(),
+  };
+}
