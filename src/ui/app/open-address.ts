@@ -9,7 +9,7 @@ import { startRun } from '../store/boot.ts';
 import { playDisaster } from '../store/disaster.ts';
 import { pathOf } from '../store/files-store.ts';
 import { goToStep } from '../store/go-to-step.ts';
-import type { Opening } from '../store/read-run.ts';
+import type { RunToOpen } from '../store/read-run.ts';
 import type { Page } from '../store/page.ts';
 
 /**
@@ -18,7 +18,7 @@ import type { Page } from '../store/page.ts';
  * @throws an error in the reader's language if the story or lesson does not exist. Nothing has been
  *   started then.
  */
-export async function openAddress(page: Page, { run, options }: Opening): Promise<void> {
+export async function openAddress(page: Page, { run, options }: RunToOpen): Promise<void> {
   const { story, lesson, yaml, command, step } = page.address;
   if (lesson !== undefined) {
     const known = Object.keys((await page.lesson.loadLibrary()).lessons);
@@ -33,7 +33,7 @@ export async function openAddress(page: Page, { run, options }: Opening): Promis
     return goToStep(page, step);
   }
   startRun(page, run, options);
-  if (page.address.namesScene) page.keeper.expectScripted(1);
+  if (page.address.namesScene) page.keeper.expectScriptedInputs(1);
   if (story === 'apply') await showWhatApplyDoes(page);
   else if (yaml !== undefined) {
     await applyYaml(page, yaml);

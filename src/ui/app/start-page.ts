@@ -3,12 +3,12 @@
 import { t } from 'i18next';
 import { shop, startsEmpty } from '../store/first-visit.ts';
 import { importCluster } from '../panels/clusters/cluster-file.ts';
-import { followAddress, openingRun } from '../store/opening.ts';
-import { keepOffline } from '../store/offline.ts';
+import { watchRunLinks, openingRun } from '../store/opening.ts';
+import { installServiceWorker } from '../store/offline.ts';
 import { pauseWhenUnattended } from '../store/unattended.ts';
 import { startRun } from '../store/boot.ts';
 import { showFirstScene, showOpening } from '../store/first-scene.ts';
-import { keepWork } from '../store/kept/keep-work.ts';
+import { startAutosave } from '../store/kept/autosave.ts';
 import { openCluster } from '../store/kept/open-cluster.ts';
 import { examMark } from '../store/lesson-state.ts';
 import type { Page } from '../store/page.ts';
@@ -19,14 +19,14 @@ import type { Page } from '../store/page.ts';
  */
 export function startPage(page: Page, texts: Promise<void>): Promise<void> {
   const started = openFirstCluster(page, texts);
-  followAddress(page, ({ run, options }) => startRun(page, run, options));
+  watchRunLinks(page, ({ run, options }) => startRun(page, run, options));
   pauseWhenUnattended(page);
   page.apiProxy.join();
   openDroppedFiles(page);
   showHandedInReport(page);
   addEventListener('hashchange', () => showHandedInReport(page));
   addEventListener('storage', ({ key }) => page.lesson.storageChanged(key));
-  page.errors.catch(keepOffline(page));
+  page.errors.catch(installServiceWorker(page));
   return started;
 }
 
@@ -36,7 +36,7 @@ async function openFirstCluster(page: Page, texts: Promise<void>): Promise<void>
   // paint.
   const isFirstVisit =
     !page.address.namesCluster &&
-    !page.keeper.remembersSomething &&
+    !page.keeper.hasSavedWork &&
     page.lesson.state.progress.current === '';
   try {
     page.connect(isFirstVisit ? page.firstPaint.done : undefined);
@@ -46,7 +46,7 @@ async function openFirstCluster(page: Page, texts: Promise<void>): Promise<void>
   }
   const { run, options } = await opening;
   if (await returnToWork(page, texts)) return;
-  // Whoever comes with a real kubectl brings their own application.
+  // A reader who comes with a real kubectl brings their own application.
   if (!page.address.namesCluster && !startsEmpty(page) && !page.apiProxy.isPresent()) {
     showOpening(page, shop);
     if (page.address.view === undefined) page.apps.showPicture('apps');
@@ -72,8 +72,8 @@ async function returnToWork(page: Page, texts: Promise<void>): Promise<boolean> 
   const isReload = performance
     .getEntriesByType('navigation')
     .some((entry) => 'type' in entry && entry.type === 'reload');
-  const recalled = await page.keeper.recall(isReload);
-  keepWork(page);
+  const recalled = await page.keeper.findLastCluster(isReload);
+  startAutosave(page);
   if (page.address.namesCluster) return false;
   await texts;
   if (recalled?.isThisTabs !== true && (await returnToLesson(page))) return true;

@@ -59,14 +59,14 @@ function programOf(name: string): string {
   return name.split('/')[0] ?? name;
 }
 
-type Brought = Pick<Command & { readonly do: 'run' }, 'file' | 'downloads'>;
+type Attachments = Pick<Command & { readonly do: 'run' }, 'file' | 'downloads'>;
 
 /** A machine's name stands for its first terminal. */
 export function runLine(
   page: Page,
   line: string,
   terminal: TerminalId = 'laptop',
-  brought: Brought = {},
+  brought: Attachments = {},
 ): Promise<Accepted | undefined> {
   const place = placeOf(terminal);
   const name =
@@ -137,6 +137,7 @@ export async function stepEditor(
   return accepted !== undefined;
 }
 
+/** Writes files to the laptop's home folder, as one input. Undefined if the run refused it. */
 export function saveFiles(page: Page, files: readonly HomeFile[]): Promise<Accepted | undefined> {
   return send(page, { do: 'save', machine: 'laptop', files });
 }
@@ -151,6 +152,7 @@ export async function applyYaml(
   return accepted?.event;
 }
 
+/** Switches a machine on or off. */
 export const power = (page: Page, machine: string, on: boolean) =>
   inject(page, { do: 'power', machine, on });
 const signalNames = { kill: 'KILL', freeze: 'STOP', thaw: 'CONT' };
@@ -163,24 +165,33 @@ function signal(
   const line = `ssh ${machine} pkill -${signalNames[action]} -x ${programOf(process)}`;
   inject(page, { do: action, machine, process }, line);
 }
+/** Sends SIGKILL. `process` is the name of a process record. */
 export const kill = (page: Page, machine: string, process: string) =>
   signal(page, 'kill', machine, process);
+/** Sends SIGSTOP. */
 export const freeze = (page: Page, machine: string, process: string) =>
   signal(page, 'freeze', machine, process);
+/** Sends SIGCONT. */
 export const thaw = (page: Page, machine: string, process: string) =>
   signal(page, 'thaw', machine, process);
 
 const addRule = (page: Page, name: string, rule: FaultRecord['rule']) =>
   inject(page, { do: 'fault', name, rule });
+/** Cuts the connection between two machines. */
 export const cut = (page: Page, a: string, b: string) =>
   addRule(page, `cut-${[a, b].sort().join('-')}`, { kind: 'cut', from: [a], to: [b] });
+/** Delays the packets between two machines by 500 ms. */
 export const slow = (page: Page, a: string, b: string) =>
   addRule(page, `slow-${a}-${b}`, { kind: 'slow', from: [a], to: [b], delayMs: 500 });
+/** Drops 30 % of the packets between two machines. */
 export const lossy = (page: Page, a: string, b: string) =>
   addRule(page, `lossy-${a}-${b}`, { kind: 'lossy', from: [a], to: [b], probability: 0.3 });
+/** Cuts a machine off from all others. */
 export const isolate = (page: Page, machine: string) =>
   addRule(page, `cut-${machine}`, { kind: 'cut', from: [machine], to: ['*'] });
+/** Removes the network fault with this name. */
 export const heal = (page: Page, name: string) => inject(page, { do: 'heal', name });
+/** Removes all network faults. */
 export const healAll = (page: Page) => inject(page, { do: 'heal-all' });
 /** Cuts all connections between these machines and all others. */
 export function partition(page: Page, side: readonly string[]): void {
@@ -190,6 +201,7 @@ export function partition(page: Page, side: readonly string[]): void {
 }
 
 type Message = Pick<InFlightMessage, 'id' | 'from' | 'to' | 'note'>;
+/** Drops one message that is in flight. */
 export async function dropMessage(page: Page, { id, from, to, note }: Message): Promise<void> {
   await send(
     page,
@@ -197,6 +209,7 @@ export async function dropMessage(page: Page, { id, from, to, note }: Message): 
     `# drop: ${from.machine} -> ${to.machine} ${note}`,
   );
 }
+/** Holds back one message that is in flight, for virtual milliseconds. */
 export async function delayMessage(
   page: Page,
   { id, from, to, note }: Message,
@@ -239,11 +252,13 @@ export function exhaustMemory(page: Page, node: string, bytes: number): void {
   );
 }
 
+/** Runs `kubectl delete pod`, and tells its story. */
 export function deletePod(page: Page, pod: PodRecord): void {
   page.errors.catch(
     runAndTell(page, `kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`),
   );
 }
+/** Kills a container's main process. Does nothing if it has none. */
 export function killContainer(page: Page, pod: PodRecord, container: string): void {
   const process = containerProcess(page.scene.state, pod, container);
   if (process !== undefined)
@@ -253,14 +268,17 @@ export function killContainer(page: Page, pod: PodRecord, container: string): vo
       `ssh ${pod.node} 'crictl stop --timeout 0 $(crictl ps -q --name ${container})'`,
     );
 }
+/** Runs `kubectl cordon` or `uncordon`, and tells its story. */
 export function cordon(page: Page, node: string, on: boolean): void {
   page.errors.catch(runAndTell(page, `kubectl ${on ? 'cordon' : 'uncordon'} ${node}`));
 }
+/** Runs `kubectl drain`, and tells its story. */
 export function drain(page: Page, node: string): void {
   page.errors.catch(
     runAndTell(page, `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data`),
   );
 }
+/** Starts or changes a client that calls `target` (`host:port`). A rate of 0 stops it. */
 export function traffic(page: Page, name: string, target: string, ratePerSecond: number): void {
   page.errors.catch(send(page, { do: 'traffic', name, target, ratePerSecond }));
 }

@@ -5,6 +5,7 @@ import { definedFields } from '#api/meta/defined-fields.ts';
 import { takeOffer } from './actions.ts';
 import type { Page } from './page.ts';
 
+/** Applies the add-on and tells its story. Its manifest loads on first use. */
 export async function installAddOn(page: Page, name: AddOn): Promise<void> {
   const { manifest, kinds } = (await import('#api/add-ons/add-ons.ts')).addOns[name];
   const file = { name: `${name}.yaml`, text: manifest };

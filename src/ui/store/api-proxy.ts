@@ -16,7 +16,7 @@ export interface ApiProxyState {
   readonly requests: number;
 }
 
-const againMs = 2000;
+const reconnectMs = 2000;
 const storageKey = 'terrarium.proxy';
 
 /** The token leaves the address, so that it is not shared with it; this tab remembers it. */
@@ -59,6 +59,7 @@ export class ApiProxyStore extends Store<ApiProxyState> {
     this.terminal = terminal;
   }
 
+  /** Whether the API proxy served this page. False before `join`. */
   isPresent(): boolean {
     return this.state.link !== 'absent';
   }
@@ -68,6 +69,7 @@ export class ApiProxyStore extends Store<ApiProxyState> {
     return this.state.link === 'joined';
   }
 
+  /** Connects if the address or this tab has a token, and reconnects whenever the socket closes. */
   join(): void {
     const token = takeToken();
     if (token === undefined) return;
@@ -91,7 +93,7 @@ export class ApiProxyStore extends Store<ApiProxyState> {
       this.socket = undefined;
       if (this.state.link === 'replaced') return;
       this.setState({ link: 'lost' });
-      setTimeout(() => this.open(token), againMs);
+      setTimeout(() => this.open(token), reconnectMs);
     });
   }
 

@@ -14,6 +14,7 @@ import { Store } from './store.ts';
 import type { Address } from './address.ts';
 import type { ErrorReporter } from './errors.ts';
 
+/** The two pictures, as `?view=` names them. */
 export const pictures = ['machines', 'apps'] as const;
 export type PictureName = (typeof pictures)[number];
 
@@ -97,18 +98,22 @@ export class AppsStore extends Store<AppsState> {
     this.refreshOnChange();
   }
 
+  /** Also leaves the inside of a pod and the sequence diagram. */
   showPicture(picture: PictureName): void {
     this.setState({ picture, inside: undefined, isSequence: false });
   }
 
+  /** Shows the open story as a sequence diagram, or the picture again. */
   showSequence(isSequence: boolean): void {
     this.setState({ isSequence });
   }
 
+  /** Shows another story as a sequence diagram. Undefined ends that. */
   showSequenceOf(story: Story | undefined): void {
     this.setState({ sequenceOf: story, isSequence: story !== undefined });
   }
 
+  /** Highlights an object (`Kind/namespace/name`) without selecting it. */
   pointAt(pointed: Ref | undefined): void {
     this.setState({ pointed });
   }
@@ -138,10 +143,12 @@ export class AppsStore extends Store<AppsState> {
     )?.id;
   }
 
+  /** Selects an object (`Kind/namespace/name`), or nothing if the shown moment lacks it. */
   selectObject(ref: Ref): void {
     this.view.select(this.recordIdOf(ref));
   }
 
+  /** Takes a new description of the application. Parts that did not change keep their identity. */
   showApps(apps: Apps): void {
     const { spaces, disks, rates, dropped, problems, interior } = this.state;
     const before: Apps = { spaces, disks, rates, dropped, problems, interior };

@@ -5,7 +5,7 @@ import { newRun, openingMs } from '#session/opening.ts';
 import type { Landmark } from '#session/protocol.ts';
 import { isWide } from '../design/wide.ts';
 import type { LinkSource } from './notices.ts';
-import type { Purpose } from './kept/keeper.ts';
+import type { ClusterPurpose } from './kept/keeper.ts';
 import type { Page } from './page.ts';
 
 export interface StartOptions {
@@ -25,7 +25,7 @@ export function startRun(
   page: Page,
   run: Run,
   options: StartOptions = {},
-  purpose: Purpose = 'own',
+  purpose: ClusterPurpose = 'own',
 ): void {
   const untilMs = options.untilMs ?? run.inputs.at(-1)?.atMs ?? openingMs(run.preset, run.nodes);
   // Lessons and ready disasters are about the machines.
@@ -61,6 +61,7 @@ export function playRun(
   page.session.control({ control: 'families', show: page.view.state.families });
 }
 
+/** Starts a new cluster of a preset. */
 export function startPreset(page: Page, preset: PresetName, seed?: number): void {
   startRun(page, newRun(preset, seed));
 }

@@ -23,6 +23,7 @@ export interface Capabilities {
   readonly showInternals: boolean;
 }
 
+/** `isRealCluster`: `terrarium attach` serves the page. */
 export function decideCapabilities(
   { embed, isPinned }: Address,
   isRealCluster: boolean,

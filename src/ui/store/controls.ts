@@ -3,6 +3,7 @@ import { t } from 'i18next';
 import { say } from '../i18n/say.ts';
 import type { Page } from './page.ts';
 
+/** Plays or pauses: the steps of the open story, or else the cluster. */
 export function togglePlay(page: Page): void {
   const { told } = page.story.state;
   // In a story, playing is going on from step to step.
@@ -31,11 +32,14 @@ export function undo(page: Page): void {
   page.session.control({ control: 'undo' });
 }
 
+/** `speed` is in virtual seconds a real second. */
 export function setSpeed(page: Page, speed: number): void {
   page.session.control({ control: 'speed', speed });
 }
 
+/** The speeds that the page offers, slowest first. */
 export const speeds = [0.1, 0.5, 1, 5, 10, 50, 100, 500];
+/** Goes to the next faster (1) or slower (-1) of `speeds`, if there is one. */
 export function changeSpeed(page: Page, direction: 1 | -1): void {
   const { speed } = page.run.state;
   const next =

@@ -5,6 +5,7 @@ import { startRun } from './boot.ts';
 import { tell } from './telling.ts';
 import type { Page } from './page.ts';
 
+/** As `playDisaster`, and also closes the dialog and brings the card into view. */
 export async function startDisaster(page: Page, disaster: Disaster): Promise<void> {
   page.view.closeDialog();
   page.view.setCard('play');
@@ -20,7 +21,7 @@ export async function playDisaster(page: Page, disaster: Disaster): Promise<void
   await isThere;
   const roots: number[] = [];
   const faults = disaster.faults(page.scene.records());
-  page.keeper.expectScripted(faults.length);
+  page.keeper.expectScriptedInputs(faults.length);
   for (const command of faults) roots.push((await page.session.command(command)).event);
   const root = roots[disaster.tells];
   if (root !== undefined) tell(page, root);

@@ -15,6 +15,7 @@ const editorFolder = `${home}/unsaved/`;
  */
 export const draftPathOf = ({ machine, editor, what }: OpenEditor): string =>
   `${editorFolder}${machine}-${editor}/${what.split('/').at(-1)}`;
+/** Whether the path comes from `draftPathOf`. */
 export const isEditorDraft = (path: string): boolean => path.startsWith(editorFolder);
 
 /**

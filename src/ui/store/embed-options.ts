@@ -1,4 +1,5 @@
 // The options of an embedded page (`?embed=v1&...`). `store/address.ts` says which scene it shows.
+/** The values of `?controls=` (docs/embedding.md). */
 export const controlNames = ['subtitle', 'caption', 'time', 'terminal', 'yaml'] as const;
 export type ControlName = (typeof controlNames)[number];
 

@@ -7,6 +7,7 @@ import type { NoticeStore } from './notices.ts';
 export const messageOf = (error: unknown): string =>
   error instanceof Error ? error.message : String(error);
 
+/** `page.errors`. */
 export class ErrorReporter {
   private readonly notices: NoticeStore;
 

@@ -30,7 +30,9 @@ export interface FilesState {
   readonly unappliedEdit: UnappliedEdit | undefined;
 }
 
+/** The absolute path of a name below the laptop's home folder. */
 export const pathOf = (name: string): string => `${home}/${name}`;
+/** The reverse of `pathOf`. */
 export const nameOf = (path: string): string => path.slice(home.length + 1);
 
 /** Every file as the editor shows it. */
@@ -83,10 +85,12 @@ export class FilesStore extends Store<FilesState> {
     this.refreshOnChange();
   }
 
+  /** Every file as the editor shows it, by absolute path. */
   texts(): Texts {
     return textsOf(this.state, this.drafts.state);
   }
 
+  /** The absolute paths of the open tabs, in order. */
   tabs(): readonly string[] {
     return tabsOf(this.state, this.drafts.state);
   }
@@ -125,10 +129,12 @@ export class FilesStore extends Store<FilesState> {
     this.setState({ opened: [], samples: {}, chosen: undefined, reveal: undefined });
   }
 
+  /** Moves the editor's cursor. Lines and columns count from 1. */
   goTo(line: number, column = 1): void {
     this.setState({ reveal: { line, column } });
   }
 
+  /** Takes typed text. It becomes a draft unless it equals the saved text. */
   edit(path: string, text: string): void {
     const { saved, samples, opened } = this.state;
     if (!opened.includes(path)) this.open(path);

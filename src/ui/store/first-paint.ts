@@ -3,6 +3,7 @@
 /** A hidden tab paints nothing, so nobody waits longer than this. */
 const maxWaitMs = 1000;
 
+/** `page.firstPaint`. */
 export class FirstPaint {
   private resolve = (): void => undefined;
   /** Resolves after the first picture was painted, or after a second. */

@@ -10,6 +10,7 @@ const presets = import.meta.glob<Opening>(
   { import: 'default' },
 );
 
+/** Paints a recorded cluster. Does nothing once a run has started. */
 export function showOpening(
   page: Page,
   { run, moments, nowMs, scene: records, apps }: Opening,

@@ -1,4 +1,4 @@
-// A first visit shows a small shop that already serves visitors. Whoever chooses "Start empty" is
+// A first visit shows a small shop that already serves visitors. A reader who chooses "Start empty" is
 // not shown it again.
 import type { Run } from '#actions/run.ts';
 import { newRun, type Opening } from '#session/opening.ts';
@@ -8,14 +8,17 @@ import type { Page } from './page.ts';
 
 const emptyKey = 'terrarium.starts-empty';
 
+/** The cluster of a first visit, as the build recorded it. */
 export const shop = recorded as unknown as Opening;
 
+/** Whether the reader has ever chosen "Start empty" on this device. */
 export const startsEmpty = (page: Page): boolean => page.device.read(emptyKey) !== undefined;
 
 /** Whether the run is the shop of the first visit, with or without later inputs. */
 export const isShop = (run: Run | undefined): boolean =>
   JSON.stringify(run?.inputs[0]) === JSON.stringify(shop.run.inputs[0]);
 
+/** Starts an empty cluster, and remembers that choice. */
 export function startEmpty(page: Page): void {
   page.device.write(emptyKey, 'yes');
   page.view.setCard('play');

@@ -18,6 +18,7 @@ export interface Library {
   readonly curricula: readonly Curriculum[];
 }
 
+/** Fetches the course. `page.lesson.loadLibrary` also keeps it. */
 export async function importLibrary(): Promise<Library> {
   const { default: library } = (await import('#lesson/generated/lessons.json')) as unknown as {
     readonly default: Library;
@@ -40,6 +41,7 @@ export async function findLesson(
   return parseLesson((tasks as Readonly<Record<string, LessonFiles>>)[id] ?? {}, seed).value;
 }
 
+/** A seed for a new variant of a task. */
 export function randomSeed(): number {
   return Math.floor(Math.random() * maxSeed);
 }

@@ -36,6 +36,7 @@ export interface Progress extends Marks {
 export const scoreKey = ({ curriculum, size, seed }: ExamPlan): string =>
   `${curriculum}-${size}:${seed}`;
 
+/** The key of the progress in localStorage. */
 export const progressKey = 'terrarium.lessons';
 
 const amount = v.pipe(v.number(), v.finite(), v.minValue(0));

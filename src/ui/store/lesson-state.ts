@@ -12,6 +12,7 @@ import type { NoticeStore } from './notices.ts';
 import { Store } from './store.ts';
 import type { WebStorage } from './kept/web-storage.ts';
 
+/** The tabs of the map of the course. */
 export const shelves = ['course', 'tasks', 'onCall', 'exam', 'write'] as const;
 
 export interface LessonState extends Omit<AttemptState, 'phase'> {
@@ -40,6 +41,7 @@ const noLesson = {
   machines: [],
 } as const;
 
+/** Whether a question of an exam is open and has no verdict yet. */
 export function isInExam({ attempt }: LessonState): boolean {
   return attempt.question !== undefined && attempt.verdict === undefined;
 }
@@ -55,6 +57,7 @@ export function isWithoutPicture(state: LessonState): boolean {
   return isInExam(state) || (isOutage && attempt.sawPicture !== true);
 }
 
+/** The number of days since 1970, in real time. */
 export function today(): number {
   return Math.floor(Date.now() / dayMs);
 }
@@ -64,6 +67,7 @@ export function today(): number {
  */
 export const examMark = '_exam';
 
+/** Whether the exam has real time left. */
 export function isExamRunning(exam: Exam | undefined): exam is Exam {
   return exam !== undefined && Date.now() < exam.endsAtMs;
 }
@@ -105,6 +109,7 @@ export class LessonStore extends Store<LessonState> {
     this.notices = notices;
   }
 
+  /** Fetches the course at the first call. Rejects if its chunk cannot be loaded. */
   async loadLibrary(): Promise<Library> {
     const library = this.state.library ?? (await importLibrary());
     this.setState({ library });
@@ -115,22 +120,27 @@ export class LessonStore extends Store<LessonState> {
     this.setState({ shelf });
   }
 
+  /** Clears the open lesson, so that the card shows the map of the course. */
   showShelf(): void {
     this.setState(noLesson);
   }
 
+  /** Takes a change that the lesson's machine reports. */
   showAttempt(change: Partial<AttemptState>): void {
     this.setState(change);
   }
 
+  /** Shows a lesson whose cluster is being prepared. */
   showLesson(lesson: Lesson, isForeign: boolean): void {
     this.setState({ ...noLesson, lesson, isForeign, phase: 'preparing' });
   }
 
+  /** A step begins after the terminal entry with the id `printedBefore`. */
   showStepStart(printedBefore: number, machines = this.state.machines): void {
     this.setState({ printedBefore, machines });
   }
 
+  /** Changes the question of the exam at an index, and saves it. */
   changeQuestion(at: number, change: Partial<Question>): void {
     const { exam } = this.state.progress;
     if (exam !== undefined)
@@ -144,6 +154,7 @@ export class LessonStore extends Store<LessonState> {
       });
   }
 
+  /** Saves where the learner is in a lesson or in a question of the running exam. */
   savePlace(id: string, saved: SavedStep): void {
     const { left, exam } = this.state.progress;
     const { question } = saved.attempt;
@@ -154,6 +165,7 @@ export class LessonStore extends Store<LessonState> {
     this.setProgress({ current: examMark });
   }
 
+  /** Marks the lesson as done, and forgets the place in it. */
   saveFinished(lesson: Lesson, attempt: Attempt): void {
     const { progress } = this.state;
     const { id } = lesson;
@@ -167,10 +179,12 @@ export class LessonStore extends Store<LessonState> {
     });
   }
 
+  /** Drops the unsaved text of a lesson. */
   forgetDrafts(id: string): void {
     this.setProgress({ drafts: without(this.state.progress.drafts, id) });
   }
 
+  /** Changes the progress and stores it. Shows a notice when the browser begins to refuse. */
   setProgress(change: Partial<Progress>): void {
     const progress = { ...this.state.progress, ...change };
     this.setState({ progress });

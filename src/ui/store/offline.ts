@@ -8,7 +8,8 @@ import type { Page } from './page.ts';
  */
 const headStartMs = 8000;
 
-export async function keepOffline(page: Page): Promise<void> {
+/** Never rejects. Does nothing in development and on a pinned page. */
+export async function installServiceWorker(page: Page): Promise<void> {
   try {
     if (import.meta.env.DEV || page.address.isPinned) return;
     if (navigator.serviceWorker.controller === null) {

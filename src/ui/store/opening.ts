@@ -2,13 +2,17 @@
 // address names.
 import { maxPageNodes, newRun } from '#session/opening.ts';
 import { presetNames } from '#actions/run.ts';
-import type { Opening } from './read-run.ts';
+import type { RunToOpen } from './read-run.ts';
 import type { Page } from './page.ts';
 
 /**
  * Links that carry a whole run (`#run=...`) are read by the share panel, which is loaded only then.
  */
-async function linkedRun(page: Page, hash: string, isFirst: boolean): Promise<Opening | undefined> {
+async function linkedRun(
+  page: Page,
+  hash: string,
+  isFirst: boolean,
+): Promise<RunToOpen | undefined> {
   if (!hash.startsWith('#run=')) return undefined;
   const { readRun } = await import('./read-run.ts');
   return readRun(page, hash, isFirst);
@@ -18,7 +22,7 @@ async function linkedRun(page: Page, hash: string, isFirst: boolean): Promise<Op
  * A link that is put into the address of the open page opens there; one that cannot be opened
  * leaves the cluster as it is.
  */
-export function followAddress(page: Page, open: (opening: Opening) => void): void {
+export function watchRunLinks(page: Page, open: (opening: RunToOpen) => void): void {
   addEventListener('hashchange', () => {
     page.errors.catch(
       linkedRun(page, location.hash, false).then((opening) => {
@@ -28,7 +32,8 @@ export function followAddress(page: Page, open: (opening: Opening) => void): voi
   });
 }
 
-export async function openingRun(page: Page): Promise<Opening> {
+/** The run of the address's link. Without a valid one, a new run of its preset, seed and nodes. */
+export async function openingRun(page: Page): Promise<RunToOpen> {
   const linked = await linkedRun(page, page.address.hash, true);
   if (linked !== undefined) return linked;
   const query = new URLSearchParams(page.address.search);

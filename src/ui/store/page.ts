@@ -40,6 +40,7 @@ export interface PageOptions {
   readonly isPhone?: () => boolean;
 }
 
+/** One for each page. `main.tsx` makes the real one, and `testing/fake-page.ts` those of tests. */
 export class Page {
   readonly address: Address;
   /** What this page may do and show. */

@@ -17,6 +17,7 @@ interface NodeSlots {
   lowest: number;
 }
 
+/** The slots of one scene. `realMs` is always `performance.now()`. */
 export function createPodSlots() {
   const places = new Map<string, { readonly node: string; readonly slot: number }>();
   const nodes = new Map<string, NodeSlots>();

@@ -55,12 +55,13 @@ export class Presentation {
     this.isOnScreen = isSeen;
   }
 
-  /** Messages as they leave, for those who draw them. They never delay the scene. */
+  /** Subscribes to messages as they leave, for the layers that draw them. They never delay the scene. */
   onFlights(listener: FlightListener): () => void {
     this.flightListeners.add(listener);
     return () => this.flightListeners.delete(listener);
   }
 
+  /** Shows a frame's story at once, and its scene at the next paint that no letter delays. */
   receiveFrame(frame: Frame): void {
     if (frame.flights.length > 0)
       for (const listener of this.flightListeners) listener(frame.flights);
@@ -77,7 +78,7 @@ export class Presentation {
   private showStory(told: ShownStory | null): void {
     const before = this.story.state.told;
     // On a new step, first apply the frames that the previous one held back.
-    this.catchUp();
+    this.applyPending();
     if (told === null) {
       this.lettersUntilMs = 0;
       this.story.clearStory();
@@ -97,6 +98,7 @@ export class Presentation {
     );
   }
 
+  /** Drops the waiting frames and the story, because another run starts. */
   clear(): void {
     this.pendingFrames = [];
     this.lettersUntilMs = 0;
@@ -125,7 +127,7 @@ export class Presentation {
   }
 
   /** Shows every frame that has arrived, without waiting for a paint or a letter. */
-  catchUp(): void {
+  applyPending(): void {
     if (this.pendingFrames.length > 0) this.applyAll();
   }
 

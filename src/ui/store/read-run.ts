@@ -6,7 +6,7 @@ import type { Run } from '#actions/run.ts';
 import type { StartOptions } from './boot.ts';
 import type { Page } from './page.ts';
 
-export interface Opening {
+export interface RunToOpen {
   readonly run: Run;
   readonly options: StartOptions;
 }
@@ -16,6 +16,7 @@ function whenTextsAreThere(then: () => void): void {
   else i18next.on('initialized', then);
 }
 
+/** Says in the reader's language why a link cannot be opened. */
 export function problemText({ key, params }: LinkProblem): string {
   return i18next.t(`panels:share.problem.${key.replace('link.', '')}` as 'app.title', {
     ...params,
@@ -27,7 +28,7 @@ export async function readRun(
   page: Page,
   hash: string,
   isFirst: boolean,
-): Promise<Opening | undefined> {
+): Promise<RunToOpen | undefined> {
   const packed = trimLink(hash.replace(/^#run=/, ''));
   const { value, problems } = decodeLink(packed);
   if (value === undefined) {

@@ -91,6 +91,7 @@ export function visitorsOf(page: Page, ref: Ref): string | undefined {
   )?.name;
 }
 
+/** Starts ten requests a second to a Service, or stops them. */
 export async function toggleVisitors(page: Page, ref: Ref): Promise<void> {
   const { namespace, name } = parseRef(ref);
   const running = visitorsOf(page, ref);

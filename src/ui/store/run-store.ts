@@ -83,6 +83,7 @@ export class RunStore extends Store<RunState> {
     super(fresh);
   }
 
+  /** Shows another run at `nowMs`. With `isRecorded`, the worker is not there yet. */
   restart(run: Run, moments: readonly Moment[], nowMs: number, isRecorded = false): void {
     this.setState({
       phase: 'live',
@@ -113,10 +114,12 @@ export class RunStore extends Store<RunState> {
     this.setState({ replayed, replayLeftMs });
   }
 
+  /** Shows that the worker has ended. */
   stop(crash: Crash): void {
     this.setState({ phase: 'crashed', crash, replayed: undefined, playing: false });
   }
 
+  /** Clears the crash, because another run is about to start. */
   forgetCrash(): void {
     this.setState(({ run }) => ({
       phase: run === undefined ? 'starting' : 'live',
@@ -124,10 +127,12 @@ export class RunStore extends Store<RunState> {
     }));
   }
 
+  /** Shows that this browser cannot start the worker. */
   markUnsupported(): void {
     this.setState({ phase: 'unsupported' });
   }
 
+  /** Counts one more command that can be taken back. */
   countInput(): void {
     this.setState(({ inputs }) => ({ inputs: inputs + 1 }));
   }

@@ -52,6 +52,7 @@ export interface SceneState {
   readonly epoch: number;
 }
 
+/** The name by which stories refer to a pod. */
 export const thingOfPod = (pod: PodRecord): Thing => podThing(`${pod.namespace}/${pod.name}`);
 
 const emptyScene = (epoch: number): SceneState => ({
@@ -117,6 +118,7 @@ export function containerProcess(
     ?.find((process) => process.pod === pod.id && process.name.split('/')[0] === container);
 }
 
+/** Whether a stand-in runs in place of one of the images of the pod. */
 export function hasStandIn(state: SceneState, pod: PodRecord): boolean {
   return (
     state.processesByMachine

@@ -204,6 +204,7 @@ export class SessionClient {
     return run;
   }
 
+  /** Moves in time or through a story, or starts a run. The result arrives as frames. */
   control(control: Control): void {
     if (control.control === 'start') {
       // A cluster that is shown already stays until the new run is there.
@@ -243,6 +244,7 @@ export class SessionClient {
     return () => this.responseListeners.delete(listener);
   }
 
+  /** Calls back when the stores show another run, also after an Undo. */
   onRestart(listener: (run: Run, restart: Restart) => void): () => void {
     this.restartListeners.add(listener);
     return () => this.restartListeners.delete(listener);

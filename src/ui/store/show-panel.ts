@@ -4,6 +4,7 @@ import type { Page } from './page.ts';
 
 export type Panel = 'lesson' | 'story' | Drawer;
 
+/** The terminal also gets the focus. */
 export function showPanel(page: Page, panel: Panel): void {
   switch (panel) {
     case 'lesson':
@@ -15,17 +16,17 @@ export function showPanel(page: Page, panel: Panel): void {
 
     case 'terminal':
       page.view.openDrawer('terminal');
-      focusWhenThere('#terminal-line');
+      focusWhenMounted('#terminal-line');
       return;
     default:
       page.view.openDrawer(panel);
   }
 }
 
-const patienceFrames = 120;
+const maxWaitFrames = 120;
 /** The panel may still be on its way. */
-function focusWhenThere(selector: string, frames = patienceFrames): void {
+function focusWhenMounted(selector: string, frames = maxWaitFrames): void {
   const element = document.querySelector<HTMLElement>(selector);
   if (element !== null) element.focus();
-  else if (frames > 0) requestAnimationFrame(() => focusWhenThere(selector, frames - 1));
+  else if (frames > 0) requestAnimationFrame(() => focusWhenMounted(selector, frames - 1));
 }

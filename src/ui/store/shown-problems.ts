@@ -5,6 +5,7 @@ import { useLesson, useApps } from './use-page.ts';
 
 const none: readonly Problem[] = [];
 
+/** The application's problems, or none while a lesson hides them. */
 export function useShownProblems(): readonly Problem[] {
   const isHidden = useLesson(
     ({ phase, step }) =>

@@ -2,6 +2,7 @@
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 
+/** A subclass passes its first state to the constructor, and offers a method for each change. */
 export class Store<State> {
   /** For `useStoreState`. Other code reads `state` and calls `subscribe`. */
   readonly readable: Omit<StoreApi<State>, 'setState'>;

@@ -24,6 +24,7 @@ export interface StoryState {
   readonly tellsAtOnce: boolean;
 }
 
+/** `lit` if the set has the thing, `dim` if not, and undefined without a set. */
 export function lightOf(
   lit: ReadonlySet<Thing> | undefined,
   thing: Thing,
@@ -55,6 +56,7 @@ export class StoryStore extends Store<StoryState> {
     this.setState({ lit: next.size === 0 ? undefined : next });
   }
 
+  /** Announces a story, until its first step arrives or `stopAwaitingStory` is called. */
   awaitStory(): void {
     this.setState({ isComing: true, offered: undefined, playsOn: false });
   }
@@ -68,6 +70,7 @@ export class StoryStore extends Store<StoryState> {
     this.setState({ told, isComing: false, lit, letters });
   }
 
+  /** Removes the step's letters, which have arrived. */
   landLetters(): void {
     this.setState({ letters: [] });
   }
@@ -76,6 +79,7 @@ export class StoryStore extends Store<StoryState> {
     this.setState({ told: undefined, letters: [], lit: undefined });
   }
 
+  /** Offers the story of an action. Undefined withdraws the offer. */
   offerStory(offered: StoryState['offered']): void {
     this.setState({ offered });
   }

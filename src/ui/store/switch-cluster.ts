@@ -7,6 +7,7 @@ import type { MenuItems } from '../design/Menu.tsx';
 import { startRun } from './boot.ts';
 import type { Page } from './page.ts';
 
+/** Starts `run`. If the shown cluster has a record, a notice says that it is kept. */
 export function switchCluster(page: Page, run: Run): void {
   if (page.keeper.state.held !== undefined) {
     page.view.setCard('play');
@@ -30,6 +31,7 @@ export function openCopy(page: Page, copy: OwnCopy): void {
     );
 }
 
+/** Replaces the shown cluster by a copy of its objects, without its history. */
 export async function continueFromCopy(page: Page): Promise<void> {
   const copy = await page.session.query({ query: 'copy' });
   if (copy !== undefined) openCopy(page, copy);

@@ -41,9 +41,11 @@ export function pauseAt(page: Page, toMs: number): void {
   page.session.control({ control: 'pause' });
   page.session.control({ control: 'seek', toMs });
 }
+/** Asks the session for the next step. `settledStory` waits for it. */
 export function nextStep(page: Page): void {
   page.session.control({ control: 'next-step' });
 }
+/** Goes back one step, and stops advancing automatically. */
 export function previousStep(page: Page): void {
   page.story.setPlaysOn(false);
   page.session.control({ control: 'previous-step' });

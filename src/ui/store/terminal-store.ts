@@ -11,8 +11,10 @@ export type TerminalId = string;
 /** The Browser sends its requests as `curl` lines in a terminal that has no tab. */
 export const browserTerminal: TerminalId = 'laptop#0';
 
+/** The id of a terminal of a machine. */
 export const idOf = ({ machine, terminal }: TerminalPlace): TerminalId =>
   terminal === undefined ? machine : `${machine}#${terminal}`;
+/** The reverse of `idOf`. */
 export function placeOf(id: TerminalId): TerminalPlace {
   const [machine = '', terminal] = id.split('#');
   return terminal === undefined ? { machine } : { machine, terminal: Number(terminal) };
@@ -43,6 +45,7 @@ export interface TerminalState {
 
 /** The prompt of the first line, before a shell has said its own. */
 export const firstPrompt = (id: TerminalId): string => `root@${placeOf(id).machine}:~# `;
+/** The prompt that the terminal's shell gave last. */
 export const promptOf = (state: TerminalState, id: TerminalId): string =>
   state.prompts[id] ?? firstPrompt(id);
 
@@ -85,6 +88,7 @@ export class TerminalStore extends Store<TerminalState> {
     this.scene = scene;
   }
 
+  /** Applies what the shells have reported, in order. */
   showOutput(outputs: readonly TerminalOutput[]): void {
     if (outputs.length > 0)
       this.setState(outputs.reduce((state, output) => this.withOutput(state, output), this.state));
@@ -153,6 +157,7 @@ export class TerminalStore extends Store<TerminalState> {
     };
   }
 
+  /** Makes a terminal the active one, and gives it a tab if it has none. */
   choose(id: TerminalId): void {
     this.setState((state) => activate(state, id));
   }

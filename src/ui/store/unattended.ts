@@ -2,8 +2,9 @@
 // for long. Every simulated hour makes a later replay longer. (An embed has its own, finer rule.)
 import type { Page } from './page.ts';
 
-const patienceMinutes = 20;
+const maxIdleMinutes = 20;
 
+/** Call once. The cluster plays again when the reader returns. */
 export function pauseWhenUnattended(page: Page): void {
   let quietMinutes = 0;
   const leave = (): void => {
@@ -22,6 +23,6 @@ export function pauseWhenUnattended(page: Page): void {
   for (const type of ['pointermove', 'pointerdown', 'keydown', 'wheel'])
     addEventListener(type, arrive, { capture: true, passive: true });
   setInterval(() => {
-    if (++quietMinutes >= patienceMinutes) leave();
+    if (++quietMinutes >= maxIdleMinutes) leave();
   }, 60_000);
 }

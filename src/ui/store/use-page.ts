@@ -18,6 +18,7 @@ import { lightOf, type StoryState } from './story-store.ts';
 import type { TerminalState } from './terminal-store.ts';
 import type { ViewState } from './view-store.ts';
 
+/** `main.tsx` provides it around everything that it renders. */
 export const PageContext = createContext<Page | undefined>(undefined);
 
 /**

@@ -59,6 +59,7 @@ export interface ViewState {
 }
 
 const maxDrawers = 2;
+/** Splits `table:rest`, and `rest` into `machine/process`. `process` is empty without a slash. */
 export function parseThing(id: ThingId): {
   readonly table: string;
   readonly machine: string;
@@ -103,6 +104,7 @@ export class ViewStore extends Store<ViewState> {
     });
   }
 
+  /** Shows a thing in the inspector. Undefined closes it. */
   select(thing: ThingId | undefined): void {
     this.setState({ selected: thing });
   }
@@ -120,6 +122,7 @@ export class ViewStore extends Store<ViewState> {
     this.setState({ camera });
   }
 
+  /** Draws a packet's way. An empty list ends that. */
   showWay(way: readonly Place[]): void {
     this.setState({ way });
   }
@@ -184,6 +187,7 @@ export class ViewStore extends Store<ViewState> {
     this.setState({ dialog: undefined });
   }
 
+  /** Opens a thing's menu at a point of the window, in CSS pixels. */
   openMenu(thing: ThingId, x: number, y: number): void {
     this.setState({ menu: { thing, x, y } });
   }
@@ -196,6 +200,7 @@ export class ViewStore extends Store<ViewState> {
     this.setState({ chosenMachines });
   }
 
+  /** Adds a machine to those that are chosen for a partition, or removes it. */
   toggleChosen(machine: string): void {
     const chosen = this.state.chosenMachines;
     this.setState({

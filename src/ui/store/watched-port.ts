@@ -21,6 +21,7 @@ const silence: FromSession = {
   isSilent: true,
 };
 
+/** Calls `open` at once, and again for the first `start` after a crash or `close`. */
 export function watchedPort(open: () => SessionPort): SessionPort {
   let port: SessionPort | undefined;
   let take: (message: FromSession) => void = () => undefined;

@@ -7,12 +7,12 @@ import { Field } from '../../design/Field.tsx';
 import { startPreset } from '../../store/boot.ts';
 import { openCluster } from '../../store/kept/open-cluster.ts';
 import type { Snapshot } from '../../store/kept/saved-cluster.ts';
-import type { Shelved } from '../../store/kept/shelf.ts';
+import type { StoredRecord } from '../../store/kept/database.ts';
 import { exportCluster } from './cluster-file.ts';
 import { useKept, usePage } from '../../store/use-page.ts';
 import css from './clusters.module.css';
 
-export interface Listed extends Shelved {
+export interface Listed extends StoredRecord {
   readonly snapshot: Snapshot | undefined;
 }
 

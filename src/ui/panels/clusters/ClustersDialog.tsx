@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
-import { shelf } from '../../store/kept/shelf.ts';
+import { database } from '../../store/kept/database.ts';
 import { takeSnapshot } from '../../store/kept/snapshot.ts';
 import { importCluster } from './cluster-file.ts';
 import { ClusterRow, type Listed } from './ClusterRow.tsx';
@@ -14,9 +14,9 @@ import css from './clusters.module.css';
 async function list(page: Page): Promise<readonly Listed[]> {
   await takeSnapshot(page);
   return Promise.all(
-    (await shelf.list()).map(async (each) => ({
+    (await database.list()).map(async (each) => ({
       ...each,
-      snapshot: await shelf.readSnapshot(each.id),
+      snapshot: await database.readSnapshot(each.id),
     })),
   );
 }

@@ -1,6 +1,6 @@
 // A saved cluster as a file: its record and its latest objects, as JSON.
 import type { Snapshot } from '../../store/kept/saved-cluster.ts';
-import { loadSchemas } from '../../store/kept/shelf.ts';
+import { loadSchemas } from '../../store/kept/database.ts';
 import { download } from '../download.ts';
 import type { Page } from '../../store/page.ts';
 

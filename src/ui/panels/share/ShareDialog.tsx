@@ -36,7 +36,7 @@ async function packMoment(page: Page): Promise<Shared> {
   // The session answers in order, so the frame of an earlier pause has arrived by then. The picture
   // may still lag behind it.
   const run = await page.session.readRun();
-  page.presentation.catchUp();
+  page.presentation.applyPending();
   const told = page.story.state.told?.story;
   const momentMs = page.run.state.nowMs;
   const story =

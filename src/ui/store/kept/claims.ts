@@ -2,10 +2,11 @@
 // claim is dropped, or the tab ends.
 
 /** After a reload the old page may hold its locks a moment longer. */
-const patienceMs = 500;
+const lockTimeoutMs = 500;
 
 const lockName = (id: string): string => `terrarium.cluster.${id}`;
 
+/** Counts the claims on each record. Every `take` that succeeds, and every `add`, needs a `drop`. */
 export class Claims {
   private readonly locks: LockManager | undefined;
   private readonly claimed = new Map<string, { count: number; readonly release: () => void }>();
@@ -15,6 +16,7 @@ export class Claims {
     this.locks = locks;
   }
 
+  /** Whether a claim keeps other tabs out. */
   get areExclusive(): boolean {
     return this.locks !== undefined;
   }
@@ -33,7 +35,7 @@ export class Claims {
           resolve(true);
         });
       locks
-        .request(lockName(id), { signal: AbortSignal.timeout(patienceMs) }, hold)
+        .request(lockName(id), { signal: AbortSignal.timeout(lockTimeoutMs) }, hold)
         .catch(() => resolve(false));
     });
   }

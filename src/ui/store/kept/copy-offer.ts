@@ -1,14 +1,14 @@
 // The offer to continue from a saved cluster's last objects and files, when its replay is slow,
 // different or impossible.
-import { shelf } from './shelf.ts';
+import { database } from './database.ts';
 import type { CopyOffer } from '../notices.ts';
 import type { Page } from '../page.ts';
 
 /** Does nothing unless the shown cluster comes from a record. */
 export async function offerCopy(page: Page, why: CopyOffer['why']): Promise<void> {
-  const id = page.keeper.record;
+  const id = page.keeper.sourceRecord;
   if (id === undefined) return;
-  const copy = (await shelf.readSnapshot(id))?.copy;
-  if (id === page.keeper.record && (copy !== undefined || why === 'differs'))
+  const copy = (await database.readSnapshot(id))?.copy;
+  if (id === page.keeper.sourceRecord && (copy !== undefined || why === 'differs'))
     page.notices.offerCopy({ why, copy });
 }

@@ -5,7 +5,7 @@ import type { Run } from '#actions/run.ts';
 import { encodeLink } from '#session/encode-link.ts';
 import { newRun } from '#session/opening.ts';
 import { savedCluster, type SavedCluster } from './saved-cluster.ts';
-import { shelf } from './shelf.ts';
+import { database } from './database.ts';
 
 const withLines = (run: Run, ...lines: string[]): Run => ({
   ...run,
@@ -13,7 +13,7 @@ const withLines = (run: Run, ...lines: string[]): Run => ({
 });
 const link = withLines(newRun('ha'), 'theirs');
 const shelved = async () =>
-  (await shelf.list()).map(({ cluster }) => linesOf(cluster?.run).join()).sort();
+  (await database.list()).map(({ cluster }) => linesOf(cluster?.run).join()).sort();
 
 function fillStorage(): void {
   vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
@@ -22,7 +22,7 @@ function fillStorage(): void {
 }
 async function cleanUp(): Promise<void> {
   vi.restoreAllMocks();
-  for (const { id } of await shelf.list()) await shelf.remove(id);
+  for (const { id } of await database.list()) await database.remove(id);
 }
 afterEach(cleanUp);
 
@@ -32,7 +32,7 @@ describe('the keeper', () => {
     tab.start(newRun('ha'), 'lesson');
     tab.enter('kept by the lesson');
     tab.start(link, 'practice');
-    tab.keeper.expectScripted(1);
+    tab.keeper.expectScriptedInputs(1);
     tab.enter('fault');
     expect(await shelved()).toEqual([]);
     tab.enter('mine');
@@ -91,10 +91,14 @@ describe('the keeper', () => {
     const old = savedCluster({ run: link, atMs: 30 * 86_400_000 });
     expect(await tab.open(await tab.keeper.add(old))).toBe(true);
     const newer = { ...old, run: { ...link, version: 99 } };
-    await shelf.write('newer', newer);
+    await database.write('newer', newer);
     browser.device.write('terrarium.last', 'newer');
     (await browser.visit()).enter('fresh');
-    expect(await shelf.read('newer')).toEqual({ id: 'newer', cluster: undefined, stored: newer });
+    expect(await database.read('newer')).toEqual({
+      id: 'newer',
+      cluster: undefined,
+      stored: newer,
+    });
   });
 
   test('neither renames nor deletes what another tab holds', async () => {
@@ -109,7 +113,7 @@ describe('the keeper', () => {
     ]);
     await holder.keeper.rename(id, 'shop');
     holder.enter('more');
-    expect((await shelf.read(id)).cluster?.name).toBe('shop');
+    expect((await database.read(id)).cluster?.name).toBe('shop');
     browser.close(holder);
     expect(await other.keeper.remove(id)).toBe(true);
     expect(await shelved()).toEqual([]);
@@ -152,7 +156,7 @@ class Day {
   }
 
   async findLost(): Promise<readonly string[]> {
-    const stored = (await shelf.list()).flatMap(({ cluster }) => cluster ?? []);
+    const stored = (await database.list()).flatMap(({ cluster }) => cluster ?? []);
     const offered = this.tabs.flatMap((tab) => [...tab.keeper.state.unsaved.values()]);
     const found = [...stored, ...offered, ...this.downloads].flatMap(({ run, drafts }) => [
       ...linesOf(run),
@@ -182,7 +186,7 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
     day.owed.delete(tab.lines.at(-1) ?? '');
     if (tab.run !== undefined) tab.play({ ...tab.run, inputs: tab.run.inputs.slice(0, -1) });
   },
-  wait: (_day, { keeper }) => keeper.moved((keeper.place?.atMs ?? 0) + 4000, undefined),
+  wait: (_day, { keeper }) => keeper.timeMoved((keeper.place?.atMs ?? 0) + 4000, undefined),
   async reload(day, tab) {
     const isHeld = tab.keeper.state.held !== undefined && !day.isFull;
     const after = await day.replace(tab, () => day.browser.reload(tab));
@@ -193,7 +197,7 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
   async hastyReload(day, tab) {
     if (day.isFull) return;
     await settle();
-    const write = vi.spyOn(shelf, 'write').mockReturnValue(new Promise(() => undefined));
+    const write = vi.spyOn(database, 'write').mockReturnValue(new Promise(() => undefined));
     events['type']?.(day, tab, 0);
     day.browser.close(tab);
     write.mockRestore();
@@ -206,12 +210,12 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
   otherCluster: (_day, tab) => tab.start(newRun('single')),
   disaster(_day, tab) {
     tab.start(link, 'practice');
-    tab.keeper.expectScripted(1);
+    tab.keeper.expectScriptedInputs(1);
     tab.enter('fault');
   },
   goBack: (_day, tab) => tab.open(tab.keeper.state.wayBack ?? ''),
   async openSaved(_day, tab, choice) {
-    const all = await shelf.list();
+    const all = await database.list();
     await tab.open(all[choice % all.length]?.id ?? '');
   },
   /** Every tab reloads, and the new version cannot replay the first input. */
@@ -231,7 +235,7 @@ const events: Record<string, (day: Day, tab: Tab, choice: number) => unknown> = 
     for (const { keeper } of day.tabs) expect(keeper.state.unsaved.size).toBe(0);
   },
   killWorker(_day, tab) {
-    tab.keeper.crashed();
+    tab.keeper.runCrashed();
     tab.run = undefined;
   },
   killTab: (day, tab) =>

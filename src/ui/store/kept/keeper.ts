@@ -1,18 +1,18 @@
 // Keeps the work of one tab (decision 400). A cluster gets a record at the person's first input or
 // key press, and the tab writes only records that it has claimed. The keeper knows neither the
-// worker nor the page: `keep-work.ts` tells it what happens.
+// worker nor the page: `autosave.ts` tells it what happens.
 import type { RecordedInput, Run } from '#actions/run.ts';
 import type { Drafts } from '../drafts.ts';
 import { Claims } from './claims.ts';
 import {
   savedCluster,
-  type Place,
+  type RunPosition,
   type SavedCluster,
   type Snapshot,
   type TabNote,
-  type Target,
+  type ClusterTarget,
 } from './saved-cluster.ts';
-import { loadSchemas, shelf } from './shelf.ts';
+import { loadSchemas, database } from './database.ts';
 import type { WebStorage } from './web-storage.ts';
 import { Writer, type Unsaved } from './writer.ts';
 import { Store } from '../store.ts';
@@ -21,26 +21,26 @@ import { Store } from '../store.ts';
  * `practice`: a ready disaster, behind which the person's own cluster waits. `lesson`: the same,
  * and the lesson keeps the work itself.
  */
-export type Purpose = 'own' | 'practice' | 'lesson';
+export type ClusterPurpose = 'own' | 'practice' | 'lesson';
 
 export interface KeptState {
   /** The record that this tab writes. */
   readonly held: string | undefined;
-  readonly purpose: Purpose;
+  readonly purpose: ClusterPurpose;
   /** The cluster that the person left. */
-  readonly wayBack: Target | undefined;
+  readonly wayBack: ClusterTarget | undefined;
   /** Work that the browser refused to store, by id. */
   readonly unsaved: Unsaved;
 }
 
-export interface Recalled {
-  readonly target: Target;
-  readonly purpose: Purpose;
+export interface LastCluster {
+  readonly target: ClusterTarget;
+  readonly purpose: ClusterPurpose;
   readonly isThisTabs: boolean;
 }
 
-export interface Opened {
-  readonly place: Place;
+export interface OpenedCluster {
+  readonly place: RunPosition;
   /** Another tab has the record, so work in this one goes to a new record. */
   readonly isElsewhere?: boolean;
   /** The last tab that played this cluster died. It must not be played again without asking. */
@@ -74,7 +74,7 @@ export class Keeper extends Store<KeptState> {
   /** The record that the shown cluster came from, whether this tab holds it or not. */
   private source: string | undefined;
   private name = '';
-  private shownPlace: Place | undefined;
+  private shownPlace: RunPosition | undefined;
   private drafts: Drafts = {};
   /**
    * The worker has not reached the place yet. Whatever it reports until then belongs to the run
@@ -85,7 +85,7 @@ export class Keeper extends Store<KeptState> {
   private isVisible = true;
   private scriptedInputs = 0;
   /** Counts changes of cluster, so that a slow `open` gives way to a later choice. */
-  private turn = 0;
+  private generation = 0;
   /** Without locks, a tab writes only the records that it made. */
   private ownIds = new Set<string>();
 
@@ -98,18 +98,20 @@ export class Keeper extends Store<KeptState> {
     );
   }
 
-  get place(): Place | undefined {
+  /** The shown run and moment, or the one that the worker is on its way to. */
+  get place(): RunPosition | undefined {
     return this.shownPlace;
   }
   /** The record that the shown cluster came from, or has got since. */
-  get record(): string | undefined {
+  get sourceRecord(): string | undefined {
     return this.source;
   }
+  /** Whether the worker has reached `place`. */
   get isPlaceShown(): boolean {
     return this.shownPlace !== undefined && !this.isAwaited;
   }
   /** False on a first visit, which then waits for no database. */
-  get remembersSomething(): boolean {
+  get hasSavedWork(): boolean {
     const { device, tab } = this.dependencies;
     return (tab.read(noteKey) ?? device.read(lastKey) ?? device.read(oldSlotKey)) !== undefined;
   }
@@ -124,13 +126,13 @@ export class Keeper extends Store<KeptState> {
    * Call first. Returns what this tab showed before its reload, or else the cluster that was worked
    * on last.
    */
-  async recall(isReload: boolean): Promise<Recalled | undefined> {
-    if (!this.remembersSomething) return undefined;
+  async findLastCluster(isReload: boolean): Promise<LastCluster | undefined> {
+    if (!this.hasSavedWork) return undefined;
     const { device, tab } = this.dependencies;
-    await this.carryOver();
+    await this.migrateOldSlot();
     await this.writer.unstash();
     const stored = (await loadSchemas()).readNote(tab.readJson(noteKey));
-    // Whoever comes back from a link to the plain address wants their own cluster.
+    // A reader who returns from a link to the plain address wants their own cluster.
     const note = isReload || typeof stored?.shown === 'string' ? stored : undefined;
     const isLost = typeof note?.shown === 'object' && note.isPractice && this.isPracticeSuspect;
     const shown = isLost ? undefined : note?.shown;
@@ -146,10 +148,10 @@ export class Keeper extends Store<KeptState> {
   }
 
   /** Another run starts, which nobody has worked on yet. */
-  begin(place: Place, purpose: Purpose = 'own'): void {
-    this.enter(place, place, purpose);
+  begin(place: RunPosition, purpose: ClusterPurpose = 'own'): void {
+    this.switchTo(place, place, purpose);
     if (purpose !== 'lesson') this.showDrafts({});
-    this.remember();
+    this.saveTabNote();
   }
 
   /**
@@ -157,41 +159,41 @@ export class Keeper extends Store<KeptState> {
    * has chosen another one meanwhile.
    */
   async open(
-    target: Target,
-    purpose: Purpose = 'own',
-  ): Promise<Opened | 'missing' | 'damaged' | 'overtaken'> {
+    target: ClusterTarget,
+    purpose: ClusterPurpose = 'own',
+  ): Promise<OpenedCluster | 'missing' | 'damaged' | 'overtaken'> {
     if (typeof target !== 'string') {
       this.begin(target, purpose);
       return { place: target };
     }
-    const turn = ++this.turn;
+    const turn = ++this.generation;
     await this.writer.unstash();
     const mayWrite = this.claims.areExclusive || this.ownIds.has(target);
     const isHeld = mayWrite && (await this.claims.take(target));
-    const { cluster: stored, stored: raw } = await shelf
+    const { cluster: stored, stored: raw } = await database
       .read(target)
       .catch(() => ({ cluster: undefined, stored: undefined }));
     const cluster =
-      target === this.state.held ? this.work() : (this.writer.newest(target) ?? stored);
-    if (cluster === undefined || turn !== this.turn) {
+      target === this.state.held ? this.currentWork() : (this.writer.newest(target) ?? stored);
+    if (cluster === undefined || turn !== this.generation) {
       if (isHeld) this.claims.drop(target);
-      if (turn !== this.turn) return 'overtaken';
-      this.forget(target);
+      if (turn !== this.generation) return 'overtaken';
+      this.forgetRecord(target);
       return raw === undefined ? 'missing' : 'damaged';
     }
     const place = { run: cluster.run, atMs: cluster.atMs, landmark: cluster.landmark };
-    this.enter(target, place, purpose);
+    this.switchTo(target, place, purpose);
     this.name = cluster.name;
     this.showDrafts(cluster.drafts);
     this.isSuspect =
       (isHeld || !mayWrite) && this.dependencies.device.read(playingKey(target)) !== undefined;
     if (isHeld) this.setState({ held: target });
     this.dependencies.device.write(lastKey, target);
-    this.remember();
+    this.saveTabNote();
     return { place, isElsewhere: mayWrite && !isHeld, isSuspect: this.isSuspect };
   }
 
-  private enter(target: Target, place: Place, purpose: Purpose): void {
+  private switchTo(target: ClusterTarget, place: RunPosition, purpose: ClusterPurpose): void {
     const before = this.state;
     const waiting = before.purpose === 'own' ? undefined : before.wayBack;
     const left =
@@ -200,7 +202,7 @@ export class Keeper extends Store<KeptState> {
       (each) => each !== undefined && each !== target,
     );
     this.releaseRecord();
-    this.turn++;
+    this.generation++;
     this.source = typeof target === 'string' ? target : undefined;
     this.name = '';
     this.shownPlace = place;
@@ -224,11 +226,11 @@ export class Keeper extends Store<KeptState> {
   endLesson(): void {
     if (this.state.purpose !== 'lesson') return;
     this.setState({ purpose: 'practice' });
-    this.remember();
+    this.saveTabNote();
   }
 
   /** After a crash: the same cluster starts again, perhaps without its last input. */
-  retry(place: Place): void {
+  retry(place: RunPosition): void {
     this.shownPlace = place;
     this.isAwaited = true;
     this.save();
@@ -236,8 +238,8 @@ export class Keeper extends Store<KeptState> {
 
   // ------------------------------------------------------------ what happens to the shown cluster
 
-  /** The next inputs come from an address or a ready story. They alone are nobody's work. */
-  expectScripted(inputs: number): void {
+  /** The next inputs come from an address or a ready story. Scripted inputs do not create a saved record. */
+  expectScriptedInputs(inputs: number): void {
     this.scriptedInputs = inputs;
   }
 
@@ -245,7 +247,7 @@ export class Keeper extends Store<KeptState> {
    * The worker shows `run`: the awaited one, or the shown one after an Undo or an input in the
    * past.
    */
-  restarted(run: Run, atMs: number, leftOut = 0): void {
+  runRestarted(run: Run, atMs: number, leftOut = 0): void {
     const place = this.shownPlace;
     if (place === undefined || (this.isAwaited && !isReplayOf(place, run, leftOut))) return;
     const wasAwaited = this.isAwaited;
@@ -256,14 +258,14 @@ export class Keeper extends Store<KeptState> {
     // A record keeps its moment, also when the person has cancelled the replay before that.
     if (!wasAwaited || this.state.held === undefined) this.shownPlace = { run, atMs };
     if (!wasAwaited) this.save();
-    this.remember();
+    this.saveTabNote();
   }
 
   /**
-   * `isUrgent` is false for the many requests of a real kubectl after the first: the next `moved`
+   * `isUrgent` is false for the many requests of a real kubectl after the first: the next `timeMoved`
    * writes them.
    */
-  accepted(input: RecordedInput, isUrgent = true): void {
+  inputAccepted(input: RecordedInput, isUrgent = true): void {
     const place = this.shownPlace;
     if (place === undefined || this.isAwaited) return;
     // A link may hold inputs that are still to come.
@@ -274,27 +276,29 @@ export class Keeper extends Store<KeptState> {
       atMs: input.atMs,
     };
     if (this.scriptedInputs > 0) this.scriptedInputs--;
-    else if (isUrgent || this.state.held === undefined) this.keepWork();
+    else if (isUrgent || this.state.held === undefined) this.saveWork();
   }
 
-  typed(drafts: Drafts): void {
+  /** Saves the unsaved text. The cluster gets a record if it has none. */
+  draftsChanged(drafts: Drafts): void {
     if (drafts === this.drafts) return;
     this.drafts = drafts;
-    this.keepWork();
+    this.saveWork();
   }
 
   /** Time has passed, or the story has moved. */
-  moved(atMs: number, landmark: Place['landmark']): void {
+  timeMoved(atMs: number, landmark: RunPosition['landmark']): void {
     const place = this.shownPlace;
     // The picture may lag behind the last input.
     if (place === undefined || this.isAwaited || atMs < place.atMs) return;
     if (atMs === place.atMs && JSON.stringify(landmark) === JSON.stringify(place.landmark)) return;
     this.shownPlace = { run: place.run, atMs, landmark };
     this.save();
-    this.remember();
+    this.saveTabNote();
   }
 
-  crashed(): void {
+  /** Makes the next visit ask before it plays this cluster again. */
+  runCrashed(): void {
     this.isSuspect = true;
   }
 
@@ -305,12 +309,12 @@ export class Keeper extends Store<KeptState> {
       this.save();
       this.writer.stash();
     }
-    this.remember();
+    this.saveTabNote();
   }
 
   // ------------------------------------------------------------ writing
 
-  private keepWork(): void {
+  private saveWork(): void {
     const { held, purpose } = this.state;
     if (purpose === 'lesson' || this.shownPlace === undefined) return;
     if (held === undefined) {
@@ -319,20 +323,20 @@ export class Keeper extends Store<KeptState> {
       this.ownIds.add(this.source);
       this.claims.add(this.source);
       this.setState({ held: this.source });
-      this.remember();
+      this.saveTabNote();
     }
     this.dependencies.device.write(lastKey, this.source);
     this.save();
   }
 
-  private work(): SavedCluster | undefined {
+  private currentWork(): SavedCluster | undefined {
     return this.shownPlace && savedCluster(this.shownPlace, this.drafts, this.name);
   }
 
   /** Writes the held record. */
   private save(): void {
     const { held } = this.state;
-    const work = this.work();
+    const work = this.currentWork();
     if (held !== undefined && work !== undefined) void this.writer.write(held, work);
   }
 
@@ -342,8 +346,8 @@ export class Keeper extends Store<KeptState> {
   }
 
   /** A snapshot is a convenience. If it cannot be stored, the work itself soon says so. */
-  keepSnapshot(id: string, snapshot: Snapshot): void {
-    if (id === this.state.held) shelf.writeSnapshot(id, snapshot).catch(() => undefined);
+  saveSnapshot(id: string, snapshot: Snapshot): void {
+    if (id === this.state.held) database.writeSnapshot(id, snapshot).catch(() => undefined);
   }
 
   private showDrafts(drafts: Drafts): void {
@@ -351,7 +355,7 @@ export class Keeper extends Store<KeptState> {
     this.dependencies.showDrafts(drafts);
   }
 
-  private remember(): void {
+  private saveTabNote(): void {
     if (this.shownPlace === undefined) return;
     const { purpose, wayBack } = this.state;
     // A first visit that nobody touched begins anew, and a lesson finds its own place.
@@ -384,7 +388,7 @@ export class Keeper extends Store<KeptState> {
   async add(cluster: SavedCluster, snapshot?: Snapshot): Promise<string> {
     const id = newId();
     this.ownIds.add(id);
-    if (snapshot !== undefined) await shelf.writeSnapshot(id, snapshot);
+    if (snapshot !== undefined) await database.writeSnapshot(id, snapshot);
     await this.writer.write(id, cluster);
     return id;
   }
@@ -392,10 +396,10 @@ export class Keeper extends Store<KeptState> {
   /** False if another tab has the record. */
   rename(id: string, name: string): Promise<boolean> {
     return this.withClaim(id, async () => {
-      const { cluster } = await shelf.read(id);
+      const { cluster } = await database.read(id);
       const isHeld = id === this.state.held;
       if (isHeld) this.name = name;
-      const newest = isHeld ? this.work() : (this.writer.newest(id) ?? cluster);
+      const newest = isHeld ? this.currentWork() : (this.writer.newest(id) ?? cluster);
       if (newest !== undefined) await this.writer.write(id, { ...newest, name });
     });
   }
@@ -404,10 +408,10 @@ export class Keeper extends Store<KeptState> {
   remove(id: string): Promise<boolean> {
     return this.withClaim(id, async () => {
       if (id === this.state.held) this.releaseRecord();
-      this.writer.giveUp(id);
-      this.forget(id);
+      this.writer.dropPending(id);
+      this.forgetRecord(id);
       this.dependencies.device.write(playingKey(id), undefined);
-      await shelf.remove(id);
+      await database.remove(id);
     });
   }
 
@@ -417,17 +421,17 @@ export class Keeper extends Store<KeptState> {
     return true;
   }
 
-  /** Nothing leads to this record any more. */
-  private forget(id: string): void {
+  /** Removes every reference to this record. */
+  private forgetRecord(id: string): void {
     if (this.source === id) this.source = undefined;
     if (this.state.wayBack === id) this.setState({ wayBack: undefined });
     if (this.dependencies.device.read(lastKey) === id)
       this.dependencies.device.write(lastKey, undefined);
-    this.remember();
+    this.saveTabNote();
   }
 
   /** Gives each cluster in the one slot of earlier versions its own record. */
-  private async carryOver(): Promise<void> {
+  private async migrateOldSlot(): Promise<void> {
     const { device } = this.dependencies;
     if (device.read(oldSlotKey) === undefined) return;
     const places = (await loadSchemas()).readOldSlot(device.readJson(oldSlotKey));
@@ -441,7 +445,7 @@ export class Keeper extends Store<KeptState> {
  * Whether the worker's run is the one of this place, and not an earlier one that was still on its
  * way.
  */
-function isReplayOf({ run: asked }: Place, run: Run, leftOut: number): boolean {
+function isReplayOf({ run: asked }: RunPosition, run: Run, leftOut: number): boolean {
   const outline = ({ preset, seed, nodes, proxyMode, runtime }: Run): string =>
     [preset, seed, nodes, proxyMode, runtime].join();
   return outline(run) === outline(asked) && run.inputs.length + leftOut === asked.inputs.length;

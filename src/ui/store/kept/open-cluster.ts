@@ -4,9 +4,9 @@ import { t } from 'i18next';
 import { forgetAddress } from '../address.ts';
 import { playRun } from '../boot.ts';
 import { offerCopy } from './copy-offer.ts';
-import type { KeptState, Purpose } from './keeper.ts';
-import type { Place, Target } from './saved-cluster.ts';
-import { shelf } from './shelf.ts';
+import type { KeptState, ClusterPurpose } from './keeper.ts';
+import type { RunPosition, ClusterTarget } from './saved-cluster.ts';
+import { database } from './database.ts';
 import { sceneOf } from './snapshot.ts';
 import type { Page } from '../page.ts';
 
@@ -16,10 +16,10 @@ const longRunMs = 20 * 60_000;
 /** False if the cluster is gone or cannot be read. The shown one then stays. */
 export async function openCluster(
   page: Page,
-  target: Target,
-  purpose: Purpose = 'own',
+  target: ClusterTarget,
+  purpose: ClusterPurpose = 'own',
 ): Promise<boolean> {
-  const snapshot = typeof target === 'string' ? await shelf.readSnapshot(target) : undefined;
+  const snapshot = typeof target === 'string' ? await database.readSnapshot(target) : undefined;
   const opened = await page.keeper.open(target, purpose);
   if (opened === 'overtaken') return true;
   if (typeof opened === 'string') {
@@ -47,6 +47,7 @@ export async function openCluster(
   return true;
 }
 
+/** Opens the cluster that the reader left, if there is one. */
 export function goBack(page: Page): void {
   const { wayBack } = page.keeper.state;
   if (wayBack !== undefined) page.errors.catch(openCluster(page, wayBack));
@@ -54,7 +55,7 @@ export function goBack(page: Page): void {
 
 function play(
   page: Page,
-  { run, atMs, landmark }: Place,
+  { run, atMs, landmark }: RunPosition,
   playing = landmark?.story === undefined,
 ): void {
   playRun(page, run, { untilMs: atMs, playing, landmark });

@@ -8,7 +8,7 @@ import type { SceneRecord } from '#scene/records.ts';
 import { decodeLink, landmarkSchema, readWholeRun } from '#session/link.ts';
 import { loadCopy } from '#session/load-copy.ts';
 import type { OwnCopy } from '#session/own-copy.ts';
-import type { Place, SavedCluster, Snapshot, TabNote } from './saved-cluster.ts';
+import type { RunPosition, SavedCluster, Snapshot, TabNote } from './saved-cluster.ts';
 
 const amount = v.pipe(v.number(), v.finite(), v.minValue(0));
 const texts = v.record(v.string(), v.string());
@@ -69,12 +69,15 @@ function reader<T>(schema: v.GenericSchema<unknown, T>): (value: unknown) => T |
   };
 }
 
+/** Undefined if the value is damaged or comes from a newer version. */
 export const readCluster = reader<SavedCluster>(clusterSchema);
+/** Undefined if the value is not a snapshot. */
 export const readSnapshot = reader<Snapshot>(snapshotSchema);
 /** A stranger's file brings no scene: the page would draw its records unchecked. */
 export const readFile = reader(
   v.object({ cluster: clusterSchema, snapshot: v.optional(v.omit(snapshotSchema, ['scene'])) }),
 );
+/** Undefined if the value is not a tab's note. */
 export const readNote = reader<TabNote>(noteSchema);
 
 const link = v.optional(v.string());
@@ -84,7 +87,7 @@ const oldSlotSchema = v.object({ link: v.string(), ownLink: link, previousLink: 
  * The clusters in the one slot that earlier versions wrote, the most important last. Undefined if
  * any of them is damaged.
  */
-export function readOldSlot(value: unknown): readonly Place[] | undefined {
+export function readOldSlot(value: unknown): readonly RunPosition[] | undefined {
   if (!v.is(oldSlotSchema, value)) return undefined;
   const links = [value.previousLink, value.link, value.ownLink].filter(
     (each) => each !== undefined,

@@ -8,7 +8,7 @@ import type { PictureName } from '../apps-store.ts';
 import type { Drafts } from '../drafts.ts';
 
 /** A moment of a run. */
-export interface Place {
+export interface RunPosition {
   readonly run: Run;
   readonly atMs: number;
   /**
@@ -19,7 +19,7 @@ export interface Place {
 }
 
 /** A person's work. It is written at every input and every key press. */
-export interface SavedCluster extends Place {
+export interface SavedCluster extends RunPosition {
   readonly format: 1;
   /** Empty until the person gives one. */
   readonly name: string;
@@ -50,18 +50,19 @@ export interface Snapshot {
 }
 
 /** The id of a saved cluster, or the place in a cluster that nobody has worked on. */
-export type Target = string | Place;
+export type ClusterTarget = string | RunPosition;
 
 /** The state that a tab keeps across a reload. */
 export interface TabNote {
-  readonly shown?: Target | undefined;
-  readonly wayBack?: Target | undefined;
+  readonly shown?: ClusterTarget | undefined;
+  readonly wayBack?: ClusterTarget | undefined;
   readonly isPractice: boolean;
   /** The records that this tab made. */
   readonly ownIds: readonly string[];
 }
 
-export function savedCluster(place: Place, drafts: Drafts = {}, name = ''): SavedCluster {
+/** A record that is stamped with the present real time. */
+export function savedCluster(place: RunPosition, drafts: Drafts = {}, name = ''): SavedCluster {
   return {
     format: 1,
     name,

@@ -18,6 +18,7 @@ class LastSnapshot {
   realMs = 0;
 }
 
+/** Does nothing unless this tab holds the cluster's record, and shows its latest moment. */
 export async function takeSnapshot(page: Page): Promise<void> {
   const { held: id } = page.keeper.state;
   const { inputs, endMs, past, phase } = page.run.state;
@@ -42,7 +43,7 @@ export async function takeSnapshot(page: Page): Promise<void> {
   ]);
   // A worker that has crashed meanwhile gave no copy, and the last one must stay.
   if (files !== undefined)
-    page.keeper.keepSnapshot(id, { ...drawn, picture, scene: shown, copy, files });
+    page.keeper.saveSnapshot(id, { ...drawn, picture, scene: shown, copy, files });
 }
 
 function outline(page: Page): Pick<Snapshot, 'workloads' | 'thumbnail'> {

@@ -1,5 +1,6 @@
 // Text in localStorage or sessionStorage. A browser may forbid either, or find it full; the page
 // then goes on without it.
+/** No method throws. */
 export class WebStorage {
   private readonly area: () => Storage | undefined;
 
@@ -8,6 +9,7 @@ export class WebStorage {
     this.area = area;
   }
 
+  /** Undefined if the key is missing or the browser refuses. */
   read(key: string): string | undefined {
     try {
       return this.area()?.getItem(key) ?? undefined;

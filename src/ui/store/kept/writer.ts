@@ -1,9 +1,9 @@
-// Brings records onto the shelf. It keeps each one, and a claim on it, until its write has
+// Writes records to the database. It keeps each one, and a claim on it, until its write has
 // succeeded.
 import * as v from 'valibot';
 import type { Claims } from './claims.ts';
 import type { SavedCluster } from './saved-cluster.ts';
-import { loadSchemas, shelf } from './shelf.ts';
+import { loadSchemas, database } from './database.ts';
 import type { WebStorage } from './web-storage.ts';
 
 export type Unsaved = ReadonlyMap<string, SavedCluster>;
@@ -14,6 +14,7 @@ export type Unsaved = ReadonlyMap<string, SavedCluster>;
  */
 const stashKey = 'terrarium.stash';
 
+/** The keeper's queue of writes. It holds the newest version of each record. */
 export class Writer {
   private readonly claims: Claims;
   private readonly device: WebStorage;
@@ -28,7 +29,7 @@ export class Writer {
     this.report = report;
   }
 
-  /** The version that is newer than the shelf's, if there is one. */
+  /** The version that is newer than the database's, if there is one. */
   newest(id: string): SavedCluster | undefined {
     return this.pending.get(id);
   }
@@ -37,22 +38,23 @@ export class Writer {
   async write(id: string, cluster: SavedCluster): Promise<void> {
     if (!this.pending.has(id)) this.claims.add(id);
     this.pending.set(id, cluster);
-    const isStored = await shelf.write(id, cluster).then(
+    const isStored = await database.write(id, cluster).then(
       () => true,
       () => false,
     );
     if (this.pending.get(id) !== cluster) return;
-    if (isStored) this.giveUp(id);
+    if (isStored) this.dropPending(id);
     else this.report(new Map(this.refused.set(id, cluster)));
   }
 
+  /** Writes again what the browser has refused. */
   retry(): void {
     for (const [id, cluster] of this.pending)
       if (this.refused.has(id)) void this.write(id, cluster);
   }
 
   /** Nothing more is to be written of this record. */
-  giveUp(id: string): void {
+  dropPending(id: string): void {
     if (this.pending.delete(id)) this.claims.drop(id);
     if (this.refused.delete(id)) this.report(new Map(this.refused));
     const { [id]: done, ...rest } = this.readStash();
@@ -77,11 +79,11 @@ export class Writer {
     for (const [id, value] of Object.entries(this.readStash())) {
       if (this.pending.has(id) || !(await this.claims.take(id))) continue;
       const stashed = (await loadSchemas()).readCluster(value);
-      const shelved = await shelf.read(id).catch(() => undefined);
+      const inDatabase = await database.read(id).catch(() => undefined);
       if (stashed === undefined) this.device.setAside(stashKey);
-      if (stashed !== undefined && stashed.savedAt >= (shelved?.cluster?.savedAt ?? 0))
+      if (stashed !== undefined && stashed.savedAt >= (inDatabase?.cluster?.savedAt ?? 0))
         await this.write(id, stashed);
-      else this.giveUp(id);
+      else this.dropPending(id);
       this.claims.drop(id);
     }
   }

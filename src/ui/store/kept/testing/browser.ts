@@ -4,9 +4,9 @@ import 'fake-indexeddb/auto';
 import type { Run } from '#actions/run.ts';
 import { newRun } from '#session/opening.ts';
 import type { Drafts } from '../../drafts.ts';
-import { Keeper, type Opened, type Purpose } from '../keeper.ts';
-import type { Target } from '../saved-cluster.ts';
-import { shelf } from '../shelf.ts';
+import { Keeper, type OpenedCluster, type ClusterPurpose } from '../keeper.ts';
+import type { ClusterTarget } from '../saved-cluster.ts';
+import { database } from '../database.ts';
 import { WebStorage } from '../web-storage.ts';
 
 export function memoryStorage(items = new Map<string, string>()): WebStorage {
@@ -20,7 +20,7 @@ export function memoryStorage(items = new Map<string, string>()): WebStorage {
 
 /** Resolves when every write so far has ended and the keeper has heard of it. */
 export async function settle(): Promise<void> {
-  await shelf.read('');
+  await database.read('');
 }
 
 interface Visit {
@@ -67,7 +67,7 @@ export class Browser {
    */
   async visit(how: Visit = {}): Promise<Tab> {
     const tab = new Tab(this, how.before?.session ?? memoryStorage());
-    const recalled = await tab.keeper.recall(how.isReload === true);
+    const recalled = await tab.keeper.findLastCluster(how.isReload === true);
     if (
       how.link !== undefined ||
       recalled === undefined ||
@@ -89,7 +89,7 @@ export class Tab {
   /** The worker's run. Undefined while the page asks how to go on. */
   run: Run | undefined;
   drafts: Drafts = {};
-  opened: Opened | undefined;
+  opened: OpenedCluster | undefined;
 
   constructor(browser: Browser, session: WebStorage) {
     this.session = session;
@@ -106,12 +106,12 @@ export class Tab {
     return linesOf(this.run);
   }
 
-  start(run: Run, purpose?: Purpose): void {
+  start(run: Run, purpose?: ClusterPurpose): void {
     this.keeper.begin({ run, atMs: run.inputs.at(-1)?.atMs ?? 0 }, purpose);
     this.play(run);
   }
 
-  async open(target: Target, purpose?: Purpose, leftOut = 0): Promise<boolean> {
+  async open(target: ClusterTarget, purpose?: ClusterPurpose, leftOut = 0): Promise<boolean> {
     const opened = await this.keeper.open(target, purpose);
     if (typeof opened === 'string') return false;
     this.opened = opened;
@@ -128,7 +128,7 @@ export class Tab {
   /** The worker arrives at the end of `run`. */
   play(run: Run, leftOut = 0): void {
     this.run = run;
-    this.keeper.restarted(run, run.inputs.at(-1)?.atMs ?? 0, leftOut);
+    this.keeper.runRestarted(run, run.inputs.at(-1)?.atMs ?? 0, leftOut);
   }
 
   enter(line: string): void {
@@ -138,12 +138,12 @@ export class Tab {
       command: { do: 'run', machine: 'laptop', line },
     } as const;
     this.run = { ...this.run, inputs: [...this.run.inputs, input] };
-    this.keeper.accepted(input);
+    this.keeper.inputAccepted(input);
   }
 
   type(path: string, text: string): void {
     this.drafts = { ...this.drafts, [path]: text };
-    this.keeper.typed(this.drafts);
+    this.keeper.draftsChanged(this.drafts);
   }
 }
 

@@ -9,9 +9,10 @@ const pinnedFolder = pinnedFolderOf(globalThis.location?.pathname ?? '');
 const clusters = createStore(`terrarium.clusters${pinnedFolder}`, 'clusters');
 const snapshots = createStore(`terrarium.snapshots${pinnedFolder}`, 'snapshots');
 
+/** The schemas need every preset, so they load on first use. */
 export const loadSchemas = () => import('./read-saved.ts');
 
-export interface Shelved {
+export interface StoredRecord {
   readonly id: string;
   /**
    * Undefined if the record is damaged or comes from a newer version. Such a record stays as it is.
@@ -20,11 +21,12 @@ export interface Shelved {
   readonly stored: unknown;
 }
 
-export const shelf = {
+/** Records and snapshots, both by the id of the record. */
+export const database = {
   write: async (id: string, cluster: SavedCluster): Promise<void> => set(id, cluster, clusters),
   writeSnapshot: async (id: string, snapshot: Snapshot): Promise<void> =>
     set(id, snapshot, snapshots),
-  async read(id: string): Promise<Shelved> {
+  async read(id: string): Promise<StoredRecord> {
     const [{ readCluster }, stored] = await Promise.all([
       loadSchemas(),
       get<unknown>(id, clusters),
@@ -40,13 +42,13 @@ export const shelf = {
     }
   },
   /** The newest first. */
-  async list(): Promise<readonly Shelved[]> {
+  async list(): Promise<readonly StoredRecord[]> {
     const [{ readCluster }, all] = await Promise.all([
       loadSchemas(),
       entries<string, unknown>(clusters),
     ]);
-    const shelved = all.map(([id, stored]) => ({ id, cluster: readCluster(stored), stored }));
-    return shelved.sort((a, b) => (b.cluster?.savedAt ?? 0) - (a.cluster?.savedAt ?? 0));
+    const records = all.map(([id, stored]) => ({ id, cluster: readCluster(stored), stored }));
+    return records.sort((a, b) => (b.cluster?.savedAt ?? 0) - (a.cluster?.savedAt ?? 0));
   },
   async remove(id: string): Promise<void> {
     await Promise.all([del(id, clusters), del(id, snapshots)]);

@@ -6,38 +6,39 @@ import type { Page } from '../page.ts';
 
 const everyMs = 4000;
 
-export function keepWork(page: Page): void {
+/** Call once, after `keeper.findLastCluster`. */
+export function startAutosave(page: Page): void {
   page.session.onRestart((run, { nowMs, leftOut }) => {
-    page.keeper.restarted(run, nowMs, leftOut?.length);
+    page.keeper.runRestarted(run, nowMs, leftOut?.length);
     if (leftOut !== undefined) page.errors.catch(offerCopy(page, 'differs'));
   });
   page.session.onDifference(() => {
-    // A link's difference is not ours to tell.
-    if (page.keeper.record === undefined) return;
+    // For links, `notices.checkLink` reports the mismatch.
+    if (page.keeper.sourceRecord === undefined) return;
     page.keeper.releaseRecord();
     page.errors.catch(offerCopy(page, 'differs'));
   });
   page.session.onInput((input) =>
-    page.keeper.accepted(input, !input.command.do.startsWith('request')),
+    page.keeper.inputAccepted(input, !input.command.do.startsWith('request')),
   );
-  page.drafts.subscribe((all) => page.keeper.typed(all));
+  page.drafts.subscribe((all) => page.keeper.draftsChanged(all));
   page.run.subscribe(({ phase, playing }, before) => {
     if (phase === 'crashed' && before.phase !== phase) {
-      page.keeper.crashed();
+      page.keeper.runCrashed();
       page.errors.catch(offerCopy(page, 'stopped'));
     }
-    if (!playing && before.playing) page.errors.catch(notePlace(page));
+    if (!playing && before.playing) page.errors.catch(savePosition(page));
   });
   page.story.subscribe(({ told }, before) => {
     if (told !== undefined && told.story.steps.length !== before.told?.story.steps.length)
-      page.errors.catch(notePlace(page));
+      page.errors.catch(savePosition(page));
   });
   page.keeper.subscribe(({ held }, before) => {
     // The address would open its own cluster again, without the work.
     if (held !== undefined && held !== before.held) forgetAddress();
   });
   setInterval(() => {
-    page.errors.catch(notePlace(page));
+    page.errors.catch(savePosition(page));
     page.keeper.retryWrites();
     page.errors.catch(takeSnapshot(page));
   }, everyMs);
@@ -50,7 +51,7 @@ export function keepWork(page: Page): void {
   });
 }
 
-async function notePlace(page: Page): Promise<void> {
+async function savePosition(page: Page): Promise<void> {
   const run = page.keeper.place?.run;
   if (!page.keeper.isPlaceShown) return;
   const { told } = page.story.state;
@@ -60,5 +61,6 @@ async function notePlace(page: Page): Promise<void> {
       ? undefined
       : { root: told.story.root, step: told.story.steps.length };
   const landmark = await page.session.query({ query: 'landmark', atMs: endMs, told: step });
-  if (landmark !== undefined && run === page.keeper.place?.run) page.keeper.moved(endMs, landmark);
+  if (landmark !== undefined && run === page.keeper.place?.run)
+    page.keeper.timeMoved(endMs, landmark);
 }
