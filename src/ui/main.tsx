@@ -1,5 +1,4 @@
-// The page's first script, and the only file that does something when it is imported: it makes the
-// page object, starts it and renders it.
+// The page's first script: it makes the page object, starts it and renders it.
 import './design/base.css';
 import { startTransition, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
@@ -13,15 +12,18 @@ import { followLessonLinks } from './panels/lesson/follow-links.ts';
 import { Page, type PageOptions } from './store/page.ts';
 import { PageContext } from './store/use-page.ts';
 import { workerPort } from './store/worker-port.ts';
+import { isLoadError } from './design/load-error.ts';
+import { Failure } from './design/Part.tsx';
 
 const preloadAfterMs = 1500;
 
 /** A script in the page's head has applied the stored settings to this element. */
 const html = document.documentElement;
+const language = html.lang === 'ko' ? 'ko' : 'en';
 const browser: Omit<PageOptions, 'openPort'> = {
   href: location.href,
   settings: {
-    language: html.lang === 'ko' ? 'ko' : 'en',
+    language,
     theme: html.dataset['theme'] === 'dark' ? 'dark' : 'light',
   },
   localStorage: () => localStorage,
@@ -33,11 +35,15 @@ const browser: Omit<PageOptions, 'openPort'> = {
 const startTextsOf = (page: Page): Promise<void> =>
   startTexts(page.settings.state.language, () => page.run.state.run?.runtime);
 
-function render(page: Page, content: ReactNode): void {
+function mount(content: ReactNode): void {
   const root = document.getElementById('root');
   if (root === null) throw new Error('index.html has no #root');
   // In a transition React renders in short slices.
-  startTransition(() => createRoot(root).render(<PageContext value={page}>{content}</PageContext>));
+  startTransition(() => createRoot(root).render(content));
+}
+
+function render(page: Page, content: ReactNode): void {
+  mount(<PageContext value={page}>{content}</PageContext>);
   // Type faces come last. The system's serve until then, and also if these cannot be loaded.
   page.firstPaint.done.then(() => import('./design/fonts.ts')).catch(() => undefined);
 }
@@ -49,12 +55,18 @@ async function showSimulation(): Promise<void> {
   // An embed starts itself when it comes into view.
   const startsNow = page.address.embed === undefined;
   const [started] = await Promise.allSettled([startsNow && startPage(page, texts), texts]);
-  if (started.status === 'rejected') page.errors.report(started.reason);
+  if (started.status === 'rejected') {
+    if (isLoadError(started.reason)) throw started.reason;
+    // After any other failure the reader can still start another cluster.
+    page.errors.report(started.reason);
+  }
   render(page, <App />);
   if (startsNow) followLessonLinks(page);
 }
 
-/** This page holds somebody's rights, so it opens no links, lessons or files, and takes no messages. */
+/**
+ * This page holds somebody's rights, so it opens no links, lessons or files, and takes no messages.
+ */
 async function showRealCluster(): Promise<void> {
   const { attachedPort, startAttached } = await import('./app/attach/start.tsx');
   const page: Page = new Page({
@@ -66,4 +78,10 @@ async function showRealCluster(): Promise<void> {
   render(page, startAttached(page));
 }
 
-(findAttachTag() === null ? showSimulation() : showRealCluster()).catch(reportError);
+async function showFailure(error: unknown): Promise<void> {
+  reportError(error);
+  await startTexts(language);
+  mount(<Failure name="page" error={error} retry={() => location.reload()} />);
+}
+
+(findAttachTag() === null ? showSimulation() : showRealCluster()).catch(showFailure);

@@ -1,0 +1,78 @@
+// A part of the page that cannot be loaded, or that crashes, says so and can be tried again. The
+// rest of the page goes on.
+import { expect, onlyOn, test } from './page.ts';
+
+onlyOn('desktop-en', 'phone-ko');
+
+test('a missing chunk of a tool or a dialog is named, and comes with the next try @everywhere', async ({
+  page,
+  terrarium,
+}) => {
+  const chunks = /\/(TerminalPanel|HelpDialog)-[\w-]+\.js$/;
+  const notLoaded = (name: string) =>
+    terrarium.t('failure.notLoaded', { part: terrarium.t(`failure.parts.${name}`) });
+  await page.route(chunks, (route) => route.abort());
+  await terrarium.open();
+  await terrarium.up(['m-k8s']);
+
+  await page.keyboard.press('Shift+Slash');
+  const dialog = page.locator('[data-failed="dialog"]');
+  await expect(dialog).toContainText(notLoaded('dialog'));
+  await expect(terrarium.machine('m-k8s')).toBeVisible();
+  await dialog.getByRole('button', { name: terrarium.t('failure.close') }).click();
+  await expect(dialog).toHaveCount(0);
+
+  await terrarium.panel('terminal');
+  const terminal = page.locator('[data-failed="terminal"]');
+  await expect(terminal).toContainText(notLoaded('terminal'));
+
+  await page.unroute(chunks);
+  const reloaded = page.waitForEvent('load');
+  await terminal.getByRole('button', { name: terrarium.t('failure.reload') }).click();
+  await reloaded;
+  await terrarium.up(['m-k8s']);
+  await terrarium.panel('terminal');
+  await expect(page.locator('#terminal-line')).toBeVisible();
+});
+
+test('a tool that crashes shows the error, and starts again without a reload', async ({
+  page,
+  terrarium,
+}) => {
+  const crashing = `export function EtcdPanel() {
+    if (!globalThis.isMended) throw new Error('planted');
+    return 'mended';
+  }`;
+  await page.route(/\/EtcdPanel-[\w-]+\.js$/, (route) =>
+    route.fulfill({ contentType: 'text/javascript', body: crashing }),
+  );
+  await terrarium.open();
+  await terrarium.up(['m-k8s']);
+  await terrarium.panel('etcd');
+  const failure = page.locator('[data-failed="etcd"]');
+  await expect(failure).toContainText(terrarium.t('failure.crashed', { part: 'etcd' }));
+  await expect(failure).toContainText('planted');
+
+  await page.evaluate(() => Object.assign(globalThis, { isMended: true }));
+  await failure.getByRole('button', { name: terrarium.t('failure.retry') }).click();
+  await expect(page.locator('[data-drawer="etcd"]')).toContainText('mended');
+});
+
+test('a missing chunk is reported when a button needs it, and when the start does', async ({
+  page,
+  terrarium,
+}) => {
+  await page.route(/\/(lesson-store|open-address)-[\w-]+\.js$/, (route) => route.abort());
+  await terrarium.open();
+  await terrarium.up(['m-k8s']);
+  await page.locator('[data-lessons]').click();
+  await expect(page.getByText(terrarium.t('failure.actionNotLoaded'))).toBeVisible();
+
+  await terrarium.open('?story=apply');
+  await expect(page.locator('[data-failed="page"]')).toBeVisible();
+  // Both also reach the console. Taking them out satisfies the fixture, which expects no errors.
+  expect(terrarium.errors.splice(0)).toEqual([
+    expect.stringContaining('lesson-store'),
+    expect.stringContaining('open-address'),
+  ]);
+});
