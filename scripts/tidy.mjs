@@ -1,10 +1,11 @@
 // Project rules that no linter checks: no floating tasks, and nothing asynchronous or
-// engine-dependent in simulated code. A store of the page changes only in its own file. A floating
-// task is a generator that is never run: `host.clock.sleep(5)` without `yield*`.
+// engine-dependent in simulated code. page-rules.mjs has the rules for the page. A floating task is
+// a generator that is never run: `host.clock.sleep(5)` without `yield*`.
 import ts from 'typescript';
 import { readdirSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { findDensityProblems } from './density.mjs';
+import { findPageProblems } from './page-rules.mjs';
 
 const config = ts.getParsedCommandLineOfConfigFile(
   'tsconfig.sim.json',
@@ -102,14 +103,11 @@ for (const folder of ['src', 'scripts', 'bench', 'test', 'e2e', 'bin']) {
       problems.push(...findDensityProblems(path, readFileSync(path, 'utf8')));
   }
 }
-for (const name of readdirSync('src/ui', { recursive: true }).filter((each) =>
-  /(?<!\.test)\.tsx?$/.test(each),
-)) {
-  const text = readFileSync(`src/ui/${name}`, 'utf8');
-  for (const [, store] of text.matchAll(/(\w+Store)\.setState\(/g))
-    if (!text.includes(`const ${store} =`))
-      problems.push(`src/ui/${name} writes to ${store}: call an action of the store's own file`);
-}
+const pageSources = readdirSync('src/ui', { recursive: true })
+  .map((name) => `src/ui/${name.replaceAll('\\', '/')}`)
+  .filter((path) => /(?<!\.test)\.tsx?$/.test(path) && !path.includes('/testing/'))
+  .map((path) => [path, readFileSync(path, 'utf8')]);
+problems.push(...findPageProblems(Object.fromEntries(pageSources)));
 if (files === 0) problems.push('no files were looked at');
 for (const problem of problems) console.log(problem);
 console.log(`tidy: ${files} files, ${problems.length} problems`);

@@ -37,7 +37,8 @@ interface FailureProps extends Pick<PartProps, 'name' | 'close'> {
 export function Failure({ name, close, error, retry }: FailureProps) {
   const { t } = useTranslation();
   const part = t(`failure.parts.${name}`);
-  // Browsers remember a failed import(), and Vite a failed style sheet, so only a reload asks again.
+  // Browsers remember a failed import(), and Vite a failed style sheet, so only a reload asks
+  // again.
   const needsReload = isLoadError(error);
   const failure = (
     <div className={css.failure} role="alert" data-failed={name} data-floats={close !== undefined}>

@@ -14,6 +14,7 @@ import type { EventId } from './types.ts';
 import type { MenuEntry } from '#actions/action-kind.ts';
 import type { Action } from '#actions/actions.ts';
 import type { Page } from './page.ts';
+import { messageOf } from './errors.ts';
 
 /**
  * Sends the command and shows its line in the terminal. With `isTold` (a button press) its story
@@ -45,7 +46,7 @@ async function send(
     return accepted;
   } catch (problem) {
     if (tells) page.story.stopAwaitingStory();
-    page.notices.showProblem(problem instanceof Error ? problem.message : String(problem));
+    page.notices.showProblem(messageOf(problem));
     return undefined;
   }
 }

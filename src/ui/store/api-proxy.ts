@@ -6,6 +6,7 @@ import type { ExternalCommand } from '#actions/command.ts';
 import type { SessionClient } from './session-client.ts';
 import type { TerminalStore } from './terminal-store.ts';
 import { Store } from './store.ts';
+import { messageOf } from './errors.ts';
 
 export interface ApiProxyState {
   /** `absent`: this page was not served by the API proxy. */
@@ -45,7 +46,9 @@ export class ApiProxyStore extends Store<ApiProxyState> {
   private readonly session: SessionClient;
   private readonly terminal: TerminalStore;
   private socket: WebSocket | undefined;
-  /** kubectl sends an id per invocation. Only the first request of each is shown in the terminal. */
+  /**
+   * kubectl sends an id per invocation. Only the first request of each is shown in the terminal.
+   */
   private lastKubectl = '';
 
   constructor({ session, terminal }: Dependencies) {
@@ -64,7 +67,9 @@ export class ApiProxyStore extends Store<ApiProxyState> {
     return this.state.link !== 'absent';
   }
 
-  /** Whether the page is connected to the API proxy. If so, it must keep running in a hidden tab. */
+  /**
+   * Whether the page is connected to the API proxy. If so, it must keep running in a hidden tab.
+   */
   isJoined(): boolean {
     return this.state.link === 'joined';
   }
@@ -126,7 +131,7 @@ export class ApiProxyStore extends Store<ApiProxyState> {
           id: command.id,
           answer: {
             answer: 'fail',
-            message: problem instanceof Error ? problem.message : String(problem),
+            message: messageOf(problem),
           },
         });
     });

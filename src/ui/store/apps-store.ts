@@ -65,7 +65,9 @@ interface Dependencies {
 
 /** `page.apps`: the chosen picture and the application. Components read it with `useApps`. */
 export class AppsStore extends Store<AppsState> {
-  /** The picture that an embed's author has chosen. Its reader has no switch, so it never changes. */
+  /**
+   * The picture that an embed's author has chosen. Its reader has no switch, so it never changes.
+   */
   readonly pinnedPicture: PictureName | undefined;
   private readonly errors: ErrorReporter;
   private readonly run: RunStore;

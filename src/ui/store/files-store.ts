@@ -170,7 +170,9 @@ export class FilesStore extends Store<FilesState> {
     }
   }
 
-  /** Files change by an input, or by a line that ends. Nobody needs to know while no file is open. */
+  /**
+   * Files change by an input, or by a line that ends. Nobody needs to know while no file is open.
+   */
   private refreshOnChange(): void {
     this.run.subscribe(({ run, inputs }, before) => {
       if ((inputs === before.inputs && run === before.run) || this.state.opened.length === 0)

@@ -1,5 +1,5 @@
-// A first visit shows a small shop that already serves visitors. A reader who chooses "Start empty" is
-// not shown it again.
+// A first visit shows a small shop that already serves visitors. A reader who chooses "Start empty"
+// is not shown it again.
 import type { Run } from '#actions/run.ts';
 import { newRun, type Opening } from '#session/opening.ts';
 import recorded from '../generated/openings/shop.json';

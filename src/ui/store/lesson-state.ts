@@ -193,7 +193,10 @@ export class LessonStore extends Store<LessonState> {
     this.wasSaved = isSaved;
   }
 
-  /** Reads the progress again if `key` of localStorage holds it, so as not to overwrite another tab's. */
+  /**
+   * Reads the progress again if `key` of localStorage holds it, so as not to overwrite another
+   * tab's.
+   */
   storageChanged(key: string | null): void {
     if (key === progressKey) this.setState({ progress: readProgress(this.device) });
   }

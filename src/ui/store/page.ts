@@ -83,7 +83,10 @@ export class Page {
     this.can = decideCapabilities(this.address, isRealCluster);
     this.device = storageIf(this.can.saveWork, options.localStorage);
     this.preferences = storageIf(this.can.savePreferences, options.localStorage);
+    this.notices = new NoticeStore(this.address);
+    this.errors = new ErrorReporter(this.notices);
     this.keeper = new Keeper({
+      errors: this.errors,
       locks,
       device: this.device,
       tab: storageIf(this.can.saveWork, options.sessionStorage),
@@ -91,8 +94,6 @@ export class Page {
     });
     this.settings = new SettingsStore(this.preferences, options.settings);
     this.scene = new SceneStore(options.isPhone);
-    this.notices = new NoticeStore(this.address);
-    this.errors = new ErrorReporter(this.notices);
 
     // Each of these takes the fields that its `Dependencies` names, so it must come after them.
     this.view = new ViewStore(this);

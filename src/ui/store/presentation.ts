@@ -55,7 +55,10 @@ export class Presentation {
     this.isOnScreen = isSeen;
   }
 
-  /** Subscribes to messages as they leave, for the layers that draw them. They never delay the scene. */
+  /**
+   * Subscribes to messages as they leave, for the layers that draw them. They never delay the
+   * scene.
+   */
   onFlights(listener: FlightListener): () => void {
     this.flightListeners.add(listener);
     return () => this.flightListeners.delete(listener);

@@ -66,7 +66,7 @@ async function addressOf(
 export async function followRequest(page: Page, ref: Ref): Promise<void> {
   const service = await readService(page, ref);
   const address = service && (await addressOf(page, service));
-  if (address === undefined) return void page.notices.showProblem(t('apps:service.noAddress'));
+  if (address === undefined) return page.notices.showProblem(t('apps:service.noAddress'));
   const nodePort = service?.spec?.ports?.[0]?.nodePort;
   const { nodes, machines } = page.scene.state;
   const node = [...nodes.values()].findLast(

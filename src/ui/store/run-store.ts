@@ -142,7 +142,9 @@ export class RunStore extends Store<RunState> {
     this.setState(pace);
   }
 
-  /** Puts the facts of a frame in place; those of its scene are applied apart (see presentation). */
+  /**
+   * Puts the facts of a frame in place; those of its scene are applied apart (see presentation).
+   */
   showFrames(frames: readonly Frame[]): void {
     const last = frames.at(-1);
     if (last === undefined) return;

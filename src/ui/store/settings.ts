@@ -12,7 +12,8 @@ const key = 'terrarium.settings';
 export class SettingsStore extends Store<Settings> {
   constructor(storage: WebStorage, initial: Settings = { language: 'en', theme: 'light' }) {
     super(initial);
-    // Store only explicit choices, so that an unchosen theme or language keeps following the system.
+    // Store only explicit choices, so that an unchosen theme or language keeps following the
+    // system.
     this.subscribe((settings, before) => {
       storage.write(key, storeChange(storage.read(key) ?? null, settings, before));
     });

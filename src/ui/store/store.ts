@@ -1,4 +1,5 @@
-// The base of the page's stores: a Zustand store that anybody may read and only its class may write.
+// The base of the page's stores: a Zustand store that anybody may read and only its class may
+// write.
 import { useStore } from 'zustand';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 

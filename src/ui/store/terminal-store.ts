@@ -171,8 +171,8 @@ export class TerminalStore extends Store<TerminalState> {
   }
 
   /**
-   * Shows a second terminal beside the active one, a new one if there is none; or only the active one
-   * again.
+   * Shows a second terminal beside the active one, a new one if there is none; or only the active
+   * one again.
    */
   toggleSplit(): void {
     const { tabs, active, beside } = this.state;

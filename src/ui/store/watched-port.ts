@@ -56,8 +56,11 @@ export function watchedPort(open: () => SessionPort): SessionPort {
   function post(message: ToSession): void {
     if (port === undefined && message.kind === 'control' && message.control.control === 'start')
       start();
-    if (port !== undefined)
-      return waiting === undefined ? port.post(message) : void waiting.push(message);
+    if (port !== undefined) {
+      if (waiting === undefined) port.post(message);
+      else waiting.push(message);
+      return;
+    }
     if (message.kind === 'query') take({ kind: 'answer', id: message.id, answer: undefined });
     if (message.kind === 'command')
       take({ kind: 'refused', id: message.id, refusal: { key: 'no-run', params: {} } });

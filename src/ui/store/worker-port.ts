@@ -2,7 +2,9 @@
 import type { FromSession } from '#session/protocol.ts';
 import { watchedPort, type SessionPort } from './watched-port.ts';
 
-/** A port to a new worker, which is replaced if it crashes or hangs. Throws if there are no workers. */
+/**
+ * A port to a new worker, which is replaced if it crashes or hangs. Throws if there are no workers.
+ */
 export const workerPort = (): SessionPort => watchedPort(startWorker);
 
 /** A bare worker, for jobs that are not a session. */

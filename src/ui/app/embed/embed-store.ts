@@ -5,6 +5,7 @@ import { openingRun } from '../../store/opening.ts';
 import { prefersReducedMotion } from '../../design/media.ts';
 import { Store } from '../../store/store.ts';
 import type { Page } from '../../store/page.ts';
+import { messageOf } from '../../store/errors.ts';
 
 export interface EmbedState {
   readonly phase: 'poster' | 'starting' | 'running';
@@ -42,7 +43,7 @@ export class EmbedStore extends Store<EmbedState> {
       if (this.page.address.embed?.autoplay === true && !prefersReducedMotion())
         this.setPlaying(true);
     } catch (error) {
-      this.setState({ problem: error instanceof Error ? error.message : String(error) });
+      this.setState({ problem: messageOf(error) });
     }
   }
 

@@ -155,7 +155,9 @@ export default function MonacoEditor({
     const [made, model] = [editor.current, modelOf(page, path)];
     made?.setModel(model);
     made?.restoreViewState(views.get(model) ?? null);
-    return () => void views.set(model, made?.saveViewState() ?? null);
+    return () => {
+      views.set(model, made?.saveViewState() ?? null);
+    };
   }, [page, path]);
 
   // The text may also change from outside, by `>` in the terminal. The store is read again, because

@@ -56,7 +56,10 @@ class Intake {
 
   add(name: string, bytes: Uint8Array): void {
     const text = textOfBytes(bytes);
-    if (!isBinary(text) || isChartArchive(name)) return void this.files.push({ name, text });
+    if (!isBinary(text) || isChartArchive(name)) {
+      this.files.push({ name, text });
+      return;
+    }
     this.bytes -= bytes.length;
     this.leaveOut(name, 'binary');
   }

@@ -113,7 +113,9 @@ Vim.defineEx('quit', 'q', ({ cm6 }, params) => {
   if (editor !== undefined) quit(editor, parseArgument(params).isForced);
 });
 Vim.defineOption('autoindent', false, 'boolean', ['ai']);
-CodeMirror.commands.newlineAndIndent = ({ cm6 }: CodeMirror) => void breakLine(cm6);
+CodeMirror.commands.newlineAndIndent = ({ cm6 }: CodeMirror) => {
+  breakLine(cm6);
+};
 // The library ignores case in a pattern without capitals, so `:s/path/…/` would also change
 // `mountPath`. Vim needs the flag `i` for that.
 const { getSearchCursor } = CodeMirror.prototype;

@@ -6,7 +6,9 @@ const lockTimeoutMs = 500;
 
 const lockName = (id: string): string => `terrarium.cluster.${id}`;
 
-/** Counts the claims on each record. Every `take` that succeeds, and every `add`, needs a `drop`. */
+/**
+ * Counts the claims on each record. Every `take` that succeeds, and every `add`, needs a `drop`.
+ */
 export class Claims {
   private readonly locks: LockManager | undefined;
   private readonly claimed = new Map<string, { count: number; readonly release: () => void }>();
@@ -46,7 +48,10 @@ export class Claims {
    */
   add(id: string): void {
     const claim = this.claimed.get(id);
-    if (claim !== undefined) return void claim.count++;
+    if (claim !== undefined) {
+      claim.count++;
+      return;
+    }
     const released = new Promise<void>((release) => this.claimed.set(id, { count: 1, release }));
     // A browser that forbids locks forbids storage too, and the failed write tells the person.
     this.locks?.request(lockName(id), () => released).catch(() => undefined);

@@ -16,6 +16,7 @@ import { loadSchemas, database } from './database.ts';
 import type { WebStorage } from './web-storage.ts';
 import { Writer, type Unsaved } from './writer.ts';
 import { Store } from '../store.ts';
+import type { ErrorReporter } from '../errors.ts';
 
 /**
  * `practice`: a ready disaster, behind which the person's own cluster waits. `lesson`: the same,
@@ -48,6 +49,7 @@ export interface OpenedCluster {
 }
 
 export interface Dependencies {
+  readonly errors: Pick<ErrorReporter, 'catch'>;
   readonly locks: LockManager | undefined;
   /** Shared by all tabs. */
   readonly device: WebStorage;
@@ -238,7 +240,10 @@ export class Keeper extends Store<KeptState> {
 
   // ------------------------------------------------------------ what happens to the shown cluster
 
-  /** The next inputs come from an address or a ready story. Scripted inputs do not create a saved record. */
+  /**
+   * The next inputs come from an address or a ready story. Scripted inputs do not create a saved
+   * record.
+   */
   expectScriptedInputs(inputs: number): void {
     this.scriptedInputs = inputs;
   }
@@ -262,8 +267,8 @@ export class Keeper extends Store<KeptState> {
   }
 
   /**
-   * `isUrgent` is false for the many requests of a real kubectl after the first: the next `timeMoved`
-   * writes them.
+   * `isUrgent` is false for the many requests of a real kubectl after the first: the next
+   * `timeMoved` writes them.
    */
   inputAccepted(input: RecordedInput, isUrgent = true): void {
     const place = this.shownPlace;
@@ -337,12 +342,13 @@ export class Keeper extends Store<KeptState> {
   private save(): void {
     const { held } = this.state;
     const work = this.currentWork();
-    if (held !== undefined && work !== undefined) void this.writer.write(held, work);
+    if (held !== undefined && work !== undefined)
+      this.dependencies.errors.catch(this.writer.write(held, work));
   }
 
   /** Tries again what the browser has refused. */
   retryWrites(): void {
-    this.writer.retry();
+    this.dependencies.errors.catch(this.writer.retry());
   }
 
   /** A snapshot is a convenience. If it cannot be stored, the work itself soon says so. */

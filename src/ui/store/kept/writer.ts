@@ -48,9 +48,9 @@ export class Writer {
   }
 
   /** Writes again what the browser has refused. */
-  retry(): void {
-    for (const [id, cluster] of this.pending)
-      if (this.refused.has(id)) void this.write(id, cluster);
+  async retry(): Promise<void> {
+    const refused = [...this.pending].filter(([id]) => this.refused.has(id));
+    await Promise.all(refused.map(([id, cluster]) => this.write(id, cluster)));
   }
 
   /** Nothing more is to be written of this record. */

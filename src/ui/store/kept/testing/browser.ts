@@ -95,6 +95,8 @@ export class Tab {
     this.session = session;
     const showDrafts = (drafts: Drafts): void => void (this.drafts = drafts);
     this.keeper = new Keeper({
+      // A rejection stays unhandled, which fails the test.
+      errors: { catch: () => undefined },
       locks: browser.locksOf(this),
       device: browser.device,
       tab: session,

@@ -1,0 +1,99 @@
+// The rules that tidy.mjs applies to src/ui (decision 710): all state belongs to the page object,
+// importing a file does nothing, and no promise is dropped with `void`.
+import ts from 'typescript';
+
+/** The files that may act when they are imported, or keep state of their own, and why. */
+const exceptions = {
+  'src/ui/main.tsx': 'the entry of the page',
+  'src/ui/app/embed/element.ts': 'the entry of embed.js',
+  'src/ui/panels/editor/monaco.ts': 'configures Monaco, which is global',
+  'src/ui/panels/terminal/editor-keys.ts': 'configures Vim, which is global',
+  'src/ui/panels/drills/copies.ts': 'adds texts to i18next, which is global',
+  'src/ui/pictures/apps/measure.ts': "caches the widths of the document's fonts",
+  'src/ui/panels/share/picture/trace.ts': 'caches conversions of colours',
+  'src/ui/store/kept/database.ts': "names the browser's databases",
+};
+
+/** Calls that make a store or a subscription. */
+const statefulCall =
+  /^(create|createStore|subscribe|addEventListener|matchMedia|setTimeout|setInterval)$/;
+
+function isStateful(node) {
+  if (ts.isFunctionLike(node)) return false;
+  if (ts.isCallExpression(node)) {
+    const callee = node.expression.name ?? node.expression;
+    if (statefulCall.test(callee.getText())) return true;
+  }
+  if (ts.isNewExpression(node)) {
+    const name = node.expression.getText();
+    if (/^(Page|Keeper|\w*Store)$/.test(name)) return true;
+  }
+  return ts.forEachChild(node, isStateful) === true;
+}
+
+/** A collection that starts empty is there to be filled. */
+function isEmptyCollection(node) {
+  return (
+    ts.isNewExpression(node) &&
+    /^(Map|Set)$/.test(node.expression.getText()) &&
+    (node.arguments?.length ?? 0) === 0
+  );
+}
+
+function findStatementProblem(statement) {
+  if (ts.isVariableStatement(statement)) {
+    const { flags, declarations } = statement.declarationList;
+    const values = declarations.flatMap(({ initializer }) => initializer ?? []);
+    const isVariable = (flags & ts.NodeFlags.Const) === 0;
+    if (isVariable || values.some(isStateful) || values.some(isEmptyCollection))
+      return 'state in a module: keep it in a store of the page, or in page.part()';
+    return undefined;
+  }
+  if (ts.isDeclarationStatement(statement)) return undefined;
+  return 'runs on import: call it from a constructor or from the start of the page';
+}
+
+/** `page.view.closeDialog` without a call compiles, but loses its `this`. */
+function isUnboundMethod(node, methods) {
+  if (!ts.isPropertyAccessExpression(node) || !methods.has(node.name.text)) return false;
+  const isCalled = ts.isCallExpression(node.parent) && node.parent.expression === node;
+  return !isCalled && /^(this\.)?page\.(?!address$|can$)\w+$/.test(node.expression.getText());
+}
+
+/**
+ * Returns one `path:line message` for each violation. `sources` maps the path of each file of the
+ * page to its text.
+ */
+export function findPageProblems(sources) {
+  const files = Object.entries(sources).map(([path, text]) =>
+    ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true),
+  );
+  const storeMethods = new Set(
+    files
+      .filter((file) => file.fileName.startsWith('src/ui/store/'))
+      .flatMap((file) => file.statements.filter(ts.isClassDeclaration))
+      .flatMap((store) => store.members.filter(ts.isMethodDeclaration))
+      .map((method) => method.name.getText()),
+  );
+  const problems = [];
+  function report(node, message) {
+    const file = node.getSourceFile();
+    const { line } = file.getLineAndCharacterOfPosition(node.getStart());
+    problems.push(`${file.fileName}:${line + 1} ${message}`);
+  }
+  function visit(node) {
+    if (ts.isVoidExpression(node)) report(node, 'void: hand a promise to page.errors.catch()');
+    if (isUnboundMethod(node, storeMethods))
+      report(node, 'a method that is passed on loses `this`: wrap it in an arrow function');
+    ts.forEachChild(node, visit);
+  }
+  for (const file of files) {
+    visit(file);
+    if (file.fileName in exceptions) continue;
+    for (const statement of file.statements) {
+      const problem = findStatementProblem(statement);
+      if (problem !== undefined) report(statement, problem);
+    }
+  }
+  return problems;
+}

@@ -1,0 +1,35 @@
+// The rules for src/ui find what they are meant to find, and nothing else.
+import { expect, it } from 'vitest';
+import { findPageProblems } from './page-rules.mjs';
+
+const problemsOf = (text: string) =>
+  findPageProblems({
+    'src/ui/store/view-store.ts': 'export class ViewStore { close() {} }',
+    'src/ui/panels/some.tsx': text,
+  });
+
+it.each([
+  ['export const store = createStore(() => ({}));', 'state in a module'],
+  ['const useDraft = create<Draft>()(persist(() => ({})));', 'state in a module'],
+  ['export const page = new Page(options);', 'state in a module'],
+  ['const stores = { view: new ViewStore() };', 'state in a module'],
+  ['const stop = store.subscribe(follow);', 'state in a module'],
+  ['let latest = 0;', 'state in a module'],
+  ['const listeners = new Set<() => void>();', 'state in a module'],
+  ['store.subscribe(follow);', 'runs on import'],
+  ['if (isWide()) start();', 'runs on import'],
+  ['const onClick = () => void save();', 'void'],
+  ['const button = () => <b onClick={page.view.close} />;', 'loses `this`'],
+])('refuses %s', (text, problem) => {
+  expect(problemsOf(text)).toEqual([expect.stringContaining(problem)]);
+});
+
+it.each([
+  "import './fonts.css'; export type { Page } from './page.ts';",
+  "const icons = new Map([['Pod', Box]]);",
+  "const Panel = lazy(() => import('./Panel.tsx'));",
+  'function follow(page: Page): void { let count = 0; page.run.subscribe(() => count++); }',
+  'const button = () => <b onClick={() => page.view.close()} />;',
+])('accepts %s', (text) => {
+  expect(problemsOf(text)).toEqual([]);
+});
