@@ -37,7 +37,7 @@ interface FailureProps extends Pick<PartProps, 'name' | 'close'> {
 export function Failure({ name, close, error, retry }: FailureProps) {
   const { t } = useTranslation();
   const part = t(`failure.parts.${name}`);
-  // Browsers remember a failed import(), and Vite a failed style sheet, so only a reload asks
+  // Chromium remembers a failed import(), and Vite a failed style sheet, so only a reload asks
   // again.
   const needsReload = isLoadError(error);
   const failure = (
