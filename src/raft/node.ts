@@ -286,6 +286,10 @@ export class RaftNode {
       conf: raft.conf,
     };
   }
+  /** The ticks without a leader after which this member campaigns. */
+  get electionTimeout(): number {
+    return this.raft.electionTimeout;
+  }
   get term(): number {
     return this.raft.term;
   }

@@ -31,6 +31,8 @@ export type EtcdEvent =
       readonly role: EtcdRole;
       readonly term: number;
       readonly leader: string;
+      /** How long it waits for a leader before it campaigns. It draws this anew in each term. */
+      readonly electionTimeoutMs: number;
     }
   /**
    * The member that received a request proposed it. `index` is the expected log index; `request` is

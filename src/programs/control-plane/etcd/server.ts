@@ -463,6 +463,7 @@ export class EtcdServer implements RunningMember, StateMachine, StateListener {
       role: this.node.isLearner ? 'learner' : state.role,
       term,
       leader: this.nameOf(state.leader),
+      electionTimeoutMs: this.node.electionTimeout * this.config.heartbeatMs,
     });
   }
 }

@@ -52,10 +52,13 @@ export type ApiserverEvent =
       readonly seats: number;
       readonly outcome: 'waited' | 'queue-full' | 'concurrency-limit' | 'time-out';
     }
+  /** `plugin` is `defaults` for the kind's own defaults. The objects are shared, not copied. */
   | {
       readonly type: 'apiserver.mutated';
       readonly plugin: string;
       readonly changes: readonly string[];
+      readonly before: unknown;
+      readonly after: unknown;
     }
   | { readonly type: 'apiserver.validated'; readonly kind: string }
   /** An admission policy was evaluated. `failures` does not depend on the binding's actions. */

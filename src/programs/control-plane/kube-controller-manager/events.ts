@@ -20,6 +20,8 @@ export type ControllerManagerEvent =
       readonly key: string;
       readonly message: string;
     }
+  /** Node lifecycle has started. A node that is silent for `graceMs` becomes NotReady. */
+  | { readonly type: 'controller.node-monitor'; readonly graceMs: number }
   /** Node lifecycle saw a node go silent, or come back. */
   | { readonly type: 'controller.node-silent' | 'controller.node-back'; readonly node: string }
   /** A zone changed state: `Normal`, `PartialDisruption`, `FullDisruption`. */

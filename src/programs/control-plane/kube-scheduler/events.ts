@@ -12,6 +12,18 @@ export interface NodeRefusal {
   readonly unresolvable: boolean;
 }
 
+/** An amount of the two resources that nearly every pod asks for. */
+export interface CpuAndMemory {
+  readonly cpuMilli: number;
+  readonly memoryBytes: number;
+}
+
+/** A node as the scheduler saw it, without the pod that it was placing. */
+export interface NodeRoom {
+  readonly allocatable: CpuAndMemory;
+  readonly requested: CpuAndMemory;
+}
+
 /** One whole scheduling cycle, kept in the view `decisions` and traced. */
 export interface Decision {
   readonly atMs: number;
@@ -35,6 +47,10 @@ export interface Decision {
   readonly scores: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** node -> sum of the weighted scores. */
   readonly totals: Readonly<Record<string, number>>;
+  /** What the pod asks for. */
+  readonly request: CpuAndMemory;
+  /** By node, for the chosen one and those in `filters` and `totals`. */
+  readonly room: Readonly<Record<string, NodeRoom>>;
   /** The text of the PodScheduled condition when no node was found. */
   readonly message: string;
   /** Where preemption made room, '' when it did not. */

@@ -1,8 +1,10 @@
 // The part of a scheduling cycle that is kept for "why there?". Its size is bounded, because the
 // trace keeps one for every pod.
 import type { Outcome, Scored } from './decide.ts';
-import type { Decision, NodeRefusal } from './events.ts';
+import type { CpuAndMemory, Decision, NodeRefusal } from './events.ts';
 import type { NodeInfo } from './node-info.ts';
+import type { PodInfo } from './pod-info.ts';
+import type { Resources } from './resources.ts';
 
 /** Up to this many feasible nodes are all listed, and as many refused ones. */
 const maxListed = 24;
@@ -60,4 +62,21 @@ export function explainFilters(
   const refusedCount =
     preFilterRefusal === undefined ? refused.size : nodes.length - feasible.length;
   return { filters: Object.fromEntries(filters), feasibleCount: feasible.length, refusedCount };
+}
+
+const amountOf = ({ milliCpu, memory }: Resources): CpuAndMemory => ({
+  cpuMilli: milliCpu,
+  memoryBytes: memory,
+});
+
+/** The pod's request, and the room on these nodes. Call it before the pod is assumed. */
+export function explainRoom(
+  pod: PodInfo,
+  nodes: readonly NodeInfo[],
+): Pick<Decision, 'request' | 'room'> {
+  const room = nodes.map(({ name, allocatable, requested }) => [
+    name,
+    { allocatable: amountOf(allocatable), requested: amountOf(requested) },
+  ]);
+  return { request: amountOf(pod.requests), room: Object.fromEntries(room) };
 }

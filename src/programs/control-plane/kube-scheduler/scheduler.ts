@@ -2,7 +2,7 @@
 // queue, and binds it, or says why not.
 import { ascending } from '#api/meta/order.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
-import { explainFilters, explainScores } from './explain.ts';
+import { explainFilters, explainRoom, explainScores } from './explain.ts';
 import type { Place } from '#api/core/volume-match.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
 import { sameJson } from '#api/meta/equality.ts';
@@ -160,9 +160,6 @@ export class Scheduler {
     const byName = [...best].sort((a, b) => ascending(a.name, b.name));
     const node = byName[this.host.randomFor(`node for ${info.key}`).below(byName.length)];
     if (node === undefined) return;
-    this.cache.assume(info, node.name);
-    const plan = this.planVolumes(info, node);
-    this.withdrawNomination(info.uid);
     const cause = this.decided({
       info,
       node: node.name,
@@ -171,6 +168,9 @@ export class Scheduler {
       nominated: '',
       ...(ranked === undefined ? {} : { ranked }),
     });
+    this.cache.assume(info, node.name);
+    const plan = this.planVolumes(info, node);
+    this.withdrawNomination(info.uid);
     this.host.trace.follow(cause);
     this.host.tasks.spawn(
       'bind',
@@ -346,15 +346,23 @@ export class Scheduler {
     readonly message: string;
     readonly nominated: string;
   }): number {
+    const nodes = this.cache.nodes();
+    const filtered = explainFilters(found.outcome, nodes);
+    const scored =
+      found.ranked === undefined
+        ? { scores: {}, totals: {} }
+        : explainScores(found.ranked, found.node);
+    const listed = nodes.filter(
+      ({ name }) => name === found.node || name in filtered.filters || name in scored.totals,
+    );
     const decision: Decision = {
       atMs: this.host.clock.nowMs(),
       pod: found.info.key,
       uid: found.info.uid,
       node: found.node,
-      ...explainFilters(found.outcome, this.cache.nodes()),
-      ...(found.ranked === undefined
-        ? { scores: {}, totals: {} }
-        : explainScores(found.ranked, found.node)),
+      ...filtered,
+      ...scored,
+      ...explainRoom(found.info, listed),
       message: found.message,
       nominated: found.nominated,
     };

@@ -13,4 +13,6 @@ export type KubeProxyEvent =
       readonly services: number;
       readonly endpoints: number;
       readonly changes: readonly string[];
+      /** The `ip:port` addresses that the cluster IP of each changed port now leads to. */
+      readonly backends: Readonly<Record<string, readonly string[]>>;
     };

@@ -177,6 +177,11 @@ export const kubeProxy: Program = {
           services: new Set(next.map((rule) => rule.name)).size,
           endpoints: countEndpoints(next),
           changes: changed,
+          backends: Object.fromEntries(
+            next
+              .filter(({ name, kind }) => kind === undefined && changed.includes(name))
+              .map(({ name, backends }) => [name, backends]),
+          ),
         });
       }
       syncedWallMs = host.clock.wallMs();

@@ -135,6 +135,8 @@ export class AdmissionChain implements Admission {
         type: 'apiserver.mutated',
         plugin: plugin.name,
         changes: mutation.changes,
+        before: current.object,
+        after: mutation.object,
       });
       current = { ...current, object: mutation.object };
       // After a policy or webhook mutates the object, the earlier plugins must run again.

@@ -107,6 +107,8 @@ export class RestStore {
         type: 'apiserver.mutated',
         plugin: 'defaults',
         changes: filled,
+        before: sent,
+        after: object,
       });
     object = yield* this.admission.mutate(
       admissionRequest(request, target, 'CREATE', object, undefined),

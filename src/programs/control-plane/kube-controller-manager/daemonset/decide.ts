@@ -6,7 +6,7 @@ import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { DaemonSet, DaemonSetStatus } from '#api/generated/apps-v1.ts';
 import type { Node, Pod, PodSpec, Taint, Toleration } from '#api/generated/core-v1.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
-import { scaled } from '../deployment/decide.ts';
+import { scaled } from '#api/apps/rollout-limits.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
 import { isAvailable, isReady, isTerminal, isTerminating } from '../shared/pods.ts';
 import { toleratesTaint } from '../shared/taints.ts';

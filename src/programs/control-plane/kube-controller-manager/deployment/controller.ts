@@ -8,7 +8,7 @@ import type { Task } from '#kernel/task.ts';
 import { claimObjects } from '../shared/adopt.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { controllerOf, ownerRef, ownerFinder } from '../shared/objects.ts';
-import { isRollingUpdate } from './decide.ts';
+import { isRollingUpdate } from '#api/apps/rollout-limits.ts';
 import { apiVersion, named, Rollout, type Dependencies } from './rollout.ts';
 
 const account = 'deployment-controller';

@@ -5,6 +5,7 @@ import type { PodTemplateSpec } from '#api/generated/core-v1.ts';
 import { canonicalText } from '#api/meta/hash.ts';
 import { ascending } from '#api/meta/order.ts';
 import { lastAppliedAnnotation, revisionAnnotation } from '#api/meta/well-known.ts';
+import { computeFenceposts, isRollingUpdate, replicasOf } from '#api/apps/rollout-limits.ts';
 
 const revisionHistoryAnnotation = 'deployment.kubernetes.io/revision-history';
 export const desiredReplicasAnnotation = 'deployment.kubernetes.io/desired-replicas';
@@ -18,43 +19,6 @@ const ownAnnotations = new Set([
   maxReplicasAnnotation,
   deprecatedRollbackTo,
 ]);
-
-export interface Fenceposts {
-  readonly surge: number;
-  readonly unavailable: number;
-}
-
-export function isRollingUpdate(deployment: Deployment): boolean {
-  return (deployment.spec.strategy?.type ?? 'RollingUpdate') === 'RollingUpdate';
-}
-
-export function replicasOf(object: Deployment | ReplicaSet): number {
-  return object.spec.replicas ?? 1;
-}
-
-/**
- * Percentages of the wanted replicas: surge is rounded up, unavailability down, and they are never
- * both zero.
- */
-export function computeFenceposts(deployment: Deployment): Fenceposts {
-  if (!isRollingUpdate(deployment)) return { surge: 0, unavailable: 0 };
-  const replicas = replicasOf(deployment);
-  const { maxSurge = '25%', maxUnavailable = '25%' } =
-    deployment.spec.strategy?.rollingUpdate ?? {};
-  const surge = scaled(maxSurge, replicas, Math.ceil);
-  const unavailable = scaled(maxUnavailable, replicas, Math.floor);
-  const either = surge === 0 && unavailable === 0 ? 1 : unavailable;
-  return { surge, unavailable: Math.min(either, replicas) };
-}
-
-export function scaled(
-  value: number | string,
-  total: number,
-  round: (value: number) => number,
-): number {
-  if (typeof value === 'number') return value;
-  return round((Number(value.replace('%', '')) * total) / 100);
-}
 
 /** Same template, hash label aside. */
 export function sameTemplate(one: PodTemplateSpec, other: PodTemplateSpec): boolean {

@@ -23,12 +23,11 @@ import {
   decideProportionalScales,
   desiredReplicasAnnotation,
   findNewReplicaSet,
-  isRollingUpdate,
   maxRevision,
   replicasAnnotations,
-  replicasOf,
   revisionOf,
 } from './decide.ts';
+import { isRollingUpdate, replicasOf } from '#api/apps/rollout-limits.ts';
 import {
   computeRolloutStatus,
   computeStatus,

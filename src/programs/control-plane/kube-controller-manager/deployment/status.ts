@@ -9,7 +9,8 @@ import type {
 import { findCondition, removeCondition } from '#api/meta/conditions.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { parseTime } from '#api/meta/time.ts';
-import { replicasOf, computeFenceposts, sum, availableOf, actualOf } from './decide.ts';
+import { sum, availableOf, actualOf } from './decide.ts';
+import { replicasOf, computeFenceposts } from '#api/apps/rollout-limits.ts';
 
 export function isComplete(deployment: Deployment, status: DeploymentStatus): boolean {
   const wanted = replicasOf(deployment);

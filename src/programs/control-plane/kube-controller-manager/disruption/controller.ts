@@ -13,7 +13,7 @@ import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { controllerOf } from '../shared/objects.ts';
 import { isActive, isReady } from '../shared/pods.ts';
-import { scaled } from '../deployment/decide.ts';
+import { scaled } from '#api/apps/rollout-limits.ts';
 
 const evictionTimeoutMs = 2 * 60_000;
 

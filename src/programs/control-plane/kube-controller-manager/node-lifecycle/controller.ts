@@ -16,6 +16,7 @@ import {
 } from './decide.ts';
 import { NodeEviction } from './eviction.ts';
 import { PodsNotReady } from './pods-not-ready.ts';
+import type { ControllerManagerEvent } from '../events.ts';
 
 export function startNodeLifecycleController(context: ControllerContext): void {
   const { flags } = context;
@@ -30,6 +31,7 @@ export function startNodeLifecycleController(context: ControllerContext): void {
       largeZone: flags.number('large-cluster-size-threshold', 50),
     },
   };
+  context.host.trace.emit<ControllerManagerEvent>({ type: 'controller.node-monitor', graceMs });
   const client = context.client('node-controller');
   const recorder = context.recorder('node-controller', client);
   const nodes = context.informer(refs.nodes);
