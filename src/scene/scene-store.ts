@@ -146,9 +146,17 @@ export class SceneStore {
    * The records as they were just before `atMs`; undefined if the log no longer knows that exactly.
    */
   recordsBefore(atMs: number): readonly SceneRecord[] | undefined {
-    if (atMs <= this.coarseUntilMs) return undefined;
+    return atMs <= this.coarseUntilMs ? undefined : this.undoing((ms) => ms >= atMs);
+  }
+
+  /** The records once everything up to `atMs` had happened. Old times are rounded to seconds. */
+  recordsAt(atMs: number): readonly SceneRecord[] {
+    return this.undoing((ms) => ms > atMs);
+  }
+
+  private undoing(isLater: (atMs: number) => boolean): readonly SceneRecord[] {
     const records = new Map<string, SceneRecord | undefined>(this.live);
-    const later = this.history().filter((entry) => entry.atMs >= atMs);
+    const later = this.history().filter((entry) => isLater(entry.atMs));
     for (const { changes } of later.reverse())
       for (const [id, { before }] of changes) records.set(id, before);
     return [...records.values()].filter((record) => record !== undefined);

@@ -29,6 +29,11 @@ import type { Story } from './story/story.ts';
 import type { TracedEvent } from './describe-event.ts';
 import { TraceStore } from './trace-store.ts';
 import { leadsTo, stepsOf, why, type WhyStep } from './why.ts';
+import { closeUpOf, type CloseUp } from './closeups/close-up.ts';
+import { EventLog } from './closeups/event-log.ts';
+import { RequestLog } from './closeups/request-log.ts';
+import { Snapshot, type History } from './closeups/snapshot.ts';
+import type { Subject } from './closeups/subject.ts';
 
 export interface SceneSetup {
   readonly epochMs: number;
@@ -51,6 +56,8 @@ export class Scene {
   readonly store: SceneStore;
   readonly keys = new KeyStore();
   readonly observations = new Observations();
+  private readonly log = new EventLog();
+  private readonly requests = new RequestLog(this.trace);
   readonly moments: Moments;
   readonly flows = new Map<EventId, Flow>();
   readonly stories: Stories;
@@ -79,7 +86,13 @@ export class Scene {
     this.store = new SceneStore();
     this.moments = new Moments(this.trace, (event, moment) => this.stories.moment(event, moment));
     this.stories = new Stories(
-      { trace: this.trace, store: this.store, keys: this.keys, observations: this.observations },
+      {
+        trace: this.trace,
+        store: this.store,
+        keys: this.keys,
+        observations: this.observations,
+        requests: this.requests,
+      },
       (atMs) => this.applicationAt(atMs),
     );
     this.stored = new StoreFold(this.keys);
@@ -120,7 +133,9 @@ export class Scene {
     }
     this.wires.sweep(context);
     this.fold(event, type, source);
-    if (!ofStore) this.observations.see(event);
+    this.log.see(event);
+    if (ofStore) this.requests.see(event);
+    else this.observations.see(event);
     if (root !== 0) {
       const flow = this.flows.get(root);
       if (flow !== undefined && !isRoot) flow.see(event);
@@ -170,7 +185,10 @@ export class Scene {
     this.trace.add(event, false);
     const message = event.data as MessageEvent;
     if (message.note === 'TLS finished') this.identify(event, message);
-    if (message.family === 'raft') this.stories.raft(event, message);
+    if (message.family === 'raft') {
+      this.log.seeRaft(event, message);
+      this.stories.raft(event, message);
+    } else this.requests.see(event);
     if (message.family === 'data') {
       this.observations.seeMessage(event.atMs, message);
       this.stories.message(event, message);
@@ -290,6 +308,25 @@ export class Scene {
     );
   }
 
+  /**
+   * The model of a close-up at a virtual time, or undefined if its subject does not exist then.
+   * With `event`, a step's own, the later events of the same instant are left out.
+   */
+  closeUp(subject: Subject, atMs: number, event?: EventId): CloseUp | undefined {
+    const history: History = {
+      epochMs: this.context.epochMs,
+      keys: this.keys,
+      log: this.log,
+      requests: this.requests,
+      recordsAt: (time) => this.store.recordsAt(time),
+      applicationAt: (time) => this.applicationAt(time),
+      eventsOfPod: (pod) =>
+        (this.podHistories.get(pod) ?? []).flatMap((id) => this.trace.event(id) ?? []),
+      historyOf: (uid, container, time) => this.observations.historyOf(uid, container, time),
+    };
+    return closeUpOf(new Snapshot(history, atMs, this.trace.event(event ?? 0)), subject);
+  }
+
   takeFlights(): readonly TraceEvent[] {
     if (this.flights.length === 0) return noEvents;
     const flights = this.flights;
@@ -354,7 +391,7 @@ export class Scene {
 const sourceOf = memoize((type: string): string => type.slice(0, type.indexOf('.')));
 const noEvents: readonly TraceEvent[] = [];
 const podEventSources = new Set(['scheduler', 'kubelet', 'containerd', 'calico']);
-const maxPodHistory = 60;
+const maxPodHistory = 120;
 const maxRevisions = 100_000;
 
 /**

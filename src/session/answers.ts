@@ -15,6 +15,7 @@ import type { PacketPath } from './packet-path.ts';
 import type { InFlightMessage, LostWrites, Query, Landmark, TrialOutcome } from './protocol.ts';
 import type { YamlProblem } from './yaml-check.ts';
 import type { Offer } from './yaml-completion.ts';
+import type { CloseUp } from '#scene/closeups/close-up.ts';
 
 /** One version of a key in etcd. The value of a deleted key is null. */
 export interface KeyVersion {
@@ -59,6 +60,7 @@ export interface Answers {
   readonly 'check-yaml': { readonly problems: readonly YamlProblem[] };
   readonly 'complete-yaml': readonly Offer[];
   readonly apps: Apps;
+  readonly 'close-up': CloseUp | undefined;
   readonly access: readonly Grant[];
   readonly run: Run;
   readonly hash: string;

@@ -4,7 +4,7 @@ import { isEmptyDiff } from '#scene/diff.ts';
 import type { SceneDiff } from '#scene/records.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Player } from './player.ts';
-import type { Flight, Frame, FromSession } from './protocol.ts';
+import type { Flight, Frame, FromSession, ShownStory } from './protocol.ts';
 
 /** Real milliseconds between two frames, unless one must come at once. */
 const frameMs = 15;
@@ -68,7 +68,7 @@ export class Frames {
     const { store } = live.scene;
     const diff: SceneDiff = player.isPast ? store.moveTo(player.shownMs) : store.moveToEnd();
     this.measure(sinceMs);
-    const story = player.told.takeUpdate(player.findStory, player.isSearching);
+    const story = withCloseUp(live, player.told.takeUpdate(player.findStory, player.isSearching));
     const frame: Frame = {
       seq: ++this.seq,
       nowMs: player.shownMs,
@@ -120,4 +120,11 @@ export class Frames {
 function flightOf(event: TraceEvent): Flight {
   const { from, to, family, note, arriveMs, lost } = event.data as MessageEvent;
   return { id: event.id, from, to, family, note, departMs: event.atMs, arriveMs, lost };
+}
+
+/** Adds the model of the step's close-up, so that picture and sentence change together. */
+function withCloseUp({ scene }: LiveRun, told: ShownStory | null | undefined) {
+  const step = told?.story.steps.at(-1);
+  if (!told || step?.closeUp === undefined) return told;
+  return { ...told, closeUp: scene.closeUp(step.closeUp, step.atMs, step.event) };
 }

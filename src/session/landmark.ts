@@ -11,9 +11,9 @@ export function makeLandmark(live: LiveRun, atMs: number, told: ToldStep | undef
   const step = steps.at(-1);
   if (origin === undefined || step === undefined) return { digest: computeDigest(live, atMs) };
   const tells = step.sentence.key;
-  const closeUp = story?.partOf === undefined ? {} : { object: story.subjects?.[0] };
+  const teller = story?.partOf === undefined ? {} : { object: story.subjects?.[0] };
   return {
-    story: { ...origin, ...closeUp, tells, repeat: stepsThatTell(steps, tells).length - 1 },
+    story: { ...origin, ...teller, tells, repeat: stepsThatTell(steps, tells).length - 1 },
     digest: computeDigest(live, step.atMs),
   };
 }
@@ -43,8 +43,8 @@ export function findLandmark(
       isStepAhead: root === undefined,
       differs: differsAt(atMs),
     };
-  const closeUp = whole?.closeUps?.find(({ object }) => object === place.object);
-  const story = place.object === undefined ? whole : closeUp && live.scene.story(closeUp.root);
+  const teller = whole?.objectStories?.find(({ object }) => object === place.object);
+  const story = place.object === undefined ? whole : teller && live.scene.story(teller.root);
   if (story === undefined)
     return {
       told: undefined,

@@ -9,6 +9,8 @@ import type { SceneDiff, SceneRecord } from '#scene/records.ts';
 import type { Story } from '#scene/story/story.ts';
 import type { Stored } from '#scene/folds/stored-object.ts';
 import type { Moment } from '#scene/moments.ts';
+import type { CloseUp } from '#scene/closeups/close-up.ts';
+import type { Subject } from '#scene/closeups/subject.ts';
 
 /**
  * A step of a story. Event numbers and step numbers change from release to release, so it uses
@@ -182,6 +184,8 @@ export type Query =
     }
   /** The application's picture and its problems. */
   | ({ readonly query: 'apps' } & AppsQuestion)
+  /** The model of a close-up at the moment shown. */
+  | { readonly query: 'close-up'; readonly subject: Subject }
   /** The permissions of a service account, a binding or a role. `of` is `Kind/namespace/name`. */
   | { readonly query: 'access'; readonly of: string }
   /**
@@ -313,6 +317,8 @@ export interface ShownStory {
    * there.
    */
   readonly sinceMs: number;
+  /** The close-up of the current step, or at the story's end that of its last step. */
+  readonly closeUp?: CloseUp | undefined;
   /** The story's end is shown, no step any more. */
   readonly isAtEnd: boolean;
   /** The player is running ahead to find the next step. */

@@ -71,6 +71,8 @@ const answerers: Answerers = {
     );
   },
   story: ({ scene }, { root }) => scene.story(root),
+  'close-up': ({ scene, nowMs }, { subject }, atMs) =>
+    scene.closeUp(subject, Math.min(atMs, nowMs)),
   run: (live) => live.run,
   series: (live) => computeSeries(live.scene.store.history()),
   hash: (live) => live.world.hash,

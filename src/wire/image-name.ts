@@ -66,3 +66,9 @@ export function registryMachineOf(registry: string): string {
     ? 'registry.k8s.io'
     : 'quay.io';
 }
+
+/** Whether two names mean one image, such as `nginx` and `docker.io/library/nginx:latest`. */
+export function isSameImage(a: string, b = ''): boolean {
+  const [one, other] = [parseImageName(a), parseImageName(b)];
+  return 'canonical' in one && 'canonical' in other && one.canonical === other.canonical;
+}

@@ -7,7 +7,7 @@ import type { Flow } from '../flow.ts';
 import type { ObjectChange } from '../folds/etcd.ts';
 import { objectOfKey, type TracedEvent } from '../describe-event.ts';
 import { etcdAfter } from './faults/etcd-group.ts';
-import { FileTeller, hasCloseUp } from './file-teller.ts';
+import { FileTeller, hasOwnStory } from './file-teller.ts';
 import { JudgedTeller } from './judged-teller.ts';
 import { Manifest } from './manifest.ts';
 import { beginsRequest, RequestTeller } from './request-teller.ts';
@@ -16,8 +16,9 @@ import { shortMachine, shortPod, spokenName } from './names.ts';
 import { isClient, isRead, requestOf, type Received, type Request } from './request.ts';
 import { isBusy, sequelOf } from './sequels/sequels.ts';
 import type { Sequel } from './sequels/sequel.ts';
-import { machineThing, partThing, type Thing } from './story.ts';
+import { machineThing, partThing, type Thing, type StoryStep } from './story.ts';
 import { letter, text, type Params, type StoryContext } from './teller.ts';
+import type { Subject } from '../closeups/subject.ts';
 
 const mostStored = 4;
 /** Refusals that have a sentence of their own. */
@@ -32,6 +33,8 @@ export class CommandTeller extends JudgedTeller {
    */
   private lead: Request | undefined;
   private readonly open: Request[] = [];
+  /** The latest request that was stored. */
+  private written: Request | undefined;
   private sequel: Sequel | undefined;
   private stored = 0;
   /** The first write's index in etcd's log. */
@@ -67,6 +70,16 @@ export class CommandTeller extends JudgedTeller {
   }
   protected override get rest(): readonly Hop[] {
     return [...this.flow.hops];
+  }
+
+  protected override closeUpFor(step: StoryStep): Subject | undefined {
+    const { beat, sentence } = step;
+    const arrival = (this.written ?? this.lead)?.id;
+    if (arrival === undefined) return undefined;
+    if (sentence.key === 'check.defaults') return { name: 'request', arrival, gate: 'mutate' };
+    if (['ask', 'check', 'answer'].includes(beat)) return { name: 'request', arrival };
+    if (beat === 'record' || sentence.key.startsWith('record.')) return { name: 'write', arrival };
+    return beat === 'result' ? super.closeUpFor(step) : this.sequel?.closeUpFor(step);
   }
 
   private get isFromOutside(): boolean {
@@ -115,7 +128,7 @@ export class CommandTeller extends JudgedTeller {
       write !== undefined &&
       write.verb !== 'delete' &&
       !this.isDryRun &&
-      (manifest.chart !== undefined || manifest.objects.filter(hasCloseUp).length > 1)
+      (manifest.chart !== undefined || manifest.objects.filter(hasOwnStory).length > 1)
     )
       context.adopt(new FileTeller(root, context, manifest, event));
     else if (beginsRequest(event.data as TracedEvent) && !this.isFromOutside)
@@ -183,6 +196,7 @@ export class CommandTeller extends JudgedTeller {
 
   private received(event: TraceEvent, request: Request): void {
     this.open.push(request);
+    if (this.stored < mostStored) this.context.requests.follow(request, event.atMs);
     if (this.lead !== undefined) {
       // A file may start with passive objects. Switch to the first one that has visible
       // consequences.
@@ -221,6 +235,7 @@ export class CommandTeller extends JudgedTeller {
     const arrival = trace.event(trace.ancestor(event.id, 'apiserver.received', 4));
     if (arrival === undefined) return;
     this.lead = requestOf(this.context, arrival, arrival.data as Received);
+    this.context.requests.follow(this.lead, arrival.atMs, [event]);
     this.refusal = 401;
     this.renew();
     this.tell(
@@ -270,7 +285,8 @@ export class CommandTeller extends JudgedTeller {
         this.defaults += data.changes.length;
         return;
       case 'apiserver.validated':
-        tell(this.defaults > 0 ? 'check.defaults' : 'check.fields');
+        if (this.defaults > 0) tell('check.defaults');
+        tell('check.fields');
         return;
       case 'apiserver.refused':
         // A disruption budget only delays a drain.
@@ -337,7 +353,7 @@ export class CommandTeller extends JudgedTeller {
     if (request === undefined) return;
     this.open.splice(at, 1);
     if (!['', 'scale', 'eviction'].includes(request.subresource)) return;
-    this.stored++;
+    if (++this.stored <= mostStored) this.written = request;
     // The story of a drain tells of evictions itself.
     if (request.subresource === 'eviction') return;
     const server = partThing(request.server, 'kube-apiserver');

@@ -14,16 +14,25 @@ import type { Request } from './request.ts';
 import { Owned } from './sequels/owned.ts';
 import type { Sequel } from './sequels/sequel.ts';
 import { awaitedKinds, isBusy, sequelOf } from './sequels/sequels.ts';
-import { machineThing, objectThing, partThing, podThing, type Row, type Story } from './story.ts';
+import {
+  machineThing,
+  objectThing,
+  partThing,
+  podThing,
+  type Row,
+  type Story,
+  type StoryStep,
+} from './story.ts';
 import { letter, text, type StoryContext } from './teller.ts';
 import { thingsOf, type Judged } from './verdict.ts';
+import type { Subject } from '../closeups/subject.ts';
 
-const maxCloseUps = 40;
+const maxObjectStories = 40;
 /** By then the controllers and the scheduler have done what they can do at once. */
 const reactionMs = 400;
 
 const isWorkload = (ref: Ref): boolean => Object.hasOwn(templateFields, parseRef(ref).kind);
-export const hasCloseUp = (ref: Ref): boolean =>
+export const hasOwnStory = (ref: Ref): boolean =>
   isWorkload(ref) || Object.hasOwn(awaitedKinds, parseRef(ref).kind);
 
 /** `12 × Deployment, 11 × Service`: the most frequent first. */
@@ -41,7 +50,7 @@ function tally(words: readonly string[], format: (word: string, count: number) =
 export class FileTeller extends JudgedTeller {
   private readonly manifest: Manifest;
   private readonly server: string;
-  private readonly closeUps: CloseUp[] = [];
+  private readonly objectStories: ObjectTeller[] = [];
   private readonly owners: Owned[] = [];
   /** The node of each new pod by `namespace/name`; '' while it has none. */
   private readonly pods = new Map<string, string>();
@@ -84,8 +93,8 @@ export class FileTeller extends JudgedTeller {
     });
   }
   protected override get extras(): Partial<Story> {
-    const closeUps = this.closeUps.map(({ root, object }) => ({ root: root.id, object }));
-    return { ...super.extras, picture: 'apps', onMachines: ['choose'], closeUps };
+    const objectStories = this.objectStories.map(({ root, object }) => ({ root: root.id, object }));
+    return { ...super.extras, picture: 'apps', onMachines: ['choose'], objectStories };
   }
 
   override see(event: TraceEvent): void {
@@ -139,15 +148,15 @@ export class FileTeller extends JudgedTeller {
 
   private follow(event: TraceEvent, request: Request): void {
     const ref = this.manifest.refOf(request);
-    if (ref === undefined || !hasCloseUp(ref) || request.verb === 'delete') return;
+    if (ref === undefined || !hasOwnStory(ref) || request.verb === 'delete') return;
     if (isWorkload(ref)) this.owners.push(new Owned(request, this.context.store.records()));
-    const closeUp =
-      this.closeUps.length < maxCloseUps
-        ? new CloseUp(event, this.context, request, ref, this.root)
+    const teller =
+      this.objectStories.length < maxObjectStories
+        ? new ObjectTeller(event, this.context, request, ref, this.root)
         : undefined;
-    if (closeUp?.isWorthTelling !== true) return;
-    this.closeUps.push(closeUp);
-    this.context.adopt(closeUp);
+    if (teller?.isWorthTelling !== true) return;
+    this.objectStories.push(teller);
+    this.context.adopt(teller);
   }
 
   private tellPods(event: TraceEvent): void {
@@ -211,7 +220,7 @@ export class FileTeller extends JudgedTeller {
  * One object of the file, told as if it had been applied alone. Its root is the arrival of its
  * request.
  */
-class CloseUp extends JudgedTeller {
+class ObjectTeller extends JudgedTeller {
   readonly object: Ref;
   private readonly sequel: Sequel;
   private readonly whole: TraceEvent;
@@ -228,6 +237,7 @@ class CloseUp extends JudgedTeller {
     this.whole = whole;
     this.sequel = sequelOf(this, request, '');
     this.subjects.set(object, true);
+    context.requests.follow(request, root.atMs);
     const [laptop, server] = [
       machineThing(whole.machine),
       partThing(request.server, 'kube-apiserver'),
@@ -263,6 +273,11 @@ class CloseUp extends JudgedTeller {
       picture: isWorkload(this.object) ? 'machines' : 'apps',
       partOf: this.whole.id,
     };
+  }
+
+  protected override closeUpFor(step: StoryStep): Subject | undefined {
+    if (step.beat === 'ask') return { name: 'request', arrival: this.root.id };
+    return step.beat === 'result' ? super.closeUpFor(step) : this.sequel.closeUpFor(step);
   }
 
   override see(event: TraceEvent): void {

@@ -1,11 +1,13 @@
 // A story about objects that somebody wrote. Its steps may propose a conclusion, but it ends only
 // when every object has settled, and it ends well only if no problem stands.
 import type { TraceEvent } from '#kernel/world.ts';
-import { parseRef, type Ref } from '../apps/catalog.ts';
+import { parseRef, refOf, type Ref } from '../apps/catalog.ts';
 import type { Problem } from '../apps/problem.ts';
-import type { Row, Story } from './story.ts';
+import { objectThing, podThing, type Row, type Story, type StoryStep } from './story.ts';
 import { Teller, type Conclusion } from './teller.ts';
 import { dwellOf, problemsOf, rowOf, sentenceOf, thingsOf, type Judged } from './verdict.ts';
+import type { Subject } from '../closeups/subject.ts';
+import { subjectOf } from '../closeups/subject-of.ts';
 
 /** The story gives up on objects after nothing has changed for this long. */
 const patienceMs = 150_000;
@@ -27,6 +29,24 @@ export abstract class JudgedTeller extends Teller {
 
   protected override get extras(): Partial<Story> {
     return { subjects: [...this.subjects.keys()], rows: this.isOver ? this.rows : [] };
+  }
+
+  protected override closeUpFor(step: StoryStep): Subject | undefined {
+    if (step.beat !== 'result') return undefined;
+    // A problem lights its object first, and then what it affects. A pod tells the most.
+    const records = [...this.context.store.records()].filter((record) => {
+      if (record.table === 'pod')
+        return (
+          step.lit.includes(podThing(`${record.namespace}/${record.name}`)) &&
+          record.mark !== 'ready'
+        );
+      return (
+        record.table === 'object' &&
+        step.lit[0] === objectThing(refOf(record.kind, record.namespace, record.name))
+      );
+    });
+    const record = records.find(({ table }) => table === 'pod') ?? records[0];
+    return record && subjectOf(record);
   }
 
   protected override conclude(conclusion: Conclusion): void {

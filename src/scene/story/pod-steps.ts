@@ -2,12 +2,13 @@
 // the others.
 import { ascending } from '#api/meta/order.ts';
 import type { TraceEvent } from '#kernel/world.ts';
-import { parseImageName, registryMachineOf } from '#wire/image-name.ts';
+import { isSameImage, registryMachineOf } from '#wire/image-name.ts';
 import type { TracedEvent } from '../describe-event.ts';
 import { listOf, shortImage, shortMachine, shortPod } from './names.ts';
 import { candidatesOf, reasonOf, type Decided } from './placement.ts';
-import { machineThing, partThing, podThing, type Thing } from './story.ts';
+import { machineThing, partThing, podThing, type StoryStep, type Thing } from './story.ts';
 import { letter, type Teller } from './teller.ts';
+import type { Subject } from '../closeups/subject.ts';
 
 /** Why the pod that is followed does not get ready. */
 export type Stuck = 'nowhere' | 'image' | 'registry' | 'limit' | 'password' | 'crash' | 'unready';
@@ -25,6 +26,9 @@ const pullProblems = [
   // Registries do not tell a private image from a missing one.
   ['password', /denied|unauthorized|authorization failed/i],
 ] as const;
+
+/** The steps about a container that has already run. */
+const lifeSteps = new Set(['run.died', 'run.ended', 'run.wait-crash', 'leave.asked']);
 
 type Of<T extends TracedEvent['type']> = TracedEvent & { readonly type: T };
 
@@ -361,7 +365,11 @@ function reasonsOf({ filters }: Decided): string {
   return most?.[0] ?? '';
 }
 
-function isSameImage(a: string, b = ''): boolean {
-  const [one, other] = [parseImageName(a), parseImageName(b)];
-  return 'canonical' in one && 'canonical' in other && one.canonical === other.canonical;
+/** The close-up for a step about one pod's node, start or end. Undefined for any other step. */
+export function podCloseUp({ lit, sentence: { key } }: StoryStep): Subject | undefined {
+  const pod = lit.find((thing) => thing.startsWith('pod:'))?.slice('pod:'.length);
+  if (pod === undefined) return undefined;
+  if (key.startsWith('choose.')) return { name: 'choice', pod, isFiltering: key === 'choose.open' };
+  if (lifeSteps.has(key)) return { name: 'life', pod };
+  return key.startsWith('run.') || key === 'report.ready' ? { name: 'start', pod } : undefined;
 }

@@ -13,9 +13,18 @@ import { enforcesPolicies } from '../apps/add-ons.ts';
 import type { TracedEvent } from '../describe-event.ts';
 import { thingsOf } from './verdict.ts';
 import { shortMachine, shortPod } from './names.ts';
-import { machineThing, objectThing, partThing, podThing, type Story, type Thing } from './story.ts';
+import {
+  machineThing,
+  objectThing,
+  partThing,
+  podThing,
+  type Story,
+  type Thing,
+  type StoryStep,
+} from './story.ts';
 import { letter, Teller, text, type Params, type StoryContext } from './teller.ts';
 import { problemsOf, sentenceOf, type Judged } from './verdict.ts';
+import type { Subject } from '../closeups/subject.ts';
 
 const maxCallSteps = 6;
 
@@ -58,6 +67,13 @@ export class RequestTeller extends Teller {
   }
   protected override get extras(): Partial<Story> {
     return { picture: 'apps' };
+  }
+
+  protected override closeUpFor(step: StoryStep): Subject | undefined {
+    const thing = (prefix: string) => step.lit.findLast((each) => each.startsWith(prefix));
+    const ref = thing('object:Service/')?.slice('object:'.length);
+    if (ref === undefined || step.beat !== 'service') return undefined;
+    return { name: 'service', ref, focus: 'rules', pod: thing('pod:')?.slice('pod:'.length) ?? '' };
   }
 
   override see(event: TraceEvent): void {

@@ -69,7 +69,7 @@ export class Stories {
   private begin(teller: Teller): void {
     this.tellers.get(teller.root.id)?.stop();
     this.tellers.set(teller.root.id, teller);
-    // A file's close-ups count with their file.
+    // The stories of a file's objects count with their file.
     const inputOf = ({ root }: Teller) => this.context.trace.root(root.id) || root.id;
     const inputs = [...new Set([...this.awake, teller].map(inputOf))].slice(-mostAwake);
     for (const each of this.awake) if (!inputs.includes(inputOf(each))) each.stop();

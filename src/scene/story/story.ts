@@ -5,6 +5,7 @@ import type { Ref } from '../apps/catalog.ts';
 import type { Hop } from '../flow/hop-list.ts';
 import type { Sentence } from '../sentences.ts';
 import type { EventId } from '#kernel/host.ts';
+import type { Subject } from '../closeups/subject.ts';
 
 /**
  * Something in the picture that a step speaks of: `machine:w2-k8s`, `part:m-k8s/kube-scheduler` (a
@@ -40,8 +41,8 @@ export interface StoryStep {
   readonly sentence: Sentence;
   readonly lit: readonly Thing[];
   readonly letters: readonly Letter[];
-  /** The controller whose decision the step tells, such as `replicaset`. */
-  readonly loop?: string | undefined;
+  /** The mechanism that the step is about. Without one, the map has the whole stage. */
+  readonly closeUp?: Subject | undefined;
 }
 
 /** Something to do, with the words for its button. */
@@ -97,7 +98,7 @@ export interface Story {
   /**
    * The stories of the single workloads of a file. Each of them names the file's story in `partOf`.
    */
-  readonly closeUps?: readonly { readonly root: EventId; readonly object: Ref }[];
+  readonly objectStories?: readonly { readonly root: EventId; readonly object: Ref }[];
   readonly partOf?: EventId;
   /** The picture that shows it best. */
   readonly picture?: 'machines' | 'apps';

@@ -20,6 +20,8 @@ import {
   type Thing,
 } from './story.ts';
 import type { Judged } from './verdict.ts';
+import type { RequestLog } from '../closeups/request-log.ts';
+import type { Subject } from '../closeups/subject.ts';
 
 /** The stores that a teller may read in addition to its events. */
 export interface StoryContext {
@@ -27,6 +29,7 @@ export interface StoryContext {
   readonly store: SceneStore;
   readonly keys: KeyStore;
   readonly observations: Observations;
+  readonly requests: RequestLog;
   /**
    * The application and its problems at this event. It reads every stored object, so ask rarely.
    */
@@ -108,6 +111,11 @@ export abstract class Teller {
     return [];
   }
 
+  /** The close-up that shows a step. */
+  protected closeUpFor(_step: StoryStep): Subject | undefined {
+    return undefined;
+  }
+
   /** False when the story has gone on to a later beat: it never goes back. */
   tell(
     event: TraceEvent,
@@ -123,17 +131,9 @@ export abstract class Teller {
       (last !== undefined && this.beats.indexOf(beat) < this.beats.indexOf(last.beat))
     )
       return false;
-    const data = event.data as TracedEvent;
-    const loop = data.type === 'controller.decided' ? data.controller : undefined;
-    this.steps.push({
-      event: event.id,
-      atMs: event.atMs,
-      beat,
-      sentence: text(key, params),
-      lit,
-      letters,
-      loop,
-    });
+    const sentence = text(key, params);
+    const step = { event: event.id, atMs: event.atMs, beat, sentence, lit, letters };
+    this.steps.push({ ...step, closeUp: this.closeUpFor(step) });
     this.context.trace.keep(event);
     this.renew();
     return true;

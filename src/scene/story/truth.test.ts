@@ -37,8 +37,8 @@ it('tells the download of the followed pod, although its node pulls another imag
   const file = [application('db').replace('nginx:1.27', 'postgres:17'), application('web')].join(
     '---\n',
   );
-  const { closeUps = [] } = bench.story(bench.apply(file)) ?? {};
-  const downloads = closeUps.map(({ root }) =>
+  const { objectStories = [] } = bench.story(bench.apply(file)) ?? {};
+  const downloads = objectStories.map(({ root }) =>
     bench.story(root)?.steps.find(({ sentence }) => sentence.key === 'run.pulled'),
   );
   expect(downloads.map((step) => step?.sentence.params['image'])).toEqual(['postgres', 'nginx']);

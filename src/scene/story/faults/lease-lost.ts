@@ -10,6 +10,7 @@ import { followersOf } from '../leaders.ts';
 import { listOf, shortMachine, shortPod } from '../names.ts';
 import { partThing, podThing, type Offer, type Thing } from '../story.ts';
 import { letter, Teller, text, type StoryContext } from '../teller.ts';
+import type { Subject } from '../../closeups/subject.ts';
 
 export type Elected = 'kube-scheduler' | 'kube-controller-manager';
 
@@ -66,6 +67,10 @@ export class LeaseLost extends Teller {
     return this.standbys.length === 0 && this.how === 'freeze'
       ? ['leader-stops', 'nobody']
       : ['leader-stops', 'lease-out', 'successor'];
+  }
+
+  protected override closeUpFor(): Subject | undefined {
+    return { name: 'lease', program: this.program };
   }
 
   override see(event: TraceEvent): void {

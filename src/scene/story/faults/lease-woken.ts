@@ -7,6 +7,7 @@ import { shortMachine } from '../names.ts';
 import { partThing, type Thing } from '../story.ts';
 import { Teller, text, type StoryContext } from '../teller.ts';
 import type { Elected } from './lease-lost.ts';
+import type { Subject } from '../../closeups/subject.ts';
 
 export class LeaseWoken extends Teller {
   protected readonly beats = ['wakes', 'steps-down'];
@@ -38,6 +39,10 @@ export class LeaseWoken extends Teller {
   }
   protected get title(): Sentence {
     return text('title.lease-woken', this.names);
+  }
+
+  protected override closeUpFor(): Subject | undefined {
+    return { name: 'lease', program: this.program };
   }
 
   override see(event: TraceEvent): void {

@@ -5,15 +5,15 @@ import type { Sentence } from '../../sentences.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { leaderOf } from '../leaders.ts';
 import { listOf, shortMachine } from '../names.ts';
-import { machineThing, partThing, type Offer, type Thing } from '../story.ts';
+import { machineThing, partThing, type Offer, type Thing, type StoryStep } from '../story.ts';
 import { letter, Teller, text, type StoryContext } from '../teller.ts';
 import type { EtcdGroup } from './etcd-group.ts';
 import { tellSameSide } from './same-side.ts';
+import { elected, type Subject } from '../../closeups/subject.ts';
 
 export type Loss = 'off' | 'cut' | 'freeze' | 'kill';
 
 const etcd = (machine: string): Thing => partThing(machine, 'etcd');
-const elected = ['kube-scheduler', 'kube-controller-manager'] as const;
 
 export class MemberLost extends Teller {
   private readonly how: Loss;
@@ -80,6 +80,12 @@ export class MemberLost extends Teller {
     return beats;
   }
 
+  protected override closeUpFor(step: StoryStep): Subject | undefined {
+    if (step.beat !== 'deputies') return { name: 'election' };
+    const program = elected.find((each) => step.sentence.key === `member.${each}`);
+    return program && { name: 'lease', program };
+  }
+
   override raft(event: TraceEvent, { from, to, note, lost }: MessageEvent): void {
     const isLost = from.machine === this.lost;
     if (lost && isLost && note === 'heartbeat' && this.hasLed && this.once('calls')) {
@@ -112,6 +118,7 @@ export class MemberLost extends Teller {
     if (/^(pre-)?vote for term/.test(note)) {
       if (!isLost) this.asksForVotes(event, from.machine);
       else if (lost) this.asksInVain(event);
+      if (!isLost && note.startsWith('vote')) this.campaigns(event, from.machine);
     }
   }
 
@@ -124,6 +131,21 @@ export class MemberLost extends Teller {
       'election',
       'member.asks',
       { ...this.names, next: shortMachine(candidate), seconds },
+      [etcd(candidate)],
+      others.slice(0, 3).map((each) => letter(etcd(candidate), etcd(each), 'would-you')),
+    );
+  }
+
+  /** A majority has answered the pre-vote with yes. */
+  private campaigns(event: TraceEvent, candidate: string): void {
+    if (!this.hasLed || !this.once('campaigns')) return;
+    this.voters.clear();
+    const others = this.group.together.filter((each) => each !== candidate);
+    this.tell(
+      event,
+      'election',
+      'member.campaigns',
+      { next: shortMachine(candidate) },
       [etcd(candidate)],
       others.slice(0, 3).map((each) => letter(etcd(candidate), etcd(each), 'vote-for-me')),
     );

@@ -3,10 +3,11 @@ import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
 import type { Sentence } from '../../sentences.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { shortMachine } from '../names.ts';
-import { machineThing, partThing, type Offer, type Thing } from '../story.ts';
+import { machineThing, partThing, type Offer, type Thing, type StoryStep } from '../story.ts';
 import { letter, Teller, text, type StoryContext } from '../teller.ts';
 import type { EtcdGroup } from './etcd-group.ts';
 import { runningPods } from './running-pods.ts';
+import { elected, type Subject } from '../../closeups/subject.ts';
 
 /** By then every client has received an error. */
 const runsOnMs = 12_000;
@@ -51,6 +52,13 @@ export class QuorumLost extends Teller {
   }
   private get etcd(): Thing {
     return partThing(this.survivor, 'etcd');
+  }
+
+  protected override closeUpFor(step: StoryStep): Subject | undefined {
+    const { key, params } = step.sentence;
+    const program = elected.find((each) => each === params['program']);
+    if (key === 'quorum.lease' && program !== undefined) return { name: 'lease', program };
+    return step.beat === 'runs-on' ? undefined : { name: 'election' };
   }
 
   override raft(event: TraceEvent, { from, note }: MessageEvent): void {

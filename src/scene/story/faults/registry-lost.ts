@@ -4,10 +4,11 @@ import type { Sentence } from '../../sentences.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { shortPod } from '../names.ts';
-import { PodSteps } from '../pod-steps.ts';
-import { machineThing, podThing, type Offer } from '../story.ts';
+import { podCloseUp, PodSteps } from '../pod-steps.ts';
+import { machineThing, podThing, type Offer, type StoryStep } from '../story.ts';
 import { Teller, text, type StoryContext } from '../teller.ts';
 import { runningPods } from './running-pods.ts';
+import type { Subject } from '../../closeups/subject.ts';
 
 /** Without a new pod there is nothing more to see. */
 const patienceMs = 60_000;
@@ -37,6 +38,10 @@ export class RegistryLost extends Teller {
   }
   protected get title(): Sentence {
     return text('title.registry', this.names);
+  }
+
+  protected override closeUpFor(step: StoryStep): Subject | undefined {
+    return podCloseUp(step);
   }
 
   override see(event: TraceEvent): void {

@@ -6,8 +6,9 @@ import type { Sentence } from '../../sentences.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { leads } from '../leaders.ts';
 import { listOf, shortMachine } from '../names.ts';
-import { machineThing, partThing, podThing, type Thing } from '../story.ts';
+import { machineThing, partThing, podThing, type Thing, type StoryStep } from '../story.ts';
 import { Teller, text, type StoryContext } from '../teller.ts';
+import type { Subject } from '../../closeups/subject.ts';
 
 /** Nothing more is expected after so long without news. */
 const quietMs = 15_000;
@@ -50,6 +51,10 @@ export class Returned extends Teller {
       count: this.nodes.length,
       nodes: listOf(this.nodes.map(shortMachine)),
     });
+  }
+
+  protected override closeUpFor(step: StoryStep): Subject | undefined {
+    return step.lit.some((thing) => thing.endsWith('/etcd')) ? { name: 'election' } : undefined;
   }
 
   override see(event: TraceEvent): void {

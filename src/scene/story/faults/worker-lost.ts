@@ -8,9 +8,18 @@ import type { PodRecord } from '../../records.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { leaderOf } from '../leaders.ts';
 import { listOf, shortMachine, shortPod } from '../names.ts';
-import { machineThing, partThing, podThing, type Offer, type Thing } from '../story.ts';
+import {
+  machineThing,
+  partThing,
+  podThing,
+  type Offer,
+  type Thing,
+  type StoryStep,
+} from '../story.ts';
 import { letter, Teller, text, type StoryContext } from '../teller.ts';
 import { tellSameSide } from './same-side.ts';
+import type { Subject } from '../../closeups/subject.ts';
+import type { Ref } from '../../apps/catalog.ts';
 
 /**
  * The first seconds of a failure count timeouts twice, so the failure rate is measured after this
@@ -53,6 +62,8 @@ export class WorkerLost extends Teller {
   private noticedOn = '';
   private outOfService = false;
   private waitSeconds = 300;
+  /** The first controller that missed its pods. */
+  private shortSet: Ref = '';
 
   constructor(
     root: TraceEvent,
@@ -95,6 +106,13 @@ export class WorkerLost extends Teller {
       : ['unnoticed', 'first-clock', 'second-clock', 'replaced'];
   }
 
+  protected override closeUpFor(step: StoryStep): Subject | undefined {
+    const pod = step.lit.find((thing) => thing.startsWith('pod:'))?.slice('pod:'.length);
+    if (step.sentence.key === 'worker.placed' && pod !== undefined) return { name: 'choice', pod };
+    if (step.sentence.key === 'create.missing') return { name: 'loop', ref: this.shortSet };
+    return { name: 'clocks', node: this.node, sinceMs: this.root.atMs };
+  }
+
   override see(event: TraceEvent): void {
     const data = event.data as TracedEvent;
     switch (data.type) {
@@ -115,12 +133,10 @@ export class WorkerLost extends Teller {
           this.returned(event);
         break;
       case 'controller.decided':
-        if (
-          data.decision.says === 'too-few' &&
-          this.has('given-up') &&
-          this.once('replaced.create')
-        )
-          this.recreated(event, data.decision);
+        if (data.decision.says !== 'too-few' || !this.has('given-up')) break;
+        if (!this.once('replaced.create')) break;
+        this.shortSet = `${data.controller === 'job' ? 'Job' : 'ReplicaSet'}/${data.key}`;
+        this.recreated(event, data.decision);
         break;
       case 'scheduler.bound':
         if (this.replacements.has(data.pod)) this.placed(event, data.pod, data.node);

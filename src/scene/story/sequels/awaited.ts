@@ -1,6 +1,5 @@
 // Shared by the stories of objects that a controller takes up: a claim, an Ingress, an autoscaler.
 import type { TraceEvent } from '#kernel/world.ts';
-import { refOf, type Ref } from '../../apps/catalog.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
 import { leaderOf } from '../leaders.ts';
 import { objectThing, partThing, type Thing } from '../story.ts';
@@ -17,7 +16,6 @@ const patienceMs = 240_000;
 export abstract class Awaited<T> extends Sequel {
   readonly title = text(`title.${this.request.resource}`, { name: this.request.name });
   override readonly answerKey = 'record.printed';
-  protected readonly ref: Ref = refOf(this.request.kind, this.request.namespace, this.request.name);
   protected readonly thing: Thing = objectThing(this.ref);
   private stored: T | undefined;
   private nextLookMs = this.teller.root.atMs + firstLookMs;

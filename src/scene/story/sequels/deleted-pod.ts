@@ -8,9 +8,11 @@ import type { PodRecord } from '../../records.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { shortMachine, shortPod } from '../names.ts';
 import { PodSteps } from '../pod-steps.ts';
-import { partThing, podThing } from '../story.ts';
+import { partThing, podThing, type StoryStep } from '../story.ts';
 import { letter, text } from '../teller.ts';
 import { Sequel } from './sequel.ts';
+import type { Subject } from '../../closeups/subject.ts';
+import { refOf } from '../../apps/catalog.ts';
 
 export class DeletedPod extends Sequel {
   readonly title = text('title.deleted-pod', { pod: shortPod(this.request.name) });
@@ -29,6 +31,12 @@ export class DeletedPod extends Sequel {
 
   get beats(): readonly string[] {
     return this.owner === null ? ['noticed'] : ['noticed', 'choose', 'run', 'report'];
+  }
+
+  override closeUpFor(step: StoryStep): Subject | undefined {
+    if (this.owner === null) return super.closeUpFor(step);
+    const ref = refOf(this.owner.kind, this.request.namespace, this.owner.name);
+    return super.closeUpFor(step) ?? { name: 'loop', ref };
   }
 
   override see(event: TraceEvent): void {

@@ -6,9 +6,14 @@ import type { TraceEvent } from '#kernel/world.ts';
 import { refOf } from '../../apps/catalog.ts';
 import { objectThing } from '../story.ts';
 import { Awaited } from './awaited.ts';
+import type { Subject } from '../../closeups/subject.ts';
 
 export class NewAutoscaler extends Awaited<HorizontalPodAutoscaler> {
   readonly beats = ['measure', 'compute'];
+
+  override closeUpFor(): Subject | undefined {
+    return { name: 'scaling', ref: this.ref };
+  }
 
   protected updated(event: TraceEvent, { spec, status }: HorizontalPodAutoscaler): void {
     if (spec === undefined || status?.conditions === undefined) return;

@@ -8,6 +8,7 @@ import type { ObjectChange } from '../../folds/etcd.ts';
 import { shortMachine } from '../names.ts';
 import { machineThing } from '../story.ts';
 import { Awaited } from './awaited.ts';
+import type { Subject } from '../../closeups/subject.ts';
 
 export class NewClaim extends Awaited<PersistentVolumeClaim> {
   readonly beats = ['find-disk', 'bind'];
@@ -36,6 +37,10 @@ export class NewClaim extends Awaited<PersistentVolumeClaim> {
       params,
       node === undefined ? [this.thing] : [machineThing(node), this.thing],
     );
+  }
+
+  override closeUpFor(): Subject | undefined {
+    return { name: 'volume', ref: this.ref };
   }
 
   protected updated(event: TraceEvent, { metadata, spec, status }: PersistentVolumeClaim): void {

@@ -8,9 +8,10 @@ import type { ObjectChange } from '../../folds/etcd.ts';
 import { cloudBalancer } from '../../well-known.ts';
 import { shortAddress, shortMachine } from '../names.ts';
 import type { Request } from '../request.ts';
-import { machineThing, partThing } from '../story.ts';
+import { machineThing, partThing, type StoryStep } from '../story.ts';
 import { text } from '../teller.ts';
 import { Sequel } from './sequel.ts';
+import type { Subject } from '../../closeups/subject.ts';
 
 /** A cloud takes about ten seconds for an address. */
 const patienceMs = 60_000;
@@ -39,6 +40,11 @@ export class NewService extends Sequel {
   private proxy: string | undefined;
   /** The address or host name in the Service's status. */
   private address: string | undefined;
+
+  override closeUpFor(step: StoryStep): Subject | undefined {
+    if (step.beat === 'external-address') return undefined;
+    return { name: 'service', ref: this.ref, focus: step.beat === 'behind' ? 'slice' : 'rules' };
+  }
 
   override changed(event: TraceEvent, { parts, after }: ObjectChange): void {
     const { name, namespace } = this.request;

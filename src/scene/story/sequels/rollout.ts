@@ -2,9 +2,11 @@
 import type { TraceEvent } from '#kernel/world.ts';
 import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
 import { text } from '../teller.ts';
-import { podThing } from '../story.ts';
+import { podThing, type StoryStep } from '../story.ts';
 import { isWhole, storedSpec, WorkloadSequel, type Workload } from './workload.ts';
 import { runningPods } from '../faults/running-pods.ts';
+import type { Subject } from '../../closeups/subject.ts';
+import { podCloseUp } from '../pod-steps.ts';
 
 export class Rollout extends WorkloadSequel {
   private readonly stored = storedSpec(this.teller, this.request);
@@ -20,6 +22,11 @@ export class Rollout extends WorkloadSequel {
   override readonly answerKey = 'record.changed';
   override readonly answerWord = 'changed';
   override readonly storedKey = 'rollout.stored';
+
+  override closeUpFor(step: StoryStep): Subject | undefined {
+    if (step.sentence.key === 'rollout.new-set') return { name: 'loop', ref: this.ref };
+    return podCloseUp(step) ?? { name: 'rollout', ref: this.ref };
+  }
 
   protected decided(event: TraceEvent, decision: Decision, _key: string): void {
     const { teller } = this;

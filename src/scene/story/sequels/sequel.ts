@@ -4,6 +4,10 @@ import type { Sentence } from '../../sentences.ts';
 import type { ObjectChange } from '../../folds/etcd.ts';
 import type { Request } from '../request.ts';
 import type { Params, Teller } from '../teller.ts';
+import type { Subject } from '../../closeups/subject.ts';
+import type { StoryStep } from '../story.ts';
+import { podCloseUp } from '../pod-steps.ts';
+import { refOf, type Ref } from '../../apps/catalog.ts';
 
 export abstract class Sequel {
   protected readonly teller: Teller;
@@ -23,6 +27,15 @@ export abstract class Sequel {
   constructor(teller: Teller, request: Request) {
     this.teller = teller;
     this.request = request;
+  }
+
+  /** The object that the request wrote. */
+  protected get ref(): Ref {
+    return refOf(this.request.kind, this.request.namespace, this.request.name);
+  }
+
+  closeUpFor(step: StoryStep): Subject | undefined {
+    return podCloseUp(step);
   }
 
   see(_event: TraceEvent): void {}

@@ -8,10 +8,11 @@ import type { Stored } from '../../folds/stored-object.ts';
 import type { TracedEvent } from '../../describe-event.ts';
 import { PodSteps } from '../pod-steps.ts';
 import type { Request } from '../request.ts';
-import { partThing, podThing, type Offer, type Thing } from '../story.ts';
+import { partThing, podThing, type Offer, type Thing, type StoryStep } from '../story.ts';
 import { letter, text, type Params, type Teller } from '../teller.ts';
 import { Owned } from './owned.ts';
 import { Sequel } from './sequel.ts';
+import type { Subject } from '../../closeups/subject.ts';
 
 export interface Workload extends Stored {
   readonly spec?: { readonly replicas?: number };
@@ -49,6 +50,10 @@ export abstract class WorkloadSequel extends Sequel {
       this.decided(event, data.decision, data.key);
     } else this.pods.see(event);
     if (this.pods.stuck !== undefined) this.stuck(event);
+  }
+
+  override closeUpFor(step: StoryStep): Subject | undefined {
+    return super.closeUpFor(step) ?? { name: 'loop', ref: this.ref };
   }
 
   protected abstract decided(event: TraceEvent, decision: Decision, key: string): void;

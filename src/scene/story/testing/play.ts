@@ -1,6 +1,5 @@
 // Plays a script (what is done to a cluster, and when) and writes down the story of its last line,
 // in both languages.
-import { activityOf } from '../activity.ts';
 import { readFileSync } from 'node:fs';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
@@ -144,7 +143,7 @@ function write(story: Story, startMs: number): string {
     lines.push('', `## ${say('en', title)} / ${say('ko', title)}`);
     for (const step of story.steps.filter((each) => each.beat === beat)) {
       const { atMs, sentence, letters } = step;
-      const lit = step.lit.map((thing) => [thing, activityOf(step, thing) ?? []].flat().join('='));
+      const lit = [...step.lit, ...(step.closeUp === undefined ? [] : [`[${step.closeUp.name}]`])];
       lines.push(
         `${clock(atMs - startMs)}  ${say('en', sentence)}`,
         `          ${say('ko', sentence)}`,

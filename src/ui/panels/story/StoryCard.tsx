@@ -22,7 +22,7 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
   const { story, isAtEnd } = told;
   const { t } = useTranslation('apps');
   const isSequence = useApps((state) => state.isSequence);
-  const { remedy, rows = [], closeUps = [], partOf } = story;
+  const { remedy, rows = [], objectStories = [], partOf } = story;
   const now = story.beats.indexOf(story.steps.at(-1)?.beat ?? '');
   return (
     <div
@@ -76,11 +76,11 @@ export function StoryCard({ told }: { readonly told: ShownStory }) {
       {isAtEnd && story.hasFailed && <AddOnOffers />}
       {isAtEnd && rows.length > (story.hasFailed ? 0 : 1) && <Rows rows={rows} />}
       <div className={css.pair} data-story-tools>
-        {closeUps.length > 0 && (
+        {objectStories.length > 0 && (
           <MenuButton
             label={t('story.closely')}
             items={() =>
-              closeUps.map(({ root, object }) => ({
+              objectStories.map(({ root, object }) => ({
                 label: parseRef(object).name,
                 run: () => tell(page, root),
               }))

@@ -1,0 +1,209 @@
+// The close-up of a lost node: its heartbeats, the two timers, and what its pods and visitors go
+// through meanwhile.
+import type { Lease } from '#api/generated/coordination-v1.ts';
+import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
+import type { EndpointSlice } from '#api/generated/discovery-v1.ts';
+import { matchesMap } from '#api/meta/labels.ts';
+import { podRecord } from '../folds/pods.ts';
+import { shortMachine, shortPod } from '../story/names.ts';
+import { isActive } from './pod-tile.ts';
+import { isReadyEndpoint, isSliceOf } from './service.ts';
+import { ofType, type Snapshot, type Version } from './snapshot.ts';
+import type { SubjectOf } from './subject.ts';
+import { visitorBuckets, type VisitorBucket } from './visitors.ts';
+
+/** A value that holds from `fromMs` until the next one begins. */
+export interface Period<T> {
+  readonly fromMs: number;
+  readonly value: T;
+}
+
+export interface Timer {
+  readonly durationMs: number;
+  /** Undefined until it starts. */
+  readonly startedMs: number | undefined;
+  /** When the cluster acted on it. */
+  readonly endedMs: number | undefined;
+}
+
+/** All times are virtual milliseconds. */
+export interface ClocksModel {
+  readonly name: 'clocks';
+  readonly node: string;
+  readonly isOff: boolean;
+  /** When the node fell silent. Undefined while it reports. */
+  readonly lostMs: number | undefined;
+  readonly fromMs: number;
+  readonly nowMs: number;
+  readonly toMs: number;
+  /** The node controller waits this long for a heartbeat. */
+  readonly grace: Timer;
+  /** The shown pod tolerates an unreachable node this long. Undefined if no pod would leave. */
+  readonly toleration: Timer | undefined;
+  readonly heartbeats: readonly number[];
+  readonly readiness: readonly Period<boolean>[];
+  /** A Service of the shown pod, with its number of ready endpoints. */
+  readonly service:
+    | { readonly name: string; readonly ready: readonly Period<number>[] }
+    | undefined;
+  /** One of the node's pods, and the number of its other pods that share its fate. */
+  readonly pod: { readonly name: string; readonly others: number } | undefined;
+  /** The pod that its controller created in its place. */
+  readonly replacement:
+    | {
+        readonly name: string;
+        readonly node: string;
+        readonly isReady: boolean;
+        readonly fromMs: number;
+      }
+    | undefined;
+  readonly visitors: readonly VisitorBucket[];
+  readonly bucketMs: number;
+}
+
+const unreachable = 'node.kubernetes.io/unreachable';
+/** The kubelet renews its Lease every ten seconds, so this long a pause is no longer normal. */
+const silentMs = 12_000;
+const shownBeforeMs = 60_000;
+const bucketMs = 10_000;
+
+/** The changes of a value. The last change before `fromMs` becomes the first period. */
+function periodsOf<T>(values: readonly Period<T>[], fromMs: number): readonly Period<T>[] {
+  const changes = values.filter(({ value }, at) => value !== values[at - 1]?.value);
+  return changes
+    .filter((_, at) => (changes[at + 1]?.fromMs ?? Infinity) > fromMs)
+    .map((period) => ({ ...period, fromMs: Math.max(period.fromMs, fromMs) }));
+}
+
+const objectAt = <T>(versions: readonly Version<T>[], atMs: number): T | undefined =>
+  versions.findLast((version) => version.atMs <= atMs)?.object;
+
+const tolerationSecondsOf = (pod: Pod): number | undefined =>
+  pod.spec?.tolerations?.find(({ key }) => key === unreachable)?.tolerationSeconds;
+
+function serviceOf(snapshot: Snapshot, { metadata }: Pod): Service | undefined {
+  return snapshot
+    .list<Service>('Service', metadata.namespace ?? '')
+    .find(({ spec }) => spec.selector !== undefined && matchesMap(spec.selector, metadata.labels));
+}
+
+function readyEndpoints(snapshot: Snapshot, { metadata }: Service): readonly Period<number>[] {
+  const slices = snapshot
+    .histories<EndpointSlice>('EndpointSlice', metadata.namespace ?? '')
+    .filter((versions) => isSliceOf(versions[0]?.object, metadata.name));
+  const times = slices.flatMap((versions) => versions.map(({ atMs }) => atMs));
+  return times
+    .sort((a, b) => a - b)
+    .map((fromMs) => ({
+      fromMs,
+      value: slices
+        .flatMap((versions) => objectAt(versions, fromMs)?.endpoints ?? [])
+        .filter(isReadyEndpoint).length,
+    }));
+}
+
+/** The versions of each pod that was on the node, and that the cluster would give up. */
+function podsAtRisk(snapshot: Snapshot, node: string, atMs: number) {
+  const atRisk = snapshot.histories<Pod>('Pod', '').flatMap((versions) => {
+    const pod = objectAt(versions, atMs);
+    const isAtRisk =
+      pod?.spec?.nodeName === node && isActive(pod) && tolerationSecondsOf(pod) !== undefined;
+    return isAtRisk ? [{ pod, versions }] : [];
+  });
+  // Show a pod of the reader's own, and of those one that the visitors may reach.
+  const visited = snapshot.records('traffic').map(({ target }) => target);
+  const rank = (pod: Pod) => {
+    if (pod.metadata.namespace === 'kube-system') return 3;
+    const service = serviceOf(snapshot, pod)?.metadata.name;
+    if (service === undefined) return 2;
+    return visited.some((target) => target.split(/[.:/]/).includes(service)) ? 0 : 1;
+  };
+  return atRisk.sort((a, b) => rank(a.pod) - rank(b.pod));
+}
+
+function replacementOf(snapshot: Snapshot, pod: Pod, sinceMs: number): ClocksModel['replacement'] {
+  const owner = pod.metadata.ownerReferences?.[0]?.uid;
+  for (const versions of snapshot.histories<Pod>('Pod', pod.metadata.namespace ?? '')) {
+    const [created] = versions;
+    const latest = versions.at(-1)?.object;
+    if (created === undefined || created.atMs < sinceMs || latest === undefined) continue;
+    const record = podRecord(latest, '', snapshot.epochMs);
+    if (owner === undefined || record.owner?.uid !== owner) continue;
+    return {
+      name: shortPod(record.name),
+      node: shortMachine(record.node),
+      isReady: record.mark === 'ready',
+      fromMs: created.atMs,
+    };
+  }
+  return undefined;
+}
+
+export function clocksModel(
+  snapshot: Snapshot,
+  { node, sinceMs }: SubjectOf<'clocks'>,
+): ClocksModel | undefined {
+  const versions = snapshot.versions<Node>('Node', '', node);
+  const monitor = ofType(snapshot.events('node-monitor'), 'controller.node-monitor').at(-1);
+  if (versions.length === 0 || monitor === undefined) return undefined;
+  const nowMs = snapshot.atMs;
+  const beats = snapshot.versions<Lease>('Lease', 'kube-node-lease', node).map(({ atMs }) => atMs);
+  const lastBeatMs = beats.findLast((atMs) => atMs <= (sinceMs ?? nowMs)) ?? nowMs;
+  const lostMs = sinceMs ?? (nowMs - lastBeatMs > silentMs ? lastBeatMs : undefined);
+  const originMs = lostMs ?? nowMs;
+  const fromMs = originMs - shownBeforeMs;
+
+  const isReady = ({ object }: Version<Node>) =>
+    object?.status?.conditions?.some(
+      ({ type, status }) => type === 'Ready' && status === 'True',
+    ) === true;
+  const isTainted = ({ object }: Version<Node>) =>
+    object?.spec?.taints?.some(({ key, effect }) => key === unreachable && effect === 'NoExecute');
+  const since = versions.filter(({ atMs }) => atMs > originMs);
+  const notReadyMs = since.find((version) => !isReady(version))?.atMs;
+  const taintedMs = since.find(isTainted)?.atMs;
+
+  const [shown, ...others] = podsAtRisk(snapshot, node, originMs);
+  const givenUpMs = shown?.versions.find(
+    ({ atMs, object }) => atMs > originMs && object?.metadata.deletionTimestamp !== undefined,
+  )?.atMs;
+  const toleration = shown && {
+    durationMs: (tolerationSecondsOf(shown.pod) ?? 0) * 1000,
+    startedMs: taintedMs,
+    endedMs: givenUpMs,
+  };
+  const { graceMs } = monitor.data;
+  const lastMs = (taintedMs ?? originMs + graceMs) + (toleration?.durationMs ?? 0);
+  const service = shown && serviceOf(snapshot, shown.pod);
+  return {
+    name: 'clocks',
+    node: shortMachine(node),
+    isOff: snapshot.records('machine').some(({ name, on }) => name === node && !on),
+    lostMs,
+    fromMs,
+    nowMs,
+    toMs: Math.max(lastMs + (lastMs - fromMs) / 8, nowMs),
+    grace: { durationMs: graceMs, startedMs: lastBeatMs, endedMs: notReadyMs },
+    toleration,
+    heartbeats: beats.filter((atMs) => atMs >= fromMs),
+    readiness: periodsOf(
+      versions.map((version) => ({ fromMs: version.atMs, value: isReady(version) })),
+      fromMs,
+    ),
+    service: service && {
+      name: service.metadata.name,
+      ready: periodsOf(readyEndpoints(snapshot, service), fromMs),
+    },
+    pod: shown && {
+      name: shortPod(shown.pod.metadata.name),
+      others: others.filter(({ pod }) => pod.metadata.namespace === shown.pod.metadata.namespace)
+        .length,
+    },
+    replacement:
+      shown === undefined || givenUpMs === undefined
+        ? undefined
+        : replacementOf(snapshot, shown.pod, givenUpMs),
+    visitors: visitorBuckets(snapshot, fromMs, bucketMs),
+    bucketMs,
+  };
+}

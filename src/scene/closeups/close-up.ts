@@ -1,0 +1,49 @@
+// A close-up shows one mechanism of Kubernetes at one moment. This file maps what is asked for (a
+// subject) to the small model that the page draws.
+import { choiceModel } from './choice.ts';
+import { clocksModel } from './clocks.ts';
+import { electionModel } from './election.ts';
+import { labelsModel } from './labels.ts';
+import { leaseModel } from './lease.ts';
+import { lifeModel } from './life.ts';
+import { loopModel } from './loop.ts';
+import { requestModel } from './request.ts';
+import { rolloutModel } from './rollout.ts';
+import { scalingModel } from './scaling.ts';
+import { serviceModel } from './service.ts';
+import type { Snapshot } from './snapshot.ts';
+import { startModel } from './start.ts';
+import type { CloseUpName, Subject, SubjectOf } from './subject.ts';
+import { volumeModel } from './volume.ts';
+import { writeModel } from './write.ts';
+
+const models = {
+  request: requestModel,
+  write: writeModel,
+  election: electionModel,
+  lease: leaseModel,
+  loop: loopModel,
+  choice: choiceModel,
+  start: startModel,
+  life: lifeModel,
+  service: serviceModel,
+  labels: labelsModel,
+  clocks: clocksModel,
+  rollout: rolloutModel,
+  scaling: scalingModel,
+  volume: volumeModel,
+} satisfies {
+  readonly [Name in CloseUpName]: (
+    snapshot: Snapshot,
+    subject: SubjectOf<Name>,
+  ) => { readonly name: Name } | undefined;
+};
+
+/** The model of any close-up. It is plain data, and its `name` tells which one it is. */
+export type CloseUp = NonNullable<ReturnType<(typeof models)[CloseUpName]>>;
+
+/** Returns undefined if the subject does not exist at that moment, or is no longer remembered. */
+export function closeUpOf(snapshot: Snapshot, subject: Subject): CloseUp | undefined {
+  const model = models[subject.name] as (snapshot: Snapshot, of: Subject) => CloseUp | undefined;
+  return model(snapshot, subject);
+}

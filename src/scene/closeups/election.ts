@@ -1,0 +1,105 @@
+// The close-up of etcd's election: each member's timer, the requests for votes, and the majority.
+import { isCut, leaderOf, majorityOf, membersOf, type Member } from './members.ts';
+import { ofType, type Snapshot } from './snapshot.ts';
+
+export interface ElectionMember extends Member {
+  /** The time until it campaigns, to within one tick of 100 ms. A leader has no such timer. */
+  readonly leftMs: number | undefined;
+}
+
+/** One member asks the others for their votes. */
+export interface Ballot {
+  readonly candidate: string;
+  /** It only asks whether it could win. Nobody changes their term for that. */
+  readonly isPreVote: boolean;
+  /** The answer of every other member. `unreachable`: it does not run, or the wire is cut. */
+  readonly answers: Readonly<Record<string, 'yes' | 'no' | 'waiting' | 'unreachable'>>;
+}
+
+/** Members are named by their machines. */
+export interface ElectionModel {
+  readonly name: 'election';
+  readonly members: readonly ElectionMember[];
+  readonly needed: number;
+  readonly leader: string | undefined;
+  /** The pairs of members whose wire is cut. */
+  readonly cuts: readonly (readonly [string, string])[];
+  readonly ballot: Ballot | undefined;
+}
+
+/** A won election stays in the picture for this long, since it is over in milliseconds. */
+const wonMs = 1500;
+
+function leftMsOf(snapshot: Snapshot, member: Member): number | undefined {
+  const { state, role, machine, sinceMs, electionTimeoutMs } = member;
+  if (state !== 'running' || role === 'leader' || role === 'learner' || electionTimeoutMs === 0)
+    return undefined;
+  const waitedMs = snapshot.atMs - Math.max(sinceMs, snapshot.heardLeaderMs(machine) ?? 0);
+  // A member that finds no majority starts its timer again, without a change of its role.
+  if (role === 'pre-candidate') return electionTimeoutMs - (waitedMs % electionTimeoutMs);
+  return Math.max(0, electionTimeoutMs - waitedMs);
+}
+
+/** The member that campaigns, or that has just won. */
+function candidateOf(snapshot: Snapshot, members: readonly Member[]): Member | undefined {
+  const isWriting = snapshot.event?.data.type === 'etcd.committed';
+  return members
+    .filter(({ state, role, sinceMs }) => {
+      const hasJustWon = role === 'leader' && snapshot.atMs - sinceMs < wonMs && !isWriting;
+      return state === 'running' && (role.endsWith('candidate') || hasJustWon);
+    })
+    .sort((a, b) => b.term - a.term || b.sinceMs - a.sinceMs)[0];
+}
+
+function ballotOf(snapshot: Snapshot, members: readonly Member[]): Ballot | undefined {
+  const candidate = candidateOf(snapshot, members);
+  if (candidate === undefined || members.length < 2) return undefined;
+  const messages = ofType(snapshot.events('votes'), 'net.message');
+  const isPreVote = candidate.role === 'pre-candidate';
+  const question = isPreVote ? 'pre-vote for' : `vote for term ${candidate.term}?`;
+  const answerOf = ({ machine, state }: Member) => {
+    const asked = messages.findLast(
+      ({ data: { from, to, note } }) =>
+        from.machine === candidate.machine && to.machine === machine && note.startsWith(question),
+    );
+    const answer = messages.findLast(
+      ({ id, data: { from, to, note, lost, arriveMs } }) =>
+        id > (asked?.id ?? Infinity) &&
+        from.machine === machine &&
+        to.machine === candidate.machine &&
+        note.startsWith('vote:') &&
+        !lost &&
+        arriveMs <= snapshot.atMs,
+    );
+    // A winner's votes stand. For others, an old answer says nothing about a member that is gone.
+    const isReachable = state === 'running' && !isCut(snapshot, candidate.machine, machine);
+    if (!isReachable && (answer === undefined || candidate.role !== 'leader')) return 'unreachable';
+    if (answer === undefined) return 'waiting';
+    return answer.data.note === 'vote: yes' ? 'yes' : 'no';
+  };
+  const others = members.filter((each) => each !== candidate && each.role !== 'learner');
+  return {
+    candidate: candidate.machine,
+    isPreVote,
+    answers: Object.fromEntries(others.map((each) => [each.machine, answerOf(each)])),
+  };
+}
+
+export function electionModel(snapshot: Snapshot): ElectionModel | undefined {
+  const members = membersOf(snapshot);
+  if (members.length === 0) return undefined;
+  const machines = members.map(({ machine }) => machine);
+  return {
+    name: 'election',
+    members: members.map((member) => ({ ...member, leftMs: leftMsOf(snapshot, member) })),
+    needed: majorityOf(members),
+    leader: leaderOf(members)?.machine,
+    cuts: machines.flatMap((a, at) =>
+      machines
+        .slice(at + 1)
+        .filter((b) => isCut(snapshot, a, b))
+        .map((b) => [a, b] as const),
+    ),
+    ballot: ballotOf(snapshot, members),
+  };
+}

@@ -1,0 +1,97 @@
+// Keeps the trace events that close-ups read, sorted by topic. Every list is bounded.
+import type { EventId } from '#kernel/host.ts';
+import type { MessageEvent, TraceEvent } from '#kernel/world.ts';
+import type { TracedEvent } from '../describe-event.ts';
+
+/** A trace event whose data has one of these types. */
+export type EventOf<Type extends TracedEvent['type']> = Omit<TraceEvent, 'data'> & {
+  readonly data: TracedEvent & { readonly type: Type };
+};
+
+export type Topic =
+  /** The role changes of the etcd member on this machine. */
+  | `role/${string}`
+  /** Raft's requests for votes, and their answers. */
+  | 'votes'
+  /** The images that this machine has pulled. */
+  | `pulls/${string}`
+  /** The signals that the runtime sent to the containers of the pod with this uid. */
+  | `signals/${string}`
+  /** kube-proxy's rules for the Service `namespace/name`. */
+  | `rules/${string}`
+  | 'traffic'
+  | 'node-monitor';
+
+/** A time in which a member heard from a leader without a pause. */
+interface Contact {
+  readonly fromMs: number;
+  toMs: number;
+}
+
+const maxTopics = 4000;
+/** Traffic has one event a second, and rules have one for each node. */
+const maxEvents = { traffic: 1800, rules: 400, other: 120 };
+/** A leader sends a heartbeat every 100 ms. */
+const pauseMs = 250;
+const maxContacts = 100;
+
+export class EventLog {
+  private readonly topics = new Map<Topic, TraceEvent[]>();
+  private readonly contacts = new Map<string, Contact[]>();
+
+  see(event: TraceEvent): void {
+    const data = event.data as TracedEvent;
+    switch (data.type) {
+      case 'etcd.role':
+        return this.add(`role/${event.machine}`, event);
+      case 'containerd.pulled':
+        return this.add(`pulls/${event.machine}`, event);
+      case 'containerd.stopping':
+        return this.add(`signals/${data.podUid}`, event);
+      case 'kube-proxy.rules':
+        for (const service of new Set(data.changes.map((port) => port.replace(/:.*/, ''))))
+          this.add(`rules/${service}`, event, maxEvents.rules);
+        return;
+      case 'traffic.second':
+        return this.add('traffic', event, maxEvents.traffic);
+      case 'controller.node-monitor':
+        return this.add('node-monitor', event);
+      default:
+    }
+  }
+
+  /** A message between two members of etcd. */
+  seeRaft(event: TraceEvent, { note, to, lost, arriveMs }: MessageEvent): void {
+    if (note.includes('vote')) return this.add('votes', event);
+    if (lost || (note !== 'heartbeat' && !note.startsWith('append'))) return;
+    const contacts = this.contacts.get(to.machine) ?? [];
+    const last = contacts.at(-1);
+    if (last !== undefined && arriveMs - last.toMs < pauseMs) last.toMs = arriveMs;
+    else
+      this.contacts.set(to.machine, [
+        ...contacts.slice(-maxContacts),
+        { fromMs: arriveMs, toMs: arriveMs },
+      ]);
+  }
+
+  /** The events of a topic up to and including `last`, oldest first. */
+  events(topic: Topic, atMs: number, last: EventId): readonly TraceEvent[] {
+    return (this.topics.get(topic) ?? []).filter((each) => each.atMs <= atMs && each.id <= last);
+  }
+
+  /** When the member on this machine last heard from a leader, to within one heartbeat. */
+  heardLeaderMs(machine: string, atMs: number): number | undefined {
+    const contact = this.contacts.get(machine)?.findLast(({ fromMs }) => fromMs <= atMs);
+    return contact && Math.min(contact.toMs, atMs);
+  }
+
+  private add(topic: Topic, event: TraceEvent, limit = maxEvents.other): void {
+    const events = this.topics.get(topic) ?? [];
+    // A map keeps its keys in order, so this makes the topic the last to be dropped.
+    this.topics.delete(topic);
+    this.topics.set(topic, events);
+    if (events.push(event) > limit) events.splice(0, limit >> 2);
+    const [oldest] = this.topics.keys();
+    if (this.topics.size > maxTopics && oldest !== undefined) this.topics.delete(oldest);
+  }
+}

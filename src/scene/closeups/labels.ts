@@ -1,0 +1,55 @@
+// The close-up of labels: the pods of a namespace, and which of them a selector finds.
+import type { Pod } from '#api/generated/core-v1.ts';
+import { matchesSelector, parseSelector } from '#api/meta/labels.ts';
+import { fold, isActive, podTile, type Folded, type PodTile } from './pod-tile.ts';
+import type { Snapshot } from './snapshot.ts';
+import type { SubjectOf } from './subject.ts';
+
+export interface LabelledPod {
+  readonly pod: PodTile;
+  /** `text` is `key=value`. `isAskedFor`: the selector asks for this label, and it matches. */
+  readonly labels: readonly { readonly text: string; readonly isAskedFor: boolean }[];
+  readonly isFound: boolean;
+}
+
+export interface LabelsModel {
+  readonly name: 'labels';
+  /** '' finds every pod. */
+  readonly selector: string;
+  readonly found: number;
+  readonly total: number;
+  readonly pods: Folded<LabelledPod>;
+}
+
+const maxPods = 8;
+/** Controllers add these for their own bookkeeping. */
+const ownLabels = /^(pod-template-|controller-revision-|.*controller-uid$|.*\/pod-(name|index)$)/;
+
+/** Returns undefined if the selector cannot be parsed. */
+export function labelsModel(
+  snapshot: Snapshot,
+  { namespace, selector: text }: SubjectOf<'labels'>,
+): LabelsModel | undefined {
+  const { selector } = parseSelector(text);
+  if (selector === undefined) return undefined;
+  const pods = snapshot
+    .list<Pod>('Pod', namespace)
+    .filter(isActive)
+    .map((pod): LabelledPod => {
+      const labels = Object.entries(pod.metadata.labels ?? {}).flatMap(([key, value]) => {
+        const asking = selector.filter((requirement) => requirement.key === key);
+        if (asking.length === 0 && ownLabels.test(key)) return [];
+        const isAskedFor = asking.length > 0 && matchesSelector(asking, { [key]: value });
+        return { text: `${key}=${value}`, isAskedFor };
+      });
+      const isFound = matchesSelector(selector, pod.metadata.labels);
+      return { pod: podTile(snapshot, pod), labels, isFound };
+    });
+  return {
+    name: 'labels',
+    selector: text,
+    found: pods.filter(({ isFound }) => isFound).length,
+    total: pods.length,
+    pods: fold(pods, maxPods),
+  };
+}

@@ -1,0 +1,136 @@
+// The close-up of one pod over time: its runs, probes, back-offs and memory, and how it ends.
+import type { Pod } from '#api/generated/core-v1.ts';
+import type { TraceEvent } from '#kernel/world.ts';
+import { lookInside, type ContainerInterior } from '../apps/pod-interior.ts';
+import { podTile, type PodTile } from './pod-tile.ts';
+import { ofType, type Snapshot } from './snapshot.ts';
+import type { SubjectOf } from './subject.ts';
+
+/** A time in which a container ran, or in which the kubelet waited to start it again. */
+export interface LifeSpan {
+  readonly kind: 'run' | 'backoff';
+  readonly fromMs: number;
+  /** Undefined while it runs. A back-off ends at a known time, which may lie ahead. */
+  readonly toMs: number | undefined;
+  readonly exit: { readonly exitCode: number; readonly reason: string } | undefined;
+}
+
+export interface LifeContainer extends ContainerInterior {
+  readonly spans: readonly LifeSpan[];
+}
+
+/** The end of a pod that is being deleted. */
+export interface Termination {
+  readonly sinceMs: number;
+  readonly graceMs: number;
+  readonly hasPreStop: boolean;
+  readonly sigtermMs: number | undefined;
+  readonly sigkillMs: number | undefined;
+}
+
+/** All times are virtual milliseconds. */
+export interface LifeModel {
+  readonly name: 'life';
+  readonly pod: PodTile;
+  readonly address: string;
+  readonly fromMs: number;
+  readonly nowMs: number;
+  readonly toMs: number;
+  readonly containers: readonly LifeContainer[];
+  readonly termination: Termination | undefined;
+}
+
+const longestMs = 180_000;
+const shortestMs = 30_000;
+/** Of a pod that is ending, this much of its life before is shown. */
+const beforeEndMs = 15_000;
+
+function spansOf(events: readonly TraceEvent[], container: string): readonly LifeSpan[] {
+  const spans: LifeSpan[] = [];
+  const types = ['kubelet.container-started', 'kubelet.container-died', 'kubelet.backoff'] as const;
+  for (const { atMs, data } of ofType(events, ...types)) {
+    if (data.container !== container) continue;
+    const last = spans.at(-1);
+    if (data.type === 'kubelet.container-started') {
+      if (last !== undefined)
+        spans.splice(-1, 1, { ...last, toMs: Math.min(last.toMs ?? atMs, atMs) });
+      spans.push({ kind: 'run', fromMs: atMs, toMs: undefined, exit: undefined });
+    } else if (data.type === 'kubelet.container-died') {
+      const exit = { exitCode: data.exitCode, reason: data.reason };
+      if (last?.kind === 'run') spans.splice(-1, 1, { ...last, toMs: atMs, exit });
+    } else if (last?.kind === 'run' && last.toMs !== undefined) {
+      // The wait counts from the container's end, not from when the kubelet reports it.
+      const toMs = last.toMs + data.delayMs;
+      spans.push({ kind: 'backoff', fromMs: last.toMs, toMs, exit: undefined });
+    }
+  }
+  return spans;
+}
+
+function terminationOf(snapshot: Snapshot, key: string, pod: Pod): Termination | undefined {
+  const marked = snapshot
+    .versions<Pod>('Pod', '', key)
+    .find(
+      ({ object }) =>
+        object?.metadata.uid === pod.metadata.uid && object?.metadata.deletionTimestamp,
+    );
+  if (marked === undefined) return undefined;
+  const signals = ofType(snapshot.events(`signals/${pod.metadata.uid}`), 'containerd.stopping');
+  const firstMs = (signal: string) =>
+    signals.find(({ atMs, data }) => atMs >= marked.atMs && data.signal === signal)?.atMs;
+  return {
+    sinceMs: marked.atMs,
+    graceMs: (marked.object?.metadata.deletionGracePeriodSeconds ?? 0) * 1000,
+    hasPreStop: pod.spec?.containers.some((each) => each.lifecycle?.preStop !== undefined) === true,
+    sigtermMs: firstMs('SIGTERM'),
+    sigkillMs: firstMs('SIGKILL'),
+  };
+}
+
+export function lifeModel(snapshot: Snapshot, subject: SubjectOf<'life'>): LifeModel | undefined {
+  const pod = snapshot.pod(subject.pod)?.pod;
+  if (pod === undefined) return undefined;
+  const { namespace = '', name, uid = '' } = pod.metadata;
+  const entry = { ref: `Pod/${subject.pod}`, id: `pod:${uid}`, kind: 'Pod', namespace, name, uid };
+  const interior = lookInside(
+    snapshot.application(),
+    { ...entry, object: pod, isCustom: false },
+    (container) => snapshot.containerHistory(uid, container),
+  );
+  const events = snapshot.eventsOfPod(pod);
+  const containers = interior.containers.map((container) => ({
+    ...container,
+    spans: spansOf(events, container.name),
+  }));
+  const termination = terminationOf(snapshot, subject.pod, pod);
+  const nowMs = snapshot.atMs;
+  const spans = containers.flatMap((container) => container.spans);
+  const bornMs = Math.min(nowMs, ...spans.map((span) => span.fromMs));
+  const fromMs = Math.max(
+    bornMs,
+    termination ? termination.sinceMs - beforeEndMs : nowMs - longestMs,
+  );
+  const endsMs = [
+    nowMs + (nowMs - fromMs) / 12,
+    fromMs + shortestMs,
+    ...spans.map(({ toMs = 0 }) => toMs),
+    termination ? termination.sinceMs + termination.graceMs * 1.1 : 0,
+  ];
+  const recent = <T extends { readonly atMs: number }>(items: readonly T[]) =>
+    items.filter(({ atMs }) => atMs >= fromMs);
+  return {
+    name: 'life',
+    pod: podTile(snapshot, pod),
+    address: interior.pod.ip,
+    fromMs,
+    nowMs,
+    toMs: Math.max(...endsMs),
+    containers: containers.map((container) => ({
+      ...container,
+      spans: container.spans.filter(({ toMs = nowMs }) => toMs >= fromMs),
+      probes: recent(container.probes),
+      usage: recent(container.usage),
+    })),
+    termination,
+  };
+}

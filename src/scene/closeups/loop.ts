@@ -1,0 +1,157 @@
+// The close-up of a control loop: what is wanted, what is there, the difference, and the owners.
+import type { DaemonSet, Deployment, ReplicaSet, StatefulSet } from '#api/generated/apps-v1.ts';
+import type { Job } from '#api/generated/batch-v1.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
+import type { Decision } from '#programs/control-plane/kube-controller-manager/events.ts';
+import { parseRef } from '../apps/catalog.ts';
+import { fold, isActive, isOwnedBy, podTile, type Folded, type PodTile } from './pod-tile.ts';
+import { currentSetOf } from './rollout.ts';
+import { ofType, type Snapshot } from './snapshot.ts';
+import type { SubjectOf } from './subject.ts';
+
+const loopKinds = ['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job'] as const;
+export type LoopKind = (typeof loopKinds)[number];
+type Workload = Deployment | ReplicaSet | StatefulSet | DaemonSet | Job;
+
+export const isLoopKind = (kind: string): kind is LoopKind =>
+  loopKinds.some((each) => each === kind);
+
+export interface Owner {
+  readonly kind: LoopKind;
+  readonly name: string;
+  /** The field that says how many are wanted, such as `replicas: 3`. */
+  readonly field: string;
+  /** The controller has decided to create it, and it is not stored yet. */
+  readonly isPlanned: boolean;
+}
+
+export interface LoopModel {
+  readonly name: 'loop';
+  /** The kind whose controller compares. It reads the owner of that kind. */
+  readonly controller: LoopKind;
+  /** What the controller counts. A Deployment's controller never counts pods. */
+  readonly unit: 'pods' | 'sets' | 'replicas';
+  readonly wanted: number;
+  readonly there: number;
+  /** The controller acts on the difference in this very step. */
+  readonly isActing: boolean;
+  /** From the top of the tree down. */
+  readonly owners: readonly Owner[];
+  readonly pods: Folded<PodTile>;
+  /** The pods that the controller asks for in this step. */
+  readonly plannedPods: number;
+}
+
+const maxPods = 6;
+
+function wantedOf(kind: LoopKind, workload: Workload): { count: number; field: string } {
+  if (kind === 'DaemonSet') {
+    const count = (workload as DaemonSet).status?.desiredNumberScheduled ?? 0;
+    return { count, field: `desiredNumberScheduled: ${count}` };
+  }
+  if (kind === 'Job') {
+    const { spec, status } = workload as Job;
+    const { parallelism = 1, completions } = spec;
+    const done = status?.succeeded ?? 0;
+    const hasEnded = status?.conditions?.some((each) => each.status === 'True') === true;
+    const left = completions === undefined && done === 0 ? parallelism : (completions ?? 0) - done;
+    return {
+      count: hasEnded ? 0 : Math.max(0, Math.min(parallelism, left)),
+      field:
+        completions === undefined ? `parallelism: ${parallelism}` : `completions: ${completions}`,
+    };
+  }
+  const count = (workload as Deployment).spec.replicas ?? 1;
+  return { count, field: `replicas: ${count}` };
+}
+
+const ownerOf = (kind: LoopKind, workload: Workload): Owner => ({
+  kind,
+  name: workload.metadata.name,
+  field: wantedOf(kind, workload).field,
+  isPlanned: false,
+});
+
+/** The numbers that the controller itself worked with. They win over our own count. */
+function decidedNumbers(decision: Decision, there: number): Partial<LoopModel> {
+  switch (decision.says) {
+    case 'new-set':
+      return { controller: 'Deployment', unit: 'sets', wanted: 1, there: 0 };
+    case 'scale-set':
+      return {
+        controller: 'Deployment',
+        unit: 'replicas',
+        wanted: decision.to,
+        there: decision.from,
+      };
+    case 'too-few': {
+      const { wanted, count } = decision;
+      return { wanted, there: wanted - count, plannedPods: count };
+    }
+    case 'too-many':
+      return { wanted: decision.wanted, there: decision.wanted + decision.count };
+    case 'nodes':
+      return {
+        wanted: there + decision.creating - decision.removing,
+        plannedPods: decision.creating,
+      };
+    case 'create':
+      return { plannedPods: 1 };
+    default:
+      return {};
+  }
+}
+
+export function loopModel(snapshot: Snapshot, { ref }: SubjectOf<'loop'>): LoopModel | undefined {
+  const { kind, namespace, name } = parseRef(ref);
+  if (!isLoopKind(kind)) return undefined;
+  const workload = snapshot.get<Workload>(kind, namespace, name);
+  if (workload === undefined) return undefined;
+  const parent = workload.metadata.ownerReferences?.find((each) => each.kind === 'Deployment');
+  const deployment =
+    kind === 'Deployment'
+      ? (workload as Deployment)
+      : snapshot.get<Deployment>('Deployment', namespace, parent?.name ?? '');
+
+  // The object that owns the pods. A Deployment's is the ReplicaSet of its present template.
+  const podOwner =
+    kind === 'Deployment' ? currentSetOf(snapshot, workload as Deployment) : workload;
+  const controller = kind === 'Deployment' ? 'ReplicaSet' : kind;
+  const pods = snapshot
+    .list<Pod>('Pod', namespace)
+    .filter((pod) => podOwner !== undefined && isOwnedBy(pod, podOwner));
+  const there = pods.filter(isActive).length;
+  const owners = deployment === undefined ? [] : [ownerOf('Deployment', deployment)];
+  if (podOwner !== undefined) owners.push(ownerOf(controller, podOwner));
+
+  const keys = owners.map((owner) => `${namespace}/${owner.name}`);
+  const decision = ofType(snapshot.event ? [snapshot.event] : [], 'controller.decided').find(
+    ({ data }) => keys.includes(data.key),
+  )?.data.decision;
+  if (decision?.says === 'new-set' && podOwner === undefined) {
+    const field = `replicas: ${decision.replicas}`;
+    owners.push({ kind: 'ReplicaSet', name: decision.name, field, isPlanned: true });
+  }
+  const counted =
+    podOwner === undefined
+      ? ({ controller: 'Deployment', unit: 'sets', wanted: 1, there: 0 } as const)
+      : ({
+          controller,
+          unit: 'pods',
+          wanted: wantedOf(controller, podOwner).count,
+          there,
+        } as const);
+  return {
+    name: 'loop',
+    ...counted,
+    isActing: decision !== undefined,
+    owners,
+    pods: fold(
+      pods.map((pod) => podTile(snapshot, pod)),
+      maxPods,
+      ({ state }) => state !== 'ready' && state !== 'done',
+    ),
+    plannedPods: 0,
+    ...(decision && decidedNumbers(decision, there)),
+  };
+}

@@ -1,0 +1,60 @@
+// The members of etcd at one moment, for the close-ups of a write and of an election.
+import { ascending } from '#api/meta/order.ts';
+import type { EtcdRole } from '#programs/control-plane/etcd/events.ts';
+import { separates } from '../story/faults/etcd-group.ts';
+import { shortMachine } from '../story/names.ts';
+import { ofType, type Snapshot } from './snapshot.ts';
+
+export interface Member {
+  readonly machine: string;
+  /** As it is spoken of: `m1`. */
+  readonly name: string;
+  readonly state: 'running' | 'off' | 'stopped' | 'frozen';
+  /** Of a member that does not run, the last role that it had. */
+  readonly role: EtcdRole;
+  readonly term: number;
+  readonly knowsLeader: boolean;
+  /** When its role, term or leader last changed. */
+  readonly sinceMs: number;
+  readonly electionTimeoutMs: number;
+  readonly lastIndex: number;
+}
+
+export function membersOf(snapshot: Snapshot): readonly Member[] {
+  const machines = snapshot.records('machine');
+  return snapshot
+    .records('process')
+    .filter(({ name }) => name === 'etcd')
+    .sort((a, b) => ascending(a.machine, b.machine))
+    .map(({ machine, state, raft }) => {
+      const change = ofType(snapshot.events(`role/${machine}`), 'etcd.role').at(-1);
+      const isOff = machines.some(({ name, on }) => name === machine && !on);
+      const isAlive = state === 'running' || state === 'frozen';
+      const ownState = isAlive ? state : 'stopped';
+      return {
+        machine,
+        name: shortMachine(machine),
+        state: isOff ? 'off' : ownState,
+        role: change?.data.role ?? 'follower',
+        term: change?.data.term ?? 0,
+        knowsLeader: change !== undefined && change.data.leader !== '',
+        sinceMs: change?.atMs ?? 0,
+        electionTimeoutMs: change?.data.electionTimeoutMs ?? 0,
+        lastIndex: raft?.lastIndex ?? 0,
+      };
+    });
+}
+
+/** Whether the wire between two machines is cut. */
+export const isCut = (snapshot: Snapshot, a: string, b: string): boolean =>
+  snapshot.records('fault').some(({ rule }) => separates(rule, a, b));
+
+/** The running leader of the latest term. A leader that is cut off may not know of a later one. */
+export const leaderOf = (members: readonly Member[]): Member | undefined =>
+  members
+    .filter(({ role, state }) => role === 'leader' && state === 'running')
+    .sort((a, b) => b.term - a.term)[0];
+
+/** A learner has a copy, but no vote. */
+export const majorityOf = (members: readonly Member[]): number =>
+  Math.floor(members.filter(({ role }) => role !== 'learner').length / 2) + 1;

@@ -1,0 +1,65 @@
+// A pod as close-ups draw it, and other helpers that several of them share.
+import type { Pod } from '#api/generated/core-v1.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { podRecord } from '../folds/pods.ts';
+import type { PodRecord } from '../records.ts';
+import { shortMachine, shortPod } from '../story/names.ts';
+import type { Snapshot } from './snapshot.ts';
+
+export interface PodTile {
+  /** `namespace/name` */
+  readonly key: string;
+  /** As it is spoken of: `web-q81z`. */
+  readonly name: string;
+  /** `dead`: its machine has no power, whatever the API still says. */
+  readonly state: PodRecord['mark'] | 'dead';
+  /** The STATUS column of `kubectl get pods`. */
+  readonly status: string;
+  /** The short name of its node; '' while it has none. */
+  readonly node: string;
+  /** The namespace and controller, which choose the pod's colour. */
+  readonly namespace: string;
+  readonly owner: PodRecord['owner'];
+}
+
+export function podTile(snapshot: Snapshot, pod: Pod): PodTile {
+  const { namespace, name, mark, status, node, owner } = podRecord(pod, '', snapshot.epochMs);
+  const isDead = snapshot.records('machine').some((each) => each.name === node && !each.on);
+  return {
+    key: `${namespace}/${name}`,
+    name: shortPod(name),
+    state: isDead && mark !== 'done' ? 'dead' : mark,
+    status,
+    node: shortMachine(node),
+    namespace,
+    owner,
+  };
+}
+
+export const isOwnedBy = (
+  object: Pick<ApiObject, 'metadata'>,
+  owner: Pick<ApiObject, 'metadata'>,
+) => object.metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid) === true;
+
+/** Whether a controller counts the pod: it has not ended, and is not being deleted. */
+export const isActive = ({ metadata, status }: Pod): boolean =>
+  metadata.deletionTimestamp === undefined &&
+  status?.phase !== 'Succeeded' &&
+  status?.phase !== 'Failed';
+
+/** Some items of a longer list, and how many were left out. */
+export interface Folded<T> {
+  readonly shown: readonly T[];
+  readonly more: number;
+}
+
+/** Keeps at most `limit` items in their order. Those that `matters` names are kept first. */
+export function fold<T>(
+  items: readonly T[],
+  limit: number,
+  matters: (item: T) => boolean = () => false,
+): Folded<T> {
+  const ranked = [...items.filter(matters), ...items.filter((item) => !matters(item))];
+  const kept = new Set(ranked.slice(0, limit));
+  return { shown: items.filter((item) => kept.has(item)), more: items.length - kept.size };
+}

@@ -1,0 +1,107 @@
+// Keeps the whole way of each request that a story tells of: the API server's checks, the entry in
+// etcd's logs, and the watchers that hear of it. The trace itself soon forgets these events.
+import type { EventId } from '#kernel/host.ts';
+import type { TraceEvent } from '#kernel/world.ts';
+import { objectOfKey, type TracedEvent } from '../describe-event.ts';
+import type { Request } from '../story/request.ts';
+import type { TraceStore } from '../trace-store.ts';
+
+export interface FollowedRequest {
+  readonly request: Request;
+  readonly atMs: number;
+  /** Its key, and its index in etcd's log. Undefined until a member has proposed it. */
+  entry?: { readonly key: string; readonly index: number };
+  /** The revision that the write made. */
+  revision?: number;
+  readonly events: TraceEvent[];
+}
+
+const maxRequests = 400;
+const maxEvents = 200;
+/** A slow member may get its copy this long after the request. */
+const followedMs = 30_000;
+/** How far up its chain of causes an event of the API server finds the request's arrival. */
+const maxCauses = 48;
+
+export class RequestLog {
+  private readonly trace: TraceStore;
+  private readonly requests: FollowedRequest[] = [];
+  private open: FollowedRequest[] = [];
+
+  constructor(trace: TraceStore) {
+    this.trace = trace;
+  }
+
+  /** Starts to follow a request. `events` are those of its events that have already happened. */
+  follow(request: Request, atMs: number, events: readonly TraceEvent[] = []): void {
+    const followed = { request, atMs, events: [...events] };
+    if (this.requests.push(followed) > maxRequests) this.requests.shift();
+    // A command's later objects replace each other, so only the latest few need more events.
+    this.open = [...this.open.slice(-3), followed];
+  }
+
+  /** The request that arrived with this event, or else the latest one up to `atMs`. */
+  find(arrival: EventId | undefined, atMs: number): FollowedRequest | undefined {
+    return this.requests.findLast((each) =>
+      arrival === undefined ? each.atMs <= atMs : each.request.id === arrival,
+    );
+  }
+
+  /** Takes the events of API servers and etcd, and the messages of watches. */
+  see(event: TraceEvent): void {
+    const [oldest] = this.open;
+    if (oldest === undefined) return;
+    if (event.atMs > oldest.atMs + followedMs) this.open.shift();
+    for (const followed of this.open)
+      if (followed.events.length < maxEvents && this.belongsTo(followed, event))
+        followed.events.push(event);
+  }
+
+  private belongsTo(followed: FollowedRequest, event: TraceEvent): boolean {
+    const { request, entry, events } = followed;
+    const data = event.data as TracedEvent;
+    switch (data.type) {
+      // Raft batches writes, so a write is known by its key and index, not by its cause.
+      case 'etcd.proposed':
+        if (entry !== undefined || data.key === undefined || !isKeyOf(request, data.key))
+          return false;
+        if (events.some(({ data: { type } }) => type === 'apiserver.responded')) return false;
+        followed.entry = { key: data.key, index: data.index };
+        return true;
+      case 'etcd.appended':
+      case 'etcd.committed': {
+        const isKnown = (each: TraceEvent) =>
+          each.machine === event.machine && each.data.type === data.type;
+        return entry !== undefined && data.index >= entry.index && !events.some(isKnown);
+      }
+      case 'etcd.revision':
+        if (followed.revision !== undefined || data.changes[0]?.key !== entry?.key) return false;
+        followed.revision = data.revision;
+        return true;
+      case 'apiserver.watch-sent':
+        return data.revision === followed.revision;
+      case 'net.message':
+        return events.some(({ id, data: { type } }) => {
+          return id === event.cause && type === 'apiserver.watch-sent';
+        });
+      case 'apiserver.responded':
+        return data.request === request.id;
+      case 'apiserver.authenticated':
+      case 'apiserver.authorized':
+      case 'apiserver.mutated':
+      case 'apiserver.validated':
+      case 'apiserver.webhook':
+      case 'apiserver.refused':
+        return this.trace.ancestor(event.id, 'apiserver.received', maxCauses) === request.id;
+      default:
+        return false;
+    }
+  }
+}
+
+function isKeyOf({ resource, namespace, name }: Request, key: string): boolean {
+  const object = objectOfKey(key);
+  // A name that the server generates is not in the request.
+  const isNamed = name === '' || [name, `${namespace}/${name}`].includes(object.name);
+  return object.resource === resource && isNamed;
+}

@@ -1,0 +1,109 @@
+// The close-up of a request: the API server's gates, and what each of them did to the object.
+import type { TraceEvent } from '#kernel/world.ts';
+import { spokenName } from '../story/names.ts';
+import { manifestLines, type ManifestLine } from './manifest-lines.ts';
+import { ofType, type Snapshot } from './snapshot.ts';
+import { gates, type Gate, type SubjectOf } from './subject.ts';
+
+export interface RequestModel {
+  readonly name: 'request';
+  readonly client: string;
+  readonly verb: string;
+  readonly resource: string;
+  readonly kind: string;
+  /** '' for a list. */
+  readonly objectName: string;
+  readonly gates: readonly {
+    readonly gate: Gate;
+    readonly state: 'passed' | 'here' | 'refused' | 'ahead';
+  }[];
+  /** The authenticated user and how they proved it. Undefined before the first gate. */
+  readonly user: { readonly name: string; readonly method: string } | undefined;
+  /** The role that allows the request, if RBAC names one. */
+  readonly role: string | undefined;
+  /** The number of fields that defaults and admission have added or changed. */
+  readonly added: number;
+  /** The request's body. It is empty for a read. */
+  readonly lines: readonly ManifestLine[];
+  readonly refusal: { readonly code: number; readonly message: string } | undefined;
+}
+
+const gateOfStage = {
+  authenticate: 'authenticate',
+  'flow-control': 'authorize',
+  authorize: 'authorize',
+  mutate: 'mutate',
+  decode: 'validate',
+  validate: 'validate',
+  admit: 'admit',
+  store: 'store',
+  find: 'store',
+} as const;
+
+/** A read or a deletion carries no object that could be filled in or validated. */
+const gatesOfVerb: Readonly<Record<string, readonly Gate[]>> = {
+  get: ['authenticate', 'authorize', 'store'],
+  list: ['authenticate', 'authorize', 'store'],
+  delete: ['authenticate', 'authorize', 'admit', 'store'],
+};
+
+/** The last gate that the events have reached. Undefined while the request has only arrived. */
+function reachedGate(events: readonly TraceEvent[]): Gate | undefined {
+  const has = (type: string) => events.some(({ data }) => data.type === type);
+  if (has('etcd.proposed') || has('apiserver.responded')) return 'store';
+  if (has('apiserver.validated')) return 'validate';
+  if (has('apiserver.mutated')) return 'mutate';
+  if (has('apiserver.authorized')) return 'authorize';
+  return has('apiserver.authenticated') ? 'authenticate' : undefined;
+}
+
+/** The fields that a refusal names: `spec.replicas: Invalid value`, `unknown field "spec.x"`. */
+function refusedFields(message: string): readonly string[] {
+  const invalid =
+    /([\w.[\]/-]+): (?:Invalid|Required|Unsupported|Forbidden|Duplicate|Not found|Too)/g;
+  const unknown = /(?:unknown|duplicate) field "([^"]+)"/g;
+  return [...message.matchAll(invalid), ...message.matchAll(unknown)].map(([, field = '']) =>
+    field.replace(/^\[/, ''),
+  );
+}
+
+export function requestModel(
+  snapshot: Snapshot,
+  subject: SubjectOf<'request'>,
+): RequestModel | undefined {
+  const followed = snapshot.request(subject.arrival);
+  if (followed === undefined) return undefined;
+  const { request, events } = followed;
+  const refusal = ofType(events, 'apiserver.refused').at(-1)?.data;
+  const here = refusal ? gateOfStage[refusal.stage] : (subject.gate ?? reachedGate(events));
+  const position = here === undefined ? -1 : gates.indexOf(here);
+  const stateOf = (gate: Gate) => {
+    if (gate === here) return refusal === undefined ? 'here' : 'refused';
+    return gates.indexOf(gate) < position ? 'passed' : 'ahead';
+  };
+  const usual = gatesOfVerb[request.verb] ?? gates;
+  const lines = manifestLines(
+    usual === gates ? request.body : undefined,
+    ofType(events, 'apiserver.mutated').map(({ data }) => data),
+    refusedFields(refusal?.message ?? ''),
+    request.kind === 'Secret',
+  );
+  const user = ofType(events, 'apiserver.authenticated').at(-1)?.data;
+  const verdict = ofType(events, 'apiserver.authorized').at(-1)?.data;
+  return {
+    name: 'request',
+    client: request.client,
+    verb: request.verb,
+    resource: request.resource,
+    kind: request.kind,
+    objectName: spokenName(request.kind, request.name),
+    gates: gates
+      .filter((gate) => usual.includes(gate) || gate === here)
+      .map((gate) => ({ gate, state: stateOf(gate) })),
+    user: user && { name: user.user, method: user.method },
+    role: verdict?.allowed === true ? /Role "([^"]+)"/.exec(verdict.reason)?.[1] : undefined,
+    added: lines.filter(({ addedBy }) => addedBy !== undefined).length,
+    lines,
+    refusal: refusal && { code: refusal.code, message: refusal.message },
+  };
+}

@@ -1,0 +1,141 @@
+// The close-up of a rolling update: old and new pods over time, between the two limits.
+import { computeFenceposts, isRollingUpdate } from '#api/apps/rollout-limits.ts';
+import type { Deployment, ReplicaSet } from '#api/generated/apps-v1.ts';
+import type { Pod, PodTemplateSpec } from '#api/generated/core-v1.ts';
+import { parseRef } from '../apps/catalog.ts';
+import { sameData } from '../diff.ts';
+import { podRecord } from '../folds/pods.ts';
+import { isActive, isOwnedBy } from './pod-tile.ts';
+import type { Snapshot } from './snapshot.ts';
+import type { SubjectOf } from './subject.ts';
+import { visitorBuckets } from './visitors.ts';
+
+/** The pods at one time. Those that are being deleted no longer count. */
+export interface RolloutColumn {
+  readonly oldReady: number;
+  readonly oldUnready: number;
+  readonly ready: number;
+  readonly starting: number;
+  readonly failing: number;
+}
+
+export interface RolloutModel {
+  readonly name: 'rollout';
+  readonly deployment: string;
+  readonly replicas: number;
+  /** Undefined for the strategy Recreate, which has no limits. */
+  readonly limits: { readonly maxPods: number; readonly minReady: number } | undefined;
+  /** The images of both versions, if they differ. */
+  readonly images: { readonly old: string; readonly now: string } | undefined;
+  /** One for each change, oldest first. */
+  readonly columns: readonly RolloutColumn[];
+  /** The number of changes that are left out after the first column. */
+  readonly skipped: number;
+  /** From the new template to the last change of a pod. */
+  readonly tookMs: number;
+  readonly isDone: boolean;
+  /** The visitors' requests that failed meanwhile. Undefined without visitors. */
+  readonly lostRequests: number | undefined;
+}
+
+const maxColumns = 12;
+/** A controller creates and deletes pods one by one. Changes this close together are one. */
+const burstMs = 150;
+
+/** A ReplicaSet's template is its Deployment's, with one more label. */
+function isSameTemplate(set: PodTemplateSpec | undefined, wanted: PodTemplateSpec): boolean {
+  const { 'pod-template-hash': _hash, ...labels } = set?.metadata?.labels ?? {};
+  return (
+    sameData(set?.spec, wanted.spec) &&
+    sameData(labels, wanted.metadata?.labels ?? {}) &&
+    sameData(set?.metadata?.annotations ?? {}, wanted.metadata?.annotations ?? {})
+  );
+}
+
+const setsOf = (snapshot: Snapshot, deployment: Deployment): readonly ReplicaSet[] =>
+  snapshot
+    .list<ReplicaSet>('ReplicaSet', deployment.metadata.namespace ?? '')
+    .filter((set) => isOwnedBy(set, deployment));
+
+/** The ReplicaSet of the Deployment's present template; undefined until it is created. */
+export const currentSetOf = (snapshot: Snapshot, deployment: Deployment): ReplicaSet | undefined =>
+  setsOf(snapshot, deployment).find(({ spec }) =>
+    isSameTemplate(spec.template, deployment.spec.template),
+  );
+
+function imagesOf(old: Deployment | undefined, now: Deployment): RolloutModel['images'] {
+  const imagesIn = (deployment: Deployment | undefined) =>
+    deployment?.spec.template.spec?.containers.map(({ image = '' }) => image) ?? [];
+  const [before, after] = [imagesIn(old), imagesIn(now)];
+  const changed = after.findIndex((image, at) => image !== (before[at] ?? image));
+  return changed < 0 ? undefined : { old: before[changed] ?? '', now: after[changed] ?? '' };
+}
+
+export function rolloutModel(
+  snapshot: Snapshot,
+  { ref }: SubjectOf<'rollout'>,
+): RolloutModel | undefined {
+  const { namespace, name } = parseRef(ref);
+  const versions = snapshot.versions<Deployment>('Deployment', namespace, name);
+  const deployment = versions.at(-1)?.object;
+  if (deployment === undefined) return undefined;
+  const lastOld = versions.findLastIndex(
+    ({ object }) => !sameData(object?.spec.template, deployment.spec.template),
+  );
+  const previous = versions[lastOld]?.object;
+  // A Deployment that was never updated shows only its present pods.
+  const startMs = previous === undefined ? snapshot.atMs : (versions[lastOld + 1]?.atMs ?? 0);
+
+  const sets = setsOf(snapshot, deployment);
+  const current = currentSetOf(snapshot, deployment);
+  const classOf = (pod: Pod | undefined): keyof RolloutColumn | undefined => {
+    if (pod === undefined || !isActive(pod)) return undefined;
+    const { mark } = podRecord(pod, '', snapshot.epochMs);
+    if (current === undefined || !isOwnedBy(pod, current))
+      return mark === 'ready' ? 'oldReady' : 'oldUnready';
+    return mark === 'ready' || mark === 'failing' ? mark : 'starting';
+  };
+  const changes = snapshot
+    .histories<Pod>('Pod', namespace)
+    .filter(([first]) => sets.some((set) => first?.object && isOwnedBy(first.object, set)))
+    .flatMap((history) =>
+      history.map(({ atMs, object }, at) => ({
+        atMs,
+        from: classOf(history[at - 1]?.object),
+        to: classOf(object),
+      })),
+    )
+    .filter(({ from, to }) => from !== to)
+    .sort((a, b) => a.atMs - b.atMs);
+
+  const counts = { oldReady: 0, oldUnready: 0, ready: 0, starting: 0, failing: 0 };
+  const columns: RolloutColumn[] = [{ ...counts }];
+  let columnMs = -Infinity;
+  for (const { atMs, from, to } of changes) {
+    if (from !== undefined) counts[from]--;
+    if (to !== undefined) counts[to]++;
+    const isNew = atMs > startMs && atMs - columnMs > burstMs;
+    if (isNew) columnMs = atMs;
+    columns[columns.length - (isNew ? 0 : 1)] = { ...counts };
+  }
+  const skipped = Math.max(0, columns.length - maxColumns);
+  const replicas = deployment.spec.replicas ?? 1;
+  const { surge, unavailable } = computeFenceposts(deployment);
+  const isDone = counts.ready === replicas && counts.oldReady + counts.oldUnready === 0;
+  const visitors = visitorBuckets(snapshot, startMs, 1000);
+  return {
+    name: 'rollout',
+    deployment: name,
+    replicas,
+    limits: isRollingUpdate(deployment)
+      ? { maxPods: replicas + surge, minReady: replicas - unavailable }
+      : undefined,
+    images: imagesOf(previous, deployment),
+    columns: columns.filter((_, at) => at === 0 || at > skipped),
+    skipped,
+    tookMs: Math.max(0, (changes.at(-1)?.atMs ?? 0) - startMs),
+    isDone: isDone && previous !== undefined,
+    lostRequests:
+      visitors.length === 0 ? undefined : visitors.reduce((sum, { failed }) => sum + failed, 0),
+  };
+}

@@ -1,0 +1,129 @@
+// The close-up of a Service: from its selector over the EndpointSlice to the rules on the nodes.
+import type { Pod, Service } from '#api/generated/core-v1.ts';
+import type { Endpoint, EndpointSlice } from '#api/generated/discovery-v1.ts';
+import type { Ingress } from '#api/generated/networking-v1.ts';
+import { matchesMap } from '#api/meta/labels.ts';
+import { parseRef } from '../apps/catalog.ts';
+import { referencesOf } from '../apps/relations.ts';
+import { fold, podTile, type Folded, type PodTile } from './pod-tile.ts';
+import { ofType, type Snapshot } from './snapshot.ts';
+import type { SubjectOf } from './subject.ts';
+
+export interface ServiceRow {
+  readonly pod: PodTile;
+  /** The pod's labels under the selector's keys, as `key=value`. */
+  readonly labels: readonly string[];
+  /** Its entry in the EndpointSlice, if it has one. */
+  readonly endpoint: { readonly address: string; readonly isReady: boolean } | undefined;
+  /** The latest rules send requests to it. */
+  readonly isInRules: boolean;
+  /** The request that is followed went to it. */
+  readonly isChosen: boolean;
+}
+
+export interface ServiceModel {
+  readonly name: 'service';
+  readonly service: string;
+  /** The name that the cluster's DNS answers, without the cluster's domain. */
+  readonly host: string;
+  /** Undefined for a headless Service, which has no rules. */
+  readonly clusterIP: string | undefined;
+  readonly ports: readonly { readonly port: number; readonly targetPort: string }[];
+  readonly selector: readonly string[];
+  readonly selected: Folded<ServiceRow>;
+  /** Examples of pods in the same namespace that the selector does not find. */
+  readonly others: readonly ServiceRow[];
+  /** The number of addresses in the latest rules, and of the nodes that have those rules. */
+  readonly rules: { readonly backends: number; readonly nodes: number; readonly ofNodes: number };
+  /** The Ingresses that lead here. */
+  readonly ingresses: readonly string[];
+  readonly focus: 'slice' | 'rules' | undefined;
+}
+
+const maxRows = 4;
+
+export const isSliceOf = (slice: EndpointSlice | undefined, service: string): boolean =>
+  slice?.metadata.labels?.['kubernetes.io/service-name'] === service;
+
+/** The API reads a missing condition as ready. */
+export const isReadyEndpoint = ({ conditions }: Endpoint): boolean => conditions?.ready !== false;
+
+/** The addresses to which each node's rules lead, by node, the latest to change last. */
+function rulesOf(snapshot: Snapshot, key: string): ReadonlyMap<string, readonly string[]> {
+  const nodes = new Set(snapshot.records('node').map(({ name }) => name));
+  const byNode = new Map<string, readonly string[]>();
+  for (const { data } of ofType(snapshot.events(`rules/${key}`), 'kube-proxy.rules')) {
+    // The masters of a cloud run kube-proxy too, but they are no nodes.
+    if (!nodes.has(data.node)) continue;
+    const ports = Object.entries(data.backends).filter(([port]) => port.split(':')[0] === key);
+    const addresses = ports.flatMap(([, all]) => all.map((each) => each.replace(/:\d+$/, '')));
+    byNode.delete(data.node);
+    byNode.set(data.node, [...new Set(addresses)].sort());
+  }
+  return byNode;
+}
+
+export function serviceModel(
+  snapshot: Snapshot,
+  subject: SubjectOf<'service'>,
+): ServiceModel | undefined {
+  const { namespace, name } = parseRef(subject.ref);
+  const spec = snapshot.get<Service>('Service', namespace, name)?.spec;
+  if (spec?.selector === undefined) return undefined;
+  const { selector } = spec;
+  const endpoints = snapshot
+    .list<EndpointSlice>('EndpointSlice', namespace)
+    .filter((slice) => isSliceOf(slice, name))
+    .flatMap((slice) => slice.endpoints ?? []);
+  const rules = [...rulesOf(snapshot, `${namespace}/${name}`).values()];
+  const latest = rules.at(-1) ?? [];
+
+  const rowOf = (pod: Pod): ServiceRow => {
+    const tile = podTile(snapshot, pod);
+    const endpoint = endpoints.find(({ targetRef }) => targetRef?.uid === pod.metadata.uid);
+    return {
+      pod: tile,
+      labels: Object.entries(pod.metadata.labels ?? {})
+        .filter(([key]) => Object.hasOwn(selector, key))
+        .map(([key, value]) => `${key}=${value}`),
+      endpoint: endpoint && {
+        address: endpoint.addresses[0] ?? '',
+        isReady: isReadyEndpoint(endpoint),
+      },
+      isInRules: latest.includes(pod.status?.podIP ?? ''),
+      isChosen: tile.key === subject.pod,
+    };
+  };
+  const pods = snapshot.list<Pod>('Pod', namespace);
+  const isSelected = (pod: Pod) => matchesMap(selector, pod.metadata.labels);
+  const selected = pods.filter(isSelected).map(rowOf);
+  // The nearest miss teaches the most: a pod that has the selector's keys, with other values.
+  const others = pods
+    .filter((pod) => !isSelected(pod))
+    .reverse()
+    .map(rowOf)
+    .sort((a, b) => b.labels.length - a.labels.length);
+  return {
+    name: 'service',
+    service: name,
+    host: `${name}.${namespace}.svc`,
+    clusterIP: spec.clusterIP === 'None' ? undefined : spec.clusterIP,
+    ports: (spec.ports ?? []).map(({ port, targetPort = port }) => ({
+      port,
+      targetPort: String(targetPort),
+    })),
+    selector: Object.entries(selector).map(([key, value]) => `${key}=${value}`),
+    selected: fold(selected, maxRows, (row) => row.isChosen || row.endpoint?.isReady !== true),
+    others: others.slice(0, selected.length === 0 ? 3 : 1),
+    rules: {
+      backends: latest.length,
+      nodes: rules.filter((addresses) => addresses.join() === latest.join()).length,
+      ofNodes: rules.length,
+    },
+    ingresses: snapshot
+      .list<Ingress>('Ingress', namespace)
+      .filter((ingress) => referencesOf(ingress).some(({ target }) => target === subject.ref))
+      .map(({ metadata }) => metadata.name),
+    focus: subject.focus,
+  };
+}

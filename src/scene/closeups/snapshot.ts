@@ -1,0 +1,176 @@
+// What was known at one moment of a run. It is the only input of a close-up, so close-ups rewind.
+import type { Pod } from '#api/generated/core-v1.ts';
+import type { ApiObject } from '#api/meta/object.ts';
+import { ascending } from '#api/meta/order.ts';
+import type { EventId } from '#kernel/host.ts';
+import type { TraceEvent } from '#kernel/world.ts';
+import type { Application } from '../apps/application.ts';
+import type { ContainerHistory } from '../apps/observations.ts';
+import type { TracedEvent } from '../describe-event.ts';
+import type { KeyStore } from '../key-store.ts';
+import type { SceneRecord } from '../records.ts';
+import type { EventLog, EventOf, Topic } from './event-log.ts';
+import type { FollowedRequest, RequestLog } from './request-log.ts';
+
+/** The scene's stores, as far as close-ups read them. */
+export interface History {
+  /** The date at virtual time 0, in milliseconds since 1970. */
+  readonly epochMs: number;
+  readonly keys: KeyStore;
+  readonly log: EventLog;
+  readonly requests: Pick<RequestLog, 'find'>;
+  recordsAt(atMs: number): readonly SceneRecord[];
+  applicationAt(atMs: number): Application;
+  eventsOfPod(pod: string): readonly TraceEvent[];
+  historyOf(podUid: string, container: string, atMs: number): ContainerHistory;
+}
+
+/** One version of a stored object. `object` is undefined where it was deleted. */
+export interface Version<T> {
+  readonly atMs: number;
+  readonly object: T | undefined;
+}
+
+/** The folders below `/registry/` of the kinds that close-ups read. */
+const folders = {
+  DaemonSet: 'daemonsets',
+  Deployment: 'deployments',
+  EndpointSlice: 'endpointslices',
+  HorizontalPodAutoscaler: 'horizontalpodautoscalers',
+  Ingress: 'ingress',
+  Job: 'jobs',
+  Lease: 'leases',
+  Node: 'minions',
+  PersistentVolume: 'persistentvolumes',
+  PersistentVolumeClaim: 'persistentvolumeclaims',
+  Pod: 'pods',
+  ReplicaSet: 'replicasets',
+  Service: 'services/specs',
+  StatefulSet: 'statefulsets',
+  StorageClass: 'storageclasses',
+} as const;
+export type StoredKind = keyof typeof folders;
+
+const prefixOf = (kind: StoredKind, namespace: string): string =>
+  namespace === '' ? `/registry/${folders[kind]}/` : `/registry/${folders[kind]}/${namespace}/`;
+
+/** The events that have one of these types. */
+export function ofType<const Type extends TracedEvent['type']>(
+  events: readonly TraceEvent[],
+  ...types: readonly Type[]
+): readonly EventOf<Type>[] {
+  const wanted: readonly string[] = types;
+  return events.filter((event): event is TraceEvent & EventOf<Type> =>
+    wanted.includes(event.data.type),
+  );
+}
+
+export class Snapshot {
+  /** Virtual milliseconds. */
+  readonly atMs: number;
+  /** The event of a story's step. Later events of the same instant have not happened yet. */
+  readonly event: TraceEvent | undefined;
+  private readonly history: History;
+  private readonly last: EventId;
+  private allRecords: readonly SceneRecord[] | undefined;
+
+  constructor(history: History, atMs: number, event?: TraceEvent) {
+    this.history = history;
+    this.atMs = atMs;
+    this.event = event;
+    this.last = event?.id ?? Infinity;
+  }
+
+  records<Table extends SceneRecord['table']>(table: Table) {
+    this.allRecords ??= this.history.recordsAt(this.atMs);
+    return this.allRecords.filter(
+      (record): record is Extract<SceneRecord, { readonly table: Table }> => record.table === table,
+    );
+  }
+
+  /** Oldest first. The namespace of a cluster-wide kind is ''. */
+  versions<T>(kind: StoredKind, namespace: string, name: string): readonly Version<T>[] {
+    return this.versionsOf(prefixOf(kind, namespace) + name);
+  }
+
+  get<T>(kind: StoredKind, namespace: string, name: string): T | undefined {
+    return this.versions<T>(kind, namespace, name).at(-1)?.object;
+  }
+
+  /** The versions of each object of a kind, also of deleted ones, by name. */
+  histories<T>(kind: StoredKind, namespace: string): readonly (readonly Version<T>[])[] {
+    return [...this.history.keys.keysUnder(prefixOf(kind, namespace))]
+      .sort(ascending)
+      .map((key) => this.versionsOf<T>(key))
+      .filter((versions) => versions.length > 0);
+  }
+
+  /** In the order in which they were created. The namespace '' lists all namespaces. */
+  list<T>(kind: StoredKind, namespace: string): readonly T[] {
+    const createdMs = (versions: readonly Version<T>[]) => versions[0]?.atMs ?? 0;
+    return this.histories<T>(kind, namespace)
+      .toSorted((a, b) => createdMs(a) - createdMs(b))
+      .flatMap((versions) => versions.at(-1)?.object ?? []);
+  }
+
+  /** The pod `namespace/name` as it last was, also if it is gone by now. */
+  pod(key: string): { readonly pod: Pod; readonly isGone: boolean } | undefined {
+    const versions = this.versions<Pod>('Pod', '', key);
+    const pod = versions.findLast(({ object }) => object !== undefined)?.object;
+    return pod && { pod, isGone: versions.at(-1)?.object === undefined };
+  }
+
+  events(topic: Topic): readonly TraceEvent[] {
+    return this.history.log.events(topic, this.atMs, this.last);
+  }
+
+  /** The events of scheduler, kubelet and network plugin about this pod, oldest first. */
+  eventsOfPod({ metadata }: Pod): readonly TraceEvent[] {
+    const key = `${metadata.namespace}/${metadata.name}`;
+    // An earlier pod of a StatefulSet had the same name.
+    const createdMs = this.versions<Pod>('Pod', '', key).find(
+      ({ object }) => object?.metadata.uid === metadata.uid,
+    )?.atMs;
+    return this.history
+      .eventsOfPod(key)
+      .filter((event) => this.hasHappened(event) && event.atMs >= (createdMs ?? 0));
+  }
+
+  /** A request that a story told of, with those of its events that have happened. */
+  request(arrival: EventId | undefined): FollowedRequest | undefined {
+    const found = this.history.requests.find(arrival, this.atMs);
+    return found && { ...found, events: found.events.filter((event) => this.hasHappened(event)) };
+  }
+
+  heardLeaderMs(machine: string): number | undefined {
+    return this.history.log.heardLeaderMs(machine, this.atMs);
+  }
+
+  containerHistory(podUid: string, container: string): ContainerHistory {
+    return this.history.historyOf(podUid, container, this.atMs);
+  }
+
+  /** It reads every stored object, so use it only where `get` and `list` are not enough. */
+  application(): Application {
+    return this.history.applicationAt(this.atMs);
+  }
+
+  get epochMs(): number {
+    return this.history.epochMs;
+  }
+
+  private hasHappened({ id, atMs }: TraceEvent): boolean {
+    return atMs <= this.atMs && id <= this.last;
+  }
+
+  private versionsOf<T>(key: string): readonly Version<T>[] {
+    return this.history.keys
+      .versions(key)
+      .filter(({ atMs, event }) => atMs <= this.atMs && event <= this.last)
+      .map(({ atMs, value }) => ({ atMs, object: isObject(value) ? (value as T) : undefined }));
+  }
+}
+
+/** etcdctl can store any value under any key, and an encrypted object is a string. */
+const isObject = (value: unknown): boolean =>
+  typeof (value as Partial<ApiObject> | null)?.metadata?.name === 'string';

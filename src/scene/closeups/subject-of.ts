@@ -1,0 +1,48 @@
+// Chooses the close-up for a thing that the reader has selected.
+import { refOf } from '../apps/catalog.ts';
+import type { PodRecord, SceneRecord } from '../records.ts';
+import type { Subject } from './subject.ts';
+
+/** Before a pod has run, its node or its start is what matters. */
+function subjectOfPod({ namespace, name, node, mark, status, restarts }: PodRecord): Subject {
+  const pod = `${namespace}/${name}`;
+  if (node === '') return { name: 'choice', pod };
+  const isStarting =
+    mark === 'pending' || mark === 'creating' || /^Init|Image|^CreateContainer/.test(status);
+  return { name: isStarting && restarts === 0 ? 'start' : 'life', pod };
+}
+
+const subjectsByKind = {
+  Deployment: 'loop',
+  ReplicaSet: 'loop',
+  StatefulSet: 'loop',
+  DaemonSet: 'loop',
+  Job: 'loop',
+  Service: 'service',
+  HorizontalPodAutoscaler: 'scaling',
+  PersistentVolumeClaim: 'volume',
+} as const;
+
+/** Returns undefined if no close-up shows this kind of thing. */
+export function subjectOf(record: SceneRecord): Subject | undefined {
+  switch (record.table) {
+    case 'pod':
+      return record.isStatic ? undefined : subjectOfPod(record);
+    case 'object': {
+      const { kind, namespace, name } = record;
+      if (!Object.hasOwn(subjectsByKind, kind)) return undefined;
+      const ref = refOf(kind, namespace, name);
+      return { name: subjectsByKind[kind as keyof typeof subjectsByKind], ref };
+    }
+    case 'machine':
+      return record.role === 'worker' ? { name: 'clocks', node: record.name } : undefined;
+    case 'process':
+      if (record.name === 'etcd') return { name: 'election' };
+      if (record.name === 'kube-apiserver') return { name: 'request' };
+      if (record.name === 'kube-scheduler' || record.name === 'kube-controller-manager')
+        return { name: 'lease', program: record.name };
+      return undefined;
+    default:
+      return undefined;
+  }
+}

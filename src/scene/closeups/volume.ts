@@ -1,0 +1,112 @@
+// The close-up of storage: a pod, its claim, the class that provides, the volume and its disk.
+import type { PersistentVolume, PersistentVolumeClaim, Pod } from '#api/generated/core-v1.ts';
+import type { StorageClass } from '#api/generated/storage-v1.ts';
+import { parseRef } from '../apps/catalog.ts';
+import { shortMachine } from '../story/names.ts';
+import { fold, podTile, type Folded, type PodTile } from './pod-tile.ts';
+import type { Snapshot } from './snapshot.ts';
+import type { SubjectOf } from './subject.ts';
+
+export interface VolumeModel {
+  readonly name: 'volume';
+  /** The pods that use the claim now. */
+  readonly pods: Folded<PodTile>;
+  /** How many pods have used it and are gone. */
+  readonly formerPods: number;
+  readonly claim: {
+    readonly name: string;
+    readonly size: string;
+    readonly phase: 'Pending' | 'Bound' | 'Lost' | 'Terminating' | 'Deleted';
+  };
+  /** Undefined if the claim names no class. Without a `provisioner` the class does not exist. */
+  readonly storageClass:
+    | {
+        readonly name: string;
+        readonly provisioner: string | undefined;
+        readonly waitsForPod: boolean;
+      }
+    | undefined;
+  /** Undefined until one is made or found. */
+  readonly volume:
+    | {
+        readonly name: string;
+        readonly size: string;
+        /** `Deleted` once it is gone. */
+        readonly phase: string;
+        readonly reclaimPolicy: string;
+        /** The node or zone to which it is tied; undefined if any node can mount it. */
+        readonly place: { readonly kind: 'node' | 'zone'; readonly name: string } | undefined;
+      }
+    | undefined;
+}
+
+function placeOf({ spec }: PersistentVolume): NonNullable<VolumeModel['volume']>['place'] {
+  const requirement = spec?.nodeAffinity?.required?.nodeSelectorTerms[0]?.matchExpressions?.[0];
+  const [value] = requirement?.values ?? [];
+  if (requirement === undefined || value === undefined) return undefined;
+  return requirement.key.endsWith('zone')
+    ? { kind: 'zone', name: value }
+    : { kind: 'node', name: shortMachine(value) };
+}
+
+function phaseOf(claim: PersistentVolumeClaim, isGone: boolean): VolumeModel['claim']['phase'] {
+  if (isGone) return 'Deleted';
+  if (claim.metadata.deletionTimestamp !== undefined) return 'Terminating';
+  const phase = claim.status?.phase;
+  return phase === 'Bound' || phase === 'Lost' ? phase : 'Pending';
+}
+
+export function volumeModel(
+  snapshot: Snapshot,
+  { ref }: SubjectOf<'volume'>,
+): VolumeModel | undefined {
+  const { namespace, name } = parseRef(ref);
+  const claims = snapshot.versions<PersistentVolumeClaim>('PersistentVolumeClaim', namespace, name);
+  const claim = claims.findLast(({ object }) => object !== undefined)?.object;
+  if (claim === undefined) return undefined;
+  const uses = (pod: Pod | undefined): pod is Pod =>
+    pod?.spec?.volumes?.some((each) => each.persistentVolumeClaim?.claimName === name) === true;
+  const podVersions = snapshot.histories<Pod>('Pod', namespace).flat();
+  const everUsed = new Set(
+    podVersions.flatMap(({ object }) => (uses(object) ? [object.metadata.uid] : [])),
+  );
+  const pods = snapshot.list<Pod>('Pod', namespace).filter(uses);
+
+  const className = claim.spec?.storageClassName ?? '';
+  const storageClass = snapshot.get<StorageClass>('StorageClass', '', className);
+  const isClaimed = (volume: PersistentVolume | undefined) =>
+    volume?.spec?.claimRef?.uid === claim.metadata.uid;
+  const volumes = snapshot
+    .histories<PersistentVolume>('PersistentVolume', '')
+    .find((versions) => versions.some(({ object }) => isClaimed(object)));
+  const volume = volumes?.findLast(({ object }) => object !== undefined)?.object;
+  return {
+    name: 'volume',
+    pods: fold(
+      pods.map((pod) => podTile(snapshot, pod)),
+      3,
+    ),
+    formerPods: everUsed.size - pods.length,
+    claim: {
+      name,
+      size: String(claim.spec?.resources?.requests?.['storage'] ?? ''),
+      phase: phaseOf(claim, claims.at(-1)?.object === undefined),
+    },
+    storageClass:
+      className === ''
+        ? undefined
+        : {
+            name: className,
+            provisioner: storageClass?.provisioner,
+            waitsForPod: storageClass?.volumeBindingMode === 'WaitForFirstConsumer',
+          },
+    volume: volume && {
+      name: volume.metadata.name,
+      size: String(volume.spec?.capacity?.['storage'] ?? ''),
+      phase:
+        volumes?.at(-1)?.object === undefined ? 'Deleted' : (volume.status?.phase ?? 'Pending'),
+      reclaimPolicy: volume.spec?.persistentVolumeReclaimPolicy ?? 'Retain',
+      place: placeOf(volume),
+    },
+  };
+}

@@ -1,0 +1,83 @@
+// The close-up of a write: its entry in each member's log, the majority, and who hears of it.
+import type { MessageEvent } from '#kernel/world.ts';
+import { objectOfKey } from '../describe-event.ts';
+import { spokenName } from '../story/names.ts';
+import { isCut, leaderOf, majorityOf, membersOf, type Member } from './members.ts';
+import { fold, type Folded } from './pod-tile.ts';
+import { ofType, type Snapshot } from './snapshot.ts';
+import type { SubjectOf } from './subject.ts';
+
+export interface WriteModel {
+  readonly name: 'write';
+  /** The stored object. Undefined while no write has reached etcd. */
+  readonly entry:
+    | { readonly kind: string; readonly name: string; readonly key: string }
+    | undefined;
+  readonly members: readonly {
+    readonly machine: string;
+    readonly name: string;
+    readonly isLeader: boolean;
+    readonly state: Member['state'] | 'cut';
+    /** The entry is on its disk. */
+    readonly hasEntry: boolean;
+  }[];
+  /** How many members make a majority. */
+  readonly needed: number;
+  readonly isCommitted: boolean;
+  /** Undefined until a member has applied the entry. */
+  readonly revision: number | undefined;
+  /** The programs that a watch has told so far, each with the number of its instances. */
+  readonly watchers: Folded<{ readonly program: string; readonly count: number }>;
+}
+
+const maxWatchers = 5;
+
+export function writeModel(
+  snapshot: Snapshot,
+  subject: SubjectOf<'write'>,
+): WriteModel | undefined {
+  const members = membersOf(snapshot);
+  if (members.length === 0) return undefined;
+  const events = snapshot.request(subject.arrival)?.events ?? [];
+  const key = ofType(events, 'etcd.proposed')[0]?.data.key;
+  if (key === undefined && subject.arrival !== undefined) return undefined;
+  const object = objectOfKey(key ?? '');
+  const leader = leaderOf(members);
+  const stored = ofType(events, 'etcd.appended').map(({ machine }) => machine);
+  const watchers = new Map<string, Set<string>>();
+  for (const { data } of ofType(events, 'net.message')) {
+    const { machine, process } = (data as MessageEvent).to;
+    const [program = process] = process.split('/');
+    watchers.set(program, (watchers.get(program) ?? new Set()).add(`${machine}/${process}`));
+  }
+  // The balancer only passes a watch on.
+  watchers.delete('load-balancer');
+  return {
+    name: 'write',
+    entry:
+      key === undefined
+        ? undefined
+        : {
+            kind: object.kind,
+            name: spokenName(object.kind, object.name.replace(/.*\//, '')),
+            key,
+          },
+    members: members.map(({ machine, name, state }) => {
+      const isApart = leader !== undefined && isCut(snapshot, leader.machine, machine);
+      return {
+        machine,
+        name,
+        isLeader: machine === leader?.machine,
+        state: state === 'running' && isApart ? 'cut' : state,
+        hasEntry: stored.includes(machine),
+      };
+    }),
+    needed: majorityOf(members),
+    isCommitted: ofType(events, 'etcd.committed').length > 0,
+    revision: ofType(events, 'etcd.revision')[0]?.data.revision,
+    watchers: fold(
+      [...watchers].map(([program, instances]) => ({ program, count: instances.size })),
+      maxWatchers,
+    ),
+  };
+}
