@@ -1,7 +1,6 @@
 // Speaks session/protocol.ts for a real cluster. It only reads the cache, and it refuses every
 // command.
 import { answerApps, type Apps } from '#scene/apps/apps.ts';
-import { noHistory } from '#scene/apps/pod-interior.ts';
 import { sameData, toDiff, type Change } from '#scene/diff.ts';
 import type { SceneDiff, SceneRecord } from '#scene/records.ts';
 import { protocolVersion } from '#actions/run.ts';
@@ -74,7 +73,7 @@ export class AttachedSession {
 
   private answer(query: Query): Apps | undefined {
     return query.query === 'apps'
-      ? answerApps(applicationOf(this.cache, Date.now()), query, () => noHistory)
+      ? answerApps(applicationOf(this.cache, Date.now()), query)
       : undefined;
   }
 

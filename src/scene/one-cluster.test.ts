@@ -76,8 +76,11 @@ bench.apply(
 bench.wait(45);
 
 describe('a pod from inside', () => {
-  const inside = (name: string) =>
-    bench.apps({ pod: `Pod/default/${name}` }).interior?.containers ?? [];
+  const inside = (name: string) => {
+    const { scene, nowMs } = bench.live;
+    const life = scene.closeUp({ name: 'life', pod: `default/${name}` }, nowMs);
+    return life?.name === 'life' ? life.containers : [];
+  };
 
   it('lists the containers in the order in which they start', () => {
     expect(inside('shop')).toMatchObject([

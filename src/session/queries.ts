@@ -59,9 +59,7 @@ const answerers: Answerers = {
   'check-yaml': (_live, { text }) => checkYaml(text),
   'complete-yaml': (_live, { text, line, column }) => completeYaml(text, line, column),
   apps: ({ scene, nowMs }, question, atMs) =>
-    answerApps(scene.applicationAt(Math.min(atMs, nowMs)), question, (uid, container) =>
-      scene.observations.historyOf(uid, container, atMs),
-    ),
+    answerApps(scene.applicationAt(Math.min(atMs, nowMs)), question),
   access: ({ scene, nowMs }, { of }, atMs) =>
     answerAccess(scene.applicationAt(Math.min(atMs, nowMs)), of),
   'has-story': ({ scene }, { root }) => {

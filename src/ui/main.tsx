@@ -6,7 +6,6 @@ import { App } from './app/App.tsx';
 import { findAttachTag } from './app/attach/attach-tag.ts';
 import { preloadTerminal } from './app/Dock.tsx';
 import { startPage } from './app/start-page.ts';
-import { phoneWidth } from './design/size.ts';
 import { startTexts } from './i18n/i18n.ts';
 import { followLessonLinks } from './panels/lesson/follow-links.ts';
 import { Page, type PageOptions } from './store/page.ts';
@@ -29,7 +28,6 @@ const browser: Omit<PageOptions, 'openPort'> = {
   localStorage: () => localStorage,
   sessionStorage: () => sessionStorage,
   locks: navigator.locks,
-  isPhone: () => innerWidth < phoneWidth,
 };
 
 const startTextsOf = (page: Page): Promise<void> =>

@@ -3,13 +3,11 @@
 import type { ApiObject } from '#api/meta/object.ts';
 import { grantsOf, type Grant } from './access.ts';
 import type { Application } from './application.ts';
-import { parseRef, type Ref } from './catalog.ts';
+import type { Ref } from './catalog.ts';
 import { deriveGraph } from './derive-graph.ts';
 import { findProblems } from './find-problems.ts';
 import type { AppGraph } from './graph.ts';
-import type { ContainerHistory } from './observations.ts';
 import { planGraph } from './plan.ts';
-import { lookInside, type PodInterior } from './pod-interior.ts';
 import type { Problem } from './problem.ts';
 
 export interface AppsQuestion {
@@ -18,27 +16,14 @@ export interface AppsQuestion {
    * `default`.
    */
   readonly plan?: readonly ApiObject[] | undefined;
-  /** A pod to look into. */
-  readonly pod?: Ref | undefined;
 }
 
 export interface Apps extends AppGraph {
   readonly problems: readonly Problem[];
-  readonly interior?: PodInterior | undefined;
 }
 
-export function answerApps(
-  app: Application,
-  { plan = [], pod = '' }: AppsQuestion,
-  historyOf: (podUid: string, container: string) => ContainerHistory,
-): Apps {
-  const { namespace, name } = parseRef(pod);
-  const entry = app.catalog.get('Pod', namespace, name);
-  return {
-    ...(tryPlan(app, plan) ?? deriveGraph(app)),
-    problems: findProblems(app),
-    interior: entry && lookInside(app, entry, (container) => historyOf(entry.uid, container)),
-  };
+export function answerApps(app: Application, { plan = [] }: AppsQuestion): Apps {
+  return { ...(tryPlan(app, plan) ?? deriveGraph(app)), problems: findProblems(app) };
 }
 
 function tryPlan(app: Application, plan: readonly ApiObject[]): AppGraph | undefined {

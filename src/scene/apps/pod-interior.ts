@@ -45,8 +45,6 @@ export interface PodInterior {
   readonly containers: readonly ContainerInterior[];
 }
 
-export const noHistory: ContainerHistory = { usage: [], probes: [], deaths: [], backoffs: [] };
-
 function stateOf({
   state,
   ready,

@@ -1,9 +1,8 @@
-// Chooses the card's content: a lesson, else the current story, else the ways to begin.
+// Chooses the card's content: a lesson, else the ways to begin, else what is wrong.
 import { lazy } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isShop, shop } from '../store/first-visit.ts';
-import { PlayCard } from '../panels/story/PlayCard.tsx';
-import { StoryCard } from '../panels/story/StoryCard.tsx';
+import { PlayCard, useHasPlayCard } from '../panels/story/PlayCard.tsx';
 import { OpeningLink, Welcome } from '../panels/story/Welcome.tsx';
 import { Problem } from './Problem.tsx';
 import { useRun, useLesson, useStory, useKept, useView, usePage } from '../store/use-page.ts';
@@ -13,26 +12,47 @@ const LessonPanel = lazy(() =>
   import('../panels/lesson/LessonPanel.tsx').then((module) => ({ default: module.LessonPanel })),
 );
 
-export function Card() {
+type CardName = 'crash' | 'lesson' | 'link' | 'welcome' | 'play';
+
+/** Undefined while there is nothing to say. A story has a panel of its own. */
+export function useCardName(): CardName | undefined {
   const page = usePage();
-  const { t } = useTranslation('page');
   const phase = useRun((run) => run.phase);
-  const lesson = useLesson((state) => state.phase);
-  const told = useStory((state) => state.told);
+  const isInLesson = useLesson((state) => state.phase !== 'list');
+  const isTold = useStory((state) => state.told !== undefined || state.isComing);
   const isBare = useRun((run) => run.run?.preset === 'bare');
   const isUntouched = useRun(
     ({ inputs, run }) => inputs === (isShop(run) ? shop.run.inputs.length : 0),
   );
   const hasWayBack = useKept((kept) => kept.wayBack !== undefined);
   const card = useView((view) => view.card);
-  if (phase === 'crashed' || phase === 'unsupported') return <Problem />;
-  if (lesson !== 'list' || (card === 'lessons' && told === undefined))
-    return (
-      <Part name="lesson" loading={<p role="status">{t('phase.starting')}</p>}>
-        <LessonPanel />
-      </Part>
-    );
-  if (phase === 'starting' && page.address.hash.startsWith('#run=')) return <OpeningLink />;
-  if (told !== undefined) return <StoryCard told={told} />;
-  return card === 'welcome' && isUntouched && !isBare && !hasWayBack ? <Welcome /> : <PlayCard />;
+  const hasPlayCard = useHasPlayCard();
+  if (phase === 'crashed' || phase === 'unsupported') return 'crash';
+  if (isInLesson || (card === 'lessons' && !isTold)) return 'lesson';
+  if (phase === 'starting' && page.address.hash.startsWith('#run=')) return 'link';
+  if (isTold) return undefined;
+  if (card === 'welcome' && isUntouched && !isBare && !hasWayBack) return 'welcome';
+  return hasPlayCard ? 'play' : undefined;
+}
+
+export function Card() {
+  const { t } = useTranslation('page');
+  switch (useCardName()) {
+    case 'crash':
+      return <Problem />;
+    case 'lesson':
+      return (
+        <Part name="lesson" loading={<p role="status">{t('phase.starting')}</p>}>
+          <LessonPanel />
+        </Part>
+      );
+    case 'link':
+      return <OpeningLink />;
+    case 'welcome':
+      return <Welcome />;
+    case 'play':
+      return <PlayCard />;
+    default:
+      return null;
+  }
 }

@@ -7,8 +7,11 @@ import { Picture } from '../pictures/Picture.tsx';
 import { IconButton } from '../design/Button.tsx';
 import { useHasThreeColumns } from '../design/wide.ts';
 import type { Drawer } from '../store/view-store.ts';
-import { Subtitle } from '../panels/story/Subtitle.tsx';
-import { Card } from './Card.tsx';
+import { Offers } from '../panels/story/Offers.tsx';
+import { StoryPanel, usePanelSize, type PanelSize } from '../panels/story/StoryPanel.tsx';
+import { MachineStrip } from '../pictures/MachineStrip.tsx';
+import type { Edges } from '../pictures/stage.ts';
+import { Card, useCardName } from './Card.tsx';
 import { Dock, Tool } from './Dock.tsx';
 import { Inspector } from './Inspector.tsx';
 import { Past } from './Past.tsx';
@@ -16,16 +19,19 @@ import { Split, type Pane } from './Split.tsx';
 import { TimeBar } from './TimeBar.tsx';
 import { TopBar } from './TopBar.tsx';
 import { isInExam, isWithoutPicture } from '../store/lesson-state.ts';
-import { useLesson, useView, useRun, useApps, usePage } from '../store/use-page.ts';
+import { useLesson, useView, useApps, usePage } from '../store/use-page.ts';
 import css from './page.module.css';
 
 const cardWidth = 372;
 const aside = { minSize: 320, groupResizeBehavior: 'preserve-pixel-size' } as const;
-const inspectorWidth = 384;
+const inspectorWidth = 434;
 /** In a narrower window the inspector lies over the picture. */
-const minPictureWidth = 640;
-const subtitleHeight = 104;
-/** On a projector everything is this much larger, and the subtitle lies over the time bar. */
+const minPictureWidth = 540;
+/** In a narrower pane a close-up takes the map's place, instead of standing beside it. */
+const sideBySideWidth = 1080;
+/** The height of a story's panel that has no close-up, and so stands above the map. */
+const headingHeight = 156;
+/** On a projector everything is this much larger. */
 const projectorZoom = 1.25;
 /** The picture's own tools stand below it. */
 const toolsHeight = 46;
@@ -40,6 +46,7 @@ function useRoom(pane: React.RefObject<HTMLElement | null>) {
     top: 68,
     bottom: 88,
     width: innerWidth - cardWidth - 54,
+    height: innerHeight - 156,
   });
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([entry]) => {
@@ -50,6 +57,7 @@ function useRoom(pane: React.RefObject<HTMLElement | null>) {
           top: box.top,
           bottom: innerHeight - box.bottom,
           width: box.width,
+          height: box.height,
         });
     });
     if (pane.current !== null) observer.observe(pane.current);
@@ -58,15 +66,27 @@ function useRoom(pane: React.RefObject<HTMLElement | null>) {
   return room;
 }
 
-/**
- * Files takes the card's place, unless the card holds a lesson or an error. Then it opens beside
- * the card, or below the picture.
- */
-function useIsCardNeeded(): boolean {
-  const isInLesson = useLesson((state) => state.phase !== 'list');
-  const isOnShelf = useView((view) => view.card === 'lessons');
-  const isBroken = useRun((run) => run.phase === 'crashed' || run.phase === 'unsupported');
-  return isInLesson || isOnShelf || isBroken;
+type Room = ReturnType<typeof useRoom>;
+
+/** The width of the map beside a close-up. */
+const mapWidthOf = ({ width }: Room): number => Math.max(520, Math.round(width * 0.4));
+
+/** The edges that the map leaves free for a story, or else for the inspector and its own tools. */
+function clearanceOf(room: Room, panel: PanelSize, makesWay: boolean): Edges {
+  const { left, top, bottom, width, height } = room;
+  if (panel === 'small') return { left, top: top + headingHeight + 28, right: 20, bottom };
+  if (panel === undefined)
+    return {
+      left,
+      top,
+      right: makesWay ? inspectorWidth : 20,
+      bottom: bottom + toolsHeight,
+      spare: toolsHeight,
+    };
+  const mapWidth = mapWidthOf(room);
+  const closeUp = { left: left + mapWidth + 32, top: top + 24, bottom: top + height - 24 };
+  // The arrows between members of etcd pass above the masters.
+  return { left, top: top + 40, right: width - mapWidth + 20, bottom: bottom + 16, closeUp };
 }
 
 export function DesktopPage() {
@@ -107,7 +127,9 @@ function PlainDesk() {
         <Split id="desk" orientation="horizontal" panes={columns} />
       </div>
       {!isExam && <Inspector />}
-      <Dock tools={plainTools} />
+      <div className={css.bar} data-short>
+        <Dock tools={plainTools} />
+      </div>
     </div>
   );
 }
@@ -118,47 +140,42 @@ function Desk() {
   const isProjector = useView((view) => view.isProjector);
   const isInspecting = useView((view) => view.selected !== undefined);
   const isApps = useApps(({ picture }) => picture === 'apps');
-  const isCardNeeded = useIsCardNeeded();
+  const cardName = useCardName();
+  const panel = usePanelSize();
+  // Files takes the card's place, unless the card holds a lesson or an error. Then it opens beside
+  // the card, or below the picture.
+  const isCardNeeded = cardName === 'lesson' || cardName === 'crash';
   const hasFilesAside = (useHasThreeColumns() || !isCardNeeded) && drawers.includes('files');
-  const hasCard = !folded && (isCardNeeded || !hasFilesAside);
+  const mayHaveCard = cardName !== undefined && (isCardNeeded || !hasFilesAside);
+  const hasCard = mayHaveCard && !folded;
   const tools = drawers.filter((name) => name !== 'files' || !hasFilesAside);
   const hasTools = tools.length > 0;
   const picturePane = useRef<HTMLDivElement>(null);
   const room = useRoom(picturePane);
-  const clear = {
-    left: room.left,
-    top: room.top,
-    // Apps pans, so it makes way in any room.
-    right:
-      isInspecting && (isApps || room.width - inspectorWidth >= minPictureWidth - 20)
-        ? inspectorWidth
-        : 16,
-    // The picture does not move when a story begins: the subtitle's place is kept, unless tools
-    // need the room.
-    bottom: room.bottom + (isProjector || hasTools ? toolsHeight + 8 : subtitleHeight),
-    spare: isProjector || hasTools ? toolsHeight : subtitleHeight - 8,
-  };
-  const film = (
-    <div className={css.film}>
-      <Past />
-      <Subtitle />
-    </div>
-  );
-  // Tools take much of the picture's room, so the subtitle moves below the card.
-  const isFilmAside = (hasTools || hasFilesAside) && hasCard;
+  // Apps pans, so it makes way in any room.
+  const makesWay = isInspecting && (isApps || room.width - inspectorWidth >= minPictureWidth);
+  const isCovered = panel === 'large' && room.width < sideBySideWidth;
+  const clear = clearanceOf(room, isCovered ? undefined : panel, makesWay);
   const card = (
     <div className={css.side}>
-      <aside className={css.card}>
+      <aside className={css.card} data-card={cardName}>
         <Card />
       </aside>
-      <Fold />
-      {isFilmAside && film}
+      {cardName !== 'welcome' && <Fold />}
     </div>
   );
+  const storyLeft = panel === 'large' && !isCovered ? mapWidthOf(room) + 32 : 0;
   const picture = (
     <div className={css.picture} ref={picturePane}>
-      {folded && (isCardNeeded || !hasFilesAside) && <Fold />}
-      {!isFilmAside && film}
+      {folded && mayHaveCard && <Fold />}
+      {isCovered && <MachineStrip />}
+      <div className={css.story} style={{ marginLeft: storyLeft }}>
+        <StoryPanel controls="bar" />
+      </div>
+      <div className={css.film}>
+        <Past />
+        <Offers />
+      </div>
     </div>
   );
   const toolPanes = tools.map((id): Pane => ({ id, minSize: 200, content: <Tool name={id} /> }));
@@ -196,16 +213,22 @@ function Desk() {
       data-projector={isProjector}
       style={edges as React.CSSProperties}
     >
-      <main className={css.ground}>
-        <Picture clear={clear} explains={!hasCard} scale={isProjector ? projectorZoom : 1} />
+      <main className={css.ground} data-covered={isCovered}>
+        <Picture
+          clear={clear}
+          explains={!hasCard && panel === undefined}
+          scale={isProjector ? projectorZoom : 1}
+        />
       </main>
       <TopBar />
       <div className={css.desk}>
         <Split id="desk" orientation="horizontal" panes={columns} />
       </div>
       <Inspector />
-      <Dock />
-      <TimeBar />
+      <div className={css.bar}>
+        <Dock tools={panel === undefined ? undefined : plainTools} />
+        {panel === undefined && <TimeBar />}
+      </div>
     </div>
   );
 }

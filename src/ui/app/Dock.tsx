@@ -40,7 +40,7 @@ export function preloadTerminal(): void {
 
 const docked: readonly Drawer[] = ['files', 'terminal', 'browser', 'etcd'];
 
-export function Dock({ tools = docked }: { readonly tools?: readonly Drawer[] }) {
+export function Dock({ tools = docked }: { readonly tools?: readonly Drawer[] | undefined }) {
   const page = usePage();
   const { t } = useTranslation('page');
   const open = useView((view) => view.drawers);
@@ -49,6 +49,7 @@ export function Dock({ tools = docked }: { readonly tools?: readonly Drawer[] })
       {tools.map((name) => (
         <Button
           key={name}
+          kind="quiet"
           aria-pressed={open.includes(name)}
           onClick={() => {
             if (open.includes(name)) page.view.closeDrawer(name);

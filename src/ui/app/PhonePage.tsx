@@ -1,12 +1,14 @@
-// Below 900 px, for a thumb: the picture with its subtitle, or one tool, and five tabs at the foot.
+// Below 900 px, for a thumb: the picture or a story's close-up, or one tool, and five tabs at the foot.
 import { lazy } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Picture } from '../pictures/Picture.tsx';
 import { Button } from '../design/Button.tsx';
 import { ShareButton } from '../panels/share/ShareButton.tsx';
 import type { Drawer, PhoneTab } from '../store/view-store.ts';
-import { Subtitle } from '../panels/story/Subtitle.tsx';
-import { Card } from './Card.tsx';
+import { Offers } from '../panels/story/Offers.tsx';
+import { StoryPanel, usePanelSize } from '../panels/story/StoryPanel.tsx';
+import { MachineStrip } from '../pictures/MachineStrip.tsx';
+import { Card, useCardName } from './Card.tsx';
 import { DrawerBody } from './Dock.tsx';
 import { Inspector } from './Inspector.tsx';
 import { Past } from './Past.tsx';
@@ -73,22 +75,35 @@ export function PhonePage() {
   );
 }
 
-/**
- * The picture above; below it the story's sentence, or the lesson or the card that stands for it.
- */
+/** The picture above, and below it a story or the card. A close-up takes the picture's place. */
 function StoryTab({ hasPicture }: { readonly hasPicture: boolean }) {
+  const panel = usePanelSize();
+  const hasCard = useCardName() !== undefined;
   return (
     <>
-      {hasPicture && (
+      {hasPicture && panel !== 'large' && (
         <main className={css.ground}>
           <Picture clear={edges} />
         </main>
       )}
+      {panel === 'large' && <MachineStrip />}
       <Past />
-      <section className={css.sheet} role={hasPicture ? undefined : 'main'}>
-        <Card />
-      </section>
-      <Subtitle />
+      {hasCard && (
+        // A lesson stays mounted while a story is told, so that it keeps its place.
+        <section
+          className={css.sheet}
+          role={hasPicture ? undefined : 'main'}
+          hidden={panel === 'large'}
+        >
+          <Card />
+        </section>
+      )}
+      {panel !== undefined && (
+        <div className={css.story} role={panel === 'large' ? 'main' : undefined}>
+          <StoryPanel controls="inside" />
+        </div>
+      )}
+      <Offers />
     </>
   );
 }

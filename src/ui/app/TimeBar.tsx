@@ -11,7 +11,7 @@ import { setSpeed, speeds, togglePlay, undo } from '../store/controls.ts';
 import { axisFor, type Axis } from '../panels/timeline/axis.ts';
 import { MenuButton } from '../design/MenuButton.tsx';
 import { Scrubber } from '../panels/timeline/Scrubber.tsx';
-import { useStory, useRun, useView, usePage } from '../store/use-page.ts';
+import { useStory, useRun, usePage } from '../store/use-page.ts';
 import line from '../panels/timeline/track.module.css';
 import css from './page.module.css';
 
@@ -23,7 +23,6 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
   const runs = useRun((run) => run.playing);
   const playing = isTold ? playsOn : runs;
   const past = useRun((run) => run.past);
-  const hasLanes = useView((view) => view.drawers.includes('time'));
   const inputs = useRun((run) => run.inputs);
   return (
     <section className={css.time} aria-label={t('time.label')}>
@@ -56,14 +55,6 @@ export function TimeBar({ compact = false }: { readonly compact?: boolean }) {
         </Button>
       )}
       {!compact && <Speed />}
-      {!compact && (
-        <Button
-          aria-pressed={hasLanes}
-          onClick={() => (hasLanes ? page.view.closeDrawer('time') : page.view.openDrawer('time'))}
-        >
-          {t('dock.time')}
-        </Button>
-      )}
       <Button
         onClick={() => undo(page)}
         disabled={inputs === 0}

@@ -36,6 +36,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
       {hasPicture && <PictureSwitch />}
       {mayLeave && (
         <Button
+          kind="quiet"
           onClick={() =>
             page.errors.catch(
               import('../panels/lesson/lesson-store.ts').then(({ leaveLesson }) =>
@@ -52,7 +53,7 @@ export function TopBar({ compact = false }: { readonly compact?: boolean }) {
         <>
           <OwnCluster />
           {hasPicture && (
-            <Button onClick={() => page.view.openDialog('break')} data-break>
+            <Button kind="quiet" onClick={() => page.view.openDialog('break')} data-break>
               {t('top.break')}
             </Button>
           )}
@@ -107,7 +108,11 @@ function OwnCluster() {
   const page = usePage();
   const { t } = useTranslation('page');
   const isAway = useKept(wayBackText) === 'top.back';
-  return isAway ? <Button onClick={() => goBack(page)}>{t('top.back')}</Button> : null;
+  return isAway ? (
+    <Button kind="quiet" onClick={() => goBack(page)}>
+      {t('top.back')}
+    </Button>
+  ) : null;
 }
 
 export function LanguageButton() {
@@ -116,6 +121,7 @@ export function LanguageButton() {
   const language = useSettings((settings) => settings.language);
   return (
     <Button
+      kind="quiet"
       aria-label={t('top.languageLabel')}
       onClick={() => page.errors.catch(page.settings.setLanguage(language === 'ko' ? 'en' : 'ko'))}
       data-language

@@ -1,5 +1,5 @@
 // The items of the top bar's "More" menu: settings, dialogs, and the choice of cluster.
-import { maxPageNodes, newRun } from '#session/opening.ts';
+import { maxPageNodes, newRun, openingMs } from '#session/opening.ts';
 import { t } from 'i18next';
 import { presetNames } from '#actions/run.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
@@ -8,11 +8,47 @@ import { isInExam, isWithoutPicture } from '../store/lesson-state.ts';
 import { continueFromCopy, softwareMenu, switchCluster } from '../store/switch-cluster.ts';
 import type { Dialog } from '../store/view-store.ts';
 import type { Page } from '../store/page.ts';
+import { clock } from '../i18n/format.ts';
+import { say } from '../i18n/say.ts';
+import { firstService, followRequest } from '../store/requests.ts';
+import { retell } from '../store/telling.ts';
 
 const opens = (page: Page, dialog: Dialog, label: string): MenuItem => ({
   label,
   run: () => page.view.openDialog(dialog),
 });
+
+const maxPastActions = 8;
+
+/** The reader's latest actions. Each tells its story again. */
+function pastActions(page: Page): readonly MenuItem[] {
+  const { run, moments } = page.run.state;
+  // What came before the opening was prepared for the reader, such as the shop of the first visit.
+  const openedMs = run === undefined ? 0 : openingMs(run.preset, run.nodes);
+  return moments
+    .filter(({ lane, atMs }) => (lane === 'input' || lane === 'fault') && atMs >= openedMs)
+    .slice(-maxPastActions)
+    .map(({ id, atMs, sentence }) => ({
+      label: `${clock(atMs).slice(0, -4)} ${say(sentence)}`,
+      run: () => page.errors.catch(retell(page, id)),
+    }));
+}
+
+/** What one does with the running cluster. An exam and an incident have none of it. */
+function exploringItems(page: Page, isPhone: boolean): MenuItems {
+  if (isWithoutPicture(page.lesson.state)) return [];
+  const service = firstService(page.apps.state.spaces);
+  const past = pastActions(page);
+  return [
+    service !== undefined && {
+      label: t('card.follow', { ns: 'apps' }),
+      run: () => page.errors.catch(followRequest(page, service)),
+    },
+    past.length > 0 && { label: t('play.done', { ns: 'page' }), items: past },
+    { label: t('card.search', { ns: 'apps' }), run: () => page.view.openSearch() },
+    !isPhone && { label: t('dock.time', { ns: 'page' }), run: () => page.view.openDrawer('time') },
+  ];
+}
 
 export function moreItems(page: Page, isPhone: boolean): MenuItems {
   const { language, theme } = page.settings.state;
@@ -53,6 +89,7 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
       label: language === 'ko' ? 'English' : '한국어',
       run: () => page.errors.catch(page.settings.setLanguage(language === 'ko' ? 'en' : 'ko')),
     },
+    ...exploringItems(page, isPhone),
     opens(page, 'clusters', t('clusters:title')),
     wayBack !== undefined && { label: t(wayBack, { ns: 'page' }), run: () => goBack(page) },
     canBeCopied && {

@@ -3,7 +3,7 @@ import type { ButtonHTMLAttributes, ReactNode } from 'react';
 import css from './button.module.css';
 
 interface ButtonProps extends ButtonHTMLAttributes<HTMLButtonElement> {
-  readonly kind?: 'plain' | 'primary' | 'danger';
+  readonly kind?: 'plain' | 'quiet' | 'primary' | 'danger';
   readonly children: ReactNode;
 }
 export function Button({ kind = 'plain', children, className, ...rest }: ButtonProps) {

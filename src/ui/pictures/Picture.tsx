@@ -1,7 +1,7 @@
-// The stage: the machines, the application, one pod from inside, or the told story as a sequence
+// The stage: the machines, the application, one close-up, or the told story as a sequence
 // diagram.
 import { lazy, useLayoutEffect } from 'react';
-import { Network, Server } from 'lucide-react';
+import { ArrowLeft } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import type { StoryState } from '../store/story-store.ts';
 import { type PictureName, pictures } from '../store/apps-store.ts';
@@ -14,12 +14,11 @@ import type { Page } from '../store/page.ts';
 import { useApps, useView, useStory, usePage } from '../store/use-page.ts';
 import { Part } from '../design/Part.tsx';
 import css from './picture.module.css';
+import { IconButton } from '../design/Button.tsx';
+import { LiveCloseUp } from './PageCloseUp.tsx';
 
 const ThingMenu = lazy(() =>
   import('./ThingMenu.tsx').then((module) => ({ default: module.ThingMenu })),
-);
-const InsidePod = lazy(() =>
-  import('./apps/InsidePod.tsx').then((module) => ({ default: module.InsidePod })),
 );
 const Sequence = lazy(() =>
   import('./Sequence.tsx').then((module) => ({ default: module.Sequence })),
@@ -51,20 +50,34 @@ export function Picture(props: StageProps) {
   }, [page]);
   const picture = useApps((state) => state.picture);
   const isSequence = useApps((state) => state.isSequence);
-  const isInside = useApps((state) => state.inside !== undefined);
+  const closeUp = useApps((state) => state.closeUp);
+  const { t } = useTranslation('apps');
   const hasMenu = useView((view) => view.menu !== undefined);
   const isTold = useStory((state) => state.told !== undefined || state.offered !== undefined);
   const { left, top, right, bottom, spare = 0 } = props.clear ?? nothingCovered;
   const Drawing = picture === 'apps' ? AppsCanvas : Canvas;
   return (
     <div className={css.stage} data-view={picture}>
-      {isSequence || isInside ? (
+      {isSequence || closeUp !== undefined ? (
         <div
           className={css.sheet}
           style={{ left, top, right, bottom: isTold ? bottom : bottom - spare }}
         >
           <Part key={String(isSequence)} name="picture">
-            {isSequence ? <Sequence /> : <InsidePod />}
+            {closeUp === undefined || isSequence ? (
+              <Sequence />
+            ) : (
+              <div className={css.enlarged}>
+                <IconButton
+                  label={t('closeUp.back')}
+                  onClick={() => page.apps.showCloseUp(undefined)}
+                  data-leave-close-up
+                >
+                  <ArrowLeft size={16} />
+                </IconButton>
+                <LiveCloseUp subject={closeUp} />
+              </div>
+            )}
           </Part>
         </div>
       ) : (
@@ -96,11 +109,6 @@ export function PictureSwitch() {
           data-picture={name}
           onClick={() => flyPods(() => page.apps.showPicture(name))}
         >
-          {name === 'apps' ? (
-            <Network size={17} aria-hidden="true" />
-          ) : (
-            <Server size={17} aria-hidden="true" />
-          )}
           {t(name)}
           {name === 'apps' && problems > 0 && <i aria-hidden="true">{problems}</i>}
         </button>

@@ -6,11 +6,10 @@ export interface Edges {
   readonly top: number;
   readonly right: number;
   readonly bottom: number;
-  /**
-   * This much of `bottom` is kept for the subtitle. A picture may use it, and pan when a story
-   * needs it.
-   */
+  /** This much of `bottom` is kept for the picture's own buttons. A picture may use it. */
   readonly spare?: number;
+  /** The left edge of a close-up that stands beside the picture, in pixels from the top left. */
+  readonly closeUp?: { readonly left: number; readonly top: number; readonly bottom: number };
 }
 export const nothingCovered: Edges = { left: 0, top: 0, right: 0, bottom: 0 };
 

@@ -165,8 +165,8 @@ function podActions(page: Page, pod: PodRecord): ThingActions {
   return {
     name: pod.name,
     main: [
-      plain(t('apps:inside.open'), () =>
-        page.apps.lookInside(refOf('Pod', pod.namespace, pod.name)),
+      plain(t('apps:closeUp.life'), () =>
+        page.apps.showCloseUp({ name: 'life', pod: `${pod.namespace}/${pod.name}` }),
       ),
       danger(t('menu.deletePod'), () => act.deletePod(page, pod)),
       ...running.map(({ name }) =>

@@ -154,6 +154,13 @@ export async function applyYaml(
 }
 
 /** Switches a machine on or off. */
+/** The power button of the map. The reader watches their cluster, and is only offered the story. */
+export function switchPower(page: Page, machine: string, on: boolean): void {
+  const offer = (accepted: Accepted | undefined) =>
+    accepted && page.story.offerStory({ root: accepted.event, line: '' });
+  page.errors.catch(send(page, { do: 'power', machine, on }).then(offer));
+}
+
 export const power = (page: Page, machine: string, on: boolean) =>
   inject(page, { do: 'power', machine, on });
 const signalNames = { kill: 'KILL', freeze: 'STOP', thaw: 'CONT' };

@@ -13,6 +13,7 @@ import type { ViewStore } from './view-store.ts';
 import { Store } from './store.ts';
 import type { Address } from './address.ts';
 import type { ErrorReporter } from './errors.ts';
+import type { Subject } from '#scene/closeups/subject.ts';
 
 /** The two pictures, as `?view=` names them. */
 export const pictures = ['machines', 'apps'] as const;
@@ -24,8 +25,8 @@ export interface AppsState extends Apps {
   readonly isSequence: boolean;
   /** A story that is not told, but shown whole in that diagram. */
   readonly sequenceOf: Story | undefined;
-  /** The pod that is shown from inside. */
-  readonly inside: Ref | undefined;
+  /** The close-up that takes the picture's place. */
+  readonly closeUp: Subject | undefined;
   /** The object under the editor's cursor. */
   readonly pointed: Ref | undefined;
   readonly plan: readonly ApiObject[];
@@ -81,7 +82,7 @@ export class AppsStore extends Store<AppsState> {
       picture: pictureNamed(address.view) ?? 'machines',
       isSequence: false,
       sequenceOf: undefined,
-      inside: undefined,
+      closeUp: undefined,
       pointed: undefined,
       plan: [],
       spaces: [],
@@ -100,9 +101,9 @@ export class AppsStore extends Store<AppsState> {
     this.refreshOnChange();
   }
 
-  /** Also leaves the inside of a pod and the sequence diagram. */
+  /** Also leaves a close-up and the sequence diagram. */
   showPicture(picture: PictureName): void {
-    this.setState({ picture, inside: undefined, isSequence: false });
+    this.setState({ picture, closeUp: undefined, isSequence: false });
   }
 
   /** Shows the open story as a sequence diagram, or the picture again. */
@@ -120,9 +121,9 @@ export class AppsStore extends Store<AppsState> {
     this.setState({ pointed });
   }
 
-  /** Shows a pod from inside; undefined goes back to the whole application. */
-  lookInside(inside: Ref | undefined): void {
-    this.setState({ inside, picture: 'apps', isSequence: false });
+  /** Shows a close-up in the picture's place; undefined goes back to the picture. */
+  showCloseUp(closeUp: Subject | undefined): void {
+    this.setState({ closeUp, isSequence: false });
     this.view.select(undefined);
   }
 
@@ -152,19 +153,19 @@ export class AppsStore extends Store<AppsState> {
 
   /** Takes a new description of the application. Parts that did not change keep their identity. */
   showApps(apps: Apps): void {
-    const { spaces, disks, rates, dropped, problems, interior } = this.state;
-    const before: Apps = { spaces, disks, rates, dropped, problems, interior };
-    const after = share(before, { interior: undefined, ...apps });
+    const { spaces, disks, rates, dropped, problems } = this.state;
+    const before: Apps = { spaces, disks, rates, dropped, problems };
+    const after = share(before, apps);
     if (after !== before) this.setState(after);
   }
 
   /** Asks for the application now, and shows the answer. */
   async refresh(): Promise<void> {
-    const { plan, inside } = this.state;
+    const { plan } = this.state;
     const { epoch } = this.scene.state;
     const apps = this.run.state.isRecorded
       ? undefined
-      : await this.session.query({ query: 'apps', plan, pod: inside });
+      : await this.session.query({ query: 'apps', plan });
     if (apps !== undefined && epoch === this.scene.state.epoch) this.showApps(apps);
   }
 
@@ -199,10 +200,7 @@ export class AppsStore extends Store<AppsState> {
         (now.podsByNode !== before.podsByNode || now.objects !== before.objects) &&
         this.errors.catch(ask()),
     );
-    this.subscribe(
-      (now, before) =>
-        (now.plan !== before.plan || now.inside !== before.inside) && this.errors.catch(ask()),
-    );
+    this.subscribe((now, before) => now.plan !== before.plan && this.errors.catch(ask()));
     this.story.subscribe(
       ({ told }, before) =>
         told === undefined && before.told !== undefined && this.showSequence(false),

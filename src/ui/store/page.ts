@@ -21,6 +21,7 @@ import { StoryStore } from './story-store.ts';
 import { TerminalStore } from './terminal-store.ts';
 import { ViewStore } from './view-store.ts';
 import type { SessionPort } from './watched-port.ts';
+import { isSystem } from './system-pods.ts';
 
 /** What a page is made from. Only the first two are needed; without the rest it stores nothing. */
 export interface PageOptions {
@@ -36,8 +37,6 @@ export interface PageOptions {
   readonly localStorage?: () => Storage;
   readonly sessionStorage?: () => Storage;
   readonly locks?: LockManager | undefined;
-  /** Whether the window is as narrow as a phone's. It is asked whenever a run starts. */
-  readonly isPhone?: () => boolean;
 }
 
 /** One for each page. `main.tsx` makes the real one, and `testing/fake-page.ts` those of tests. */
@@ -93,7 +92,7 @@ export class Page {
       showDrafts: (all) => this.drafts.replace(all),
     });
     this.settings = new SettingsStore(this.preferences, options.settings);
-    this.scene = new SceneStore(options.isPhone);
+    this.scene = new SceneStore();
 
     // Each of these takes the fields that its `Dependencies` names, so it must come after them.
     this.view = new ViewStore(this);
@@ -104,6 +103,21 @@ export class Page {
     this.apps = new AppsStore(this);
     this.files = new FilesStore(this);
     this.apiProxy = new ApiProxyStore(this);
+
+    // The system's own pods appear when they are asked for, spoken of, or selected.
+    const updateSystemPods = () => {
+      const { pods, podsByThing } = this.scene.state;
+      const { layers, selected = '' } = this.view.state;
+      const named = [
+        pods.get(selected),
+        ...[...(this.story.state.lit ?? [])].map((thing) => podsByThing.get(thing)),
+      ];
+      this.scene.showSystemPods(
+        layers.system || named.some((pod) => pod !== undefined && isSystem(pod)),
+      );
+    };
+    this.view.subscribe(updateSystemPods);
+    this.story.subscribe(updateSystemPods);
 
     // An editor that a program opens comes into view.
     this.terminal.subscribe(({ edits, active }, before) => {

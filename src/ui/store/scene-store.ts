@@ -38,11 +38,6 @@ export interface SceneState {
    * out.
    */
   readonly podsByNode: ReadonlyMap<string, readonly PlacedPod[]>;
-  /**
-   * By node name: the ready system pods that a phone only counts, because a cloud has so many. They
-   * are not in `podsByNode`.
-   */
-  readonly foldedByNode: ReadonlyMap<string, readonly PodRecord[]>;
   readonly ghosts: ReadonlyMap<string, readonly Ghost[]>;
   readonly objects: ReadonlyMap<string, ObjectRecord>;
   readonly wires: ReadonlyMap<string, WireRecord>;
@@ -51,6 +46,8 @@ export interface SceneState {
   /** Counts restarts: everything known before is void. */
   readonly epoch: number;
 }
+
+const needsAttention = ({ mark, node }: PodRecord): boolean => mark === 'failing' || node === '';
 
 /** The name by which stories refer to a pod. */
 export const thingOfPod = (pod: PodRecord): Thing => podThing(`${pod.namespace}/${pod.name}`);
@@ -63,7 +60,6 @@ const emptyScene = (epoch: number): SceneState => ({
   nodes: new Map(),
   pods: new Map(),
   podsByNode: new Map(),
-  foldedByNode: new Map(),
   podsByThing: new Map(),
   ghosts: new Map(),
   objects: new Map(),
@@ -147,17 +143,14 @@ function index<T>(
 
 /** `page.scene`. Components read it with `useScene`. */
 export class SceneStore extends Store<SceneState> {
-  private readonly isPhone: () => boolean;
   private readonly byNode = new Map<string, Map<string, PlacedPod>>();
   private readonly byMachine = new Map<string, Map<string, ProcessRecord>>();
-  private readonly folded = new Map<string, Map<string, PodRecord>>();
   private readonly slots = createPodSlots();
   private readonly colours = new Map<string, number>();
-  private foldsSystemPods = false;
+  private showsSystemPods = false;
 
-  constructor(isPhone = () => false) {
+  constructor() {
     super(emptyScene(0));
-    this.isPhone = isPhone;
   }
 
   /** One batch of changes, written at once. */
@@ -178,7 +171,6 @@ export class SceneStore extends Store<SceneState> {
     };
     const unplace = (pod: PodRecord, asGhost: boolean): void => {
       index(this.byNode, pod.node, pod.id, undefined);
-      index(this.folded, pod.node, pod.id, undefined);
       this.slots.leave(pod, asGhost, realMs);
       touchedNodes.add(pod.node);
     };
@@ -189,10 +181,9 @@ export class SceneStore extends Store<SceneState> {
       }
       if (record.table === 'pod' && !isChipPod(record)) {
         const before = next.pods.get(record.id);
-        const isFolded = this.foldsSystemPods && record.mark === 'ready' && isSystem(record);
+        const isFolded = !this.showsSystemPods && isSystem(record) && !needsAttention(record);
         if (before !== undefined && (before.node !== record.node || isFolded))
           unplace(before, false);
-        index(this.folded, record.node, record.id, isFolded ? record : undefined);
         if (!isFolded)
           index(this.byNode, record.node, record.id, { ...record, slot: this.slots.enter(record) });
         touchedNodes.add(record.node);
@@ -205,7 +196,8 @@ export class SceneStore extends Store<SceneState> {
         index(this.byMachine, record.machine, record.id, undefined);
         touchedMachines.add(record.machine);
       }
-      if (record.table === 'pod' && !isChipPod(record)) unplace(record, record.node !== '');
+      if (record.table === 'pod' && this.byNode.get(record.node)?.has(record.id) === true)
+        unplace(record, record.node !== '');
       if (record.table === 'pod') podsByThing.delete(thingOfPod(record));
       tableOf(record).delete(keyOf(record));
     };
@@ -227,10 +219,6 @@ export class SceneStore extends Store<SceneState> {
       for (const node of touchedNodes)
         groups.set(node, [...(this.byNode.get(node)?.values() ?? [])]);
       next.podsByNode = groups;
-      if (this.foldsSystemPods)
-        next.foldedByNode = new Map(
-          [...this.folded].map(([node, pods]) => [node, [...pods.values()]]),
-        );
       next.ghosts = this.slots.ghosts();
     }
     return next;
@@ -247,16 +235,22 @@ export class SceneStore extends Store<SceneState> {
   restart(records: readonly SceneRecord[]): void {
     this.byNode.clear();
     this.byMachine.clear();
-    this.folded.clear();
     this.slots.clear();
     this.colours.clear();
-    this.foldsSystemPods =
-      this.isPhone() &&
-      records.some((record) => record.table === 'machine' && record.provider !== undefined);
     const epoch = this.state.epoch + 1;
     this.setState(
       this.write(emptyScene(epoch), [{ added: records, updated: [], removed: [] }], 0),
       true,
+    );
+  }
+
+  /** Otherwise `podsByNode` has only those of the system's own pods that need attention. */
+  showSystemPods(isShown: boolean): void {
+    if (isShown === this.showsSystemPods) return;
+    this.showsSystemPods = isShown;
+    this.applyFrame(
+      [{ added: [], updated: [...this.state.pods.values()].filter(isSystem), removed: [] }],
+      0,
     );
   }
 

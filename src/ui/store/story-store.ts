@@ -1,7 +1,6 @@
-// The story that is told now, as the session says it, and the letters that travel in its present
-// step.
+// The story that is told now, as the session says it.
 import type { ShownStory } from '#session/protocol.ts';
-import type { Letter, Thing } from '#scene/story/story.ts';
+import type { Thing } from '#scene/story/story.ts';
 import type { EventId } from './types.ts';
 import { Store } from './store.ts';
 
@@ -9,8 +8,6 @@ export interface StoryState {
   readonly told: ShownStory | undefined;
   /** A command was given whose story will be told as soon as the cluster has taken it. */
   readonly isComing: boolean;
-  /** Under way now. The scene of their step is put in place when they have arrived. */
-  readonly letters: readonly Letter[];
   /**
    * The things that the step of a story or a lesson highlights. While it is undefined, nothing is
    * dimmed.
@@ -39,7 +36,6 @@ export class StoryStore extends Store<StoryState> {
     super({
       told: undefined,
       isComing: false,
-      letters: [],
       lit: undefined,
       offered: undefined,
       playsOn: false,
@@ -65,18 +61,13 @@ export class StoryStore extends Store<StoryState> {
     this.setState({ isComing: false });
   }
 
-  /** Without `letters`, those under way travel on. */
-  showStep(told: ShownStory, lit: StoryState['lit'], letters = this.state.letters): void {
-    this.setState({ told, isComing: false, lit, letters });
-  }
-
-  /** Removes the step's letters, which have arrived. */
-  landLetters(): void {
-    this.setState({ letters: [] });
+  showStep(told: ShownStory): void {
+    const step = told.isAtEnd ? undefined : told.story.steps.at(-1);
+    this.setState({ told, isComing: false, lit: step && new Set(step.lit) });
   }
 
   clearStory(): void {
-    this.setState({ told: undefined, letters: [], lit: undefined });
+    this.setState({ told: undefined, lit: undefined });
   }
 
   /** Offers the story of an action. Undefined withdraws the offer. */

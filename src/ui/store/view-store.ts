@@ -23,6 +23,10 @@ export type PhoneTab = 'story' | 'files' | 'terminal' | 'break' | 'more';
 
 /** The optional layers of the machines' picture. */
 export interface Layers {
+  /** The nodes' agents and the system's own pods, also while they simply work. */
+  readonly system: boolean;
+  /** The bars for CPU and memory, and the images. */
+  readonly resources: boolean;
   readonly messages: boolean;
   readonly addresses: boolean;
   /** Registries, the client that sends traffic, the provider. */
@@ -100,7 +104,13 @@ export class ViewStore extends Store<ViewState> {
       phoneTab: 'story',
       dialog: undefined,
       families: ['client', 'watch', 'etcd', 'raft', 'kubelet', 'data', 'image', 'control'],
-      layers: { messages: false, addresses: false, outside: false },
+      layers: {
+        system: false,
+        resources: false,
+        messages: false,
+        addresses: false,
+        outside: false,
+      },
     });
   }
 

@@ -7,8 +7,8 @@ import { Picture, PictureSwitch } from '../../pictures/Picture.tsx';
 import { Logo } from '../../design/Logo.tsx';
 import { LanguageButton } from '../TopBar.tsx';
 import { useIsWide } from '../../design/wide.ts';
-import { StoryCard } from '../../panels/story/StoryCard.tsx';
-import { Subtitle } from '../../panels/story/Subtitle.tsx';
+import { Offers } from '../../panels/story/Offers.tsx';
+import { StoryPanel } from '../../panels/story/StoryPanel.tsx';
 import { useCluster, AttachStore } from './attach-store.ts';
 import { ApplyDialog, ChangeDialog } from './ChangeDialog.tsx';
 import { CopyDialog } from './CopyDialog.tsx';
@@ -18,8 +18,8 @@ import { useStoreState } from '../../store/store.ts';
 import { useStory, useView, usePage, useApps } from '../../store/use-page.ts';
 import css from './attach.module.css';
 
-/** On a wide page the subtitle and the picture's tools lie over the foot of the picture. */
-const wideEdges = { left: 0, top: 0, right: 0, bottom: 104 };
+/** On a wide page a story's panel or the picture's tools lie over the foot of the picture. */
+const wideEdges = (isTold: boolean) => ({ left: 0, top: 0, right: 0, bottom: isTold ? 250 : 54 });
 
 export function AttachedPage() {
   const page = usePage();
@@ -42,17 +42,17 @@ export function AttachedPage() {
       </header>
       <aside className={css.card}>
         {selected !== undefined && <ObjectCard key={selected} thing={selected} />}
-        {selected === undefined && told !== undefined && <StoryCard told={told} />}
-        <Overview isHidden={selected !== undefined || told !== undefined} />
+        <Overview isHidden={selected !== undefined} />
       </aside>
       <main className={css.main}>
         <Connections />
         <div className={css.picture}>
-          {isWide ? <Picture clear={wideEdges} explains /> : <Picture />}
+          {isWide ? <Picture clear={wideEdges(told !== undefined)} explains /> : <Picture />}
         </div>
       </main>
       <div className={css.subtitle}>
-        <Subtitle />
+        <StoryPanel controls="inside" isSmall />
+        <Offers />
       </div>
       {dialog === 'copy' && <CopyDialog />}
       {dialog === 'apply' && <ApplyDialog />}

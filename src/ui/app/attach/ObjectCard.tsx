@@ -8,7 +8,6 @@ import { getObject } from '#attach/api-client.ts';
 import { cordon, deletePod, restart, scale } from '#attach/changes.ts';
 import { compareNames } from '#attach/picture.ts';
 import type { Kind, Target } from '#attach/resources.ts';
-import { refOf } from '#scene/apps/catalog.ts';
 import { Button, IconButton } from '../../design/Button.tsx';
 import { Field, Fields } from '../../design/Field.tsx';
 import { parseThing } from '../../store/view-store.ts';
@@ -93,11 +92,6 @@ function Details({ subject }: { readonly subject: Subject }) {
     <>
       <p>{[kind, namespace, ...facts].filter(Boolean).join(' · ')}</p>
       {cluster.settings.canWrite ? <Actions subject={subject} /> : <p>{t('change.hint')}</p>}
-      {kind === 'Pod' && (
-        <Button onClick={() => page.apps.lookInside(refOf(kind, namespace, name))}>
-          {t('inside.open', { ns: 'apps' })}
-        </Button>
-      )}
       <List title={t('owner')} items={owner === undefined ? [] : [owner]} row={objectRow} />
       <List title={t('node')} items={node ? [node] : []} row={(name) => nodeRow(page, name)} />
       <List

@@ -10,7 +10,7 @@ import { say } from '../../i18n/say.ts';
 import { tell } from '../../store/telling.ts';
 import { useCluster, AttachStore } from './attach-store.ts';
 import { Events, List, nodeRow, objectRow, podRow, Row } from './lists.tsx';
-import { Problems, Workloads } from '../../panels/story/Workloads.tsx';
+import { Problems } from '../../panels/story/Problems.tsx';
 import type { Page } from '../../store/page.ts';
 import { usePage } from '../../store/use-page.ts';
 import css from './attach.module.css';
@@ -79,16 +79,13 @@ export function Overview({ isHidden }: { readonly isHidden: boolean }) {
         />
       )}
       {word === '' && <Problems />}
-      {word === '' && <Workloads />}
+      <List
+        title={t('workloads')}
+        items={workloadKinds.flatMap((kind) => cluster.cache.objects.group(kind)).filter(matches)}
+        row={objectRow}
+      />
       {word !== '' && (
         <>
-          <List
-            title={t('workloads')}
-            items={workloadKinds
-              .flatMap((kind) => cluster.cache.objects.group(kind))
-              .filter(matches)}
-            row={objectRow}
-          />
           <List
             title={t('node')}
             items={cluster.session.workers.filter((name) => name.includes(word))}

@@ -1,4 +1,4 @@
-// The page inside an article: a title, the picture and the subtitle. A lesson needs all the tools,
+// The page inside an article: a title, the picture or a close-up, and the sentence. A lesson needs all the tools,
 // so it gets the whole page.
 import { useEffect, type ReactNode } from 'react';
 import { ExternalLink, Play, RotateCcw } from 'lucide-react';
@@ -12,7 +12,9 @@ import { TimeBar } from '../TimeBar.tsx';
 import { takeOffer } from '../../store/actions.ts';
 import { openingRun } from '../../store/opening.ts';
 import { showFirstScene } from '../../store/first-scene.ts';
-import { Subtitle } from '../../panels/story/Subtitle.tsx';
+import { Offers } from '../../panels/story/Offers.tsx';
+import { StoryPanel, usePanelSize } from '../../panels/story/StoryPanel.tsx';
+import { MachineStrip } from '../../pictures/MachineStrip.tsx';
 import { confineFocusAndScroll } from './confine.ts';
 import { EmbedStore } from './embed-store.ts';
 import { connectToHost } from './host.ts';
@@ -36,6 +38,10 @@ export function EmbedApp({
   const { phase, problem } = useStoreState(embed, (state) => state);
   const failure = useRun((run) => run.crash?.message) ?? problem;
   const title = useStory((state) => state.told?.story.title) ?? disaster?.title;
+  const hasWords = options.controls.some((name) => name === 'subtitle' || name === 'caption');
+  // An author who names a picture gets that picture at every step.
+  const mayHaveCloseUp = hasWords && page.apps.pinnedPicture === undefined;
+  const hasCloseUp = usePanelSize() === 'large' && mayHaveCloseUp && failure === undefined;
   useEffect(() => {
     confineFocusAndScroll();
     connectToHost(page);
@@ -55,7 +61,7 @@ export function EmbedApp({
     return <div className={css.lesson}>{layout}</div>;
   const tools = options.controls.filter((name) => name === 'terminal' || name === 'yaml');
   return (
-    <div className={css.embed} data-embed-phase={phase}>
+    <div className={css.embed} data-embed-phase={phase} data-close-up={hasCloseUp}>
       <header className={css.head}>
         <h1>{options.heading ?? (title === undefined ? t('embed.poster') : say(title))}</h1>
         <a
@@ -69,7 +75,13 @@ export function EmbedApp({
         </a>
       </header>
       <main className={css.stage}>
-        {failure === undefined ? <Picture quiet /> : <p role="alert">{failure}</p>}
+        {failure !== undefined && <p role="alert">{failure}</p>}
+        {hasCloseUp && <MachineStrip />}
+        {failure === undefined && (
+          <div className={css.map}>
+            <Picture quiet />
+          </div>
+        )}
         {phase !== 'running' && failure === undefined && (
           <button
             type="button"
@@ -84,7 +96,7 @@ export function EmbedApp({
           </button>
         )}
       </main>
-      {phase === 'running' && <Foot controls={options.controls} />}
+      {phase === 'running' && <Foot controls={options.controls} hasCloseUp={hasCloseUp} />}
       {phase === 'running' && tools.length > 0 && (
         <div className={css.tools}>
           {tools.map((name) => (
@@ -98,8 +110,11 @@ export function EmbedApp({
   );
 }
 
-/** During a story its subtitle, at its end the conclusion, and otherwise the time bar. */
-function Foot({ controls }: Pick<EmbedOptions, 'controls'>) {
+/** During a story its panel, and otherwise the time bar. */
+function Foot({
+  controls,
+  hasCloseUp,
+}: Pick<EmbedOptions, 'controls'> & { readonly hasCloseUp: boolean }) {
   const page = usePage();
   const embed = page.part(EmbedStore);
   const { t } = useTranslation();
@@ -123,26 +138,26 @@ function Foot({ controls }: Pick<EmbedOptions, 'controls'>) {
       )
     );
   if (!controls.includes('subtitle') && !controls.includes('caption')) return null;
-  const offer = told?.story.end?.next ?? told?.story.remedy;
-  return (
-    <footer className={css.foot} data-caption={!controls.includes('subtitle')}>
-      {told?.isAtEnd === true ? (
-        <div className={css.end} data-story-end>
-          {told.story.end !== undefined && <p role="status">{say(told.story.end.sentence)}</p>}
-          {offer !== undefined && (
-            <Button
-              kind="primary"
-              onClick={() => page.errors.catch(takeOffer(page, offer))}
-              data-offer
-            >
-              {say(offer.label)}
-            </Button>
-          )}
-          {again}
-        </div>
-      ) : (
-        <Subtitle />
+  const remedy = told?.story.end?.next === undefined ? told?.story.remedy : undefined;
+  const atEnd = (
+    <>
+      {remedy !== undefined && (
+        <Button onClick={() => page.errors.catch(takeOffer(page, remedy))} data-offer>
+          {say(remedy.label)}
+        </Button>
       )}
+      {again}
+    </>
+  );
+  return (
+    <footer className={css.foot}>
+      <StoryPanel
+        controls={controls.includes('subtitle') ? 'inside' : 'none'}
+        isBare
+        isSmall={!hasCloseUp}
+        atEnd={atEnd}
+      />
+      <Offers />
     </footer>
   );
 }

@@ -1,4 +1,4 @@
-// etcd at a glance: who leads and how many may still fail, the members' logs side by side, their
+// etcd at a glance: who leads and how many may still fail, their election, their
 // messages one by one, every key at every revision, and the drill for the day on which all of it is
 // lost.
 import { useTranslation } from 'react-i18next';

@@ -5,7 +5,7 @@ import { containerProcess, hasStandIn } from '../../store/scene-store.ts';
 import { PresentOnly } from '../PresentOnly.tsx';
 import { parseThing } from '../../store/view-store.ts';
 import { EtcdKeys } from './EtcdKeys.tsx';
-import { Decisions } from './Decisions.tsx';
+import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
 import { PacketWay } from './PacketWay.tsx';
 import { Events, Logs, ObjectYaml, RaftLog, TextView, Why } from './views.tsx';
 import type { PodRecord } from '#scene/records.ts';
@@ -39,7 +39,6 @@ const balancerPrograms = new Map([
 
 const withoutHistory: readonly DetailTab[] = [
   'way',
-  'decisions',
   'raft',
   'rules',
   'logs',
@@ -92,7 +91,12 @@ function useTabs(thing: string): readonly TabContent[] {
       { id: 'logs', content: <PodLogs pod={pod} /> },
     ];
     if (isStandIn) tabs.push({ id: 'standIn', content: <StandIn pod={pod} /> });
-    tabs.push({ id: 'decisions', content: <Decisions pod={`${pod.namespace}/${pod.name}`} /> });
+    // A pod without a node has the scheduler's decision as its own close-up.
+    if (pod.node !== '')
+      tabs.push({
+        id: 'decisions',
+        content: <LiveCloseUp subject={{ name: 'choice', pod: `${pod.namespace}/${pod.name}` }} />,
+      });
     if (pod.ip !== '')
       tabs.push({
         id: 'way',
@@ -109,8 +113,6 @@ function useTabs(thing: string): readonly TabContent[] {
         { id: 'raft', content: <RaftLog machine={machine} process={name} /> },
         { id: 'keys', content: <EtcdKeys /> },
       );
-    if (process.program === 'kube-scheduler')
-      tabs.push({ id: 'decisions', content: <Decisions /> });
     if (process.program === 'kube-proxy')
       tabs.push({
         id: 'rules',

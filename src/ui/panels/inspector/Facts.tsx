@@ -95,7 +95,7 @@ function machineRows(
 ): readonly Row[] {
   const node = state.nodes.get(name);
   const processes = state.processesByMachine.get(name) ?? [];
-  const pods = [...(state.podsByNode.get(name) ?? []), ...(state.foldedByNode.get(name) ?? [])];
+  const pods = state.podsByNode.get(name) ?? [];
   const usage = (field: 'cpuMilli' | 'memoryBytes', format: (value: number) => string) =>
     node &&
     t('bars.use', {

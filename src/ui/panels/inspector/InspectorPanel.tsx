@@ -15,8 +15,11 @@ import { About } from './About.tsx';
 import { Details } from './Details.tsx';
 import { Facts } from './Facts.tsx';
 import { Software } from './Software.tsx';
-import { useView, useScene, useApps, usePage } from '../../store/use-page.ts';
+import { useView, useScene, useApps, useLesson, usePage } from '../../store/use-page.ts';
 import css from '../panels.module.css';
+import { subjectOf } from '#scene/closeups/subject-of.ts';
+import { LiveCloseUp } from '../../pictures/PageCloseUp.tsx';
+import { isWithoutPicture } from '../../store/lesson-state.ts';
 
 /** The workload of a pod that is in trouble. A ready pod does not share its workload's problems. */
 const ownerOfPod = (spaces: readonly Space[], id: string): string =>
@@ -35,6 +38,8 @@ export function InspectorPanel() {
   const state = useScene((scene) => scene);
   const all = useShownProblems();
   const spaces = useApps((apps) => apps.spaces);
+  // An incident gives nothing away until its picture is opened.
+  const hasCloseUps = !useLesson(isWithoutPicture);
   if (selected === undefined) return null;
   const record = recordOf(state, selected);
   const ref =
@@ -43,6 +48,7 @@ export function InspectorPanel() {
       : ownerOfPod(spaces, selected);
   const problems = all.filter(({ object, affects }) => object === ref || affects.includes(ref));
   const { main = [], more, forecast = [] } = actionsFor(page, selected) ?? {};
+  const subject = record && hasCloseUps ? subjectOf(record) : undefined;
   const buttons = main.filter((item) => item !== false);
   return (
     <div
@@ -78,6 +84,15 @@ export function InspectorPanel() {
           {text}
         </p>
       ))}
+      {subject !== undefined && (
+        <div className={css.closeUp}>
+          <LiveCloseUp subject={subject}>
+            <Button kind="quiet" onClick={() => page.apps.showCloseUp(subject)} data-enlarge>
+              {t('closeUp.enlarge', { ns: 'apps' })}
+            </Button>
+          </LiveCloseUp>
+        </div>
+      )}
       <Details thing={selected} />
       {record !== undefined && <Facts record={record} state={state} />}
     </div>

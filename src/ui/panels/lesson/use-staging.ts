@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import type { Lesson, StepPicture } from '#lesson/lesson.ts';
 import { actionsBetween } from '#lesson/on-call.ts';
 import { findLit, pictureAt } from '#lesson/staging.ts';
-import { refOf } from '#scene/apps/catalog.ts';
+import type { Subject } from '#scene/closeups/subject.ts';
 import type { Thing } from '#scene/story/story.ts';
 import { isWide } from '../../design/wide.ts';
 import { lessonView } from './lesson-cluster.ts';
@@ -26,15 +26,16 @@ export function useStaging({ steps }: Lesson, index: number | undefined): void {
 /** Returns a function that ends it. */
 function direct(page: Page, picture: StepPicture, subjects: readonly string[]): () => void {
   let isOver = false;
-  let inside: string | undefined;
+  let shown: Subject | undefined;
   const follow = (): void => {
     const things = subjects.flatMap((subject) => findLit(subject, lessonView(page)));
     page.story.lightThings(things);
     // The close-up moves on to a pod's replacement, unless the learner has left it.
     const pod = firstPod(page, things);
-    if (picture !== 'inside' || pod === inside || page.apps.state.inside !== inside) return;
-    inside = pod;
-    page.apps.lookInside(pod);
+    const isSame = pod === (shown?.name === 'life' ? shown.pod : undefined);
+    if (picture !== 'inside' || isSame || page.apps.state.closeUp !== shown) return;
+    shown = pod === undefined ? undefined : { name: 'life', pod };
+    page.apps.showCloseUp(shown);
   };
   page.apps.showPicture(picture === 'machines' || picture === 'sequence' ? 'machines' : 'apps');
   follow();
@@ -59,7 +60,7 @@ function firstPod(page: Page, things: readonly Thing[]): string | undefined {
   const pod = things
     .map((thing) => podsByThing.get(thing))
     .find((each) => each !== undefined && each.mark !== 'terminating');
-  return pod && refOf('Pod', pod.namespace, pod.name);
+  return pod && `${pod.namespace}/${pod.name}`;
 }
 
 /** A command that only reads has no story, so this looks further back. */

@@ -13,7 +13,7 @@ export function ShareButton() {
   const [open, setOpen] = useState(false);
   return (
     <>
-      <Button onClick={() => setOpen(true)} data-share>
+      <Button kind="quiet" onClick={() => setOpen(true)} data-share>
         {t('header.share')}
       </Button>
       {open && (

@@ -71,8 +71,7 @@ export function Suggestions({ line, isBusy, ask, onLine, onInterrupt }: Props) {
       isCurrent = false;
       clearTimeout(timer);
     };
-    // oxlint-disable-next-line react-hooks/exhaustive-deps -- a new line is asked about, not a new
-    // function
+    // oxlint-disable-next-line react-hooks/exhaustive-deps -- only a new text asks again
   }, [page, text]);
   const completion = text !== '' && offered?.text === text ? offered.completion : undefined;
   // The keyboard stays open: a tap must not take the focus away.

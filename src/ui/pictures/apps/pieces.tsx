@@ -106,7 +106,10 @@ export function PodView({ pod, card, set, tileWidth, style }: PodProps) {
         status: pod.status,
         word: podWord(t, pod),
       })}
-      onDoubleClick={() => page.apps.lookInside(pod.ref)}
+      onDoubleClick={() =>
+        page.can.showInternals &&
+        page.apps.showCloseUp({ name: 'life', pod: pod.ref.replace('Pod/', '') })
+      }
     >
       {tileWidth !== undefined && <b>{podEnding(pod, card) || 'Pod'}</b>}
       {isRoomy && <small>{podWord(t, pod)}</small>}

@@ -1,5 +1,5 @@
 // The picture of the cluster: React Flow carries the machines, panning, zooming and choosing; wires
-// lie under them, pods and letters above.
+// lie under them, pods and arrows above.
 import '@xyflow/react/dist/base.css';
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import {
@@ -20,7 +20,8 @@ import { PodTiles } from './PodTiles.tsx';
 import { NodeCells } from './NodeCells.tsx';
 import { WireLayer } from './WireLayer.tsx';
 import { PodLayer } from './PodLayer.tsx';
-import { LetterLayer } from './LetterLayer.tsx';
+import { ArrowLayer } from './ArrowLayer.tsx';
+import { Cone } from './Cone.tsx';
 import { neighbours, PhonePager } from './PhonePager.tsx';
 import { DotLayer } from './DotLayer.tsx';
 import { DropLayer } from './DropLayer.tsx';
@@ -102,7 +103,7 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
       ? {
           zoom,
           x: Math.round(left + (room.width - layout.width * zoom) / 2),
-          y: Math.round(top + Math.min(24, Math.max(0, (room.height - layout.height * zoom) / 2))),
+          y: Math.round(top + Math.max(0, (room.height - layout.height * zoom) / 2)),
         }
       : {
           zoom: camera.zoom,
@@ -184,6 +185,7 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
          * sliced.
          */}
         <ReactFlowProvider initialNodes={nodes}>
+          {clear.closeUp !== undefined && <Cone to={clear.closeUp} viewport={viewport} />}
           <Camera {...viewport} />
           <ReactFlow
             defaultViewport={viewport}
@@ -239,7 +241,7 @@ export function Canvas({ quiet = false, clear = nothingCovered, scale = 1 }: Sta
               <PodTiles />
               {layout.isPhone && <PhonePager turnTo={turnTo} />}
               <DropLayer />
-              <LetterLayer />
+              <ArrowLayer />
               {nodes.length > 0 && <FirstPicture />}
             </ViewportPortal>
           </ReactFlow>

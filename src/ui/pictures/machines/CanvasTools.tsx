@@ -17,7 +17,7 @@ export function CanvasTools() {
   const isDrawing = useView((view) => view.drawingCut);
   const isMoved = useView((view) => view.camera !== undefined);
   const isHurt = useScene((scene) => scene.faults.size > 0);
-  // During a story the subtitle and its buttons take this place.
+  // A story has only its own controls.
   const isTold = useStory((story) => story.told !== undefined);
   const clear = () => page.view.chooseMachines([]);
   if (isTold) return null;
@@ -72,8 +72,8 @@ function ShowMenu() {
   const { t } = useTranslation('picture');
   const shown = useView((view) => view.layers);
   const kinds = page.can.showInternals
-    ? (['messages', 'addresses', 'outside'] as const)
-    : (['addresses'] as const);
+    ? (['system', 'resources', 'addresses', 'messages', 'outside'] as const)
+    : (['system', 'resources', 'addresses'] as const);
   const items = () =>
     kinds.map((kind) => ({
       label: t(`show.${kind}`),

@@ -1,10 +1,11 @@
-// Background messages, as dots: none during a story, a few faint ones otherwise, all of them on
-// request.
+// Background messages, as dots: none during a story, a few of the visitors' requests otherwise, and
+// all of them on request.
 import { useEffect, useRef } from 'react';
 import type { Place } from '../../store/types.ts';
 import type { Layout } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
-import { along, letterWay, portOf, wiresOf, type Point } from './routes.ts';
+import { endOf, routeOf } from './arrows.ts';
+import { along, wiresOf, type Point } from './routes.ts';
 import { prefersReducedMotion } from '../../design/media.ts';
 import { usePage } from '../../store/use-page.ts';
 import css from './canvas.module.css';
@@ -12,13 +13,13 @@ import css from './canvas.module.css';
 const dotMs = 700;
 const maxDots = 120;
 /** Unless all messages are asked for, one is drawn in this time. */
-const sampleMs = 2000;
+const sampleMs = 500;
 /** Messages on the same path within this time are drawn as one dot. */
 const blinkMs = 90;
 
 /**
- * The ways of messages between two processes: along the wire between their machines, else in the
- * lanes of letters.
+ * The ways of messages between two processes: along the wire between their machines, else where
+ * an arrow would run.
  */
 function createWays(layout: Layout): (from: Place, to: Place) => readonly Point[] | undefined {
   const wires = new Map<string, readonly Point[]>();
@@ -27,15 +28,17 @@ function createWays(layout: Layout): (from: Place, to: Place) => readonly Point[
     wires.set(`${to} ${from}`, [...points].reverse());
   }
   const port = ({ machine, process }: Place) =>
-    portOf(layout, `part:${machine}/${process.split('/')[0] ?? ''}`, () => undefined);
+    endOf(layout, `part:${machine}/${process.split('/')[0] ?? ''}`, () => undefined);
   const known = new Map<string, readonly Point[] | undefined>();
   return (from, to) => {
     const key = `${from.machine}/${from.process} ${to.machine}/${to.process}`;
     if (known.has(key)) return known.get(key);
     const [a, b] = [port(from), port(to)];
-    const isStill = a === undefined || b === undefined || (a.x === b.x && a.y === b.y);
+    const isStill =
+      a === undefined || b === undefined || (a.rect.x === b.rect.x && a.rect.y === b.rect.y);
     const way =
-      wires.get(`${from.machine} ${to.machine}`) ?? (isStill ? undefined : letterWay(layout, a, b));
+      wires.get(`${from.machine} ${to.machine}`) ??
+      (isStill ? undefined : routeOf(layout, a, b).flat());
     known.set(key, way);
     return way;
   };
@@ -85,7 +88,7 @@ export function DotLayer() {
       if (page.view.state.layers.messages)
         return flights.forEach(({ from, to, lost }) => launch(from, to, lost));
       if (page.run.state.speed > 1 || performance.now() - lastSampleMs < sampleMs) return;
-      const sample = flights.find(({ from, to }) => from.machine !== to.machine);
+      const sample = flights.find(({ from }) => layout.boxes.get(from.machine)?.role === 'traffic');
       if (sample === undefined) return;
       lastSampleMs = performance.now();
       launch(sample.from, sample.to, sample.lost);

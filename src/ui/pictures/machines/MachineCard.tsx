@@ -1,133 +1,84 @@
-// One machine of the cluster: a white card with its name, its state in a word, and what runs there.
-// Off is hollow and dashed, never removed.
+// One machine of the cluster: its name, what is unusual about it, its power button, and what runs
+// there. A machine without power is dark, and is never removed.
 import { memo, useState } from 'react';
 import type { Node, NodeProps } from '@xyflow/react';
-import { Boxes, Database } from 'lucide-react';
+import { Check, Database, Minus, Power } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/shallow';
 import type { MachineRecord } from '#scene/records.ts';
-import { bytes } from '../../i18n/format.ts';
-import {
-  agentRows,
-  agents,
-  hasAgents,
-  isNodeRole,
-  partRect,
-  parts,
-  type MachineBox,
-} from './layout.ts';
-import { useGraphLayout } from './layout-context.ts';
-import { isAboutEtcd, useMachineLight } from './light.ts';
-import { nodeState, sideOf } from './looks.ts';
-import { AgentDot, PartTile } from './PartTile.tsx';
-import { OutsideCard } from './OutsideCard.tsx';
 import { shortMachine } from '#scene/story/names.ts';
-import { isSystem } from '../../store/system-pods.ts';
-import { useScene, useView, useStory, useApps } from '../../store/use-page.ts';
+import { useSay } from '../../i18n/say.ts';
+import { switchPower } from '../../store/actions.ts';
+import { useApps, usePage, useScene, useStory, useView } from '../../store/use-page.ts';
+import { agents, isNodeRole, partRect, parts, type MachineBox } from './layout.ts';
+import { useGraphLayout } from './layout-context.ts';
+import { useMachineLight } from './light.ts';
+import { sideOf } from './looks.ts';
+import { machineLook, noPowerText, type NodeFacts } from './machine-look.ts';
+import { OutsideCard } from './OutsideCard.tsx';
+import { AgentChip, PartTile } from './PartTile.tsx';
 import css from './machine.module.css';
 
 export type MachineNodeType = Node<{ readonly name: string }, 'machine'>;
 
+/** From this share of its CPU or memory on, in percent, a node shows its bar unasked. */
+const nearlyFull = 80;
+
+interface CardProps {
+  readonly machine: MachineRecord;
+  readonly box: MachineBox;
+}
+
 export const MachineCard = memo(function MachineCard({
   data: { name },
 }: NodeProps<MachineNodeType>) {
-  const { t } = useTranslation();
-  const { t: word } = useTranslation('picture');
-  const layout = useGraphLayout();
+  const box = useGraphLayout().boxes.get(name);
   const machine = useScene((scene) => scene.machines.get(name));
-  // Not the whole record, which changes with every pod.
-  const node = useScene(
+  const light = useMachineLight(name);
+  if (machine === undefined || box === undefined) return null;
+  if (!isNodeRole(machine.role)) return <OutsideCard machine={machine} box={box} light={light} />;
+  return <NodeCard machine={machine} box={box} light={light} />;
+});
+
+/** Not the whole record, which changes with every pod. */
+function useNodeFacts(name: string): NodeFacts | undefined {
+  return useScene(
     useShallow((scene) => {
-      const record = scene.nodes.get(name);
-      return (
-        record && {
-          ready: record.ready,
-          unschedulable: record.unschedulable,
-          pressure: record.pressure,
-          hasTaint: record.taints.length > 0,
-        }
-      );
+      const node = scene.nodes.get(name);
+      if (node === undefined) return undefined;
+      const { ready, unschedulable, pressure, taints } = node;
+      return { ready, unschedulable, hasTaint: taints.length > 0, ...(pressure && { pressure }) };
     }),
   );
-  const hasPods = useScene((scene) => (scene.podsByNode.get(name)?.length ?? 0) > 0);
-  const folded = useScene((scene) => scene.foldedByNode.get(name)?.length ?? 0);
-  const side = useScene((scene) => sideOf(scene.faults.values(), name));
-  const isCutOff = side === 'small';
+}
+
+function NodeCard({ machine, box, light }: CardProps & { readonly light: string | undefined }) {
+  const { t } = useTranslation();
+  const say = useSay();
+  const { name, role, on, address } = machine;
+  const isCutOff = useScene((scene) => sideOf(scene.faults.values(), name) === 'small');
+  const { state, tag } = machineLook(machine, useNodeFacts(name), isCutOff);
   const isChosen = useView(
     (view) => view.chosenMachines.includes(name) || view.selected === `machine:${name}`,
   );
-  const light = useMachineLight(name);
-  const isGrown = useStory(
-    (story) => machine?.role !== 'worker' && layout.etcd.members > 1 && isAboutEtcd(story),
-  );
-  const shown = useView((view) => view.layers);
-  // The providers' clusters have no Calico.
-  const isCloud = useScene((scene) => scene.machines.has('cloud-api'));
-  const [isOpened, setOpened] = useState(false);
-  const box = layout.boxes.get(name);
-  if (machine === undefined || box === undefined) return null;
-  if (!isNodeRole(machine.role)) return <OutsideCard machine={machine} box={box} light={light} />;
-
-  const { face } = box;
-  // External etcd machines and a managed control plane are not nodes.
-  const isManaged = machine.provider !== undefined;
-  // A story that speaks of the provider's programs opens the box.
-  const isClosed = isManaged && !isOpened && light !== 'holds';
-  const isNoNode = isManaged || (machine.role === 'etcd' && node === undefined);
-  const seen = nodeState(machine, node);
-  const state = isNoNode && machine.on ? 'ready' : seen;
-  const daysAhead = machine.on ? Math.round((machine.skewMs ?? 0) / 86_400_000) : 0;
-  const isCordoned = node?.unschedulable === true && state === 'ready';
-  const pressure = state === 'ready' ? node?.pressure : undefined;
-  const health = isCordoned || pressure !== undefined ? 'limited' : state;
-  const trouble = daysAhead > 0 ? 'clock' : health;
-  const stateWord = (): string => {
-    if (machine.on && isCutOff) return word('cutOff');
-    if (daysAhead > 0) return word('clockAhead', { days: daysAhead });
-    // A powered-off machine still shows its last known node status.
-    if (!machine.on && node !== undefined && box.w > 230)
-      return word(node.ready === 'True' ? 'offSeenReady' : 'offNotReady');
-    if (isManaged && machine.on) return word('managed');
-    if (pressure !== undefined) return word(pressure);
-    if (isCordoned) return t('machine.cordoned');
-    return t(`machine.${state}`);
-  };
+  const showsAddress = useView((view) => view.layers.addresses) && box.w >= 170;
+  const isTold = useStory((story) => story.told !== undefined);
   // The names of a cloud's nodes differ only at their end.
-  const shortName =
-    box.w < 100 && name.length > 20 ? shortMachine(name).slice(-3) : shortMachine(name);
-  const onControlPlane = machine.role !== 'worker';
-  const hasEtcd = machine.role === 'etcd' || !layout.etcd.isExternal;
-  const { members } = layout.etcd;
-  // Omit the state label if space is short or the state is normal.
-  const isNarrow = face === 'small' || face === 'column' || face === 'rows';
-  const isQuiet =
-    box.w < 100 ||
-    (isNarrow && (health === 'ready' || (health === 'noNode' && box.w < 160)) && !isCutOff);
-  // A low card has no foot for its taints.
-  const isTainted =
-    !onControlPlane && health === 'ready' && box.h <= 220 && node?.hasTaint === true;
-  const title = (): string => {
-    if (name.length <= 20)
-      return face === 'small' || box.w < 110 || (layout.isPhone && face !== 'thumb')
-        ? shortName
-        : name;
-    // A cloud's node shows its host name, without the domain, where that fits beside its state.
-    const [host = name] = name.split('.');
-    const needed =
-      face === 'small' ? host.length * 7 + 80 : host.length * 9.5 + 60 + stateWord().length * 9;
-    return needed <= box.w && !shown.addresses ? host : shortName;
-  };
+  const title = box.w < 100 && name.length > 20 ? shortMachine(name).slice(-3) : shortMachine(name);
+  const stateWord = tag === undefined || !on ? t(`machine.${state}`) : say(tag.text);
+  const hasRole =
+    box.w >= 150 + title.length * 8 || (box.w >= 150 && tag === undefined && title.length < 5);
   return (
     <div
       className={css.machine}
       data-machine={name}
-      data-face={face}
-      data-role={machine.role}
-      data-on={machine.on}
-      data-side={side}
+      data-face={box.face}
+      data-role={role}
+      data-on={on}
+      data-cut-off={isCutOff}
       data-light={light}
       data-chosen={isChosen}
-      data-pods={hasPods}
+      data-told={isTold}
       style={{ width: box.w, height: box.h }}
     >
       <button
@@ -137,112 +88,140 @@ export const MachineCard = memo(function MachineCard({
         data-thing={`machine:${name}`}
         data-state={state}
         aria-label={t('machine.label', {
-          role: t(`role.${machine.role}`),
+          role: t(`role.${role}`),
           name,
-          address: machine.address,
-          state: stateWord(),
+          address,
+          state: stateWord,
         })}
       >
-        <b>{title()}</b>
-        {!isNarrow && machine.on && box.w > 230 && name.length < 12 && (
-          <small>
-            {face === 'wide'
-              ? word('controlPlane')
-              : (isTainted && word('tainted')) || t(`role.${machine.role}`)}
-          </small>
-        )}
-        {shown.addresses && face !== 'small' && <small>{machine.address}</small>}
-        {face === 'small' && box.w >= 100 && isQuiet && <PodCount name={name} width={box.w} />}
-        {isQuiet ? (
-          <i className={css.lamp} data-state={machine.on && isCutOff ? 'cut' : trouble} />
-        ) : (
-          <span className={css.tag} data-state={machine.on && isCutOff ? 'cut' : trouble}>
-            {stateWord()}
+        <b>{title}</b>
+        {showsAddress ? <small>{address}</small> : hasRole && <small>{t(`role.${role}`)}</small>}
+        {tag !== undefined && on && (
+          <span className={css.tag} data-tone={tag.tone}>
+            {box.w >= 130 ? say(tag.text) : '!'}
           </span>
         )}
       </button>
-      {onControlPlane &&
-        !isClosed &&
-        parts.map((part) => {
-          const rect = partRect(box, part, isGrown, hasEtcd);
-          return (
-            rect !== undefined && (
-              <PartTile
-                key={part}
-                machine={name}
-                part={part}
-                rect={rect}
-                face={face}
-                on={machine.on}
-                isGrown={isGrown}
-                isAlone={members < 2}
-              />
-            )
-          );
-        })}
-      {hasAgents(box) && !isManaged && (
-        <div
-          className={css.agents}
-          data-lines={face === 'rows' ? 0 : agentRows(box.w)}
-          style={face === 'wide' ? { top: box.lane + 32 } : {}}
-        >
-          {(machine.role === 'etcd'
-            ? agents.slice(0, 2)
-            : agents.filter((agent) => !isCloud || agent !== 'calico-node')
-          ).map((agent) => (
-            <AgentDot key={agent} machine={name} agent={agent} on={machine.on} />
-          ))}
-          {folded > 0 && (
-            <small className={css.folded}>{word('systemPods', { count: folded })}</small>
-          )}
-        </div>
+      {on ? (
+        <Programs machine={machine} box={box} light={light} />
+      ) : (
+        <Dark box={box} note={tag && say(tag.text)} />
       )}
-      {isClosed && (
-        <button
-          type="button"
-          className={css.managed}
-          data-closed-box
-          onClick={(event) => {
-            event.stopPropagation();
-            setOpened(true);
-          }}
-        >
-          <b>{word(isNarrow ? 'managedShort' : 'managedText', { provider: machine.provider })}</b>
-          {word(isNarrow ? 'lookInsideShort' : 'lookInside')}
-        </button>
-      )}
-      {face === 'node' && !hasPods && light === undefined && health === 'ready' && (
-        <FreeRoom box={box} />
-      )}
-      {face === 'node' && box.h > 220 && (
-        <span className={css.foot}>
-          <Reserved name={name} isWide={box.w >= 290} />
-          <span>
-            <Disks node={name} width={box.w} />
-            <Holdings name={name} images={machine.images} />
-            <PodCount name={name} width={box.w} />
-          </span>
-        </span>
-      )}
+      {isTold ? <FilterMark name={name} /> : <PowerButton machine={machine} box={box} />}
+      {on && box.face === 'node' && <Foot machine={machine} box={box} />}
     </div>
   );
-});
+}
 
-/** Counts the pods once there are too many to see at a glance. */
-function PodCount({ name, width }: { readonly name: string; readonly width: number }) {
+function Programs({ machine, box, light }: CardProps & { readonly light: string | undefined }) {
   const { t } = useTranslation('picture');
-  const count = useScene((scene) => scene.podsByNode.get(name)?.length ?? 0);
-  const system = useScene((scene) =>
-    width > 220 ? (scene.podsByNode.get(name)?.filter(isSystem).length ?? 0) : 0,
-  );
-  const isFolded = useScene((scene) => scene.foldedByNode.has(name));
+  const { etcd } = useGraphLayout();
+  const { name, role, provider } = machine;
+  const showsAll = useView((view) => view.layers.system) && box.w >= 150;
+  const [isOpened, setOpened] = useState(false);
+  // A story that speaks of the provider's programs opens the box.
+  if (provider !== undefined && !isOpened && light !== 'holds')
+    return (
+      <button
+        type="button"
+        className={css.managed}
+        data-closed-box
+        onClick={(event) => {
+          event.stopPropagation();
+          setOpened(true);
+        }}
+      >
+        <b>{t(box.w < 260 ? 'managedShort' : 'managedText', { provider })}</b>
+        {t(box.w < 260 ? 'lookInsideShort' : 'lookInside')}
+      </button>
+    );
+  const ownAgents = role === 'etcd' ? agents.slice(0, 2) : agents;
   return (
-    count > 6 &&
-    !isFolded && (
-      <small>
-        {system > 2 ? t('ownAndSystem', { own: count - system, system }) : t('pods', { count })}
-      </small>
-    )
+    <>
+      {parts.map((part) => {
+        const rect = partRect(box, part, etcd.isExternal);
+        return (
+          rect && (
+            <PartTile key={part} machine={name} part={part} isAlone={etcd.members < 2} {...rect} />
+          )
+        );
+      })}
+      {provider === undefined && box.w >= 100 && (
+        <div className={css.agents} data-all={showsAll}>
+          {ownAgents.map((agent) => (
+            <AgentChip key={agent} machine={name} agent={agent} isAskedFor={showsAll} />
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+/** What a machine without power shows. A worker keeps its dead pods, so its words stand below. */
+function Dark({ box, note }: { readonly box: MachineBox; readonly note: string | undefined }) {
+  const say = useSay();
+  if (box.face === 'small') return null;
+  return (
+    <p className={css.dark}>
+      <Power size={box.row === 0 ? 30 : 15} strokeWidth={1.6} aria-hidden="true" />
+      <b>{say(noPowerText)}</b>
+      {box.row > 0 && box.w >= 230 && note}
+    </p>
+  );
+}
+
+function PowerButton({ machine: { name, on, provider }, box }: CardProps) {
+  const page = usePage();
+  const { t } = useTranslation('picture');
+  if (!page.can.runCommands || provider !== undefined) return null;
+  const label = t(on ? 'powerOff' : 'powerOn', { name: shortMachine(name) });
+  return (
+    <button
+      type="button"
+      // The keyboard reaches the machines of a large cluster through their menus.
+      tabIndex={box.face === 'small' ? -1 : 0}
+      className={css.power}
+      data-power={name}
+      data-on={on}
+      aria-label={label}
+      title={label}
+      onClick={(event) => {
+        event.stopPropagation();
+        switchPower(page, name, !on);
+      }}
+    >
+      <Power size={15} strokeWidth={2.2} aria-hidden="true" />
+    </button>
+  );
+}
+
+/** While the scheduler chooses: whether this node passed its filters. A refusal is no failure. */
+function FilterMark({ name }: { readonly name: string }) {
+  const hasPassed = useStory(({ told }) =>
+    told?.closeUp?.name === 'choice' && !told.isAtEnd ? told.closeUp.verdicts[name] : undefined,
+  );
+  if (hasPassed === undefined) return null;
+  const Sign = hasPassed ? Check : Minus;
+  return (
+    <i className={css.verdict} data-passed={hasPassed} aria-hidden="true">
+      <Sign size={13} strokeWidth={3} />
+    </i>
+  );
+}
+
+function Foot({ machine: { name, images }, box }: CardProps) {
+  const { t } = useTranslation('picture');
+  const isAskedFor = useView((view) => view.layers.resources);
+  return (
+    <span className={css.foot}>
+      <Reserved name={name} isAskedFor={isAskedFor} />
+      <Disks node={name} width={box.w} />
+      {isAskedFor && box.w >= 300 && (
+        <span title={images.map((image) => image.name).join('\n')}>
+          {t('images', { count: images.length })}
+        </span>
+      )}
+    </span>
   );
 }
 
@@ -250,7 +229,7 @@ function PodCount({ name, width }: { readonly name: string; readonly width: numb
  * For CPU and memory: the share that pods have reserved by their requests, and darker, the share in
  * use.
  */
-function Reserved({ name, isWide }: { readonly name: string; readonly isWide: boolean }) {
+function Reserved({ name, isAskedFor }: { readonly name: string; readonly isAskedFor: boolean }) {
   const { t } = useTranslation('picture');
   const shares = useScene(
     useShallow((scene) => {
@@ -267,9 +246,9 @@ function Reserved({ name, isWide }: { readonly name: string; readonly isWide: bo
   );
   return (
     <span className={css.bars}>
-      {isWide && t('bars.reserved')}
       {(['cpu', 'memory'] as const).map((of, at) => {
         const [reserved = 0, used = 0] = shares.slice(2 * at);
+        if (!isAskedFor && reserved < nearlyFull) return null;
         const words = t('bars.words', { of: t(`bars.${of}`), reserved, used });
         return (
           <span key={of} role="img" aria-label={words} title={words} data-bar={of}>
@@ -278,7 +257,6 @@ function Reserved({ name, isWide }: { readonly name: string; readonly isWide: bo
               <i style={{ width: `${reserved}%` }} />
               <i style={{ width: `${used}%` }} />
             </i>
-            {isWide && `${reserved}%`}
           </span>
         );
       })}
@@ -306,46 +284,5 @@ function Disks({ node, width }: { readonly node: string; readonly width: number 
       <Database size={13} aria-hidden="true" />
       {isNamed ? words[0] : t('volumes', { count: disks.length })}
     </button>
-  );
-}
-
-/** The node's taints or, if it has none, the images on its disk. */
-function Holdings({ name, images }: Pick<MachineRecord, 'name' | 'images'>) {
-  const { t } = useTranslation('picture');
-  const taints = useScene((scene) => scene.nodes.get(name)?.taints.join(', ') ?? '');
-  if (taints === '')
-    return (
-      <span title={images.map((image) => image.name).join('\n')}>
-        {t('images', { count: images.length })}
-      </span>
-    );
-  return (
-    <span data-taints title={taints}>
-      {t('taints', { taints: taints.replaceAll('node.kubernetes.io/', '') })}
-    </span>
-  );
-}
-
-/** A worker without pods shows where they will stand, and what it has left for them. */
-function FreeRoom({ box: { name, x, y, podArea } }: { readonly box: MachineBox }) {
-  const { t } = useTranslation('picture');
-  const node = useScene((scene) => scene.nodes.get(name));
-  if (node === undefined || podArea === undefined || podArea.h < 48 || node.taints.length > 0)
-    return null;
-  const free = (of: 'cpuMilli' | 'memoryBytes') => node.capacity[of] - node.requested[of];
-  return (
-    <div
-      className={css.empty}
-      style={{
-        left: podArea.x - x - 1,
-        top: podArea.y - y,
-        width: podArea.w,
-        height: podArea.h - 4,
-      }}
-    >
-      {podArea.h > 110 && <Boxes size={34} strokeWidth={1.3} />}
-      <b>{t('room')}</b>
-      {t('free', { cpu: free('cpuMilli') / 1000, memory: bytes(free('memoryBytes')) })}
-    </div>
   );
 }

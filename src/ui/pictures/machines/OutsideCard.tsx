@@ -1,5 +1,5 @@
 // Draws a machine outside the cluster (the laptop, a registry, the visitors, the provider) as a
-// small card or a pill.
+// pill.
 import { useTranslation } from 'react-i18next';
 import type { MachineRecord } from '#scene/records.ts';
 import { jobOf } from '#scene/well-known.ts';
@@ -23,11 +23,6 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
   );
   const { name } = machine;
   const title = job === 'registry' ? name : t(`role.${job}`);
-  const about = (): string => {
-    if (!machine.on) return word('outside.off');
-    if (success !== undefined) return t('machine.success', { percent: success });
-    return job === 'client' || job === 'registry' || job === 'cloud' ? word(`outside.${job}`) : '';
-  };
   return (
     <button
       type="button"
@@ -36,8 +31,6 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
       data-thing={`machine:${name}`}
       data-machine={name}
       data-state={machine.on ? 'on' : 'off'}
-      data-face={box.face}
-      data-low={box.h < 80}
       data-light={light}
       data-chosen={isChosen}
       data-bad={success !== undefined && success < 100}
@@ -50,10 +43,9 @@ export function OutsideCard({ machine, box, light }: OutsideProps) {
       })}
     >
       <b>{title}</b>
-      {(box.face === 'card' || (success !== undefined && box.w > 130)) && about() !== '' && (
+      {success !== undefined && box.w > 170 && (
         <span>
-          <i />
-          {about()}
+          {success === 100 ? word('allAnswered') : word('answered', { percent: success })}
         </span>
       )}
     </button>

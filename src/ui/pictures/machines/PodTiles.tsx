@@ -8,7 +8,7 @@ import type { PodRecord } from '#scene/records.ts';
 import { thingOfPod, type PlacedPod, type SceneState } from '../../store/scene-store.ts';
 import type { Rect } from './layout.ts';
 import { useGraphLayout } from './layout-context.ts';
-import { useIsOnWay, useMachineLight } from './light.ts';
+import { useIsOnWay } from './light.ts';
 import { isOld, podLook, signs } from './looks.ts';
 import { isCrowded, isPainted } from './paint-pods.ts';
 import { shortPod } from '#scene/story/names.ts';
@@ -100,7 +100,6 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
   const isOfSelected = useScene((scene) => selects(scene.objects.get(selected ?? ''), pod));
   const isOnWay = useIsOnWay(pod.node, pod.name);
   const own = useLight(thingOfPod(pod));
-  const machine = useMachineLight(pod.node);
   const isCalm = useReducedMotion() === true || mode === 'mark';
   // Its colour changes when its ReplicaSet becomes an old one.
   useApps(({ spaces }) => isOld(pod, spaces));
@@ -109,17 +108,16 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
   const isOneLine = mode === 'low' || (mode === 'chip' && h < 30);
   const names =
     isSystem(pod) || mode === 'chip' ? [ownerOf(pod)] : [shortPod(pod.name), ownerOf(pod)];
-  const hasRoomForSign = !hasName || h > 60 || w > 104 || (sign === 'cross' && mode !== 'tile');
+  const hasRoomForSign = !hasName || w > 104 || sign === 'cross';
+  const name = isOneLine ? fitName(names, hasRoomForSign ? w - 16 : w) : names[0];
+  const hasReason = isOneLine && pod.mark === 'failing' && w > (name?.length ?? 0) * 7.4 + 80;
   const stateWord = (): string => {
     if (isLost) return word(pod.mark === 'terminating' ? 'pod.lostDeleted' : 'pod.lost');
     if (pod.node === '') return word('pod.waiting');
-    if (pod.mark === 'failing' && h < 60)
+    if (pod.mark === 'failing')
       return word(/Image/.test(pod.status) ? 'pod.noImage' : 'pod.failing');
     if (pod.mark === 'ready' && pod.ip !== '') return pod.ip;
-    // Long reasons break where their words do: `CrashLoop|BackOff`.
-    return pod.mark === 'failing'
-      ? pod.status.replace(/([a-z])([A-Z])/g, '$1\u200b$2')
-      : word(`pod.${pod.mark}`);
+    return word(`pod.${pod.mark}`);
   };
   return (
     <m.button
@@ -127,13 +125,12 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
       tabIndex={-1}
       className={css.pod}
       data-mode={mode}
-      data-short={h < 60}
       data-one-line={isOneLine}
       data-mark={pod.mark}
       data-node={pod.node}
       data-lost={isLost}
       data-hollow={isLost || !isFilled}
-      data-light={own === 'dim' && machine === 'lit' ? undefined : own}
+      data-light={own}
       data-chosen={selected === pod.id || isOfSelected || isOnWay}
       data-thing={pod.id}
       initial={{ x, y, scale: 0.9 }}
@@ -144,11 +141,14 @@ const PodTile = memo(function PodTile({ pod, x, y, w, h, mode, isLost }: TilePro
       }
       aria-label={t('pod.label', { name: `${pod.namespace}/${pod.name}`, status: pod.status })}
     >
-      {hasName && <b>{isOneLine ? fitName(names, w) : names[0]}</b>}
-      {mode === 'tile' && <span>{stateWord()}</span>}
-      {mode === 'tile' && h >= 60 && pod.restarts > 0 && <span>↻{pod.restarts}</span>}
-      {sign !== undefined && hasRoomForSign && !isLost && (
-        <svg viewBox="0 0 14 14" aria-hidden="true" stroke={`var(--${signs[sign].colour})`}>
+      {hasName && <b>{name}</b>}
+      {(mode === 'tile' || hasReason) && <span>{stateWord()}</span>}
+      {sign !== undefined && hasRoomForSign && !hasReason && !isLost && (
+        <svg
+          viewBox="0 0 14 14"
+          aria-hidden="true"
+          stroke={sign === 'cross' ? 'var(--raised)' : `var(--${signs[sign].colour})`}
+        >
           <path d={signs[sign].path} />
         </svg>
       )}

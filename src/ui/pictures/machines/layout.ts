@@ -1,7 +1,7 @@
 // Where everything stands, in px of the room that is left for the cluster. Fixed slots: a machine's
 // place follows from its role and number, and nothing moves because something else came or went.
 // Where there is little room, machines show less of themselves; text stays readable. Pure: the
-// graph, the letters and the keyboard all read the same answer.
+// graph, the arrows and the keyboard all read the same answer.
 import { phoneWidth, type Size } from '../../design/size.ts';
 import type { MachineRecord } from '#scene/records.ts';
 
@@ -12,9 +12,9 @@ export interface Rect {
   readonly h: number;
 }
 /**
- * How much a machine shows of itself. Masters: four tiles in a row, two by two, or one below the
- * other. Nodes: with their agents, or only a name and its pods, or a painted cell. Others: a small
- * card, or a pill.
+ * How a machine is drawn. Masters have four tiles: in a row (`wide`, or `thumb` on a phone), two by
+ * two (`quad`), or one below the other (`rows`, or `column` on a phone). Workers are a `node`, a
+ * `small` one with only a name and pods, or a painted `cell`. Other machines are pills.
  */
 export type Face =
   | 'wide'
@@ -25,19 +25,20 @@ export type Face =
   | 'node'
   | 'small'
   | 'cell'
-  | 'card'
   | 'pill';
+/** The room for a node's pods. With `hasAddresses`, each pod gets a second line. */
+export interface PodArea extends Rect {
+  readonly hasAddresses?: boolean;
+}
 export interface MachineBox extends Rect {
   readonly name: string;
   readonly role: MachineRecord['role'];
   readonly face: Face;
-  /** Height at which letters reach this machine. */
-  readonly lane: number;
-  readonly podArea: Rect | undefined;
-  /** Row among the machines, from the top; those at the side have none. */
+  readonly podArea: PodArea | undefined;
+  /** Row among the machines, from the top; -1 for a pill. */
   readonly row: number;
-  /** Lines in which a worker names its agents; 0: there is no room for them. */
-  readonly agentLines?: number;
+  /** Of a master: the height that its tiles share. */
+  readonly tilesHeight?: number;
   /** On a phone: the machine around which its row is drawn. */
   readonly isFocus?: boolean;
 }
@@ -45,12 +46,10 @@ export interface Layout extends Size {
   readonly boxes: ReadonlyMap<string, MachineBox>;
   /** The boxes whose face is `cell`: all workers of a large cluster, else none. */
   readonly cells: readonly MachineBox[];
-  /** Between control plane and workers: wires, letters, and pods that have no node yet. */
+  /** Between control plane and workers: wires, arrows, and pods that have no node yet. */
   readonly gap: Rect;
   /** Where pods wait that have no node yet. */
   readonly pending: Rect | undefined;
-  /** Both edges of the ground, where letters change lanes. */
-  readonly trunks: readonly number[];
   readonly isPhone: boolean;
   /**
    * Members of etcd, also those that a phone does not show. `isExternal`: they have machines of
@@ -63,22 +62,19 @@ export interface Wish {
   readonly outside?: ReadonlySet<string>;
   /** Machines that a phone should show, the most wanted first. */
   readonly focus?: readonly string[];
+  /** The masters run pods that are shown, so they need room for them. */
+  readonly hasMasterPods?: boolean;
+  readonly hasAddresses?: boolean;
 }
 
 const maxCards = 60;
-const between = 20;
-const sideWidth = 118;
-const gapHeight = 82;
-/** Left of a lone master's pods stand its agents. */
-const agentsWidth = 352;
-const workerHeight = 280;
-export const plate = 50;
-/** One of several masters shows its agents and pods from this height on. */
-const roomyMaster = 250;
+/** The height of a machine's name. */
+const plate = 40;
+const pillHeight = 34;
 /** The size at which a cluster of three workers is drawn as it was designed. */
-export const designed: Size = { width: 994, height: 626 };
+export const designed: Size = { width: 1020, height: 640 };
 /** Less than this cannot be read: the whole picture is made smaller instead. */
-const least: Size = { width: 640, height: 380 };
+const least: Size = { width: phoneWidth, height: 290 };
 const minOnPhone: Size = { width: 336, height: 268 };
 
 export function isNodeRole(role: MachineRecord['role']): boolean {
@@ -135,7 +131,7 @@ export function layoutMachines(
   const places =
     room.width < phoneWidth
       ? layoutPhone(groups, room, wish.focus ?? [])
-      : layoutGround(groups, room);
+      : layoutGround(groups, room, wish);
   const cells = [...places.boxes.values()].filter(({ face }) => face === 'cell');
   return {
     ...places,
@@ -153,149 +149,144 @@ interface MachineGroups {
   readonly right: readonly MachineRecord[];
 }
 
-function layoutGround(groups: MachineGroups, room: Size): Omit<Layout, 'etcd' | 'cells'> {
-  const { masters, members, workers } = groups;
-  const width = Math.min(
-    Math.max(room.width, least.width),
-    workers.length > 5 || masters.length + members.length > 3 ? 1400 : designed.width,
-  );
-  const height = Math.max(room.height, least.height);
-  const boxes = new Map<string, MachineBox>();
-  const put = (machine: MachineRecord, box: Omit<MachineBox, 'name' | 'role'>): void => {
-    boxes.set(machine.name, { ...box, name: machine.name, role: machine.role });
-  };
-  const isAlone = workers.length === 0;
-  const isWide = masters.length === 1 && members.length === 0;
-  const isTight = height < 600 || workers.length > 12;
-  // A provider's masters are closed boxes, so they leave the room to the workers.
-  const ofSeveral = masters[0]?.provider === undefined ? 286 : 208;
-  const full = isWide ? 264 : ofSeveral;
-  const upper = isTight
-    ? Math.max(isWide ? 196 : 208, Math.min(full, Math.round(height * 0.42)))
-    : full;
-  const hasControl = masters.length + members.length > 0;
-  const top = hasControl ? upper : 0;
-  const gap: Rect = { x: 0, y: top, w: width, h: isTight ? 66 : gapHeight };
-  const hasSides = isWide && width >= 850;
+type Place = Omit<MachineBox, 'name' | 'role'>;
+type Placed = readonly (readonly [MachineRecord, Place])[];
 
-  // The control plane.
-  if (isWide) {
-    const [master] = masters as readonly [MachineRecord];
-    const w = hasSides ? Math.min(698, width - 2 * (sideWidth + 28)) : width;
-    const x = (width - w) / 2;
-    const h = isAlone ? height : upper;
-    const tile = upper - 146;
-    const podArea = isAlone
-      ? { x: x + 20, y: upper + 6, w: w - 40, h: h - upper - 24 }
-      : { x: x + agentsWidth, y: plate + tile + 46, w: w - agentsWidth - 20, h: 34 };
-    put(master, { x, y: 0, w, h, face: 'wide', lane: plate + tile + 18, podArea, row: 0 });
-  } else {
-    const count = masters.length + members.length;
-    const space = count > 3 ? 10 : between;
-    // In a narrow picture the members give way, because the masters have the longer names.
-    const memberWidth = Math.min(118, Math.floor((0.9 * (width - (count - 1) * space)) / count));
-    const own =
-      (width - (count - 1) * space - members.length * memberWidth) / Math.max(1, masters.length);
-    const w = Math.min(own, 318);
-    let x = (width - masters.length * w - members.length * memberWidth - (count - 1) * space) / 2;
-    for (const machine of [...masters, ...members]) {
-      const isMember = machine.role === 'etcd';
-      const own = isMember ? memberWidth : w;
-      const face = isMember || own < 260 ? 'rows' : 'quad';
-      const podArea =
-        isMember || upper < roomyMaster
-          ? undefined
-          : { x: x + 16, y: upper - 32, w: own - 32, h: 24 };
-      put(machine, { x, y: 0, w: own, h: upper, face, lane: top + 18, podArea, row: 0 });
-      x += own + space;
-    }
-  }
-
-  // The workers.
-  const rest = Math.max(90, height - top - gap.h);
-  const { columns, rows } = gridOf(workers.length, width, rest);
-  const hasCells = workers.length > maxCards;
-  const cardSpace = rows > 1 || columns > 5 ? 10 : between;
-  const space = hasCells ? rest / rows / 8 : cardSpace;
-  const w = Math.min((width - (columns - 1) * space) / columns, workers.length < 3 ? 400 : width);
-  const h = Math.min(
-    (rest - (rows - 1) * space) / rows,
-    rows === 1 ? workerHeight + 60 : workerHeight,
-  );
-  const indent = (width - columns * w - (columns - 1) * space) / 2;
-  workers.forEach((machine, at) => {
-    const row = Math.floor(at / columns);
-    const x = indent + (at % columns) * (w + space);
-    const y = top + gap.h + row * (h + space);
-    const box = hasCells
-      ? { x, y, w, h, face: 'cell' as const, podArea: undefined }
-      : workerBox({ x, y, w, h });
-    put(machine, { ...box, lane: top + 18, row: row + 1 });
+/** The masters and the machines of an external etcd, side by side at the top. */
+function placeMasters(
+  { masters, members }: MachineGroups,
+  width: number,
+  roominess: number,
+  wish: Wish,
+): Placed {
+  const count = masters.length + members.length;
+  const space = count > 3 ? 14 : Math.max(14, width / 56);
+  // In a narrow picture the members give way, because the masters have the longer names.
+  const memberWidth = Math.min(118, Math.floor((0.9 * (width - (count - 1) * space)) / count));
+  const shared = width - (count - 1) * space - members.length * memberWidth;
+  const w = Math.min(shared / Math.max(1, masters.length), count === 1 ? 680 : 328);
+  const several = w < 160 ? 'rows' : 'quad';
+  const face = count === 1 ? 'wide' : several;
+  const tile = Math.round(28 + 48 * Math.min(1, roominess * 1.25));
+  const tilesHeight = {
+    wide: Math.max(tile, 34),
+    quad: 2 * tile + 6,
+    rows: Math.max(2 * tile + 6, 104),
+  }[face];
+  const podsHeight = wish.hasMasterPods === true ? 26 + Math.round(34 * roominess) : 0;
+  const h = plate + tilesHeight + podsHeight + 12;
+  let x = (width - masters.length * w - members.length * memberWidth - (count - 1) * space) / 2;
+  return [...masters, ...members].map((machine) => {
+    const isMember = machine.role === 'etcd';
+    const own = { x, y: 0, w: isMember ? memberWidth : w, h };
+    x += own.w + space;
+    const hasPods = podsHeight > 0 && !isMember;
+    const podArea = hasPods
+      ? { x: own.x + 11, y: h - podsHeight - 8, w: w - 22, h: podsHeight - 4 }
+      : undefined;
+    return [machine, { ...own, face: isMember ? 'rows' : face, tilesHeight, podArea, row: 0 }];
   });
-  const workersHeight = isAlone ? 0 : rows * h + (rows - 1) * space;
-  const bottom = isAlone && isWide ? height : top + gap.h + workersHeight;
+}
 
-  // The machines outside the cluster.
-  const sideLane = [...boxes.values()][0]?.lane ?? 18;
-  if (hasSides) {
-    groups.left.forEach((machine, at) =>
-      put(machine, {
-        x: 0,
-        y: plate + at * 126,
-        w: sideWidth,
-        h: sideWidth,
-        face: 'card',
-        lane: sideLane,
-        podArea: undefined,
-        row: -1,
-      }),
-    );
-    const one = groups.right.length === 1;
-    groups.right.forEach((machine, at) => {
-      const rect = {
-        x: width - sideWidth - 6,
-        y: one ? plate : at * 64,
-        w: sideWidth + 6,
-        h: one ? sideWidth : 56,
-      };
-      put(machine, { ...rect, face: 'card', lane: sideLane, podArea: undefined, row: -1 });
-    });
-  }
-  // The balancer's wires fan out above and below it.
-  const pillY = top + (groups.balancer.length > 0 ? (gap.h - 30) / 2 : gap.h - 42);
-  const pill = (machine: MachineRecord, x: number, w: number) =>
-    put(machine, {
-      x,
-      y: pillY,
-      w,
-      h: 30,
-      face: 'pill',
-      lane: top + 18,
-      podArea: undefined,
-      row: -1,
-    });
-  groups.balancer.forEach((machine) => pill(machine, width / 2 - 70, 140));
-  let rightEnd = width;
-  if (!hasSides) {
-    groups.left.forEach((machine, at) => pill(machine, at * 110, 100));
-    const each = Math.min(156, (width / 2 - 80) / Math.max(1, groups.right.length));
-    for (const machine of [...groups.right].reverse()) {
-      pill(machine, rightEnd - each + 8, each - 8);
-      rightEnd -= each;
-    }
-  }
-  const waiting = isWide
-    ? { x: (width - 379) / 2, w: 379 }
-    : { x: width / 2 + 84, w: Math.max(60, rightEnd - width / 2 - 92) };
+/** The workers, in a grid that begins at the top of `area`. */
+function placeWorkers(workers: readonly MachineRecord[], area: Rect, wish: Wish): Placed {
+  const { columns, rows } = gridOf(workers.length, area.w, area.h);
+  const hasCells = workers.length > maxCards;
+  const cardSpace = rows > 1 || columns > 5 ? 10 : Math.max(14, area.w / 56);
+  const space = hasCells ? area.h / rows / 8 : cardSpace;
+  const w = Math.min((area.w - (columns - 1) * space) / columns, workers.length < 3 ? 400 : area.w);
+  const h = Math.min((area.h - (rows - 1) * space) / rows, 280);
+  const indent = (area.w - columns * w - (columns - 1) * space) / 2;
+  return workers.map((machine, at) => {
+    const row = Math.floor(at / columns);
+    const rect = { x: indent + (at % columns) * (w + space), y: area.y + row * (h + space), w, h };
+    const box = hasCells
+      ? { ...rect, face: 'cell' as const, podArea: undefined }
+      : workerBox(rect, wish);
+    return [machine, { ...box, row: row + 1 }];
+  });
+}
+
+/**
+ * From the top: the masters, a lane with the laptop and the load balancer, the workers, and a lane
+ * for visitors and registries. That lane is always kept, so nothing moves when one of them appears.
+ */
+function layoutGround(
+  groups: MachineGroups,
+  room: Size,
+  wish: Wish,
+): Omit<Layout, 'etcd' | 'cells'> {
+  const isLarge = groups.workers.length > 5 || groups.masters.length + groups.members.length > 3;
+  const width = Math.min(Math.max(room.width, least.width), isLarge ? 1400 : designed.width);
+  const height = Math.max(room.height, least.height);
+  // From 0 to 1. A large cluster leaves the room to its workers.
+  const roominess = Math.min(
+    groups.workers.length > 12 ? 0.3 : 1,
+    (height - least.height) / (designed.height - least.height),
+  );
+  const masters = placeMasters(groups, width, roominess, wish);
+  const top = masters[0]?.[1].h ?? 0;
+  const gap = { x: 0, y: top, w: width, h: Math.round(50 + 86 * roominess) };
+  const footHeight = Math.round(40 + 34 * roominess);
+  const area = { ...gap, y: top + gap.h, h: Math.max(60, height - top - gap.h - footHeight) };
+  const workers = placeWorkers(groups.workers, area, wish);
+  const last = workers.at(-1)?.[1];
+
+  // A cluster of one machine runs its pods on the master, below the tiles.
+  const [only] = last === undefined && masters.length === 1 ? masters : [];
+  const alone: Placed = (only === undefined ? [] : [only]).map(([machine, place]) => {
+    const h = height - gap.h - footHeight;
+    const y = plate + (place.tilesHeight ?? 0) + 10;
+    return [
+      machine,
+      { ...place, h, podArea: { x: place.x + 11, y, w: place.w - 22, h: h - y - 8 } },
+    ];
+  });
+  const lane = { ...gap, y: alone[0]?.[1].h ?? top };
+  const bottom = (last === undefined ? lane.y + lane.h : last.y + last.h) + footHeight;
+
+  const pill = (x: number, y: number, w: number): Place => ({
+    x,
+    y,
+    w,
+    h: pillHeight,
+    face: 'pill',
+    podArea: undefined,
+    row: -1,
+  });
+  const laneY = lane.y + (lane.h - pillHeight) / 2;
+  const pills: Placed = [
+    ...groups.left.map((machine, at) => [machine, pill(at * 98, laneY, 88)] as const),
+    ...groups.balancer.map((machine) => [machine, pill(width / 2 - 60, laneY, 120)] as const),
+    ...footPlaces(groups.right, width).map(
+      ({ machine, x, w }) => [machine, pill(x, bottom - pillHeight, w)] as const,
+    ),
+  ];
+  const placed = [...(alone.length > 0 ? alone : masters), ...workers, ...pills];
+  const waitingX = width / 2 + (groups.balancer.length > 0 ? 72 : 16);
   return {
-    boxes,
+    boxes: new Map(placed.map(([{ name, role }, place]) => [name, { ...place, name, role }])),
     width,
-    height: Math.max(bottom, top),
-    gap,
-    pending: isAlone && isWide ? undefined : { ...waiting, y: top + gap.h - 42, h: 36 },
-    trunks: hasSides ? [sideWidth / 2 + 14, width - sideWidth / 2 - 14] : [50, width - 50],
+    height: bottom,
+    gap: lane,
+    pending: { x: waitingX, y: laneY + 1, w: width - waitingX, h: pillHeight },
     isPhone: false,
   };
+}
+
+/** The visitors stand in the middle, and the others fill the places beside them. */
+function footPlaces(machines: readonly MachineRecord[], width: number) {
+  const visitorsWidth = 208;
+  const others = machines.filter(({ role }) => role !== 'traffic');
+  const perSide = Math.max(1, Math.ceil(others.length / 2));
+  const each = Math.min(140, (width - visitorsWidth) / 2 / perSide - 8);
+  return machines.map((machine) => {
+    if (machine.role === 'traffic')
+      return { machine, x: (width - visitorsWidth) / 2, w: visitorsWidth };
+    const at = others.indexOf(machine);
+    const offset = Math.floor(at / 2) * (each + 8);
+    return { machine, x: at % 2 === 0 ? width - each - offset : offset, w: each };
+  });
 }
 
 /** Columns and rows that leave the most room for each of `count` machines. */
@@ -323,32 +314,18 @@ function gridOf(
 }
 
 /** The face of a worker of this size, and the room that is left for its pods. */
-function workerBox(rect: Rect): Pick<MachineBox, keyof Rect | 'face' | 'agentLines' | 'podArea'> {
+function workerBox(
+  rect: Rect,
+  { hasAddresses = false }: Wish = {},
+): Pick<MachineBox, keyof Rect | 'face' | 'podArea'> {
   const { x, y, w, h } = rect;
-  if (w < 170 || h < 84)
-    return {
-      ...rect,
-      face: 'small',
-      podArea: { x: x + 4, y: y + 26, w: w - 8, h: Math.max(0, h - 30) },
-    };
-  const lines = agentRows(w);
-  const agentLines = h >= 92 + lines * 22 ? lines : 0;
-  const isRoomy = h > 220;
-  const head = 44 + agentLines * 22 + (isRoomy ? 8 : 3);
-  const inset = w >= 318 ? 18 : 12;
-  return {
-    ...rect,
-    face: 'node',
-    agentLines,
-    podArea: { x: x + inset, y: y + head, w: w - 2 * inset, h: h - head - (isRoomy ? 44 : 5) },
-  };
-}
-
-/**
- * In how many lines the agents of a node stand: side by side where there is room for their names.
- */
-export function agentRows(width: number): number {
-  return width >= 270 ? 1 : 2;
+  if (w < 150 || h < 84) {
+    const podArea = { x: x + 4, y: y + 26, w: w - 8, h: Math.max(0, h - 30) };
+    return { ...rect, face: 'small', podArea };
+  }
+  const foot = h > 130 ? 28 : 4;
+  const podArea = { x: x + 11, y: y + plate + 2, w: w - 22, h: h - plate - 2 - foot, hasAddresses };
+  return { ...rect, face: 'node', podArea };
 }
 
 /**
@@ -389,13 +366,12 @@ function layoutPhone(
   );
   const gap: Rect = { x: 0, y: upper, w: width, h: 46 };
   const boxes = new Map<string, MachineBox>();
-  const put = (machine: MachineRecord, box: Omit<MachineBox, 'name' | 'role' | 'lane'>): void => {
+  const put = (machine: MachineRecord, box: Place): void => {
     const isFocus = machine === masters.focused || machine === workers.focused;
     boxes.set(machine.name, {
       ...box,
       name: machine.name,
       role: machine.role,
-      lane: upper + gap.h / 2,
       isFocus,
     });
   };
@@ -440,13 +416,7 @@ function layoutPhone(
   const from = [masters, workers].filter((row) => row.hasMore).length * pagerWidth;
   const to = guest === undefined ? width : width - pillWidth - space;
   const pending = isAlone ? undefined : { x: from, y: upper + 9, w: to - from, h: 28 };
-  return { boxes, width, height, gap, pending, trunks: [width / 2], isPhone: true };
-}
-
-/** Whether the machine has room to show its agents. */
-export function hasAgents({ face, h, agentLines = 0 }: MachineBox): boolean {
-  if (face === 'quad' || face === 'rows') return h >= roomyMaster;
-  return face === 'wide' || agentLines > 0;
+  return { boxes, width, height, gap, pending, isPhone: true };
 }
 
 export const parts = [
@@ -464,77 +434,31 @@ const quadOrder: readonly Part[] = [
   'kube-controller-manager',
 ];
 
-/**
- * Where a part of the control plane has its tile inside its machine. `isGrown`: etcd shows its log,
- * the others step back.
- */
-export function partRect(
-  box: MachineBox,
-  part: Part,
-  isGrown = false,
-  hasEtcd = true,
-): Rect | undefined {
-  if (part === 'etcd' ? !hasEtcd : box.role === 'etcd') return undefined;
-  if (box.role === 'etcd')
-    return { x: 8, y: plate, w: box.w - 16, h: Math.min(128, box.h - plate - 12) };
-  const shown: readonly Part[] = hasEtcd ? quadOrder : quadOrder.filter((one) => one !== 'etcd');
+export const isPart = (program: string): program is Part => parts.some((part) => part === program);
+
+/** Where a part of the control plane has its tile inside its machine, if it runs there. */
+export function partRect(box: MachineBox, part: Part, isEtcdExternal: boolean): Rect | undefined {
+  if (box.row !== 0) return undefined;
+  let shown = box.face === 'wide' || box.face === 'thumb' ? [...parts] : [...quadOrder];
+  if (box.role === 'etcd') shown = ['etcd'];
+  else if (isEtcdExternal) shown = shown.filter((each) => each !== 'etcd');
   const at = shown.indexOf(part);
-  const below = shown.filter((one) => one !== 'etcd').findIndex((one) => one === part);
-  switch (box.face) {
-    case 'wide': {
-      const order: readonly Part[] = hasEtcd ? parts : parts.slice(0, 3);
-      const w = (box.w - 40 - (order.length - 1) * 12) / order.length;
-      // A lone master may be as high as the ground; its tiles are not.
-      return {
-        x: 20 + order.indexOf(part) * (w + 12),
-        y: plate,
-        w,
-        h: Math.min(118, Math.max(50, box.lane - plate - 18)),
-      };
-    }
-    case 'thumb': {
-      const order: readonly Part[] = hasEtcd ? parts : parts.slice(0, 3);
-      const w = (box.w - 16 - (order.length - 1) * 5) / order.length;
-      return { x: 7 + order.indexOf(part) * (w + 5), y: 44, w, h: Math.min(100, box.h - 53) };
-    }
-    case 'column': {
-      const room = box.h - 30;
-      const grown = isGrown && hasEtcd ? Math.max(72, room * 0.42) : 0;
-      if (grown > 0 && part === 'etcd') return { x: 4, y: 27, w: box.w - 10, h: grown - 3 };
-      const h = grown > 0 ? (room - grown) / 3 : room / shown.length;
-      return { x: 4, y: 27 + grown + (grown > 0 ? below : at) * h, w: box.w - 10, h: h - 3 };
-    }
-    case 'rows': {
-      const room = box.h - plate - (hasAgents(box) ? 58 : 4);
-      if (!isGrown)
-        return {
-          x: 10,
-          y: plate + at * (room / shown.length),
-          w: box.w - 20,
-          h: room / shown.length - 6,
-        };
-      const large = room * 0.46;
-      if (part === 'etcd') return { x: 10, y: plate, w: box.w - 20, h: large - 6 };
-      return {
-        x: 10,
-        y: plate + large + below * ((room - large) / 3),
-        w: box.w - 20,
-        h: (room - large) / 3 - 5,
-      };
-    }
-    default: {
-      const room = box.h - plate - (hasAgents(box) ? 60 : 12);
-      if (isGrown) {
-        const large = Math.min(112, room - 56);
-        if (part === 'etcd') return { x: 16, y: plate, w: box.w - 32, h: large };
-        const w = (box.w - 32 - 16) / 3;
-        return { x: 16 + below * (w + 8), y: plate + large + 8, w, h: room - large - 8 };
-      }
-      const w = (box.w - 42) / 2;
-      const h = (room - 10) / 2;
-      return { x: 16 + (at % 2) * (w + 10), y: plate + Math.floor(at / 2) * (h + 10), w, h };
-    }
-  }
+  if (at < 0) return undefined;
+  const isOnPhone = box.face === 'thumb' || box.face === 'column';
+  const [margin, space] = isOnPhone || box.w < 110 ? [4, 3] : [10, 6];
+  const top = box.face === 'column' ? 27 : plate;
+  const height = box.tilesHeight ?? Math.min(box.h - top - 8, box.face === 'thumb' ? 76 : Infinity);
+  const inRow = box.face === 'wide' || box.face === 'thumb' ? shown.length : 1;
+  const columns = box.face === 'quad' ? 2 : inRow;
+  const rows = Math.ceil(shown.length / columns);
+  const w = (box.w - 3 - 2 * margin + space) / columns;
+  const h = (height + space) / rows;
+  return {
+    x: margin + (at % columns) * w,
+    y: top + Math.floor(at / columns) * h,
+    w: w - space,
+    h: h - space,
+  };
 }
 
 export function center(rect: Rect): { readonly x: number; readonly y: number } {

@@ -1,7 +1,6 @@
-// Highlights the things that a story's step mentions and dims the rest.
+// Finds the things that a story's step mentions.
 import { useCallback, useSyncExternalStore } from 'react';
-import type { Letter, Thing } from '#scene/story/story.ts';
-import type { StoryState } from '../../store/story-store.ts';
+import type { Thing } from '#scene/story/story.ts';
 import { usePage, useLight, useView } from '../../store/use-page.ts';
 
 const machineOfThing = (thing: Thing): string => /^(?:machine|part):([^/]+)/.exec(thing)?.[1] ?? '';
@@ -48,14 +47,4 @@ export function useIsOnWay(machine: string, name: string): boolean {
       (place) => place.machine === machine && [name, `${name}-${machine}`].includes(place.process),
     ),
   );
-}
-
-const isMember = (thing: Thing) => thing.startsWith('part:') && thing.endsWith('/etcd');
-const isRaft = (letter: Letter) => isMember(letter.from) && isMember(letter.to);
-
-/** Whether the step is between etcd members or mentions only them. Their logs are then shown. */
-export function isAboutEtcd({ lit, told }: StoryState): boolean {
-  if (lit === undefined || ![...lit].some(isMember)) return false;
-  const letters = told?.story.steps.at(-1)?.letters ?? [];
-  return letters.some(isRaft) || [...lit].every(isMember);
 }

@@ -86,7 +86,7 @@ export function sideOf(
 }
 
 /** Pods of an old version are grey, so that a rollout shows old and new. */
-function ownerColour(page: Page, pod: PodRecord): string {
+export function ownerColour(page: Page, pod: PodRecord): string {
   if (isSystem(pod)) return 'owner-system';
   if (isOld(pod, page.apps.state.spaces)) return 'cold';
   return page.scene.workloadColour(

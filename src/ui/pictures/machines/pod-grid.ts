@@ -4,7 +4,7 @@ import { memoizeByIdentity } from '#api/meta/memoize.ts';
 import type { PodRecord } from '#scene/records.ts';
 import { shortPod } from '#scene/story/names.ts';
 import type { SceneState } from '../../store/scene-store.ts';
-import type { Layout, Rect } from './layout.ts';
+import type { Layout, PodArea, Rect } from './layout.ts';
 import { isSystem } from '../../store/system-pods.ts';
 
 export type PodMode = 'tile' | 'low' | 'chip' | 'mark' | 'dot' | 'field';
@@ -24,10 +24,8 @@ const modes: readonly {
   readonly height: number;
   readonly space: number;
 }[] = [
-  { mode: 'tile', width: 97, height: 83, space: 9 },
-  { mode: 'tile', width: 97, height: 56, space: 9 },
-  { mode: 'low', width: 97, height: 41, space: 9 },
-  { mode: 'low', width: 97, height: 32, space: 4 },
+  { mode: 'low', width: 118, height: 38, space: 6 },
+  { mode: 'low', width: 97, height: 30, space: 4 },
   { mode: 'chip', width: 97, height: 26, space: 4 },
   // The narrow workers of a phone: large enough for a thumb while there is room.
   { mode: 'chip', width: 52, height: 48, space: 4 },
@@ -39,30 +37,33 @@ const modes: readonly {
   { mode: 'field', width: 6.5, height: 6.5, space: 1 },
 ];
 
+/** A pod with its address in a second line. */
+const tile = { mode: 'tile', width: 118, height: 50, space: 6 } as const;
 const thinChip = { mode: 'chip', width: 97, height: 23, space: 2 } as const;
 
 /**
  * The roomiest grid in which so many slots fit. Cells are at least `nameWidth` wide as long as
  * there is room for that.
  */
-export function gridFor(area: Pick<Rect, 'w' | 'h'>, slots: number, nameWidth = 0): PodGrid {
+export function gridFor(area: Omit<PodArea, 'x' | 'y'>, slots: number, nameWidth = 0): PodGrid {
+  const roomy = area.hasAddresses === true ? [tile, ...modes] : modes;
   const wide =
     nameWidth === 0
       ? []
-      : [...modes.slice(1, 5), thinChip].map((each) => ({
+      : [...roomy.filter(({ width }) => width >= 97), thinChip].map((each) => ({
           ...each,
           width: Math.min(nameWidth, area.w) + each.space,
         }));
   for (const { mode, width, height, space } of [
-    ...wide.filter((each) => each.width > 97),
-    ...modes,
+    ...wide.filter((each) => each.width > 118),
+    ...roomy,
   ]) {
     const columns = Math.max(1, Math.floor((area.w + space) / width));
     const capacity = columns * Math.floor((area.h + space) / height);
     // Tiles share the spare width: their names need it.
     const cellWidth =
       mode === 'tile' || mode === 'low' || mode === 'chip'
-        ? Math.min(Math.max(128, width), Math.floor((area.w + space) / columns))
+        ? Math.min(Math.max(170, width), Math.floor((area.w + space) / columns))
         : width;
     if (area.w + space < width && mode !== 'field') continue;
     if ((slots <= capacity && capacity > 0) || mode === 'field')
@@ -78,17 +79,34 @@ export function gridFor(area: Pick<Rect, 'w' | 'h'>, slots: number, nameWidth = 
   throw new Error('unreachable: the last mode takes any number');
 }
 
+/** A master has only a strip of at most this height for its pods. */
+const stripHeight = 60;
+
+/**
+ * The grid of a node; '' is that of the pods that wait for one. Workers all take the grid that the
+ * fullest of them needs, so that a pod has one shape everywhere.
+ */
 export function gridOf(
-  area: Pick<Rect, 'w' | 'h'>,
+  area: Omit<PodArea, 'x' | 'y'>,
   state: Pick<SceneState, 'podsByNode' | 'ghosts'>,
   node: string,
 ): PodGrid {
-  return gridFor(
-    area,
-    slotsOf(state, node),
-    node === '' ? 0 : nameWidthOf(state.podsByNode.get(node) ?? noPods),
-  );
+  const slots = slotsOf(state, node);
+  if (node === '') return gridFor(area, slots);
+  // The narrow workers of a phone and of a large cluster make do with what they have.
+  if (area.h <= stripHeight || area.w < 120)
+    return gridFor(area, slots, nameWidthOf(state.podsByNode.get(node) ?? noPods));
+  const most = mostNeededOf(state.podsByNode);
+  return gridFor(area, Math.max(slots, most.slots), most.nameWidth);
 }
+
+const mostNeededOf = memoizeByIdentity((podsByNode: SceneState['podsByNode']) => {
+  const lists = [...podsByNode].filter(([node]) => node !== '').map(([, pods]) => pods);
+  return {
+    slots: Math.max(0, ...lists.map(slotsUsed)),
+    nameWidth: Math.max(0, ...lists.map(nameWidthOf)),
+  };
+});
 
 /** A pod's owner: the Deployment's name for the pods of its ReplicaSets, else its owner's. */
 export function ownerOf(pod: PodRecord): string {
@@ -105,7 +123,7 @@ const lettersPerLine = 11;
 const nameWidthOf = memoizeByIdentity((pods: readonly PodRecord[]): number => {
   const names = pods.map((pod) => (isSystem(pod) ? ownerOf(pod) : shortPod(pod.name)));
   const long = names.filter((name) => name.length > lettersPerLine);
-  return Math.max(0, ...long.map((name) => Math.ceil(name.length * 7.2) + 30));
+  return Math.max(0, ...long.map((name) => Math.ceil(name.length * 7.4) + 40));
 });
 
 /** The first name that fits into one line of a tile; else the last one without its first words. */
@@ -116,7 +134,7 @@ export function fitName(names: readonly string[], width: number): string {
 }
 
 /** Where the pods of a node stand; '' holds those that wait for one. */
-export function podArea(layout: Layout, scene: SceneState, node: string): Rect | undefined {
+export function podArea(layout: Layout, scene: SceneState, node: string): PodArea | undefined {
   return node === ''
     ? layout.pending
     : layout.boxes.get(scene.nodes.get(node)?.machine ?? node)?.podArea;

@@ -1,15 +1,5 @@
-// The lines of the picture: wires between machines, the lanes in which letters travel, and the line
-// of a cut. Pure.
-import type { Thing } from '#scene/story/story.ts';
-import {
-  center,
-  partRect,
-  parts,
-  type Layout,
-  type MachineBox,
-  type Part,
-  type Rect,
-} from './layout.ts';
+// The lines of the picture: wires between machines, and the line of a cut. Pure.
+import { center, type Layout, type MachineBox, type Rect } from './layout.ts';
 
 export interface Point {
   readonly x: number;
@@ -50,14 +40,7 @@ export function wiresOf(layout: Layout): readonly Line[] {
   const [first] = masters;
   if (first === undefined) return lines;
   if (layout.isPhone) return phoneWires(layout, first);
-  // A curve to a worker below the laptop's pill would pass through it.
-  const isBlocked = side.some(
-    (box) =>
-      box.role === 'client' && box.face === 'pill' && workers.some((one) => center(one).x < box.w),
-  );
-  if (balancer === undefined)
-    for (const worker of workers)
-      lines.push(isBlocked ? elbow(first, worker, worker.y - 6) : curve(first, worker));
+  if (balancer === undefined) for (const worker of workers) lines.push(curve(first, worker));
   else
     for (const box of [...masters, ...workers].filter(({ role }) => role !== 'etcd'))
       lines.push(curve(balancer, box));
@@ -79,46 +62,15 @@ export function wiresOf(layout: Layout): readonly Line[] {
           { x: center(box).x, y: box.y },
         ),
       );
-  for (const box of side) {
-    if (box === balancer) continue;
+  const lastRow = Math.max(...[...layout.boxes.values()].map(({ row }) => row));
+  const lowest = hasCells ? workers : rowsOf(layout, lastRow);
+  for (const box of side.filter((each) => each !== balancer)) {
     // Visitors and images reach the workers directly, never through the control plane.
-    if ((box.role === 'traffic' || box.role === 'registry') && workers.length > 0) {
-      const { x, y } = center(box);
-      // Cards stand above each other: their wires pass beside them.
-      const aside = box.face === 'card' ? box.x - 10 : x;
-      for (const worker of workers) {
-        const socket = { x: worker.x + worker.w - 28, y: worker.y };
-        const railY = worker.y - 6;
-        lines.push(
-          straight(
-            worker.name,
-            box.name,
-            socket,
-            { x: socket.x, y: railY },
-            { x: aside, y: railY },
-            { x: aside, y },
-            { x, y },
-          ),
-        );
-      }
-    } else if (box.face === 'pill' && balancer !== undefined)
-      lines.push(
-        straight(balancer.name, box.name, center(balancer), { x: center(box).x, y: center(box).y }),
-      );
-    else if (box.face === 'pill')
-      lines.push(straight(first.name, box.name, { x: center(box).x, y: first.h }, center(box)));
-    else {
-      const isLeft = box.x < first.x;
-      const y = center(box).y;
-      lines.push(
-        straight(
-          first.name,
-          box.name,
-          { x: isLeft ? first.x : first.x + first.w, y },
-          { x: isLeft ? box.x + box.w : box.x, y },
-        ),
-      );
-    }
+    if (box.role !== 'client') {
+      if (!hasCells) for (const worker of lowest) lines.push(curve(box, worker));
+    } else if (balancer !== undefined)
+      lines.push(straight(balancer.name, box.name, center(balancer), center(box)));
+    else lines.push(curve(first, box));
   }
   return lines;
 }
@@ -183,44 +135,6 @@ function curve(from: MachineBox, to: MachineBox): Line {
     points,
     path: `M${a.x} ${a.y}C${c.x} ${c.y} ${d.x} ${d.y} ${b.x} ${b.y}`,
   };
-}
-
-/**
- * Where letters leave a thing and reach it: a place in the lane beside it. `podRect`: where a pod
- * is drawn now.
- */
-export function portOf(
-  layout: Layout,
-  thing: Thing,
-  podRect: (name: string) => Rect | undefined,
-): Point | undefined {
-  const [, table = '', rest = ''] = /^(\w+):(.*)$/.exec(thing) ?? [];
-  if (table === 'pod') {
-    const rect = podRect(rest);
-    if (rect === undefined) return undefined;
-    const { x, y } = center(rect);
-    const home = [...layout.boxes.values()].find((box) => box.row >= 0 && isInside(box, x, y));
-    return { x, y: home?.lane ?? layout.gap.y + 18 };
-  }
-  const [machine = '', program = ''] = rest.split('/');
-  const box = layout.boxes.get(machine);
-  if (box === undefined) return undefined;
-  const hasEtcd = box.role === 'etcd' || !layout.etcd.isExternal;
-  const tile = parts.includes(program as Part)
-    ? partRect(box, program as Part, false, hasEtcd)
-    : undefined;
-  const x = tile === undefined || box.face === 'rows' ? center(box).x : box.x + center(tile).x;
-  return { x, y: box.lane };
-}
-const isInside = (box: Rect, x: number, y: number) =>
-  x >= box.x && x <= box.x + box.w && y >= box.y && y <= box.y + box.h;
-
-/** From one lane to another by the nearer edge of the ground, where nothing is written. */
-export function letterWay(layout: Layout, a: Point, b: Point): readonly Point[] {
-  if (a.y === b.y) return [a, b];
-  const detour = (x: number) => Math.abs(a.x - x) + Math.abs(b.x - x);
-  const trunk = [...layout.trunks].sort((one, two) => detour(one) - detour(two))[0] ?? a.x;
-  return [a, { x: trunk, y: a.y }, { x: trunk, y: b.y }, b];
 }
 
 /** The line between both sides of a cut, in pieces: wherever neighbours are on different sides. */

@@ -47,6 +47,12 @@ export function useWish(isPhone: boolean): {
       : undefined,
   );
   const showAll = useView((view) => view.layers.outside);
+  const hasAddresses = useView((view) => view.layers.addresses);
+  const hasMasterPods = useScene(({ machines: all, podsByNode }) =>
+    [...all.values()].some(
+      ({ name, role }) => role === 'master' && (podsByNode.get(name)?.length ?? 0) > 0,
+    ),
+  );
   const needed = useLesson((state) => state.machines);
   const [turned, setTurned] = useState<{ readonly from: string; readonly to: readonly string[] }>({
     from: '',
@@ -87,8 +93,13 @@ export function useWish(isPhone: boolean): {
   // for nothing.
   const focus = isPhone ? ranked : '';
   const wish = useMemo(
-    () => ({ outside: new Set(outside.split(' ')), focus: focus.split(' ') }),
-    [outside, focus],
+    () => ({
+      outside: new Set(outside.split(' ')),
+      focus: focus.split(' '),
+      hasAddresses,
+      hasMasterPods,
+    }),
+    [outside, focus, hasAddresses, hasMasterPods],
   );
   return {
     wish,

@@ -2,7 +2,7 @@
 import { GIFEncoder, nearestColorIndex } from 'gifenc';
 import { addMetadata } from 'meta-png';
 import { gifWithRun, marked, svgWithRun } from './carried-run.ts';
-import { animatedSvg, svgDocument, type Film, type Frame } from './film.ts';
+import { animatedSvg, svgDocument, type Film } from './film.ts';
 
 export type Format = 'png' | 'svg' | 'animated' | 'gif';
 
@@ -20,19 +20,6 @@ async function rasterize(
   }) as OffscreenCanvasRenderingContext2D;
   paint.drawImage(image, 0, 0, canvas.width, canvas.height);
   return paint;
-}
-
-/** One still for each position of the frame's letters. */
-function stillsOf({ shapes, letters }: Frame): readonly string[] {
-  const placed = letters.map(({ shape, route }) =>
-    route.map(
-      ({ x, y, opacity }) =>
-        `<g transform="translate(${x} ${y})" opacity="${opacity}">${shape}</g>`,
-    ),
-  );
-  return (placed[0] ?? ['']).map((_, at) =>
-    [...shapes, ...placed.map((positions) => positions[at])].join(''),
-  );
 }
 
 const rgbOf = (pixel: number): number[] => [pixel & 255, (pixel >> 8) & 255, (pixel >> 16) & 255];
@@ -67,23 +54,18 @@ async function encodeGif(film: Film): Promise<Uint8Array> {
   const { width, height } = film;
   const gif = GIFEncoder();
   let before = new Uint32Array(width * height);
-  for (const frame of film.frames) {
-    const stills = stillsOf(frame);
-    for (const still of stills) {
-      const pixels = new Uint32Array(
-        (await rasterize(film, still)).getImageData(0, 0, width, height).data.buffer,
-      );
-      const { palette, indices } = indexChanges(pixels, before);
-      const delay = frame.durationMs / stills.length;
-      gif.writeFrame(indices, width, height, {
-        palette: [[0, 0, 0], ...palette],
-        delay,
-        transparent: true,
-        transparentIndex: 0,
-        dispose: 1,
-      });
-      before = pixels;
-    }
+  for (const { shapes, durationMs: delay } of film.frames) {
+    const paint = await rasterize(film, shapes.join(''));
+    const pixels = new Uint32Array(paint.getImageData(0, 0, width, height).data.buffer);
+    const { palette, indices } = indexChanges(pixels, before);
+    gif.writeFrame(indices, width, height, {
+      palette: [[0, 0, 0], ...palette],
+      delay,
+      transparent: true,
+      transparentIndex: 0,
+      dispose: 1,
+    });
+    before = pixels;
   }
   gif.finish();
   return gif.bytes();

@@ -1,14 +1,8 @@
 // A recorded story, and its SVG. The animation is CSS only, so it plays inside an <img>, where
 // scripts do not run.
-export interface MovingShape {
-  readonly shape: string;
-  /** Offsets in px, at equal intervals over the frame's duration. */
-  readonly route: readonly { readonly x: number; readonly y: number; readonly opacity: number }[];
-}
 export interface Frame {
   /** SVG markup, back to front. */
   readonly shapes: readonly string[];
-  readonly letters: readonly MovingShape[];
   readonly durationMs: number;
 }
 export interface Film {
@@ -47,28 +41,20 @@ export function animatedSvg(film: Film): string {
     return `<use href="#${ids.get(shape)}"/>`;
   };
   const rules: string[] = [];
-  const animate = (keyframes: string, timing: string): string => {
+  const animate = (keyframes: string): string => {
     const name = `a${rules.length}`;
     rules.push(
-      `@keyframes ${name}{${keyframes}}.${name}{animation:${name} ${totalMs}ms ${timing} infinite}`,
+      `@keyframes ${name}{${keyframes}}.${name}{animation:${name} ${totalMs}ms step-end infinite}`,
     );
     return name;
   };
   let startMs = 0;
-  const groups = film.frames.map(({ shapes, letters, durationMs }, index) => {
-    const moving = letters.map(({ shape, route }) => {
-      const stops = route.map(
-        ({ x, y, opacity }, at) =>
-          `${percent(startMs + (durationMs * at) / (route.length - 1))}{translate:${x}px ${y}px;opacity:${opacity}}`,
-      );
-      return `<g class="${animate(stops.join(''), 'linear')}">${shape}</g>`;
-    });
+  const groups = film.frames.map(({ shapes, durationMs }, index) => {
     const name = animate(
       `0%{opacity:0}${percent(startMs)}{opacity:1}${percent(startMs + durationMs)}{opacity:0}`,
-      'step-end',
     );
     startMs += durationMs;
-    return `<g class="${name}" opacity="${index === film.frames.length - 1 ? 1 : 0}">${shapes.map(reuse).join('')}${moving.join('')}</g>`;
+    return `<g class="${name}" opacity="${index === film.frames.length - 1 ? 1 : 0}">${shapes.map(reuse).join('')}</g>`;
   });
   const definitions = [...ids].map(([shape, id]) => `<g id="${id}">${shape}</g>`).join('');
   const style = `<style>@media (prefers-reduced-motion:no-preference){${rules.join('')}}</style>`;

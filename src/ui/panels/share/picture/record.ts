@@ -1,10 +1,9 @@
 // Records the preview of the Share dialog: an embedded page, driven through the same messages that
 // an article uses.
 import type { SceneCommand, SceneEvent } from '#ui/store/embed-messages.ts';
-import { letterMs } from '#ui/store/presentation.ts';
-import { readingMs } from '../../story/Subtitle.tsx';
-import type { Film, Frame, MovingShape } from './film.ts';
-import { hexColour, traceLetter, traceShapes } from './trace.ts';
+import { readingMs } from '../../story/reading-time.ts';
+import type { Film, Frame } from './film.ts';
+import { hexColour, traceShapes } from './trace.ts';
 
 /** The longest transition in the picture: a deleted pod fades out. */
 const settleMs = 700;
@@ -51,27 +50,25 @@ function filmOf(root: Element, frames: readonly Frame[]): Film {
   };
 }
 
-async function settledShapes(
-  preview: HTMLIFrameElement,
-): Promise<Record<'scene' | 'words', readonly string[]>> {
+async function settledShapes(preview: HTMLIFrameElement): Promise<readonly string[]> {
+  // The first close-up has to be loaded.
   do await painted(50);
-  while (rootOf(preview).querySelector('[data-letter]') !== null);
+  while (rootOf(preview).querySelector('[data-size="large"] > [tabindex]:empty') !== null);
   await preview.contentDocument?.fonts.ready;
   await painted(settleMs);
-  const trace = (parts: string) =>
-    [...rootOf(preview).querySelectorAll(`:scope > :is(${parts})`)].flatMap(traceShapes);
-  return { scene: trace('main'), words: trace('header, footer') };
+  return [...rootOf(preview).querySelectorAll(':scope > :is(header, main, footer)')].flatMap(
+    traceShapes,
+  );
 }
 
 /** A film of one frame: the preview as it stands. */
 export async function recordMoment(preview: HTMLIFrameElement): Promise<Film> {
-  const { scene, words } = await settledShapes(preview);
-  return filmOf(rootOf(preview), [{ shapes: [...scene, ...words], letters: [], durationMs: 0 }]);
+  return filmOf(rootOf(preview), [{ shapes: await settledShapes(preview), durationMs: 0 }]);
 }
 
 /**
  * Plays the preview's story from its first step to its end, then goes back to `returnTo`. Takes
- * about two seconds a step.
+ * about a second a step.
  */
 export async function recordStory(
   preview: HTMLIFrameElement,
@@ -80,34 +77,14 @@ export async function recordStory(
 ): Promise<Film> {
   const frames: Frame[] = [];
   const root = rootOf(preview);
-  const letters = new Map<Element, MovingShape>();
-  const observer = new MutationObserver(() => {
-    for (const letter of root.querySelectorAll('[data-letter]'))
-      if (!letters.has(letter)) letters.set(letter, traceLetter(letter));
-  });
-  let before = (await settledShapes(preview)).scene;
-  observer.observe(root, { childList: true, subtree: true });
   for (let step = 1, isOver = false; !isOver; step++) {
     onStep(step);
-    letters.clear();
     await send(preview, step === 1 ? { command: 'goto', step } : { command: 'next' });
-    const { scene, words } = await settledShapes(preview);
-    isOver = root.querySelector('[data-subtitle]') === null;
-    // As in the page, a step's letters arrive before the scene changes.
-    if (letters.size > 0)
-      frames.push({
-        shapes: [...before, ...words],
-        letters: [...letters.values()],
-        durationMs: letterMs,
-      });
-    before = scene;
-    frames.push({
-      shapes: [...scene, ...words],
-      letters: [],
-      durationMs: readingMs(root.querySelector('footer p')?.textContent ?? ''),
-    });
+    const shapes = await settledShapes(preview);
+    isOver = root.querySelector('[data-subtitle]:not([data-at="end"])') === null;
+    const sentence = root.querySelector('[data-sentence]')?.textContent ?? '';
+    frames.push({ shapes, durationMs: readingMs(sentence) });
   }
-  observer.disconnect();
   await send(preview, { command: 'goto', step: returnTo });
   return filmOf(root, frames);
 }

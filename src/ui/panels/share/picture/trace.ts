@@ -1,7 +1,7 @@
 // Turns what the browser has laid out into plain SVG shapes, so that a picture needs no second
 // painter and always matches the page. It knows what the canvas uses: rounded boxes with uniform
 // borders and rings, a top border alone, lines of text, inline SVG, and <canvas>.
-import { escapeXml, round, type MovingShape } from './film.ts';
+import { escapeXml, round } from './film.ts';
 
 const colours = new Map<string, string>();
 
@@ -140,7 +140,7 @@ function traceCanvas(canvas: HTMLCanvasElement, { x, y, width, height }: DOMRect
 }
 
 /**
- * The shapes of `root`, back to front, without letters. A button is one piece, so that a film can
+ * The shapes of `root`, back to front. A button is one piece, so that a film can
  * reuse it between frames.
  */
 export function traceShapes(root: Element): readonly string[] {
@@ -150,11 +150,11 @@ export function traceShapes(root: Element): readonly string[] {
     if (
       style.display === 'none' ||
       style.visibility === 'hidden' ||
-      (element !== root && element.matches('[data-letter], a svg'))
+      (element !== root && element.matches('.visually-hidden, a svg'))
     )
       return [];
     const box = element.getBoundingClientRect();
-    const clip = style.overflow === 'hidden' ? box : outerClip;
+    const clip = style.overflow === 'visible' ? outerClip : box;
     const zoom = Math.round((box.width / (element as HTMLElement).offsetWidth) * 50) / 50 || 1;
     const inner = (child: Node): string[] => {
       if (child.nodeType === Node.TEXT_NODE) return [traceText(child as Text, style, zoom, clip)];
@@ -176,36 +176,4 @@ export function traceShapes(root: Element): readonly string[] {
   };
   const front = visit(root, root.ownerDocument.body.getBoundingClientRect());
   return [...behind, ...front].filter((shape) => shape !== '');
-}
-
-const samples = 16;
-
-/** A letter and its route, found by stepping through its animation. */
-export function traceLetter(letter: Element): MovingShape {
-  const animations = letter.getAnimations();
-  const endMs = Math.max(
-    0,
-    ...animations.map(({ effect }) => Number(effect?.getComputedTiming().endTime)),
-  );
-  const seek = (part: number) => {
-    for (const animation of animations) animation.currentTime = part * endMs;
-    const { x, y, width, height } = letter.getBoundingClientRect();
-    return {
-      x: x + width / 2,
-      y: y + height / 2,
-      opacity: round(Number(getComputedStyle(letter).opacity)),
-    };
-  };
-  const origin = seek(0.5);
-  const shape = traceShapes(letter).join('');
-  const route = Array.from({ length: samples + 1 }, (_, at) => seek(at / samples));
-  seek(0);
-  return {
-    shape,
-    route: route.map(({ x, y, opacity }) => ({
-      x: Math.round(x - origin.x),
-      y: Math.round(y - origin.y),
-      opacity,
-    })),
-  };
 }

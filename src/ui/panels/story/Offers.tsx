@@ -1,0 +1,52 @@
+// What the page offers between stories: the story of the last action, or the forecast of an edit.
+import { lazy, useEffect } from 'react';
+import { X } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { Button, IconButton } from '../../design/Button.tsx';
+import { Part } from '../../design/Part.tsx';
+import { retell } from '../../store/telling.ts';
+import { useFiles, usePage, useRun, useStory } from '../../store/use-page.ts';
+import css from './story-panel.module.css';
+
+const Forecast = lazy(() =>
+  import('../drills/Forecast.tsx').then((module) => ({ default: module.Forecast })),
+);
+
+const offeredMs = 12_000;
+
+export function Offers() {
+  const offered = useStory((state) => state.offered);
+  const isTold = useStory((state) => state.told !== undefined || state.isComing);
+  const edit = useFiles((files) => files.unappliedEdit);
+  if (useRun((run) => run.phase === 'crashed') || isTold) return null;
+  return (
+    <>
+      {offered !== undefined && <StoryOffer {...offered} />}
+      {edit !== undefined && (
+        <Part name="forecast">
+          <Forecast edit={edit} />
+        </Part>
+      )}
+    </>
+  );
+}
+
+function StoryOffer({ root, line }: { readonly root: number; readonly line: string }) {
+  const page = usePage();
+  const { t } = useTranslation('page');
+  useEffect(() => {
+    const timer = setTimeout(() => page.story.offerStory(undefined), offeredMs);
+    return () => clearTimeout(timer);
+  }, [page, root]);
+  return (
+    <section className={css.offer}>
+      <p title={line}>{t('story.offered')}</p>
+      <Button kind="primary" onClick={() => page.errors.catch(retell(page, root))} data-watch-story>
+        {t('story.watch')}
+      </Button>
+      <IconButton label={t('story.dismiss')} onClick={() => page.story.offerStory(undefined)}>
+        <X size={16} />
+      </IconButton>
+    </section>
+  );
+}

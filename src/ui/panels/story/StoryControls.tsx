@@ -1,0 +1,145 @@
+// The one bar of a story: its beats, Back, Play and Next.
+import { useEffect, useState, type ReactNode } from 'react';
+import { ChevronLeft, ChevronRight, X } from 'lucide-react';
+import { useTranslation } from 'react-i18next';
+import { defineTexts } from '#actions/text.ts';
+import type { ShownStory } from '#session/protocol.ts';
+import { Button, IconButton } from '../../design/Button.tsx';
+import { useSay } from '../../i18n/say.ts';
+import { takeOffer } from '../../store/actions.ts';
+import { leaveStory, nextStep, previousStep } from '../../store/telling.ts';
+import { usePage, useStory } from '../../store/use-page.ts';
+import { readingMs } from './reading-time.ts';
+import css from './story-panel.module.css';
+
+/** A command's story has so many beats that each gets only the name of its actor. */
+const shortNames = defineTexts('beat.short', {
+  ask: { en: 'kubectl', ko: 'kubectl' },
+  check: { en: 'API server', ko: 'API 서버' },
+  record: { en: 'etcd', ko: 'etcd' },
+  create: { en: 'Controllers', ko: '컨트롤러' },
+  compare: { en: 'Controllers', ko: '컨트롤러' },
+  choose: { en: 'Scheduler', ko: '스케줄러' },
+  run: { en: 'kubelet', ko: 'kubelet' },
+  report: { en: 'Ready', ko: '준비 완료' },
+  behind: { en: 'Service', ko: '서비스' },
+  rules: { en: 'kube-proxy', ko: 'kube-proxy' },
+});
+
+interface ControlsProps {
+  readonly told: ShownStory;
+  readonly place: 'bar' | 'inside';
+  readonly atEnd: ReactNode;
+}
+
+export function StoryControls({ told, place, atEnd }: ControlsProps) {
+  const page = usePage();
+  const { t } = useTranslation('page');
+  const say = useSay();
+  const playsOn = useStory((state) => state.playsOn);
+  const { story, isAtEnd, isSearching } = told;
+  const sentence = story.steps.at(-1)?.sentence;
+  const waitMs = readingMs(sentence === undefined ? '' : say(sentence));
+
+  useEffect(() => {
+    if (!playsOn || isSearching) return undefined;
+    if (isAtEnd) return page.story.setPlaysOn(false);
+    const timer = setTimeout(() => nextStep(page), waitMs);
+    return () => clearTimeout(timer);
+  }, [page, playsOn, isSearching, isAtEnd, waitMs, story.steps.length]);
+
+  return (
+    <div className={css.controls} data-place={place}>
+      <Beats told={told} />
+      <IconButton
+        label={t('story.back')}
+        disabled={!isAtEnd && story.steps.length < 2}
+        onClick={() => previousStep(page)}
+      >
+        <ChevronLeft size={17} />
+      </IconButton>
+      {isAtEnd ? (
+        atEnd
+      ) : (
+        <Button aria-pressed={playsOn} onClick={() => page.story.setPlaysOn(!playsOn)}>
+          {t(playsOn ? 'story.stop' : 'story.play')}
+        </Button>
+      )}
+      <Onward told={told} />
+      {(!isAtEnd || story.end?.next !== undefined) && (
+        <IconButton label={t('story.leave')} onClick={() => leaveStory(page)}>
+          <X size={16} />
+        </IconButton>
+      )}
+    </div>
+  );
+}
+
+function Beats({ told: { story, isAtEnd } }: { readonly told: ShownStory }) {
+  const say = useSay();
+  const now = story.beats.indexOf(story.steps.at(-1)?.beat ?? '');
+  const stateOf = (at: number) => {
+    if (at !== now) return at < now || isAtEnd ? 'done' : 'later';
+    if (!isAtEnd) return 'now';
+    return story.hasFailed ? 'failed' : 'done';
+  };
+  return (
+    <ol className={css.beats}>
+      {story.beats.map((beat, at) => {
+        const title = say({ key: `beat.${beat}`, params: {} });
+        const isShort = story.beats.length > 4 && Object.hasOwn(shortNames, beat);
+        return (
+          <li
+            key={beat}
+            data-state={stateOf(at)}
+            aria-current={stateOf(at) === 'now' ? 'step' : undefined}
+            title={title}
+          >
+            <i />
+            <span>{isShort ? say(shortNames[beat as keyof typeof shortNames]()) : title}</span>
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+const calmMs = 700;
+
+/**
+ * Next, and at the end the story's offer or Close. It is one element, so it keeps the keyboard's
+ * focus. An offer changes the cluster, so it works only after the reader has stopped pressing.
+ */
+function Onward({ told: { story, isAtEnd, isSearching } }: { readonly told: ShownStory }) {
+  const page = usePage();
+  const { t } = useTranslation('page');
+  const say = useSay();
+  const [earlyPresses, setEarlyPresses] = useState(0);
+  const [isCalm, setCalm] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setCalm(isAtEnd), isAtEnd ? calmMs : 0);
+    return () => clearTimeout(timer);
+  }, [isAtEnd, earlyPresses]);
+  const offer = isAtEnd ? story.end?.next : undefined;
+  const press = (): void => {
+    if (!isAtEnd) nextStep(page);
+    else if (!isCalm) setEarlyPresses(earlyPresses + 1);
+    else if (offer === undefined) leaveStory(page);
+    else page.errors.catch(takeOffer(page, offer));
+  };
+  const last = offer === undefined ? t('story.leave') : say(offer.label);
+  return (
+    // Not `disabled`: that would take the focus away at every step.
+    <Button
+      kind="primary"
+      className={css.onward}
+      aria-disabled={isAtEnd ? !isCalm : isSearching}
+      onClick={press}
+      data-next={isAtEnd ? undefined : true}
+      data-offer={offer === undefined ? undefined : true}
+    >
+      {isAtEnd ? last : t('story.next')}
+      {!isAtEnd && <ChevronRight size={16} />}
+    </Button>
+  );
+}

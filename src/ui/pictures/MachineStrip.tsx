@@ -1,0 +1,57 @@
+// The machines as one row of names, where a close-up leaves no room for the map.
+import { useTranslation } from 'react-i18next';
+import { useShallow } from 'zustand/shallow';
+import { fold } from '#scene/closeups/pod-tile.ts';
+import { shortMachine } from '#scene/story/names.ts';
+import { useScene } from '../store/use-page.ts';
+import { isNodeRole } from './machines/layout.ts';
+import { useLitMachines } from './machines/light.ts';
+import { sideOf } from './machines/looks.ts';
+import css from './picture.module.css';
+
+const maxShown = 7;
+
+export function MachineStrip() {
+  const { t } = useTranslation();
+  const machines = useScene((scene) => scene.machines);
+  const failing = useScene(
+    useShallow(({ machines: all, nodes, faults }) =>
+      [...all.keys()].filter(
+        (name) =>
+          (nodes.get(name)?.ready ?? 'True') !== 'True' ||
+          sideOf(faults.values(), name) === 'small',
+      ),
+    ),
+  );
+  const lit = useLitMachines((names) => names.join(' ')).split(' ');
+  const cluster = [...machines.values()]
+    .filter(({ role }) => isNodeRole(role))
+    .sort((a, b) => Number(a.role === 'worker') - Number(b.role === 'worker'));
+  const hasFailed = ({ name, on }: (typeof cluster)[number]) => !on || failing.includes(name);
+  // What has failed is never the part that is folded away.
+  const limit = Math.max(maxShown, Math.min(cluster.filter(hasFailed).length, 2 * maxShown));
+  const matters = cluster.filter((each) => hasFailed(each) || lit.includes(each.name));
+  const kept = new Set(fold(matters, limit, hasFailed).shown);
+  const { shown, more } = fold(cluster, limit, (machine) => kept.has(machine));
+  return (
+    <ul className={css.strip} aria-label={t('canvas.label')}>
+      {shown.map(({ name, role, on }) => {
+        const trouble = failing.includes(name) ? 'notReady' : 'ready';
+        const state = on ? trouble : 'off';
+        return (
+          <li
+            key={name}
+            data-strip={name}
+            data-role={role}
+            data-state={state}
+            data-lit={lit.includes(name)}
+          >
+            {shortMachine(name).slice(name.length > 20 ? -4 : 0)}
+            <span className="visually-hidden">{t(`machine.${state}`)}</span>
+          </li>
+        );
+      })}
+      {more > 0 && <li data-more-machines>+{more}</li>}
+    </ul>
+  );
+}

@@ -1,0 +1,49 @@
+// Close-ups inside the page: in a story, and live for whatever the reader has chosen.
+import { lazy, useMemo, type ReactNode } from 'react';
+import type { CloseUp } from '#scene/closeups/close-up.ts';
+import type { Subject } from '#scene/closeups/subject.ts';
+import { podThing } from '#scene/story/story.ts';
+import { Part } from '../design/Part.tsx';
+import { useAnswer } from '../store/use-answer.ts';
+import { usePage } from '../store/use-page.ts';
+import type { CloseUpHost } from './closeups/context.ts';
+import { ownerColour } from './machines/looks.ts';
+
+const CloseUpView = lazy(() => import('./closeups/CloseUpView.tsx'));
+
+/** Gives pods the colours that they have on the map. */
+export function PageCloseUp({ model }: { readonly model: CloseUp }) {
+  const page = usePage();
+  const host = useMemo(
+    (): CloseUpHost => ({
+      colourOf({ key }) {
+        const pod = page.scene.state.podsByThing.get(podThing(key));
+        return pod === undefined ? 'cold' : ownerColour(page, pod);
+      },
+    }),
+    [page],
+  );
+  return (
+    <Part name="picture">
+      <CloseUpView model={model} host={host} />
+    </Part>
+  );
+}
+
+interface LiveProps {
+  readonly subject: Subject;
+  /** Follows the close-up, if there is one. */
+  readonly children?: ReactNode;
+}
+
+/** Follows the moment that is shown. It draws nothing while its subject does not exist. */
+export function LiveCloseUp({ subject, children }: LiveProps) {
+  const model = useAnswer({ query: 'close-up', subject });
+  if (model === undefined) return null;
+  return (
+    <>
+      <PageCloseUp model={model} />
+      {children}
+    </>
+  );
+}

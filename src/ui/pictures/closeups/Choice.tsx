@@ -1,0 +1,230 @@
+// Draws the scheduler's decision as a table: first whether each node fits, then its scores.
+import * as m from 'motion/react-m';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { ChoiceModel, FeasibleNode, RefusedNodes, Room } from '#scene/closeups/choice.ts';
+import { bytes, cpu } from '../../i18n/format.ts';
+import { useSay } from '../../i18n/say.ts';
+import { Mark, percent, PodChip } from './parts.tsx';
+import css from './choice.module.css';
+import parts from './parts.module.css';
+
+const texts = defineTexts('choice', {
+  asksBoth: {
+    en: 'asks for {{cpu}} CPU and {{memory}} of memory',
+    ko: 'CPU {{cpu}}, 메모리 {{memory}} 요청',
+  },
+  asksCpu: { en: 'asks for {{cpu}} CPU', ko: 'CPU {{cpu}} 요청' },
+  asksMemory: { en: 'asks for {{memory}} of memory', ko: '메모리 {{memory}} 요청' },
+  asksNothing: { en: 'asks for no CPU or memory', ko: 'CPU와 메모리 요청 없음' },
+  node: { en: 'Node', ko: '노드' },
+  fits: { en: 'Does it fit?', ko: '들어갈 수 있나?' },
+  best: { en: 'Which is best?', ko: '어디가 가장 좋은가?' },
+  freeCpu: { en: '{{free}} of {{all}} CPUs free', ko: 'CPU {{all}}개 중 {{free}}개 남음' },
+  freeMemory: { en: '{{free}} of {{all}} free', ko: '메모리 {{all}} 중 {{free}} 남음' },
+  controlPlane: { en: 'tainted: kept for the control plane', ko: '테인트: 컨트롤 플레인 전용' },
+  unreachable: { en: 'tainted: it does not answer', ko: '테인트: 응답 없음' },
+  tainted: { en: 'tainted: {{taint}}', ko: '테인트: {{taint}}' },
+  chosen: { en: 'chosen', ko: '선택' },
+  drawn: { en: 'drawn by lot', ko: '추첨으로 선택' },
+  only: { en: 'the only one that fits', ko: '들어갈 수 있는 유일한 노드' },
+  moreFit: {
+    en: '{{count}} more fit, and none scores higher.',
+    ko: '{{count}}개가 더 가능하지만 점수가 더 높지는 않아요.',
+  },
+  moreRefused: {
+    en: '{{count}} more do not fit.',
+    ko: '들어갈 수 없는 노드가 {{count}}개 더 있어요.',
+  },
+  equal: {
+    en: {
+      one: 'One more score is equal on all.',
+      other: '{{count, word, capital}} more scores are equal on all.',
+    },
+    ko: '나머지 점수 {{count}}개는 모두 같아요.',
+  },
+  nowhere: {
+    en: 'No node fits, so the pod stays Pending.',
+    ko: '맞는 노드가 없어서 파드는 Pending으로 남아요.',
+  },
+  preempts: {
+    en: 'To make room on {{node}}, it evicts {{victims, and}}, of lower priority.',
+    ko: '{{node}}에 자리를 내려고 우선순위가 낮은 {{victims, and, 을}} 내보내요.',
+  },
+});
+
+const pluginTexts = defineTexts('choice.plugin', {
+  NodeResourcesFit: { en: 'free room', ko: '남은 자리' },
+  NodeResourcesBalancedAllocation: { en: 'balance', ko: '균형' },
+  PodTopologySpread: { en: 'spreads the pods', ko: '파드 분산' },
+  ImageLocality: { en: 'has the image', ko: '이미지 보유' },
+  NodeAffinity: { en: 'preferred node', ko: '선호하는 노드' },
+  InterPodAffinity: { en: 'preferred neighbours', ko: '선호하는 이웃' },
+  TaintToleration: { en: 'no soft taint', ko: '약한 테인트 없음' },
+});
+
+function requestText({ cpuMilli, memoryBytes }: ChoiceModel['request']): Sentence {
+  const asked = { cpu: cpu(cpuMilli), memory: bytes(memoryBytes) };
+  if (cpuMilli > 0) return memoryBytes > 0 ? texts.asksBoth(asked) : texts.asksCpu(asked);
+  return memoryBytes > 0 ? texts.asksMemory(asked) : texts.asksNothing();
+}
+
+function roomText({ resource, allocatable, requested }: Room): Sentence {
+  const free = Math.max(0, allocatable - requested);
+  if (resource === 'memoryBytes')
+    return texts.freeMemory({ free: bytes(free), all: bytes(allocatable) });
+  return texts.freeCpu({ free: free / 1000, all: allocatable / 1000 });
+}
+
+function refusalText({ taint, room }: RefusedNodes): Sentence | undefined {
+  if (room !== undefined) return roomText(room);
+  if (taint === 'node-role.kubernetes.io/control-plane') return texts.controlPlane();
+  if (taint === 'node.kubernetes.io/unreachable') return texts.unreachable();
+  return taint === undefined ? undefined : texts.tainted({ taint });
+}
+
+/** What is taken, and the pod behind it. The line is the node's end, so a pod may stick out. */
+function RoomBar({
+  room,
+  request,
+}: {
+  readonly room: Room;
+  readonly request: ChoiceModel['request'];
+}) {
+  const whole = room.allocatable * 1.12;
+  const asked = request[room.resource];
+  return (
+    <span
+      className={css.room}
+      aria-hidden="true"
+      data-fits={room.requested + asked <= room.allocatable}
+    >
+      <i style={{ width: percent(room.allocatable, whole) }} />
+      <i style={{ width: percent(room.requested, whole) }} />
+      <i
+        style={{
+          left: percent(room.requested, whole),
+          width: percent(Math.min(asked, whole - room.requested), whole),
+        }}
+      />
+      <i style={{ left: percent(room.allocatable, whole) }} />
+    </span>
+  );
+}
+
+const sum = (scores: readonly number[]): number => scores.reduce((all, score) => all + score, 0);
+
+function Scores({ node, highest }: { readonly node: FeasibleNode; readonly highest: number }) {
+  return (
+    <>
+      <m.span
+        className={css.scores}
+        initial={{ width: '0%' }}
+        animate={{ width: percent(sum(node.scores), highest) }}
+      >
+        {node.scores.map(
+          (score, at) =>
+            score > 0 && (
+              <b key={at} data-shade={at % 4} style={{ flexGrow: score }}>
+                {score}
+              </b>
+            ),
+        )}
+      </m.span>
+      <span className={parts.title}>{sum(node.scores)}</span>
+    </>
+  );
+}
+
+export function Choice({ model }: { readonly model: ChoiceModel }) {
+  const say = useSay();
+  const { pod, request, refused, feasible, unlisted, plugins, isFiltering, preemption } = model;
+  const highest = Math.max(...feasible.map(({ scores }) => sum(scores)));
+  const isScored = !isFiltering && plugins.length > 0;
+  const notes = [
+    unlisted.refused > 0 && texts.moreRefused({ count: unlisted.refused }),
+    unlisted.feasible > 0 && texts.moreFit({ count: unlisted.feasible }),
+    isScored && model.equalPlugins > 0 && texts.equal({ count: model.equalPlugins }),
+  ].filter((note) => note !== false);
+  const pluginName = (plugin: string) =>
+    Object.hasOwn(pluginTexts, plugin)
+      ? say(pluginTexts[plugin as keyof typeof pluginTexts]())
+      : plugin;
+  return (
+    <div className={css.choice}>
+      <div className={css.pod}>
+        <PodChip pod={pod} />
+        {say(requestText(request))}
+      </div>
+      <div className={css.head}>
+        <span className={parts.faint}>{say(texts.node())}</span>
+        <span className={parts.title}>{say(texts.fits())}</span>
+        <span className={parts.title} data-later={!isScored}>
+          {say(texts.best())}
+        </span>
+      </div>
+      <ul>
+        {refused.map((row) => {
+          const text = refusalText(row);
+          return (
+            <li key={row.nodes.shown[0]} className={css.row} data-fits="false">
+              <b className={parts.faint}>
+                {row.nodes.shown.join(' ')}
+                {row.nodes.more > 0 && ` +${row.nodes.more}`}
+              </b>
+              <div className={css.fit}>
+                <Mark state="refused" />
+                {row.room !== undefined && <RoomBar room={row.room} request={request} />}
+                <span className={parts.bad}>{text === undefined ? row.reason : say(text)}</span>
+              </div>
+            </li>
+          );
+        })}
+        {feasible.map((node) => {
+          const isChosen = node.isChosen && !isFiltering;
+          return (
+            <li key={node.name} className={css.row} data-node={node.name} data-chosen={isChosen}>
+              <span>
+                <span className={parts.title}>{node.name}</span>
+                {isChosen && (
+                  <b className={css.chosen}>{say(model.isTie ? texts.drawn() : texts.chosen())}</b>
+                )}
+              </span>
+              <div className={css.fit}>
+                <Mark state="passed" />
+                {node.room !== undefined && <RoomBar room={node.room} request={request} />}
+                {node.room !== undefined && (
+                  <span className={parts.faint}>{say(roomText(node.room))}</span>
+                )}
+              </div>
+              <div className={css.best}>
+                {isScored && <Scores node={node} highest={highest} />}
+                {isChosen && feasible.length === 1 && say(texts.only())}
+              </div>
+            </li>
+          );
+        })}
+      </ul>
+      <div className={css.foot}>
+        {isScored && (
+          <ul className={parts.legend}>
+            {plugins.map((plugin, at) => (
+              <li key={plugin}>
+                <i data-shade={at % 4} />
+                {pluginName(plugin)}
+              </li>
+            ))}
+          </ul>
+        )}
+        {notes.length > 0 && <p className={parts.faint}>{notes.map(say).join(' ')}</p>}
+      </div>
+      {feasible.length === 0 && preemption === undefined && (
+        <p className={parts.failure}>{say(texts.nowhere())}</p>
+      )}
+      {preemption !== undefined && (
+        <p className={parts.well}>
+          {say(texts.preempts({ node: preemption.node, victims: preemption.victims.join(', ') }))}
+        </p>
+      )}
+    </div>
+  );
+}

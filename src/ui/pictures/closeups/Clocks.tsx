@@ -1,0 +1,210 @@
+// Draws the two timers of a lost node, above what has happened on one axis of time.
+import { defineTexts } from '#actions/text.ts';
+import type { ClocksModel, Timer } from '#scene/closeups/clocks.ts';
+import { useSay } from '../../i18n/say.ts';
+import { commonTexts, Mark, Ring } from './parts.tsx';
+import { Bar, Beat, Row, Span, Timeline, type Marker } from './Timeline.tsx';
+import css from './timers.module.css';
+import parts from './parts.module.css';
+
+const texts = defineTexts('clocks', {
+  seconds: { en: '{{seconds}} seconds', ko: '{{seconds}}초' },
+  isGone: { en: 'Is {{node}} gone?', ko: '{{node, 이}} 사라졌나?' },
+  comesBack: { en: 'Will it come back?', ko: '돌아올까?' },
+  powerOff: { en: 'power off', ko: '전원 꺼짐' },
+  silent: { en: 'falls silent', ko: '소식 끊김' },
+  givenUp: { en: 'pods are given up', ko: '파드 포기' },
+  heartbeats: { en: 'Heartbeats', ko: '하트비트' },
+  silence: { en: 'silence', ko: '소식 없음' },
+  node: { en: 'Node {{node}}', ko: '{{node}} 노드' },
+  service: { en: 'Service {{name}}', ko: '{{name}} 서비스' },
+  pods: { en: { one: '1 pod', other: '{{count}} pods' }, ko: '파드 {{count}}개' },
+  runs: { en: 'runs', ko: '실행 중' },
+  deadListed: { en: 'dead, and still listed', ko: '죽었지만 목록에는 남음' },
+  dead: { en: 'dead', ko: '죽음' },
+  unheard: { en: 'nobody hears of it', ko: '소식을 알 수 없음' },
+  newPod: { en: 'a new pod', ko: '새 파드' },
+  on: { en: 'on {{node}}', ko: '{{node}}에서' },
+  lost: { en: '{{failed}} requests lost', ko: '요청 {{failed}}개 실패' },
+  noneLost: { en: 'none lost', ko: '실패 없음' },
+});
+
+interface DialProps {
+  readonly timer: Timer;
+  readonly nowMs: number;
+  readonly question: string;
+  readonly setting: string;
+}
+
+function Dial({ timer, nowMs, question, setting }: DialProps) {
+  const say = useSay();
+  const { durationMs, startedMs, endedMs } = timer;
+  const hasEnded = endedMs !== undefined;
+  const leftMs = hasEnded ? 0 : Math.max(0, durationMs - (nowMs - (startedMs ?? nowMs)));
+  const isActive = startedMs !== undefined && !hasEnded;
+  const left = Math.ceil(leftMs / 1000);
+  return (
+    <div className={css.dial} data-active={isActive}>
+      <Ring left={leftMs / (durationMs || 1)} isActive={isActive}>
+        {hasEnded ? (
+          <Mark state="passed" />
+        ) : (
+          <span
+            className={parts.title}
+          >{`${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`}</span>
+        )}
+      </Ring>
+      <p>
+        <span className={parts.title}>{say(texts.seconds({ seconds: durationMs / 1000 }))}</span>
+        <span>{question}</span>
+        <code className={parts.faint}>{setting}</code>
+      </p>
+    </div>
+  );
+}
+
+export function Clocks({ model }: { readonly model: ClocksModel }) {
+  const say = useSay();
+  const {
+    node,
+    isOff,
+    lostMs,
+    fromMs,
+    nowMs,
+    toMs,
+    toleration,
+    service,
+    pod,
+    replacement,
+    visitors,
+  } = model;
+  const markers: Marker[] = [];
+  if (lostMs !== undefined)
+    markers.push({
+      atMs: lostMs,
+      label: say(isOff ? texts.powerOff() : texts.silent()),
+      tone: 'bad',
+    });
+  if (nowMs - (lostMs ?? 0) > 1000)
+    markers.push({ atMs: nowMs, label: say(commonTexts.now()), tone: 'accent' });
+  if (toleration?.startedMs !== undefined) {
+    const atMs = toleration.endedMs ?? toleration.startedMs + toleration.durationMs;
+    markers.push({ atMs, label: say(texts.givenUp()), tone: 'planned' });
+  }
+  const lastBeatMs = model.heartbeats.at(-1) ?? fromMs;
+  const failed = visitors.reduce((sum, bucket) => sum + bucket.failed, 0);
+  const fate = isOff ? [texts.deadListed(), texts.dead()] : [texts.unheard()];
+  return (
+    <div className={css.timers}>
+      <div className={css.dials}>
+        <Dial
+          timer={model.grace}
+          nowMs={nowMs}
+          question={say(texts.isGone({ node }))}
+          setting="node-monitor-grace-period"
+        />
+        {toleration && (
+          <Dial
+            timer={toleration}
+            nowMs={nowMs}
+            question={say(texts.comesBack())}
+            setting="tolerationSeconds"
+          />
+        )}
+      </div>
+      <Timeline fromMs={fromMs} toMs={toMs} zeroMs={lostMs ?? nowMs} markers={markers}>
+        <Row label={say(texts.heartbeats())}>
+          {model.heartbeats.map((atMs) => (
+            <Beat key={atMs} atMs={atMs} tone="good" />
+          ))}
+          {lostMs !== undefined && lastBeatMs <= lostMs && (
+            <Span fromMs={lostMs} toMs={nowMs} tone="none" labels={[say(texts.silence())]} isLast />
+          )}
+        </Row>
+        <Row label={say(texts.node({ node }))}>
+          {model.readiness.map(({ fromMs: since, value }, at, all) => (
+            <Span
+              key={at}
+              fromMs={since}
+              toMs={all[at + 1]?.fromMs ?? nowMs}
+              tone={value ? 'good' : 'bad'}
+              labels={[value ? 'Ready' : 'NotReady']}
+              isLast={at === all.length - 1}
+            />
+          ))}
+        </Row>
+        {service && (
+          <Row label={say(texts.service(service))}>
+            {service.ready.map(({ fromMs: since, value }, at, all) => (
+              <Span
+                key={at}
+                fromMs={since}
+                toMs={all[at + 1]?.fromMs ?? nowMs}
+                tone={at % 2 === 0 ? 'plain' : 'planned'}
+                labels={[say(texts.pods({ count: value })), `${value}`]}
+                isLast={at === all.length - 1}
+              />
+            ))}
+          </Row>
+        )}
+        {pod && (
+          <Row
+            label={
+              <>
+                {pod.name}
+                {pod.others > 0 && <span>{say(commonTexts.more({ count: pod.others }))}</span>}
+              </>
+            }
+          >
+            <Span fromMs={fromMs} toMs={lostMs ?? nowMs} tone="pod" labels={[say(texts.runs())]} />
+            {lostMs !== undefined && (
+              <Span
+                fromMs={lostMs}
+                toMs={toleration?.endedMs ?? nowMs}
+                tone="off"
+                labels={fate.map(say)}
+                isLast
+              />
+            )}
+          </Row>
+        )}
+        {replacement && (
+          <Row
+            label={
+              <>
+                {replacement.name}
+                <span>{say(texts.newPod())}</span>
+              </>
+            }
+          >
+            <Span
+              fromMs={replacement.fromMs}
+              toMs={toMs}
+              tone={replacement.isReady ? 'pod' : 'planned'}
+              labels={replacement.node === '' ? [] : [say(texts.on(replacement)), replacement.node]}
+            />
+          </Row>
+        )}
+        {visitors.length > 0 && (
+          <Row
+            label={
+              <>
+                {say(commonTexts.visitors())}
+                <span>{say(failed > 0 ? texts.lost({ failed }) : texts.noneLost())}</span>
+              </>
+            }
+          >
+            {visitors.map(({ fromMs: since, ok, failed: lost }) => (
+              <Bar
+                key={since}
+                fromMs={since}
+                toMs={since + model.bucketMs}
+                failed={lost / (ok + lost)}
+              />
+            ))}
+          </Row>
+        )}
+      </Timeline>
+    </div>
+  );
+}

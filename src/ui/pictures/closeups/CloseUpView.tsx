@@ -1,0 +1,63 @@
+// Draws the model of any close-up (decision 730).
+import type { ComponentType } from 'react';
+import { domAnimation, LazyMotion, MotionConfig } from 'motion/react';
+import type { CloseUp } from '#scene/closeups/close-up.ts';
+import { Choice } from './Choice.tsx';
+import { Clocks } from './Clocks.tsx';
+import { HostContext, type CloseUpHost } from './context.ts';
+import { Election } from './Election.tsx';
+import { Labels } from './Labels.tsx';
+import { Lease } from './Lease.tsx';
+import { Life } from './Life.tsx';
+import { Loop } from './Loop.tsx';
+import { Request } from './Request.tsx';
+import { Rollout } from './Rollout.tsx';
+import { Scaling } from './Scaling.tsx';
+import { Service } from './Service.tsx';
+import { Start } from './Start.tsx';
+import { Volume } from './Volume.tsx';
+import { Write } from './Write.tsx';
+import css from './parts.module.css';
+
+const views: {
+  readonly [Model in CloseUp as Model['name']]: ComponentType<{ readonly model: Model }>;
+} = {
+  request: Request,
+  write: Write,
+  election: Election,
+  lease: Lease,
+  loop: Loop,
+  choice: Choice,
+  start: Start,
+  life: Life,
+  service: Service,
+  labels: Labels,
+  clocks: Clocks,
+  rollout: Rollout,
+  scaling: Scaling,
+  volume: Volume,
+};
+
+const noHost: CloseUpHost = {};
+const transition = { duration: 0.5, ease: 'easeOut' } as const;
+
+interface CloseUpProps {
+  readonly model: CloseUp;
+  readonly host?: CloseUpHost;
+}
+
+/** It fills the width that it is given. All its sizes follow the font size around it. */
+export default function CloseUpView({ model, host = noHost }: CloseUpProps) {
+  const View = views[model.name] as ComponentType<{ readonly model: CloseUp }>;
+  return (
+    <div className={css.closeUp} data-closeup={model.name}>
+      <HostContext value={host}>
+        <LazyMotion features={domAnimation}>
+          <MotionConfig reducedMotion="user" transition={transition}>
+            <View model={model} />
+          </MotionConfig>
+        </LazyMotion>
+      </HostContext>
+    </div>
+  );
+}

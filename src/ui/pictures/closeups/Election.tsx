@@ -1,0 +1,319 @@
+// Draws the members of etcd with their timers, the messages between them, and the count of votes.
+import { use, type CSSProperties } from 'react';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { ElectionMember, ElectionModel } from '#scene/closeups/election.ts';
+import { useSay } from '../../i18n/say.ts';
+import { HostContext } from './context.ts';
+import {
+  along,
+  between,
+  headOf,
+  layOutMembers,
+  type Circle,
+  type Point,
+  type Segment,
+} from './election-layout.ts';
+import { commonTexts, inSeconds, Majority, Mark, PowerSign, Pressable, Ring } from './parts.tsx';
+import { useWidthInEm } from './use-width.ts';
+import css from './election.module.css';
+import parts from './parts.module.css';
+
+const roles = defineTexts('election.role', {
+  leader: { en: 'leader', ko: '리더' },
+  follower: { en: 'follower', ko: '팔로워' },
+  'pre-candidate': { en: 'asks around', ko: '미리 물어보는 중' },
+  candidate: { en: 'candidate', ko: '후보' },
+  learner: { en: 'learner', ko: '러너' },
+});
+
+const texts = defineTexts('election', {
+  term: { en: 'term {{term}}', ko: '임기 {{term}}' },
+  timer: { en: 'timer: {{seconds}} s', ko: '타이머 {{seconds}}초' },
+  led: { en: 'led term {{term}}', ko: '임기 {{term}}의 리더' },
+  wouldYou: { en: 'Would you vote for me?', ko: '뽑아 줄 건가요?' },
+  voteForMe: { en: 'Vote for me', ko: '뽑아 주세요' },
+  yes: { en: 'Yes', ko: '좋아요' },
+  no: { en: 'No', ko: '안 돼요' },
+  heartbeat: { en: 'I lead', ko: '내가 리더' },
+  preVotes: { en: 'Could {{name}} win?', ko: '{{name, 이}} 이길 수 있을까?' },
+  votes: { en: 'Votes for {{name}}', ko: '{{name, 이}} 받은 표' },
+  together: { en: 'With the leader', ko: '리더와 함께' },
+  noLeader: { en: 'No leader', ko: '리더 없음' },
+  majority: { en: '{{count}} of {{total}} is a majority', ko: '{{total}} 중 {{count}}: 과반수' },
+  minority: {
+    en: '{{count}} of {{total}}. It needs {{needed}}',
+    ko: '{{total}} 중 {{count}}: {{needed, 이}} 필요해요',
+  },
+  running: {
+    en: '{{count}} of {{total}} run. A leader needs {{needed}} votes',
+    ko: '{{total}} 중 {{count}} 실행 중. 리더가 되려면 {{needed}}표',
+  },
+  logs: { en: 'The end of each log', ko: '각 로그의 끝' },
+  behind: { en: '{{count}} behind', ko: '{{count}}개 뒤처짐' },
+});
+
+interface Message {
+  readonly from: string;
+  readonly to: string;
+  readonly text: Sentence;
+  readonly isLost: boolean;
+  /** There is a message the other way too, so both move aside. */
+  readonly isPaired: boolean;
+}
+
+const isCut = ({ cuts }: ElectionModel, a: string, b: string): boolean =>
+  cuts.some((pair) => pair.includes(a) && pair.includes(b));
+
+/** The votes of a ballot, or else the heartbeats of each member that believes it leads. */
+function messagesOf(model: ElectionModel): readonly Message[] {
+  const { ballot, members } = model;
+  if (ballot === undefined)
+    return members
+      .filter(({ role, state }) => role === 'leader' && state === 'running')
+      .flatMap(({ machine: from }) =>
+        members
+          .filter(({ machine }) => machine !== from)
+          .map(({ machine: to, state }) => {
+            const isLost = state !== 'running' || isCut(model, from, to);
+            return { from, to, text: texts.heartbeat(), isLost, isPaired: false };
+          }),
+      );
+  const { candidate } = ballot;
+  const text = ballot.isPreVote ? texts.wouldYou() : texts.voteForMe();
+  return Object.entries(ballot.answers).flatMap(([other, answer]) => {
+    const isPaired = answer === 'yes' || answer === 'no';
+    const question = {
+      from: candidate,
+      to: other,
+      text,
+      isLost: answer === 'unreachable',
+      isPaired,
+    };
+    if (!isPaired) return [question];
+    return [
+      question,
+      { from: other, to: candidate, text: texts[answer](), isLost: false, isPaired },
+    ];
+  });
+}
+
+/** Who counts towards a majority now, and the words for it. */
+function tallyOf(model: ElectionModel) {
+  const { ballot, leader, needed } = model;
+  const voters = model.members.filter(({ role }) => role !== 'learner');
+  const total = voters.length;
+  const counted = voters.filter(({ machine, state }) => {
+    if (ballot !== undefined)
+      return machine === ballot.candidate || ballot.answers[machine] === 'yes';
+    return (
+      state === 'running' &&
+      leader !== undefined &&
+      (machine === leader || !isCut(model, leader, machine))
+    );
+  });
+  const count = counted.length;
+  const verdict =
+    count >= needed ? texts.majority({ count, total }) : texts.minority({ count, total, needed });
+  if (ballot !== undefined) {
+    const name = voters.find(({ machine }) => machine === ballot.candidate)?.name ?? '';
+    return {
+      counted,
+      total,
+      verdict,
+      title: ballot.isPreVote ? texts.preVotes({ name }) : texts.votes({ name }),
+    };
+  }
+  if (leader !== undefined) return { counted, total, verdict, title: texts.together() };
+  const running = voters.filter(({ state }) => state === 'running').length;
+  return {
+    counted,
+    total,
+    title: texts.noLeader(),
+    verdict: texts.running({ count: running, total, needed }),
+  };
+}
+
+const placed = ({ x, y }: Point): CSSProperties => ({ left: `${x}em`, top: `${y}em` });
+const pathOf = ({ from, to }: Segment): string => `M${from.x} ${from.y}L${to.x} ${to.y}`;
+/** A lost message ends before it arrives. */
+const lostShare = 0.62;
+
+function Messages({ model, circle }: { readonly model: ElectionModel; readonly circle: Circle }) {
+  const say = useSay();
+  const machines = model.members.map(({ machine }) => machine);
+  const segmentOf = (from: string, to: string, aside = 0) => {
+    const [a, b] = [from, to].map((machine) => circle.places[machines.indexOf(machine)]);
+    return between(a ?? { x: 0, y: 0 }, b ?? { x: 1, y: 1 }, circle.radius, aside);
+  };
+  const messages = messagesOf(model).map((message) => {
+    const whole = segmentOf(message.from, message.to, message.isPaired ? 0.6 : 0);
+    return {
+      ...message,
+      segment: message.isLost ? { ...whole, to: along(whole, lostShare) } : whole,
+    };
+  });
+  // Each text is written once, beside the longest of its arrows that arrives.
+  const lengthOf = ({ from, to }: Segment) => Math.hypot(to.x - from.x, to.y - from.y);
+  const labelled = messages
+    .toSorted(
+      (a, b) => Number(a.isLost) - Number(b.isLost) || lengthOf(b.segment) - lengthOf(a.segment),
+    )
+    .filter(({ text }, at, all) => all.findIndex((each) => each.text.key === text.key) === at);
+  return (
+    <>
+      <svg viewBox={`0 0 ${circle.width} ${circle.height}`} aria-hidden="true">
+        {machines.flatMap((a, at) =>
+          machines
+            .slice(at + 1)
+            .map((b) => (
+              <path
+                key={a + b}
+                className={css.wire}
+                data-cut={isCut(model, a, b)}
+                d={pathOf(segmentOf(a, b))}
+              />
+            )),
+        )}
+        {messages.map(({ from, to, segment, isLost, text }) => (
+          <g
+            key={`${from} ${to} ${text.key}`}
+            className={`${css.message} ${parts.arrives}`}
+            data-quiet={model.ballot === undefined}
+          >
+            <path
+              d={pathOf(
+                isLost ? segment : { ...segment, to: along(segment, 1 - 0.5 / lengthOf(segment)) },
+              )}
+            />
+            {!isLost && <polygon points={headOf(segment)} />}
+          </g>
+        ))}
+      </svg>
+      {messages.map(
+        ({ from, to, segment, isLost }) =>
+          isLost && (
+            <span key={from + to} className={css.pinned} style={placed(segment.to)}>
+              <Mark state="refused" />
+            </span>
+          ),
+      )}
+      {labelled.map(({ from, to, text, isPaired, isLost }) => {
+        const isAnswer = isPaired && to === model.ballot?.candidate;
+        const share = isPaired ? 0.55 : 0.5;
+        const aside = isAnswer ? 1.9 : 1.7;
+        const point = along(segmentOf(from, to, isPaired ? aside : 0), isLost ? 0.25 : share);
+        return (
+          <b
+            key={text.key}
+            className={`${css.pinned} ${css.label}`}
+            style={placed(point)}
+            data-quiet={model.ballot === undefined}
+          >
+            {say(text)}
+          </b>
+        );
+      })}
+    </>
+  );
+}
+
+function captionOf({ state, role, term, leftMs }: ElectionMember): readonly Sentence[] {
+  if (state !== 'running')
+    return [commonTexts[state](), ...(role === 'leader' ? [texts.led({ term })] : [])];
+  return [
+    roles[role](),
+    ...(leftMs === undefined ? [] : [texts.timer({ seconds: inSeconds(leftMs).toFixed(1) })]),
+  ];
+}
+
+function Member({
+  member,
+  place,
+}: {
+  readonly member: ElectionMember;
+  readonly place: Circle['places'][number];
+}) {
+  const say = useSay();
+  const { pressMachine } = use(HostContext);
+  const { machine, name, state, role, term, leftMs = 0, electionTimeoutMs } = member;
+  const isCampaigning = state === 'running' && role.endsWith('candidate');
+  const face = (
+    <>
+      <b className={name.length > 4 ? undefined : parts.title}>{name}</b>
+      {state === 'running' ? say(texts.term({ term })) : state === 'off' && <PowerSign />}
+    </>
+  );
+  return (
+    <Pressable
+      className={css.member}
+      style={placed(place)}
+      data-member={machine}
+      data-state={state}
+      data-role={role}
+      onPress={pressMachine && (() => pressMachine(machine))}
+    >
+      {state === 'running' && role !== 'leader' ? (
+        <Ring left={leftMs / (electionTimeoutMs || 1)} isActive={isCampaigning}>
+          {face}
+        </Ring>
+      ) : (
+        <span className={css.disc}>{face}</span>
+      )}
+      <span className={css.caption} data-above={place.isAbove} data-active={isCampaigning}>
+        {captionOf(member).map((sentence) => (
+          <span key={sentence.key}>{say(sentence)}</span>
+        ))}
+      </span>
+    </Pressable>
+  );
+}
+
+const logCells = 5;
+
+export function Election({ model }: { readonly model: ElectionModel }) {
+  const say = useSay();
+  const { ref, width } = useWidthInEm<HTMLDivElement>(34);
+  const { members, needed } = model;
+  const circle = layOutMembers(members.length, width);
+  const { counted, total, title, verdict } = tallyOf(model);
+  const newest = Math.max(...members.map(({ lastIndex }) => lastIndex));
+  const size = { height: `${circle.height}em`, '--ring-size': `${2 * circle.radius}em` };
+  return (
+    <div className={css.election}>
+      <div ref={ref} className={css.circle} style={size}>
+        <Messages model={model} circle={circle} />
+        {circle.places.map((place, at) => {
+          const member = members[at];
+          return member && <Member key={member.machine} member={member} place={place} />;
+        })}
+      </div>
+      <div className={`${parts.well} ${css.tally}`}>
+        <h3 className={parts.title}>{say(title)}</h3>
+        <Majority
+          filled={counted.map(({ name }) => name)}
+          total={total}
+          needed={needed}
+          tone="accent"
+        />
+        <b className={counted.length >= needed ? parts.accent : undefined}>{say(verdict)}</b>
+      </div>
+      <div className={css.logs}>
+        <p className={parts.faint}>{say(texts.logs())}</p>
+        {members.map(({ machine, name, lastIndex }) => (
+          <p key={machine}>
+            <b>{name}</b>
+            {newest - lastIndex >= logCells ? (
+              <span className={parts.faint}>
+                {say(texts.behind({ count: newest - lastIndex }))}
+              </span>
+            ) : (
+              Array.from({ length: logCells }, (_, at) => (
+                <i key={at} data-has={at < logCells - (newest - lastIndex)} />
+              ))
+            )}
+          </p>
+        ))}
+      </div>
+    </div>
+  );
+}

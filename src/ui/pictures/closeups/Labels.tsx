@@ -1,0 +1,72 @@
+// Draws pods with their labels as chips, and which of them a selector finds.
+import { use } from 'react';
+import { defineTexts } from '#actions/text.ts';
+import type { LabelledPod, LabelsModel } from '#scene/closeups/labels.ts';
+import { useSay } from '../../i18n/say.ts';
+import { HostContext } from './context.ts';
+import { commonTexts, Mark, Pressable, usePodColour } from './parts.tsx';
+import css from './labels.module.css';
+import parts from './parts.module.css';
+
+const texts = defineTexts('labels', {
+  select: { en: 'The selector', ko: '셀렉터' },
+  empty: { en: '(empty)', ko: '(비어 있음)' },
+  finds: {
+    en: 'finds {{found}} of {{total}} pods.',
+    ko: '파드 {{total}}개 중 {{found}}개를 찾아요.',
+  },
+  none: { en: 'no labels', ko: '레이블 없음' },
+});
+
+function Card({ pod, labels, isFound }: LabelledPod) {
+  const say = useSay();
+  const { pressLabel } = use(HostContext);
+  return (
+    <li className={css.card} style={usePodColour(pod)} data-found={isFound}>
+      <p>
+        <b>{pod.name}</b>
+        {isFound && <Mark state="passed" />}
+      </p>
+      {labels.length === 0 && say(texts.none())}
+      {labels.map(({ text, isAskedFor }) => (
+        <Pressable
+          key={text}
+          className={css.label}
+          data-label={text}
+          data-on={isAskedFor}
+          onPress={pressLabel && (() => pressLabel(text))}
+        >
+          <code>{text}</code>
+        </Pressable>
+      ))}
+    </li>
+  );
+}
+
+export function Labels({ model }: { readonly model: LabelsModel }) {
+  const say = useSay();
+  const { selector, pods } = model;
+  return (
+    <div className={css.labels}>
+      <p className={css.selector}>
+        {say(texts.select())}
+        {selector === '' ? (
+          ` ${say(texts.empty())}`
+        ) : (
+          <code className={css.label} data-on="true">
+            {selector}
+          </code>
+        )}
+        <b>{say(texts.finds(model))}</b>
+      </p>
+      <ul>
+        {pods.shown.map((each) => (
+          <Card key={each.pod.key} {...each} />
+        ))}
+      </ul>
+      {pods.more > 0 && (
+        <p className={parts.faint}>{say(commonTexts.more({ count: pods.more }))}</p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,108 @@
+// Draws the instances of one program, the Lease for which they compete, and its renewals.
+import { use } from 'react';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { LeaseModel } from '#scene/closeups/lease.ts';
+import { useSay } from '../../i18n/say.ts';
+import { HostContext } from './context.ts';
+import { Arrow, commonTexts, Pressable, Ring } from './parts.tsx';
+import { Beat, Row, Timeline } from './Timeline.tsx';
+import parts from './parts.module.css';
+import css from './timers.module.css';
+
+const texts = defineTexts('lease', {
+  program: { en: 'The {{program, part}} on each master', ko: '마스터마다 있는 {{program, part}}' },
+  leads: { en: 'leads', ko: '리더' },
+  standby: { en: 'standby', ko: '대기' },
+  mistaken: { en: 'thinks it leads', ko: '리더인 줄 알아요' },
+  renews: { en: 'renews', ko: '갱신' },
+  reads: { en: 'checks', ko: '확인' },
+  holder: { en: 'held by {{holder}}', ko: '{{holder, 이}} 보유' },
+  free: { en: 'held by nobody', ko: '보유자 없음' },
+  expired: {
+    en: 'not renewed in time: anybody may take it',
+    ko: '제때 갱신되지 않아 누구나 가져갈 수 있어요',
+  },
+  lasts: {
+    en: 'it lasts {{seconds}} s after each renewal',
+    ko: '갱신할 때마다 {{seconds}}초 유효',
+  },
+  renewals: { en: '{{name}} renews', ko: '{{name}}의 갱신' },
+});
+
+type Candidate = LeaseModel['candidates'][number];
+
+function stateText({ state, believesItLeads, machine }: Candidate, holder: string): Sentence {
+  if (state !== 'running') return commonTexts[state]();
+  if (!believesItLeads) return texts.standby();
+  return machine === holder ? texts.leads() : texts.mistaken();
+}
+
+export function Lease({ model }: { readonly model: LeaseModel }) {
+  const say = useSay();
+  const { pressMachine } = use(HostContext);
+  const { program, candidates, holder, durationMs, ageMs, renewals, windowMs } = model;
+  const leftMs = Math.max(0, durationMs - ageMs);
+  const holderName = candidates.find(({ machine }) => machine === holder)?.name ?? holder;
+  const renewing = candidates.filter(({ machine }) =>
+    renewals.some((each) => each.machine === machine),
+  );
+  return (
+    <div className={css.timers}>
+      <p className={parts.faint}>{say(texts.program({ program }))}</p>
+      <ul className={css.candidates}>
+        {candidates.map((candidate) => {
+          const { machine, name, state, believesItLeads } = candidate;
+          const leads = state === 'running' && believesItLeads;
+          const label =
+            candidates.length > 3 ? undefined : say(leads ? texts.renews() : texts.reads());
+          return (
+            <li key={machine}>
+              <Pressable
+                className={css.candidate}
+                data-candidate={machine}
+                data-state={leads ? 'leads' : state}
+                onPress={pressMachine && (() => pressMachine(machine))}
+              >
+                <span className={parts.title}>{name}</span>
+                <span>{say(stateText(candidate, holder))}</span>
+              </Pressable>
+              {state === 'running' && (
+                <Arrow to="down" tone={leads ? 'accent' : 'quiet'} label={label} />
+              )}
+            </li>
+          );
+        })}
+      </ul>
+      <div className={`${parts.well} ${css.dial} ${css.lease}`} data-active={leftMs > 0}>
+        <Ring left={leftMs / (durationMs || 1)} isActive>
+          <span className={parts.title}>
+            {say(commonTexts.seconds({ seconds: Math.ceil(leftMs / 1000) }))}
+          </span>
+        </Ring>
+        <p>
+          <span className={parts.title}>
+            Lease: {say(holder === '' ? texts.free() : texts.holder({ holder: holderName }))}
+          </span>
+          <span className={leftMs === 0 ? parts.bad : parts.faint}>
+            {say(leftMs === 0 ? texts.expired() : texts.lasts({ seconds: durationMs / 1000 }))}
+          </span>
+        </p>
+      </div>
+      <Timeline
+        fromMs={-windowMs}
+        toMs={1000}
+        zeroMs={0}
+        markers={[{ atMs: 0, label: say(commonTexts.now()), tone: 'accent' }]}
+      >
+        {renewing.map(({ machine, name }) => (
+          <Row key={machine} label={say(texts.renewals({ name }))} height={1.8}>
+            {renewals.map(
+              (each, at) =>
+                each.machine === machine && <Beat key={at} atMs={-each.agoMs} tone="good" />,
+            )}
+          </Row>
+        ))}
+      </Timeline>
+    </div>
+  );
+}

@@ -1,0 +1,205 @@
+// Draws one pod over time: each container's runs and waits, its probes, its memory, and its end.
+import { Fragment } from 'react';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { LifeContainer, LifeModel, LifeSpan } from '#scene/closeups/life.ts';
+import { bytes } from '../../i18n/format.ts';
+import { useSay } from '../../i18n/say.ts';
+import { commonTexts, PodChip, usePodColour } from './parts.tsx';
+import { Beat, Chart, Row, Span, Timeline, type Marker } from './Timeline.tsx';
+import parts from './parts.module.css';
+import css from './timers.module.css';
+
+const texts = defineTexts('life', {
+  place: { en: 'on {{node}}', ko: '{{node}}에 있음' },
+  restarts: { en: { one: '1 restart', other: '{{count}} restarts' }, ko: '재시작 {{count}}번' },
+  init: { en: 'init container', ko: '초기화 컨테이너' },
+  sidecar: { en: 'sidecar', ko: '사이드카' },
+  runs: { en: 'runs', ko: '실행 중' },
+  ran: { en: 'ran', ko: '실행' },
+  waits: { en: 'back-off: {{seconds}} s', ko: '{{seconds}}초 대기' },
+  lastEnd: {
+    en: '{{name}} last ended with code {{exitCode}}: {{reason}}',
+    ko: '{{name}}의 마지막 종료: 코드 {{exitCode}}, {{reason}}',
+  },
+  startup: { en: 'Started?', ko: '시작했나?' },
+  readiness: { en: 'Ready?', ko: '준비됐나?' },
+  liveness: { en: 'Alive?', ko: '살아 있나?' },
+  probe: { en: '{{kind}} probe', ko: '{{kind}} 프로브' },
+  results: {
+    en: '{{what}}: {{passed}} passed, {{failed}} failed',
+    ko: '{{what}}: 성공 {{passed}}번, 실패 {{failed}}번',
+  },
+  memory: { en: 'Memory', ko: '메모리' },
+  simulated: { en: 'simulated', ko: '모의 값' },
+  limit: { en: 'limit {{limit}}', ko: '한도 {{limit}}' },
+  ending: { en: 'Its end', ko: '종료' },
+  deleted: { en: 'deleted', ko: '삭제' },
+  grace: { en: 'grace period: {{seconds}} s', ko: '유예 시간 {{seconds}}초' },
+  mounts: { en: '{{how}} ← {{kind}} {{name}}', ko: '{{how}} ← {{kind}} {{name}}' },
+});
+
+const maxMounts = 6;
+
+function spanTexts({ kind, fromMs, toMs }: LifeSpan): readonly Sentence[] {
+  if (kind === 'run') return [toMs === undefined ? texts.runs() : texts.ran()];
+  const seconds = Math.round(((toMs ?? fromMs) - fromMs) / 1000);
+  return [texts.waits({ seconds }), commonTexts.seconds({ seconds })];
+}
+
+function ContainerRows({
+  container,
+  nowMs,
+}: {
+  readonly container: LifeContainer;
+  readonly nowMs: number;
+}) {
+  const say = useSay();
+  const { name, role, restarts, spans, checks, probes, usage, limits } = container;
+  let note = role === 'main' ? undefined : texts[role]();
+  if (restarts > 0) note = texts.restarts({ count: restarts });
+  return (
+    <>
+      <Row
+        label={
+          <>
+            {name}
+            {note && <span>{say(note)}</span>}
+          </>
+        }
+      >
+        {spans.map((span, at) => (
+          <Span
+            key={at}
+            fromMs={span.fromMs}
+            toMs={span.toMs ?? nowMs}
+            tone={span.kind === 'run' ? 'pod' : 'planned'}
+            labels={spanTexts(span).map(say)}
+            isLast={at === spans.length - 1}
+          />
+        ))}
+        {spans.map(
+          ({ exit, toMs = 0 }, at) =>
+            exit !== undefined && exit.exitCode !== 0 && <Beat key={at} atMs={toMs} tone="bad" />,
+        )}
+      </Row>
+      {checks.map(({ kind, what }) => {
+        const own = probes.filter(({ probe }) => probe === kind);
+        const passed = own.filter(({ success }) => success).length;
+        return (
+          <Row
+            key={kind}
+            label={
+              <>
+                {say(texts[kind]())}
+                <span>{say(texts.probe({ kind }))}</span>
+              </>
+            }
+            height={1.8}
+          >
+            <span className="visually-hidden">
+              {say(texts.results({ what, passed, failed: own.length - passed }))}
+            </span>
+            {own.map(({ atMs, success }, at) => (
+              <Beat key={at} atMs={atMs} tone={success ? 'good' : 'bad'} />
+            ))}
+          </Row>
+        );
+      })}
+      {limits.memoryBytes > 0 && (
+        <Row
+          label={
+            <>
+              {say(texts.memory())}
+              <span>{say(texts.simulated())}</span>
+            </>
+          }
+          height={4.6}
+        >
+          <Chart
+            periods={usage.map(({ atMs, memoryBytes }) => ({ fromMs: atMs, value: memoryBytes }))}
+            untilMs={spans.findLast(({ kind }) => kind === 'run')?.toMs ?? nowMs}
+            top={limits.memoryBytes * 1.45}
+            limit={{
+              value: limits.memoryBytes,
+              label: say(texts.limit({ limit: bytes(limits.memoryBytes) })),
+            }}
+          />
+        </Row>
+      )}
+    </>
+  );
+}
+
+export function Life({ model }: { readonly model: LifeModel }) {
+  const say = useSay();
+  const { pod, address, fromMs, nowMs, toMs, containers, termination } = model;
+  const markers: Marker[] = [{ atMs: nowMs, label: say(commonTexts.now()), tone: 'accent' }];
+  if (termination !== undefined) {
+    const { sinceMs, graceMs, sigtermMs, sigkillMs } = termination;
+    markers.push({ atMs: sinceMs, label: say(texts.deleted()), tone: 'bad' });
+    if (sigtermMs !== undefined) markers.push({ atMs: sigtermMs, label: 'SIGTERM', tone: 'bad' });
+    const tone = sigkillMs === undefined ? 'planned' : 'bad';
+    markers.push({ atMs: sigkillMs ?? sinceMs + graceMs, label: 'SIGKILL', tone });
+  }
+  const mounts = containers.flatMap((container) => container.mounts);
+  return (
+    <div className={css.timers} style={usePodColour(pod)}>
+      <div className={css.head}>
+        <PodChip pod={pod} note={pod.status} />
+        {pod.node !== '' && <span>{say(texts.place(pod))}</span>}
+        <code className={parts.faint}>{address}</code>
+      </div>
+      <Timeline
+        fromMs={fromMs}
+        toMs={toMs}
+        zeroMs={termination?.sinceMs ?? nowMs}
+        markers={markers}
+      >
+        {containers.map((container) => (
+          <ContainerRows key={container.name} container={container} nowMs={nowMs} />
+        ))}
+        {termination !== undefined && (
+          <Row label={say(texts.ending())}>
+            <Span
+              fromMs={termination.sinceMs}
+              toMs={termination.sinceMs + termination.graceMs}
+              tone="planned"
+              labels={[say(texts.grace({ seconds: termination.graceMs / 1000 }))]}
+            />
+          </Row>
+        )}
+        {termination?.hasPreStop === true && (
+          <Row label="preStop">
+            <Span
+              fromMs={termination.sinceMs}
+              toMs={termination.sigtermMs ?? nowMs}
+              tone="plain"
+              labels={[say(texts.runs())]}
+              isLast
+            />
+          </Row>
+        )}
+      </Timeline>
+      {containers.map(({ name, spans }) => {
+        const exit = spans.findLast((span) => span.exit !== undefined)?.exit;
+        return (
+          <Fragment key={name}>
+            {exit !== undefined && exit.exitCode !== 0 && (
+              <p className={parts.failure}>{say(texts.lastEnd({ name, ...exit }))}</p>
+            )}
+          </Fragment>
+        );
+      })}
+      {mounts.length > 0 && (
+        <p className={css.head}>
+          {mounts.slice(0, maxMounts).map((mount, at) => (
+            <code key={at} className={parts.chip} data-mount={mount.ref}>
+              {say(texts.mounts(mount))}
+            </code>
+          ))}
+          {mounts.length > maxMounts && say(commonTexts.more({ count: mounts.length - maxMounts }))}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,186 @@
+// Draws a controller as a subtraction, beside the tree of objects that it watches and writes.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { LoopModel } from '#scene/closeups/loop.ts';
+import { Pictogram } from '../../design/pictograms.tsx';
+import { useSay } from '../../i18n/say.ts';
+import { Arrow, commonTexts, PodChip, usePodColour } from './parts.tsx';
+import css from './loop.module.css';
+import parts from './parts.module.css';
+
+const texts = defineTexts('loop', {
+  controller: { en: '{{kind}} controller', ko: '{{kind, kind}} 컨트롤러' },
+  wantedPods: { en: 'Pods wanted', ko: '필요한 파드' },
+  wantedSets: { en: 'ReplicaSets wanted', ko: '필요한 레플리카셋' },
+  wantedReplicas: { en: 'The Deployment wants', ko: '디플로이먼트가 원하는 수' },
+  there: { en: 'There', ko: '지금 있는 수' },
+  thereReplicas: { en: 'Its ReplicaSet says', ko: '레플리카셋에 적힌 수' },
+  create: { en: 'To create', ko: '만들 수' },
+  remove: { en: 'To delete', ko: '지울 수' },
+  change: { en: 'To change', ko: '바꿀 수' },
+  rest: { en: 'Nothing to do', ko: '할 일 없음' },
+  again: { en: 'It compares again at every change.', ko: '무언가 바뀔 때마다 다시 비교해요.' },
+  stored: { en: 'Stored by the API server', ko: 'API 서버에 저장된 것' },
+  owns: { en: 'owns', ko: '소유' },
+  watches: { en: 'watches', ko: '지켜봄' },
+  creates: { en: 'creates', ko: '만듦' },
+  deletes: { en: 'deletes', ko: '지움' },
+  updates: { en: 'updates', ko: '고침' },
+  newPod: { en: 'a new pod', ko: '새 파드' },
+  noNode: { en: 'no node yet', ko: '아직 노드 없음' },
+});
+
+const maxTiles = 10;
+const maxRows = 6;
+
+function wordsOf({
+  unit,
+  wanted,
+  there,
+}: LoopModel): Record<'wanted' | 'there' | 'gap' | 'verb', Sentence> {
+  if (unit === 'replicas')
+    return {
+      wanted: texts.wantedReplicas(),
+      there: texts.thereReplicas(),
+      gap: texts.change(),
+      verb: texts.updates(),
+    };
+  const gap = wanted > there ? texts.create() : texts.remove();
+  return {
+    wanted: unit === 'sets' ? texts.wantedSets() : texts.wantedPods(),
+    there: texts.there(),
+    gap: wanted === there ? texts.rest() : gap,
+    verb: wanted > there ? texts.creates() : texts.deletes(),
+  };
+}
+
+interface TermProps {
+  readonly term: 'wanted' | 'there' | 'gap';
+  readonly label: string;
+  readonly figure: string;
+  readonly filled: number;
+  readonly places?: number;
+  readonly sign?: string;
+}
+
+/** One line of the subtraction: a tile for each thing, and the number. */
+function Term({ term, label, figure, filled, places = filled, sign }: TermProps) {
+  return (
+    <div className={css.term} data-term={term}>
+      <b>{label}</b>
+      <span aria-hidden="true" data-many={places > 4}>
+        {Array.from({ length: Math.min(places, maxTiles) }, (_, at) => (
+          <i key={at} data-filled={at < filled}>
+            {sign}
+          </i>
+        ))}
+        {places > maxTiles && '…'}
+      </span>
+      <strong>{figure}</strong>
+    </div>
+  );
+}
+
+export function Loop({ model }: { readonly model: LoopModel }) {
+  const say = useSay();
+  const { controller, unit, wanted, there, isActing, owners, pods, plannedPods } = model;
+  const words = wordsOf(model);
+  const gap = wanted - there;
+  const plannedShown = Math.min(plannedPods, Math.max(2, maxRows - pods.shown.length));
+  const listed = pods.shown.slice(0, maxRows - plannedShown);
+  const more = pods.more + pods.shown.length - listed.length + plannedPods - plannedShown;
+  const watched = owners.findIndex(({ kind }) => kind === controller);
+  // Rows of the grid: a caption, the owners, and the pods.
+  const podsRow = owners.length + 2;
+  const writtenRow = unit === 'pods' ? podsRow : watched + 3;
+  return (
+    <div className={css.loop} style={usePodColour(pods.shown[0])}>
+      <section className={css.controller}>
+        <h3 className={parts.title}>
+          <Pictogram of="kube-controller-manager" size={22} />
+          {say(texts.controller({ kind: controller }))}
+        </h3>
+        <Term term="wanted" label={say(words.wanted)} figure={`${wanted}`} filled={wanted} />
+        <Term
+          term="there"
+          label={say(words.there)}
+          figure={`− ${there}`}
+          filled={there}
+          places={Math.max(wanted, there)}
+        />
+        <hr />
+        <Term
+          term="gap"
+          label={say(words.gap)}
+          figure={gap < 0 ? `−${-gap}` : `${gap}`}
+          filled={Math.abs(gap)}
+          sign={gap > 0 ? '+' : '−'}
+        />
+        <p>{say(texts.again())}</p>
+      </section>
+      <div className={css.arrow} style={{ gridRow: watched + 2 }}>
+        <Arrow
+          to="left"
+          turnsTo="up"
+          tone={isActing ? 'accent' : 'quiet'}
+          label={say(texts.watches())}
+        />
+      </div>
+      {isActing && (
+        <div className={css.arrow} style={{ gridRow: writtenRow }} data-writes={unit}>
+          <Arrow to="right" turnsTo="down" label={say(words.verb)} />
+        </div>
+      )}
+      <p className={css.caption}>{say(texts.stored())}</p>
+      {owners.map(({ kind, name, field, isPlanned }, at) => (
+        <div key={name} className={css.owner} style={{ gridRow: at + 2 }}>
+          {at > 0 && (
+            <p className={css.owns}>
+              <i />
+              {say(texts.owns())}
+            </p>
+          )}
+          <div
+            className={`${parts.card} ${isPlanned ? parts.arrives : ''}`}
+            data-state={isPlanned ? 'planned' : undefined}
+          >
+            <p className={parts.cardHead}>
+              <span className={parts.title}>{name}</span>
+              <span className={parts.faint}>{kind}</span>
+            </p>
+            <code className={at === watched ? parts.accent : parts.faint}>{field}</code>
+          </div>
+        </div>
+      ))}
+      <ul className={css.pods} style={{ gridRow: podsRow }}>
+        {listed.map((pod) => (
+          <li key={pod.key} className={parts.arrives}>
+            <Branch />
+            <PodChip pod={pod} note={pod.node === '' ? say(texts.noNode()) : noteOf(pod)} />
+          </li>
+        ))}
+        {Array.from({ length: plannedShown }, (_, at) => (
+          <li key={at} className={parts.arrives}>
+            <Branch />
+            <b className={css.planned}>+ {say(texts.newPod())}</b>
+          </li>
+        ))}
+        {more > 0 && (
+          <li className={parts.faint}>
+            <Branch />
+            {say(commonTexts.more({ count: more }))}
+          </li>
+        )}
+      </ul>
+    </div>
+  );
+}
+
+const noteOf = ({ state, node, status }: LoopModel['pods']['shown'][number]): string =>
+  state === 'ready' || state === 'dead' ? node : `${node} · ${status}`;
+
+const Branch = () => (
+  <span className={css.branch} aria-hidden="true">
+    <i />
+    <i />
+  </span>
+);

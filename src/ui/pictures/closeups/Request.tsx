@@ -1,0 +1,163 @@
+// Draws a request on its way through the API server's gates, above the object that it carries.
+import { useState } from 'react';
+import * as m from 'motion/react-m';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { ManifestLine } from '#scene/closeups/manifest-lines.ts';
+import type { RequestModel } from '#scene/closeups/request.ts';
+import type { Gate } from '#scene/closeups/subject.ts';
+import { useSay } from '../../i18n/say.ts';
+import { Breakable, Mark } from './parts.tsx';
+import parts from './parts.module.css';
+import css from './request.module.css';
+
+const gateTexts = defineTexts('request.gate', {
+  authenticate: { en: 'Who are you?', ko: '누구세요?' },
+  authorize: { en: 'May you?', ko: '권한은?' },
+  mutate: { en: 'Fill in', ko: '채우기' },
+  validate: { en: 'Valid?', ko: '올바른가?' },
+  admit: { en: 'Allowed?', ko: '정책은?' },
+  store: { en: 'Store it', ko: '저장' },
+  read: { en: 'Read it', ko: '읽기' },
+});
+
+const texts = defineTexts('request', {
+  sends: { en: '{{client}} sends', ko: '{{client, 이}} 보내요' },
+  added: {
+    en: { one: '1 field added', other: '{{count}} fields added' },
+    ko: '필드 {{count}}개 추가',
+  },
+  nothingAdded: { en: 'nothing added', ko: '추가 없음' },
+  addedBy: { en: 'added by {{plugin}}', ko: '{{plugin, 이}} 추가' },
+  byDefault: { en: 'a default', ko: '기본값' },
+  showAll: { en: 'Show all {{count}} lines', ko: '{{count}}줄 모두 보기' },
+  showLess: { en: 'Show less', ko: '간단히 보기' },
+  certificate: { en: 'The certificate says {{user}}', ko: '인증서에 적힌 이름: {{user}}' },
+  token: { en: 'The request comes from {{user}}', ko: '요청한 사람: {{user}}' },
+  role: {
+    en: 'The role {{role}} allows: {{verb}} {{resource}}',
+    ko: '{{role}} 역할이 허용: {{verb}} {{resource}}',
+  },
+  allowed: {
+    en: 'This user may: {{verb}} {{resource}}',
+    ko: '이 사용자에게 허용: {{verb}} {{resource}}',
+  },
+  valid: { en: 'Every field has a valid value', ko: '모든 필드의 값이 올바름' },
+});
+
+/** What the usual defaults mean, by the line that they add. */
+const meanings = defineTexts('request.default', {
+  'strategy: {type: RollingUpdate, …}': {
+    en: 'an update replaces a few pods at a time',
+    ko: '업데이트 때 파드를 조금씩 교체',
+  },
+  'restartPolicy: Always': {
+    en: 'a container that ends starts again',
+    ko: '끝난 컨테이너는 다시 시작',
+  },
+  'imagePullPolicy: IfNotPresent': {
+    en: 'pull only if the node lacks it',
+    ko: '노드에 없을 때만 받기',
+  },
+  'imagePullPolicy: Always': {
+    en: 'the tag is latest, so always ask',
+    ko: '태그가 latest라서 매번 확인',
+  },
+  'type: ClusterIP': { en: 'reachable inside the cluster', ko: '클러스터 안에서만 접근' },
+});
+
+function noteOf({ text, addedBy }: ManifestLine): Sentence | undefined {
+  if (addedBy === undefined) return undefined;
+  if (addedBy !== 'defaults') return texts.addedBy({ plugin: addedBy });
+  const isKnown = Object.hasOwn(meanings, text);
+  return isKnown ? meanings[text as keyof typeof meanings]() : texts.byDefault();
+}
+
+/** What the gate at which the request stands has found. */
+function findingOf(gate: Gate | undefined, model: RequestModel): Sentence | undefined {
+  const { user, role, verb, resource, added } = model;
+  if (gate === 'authenticate' && user !== undefined)
+    return texts[user.method === 'certificate' ? 'certificate' : 'token']({ user: user.name });
+  if (gate === 'authorize')
+    return role === undefined
+      ? texts.allowed({ verb, resource })
+      : texts.role({ role, verb, resource });
+  if (gate === 'mutate') return added === 0 ? texts.nothingAdded() : texts.added({ count: added });
+  if (gate === 'validate') return texts.valid();
+  return gate === undefined ? texts.sends({ client: model.client }) : undefined;
+}
+
+const marks = { passed: 'passed', here: 'now', refused: 'refused', ahead: 'ahead' } as const;
+
+export function Request({ model }: { readonly model: RequestModel }) {
+  const say = useSay();
+  const { gates, refusal, verb, kind, objectName } = model;
+  const at = gates.findIndex(({ state }) => state === 'here' || state === 'refused');
+  const finding = refusal === undefined ? findingOf(gates[at]?.gate, model) : undefined;
+  const isRead = verb === 'get' || verb === 'list';
+  const reached = `${(100 * (at + 0.5)) / gates.length}%`;
+  const share = Math.max(0, at) / (gates.length - 1);
+  return (
+    <div className={css.request} data-refused={refusal !== undefined}>
+      <div className={css.track}>
+        <i />
+        <m.i initial={false} animate={{ width: at < 0 ? '0%' : reached }} />
+        <ol>
+          {gates.map(({ gate, state }) => (
+            <li key={gate} data-gate={gate} data-state={state}>
+              <b>{say(gateTexts[gate === 'store' && isRead ? 'read' : gate]())}</b>
+              <Mark state={marks[state]} />
+            </li>
+          ))}
+        </ol>
+      </div>
+      <div className={css.lane}>
+        <m.i initial={false} animate={{ left: at < 0 ? '0.5%' : reached }} />
+        <m.p initial={false} animate={{ left: `${share * 100}%`, x: `${share * -100}%` }}>
+          <b>
+            {model.lines.length === 0 && `${verb} `}
+            {kind} {objectName}
+          </b>
+          {finding !== undefined && <span>{say(finding)}</span>}
+          {refusal !== undefined && <span>HTTP {refusal.code}</span>}
+        </m.p>
+      </div>
+      {model.lines.length > 0 && <Manifest lines={model.lines} />}
+      {refusal !== undefined && <p className={parts.failure}>{refusal.message}</p>}
+    </div>
+  );
+}
+
+function Manifest({ lines }: { readonly lines: readonly ManifestLine[] }) {
+  const say = useSay();
+  const [isUnfolded, setUnfolded] = useState(false);
+  const isLong = lines.some(({ isKey }) => !isKey);
+  return (
+    <div className={css.manifest}>
+      <ol>
+        {lines.map((line) => {
+          if (!isUnfolded && !line.isKey) return null;
+          const note = noteOf(line);
+          return (
+            <li
+              key={line.path}
+              className={note === undefined ? undefined : parts.arrives}
+              data-added={note !== undefined}
+              data-refused={line.isRefused}
+            >
+              <b>{line.isRefused ? '✕' : note && '+'}</b>
+              <code style={{ paddingLeft: `${line.indent}ch` }}>
+                <Breakable text={line.text} />
+              </code>
+              {note !== undefined && <span>{say(note)}</span>}
+            </li>
+          );
+        })}
+      </ol>
+      {isLong && (
+        <button type="button" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
+          {say(isUnfolded ? texts.showLess() : texts.showAll({ count: lines.length }))}
+        </button>
+      )}
+    </div>
+  );
+}

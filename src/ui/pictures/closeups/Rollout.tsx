@@ -1,0 +1,131 @@
+// Draws a rolling update as columns of old and new pods, between the lines of its two limits.
+import { defineTexts } from '#actions/text.ts';
+import type { RolloutColumn, RolloutModel } from '#scene/closeups/rollout.ts';
+import { useSay } from '../../i18n/say.ts';
+import { commonTexts, percent } from './parts.tsx';
+import parts from './parts.module.css';
+import css from './rollout.module.css';
+
+const kindTexts = defineTexts('rollout.kind', {
+  oldReady: { en: 'old', ko: '이전 버전' },
+  ready: { en: 'new, ready', ko: '새 버전, 준비됨' },
+  oldUnready: { en: 'old, not ready', ko: '이전 버전, 준비 안 됨' },
+  starting: { en: 'new, starting', ko: '새 버전, 시작 중' },
+  failing: { en: 'new, failing', ko: '새 버전, 실패' },
+});
+
+const texts = defineTexts('rollout', {
+  most: { en: { one: 'at most 1 pod', other: 'at most {{count}} pods' }, ko: '최대 {{count}}개' },
+  least: { en: 'at least {{count}} ready', ko: '준비된 파드 최소 {{count}}개' },
+  before: { en: 'before', ko: '처음' },
+  done: { en: 'Done in {{seconds}} seconds', ko: '{{seconds}}초 만에 완료' },
+  noneLost: { en: 'no request lost', ko: '실패한 요청 없음' },
+  lost: {
+    en: { one: '1 request lost', other: '{{count}} requests lost' },
+    ko: '요청 {{count}}개 실패',
+  },
+  skipped: { en: '{{count}} earlier changes are left out', ko: '앞선 변화 {{count}}번은 생략' },
+});
+
+/** From the bottom up. Ready pods come first, so that the lower limit can be read off. */
+const kinds = ['oldReady', 'ready', 'oldUnready', 'starting', 'failing'] as const;
+/** With more pods, a column has one block for each kind instead of one for each pod. */
+const maxTiles = 9;
+const minColumns = 8;
+
+const sizeOf = (column: RolloutColumn): number =>
+  kinds.reduce((sum, kind) => sum + column[kind], 0);
+
+export function Rollout({ model }: { readonly model: RolloutModel }) {
+  const say = useSay();
+  const { columns, limits, replicas, images, lostRequests } = model;
+  const top = Math.max(1, replicas, limits?.maxPods ?? 0, ...columns.map(sizeOf));
+  const isTiled = top <= maxTiles;
+  const shownKinds = kinds.filter(
+    (kind) => kind === 'oldReady' || kind === 'ready' || columns.some((column) => column[kind] > 0),
+  );
+  const blocksOf = (column: RolloutColumn) =>
+    kinds.flatMap((kind) => {
+      const sizes = isTiled ? Array.from({ length: column[kind] }, () => 1) : [column[kind]];
+      return sizes.filter((size) => size > 0).map((size) => ({ kind, size }));
+    });
+  const describe = (column: RolloutColumn) =>
+    shownKinds.map((kind) => `${say(kindTexts[kind]())}: ${column[kind]}`).join(', ');
+  return (
+    <div className={css.rollout}>
+      <p className={css.head}>
+        <span className={parts.title}>{model.deployment}</span>
+        {images !== undefined && (
+          <code>
+            <span className={parts.faint}>{images.old} → </span>
+            {images.now}
+          </code>
+        )}
+      </p>
+      <div className={css.chart} style={{ height: `${Math.min(19, top * 4.2)}em` }}>
+        <ol
+          style={{
+            gridTemplateColumns: `repeat(${Math.max(minColumns, columns.length)}, minmax(0, 1fr))`,
+          }}
+        >
+          {columns.map((column, at) => (
+            <li key={at} className={parts.arrives} aria-label={describe(column)}>
+              {blocksOf(column).map(({ kind, size }, place) => (
+                <span key={place} style={{ height: percent(size, top) }}>
+                  <i data-kind={kind} />
+                </span>
+              ))}
+              {at === 0 && columns.length > 2 && <em>{say(texts.before())}</em>}
+              {at === columns.length - 1 && (
+                <em className={parts.accent}>{say(commonTexts.now())}</em>
+              )}
+            </li>
+          ))}
+        </ol>
+        {limits !== undefined && (
+          <>
+            <p
+              className={css.limit}
+              data-limit="most"
+              style={{ bottom: percent(limits.maxPods, top) }}
+            >
+              <i />
+              <span>
+                <b>{say(texts.most({ count: limits.maxPods }))}</b>
+                {replicas} + maxSurge
+              </span>
+            </p>
+            <p className={css.limit} style={{ bottom: percent(limits.minReady, top) }}>
+              <i />
+              <span>
+                <b>{say(texts.least({ count: limits.minReady }))}</b>
+                {replicas} − maxUnavailable
+              </span>
+            </p>
+          </>
+        )}
+      </div>
+      <ul className={parts.legend}>
+        {shownKinds.map((kind) => (
+          <li key={kind}>
+            <i data-kind={kind} />
+            {say(kindTexts[kind]())}
+          </li>
+        ))}
+        {model.skipped > 0 && <li>{say(texts.skipped({ count: model.skipped }))}</li>}
+      </ul>
+      <p className={css.head}>
+        {model.isDone && (
+          <b className={parts.good}>
+            {say(texts.done({ seconds: Math.round(model.tookMs / 1000) }))}
+          </b>
+        )}
+        {lostRequests !== undefined && (
+          <b className={lostRequests > 0 ? parts.bad : parts.good}>
+            {say(lostRequests > 0 ? texts.lost({ count: lostRequests }) : texts.noneLost())}
+          </b>
+        )}
+      </p>
+    </div>
+  );
+}

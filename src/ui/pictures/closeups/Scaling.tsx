@@ -1,0 +1,133 @@
+// Draws an autoscaler over time: the load, the use against its target, and the number of pods.
+import { defineTexts } from '#actions/text.ts';
+import type { Period } from '#scene/closeups/clocks.ts';
+import type { ScalingModel } from '#scene/closeups/scaling.ts';
+import { useSay } from '../../i18n/say.ts';
+import { commonTexts, Ring } from './parts.tsx';
+import { Chart, Row, Timeline } from './Timeline.tsx';
+import parts from './parts.module.css';
+import css from './timers.module.css';
+
+const texts = defineTexts('scaling', {
+  perSecond: { en: '{{rate}} a second', ko: '초당 {{rate}}개' },
+  use: { en: '{{resource}} in use', ko: '{{resource}} 사용률' },
+  target: { en: 'target {{target}} %', ko: '목표 {{target}}%' },
+  pods: { en: 'Pods', ko: '파드' },
+  most: { en: 'at most {{count}}', ko: '최대 {{count}}개' },
+  above: {
+    en: '{{use}} % is above the target of {{target}} %',
+    ko: '{{use}}%는 목표 {{target}}%보다 높아요',
+  },
+  within: {
+    en: '{{use}} % is within the target of {{target}} %',
+    ko: '{{use}}%는 목표 {{target}}% 이내예요',
+  },
+  asks: {
+    en: {
+      one: 'It asks for one pod of {{workload}}.',
+      other: 'It asks for {{count}} pods of {{workload}}.',
+    },
+    ko: '{{workload}} 파드 {{count}}개를 요청해요.',
+  },
+  unmeasured: { en: 'Nothing is measured yet', ko: '아직 측정값이 없어요' },
+  waits: { en: 'Fewer pods would do', ko: '파드가 더 적어도 충분해요' },
+  window: {
+    en: 'It waits {{seconds}} s in case the load returns.',
+    ko: '부하가 돌아올지 몰라 {{seconds}}초를 기다려요.',
+  },
+});
+
+const highest = (periods: readonly Period<number>[], least: number): number =>
+  Math.max(least, ...periods.map(({ value }) => value));
+
+function Verdict({ model }: { readonly model: ScalingModel }) {
+  const say = useSay();
+  const { waiting, nowMs, target, workload } = model;
+  const use = model.use.at(-1)?.value;
+  if (waiting !== undefined) {
+    const leftMs = Math.max(0, waiting.sinceMs + waiting.durationMs - nowMs);
+    return (
+      <div className={css.dial} data-active="true">
+        <Ring left={leftMs / (waiting.durationMs || 1)} isActive>
+          <b>{say(commonTexts.seconds({ seconds: Math.ceil(leftMs / 1000) }))}</b>
+        </Ring>
+        <p>
+          <span className={parts.title}>{say(texts.waits())}</span>
+          {say(texts.window({ seconds: waiting.durationMs / 1000 }))}
+        </p>
+      </div>
+    );
+  }
+  const comparison =
+    use === undefined
+      ? texts.unmeasured()
+      : texts[use > target ? 'above' : 'within']({ use, target });
+  const count = model.replicas.at(-1)?.value;
+  return (
+    <div className={`${parts.well} ${css.dial}`}>
+      <p>
+        <span className={parts.title}>{say(comparison)}</span>
+        {model.failure ?? (count !== undefined && say(texts.asks({ count, workload })))}
+      </p>
+    </div>
+  );
+}
+
+export function Scaling({ model }: { readonly model: ScalingModel }) {
+  const say = useSay();
+  const { fromMs, nowMs, load, use, replicas, target, maxReplicas } = model;
+  const resource = model.resource === 'cpu' ? 'CPU' : model.resource;
+  const now = [{ atMs: nowMs, label: say(commonTexts.now()), tone: 'accent' } as const];
+  return (
+    <div className={css.timers}>
+      <Timeline fromMs={fromMs} toMs={nowMs + (nowMs - fromMs) / 30} zeroMs={nowMs} markers={now}>
+        {load.length > 0 && (
+          <Row
+            label={
+              <>
+                {say(commonTexts.visitors())}
+                <span>{say(texts.perSecond({ rate: load.at(-1)?.value ?? 0 }))}</span>
+              </>
+            }
+            height={3.6}
+          >
+            <Chart periods={load} untilMs={nowMs} top={highest(load, 1)} />
+          </Row>
+        )}
+        <Row
+          label={
+            <>
+              {say(texts.use({ resource }))}
+              <span>{use.at(-1)?.value ?? '–'} %</span>
+            </>
+          }
+          height={7}
+        >
+          <Chart
+            periods={use}
+            untilMs={nowMs}
+            top={highest(use, target * 1.5)}
+            limit={{ value: target, label: say(texts.target({ target })) }}
+          />
+        </Row>
+        <Row
+          label={
+            <>
+              {say(texts.pods())}
+              <span>{replicas.at(-1)?.value}</span>
+            </>
+          }
+          height={6.4}
+        >
+          <Chart
+            periods={replicas}
+            untilMs={nowMs}
+            top={maxReplicas * 1.3}
+            limit={{ value: maxReplicas, label: say(texts.most({ count: maxReplicas })) }}
+          />
+        </Row>
+      </Timeline>
+      <Verdict model={model} />
+    </div>
+  );
+}

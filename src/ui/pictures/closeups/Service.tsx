@@ -1,0 +1,165 @@
+// Draws a Service as three columns: the pods that it selects, its EndpointSlice, and the rules.
+import { Fragment } from 'react';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { ServiceModel, ServiceRow } from '#scene/closeups/service.ts';
+import { useSay } from '../../i18n/say.ts';
+import { Arrow, commonTexts, PodChip } from './parts.tsx';
+import parts from './parts.module.css';
+import css from './service.module.css';
+
+const texts = defineTexts('service', {
+  selects: { en: 'selects', ko: '셀렉터' },
+  headless: { en: 'no address of its own', ko: '자기 주소 없음' },
+  port: {
+    en: 'port {{port}} → pod port {{targetPort}}',
+    ko: '포트 {{port}} → 파드 포트 {{targetPort}}',
+  },
+  ingress: { en: 'behind the Ingress {{names, and}}', ko: '인그레스 {{names, and}} 뒤' },
+  pods: { en: 'Pods', ko: '파드' },
+  byController: { en: 'by a controller', ko: '컨트롤러가 작성' },
+  rules: { en: 'Rules', ko: '노드의 규칙' },
+  byProxy: { en: 'by kube-proxy', ko: 'kube-proxy가 작성' },
+  onNodes: {
+    en: 'by kube-proxy, on {{nodes}} of {{ofNodes}} nodes',
+    ko: 'kube-proxy가 작성, 노드 {{ofNodes}}개 중 {{nodes}}개',
+  },
+  ready: { en: 'ready', ko: '준비됨' },
+  notReady: { en: 'not ready', ko: '준비 안 됨' },
+  notListed: { en: 'not listed', ko: '목록에 없음' },
+  share: {
+    en: { one: 'every request', other: '1 request in {{count}}' },
+    ko: { one: '모든 요청', other: '요청 {{count}}개 중 1개' },
+  },
+  thisRequest: { en: 'this request', ko: '이번 요청' },
+  noRequests: { en: 'gets no requests', ko: '요청을 받지 않음' },
+  byDns: { en: 'found by DNS', ko: 'DNS로 찾음' },
+  otherLabel: { en: 'not selected: its labels differ', ko: '레이블이 달라서 선택되지 않음' },
+  nobody: { en: 'No pod has these labels.', ko: '이 레이블을 가진 파드가 없어요.' },
+});
+
+function ruleText(row: ServiceRow, { clusterIP, rules }: ServiceModel): Sentence {
+  const isReady = row.endpoint?.isReady === true;
+  if (clusterIP === undefined) return isReady ? texts.byDns() : texts.noRequests();
+  if (!row.isInRules) return isReady ? commonTexts.ahead() : texts.noRequests();
+  return row.isChosen ? texts.thisRequest() : texts.share({ count: rules.backends });
+}
+
+function LabelledPod({
+  row,
+  isSelected,
+}: {
+  readonly row: ServiceRow;
+  readonly isSelected: boolean;
+}) {
+  return (
+    <div className={css.pod}>
+      <PodChip pod={row.pod} />
+      {/* The head lists a long selector, so a selected pod need not repeat all of it. */}
+      {row.labels.slice(0, isSelected ? 1 : 2).map((label) => (
+        <code key={label} className={parts.chip} data-on={isSelected}>
+          {label}
+        </code>
+      ))}
+    </div>
+  );
+}
+
+export function Service({ model }: { readonly model: ServiceModel }) {
+  const say = useSay();
+  const { clusterIP, selected, others, rules, focus, ingresses } = model;
+  const hasRules = focus !== 'slice';
+  const isFollowing = selected.shown.some(({ isChosen }) => isChosen);
+  return (
+    <div className={css.service} data-focus={focus}>
+      <div className={`${parts.well} ${css.head}`}>
+        <p>
+          <span className={parts.title}>{model.service}</span>
+          <span className={parts.faint}>Service</span>
+          {say(texts.selects())}
+          {model.selector.map((label) => (
+            <code key={label} className={parts.chip} data-on="true">
+              {label}
+            </code>
+          ))}
+        </p>
+        <p className={parts.faint}>
+          <code>
+            {model.host} → <b>{clusterIP ?? say(texts.headless())}</b>
+          </code>
+          {model.ports.slice(0, 2).map((port, at) => (
+            <span key={at}>{say(texts.port(port))}</span>
+          ))}
+          {ingresses.length > 0 && (
+            <span>{say(texts.ingress({ names: ingresses.join(', ') }))}</span>
+          )}
+        </p>
+      </div>
+      <div className={css.table}>
+        <h3 className={parts.title}>{say(texts.pods())}</h3>
+        <h3 className={css.sliceHead}>
+          <span className={parts.title}>EndpointSlice</span>
+          {say(texts.byController())}
+        </h3>
+        <h3 className={css.rulesHead}>
+          <span className={parts.title}>{say(texts.rules())}</span>
+          {say(hasRules && rules.ofNodes > 0 ? texts.onNodes(rules) : texts.byProxy())}
+        </h3>
+        <i
+          className={css.slice}
+          style={{ gridRowEnd: `span ${Math.max(1, selected.shown.length)}` }}
+        />
+        {selected.shown.length === 0 && <p className={css.nobody}>{say(texts.nobody())}</p>}
+        {selected.shown.map((row, at) => {
+          const { endpoint, isInRules, isChosen } = row;
+          const isLit = isInRules && (isChosen || !isFollowing);
+          const place = (gridColumn: number) => ({ gridRow: at + 2, gridColumn });
+          return (
+            <Fragment key={row.pod.key}>
+              <div style={place(1)}>
+                <LabelledPod row={row} isSelected />
+              </div>
+              <div style={place(2)}>
+                {endpoint && (
+                  <Arrow
+                    to="right"
+                    tone={endpoint.isReady && focus !== 'rules' ? 'accent' : 'quiet'}
+                  />
+                )}
+              </div>
+              <p className={css.endpoint} style={place(3)} data-ready={endpoint?.isReady === true}>
+                <code>{endpoint?.address}</code>
+                <span>
+                  {say(
+                    endpoint ? texts[endpoint.isReady ? 'ready' : 'notReady']() : texts.notListed(),
+                  )}
+                </span>
+              </p>
+              <div style={place(4)}>
+                {hasRules && isInRules && <Arrow to="right" tone={isLit ? 'accent' : 'quiet'} />}
+              </div>
+              {hasRules && (
+                <b
+                  className={`${css.rule} ${parts.arrives}`}
+                  style={place(5)}
+                  data-in-rules={isInRules}
+                  data-lit={isLit}
+                >
+                  {say(ruleText(row, model))}
+                </b>
+              )}
+            </Fragment>
+          );
+        })}
+      </div>
+      {selected.more > 0 && (
+        <p className={parts.faint}>{say(commonTexts.more({ count: selected.more }))}</p>
+      )}
+      {others.map((row) => (
+        <div key={row.pod.key} className={css.other}>
+          <LabelledPod row={row} isSelected={false} />
+          <span className={parts.faint}>{say(texts.otherLabel())}</span>
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,147 @@
+// Draws a pod as the kubelet builds it, beside the list of its stages.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { StartContainer, StartModel, StartStage } from '#scene/closeups/start.ts';
+import { useSay } from '../../i18n/say.ts';
+import { Arrow, Breakable, commonTexts, inSeconds, Mark, usePodColour } from './parts.tsx';
+import parts from './parts.module.css';
+import css from './start.module.css';
+
+const titles = defineTexts('start.stage', {
+  volumes: { en: 'The volumes', ko: '볼륨' },
+  sandbox: { en: 'A sandbox', ko: '샌드박스' },
+  address: { en: 'An address', ko: '주소' },
+  image: { en: 'The image', ko: '이미지' },
+  init: { en: 'The init container', ko: '초기화 컨테이너' },
+  container: { en: 'The container', ko: '컨테이너' },
+  ready: { en: 'Ready', ko: '준비 완료' },
+});
+
+const texts = defineTexts('start', {
+  kubelet: { en: 'The kubelet on {{node}}', ko: '{{node}}의 kubelet' },
+  volumes: { en: 'the kubelet mounts {{what}}', ko: '{{what}} 마운트' },
+  sandbox: {
+    en: '{{runtime}} gives the pod a network of its own',
+    ko: '{{runtime, 이}} 파드만의 네트워크를 만들어요',
+  },
+  address: { en: 'every other pod can reach it there', ko: '다른 파드가 이 주소로 찾아와요' },
+  image: { en: '{{runtime}} gets {{what}}', ko: '{{runtime, 이}} {{what}} 이미지를 받아요' },
+  present: { en: '{{node}} already has {{what}}', ko: '{{node}}에 {{what}} 이미지가 이미 있어요' },
+  init: { en: '{{what}} must end well first', ko: '{{what, 이}} 먼저 잘 끝나야 해요' },
+  container: { en: '{{runtime}} starts {{what}}', ko: '{{runtime, 이}} {{what, 을}} 시작해요' },
+  ready: { en: 'its probe must pass: {{what}}', ko: '프로브를 통과해야 해요: {{what}}' },
+  noProbe: {
+    en: 'no readiness probe: as soon as it runs',
+    ko: '준비 프로브가 없어서 실행되면 바로',
+  },
+  megabytes: { en: '{{megabytes}} MB', ko: '{{megabytes}}MB' },
+  running: { en: 'running', ko: '실행 중' },
+  ended: { en: 'ended', ko: '끝남' },
+  notStarted: { en: 'not started', ko: '시작 전' },
+  noAddress: { en: 'no address yet', ko: '아직 주소 없음' },
+  isReady: { en: 'ready', ko: '준비됨' },
+});
+
+const marks = { done: 'passed', failed: 'refused', now: 'now', ahead: 'ahead' } as const;
+/** With more stages, only those that matter now are explained. */
+const maxExplained = 6;
+const maxContainers = 4;
+
+function explain({ stage, what, state, download }: StartStage, node: string): Sentence {
+  if (stage === 'sandbox' || stage === 'address') return texts[stage]();
+  if (stage === 'ready' && what === '') return texts.noProbe();
+  if (stage === 'image' && state === 'done' && download === undefined)
+    return texts.present({ node, what });
+  return texts[stage]({ what });
+}
+
+function stateText({ runStage, isInit }: StartContainer): Sentence {
+  if (runStage.state === 'failed') return commonTexts.refused();
+  if (runStage.state !== 'done') return texts.notStarted();
+  return isInit ? texts.ended() : texts.running();
+}
+
+export function Start({ model }: { readonly model: StartModel }) {
+  const say = useSay();
+  const { pod, address, hasSandbox, isReady, containers, stages } = model;
+  const unfinished = stages.findIndex(({ state }) => state === 'now' || state === 'failed');
+  const present =
+    unfinished < 0 ? stages.findLastIndex(({ state }) => state === 'done') : unfinished;
+  const pulled = containers.findLast(
+    ({ imageStage }) => imageStage.download !== undefined || imageStage.state === 'failed',
+  );
+  const download = pulled?.imageStage.download;
+  const isPulling = stages[present]?.stage === 'image';
+  const pullTone = isPulling ? 'accent' : 'quiet';
+  return (
+    <div className={css.start} style={usePodColour(pod)} data-many={stages.length > maxExplained}>
+      <div className={css.drawing}>
+        <div className={css.pod} data-built={hasSandbox}>
+          <p className={parts.cardHead}>
+            <span className={parts.title}>{pod.name}</span>
+            <span className={parts.faint}>Pod</span>
+          </p>
+          <p className={css.badges}>
+            {address === '' ? (
+              <span className={parts.faint}>{say(texts.noAddress())}</span>
+            ) : (
+              <code className={parts.arrives} data-now={stages[present]?.stage === 'address'}>
+                {address}
+              </code>
+            )}
+            {isReady && <b className={parts.arrives}>✓ {say(texts.isReady())}</b>}
+          </p>
+          {containers.slice(0, maxContainers).map((container) => (
+            <div
+              key={container.name}
+              className={css.container}
+              data-state={container.runStage.state}
+            >
+              <p className={parts.cardHead}>
+                <b>{container.name}</b>
+                <span>{say(stateText(container))}</span>
+              </p>
+              <code data-state={container.imageStage.state}>
+                <Breakable text={container.image} />
+              </code>
+            </div>
+          ))}
+          {containers.length > maxContainers &&
+            say(commonTexts.more({ count: containers.length - maxContainers }))}
+        </div>
+        {pulled !== undefined && (
+          <div className={`${css.registry} ${parts.arrives}`}>
+            <Arrow
+              to="up"
+              tone={download === undefined ? 'bad' : pullTone}
+              label={say(
+                download
+                  ? texts.megabytes({ megabytes: Math.round(download.bytes / 1e6) })
+                  : commonTexts.refused(),
+              )}
+            />
+            <b className={parts.card}>{pulled.registry}</b>
+          </div>
+        )}
+      </div>
+      <div>
+        <p className={css.kubelet}>{say(texts.kubelet({ node: pod.node }))}</p>
+        <ol className={css.stages}>
+          {stages.map((stage, at) => (
+            <li key={at} data-state={stage.state} data-present={at === present}>
+              <span className={css.rail}>
+                <Mark state={marks[stage.state]} />
+                <i />
+              </span>
+              <p>
+                <span className={parts.title}>{say(titles[stage.stage]())}</span>
+                {stage.download &&
+                  say(commonTexts.seconds({ seconds: inSeconds(stage.download.tookMs) }))}
+              </p>
+              <p className={css.note}>{stage.failure ?? say(explain(stage, pod.node))}</p>
+            </li>
+          ))}
+        </ol>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,15 @@
+// What the place around a close-up gives to it. Close-ups know no store, so that a figure in an
+// article can draw them without the page.
+import { createContext } from 'react';
+import type { PodTile } from '#scene/closeups/pod-tile.ts';
+
+export interface CloseUpHost {
+  /** The name of a colour in design/tokens.css. The page gives pods the colours of the map. */
+  readonly colourOf?: (pod: PodTile) => string;
+  /** With these, members of etcd, candidates, pods and labels become buttons. */
+  readonly pressMachine?: (machine: string) => void;
+  readonly pressPod?: (pod: PodTile) => void;
+  readonly pressLabel?: (label: string) => void;
+}
+
+export const HostContext = createContext<CloseUpHost>({});

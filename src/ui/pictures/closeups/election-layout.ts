@@ -1,0 +1,79 @@
+// Places the members of etcd on a circle, and the lines between them. All lengths are in em.
+
+export interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Circle {
+  readonly width: number;
+  readonly height: number;
+  /** Of one member. */
+  readonly radius: number;
+  /** `isAbove`: its caption stands above it, where no line passes. */
+  readonly places: readonly (Point & { readonly isAbove: boolean })[];
+}
+
+/** The room for a caption of two lines. */
+const captionHeight = 3.2;
+
+/** Members keep their order and their place, whatever their roles. */
+export function layOutMembers(count: number, width: number): Circle {
+  const radius = count <= 3 ? 3.4 : 2.5;
+  const margin = radius + captionHeight;
+  if (count <= 2) {
+    const xs = count === 1 ? [width / 2] : [width * 0.2, width * 0.8];
+    const places = xs.map((x) => ({ x, y: radius + 1, isAbove: false }));
+    return { width, height: radius + margin + 2, radius, places };
+  }
+  const height = count === 3 ? 27 : 30;
+  const points = Array.from({ length: count }, (_, at) => {
+    // The last member stands at the top, and the first follows it anticlockwise.
+    const angle = (2 * Math.PI * (at + 1)) / count;
+    return { x: -Math.sin(angle), y: -Math.cos(angle) };
+  });
+  const widest = Math.max(...points.map(({ x }) => x));
+  const lowest = Math.max(...points.map(({ y }) => y));
+  const reach = Math.min(width / 2 - radius - 1.4, 12);
+  return {
+    width,
+    height,
+    radius,
+    places: points.map(({ x, y }) => ({
+      x: width / 2 + (x / widest) * reach,
+      y: margin + ((y + 1) / (lowest + 1)) * (height - 2 * margin),
+      isAbove: y < -0.1,
+    })),
+  };
+}
+
+export interface Segment {
+  readonly from: Point;
+  readonly to: Point;
+}
+
+/** The line from one member's edge to another's, moved `aside` to its left. */
+export function between(a: Point, b: Point, radius: number, aside = 0): Segment {
+  const length = Math.hypot(b.x - a.x, b.y - a.y);
+  const [dx, dy] = [(b.x - a.x) / length, (b.y - a.y) / length];
+  const gap = radius + 0.5;
+  const at = (point: Point, forward: number) => ({
+    x: point.x + dx * forward + dy * aside,
+    y: point.y + dy * forward - dx * aside,
+  });
+  return { from: at(a, gap), to: at(b, -gap) };
+}
+
+/** The point at this share of a segment. */
+export const along = ({ from, to }: Segment, share: number): Point => ({
+  x: from.x + (to.x - from.x) * share,
+  y: from.y + (to.y - from.y) * share,
+});
+
+/** The three corners of an arrow's head at the segment's end, for an SVG polygon. */
+export function headOf({ from, to }: Segment): string {
+  const angle = Math.atan2(to.y - from.y, to.x - from.x);
+  const corner = (turn: number) =>
+    `${to.x - 0.85 * Math.cos(angle + turn)},${to.y - 0.85 * Math.sin(angle + turn)}`;
+  return `${to.x},${to.y} ${corner(0.45)} ${corner(-0.45)}`;
+}

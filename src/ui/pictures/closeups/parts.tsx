@@ -1,0 +1,174 @@
+// The pieces that close-ups share, so that one thing has one look everywhere.
+import { use, type CSSProperties, type ReactNode } from 'react';
+import { Power } from 'lucide-react';
+import * as m from 'motion/react-m';
+import { defineTexts } from '#actions/text.ts';
+import type { PodTile } from '#scene/closeups/pod-tile.ts';
+import { useSay } from '../../i18n/say.ts';
+import { HostContext } from './context.ts';
+import css from './parts.module.css';
+
+export const commonTexts = defineTexts('closeup', {
+  passed: { en: 'done', ko: '완료' },
+  refused: { en: 'failed', ko: '실패' },
+  now: { en: 'now', ko: '지금' },
+  ahead: { en: 'not yet', ko: '아직' },
+  more: { en: 'and {{count}} more', ko: '외 {{count}}개' },
+  off: { en: 'no power', ko: '전원 꺼짐' },
+  stopped: { en: 'not running', ko: '실행 중이 아님' },
+  frozen: { en: 'frozen', ko: '멈춤' },
+  cut: { en: 'cut off', ko: '연결 끊김' },
+  seconds: { en: '{{seconds}} s', ko: '{{seconds}}초' },
+  minutes: { en: '{{minutes}} min', ko: '{{minutes}}분' },
+  visitors: { en: 'Visitors', ko: '방문자' },
+});
+
+/** A share of a whole, as a CSS length between 0 and 100 %. */
+export const percent = (part: number, whole: number): string =>
+  `${whole <= 0 ? 0 : Math.min(100, Math.max(0, (100 * part) / whole))}%`;
+
+/** Milliseconds as seconds with one decimal. */
+export const inSeconds = (ms: number): number => Math.round(ms / 100) / 10;
+
+export type MarkState = 'passed' | 'refused' | 'now' | 'ahead';
+
+/** A tick, a cross, a full or an empty circle. */
+export function Mark({ state }: { readonly state: MarkState }) {
+  const say = useSay();
+  return (
+    <svg
+      className={css.mark}
+      data-state={state}
+      viewBox="0 0 22 22"
+      role="img"
+      aria-label={say(commonTexts[state]())}
+    >
+      <circle cx="11" cy="11" r={state === 'now' ? 8.5 : 10} />
+      {state === 'passed' && <path d="M6.5 11l3 3.5 6-7" />}
+      {state === 'refused' && <path d="M7.5 7.5l7 7m0-7-7 7" />}
+    </svg>
+  );
+}
+
+/** Sets `--pod`, the colour of the pod's workload. */
+export function usePodColour(pod: PodTile | undefined): CSSProperties {
+  const { colourOf } = use(HostContext);
+  return { '--pod': `var(--${(pod && colourOf?.(pod)) ?? 'owner-0'})` } as CSSProperties;
+}
+
+interface PressableProps {
+  readonly onPress: (() => void) | undefined;
+  readonly className: string | undefined;
+  readonly style?: CSSProperties;
+  readonly children: ReactNode;
+  readonly [data: `data-${string}`]: string | boolean | undefined;
+}
+
+/** A button in a figure, and plain content in a story. */
+export function Pressable({ onPress, ...props }: PressableProps) {
+  if (onPress === undefined) return <div {...props} />;
+  return <button type="button" onClick={onPress} {...props} />;
+}
+
+/** A pod, with the look that it has on the map. `note` stands at its right. */
+export function PodChip({ pod, note }: { readonly pod: PodTile; readonly note?: ReactNode }) {
+  const { pressPod } = use(HostContext);
+  return (
+    <Pressable
+      className={css.pod}
+      style={usePodColour(pod)}
+      data-state={pod.state}
+      data-pod={pod.key}
+      onPress={pressPod && (() => pressPod(pod))}
+    >
+      <b>{pod.name}</b>
+      {note !== undefined && <span>{note}</span>}
+      {pod.state === 'ready' && (
+        <svg viewBox="0 0 14 14" aria-hidden="true">
+          <path d="M3 7.4 6 10.4 11.2 4" />
+        </svg>
+      )}
+      {note === undefined && <span className="visually-hidden">{pod.status}</span>}
+    </Pressable>
+  );
+}
+
+interface ArrowProps {
+  /** On a narrow close-up, `turnsTo` takes its place. */
+  readonly to: 'right' | 'left' | 'up' | 'down';
+  readonly turnsTo?: 'up' | 'down';
+  readonly tone?: 'accent' | 'quiet' | 'bad';
+  readonly label?: string | undefined;
+}
+
+/** A straight arrow that fills its place. */
+export function Arrow({ to, turnsTo, tone = 'accent', label }: ArrowProps) {
+  return (
+    <span className={css.arrow} data-to={to} data-turns={turnsTo} data-tone={tone}>
+      {label !== undefined && <b>{label}</b>}
+      <span aria-hidden="true">
+        <i />
+        <svg viewBox="0 0 10 10">
+          <path d="M0 0 10 5 0 10z" />
+        </svg>
+      </span>
+    </span>
+  );
+}
+
+interface RingProps {
+  /** The share of the time that is left, from 0 to 1. */
+  readonly left: number;
+  readonly isActive: boolean;
+  readonly children?: ReactNode;
+}
+
+/** A timer that drains. It is as large as `--ring-size`. */
+export function Ring({ left, isActive, children }: RingProps) {
+  const circle = { cx: 50, cy: 50, r: 45 };
+  const length = 2 * Math.PI * circle.r;
+  return (
+    <span className={css.ring} data-active={isActive}>
+      <svg viewBox="0 0 100 100" aria-hidden="true">
+        <circle {...circle} />
+        <m.circle
+          {...circle}
+          transform="rotate(-90 50 50)"
+          strokeDasharray={`${length} ${length}`}
+          initial={false}
+          animate={{ strokeDashoffset: length * (1 - Math.min(1, Math.max(0, left))) }}
+        />
+      </svg>
+      <span>{children}</span>
+    </span>
+  );
+}
+
+interface MajorityProps {
+  /** The labels of the filled places; '' for one without a label. */
+  readonly filled: readonly string[];
+  readonly total: number;
+  readonly needed: number;
+  readonly tone: 'accent' | 'good';
+}
+
+/** One place for each member, and a line behind the majority. */
+export function Majority({ filled, total, needed, tone }: MajorityProps) {
+  return (
+    <span className={css.majority} data-tone={tone} aria-hidden="true">
+      {Array.from({ length: total }, (_, at) => [
+        <b key={at} data-filled={at < filled.length}>
+          {total <= 5 && (filled[at]?.length ?? 0) <= 3 && filled[at]}
+        </b>,
+        at + 1 === needed && <i key="line" />,
+      ])}
+    </span>
+  );
+}
+
+export const PowerSign = () => <Power size="1.3em" aria-hidden="true" />;
+
+/** Text that may break after a slash or a dot, and not in the middle of a word. */
+export function Breakable({ text }: { readonly text: string }) {
+  return text.split(/(?<=[/.:])/).flatMap((part, at) => [part, <wbr key={at} />]);
+}

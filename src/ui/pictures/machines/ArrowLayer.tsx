@@ -1,0 +1,92 @@
+// Draws the messages of a story's step as arrows. They stay until the next step.
+import { podThing, type Letter } from '#scene/story/story.ts';
+import { useSay } from '../../i18n/say.ts';
+import type { SceneState } from '../../store/scene-store.ts';
+import { usePage, useStory } from '../../store/use-page.ts';
+import {
+  endOf,
+  labelPlace,
+  roundedPath,
+  routeOf,
+  shorten,
+  type Leg,
+  type PodPlace,
+} from './arrows.ts';
+import type { Layout } from './layout.ts';
+import { useGraphLayout } from './layout-context.ts';
+import { gridOf, podArea, slotRect } from './pod-grid.ts';
+import css from './canvas.module.css';
+
+/** Where the pods are drawn now. */
+export const podPlaces =
+  (layout: Layout, scene: SceneState): PodPlace =>
+  (name) => {
+    const pod = scene.podsByThing.get(podThing(name));
+    const area = pod && podArea(layout, scene, pod.node);
+    const slot = scene.podsByNode.get(pod?.node ?? '')?.find(({ id }) => id === pod?.id)?.slot;
+    if (pod === undefined || area === undefined || slot === undefined) return undefined;
+    return slotRect(gridOf(area, scene, pod.node), slot, area);
+  };
+
+/** A lost message gets this far. */
+const lostShare = 0.7;
+/** Half the width of a long label, to keep it on the map. */
+const labelMargin = 70;
+
+function Head({ leg, isLost }: { readonly leg: Leg; readonly isLost: boolean }) {
+  const tip = leg.at(-1);
+  const before = leg.findLast(({ x, y }) => x !== tip?.x || y !== tip.y);
+  if (tip === undefined || before === undefined) return null;
+  const degrees = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI;
+  const transform = `translate(${tip.x} ${tip.y}) rotate(${degrees})`;
+  if (isLost) return <path className={css.lostMark} transform={transform} d="M-6-6 6 6M-6 6 6-6" />;
+  return <path className={css.head} transform={transform} d="M1 0-9-5.500-9 5.500z" />;
+}
+
+export function ArrowLayer() {
+  const page = usePage();
+  const say = useSay();
+  const layout = useGraphLayout();
+  const step = useStory(({ told }) =>
+    told?.isAtEnd === false ? told.story.steps.at(-1) : undefined,
+  );
+  if (step === undefined) return null;
+  const places = podPlaces(layout, page.scene.state);
+  const legsOf = ({ from, to, lost }: Letter, order: number): readonly Leg[] => {
+    const [sender, receiver] = [endOf(layout, from, places), endOf(layout, to, places)];
+    if (sender === undefined || receiver === undefined) return [];
+    const legs = routeOf(layout, sender, receiver, order);
+    return legs.map((leg, at) => (lost && at === legs.length - 1 ? shorten(leg, lostShare) : leg));
+  };
+  const arrows = step.letters.map((letter, order) => ({ letter, legs: legsOf(letter, order) }));
+  // The messages of one step say the same, so the first one carries the label.
+  const [first] = arrows.filter(({ legs }) => legs.length > 0);
+  const place = labelPlace(first?.legs ?? []);
+  return (
+    <div key={`${step.event} ${step.sentence.key}`} className={css.arrows}>
+      <svg width={layout.width} height={layout.height} aria-hidden="true">
+        {arrows.flatMap(({ letter, legs }, order) =>
+          legs.map((leg, at) => (
+            <g key={`${order} ${at}`}>
+              <path d={roundedPath(leg)} />
+              <Head leg={leg} isLost={letter.lost && at === legs.length - 1} />
+            </g>
+          )),
+        )}
+      </svg>
+      {first !== undefined && place !== undefined && (
+        <b
+          className={css.letter}
+          data-letter
+          data-lost={first.letter.lost}
+          style={{
+            left: Math.min(layout.width - labelMargin, Math.max(labelMargin, place.x)),
+            top: place.y,
+          }}
+        >
+          {say(first.letter.text)}
+        </b>
+      )}
+    </div>
+  );
+}

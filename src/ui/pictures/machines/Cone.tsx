@@ -1,0 +1,33 @@
+// A faint beam from the thing that acts in a step to the close-up that shows it.
+import type { Viewport } from '@xyflow/react';
+import { usePage, useStory } from '../../store/use-page.ts';
+import type { Edges } from '../stage.ts';
+import { podPlaces } from './ArrowLayer.tsx';
+import { endOf } from './arrows.ts';
+import { center } from './layout.ts';
+import { useGraphLayout } from './layout-context.ts';
+import css from './canvas.module.css';
+
+interface ConeProps {
+  readonly to: NonNullable<Edges['closeUp']>;
+  readonly viewport: Viewport;
+}
+
+export function Cone({ to, viewport: { x, y, zoom } }: ConeProps) {
+  const page = usePage();
+  const layout = useGraphLayout();
+  const lit = useStory(({ told }) =>
+    told?.isAtEnd === false ? told.story.steps.at(-1)?.lit : undefined,
+  );
+  const ends = (lit ?? []).flatMap(
+    (thing) => endOf(layout, thing, podPlaces(layout, page.scene.state)) ?? [],
+  );
+  const actor = ends.find(({ box }) => box.row >= 0);
+  if (actor === undefined) return null;
+  const from = center(actor.rect);
+  return (
+    <svg className={css.cone} aria-hidden="true">
+      <path d={`M${x + from.x * zoom} ${y + from.y * zoom}L${to.left} ${to.top}V${to.bottom}z`} />
+    </svg>
+  );
+}

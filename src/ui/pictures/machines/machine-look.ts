@@ -1,0 +1,143 @@
+// Decides how a machine and its programs look and what they say. Each state has one look.
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { MachineRecord, NodeRecord, ProcessRecord } from '#scene/records.ts';
+import { separates } from '#scene/story/faults/etcd-group.ts';
+import type { SceneState } from '../../store/scene-store.ts';
+import type { Part } from './layout.ts';
+import { chipProcess, nodeState, processLook, type NodeState } from './looks.ts';
+
+const texts = defineTexts('map', {
+  noPower: { en: 'no power', ko: '전원 꺼짐' },
+  stillReady: { en: 'still listed Ready', ko: '아직 Ready로 보임' },
+  notReady: { en: 'NotReady', ko: 'NotReady' },
+  noNode: { en: 'not joined', ko: '합류 전' },
+  cutOff: { en: 'cut off', ko: '연결 끊김' },
+  clockAhead: { en: 'clock: +{{days}} days', ko: '시계 +{{days}}일' },
+  DiskPressure: { en: 'low disk', ko: '디스크 부족' },
+  MemoryPressure: { en: 'low memory', ko: '메모리 부족' },
+  cordoned: { en: 'cordoned', ko: '배치 금지' },
+  tainted: { en: 'tainted', ko: '테인트' },
+  standby: { en: 'standby', ko: '대기' },
+  starting: { en: 'not ready', ko: '준비 안 됨' },
+  absent: { en: 'not started', ko: '시작 전' },
+  frozen: { en: 'frozen', ko: '멈춤' },
+  exited: { en: 'exited ({{code}})', ko: '종료 ({{code}})' },
+  refusing: { en: 'refuses everyone', ko: '모두 거절' },
+  noMajority: { en: 'no majority', ko: '과반수 없음' },
+  noLeader: { en: 'no leader', ko: '리더 없음' },
+  deposed: { en: 'old leader', ko: '예전 리더' },
+  noEtcd: { en: 'no answer from etcd', ko: 'etcd 응답 없음' },
+  cannotWrite: { en: 'cannot write', ko: '쓸 수 없음' },
+});
+
+const jobs = defineTexts('map.job', {
+  'kube-apiserver': { en: 'takes commands', ko: '명령을 받아요' },
+  'kube-scheduler': { en: 'places pods', ko: '파드를 배치해요' },
+  'kube-controller-manager': { en: 'keep counts right', ko: '개수를 맞춰요' },
+  etcd: { en: 'stores everything', ko: '모든 걸 저장해요' },
+});
+
+export const noPowerText = texts.noPower();
+
+export interface MachineLook {
+  readonly state: NodeState;
+  /** What is unusual about it. A machine that simply works says nothing. */
+  readonly tag: { readonly text: Sentence; readonly tone: 'bad' | 'warn' | 'quiet' } | undefined;
+}
+
+export type NodeFacts = Pick<NodeRecord, 'ready' | 'unschedulable' | 'pressure'> & {
+  readonly hasTaint: boolean;
+};
+
+export function machineLook(
+  machine: MachineRecord,
+  node: NodeFacts | undefined,
+  isCutOff: boolean,
+): MachineLook {
+  // External etcd machines and a managed control plane are not nodes.
+  const isNoNode =
+    machine.provider !== undefined || (machine.role === 'etcd' && node === undefined);
+  const state = isNoNode && machine.on ? 'ready' : nodeState(machine, node);
+  const tagged = (text: Sentence, tone: 'bad' | 'warn' | 'quiet') => ({
+    state,
+    tag: { text, tone },
+  });
+  const days = Math.round((machine.skewMs ?? 0) / 86_400_000);
+  if (!machine.on && node === undefined) return { state, tag: undefined };
+  if (!machine.on)
+    return tagged(node?.ready === 'True' ? texts.stillReady() : texts.notReady(), 'quiet');
+  if (isCutOff) return tagged(texts.cutOff(), 'bad');
+  if (days > 0) return tagged(texts.clockAhead({ days }), 'bad');
+  if (state === 'notReady') return tagged(texts.notReady(), 'bad');
+  if (state === 'noNode') return tagged(texts.noNode(), 'quiet');
+  if (node?.pressure !== undefined) return tagged(texts[node.pressure](), 'warn');
+  if (node?.unschedulable === true) return tagged(texts.cordoned(), 'warn');
+  if (node?.hasTaint === true && machine.role === 'worker') return tagged(texts.tainted(), 'warn');
+  return { state, tag: undefined };
+}
+
+/** What the state of etcd means for the programs on one machine. */
+export interface EtcdFacts {
+  /** The members that this machine reaches are too few to decide anything. */
+  readonly lacksMajority: boolean;
+  /** The latest term in which a member leads; 0 if none does. */
+  readonly leadingTerm: number;
+}
+
+export function etcdFactsAt(
+  { machines, processesByMachine, faults }: SceneState,
+  machine: string,
+): EtcdFacts {
+  const members = [...machines.values()].flatMap(({ name, role, on }) => {
+    const process =
+      role === 'worker' ? undefined : chipProcess(processesByMachine.get(name), 'etcd');
+    const isVoter = process?.raft != null && process.raft.role !== 'learner';
+    return isVoter ? [{ name, raft: process.raft, runs: on && process.state === 'running' }] : [];
+  });
+  const reached = members.filter(
+    ({ name, runs }) =>
+      runs &&
+      (name === machine ||
+        ![...faults.values()].some(({ rule }) => separates(rule, name, machine))),
+  );
+  // A member that was removed may still have a record, so a known leader settles it.
+  const hasLeader = reached.some(({ raft }) => raft?.role === 'leader');
+  const terms = members.map(({ raft, runs }) => (runs && raft?.role === 'leader' ? raft.term : 0));
+  return {
+    lacksMajority: members.length > 0 && !hasLeader && reached.length <= members.length / 2,
+    leadingTerm: Math.max(0, ...terms),
+  };
+}
+
+export interface PartLook {
+  /** Working is plain, standby grey, starting dashed, and failing red. */
+  readonly tone: 'working' | 'standby' | 'starting' | 'failing';
+  readonly text: Sentence;
+  readonly leads: boolean;
+}
+
+/** The look of a part of the control plane, on a machine that has power. */
+export function partLook(
+  part: Part,
+  process: ProcessRecord | undefined,
+  etcd: EtcdFacts,
+): PartLook {
+  const look = processLook(process, true);
+  const as = (tone: PartLook['tone'], text: Sentence) => ({ tone, text, leads: false });
+  if (look === 'absent') return as('starting', texts.absent());
+  if (look === 'exited') return as('failing', texts.exited({ code: process?.exitCode ?? 0 }));
+  if (look === 'frozen' || look === 'refusing') return as('failing', texts[look]());
+  if (look === 'standby') return as('standby', texts.standby());
+  if (etcd.lacksMajority) {
+    if (part === 'etcd') return as('failing', texts.noMajority());
+    return part === 'kube-apiserver'
+      ? as('failing', texts.noEtcd())
+      : as('standby', texts.cannotWrite());
+  }
+  const raft = process?.raft;
+  if (raft?.role === 'leader' && raft.term < etcd.leadingTerm)
+    return as('failing', texts.deposed());
+  if (look === 'starting')
+    return as('starting', raft?.leader === '' ? texts.noLeader() : texts.starting());
+  return { tone: 'working', text: jobs[part](), leads: look === 'leads' };
+}
