@@ -17,7 +17,8 @@ export interface Member {
   /** When its role, term or leader last changed. */
   readonly sinceMs: number;
   readonly electionTimeoutMs: number;
-  readonly lastIndex: number;
+  /** The end of its log. Undefined while it does not run. */
+  readonly lastIndex: number | undefined;
 }
 
 export function membersOf(snapshot: Snapshot): readonly Member[] {
@@ -27,7 +28,8 @@ export function membersOf(snapshot: Snapshot): readonly Member[] {
     .filter(({ name }) => name === 'etcd')
     .sort((a, b) => ascending(a.machine, b.machine))
     .map(({ machine, state, raft }) => {
-      const change = ofType(snapshot.events(`role/${machine}`), 'etcd.role').at(-1);
+      // A member sends its requests for votes just before it reports its new role.
+      const change = ofType(snapshot.eventsOfInstant(`role/${machine}`), 'etcd.role').at(-1);
       const isOff = machines.some(({ name, on }) => name === machine && !on);
       const isAlive = state === 'running' || state === 'frozen';
       const ownState = isAlive ? state : 'stopped';
@@ -40,7 +42,7 @@ export function membersOf(snapshot: Snapshot): readonly Member[] {
         knowsLeader: change !== undefined && change.data.leader !== '',
         sinceMs: change?.atMs ?? 0,
         electionTimeoutMs: change?.data.electionTimeoutMs ?? 0,
-        lastIndex: raft?.lastIndex ?? 0,
+        lastIndex: isAlive && !isOff ? raft?.lastIndex : undefined,
       };
     });
 }

@@ -17,6 +17,9 @@ export interface RolloutColumn {
   readonly ready: number;
   readonly starting: number;
   readonly failing: number;
+  /** Only in the last column: new pods that are asked for, and old ones that are to go. */
+  readonly planned: number;
+  readonly leaving: number;
 }
 
 export interface RolloutModel {
@@ -108,7 +111,7 @@ export function rolloutModel(
     .filter(({ from, to }) => from !== to)
     .sort((a, b) => a.atMs - b.atMs);
 
-  const counts = { oldReady: 0, oldUnready: 0, ready: 0, starting: 0, failing: 0 };
+  const counts = { oldReady: 0, oldUnready: 0, ready: 0, starting: 0, failing: 0, planned: 0, leaving: 0 };
   const columns: RolloutColumn[] = [{ ...counts }];
   let columnMs = -Infinity;
   for (const { atMs, from, to } of changes) {
@@ -118,6 +121,14 @@ export function rolloutModel(
     if (isNew) columnMs = atMs;
     columns[columns.length - (isNew ? 0 : 1)] = { ...counts };
   }
+  const wantedBy = (some: readonly ReplicaSet[]) =>
+    some.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
+  const wantedNew = wantedBy(current === undefined ? [] : [current]);
+  const wantedOld = wantedBy(sets) - wantedNew;
+  const planned = Math.max(0, wantedNew - counts.ready - counts.starting - counts.failing);
+  const leaving = Math.max(0, counts.oldReady - wantedOld);
+  if (planned + leaving > 0)
+    columns.push({ ...counts, oldReady: counts.oldReady - leaving, planned, leaving });
   const skipped = Math.max(0, columns.length - maxColumns);
   const replicas = deployment.spec.replicas ?? 1;
   const { surge, unavailable } = computeFenceposts(deployment);

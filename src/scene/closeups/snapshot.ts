@@ -124,6 +124,11 @@ export class Snapshot {
     return this.history.log.events(topic, this.atMs, this.last);
   }
 
+  /** As `events`, but with those that follow a step's own event in the same instant. */
+  eventsOfInstant(topic: Topic): readonly TraceEvent[] {
+    return this.history.log.events(topic, this.atMs, Infinity);
+  }
+
   /** The events of scheduler, kubelet and network plugin about this pod, oldest first. */
   eventsOfPod({ metadata }: Pod): readonly TraceEvent[] {
     const key = `${metadata.namespace}/${metadata.name}`;

@@ -12,6 +12,7 @@ import type { KeyStore } from '../key-store.ts';
 import type { SceneStore } from '../scene-store.ts';
 import type { TraceStore } from '../trace-store.ts';
 import {
+  machineThing,
   partThing,
   type Letter,
   type Offer,
@@ -194,17 +195,20 @@ export abstract class Teller {
     return this.told.has(key);
   }
 
-  /** The API server that a program talks to, as its open connections say. */
+  /**
+   * The API server that a program talks to, as its open connections say, or else the load balancer
+   * in front of the API servers.
+   */
   serverOf(machine: string, program: string): Thing | undefined {
-    for (const record of this.context.store.records())
-      if (
-        record.table === 'wire' &&
-        record.from.machine === machine &&
-        record.from.process === program &&
-        record.to.process === 'kube-apiserver'
-      )
-        return partThing(record.to.machine, 'kube-apiserver');
-    return undefined;
+    let balancer: Thing | undefined;
+    for (const record of this.context.store.records()) {
+      if (record.table !== 'wire') continue;
+      const { from, to } = record;
+      if (from.machine !== machine || from.process !== program) continue;
+      if (to.process === 'kube-apiserver') return partThing(to.machine, 'kube-apiserver');
+      if (to.process === 'load-balancer') balancer = machineThing(to.machine);
+    }
+    return balancer;
   }
 
   /** Whether `event` follows from `cause`, a few steps up its chain. */

@@ -58,7 +58,8 @@ export class QuorumLost extends Teller {
     const { key, params } = step.sentence;
     const program = elected.find((each) => each === params['program']);
     if (key === 'quorum.lease' && program !== undefined) return { name: 'lease', program };
-    return step.beat === 'runs-on' ? undefined : { name: 'election' };
+    // What the API server does, and what keeps running, is seen on the map.
+    return step.beat === 'refuses' || step.beat === 'runs-on' ? undefined : { name: 'election' };
   }
 
   override raft(event: TraceEvent, { from, note }: MessageEvent): void {

@@ -49,6 +49,7 @@ const texts = defineTexts('election', {
     ko: '{{total}} 중 {{count}} 실행 중. 리더가 되려면 {{needed}}표',
   },
   logs: { en: 'The end of each log', ko: '각 로그의 끝' },
+  unread: { en: 'out of reach', ko: '알 수 없음' },
   behind: { en: '{{count}} behind', ko: '{{count}}개 뒤처짐' },
 });
 
@@ -270,13 +271,24 @@ function Member({
 
 const logCells = 5;
 
+/** `behind` counts the entries that the log lacks. It is undefined for a log that nobody can read. */
+function LogEnd({ behind }: { readonly behind: number | undefined }) {
+  const say = useSay();
+  if (behind !== undefined && behind < logCells)
+    return Array.from({ length: logCells }, (_, at) => (
+      <i key={at} data-has={at < logCells - behind} />
+    ));
+  const text = behind === undefined ? texts.unread() : texts.behind({ count: behind });
+  return <span className={parts.faint}>{say(text)}</span>;
+}
+
 export function Election({ model }: { readonly model: ElectionModel }) {
   const say = useSay();
   const { ref, width } = useWidthInEm<HTMLDivElement>(34);
   const { members, needed } = model;
   const circle = layOutMembers(members.length, width);
   const { counted, total, title, verdict } = tallyOf(model);
-  const newest = Math.max(...members.map(({ lastIndex }) => lastIndex));
+  const newest = Math.max(...members.map(({ lastIndex = 0 }) => lastIndex));
   const size = { height: `${circle.height}em`, '--ring-size': `${2 * circle.radius}em` };
   return (
     <div className={css.election}>
@@ -302,15 +314,7 @@ export function Election({ model }: { readonly model: ElectionModel }) {
         {members.map(({ machine, name, lastIndex }) => (
           <p key={machine}>
             <b>{name}</b>
-            {newest - lastIndex >= logCells ? (
-              <span className={parts.faint}>
-                {say(texts.behind({ count: newest - lastIndex }))}
-              </span>
-            ) : (
-              Array.from({ length: logCells }, (_, at) => (
-                <i key={at} data-has={at < logCells - (newest - lastIndex)} />
-              ))
-            )}
+            <LogEnd behind={lastIndex === undefined ? undefined : newest - lastIndex} />
           </p>
         ))}
       </div>

@@ -11,6 +11,8 @@ const kindTexts = defineTexts('rollout.kind', {
   ready: { en: 'new, ready', ko: '새 버전, 준비됨' },
   oldUnready: { en: 'old, not ready', ko: '이전 버전, 준비 안 됨' },
   starting: { en: 'new, starting', ko: '새 버전, 시작 중' },
+  planned: { en: 'new, asked for', ko: '새 버전, 요청됨' },
+  leaving: { en: 'old, to be removed', ko: '이전 버전, 삭제 예정' },
   failing: { en: 'new, failing', ko: '새 버전, 실패' },
 });
 
@@ -28,7 +30,7 @@ const texts = defineTexts('rollout', {
 });
 
 /** From the bottom up. Ready pods come first, so that the lower limit can be read off. */
-const kinds = ['oldReady', 'ready', 'oldUnready', 'starting', 'failing'] as const;
+const kinds = ['oldReady', 'ready', 'leaving', 'oldUnready', 'starting', 'failing', 'planned'] as const;
 /** With more pods, a column has one block for each kind instead of one for each pod. */
 const maxTiles = 9;
 const minColumns = 8;

@@ -60,7 +60,7 @@ export function Write({ model }: { readonly model: WriteModel }) {
   const total = members.length;
   const count = members.filter(({ hasEntry }) => hasEntry).length;
   let verdict = [texts.minority({ count, total }), texts.needs({ needed })];
-  if (isCommitted) verdict = [texts.majority({ count, total }), texts.counts()];
+  if (isCommitted) verdict = [texts.majority({ count: needed, total }), texts.counts()];
   if (isCommitted && total === 1) verdict = [texts.alone(), texts.aloneWhy()];
   return (
     <div className={css.write} data-many={total > 3}>

@@ -79,7 +79,7 @@ export const WireLayer = memo(function WireLayer() {
       aria-label={t('canvas.network')}
       role="img"
     >
-      {lines.map(({ from, to, path, points }) => {
+      {lines.map(({ from, to, path, points, isQuiet }) => {
         const id = named.get(pair(from, to));
         const fault = from === to ? undefined : faultBetween(faults.values(), from, to);
         const isOff = machines.get(from)?.on === false || machines.get(to)?.on === false;
@@ -91,6 +91,7 @@ export const WireLayer = memo(function WireLayer() {
             data-thing={id}
             data-fault={fault?.rule.kind}
             data-off={isOff}
+            data-quiet={isQuiet === true && fault === undefined}
             data-chosen={selected !== undefined && selected === id}
           >
             <path d={path} />

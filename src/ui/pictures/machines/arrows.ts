@@ -83,7 +83,9 @@ export function routeOf(layout: Layout, from: End, to: End, order = 0): readonly
   if (rows.every((row) => row === 0)) {
     const isOfEtcd = from.program === 'etcd' || to.program === 'etcd';
     const isAbove = isOfEtcd && from.box.face !== 'wide' && !layout.isPhone;
-    return [join(from, to, isAbove ? -16 - 7 * Math.min(order, 2) : upper)];
+    // A short arrow rises higher, so that its label does not cover it.
+    const height = from.box === to.box ? 26 : 16 + 7 * Math.min(order, 2);
+    return [join(from, to, isAbove ? -height : upper)];
   }
   // Registries and visitors stand below the workers.
   const below = [from, to].find(({ box }) => box.y > gap.y + gap.h && box.row < 0);

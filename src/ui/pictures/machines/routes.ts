@@ -12,6 +12,8 @@ export interface Line {
   readonly path: string;
   /** Where a dot goes that takes this wire. */
   readonly points: readonly Point[];
+  /** It is drawn only while it has a fault or is pointed at, which keeps the map calm. */
+  readonly isQuiet?: boolean;
 }
 
 const rowsOf = (layout: Layout, row: number) =>
@@ -48,8 +50,9 @@ export function wiresOf(layout: Layout): readonly Line[] {
     row.forEach((box, at) => {
       const before = row[at - 1];
       const { y } = center(box);
-      if (before !== undefined)
-        lines.push(straight(before.name, box.name, { x: before.x + before.w, y }, { x: box.x, y }));
+      if (before === undefined) return;
+      const line = straight(before.name, box.name, { x: before.x + before.w, y }, { x: box.x, y });
+      lines.push({ ...line, isQuiet: before.role !== 'etcd' && box.role !== 'etcd' });
     });
   // Rows further down hang on the row above.
   for (let row = 2; !hasCells && rowsOf(layout, row).length > 0; row += 1)
@@ -67,7 +70,8 @@ export function wiresOf(layout: Layout): readonly Line[] {
   for (const box of side.filter((each) => each !== balancer)) {
     // Visitors and images reach the workers directly, never through the control plane.
     if (box.role !== 'client') {
-      if (!hasCells) for (const worker of lowest) lines.push(curve(box, worker));
+      const isQuiet = box.role === 'registry';
+      if (!hasCells) for (const worker of lowest) lines.push({ ...curve(box, worker), isQuiet });
     } else if (balancer !== undefined)
       lines.push(straight(balancer.name, box.name, center(balancer), center(box)));
     else lines.push(curve(first, box));
