@@ -54,7 +54,7 @@ const rooms = {
 };
 
 /** The floors of ui/, from the bottom up. A floor imports only those below it. */
-const floors = ['design', 'store', 'pictures', 'panels', 'app'];
+const floors = ['design', 'store', 'pictures', 'figures', 'panels', 'app'];
 
 const rule = (name, from, to) => ({ name, severity: 'error', from, to });
 

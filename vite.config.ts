@@ -52,8 +52,11 @@ export default defineConfig({
     sourcemap: false,
     rolldownOptions: {
       checks: { pluginTimings: false },
-      // The first paint needs one script instead of two dozen.
-      output: { codeSplitting: { groups: [{ name: 'page', tags: ['$initial'] }] } },
+      input: ['index.html', 'figure.html'],
+      // The first paint needs the page's own script and one that figures share, not two dozen.
+      output: {
+        codeSplitting: { groups: [{ name: 'page', tags: ['$initial'], entriesAware: true }] },
+      },
     },
     // Monaco, loaded when the editor is first touched.
     chunkSizeWarningLimit: 3000,

@@ -18,7 +18,7 @@ test('three scenes in an article play, obey its script, and leave its focus, scr
   const folder = mkdtempSync(join(tmpdir(), 'article-'));
   writeFileSync(
     join(folder, 'index.html'),
-    readFileSync('public/article.html', 'utf8').replace('./embed.js', `${baseURL}/embed.js`),
+    readFileSync('e2e/scenes.html', 'utf8').replace('./embed.js', `${baseURL}/embed.js`),
   );
   await page.goto(pathToFileURL(join(folder, 'index.html')).href);
   rmSync(folder, { recursive: true });

@@ -101,8 +101,7 @@ test('three scenes in an article play, pause off-screen, and leave its focus and
   const listen = `<script>var states = {}; addEventListener('state', (event) => (states[event.target.id] = event.detail), true)</script>`;
   writeFileSync(
     file,
-    readFileSync('public/article.html', 'utf8').replace('./embed.js', `${baseURL}/embed.js`) +
-      listen,
+    readFileSync('e2e/scenes.html', 'utf8').replace('./embed.js', `${baseURL}/embed.js`) + listen,
   );
   await call('/url', { url: pathToFileURL(file).href });
   const place = '[document.activeElement.id, scrollY]';

@@ -1,7 +1,7 @@
 // Records the scenes that the page paints first: clusters a minute after their start, as the worker
 // will have them too.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import type { Run } from '#actions/run.ts';
+import type { PresetName, Run } from '#actions/run.ts';
 import { LiveRun } from '#session/live-run.ts';
 import { openCluster } from '#session/open-cluster.ts';
 import { newRun, openingMs, type Opening } from '#session/opening.ts';
@@ -11,8 +11,8 @@ const file = {
   name: 'shop.yaml',
   text: readFileSync('src/ui/panels/editor/examples/shop.yaml', 'utf8'),
 };
-const shop: Run = {
-  ...newRun('default'),
+const shopOn = (preset: PresetName): Run => ({
+  ...newRun(preset),
   inputs: [
     {
       atMs: 40_000,
@@ -23,10 +23,15 @@ const shop: Run = {
       command: { do: 'traffic', name: 'web.shop', target: 'web.shop:80', ratePerSecond: 5 },
     },
   ],
-};
+});
 
-/** The first visit, and the most used presets. The others show their boot progress instead. */
-const recorded = { shop, default: newRun('default'), ha: newRun('ha') };
+/** The first visits, and the most used presets. The others show their boot progress instead. */
+const recorded = {
+  shop: shopOn('ha'),
+  'phone-shop': shopOn('default'),
+  default: newRun('default'),
+  ha: newRun('ha'),
+};
 const folder = 'src/ui/generated/openings';
 mkdirSync(folder, { recursive: true });
 for (const [name, run] of Object.entries(recorded)) {

@@ -17,6 +17,8 @@ export type Topic =
   | `pulls/${string}`
   /** The signals that the runtime sent to the containers of the pod with this uid. */
   | `signals/${string}`
+  /** The routine probes that the pod with this uid has passed. */
+  | `probes/${string}`
   /** kube-proxy's rules for the Service `namespace/name`. */
   | `rules/${string}`
   | 'traffic'
@@ -48,6 +50,8 @@ export class EventLog {
         return this.add(`pulls/${event.machine}`, event);
       case 'containerd.stopping':
         return this.add(`signals/${data.podUid}`, event);
+      case 'prober.passed':
+        return this.add(`probes/${data.uid}`, event);
       case 'kube-proxy.rules':
         for (const service of new Set(data.changes.map((port) => port.replace(/:.*/, ''))))
           this.add(`rules/${service}`, event, maxEvents.rules);

@@ -17,6 +17,8 @@ export interface LifeSpan {
 
 export interface LifeContainer extends ContainerInterior {
   readonly spans: readonly LifeSpan[];
+  /** Its program is frozen, though the runtime lists it as running. */
+  readonly hangs: boolean;
 }
 
 /** The end of a pod that is being deleted. */
@@ -98,9 +100,20 @@ export function lifeModel(snapshot: Snapshot, subject: SubjectOf<'life'>): LifeM
     (container) => snapshot.containerHistory(uid, container),
   );
   const events = snapshot.eventsOfPod(pod);
+  const passed = ofType(snapshot.events(`probes/${uid}`), 'prober.passed');
+  const frozen = snapshot
+    .records('process')
+    .filter(({ state, machine }) => state === 'frozen' && machine === pod.spec?.nodeName);
   const containers = interior.containers.map((container) => ({
     ...container,
     spans: spansOf(events, container.name),
+    hangs: frozen.some((process) => process.name === `${container.name}/${name}`),
+    probes: [
+      ...container.probes,
+      ...passed
+        .filter(({ data }) => data.container === container.name)
+        .map(({ atMs, data }) => ({ atMs, probe: data.probe, success: true, output: '' })),
+    ],
   }));
   const termination = terminationOf(snapshot, subject.pod, pod);
   const nowMs = snapshot.atMs;

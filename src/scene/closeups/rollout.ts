@@ -111,7 +111,15 @@ export function rolloutModel(
     .filter(({ from, to }) => from !== to)
     .sort((a, b) => a.atMs - b.atMs);
 
-  const counts = { oldReady: 0, oldUnready: 0, ready: 0, starting: 0, failing: 0, planned: 0, leaving: 0 };
+  const counts = {
+    oldReady: 0,
+    oldUnready: 0,
+    ready: 0,
+    starting: 0,
+    failing: 0,
+    planned: 0,
+    leaving: 0,
+  };
   const columns: RolloutColumn[] = [{ ...counts }];
   let columnMs = -Infinity;
   for (const { atMs, from, to } of changes) {

@@ -1,7 +1,7 @@
 // From 900 px: the cluster fills the window. The card or Files stands at its left and the tools
 // below it, and they leave it room.
 import { useLayoutEffect, useRef, useState } from 'react';
-import { PanelLeftClose, PanelLeftOpen } from 'lucide-react';
+import { PanelLeftClose, PanelLeftOpen, Power } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { Picture } from '../pictures/Picture.tsx';
 import { IconButton } from '../design/Button.tsx';
@@ -31,6 +31,8 @@ const minPictureWidth = 540;
 const sideBySideWidth = 1080;
 /** The height of a story's panel that has no close-up, and so stands above the map. */
 const headingHeight = 156;
+/** The first visit's hint stands above the map. */
+const hintHeight = 44;
 /** On a projector everything is this much larger. */
 const projectorZoom = 1.25;
 /** The picture's own tools stand below it. */
@@ -155,7 +157,9 @@ function Desk() {
   // Apps pans, so it makes way in any room.
   const makesWay = isInspecting && (isApps || room.width - inspectorWidth >= minPictureWidth);
   const isCovered = panel === 'large' && room.width < sideBySideWidth;
-  const clear = clearanceOf(room, isCovered ? undefined : panel, makesWay);
+  const hasHint = cardName === 'welcome' && !isApps;
+  const below = { ...room, top: room.top + (hasHint ? hintHeight : 0) };
+  const clear = clearanceOf(below, isCovered ? undefined : panel, makesWay);
   const card = (
     <div className={css.side}>
       <aside className={css.card} data-card={cardName}>
@@ -169,6 +173,7 @@ function Desk() {
     <div className={css.picture} ref={picturePane}>
       {folded && mayHaveCard && <Fold />}
       {isCovered && <MachineStrip />}
+      {hasHint && !isInspecting && <PlugHint />}
       <div className={css.story} style={{ marginLeft: storyLeft }}>
         <StoryPanel controls="bar" />
       </div>
@@ -230,6 +235,15 @@ function Desk() {
         {panel === undefined && <TimeBar />}
       </div>
     </div>
+  );
+}
+
+function PlugHint() {
+  const { t } = useTranslation('page');
+  return (
+    <p className={css.plugHint}>
+      <Power size={15} aria-hidden="true" /> <b>{t('welcome.plug')}</b> {t('welcome.undo')}
+    </p>
   );
 }
 

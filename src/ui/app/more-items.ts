@@ -3,6 +3,7 @@ import { maxPageNodes, newRun, openingMs } from '#session/opening.ts';
 import { t } from 'i18next';
 import { presetNames } from '#actions/run.ts';
 import type { MenuItem, MenuItems } from '../design/Menu.tsx';
+import { isShop, startEmpty } from '../store/first-visit.ts';
 import { goBack, wayBackText } from '../store/kept/open-cluster.ts';
 import { isInExam, isWithoutPicture } from '../store/lesson-state.ts';
 import { continueFromCopy, softwareMenu, switchCluster } from '../store/switch-cluster.ts';
@@ -97,6 +98,7 @@ export function moreItems(page: Page, isPhone: boolean): MenuItems {
       run: () => page.errors.catch(continueFromCopy(page)),
     },
     listsMachines && { label: t('top.machines', { ns: 'page' }), items: machines },
+    isShop(run) && { label: t('top.empty', { ns: 'page' }), run: () => startEmpty(page) },
     { label: t('top.cluster', { ns: 'page' }), items: presets },
     { label: t('size.title'), items: sizes },
     softwareMenu(page, 'proxyMode'),

@@ -1,7 +1,8 @@
 // Starts the ordinary page: it opens the first cluster, and listens to the window. An embed and a
 // page on a real cluster start in their own folders.
 import { t } from 'i18next';
-import { shop, startsEmpty } from '../store/first-visit.ts';
+import { isWide } from '../design/wide.ts';
+import { loadPhoneShop, shop, startsEmpty } from '../store/first-visit.ts';
 import { importCluster } from '../panels/clusters/cluster-file.ts';
 import { watchRunLinks, openingRun } from '../store/opening.ts';
 import { installServiceWorker } from '../store/offline.ts';
@@ -48,9 +49,9 @@ async function openFirstCluster(page: Page, texts: Promise<void>): Promise<void>
   if (await returnToWork(page, texts)) return;
   // A reader who comes with a real kubectl brings their own application.
   if (!page.address.namesCluster && !startsEmpty(page) && !page.apiProxy.isPresent()) {
-    showOpening(page, shop);
-    if (page.address.view === undefined) page.apps.showPicture('apps');
-    return startRun(page, shop.run, { untilMs: shop.nowMs });
+    const first = isWide() ? shop : await loadPhoneShop();
+    showOpening(page, first);
+    return startRun(page, first.run, { untilMs: first.nowMs });
   }
   if (options.untilMs === undefined) page.errors.catch(showFirstScene(page, run));
   if (!page.address.namesScene) return startRun(page, run, options);

@@ -153,7 +153,6 @@ export async function applyYaml(
   return accepted?.event;
 }
 
-/** Switches a machine on or off. */
 /** The power button of the map. The reader watches their cluster, and is only offered the story. */
 export function switchPower(page: Page, machine: string, on: boolean): void {
   const offer = (accepted: Accepted | undefined) =>
@@ -161,6 +160,12 @@ export function switchPower(page: Page, machine: string, on: boolean): void {
   page.errors.catch(send(page, { do: 'power', machine, on }).then(offer));
 }
 
+/** Does several things at once, and tells the story of the last. */
+export async function injectAll(page: Page, commands: readonly Command[]): Promise<void> {
+  await Promise.all(commands.map((each) => send(page, each, undefined, each === commands.at(-1))));
+}
+
+/** Switches a machine on or off. */
 export const power = (page: Page, machine: string, on: boolean) =>
   inject(page, { do: 'power', machine, on });
 const signalNames = { kill: 'KILL', freeze: 'STOP', thaw: 'CONT' };

@@ -35,6 +35,8 @@ export type SceneEvent =
       readonly step: number;
       readonly atMs: number;
     }
+  /** Only from a figure: the height that it needs, in CSS pixels. */
+  | { readonly event: 'size'; readonly height: number }
   | { readonly event: 'error'; readonly message: string };
 
 /**

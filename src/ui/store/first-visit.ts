@@ -11,6 +11,11 @@ const emptyKey = 'terrarium.starts-empty';
 /** The cluster of a first visit, as the build recorded it. */
 export const shop = recorded as unknown as Opening;
 
+/** A phone has room for one master only. */
+export async function loadPhoneShop(): Promise<Opening> {
+  return (await import('../generated/openings/phone-shop.json')).default as unknown as Opening;
+}
+
 /** Whether the reader has ever chosen "Start empty" on this device. */
 export const startsEmpty = (page: Page): boolean => page.device.read(emptyKey) !== undefined;
 

@@ -128,6 +128,13 @@ export type KubeletEvent =
       readonly output: string;
       /** the verdict changed (after thresholds) */ readonly changed: boolean;
     }
+  /** A probe that passed and changed nothing. It is no part of the pod's history. */
+  | {
+      readonly type: 'prober.passed';
+      readonly uid: string;
+      readonly container: string;
+      readonly probe: 'liveness' | 'readiness';
+    }
   /** A status that the kubelet has worked out; it is patched to the API server next. */
   | {
       readonly type: 'kubelet.status';

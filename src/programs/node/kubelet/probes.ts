@@ -155,6 +155,13 @@ export class PodProbes {
       const changed = this.#note(container, kind, probe, current, attempt, run);
       if (changed || !attempt.success || kind === 'startup')
         this.#emit(container, kind, attempt, changed);
+      else
+        host.trace.emit<KubeletEvent>({
+          type: 'prober.passed',
+          uid: this.#target.uid,
+          container: container.name,
+          probe: kind,
+        });
       if (changed) {
         this.version++;
         this.#target.onVerdict();

@@ -1,5 +1,6 @@
 // `<terrarium-scene>`: built into `embed.js`, the only code that runs in the article. It wraps an
 // iframe (docs/embedding.md).
+import { settingNames } from '../../figures/setting-names.ts';
 import type { SceneCommand, SceneEvent } from '../../store/embed-messages.ts';
 
 /**
@@ -24,6 +25,8 @@ const parameters = [
   'autoplay',
   'heading',
   'view',
+  'figure',
+  ...settingNames,
 ];
 
 const styles = new CSSStyleSheet();
@@ -32,6 +35,8 @@ styles.replaceSync(`
   :host([controls='none']) { height: 520px; }
   :host([lesson]) { height: 760px; }
   :host([controls*='terminal']), :host([controls*='yaml']) { height: 860px; }
+  :host([figure]) { height: auto; }
+  :host([figure]) iframe { height: 480px; border: 0; border-radius: 0; }
   :host([hidden]) { display: none; }
   iframe { display: block; box-sizing: border-box; width: 100%; height: 100%; border: 1px solid #8884; border-radius: 16px; }
 `);
@@ -97,7 +102,9 @@ export class TerrariumScene extends HTMLElement {
   }
 
   #address(): string {
-    const url = new URL('?embed=v1', pageUrl);
+    const isFigure = this.hasAttribute('figure');
+    const url = new URL(isFigure ? 'figure.html' : '?embed=v1', pageUrl);
+    if (isFigure) url.searchParams.set('theme', this.#figureTheme());
     for (const name of parameters)
       if (this.hasAttribute(name)) url.searchParams.set(name, this.getAttribute(name) ?? '');
     const language = this.closest('[lang]')?.getAttribute('lang');
@@ -110,6 +117,13 @@ export class TerrariumScene extends HTMLElement {
     return url.href;
   }
 
+  /** A figure stands on the article's own background, which is dark if its text is light. */
+  #figureTheme(): string {
+    const [red = 0, green = 0, blue = 0] = getComputedStyle(this).color.match(/[\d.]+/g) ?? [];
+    const isTextLight = Number(red) + Number(green) + Number(blue) > 3 * 128;
+    return this.getAttribute('theme') ?? (isTextLight ? 'dark' : 'light');
+  }
+
   /** Always a new iframe: changing `src` would add to the article's history. */
   #load(): void {
     this.#pending ??= [];
@@ -118,6 +132,8 @@ export class TerrariumScene extends HTMLElement {
       title: this.title || 'Terrarium',
       src: this.#address(),
     });
+    // A frame is transparent only if both documents have the same colour scheme.
+    if (this.hasAttribute('figure')) this.#frame.style.colorScheme = this.#figureTheme();
     this.#root.replaceChildren(this.#frame);
   }
 
@@ -135,6 +151,7 @@ export class TerrariumScene extends HTMLElement {
   }: MessageEvent<(SceneEvent & { readonly terrarium: unknown }) | null>): void => {
     if (source !== this.#frame?.contentWindow || origin !== pageUrl.origin || data?.terrarium !== 1)
       return;
+    if (data.event === 'size') this.#frame.style.height = `${data.height}px`;
     if (data.event === 'ready') {
       const pending = this.#pending ?? [];
       this.#pending = undefined;

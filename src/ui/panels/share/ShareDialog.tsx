@@ -3,6 +3,8 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Run } from '#actions/run.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
+import type { CloseUpName } from '#scene/closeups/subject.ts';
+import { subjectOf } from '#scene/closeups/subject-of.ts';
 import { encodeLink } from '#session/encode-link.ts';
 import { decodeLink } from '#session/link.ts';
 import { Button } from '../../design/Button.tsx';
@@ -11,6 +13,7 @@ import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { DialogTabs } from '../../design/DialogTabs.tsx';
 import { clock } from '../../i18n/format.ts';
 import { findRelease } from '../../store/releases.ts';
+import { recordOf } from '../../store/scene-store.ts';
 import { savedCluster } from '../../store/kept/saved-cluster.ts';
 import { exportCluster } from '../clusters/cluster-file.ts';
 import { Carried } from './Carried.tsx';
@@ -99,6 +102,13 @@ function AsFile({ run, momentMs }: Shared) {
   );
 }
 
+/** The name of the close-up that is shown: in a story, enlarged, or in the inspector. */
+function openCloseUp({ story, apps, view, scene }: Page): CloseUpName | undefined {
+  const record = view.state.selected && recordOf(scene.state, view.state.selected);
+  const ofSelection = record ? subjectOf(record) : undefined;
+  return (story.state.told?.closeUp ?? apps.state.closeUp ?? ofSelection)?.name;
+}
+
 function Ways({ packed, momentMs, step }: Shared) {
   const page = usePage();
   const { t } = useTranslation('panels');
@@ -110,9 +120,11 @@ function Ways({ packed, momentMs, step }: Shared) {
   );
   const embedUrl = pinnedUrl ?? page.address.pageUrl;
   const scene = `?embed=v1#run=${packed}`;
-  const iframe = `<iframe src="${embedUrl}${scene}" title="Terrarium" width="100%" height="660" loading="lazy" style="border:0"></iframe>`;
-  const element = `<script src="${embedUrl}embed.js" defer></script><terrarium-scene moment="${packed}"></terrarium-scene>`;
-  const preview = <Preview src={page.address.pageUrl + scene} width={700} height={660} />;
+  const iframe = `<iframe src="${embedUrl}${scene}" title="Terrarium" width="100%" height="720" loading="lazy" style="border:0"></iframe>`;
+  const script = `<script src="${embedUrl}embed.js" defer></script>`;
+  const closeUp = openCloseUp(page);
+  const element = `${script}<terrarium-scene moment="${packed}"></terrarium-scene>`;
+  const preview = <Preview src={page.address.pageUrl + scene} width={700} height={720} />;
   const link = (
     <>
       {preview}
@@ -134,6 +146,14 @@ function Ways({ packed, momentMs, step }: Shared) {
         about={t('share.elementAbout')}
         text={element}
       />
+      {closeUp !== undefined && (
+        <Copyable
+          id="figure"
+          name={t('share.figure')}
+          about={t('share.figureAbout')}
+          text={`${script}<terrarium-scene figure="${closeUp}"></terrarium-scene>`}
+        />
+      )}
     </>
   );
   return (

@@ -1,11 +1,13 @@
-// Ready disasters: one click prepares a cluster with traffic, breaks one thing, and tells what
-// follows.
+// What can be broken: first in the cluster that is shown, then in clusters that are prepared for it.
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { disasters } from '#scene/story/disasters.ts';
 import { DialogFrame } from '../../design/DialogFrame.tsx';
 import { useSay } from '../../i18n/say.ts';
+import { injectAll } from '../../store/actions.ts';
 import { startDisaster } from '../../store/disaster.ts';
 import { usePage } from '../../store/use-page.ts';
+import { ownFaults, type OwnFault } from './own-faults.ts';
 import css from './story.module.css';
 
 export function BreakMenu() {
@@ -23,19 +25,61 @@ export function BreakMenu() {
   );
 }
 
+/** A small picture has room for this many machines in a row. */
+const maxDrawn = 5;
+
+/** The masters above the workers, with the machines that the fault hits marked. */
+function FaultPicture({ fault }: { readonly fault: OwnFault }) {
+  const machines = [...usePage().scene.state.machines.values()];
+  const rowOf = (...roles: readonly string[]) => {
+    const row = machines.filter(({ role }) => roles.includes(role));
+    const hit = row.findLastIndex(({ name }) => fault.machines.includes(name));
+    const first = Math.max(0, hit + 1 - maxDrawn);
+    return row.slice(first, first + maxDrawn);
+  };
+  return (
+    <span className={css.faultPicture} data-fault={fault.id} aria-hidden="true">
+      {[rowOf('master', 'etcd'), rowOf('worker')].map((row, at) => (
+        <span key={at}>
+          {row.map(({ name, on }) => (
+            <i key={name} data-on={on} data-hit={fault.machines.includes(name)} />
+          ))}
+        </span>
+      ))}
+    </span>
+  );
+}
+
 export function BreakList() {
   const page = usePage();
   const { t } = useTranslation('page');
   const say = useSay();
+  // The list stays as it was opened, so that nothing moves under the pointer.
+  const [faults] = useState(() => ownFaults([...page.scene.records()]));
+  const inject = ({ commands }: OwnFault) => {
+    page.view.closeDialog();
+    page.errors.catch(injectAll(page, commands));
+  };
   return (
     <div className={css.disasters}>
+      <h3>{t('break.here')}</h3>
       <ul>
+        {faults.map((fault) => (
+          <li key={fault.id}>
+            <button type="button" onClick={() => inject(fault)} data-own-fault={fault.id}>
+              <FaultPicture fault={fault} />
+              {say(fault.title)}
+            </button>
+          </li>
+        ))}
         <li>
           <button type="button" onClick={() => page.view.openDialog('drills')}>
             {t('break.drills')}
           </button>
         </li>
       </ul>
+      <p className={css.text}>{t('break.own')}</p>
+      <h3>{t('break.prepared')}</h3>
       <p className={css.text}>{t('break.text')}</p>
       <ul>
         {disasters.map((disaster) => (
@@ -50,7 +94,6 @@ export function BreakList() {
           </li>
         ))}
       </ul>
-      <p className={css.text}>{t('break.own')}</p>
     </div>
   );
 }

@@ -1,56 +1,51 @@
-// The first visit: what this is, and three ways to begin.
+// The first visit: what this is, and two ways to begin.
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../design/Button.tsx';
-import { isShop, startEmpty } from '../../store/first-visit.ts';
+import { useIsWide } from '../../design/wide.ts';
+import { isShop } from '../../store/first-visit.ts';
 import { showWhatApplyDoes } from './first-story.ts';
-import { useRun, usePage } from '../../store/use-page.ts';
+import { useRun, usePage, useSettings } from '../../store/use-page.ts';
 import css from './story.module.css';
 
 export function Welcome() {
   const page = usePage();
   const { t } = useTranslation('page');
-  const hasShop = useRun(({ run }) => isShop(run));
+  const isWide = useIsWide();
+  const isKorean = useSettings(({ language }) => language === 'ko');
+  const text = useRun(({ run }) => {
+    if (!isShop(run)) return 'welcome.textEmpty';
+    return run?.preset === 'ha' ? 'welcome.text' : 'welcome.textAlone';
+  });
   return (
     <div className={css.card} data-welcome>
       <h1 className={css.headline}>{t('welcome.title')}</h1>
-      <p className={css.text}>{t('welcome.text')}</p>
+      <p className={css.text}>{t(text)}</p>
       <div className={css.choices}>
         <Button
           kind="primary"
-          className={css.choice}
-          onClick={() => page.errors.catch(showWhatApplyDoes(page))}
-          data-choice="apply"
-        >
-          {t('welcome.apply')} <small>{t('welcome.minute')}</small>
-        </Button>
-        <Button
           className={css.choice}
           onClick={() => page.view.setCard('lessons')}
           data-choice="lessons"
         >
           {t('welcome.lessons')}
         </Button>
-        <div className={css.quietRow}>
-          <button
-            type="button"
-            className={css.quiet}
-            onClick={() => page.view.setCard('play')}
-            data-choice="play"
-          >
-            {t('welcome.play')}
-          </button>
-          {hasShop && (
-            <button
-              type="button"
-              className={css.quiet}
-              onClick={() => startEmpty(page)}
-              data-choice="empty"
-            >
-              {t('card.startEmpty', { ns: 'apps' })}
-            </button>
-          )}
-        </div>
+        <Button
+          className={css.choice}
+          onClick={() => page.errors.catch(showWhatApplyDoes(page))}
+          data-choice="apply"
+        >
+          {t('welcome.apply')} <small>{t('welcome.minute')}</small>
+        </Button>
       </div>
+      <p className={css.aside}>
+        {isWide && (
+          <>
+            {t('welcome.drop')}
+            <br />
+          </>
+        )}
+        <a href={isKorean ? 'article-ko.html' : 'article.html'}>{t('welcome.article')}</a>
+      </p>
     </div>
   );
 }

@@ -24,6 +24,7 @@ const texts = defineTexts('life', {
   startup: { en: 'Started?', ko: '시작했나?' },
   readiness: { en: 'Ready?', ko: '준비됐나?' },
   liveness: { en: 'Alive?', ko: '살아 있나?' },
+  hangs: { en: 'hangs', ko: '멈춤' },
   probe: { en: '{{kind}} probe', ko: '{{kind}} 프로브' },
   results: {
     en: '{{what}}: {{passed}} passed, {{failed}} failed',
@@ -64,6 +65,7 @@ function ContainerRows({
           <>
             {name}
             {note && <span>{say(note)}</span>}
+            {container.hangs && <span className={parts.bad}>{say(texts.hangs())}</span>}
           </>
         }
       >

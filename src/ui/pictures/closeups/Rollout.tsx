@@ -30,7 +30,15 @@ const texts = defineTexts('rollout', {
 });
 
 /** From the bottom up. Ready pods come first, so that the lower limit can be read off. */
-const kinds = ['oldReady', 'ready', 'leaving', 'oldUnready', 'starting', 'failing', 'planned'] as const;
+const kinds = [
+  'oldReady',
+  'ready',
+  'leaving',
+  'oldUnready',
+  'starting',
+  'failing',
+  'planned',
+] as const;
 /** With more pods, a column has one block for each kind instead of one for each pod. */
 const maxTiles = 9;
 const minColumns = 8;

@@ -1,17 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { MachineRecord } from '#scene/records.ts';
-import {
-  designed,
-  fittingZoom,
-  layoutMachines,
-  partRect,
-  parts,
-  type Layout,
-  type Rect,
-} from './layout.ts';
+import { endOf, routeOf } from './arrows.ts';
+import { designed, fittingZoom, layoutMachines, partRect, parts, type Rect } from './layout.ts';
 import { shortPod } from '#scene/story/names.ts';
 import { gridFor, slotAt, slotRect } from './pod-grid.ts';
-import { along, cutLines, letterWay, packetLegs, portOf, wiresOf } from './routes.ts';
+import { along, cutLines, packetLegs, wiresOf } from './routes.ts';
 
 const one = (name: string, role: MachineRecord['role'], slot: number): MachineRecord => ({
   table: 'machine',
@@ -77,18 +70,12 @@ describe('places of machines', () => {
         }
       });
 
-  test('in a window of 1440x900, three workers stand as they were drawn, at their full size', () => {
-    const room = { width: 1016, height: 630 };
+  test('in a window of 1440x900 the cluster has its full size, and workers stand below masters', () => {
+    const room = { width: 1020, height: 640 };
     expect(fittingZoom(room)).toBe(1);
-    for (const masters of [1, 3]) {
-      const { boxes, width, height } = layoutMachines(machines(masters, 3), room);
-      expect({ width, height: Math.round(height) }).toEqual({
-        width: designed.width,
-        height: expect.closeTo(designed.height, -1) as number,
-      });
-      expect(boxes.get('w2')).toMatchObject({ w: 318 });
-      expect(boxes.get('m1')).toMatchObject({ w: masters === 1 ? 698 : 318, y: 0 });
-    }
+    const { boxes } = layoutMachines(machines(3, 3), room);
+    expect(boxes.get('m2')).toMatchObject({ face: 'quad', x: boxes.get('w2')?.x, y: 0 });
+    expect(boxes.get('w2')?.w).toBeGreaterThan(300);
   });
 
   test('a machine stands where it stood when another loses power or a registry takes part', () => {
@@ -111,32 +98,27 @@ describe('places of machines', () => {
     );
   });
 
-  for (const isGrown of [false, true])
-    test(`parts of a master overlap neither each other nor its pods${isGrown ? ', also when etcd has grown' : ''}`, () => {
-      for (const [masters, members] of [[1], [3], [7], [3, 3]] as const) {
-        const box = layoutMachines(machines(masters, 3, members)).boxes.get('m1');
-        if (box?.podArea === undefined) throw new Error('no master');
-        const pods = { ...box.podArea, x: box.podArea.x - box.x, y: box.podArea.y - box.y };
-        const rects = parts.flatMap(
-          (part) => partRect(box, part, isGrown && masters > 1, members === undefined) ?? [],
-        );
-        expect(rects.length).toBe(members === undefined ? 4 : 3);
-        for (const [at, rect] of rects.entries()) {
-          expect(apart(rect, pods)).toBe(true);
-          expect(rect.h).toBeGreaterThan(24);
-          for (const other of rects.slice(at + 1)) expect(apart(rect, other)).toBe(true);
-        }
+  test('parts of a master overlap neither each other nor its pods', () => {
+    for (const [masters, members] of [[1], [3], [7], [3, 3]] as const) {
+      const layout = layoutMachines(machines(masters, 3, members), designed, {
+        hasMasterPods: true,
+      });
+      const box = layout.boxes.get('m1');
+      if (box?.podArea === undefined) throw new Error('no master');
+      const pods = { ...box.podArea, x: box.podArea.x - box.x, y: box.podArea.y - box.y };
+      const rects = parts.flatMap((part) => partRect(box, part, members !== undefined) ?? []);
+      expect(rects.length).toBe(members === undefined ? 4 : 3);
+      for (const [at, rect] of rects.entries()) {
+        expect(apart(rect, pods)).toBe(true);
+        expect(rect.h).toBeGreaterThan(24);
+        for (const other of rects.slice(at + 1)) expect(apart(rect, other)).toBe(true);
       }
-    });
+    }
+  });
 });
 
 describe('lines', () => {
   const ha = layoutMachines(machines(3, 3));
-  const port = (layout: Layout, thing: string) => {
-    const found = portOf(layout, thing, () => undefined);
-    if (found === undefined) throw new Error(`no port of ${thing}`);
-    return found;
-  };
   test('every node hangs on the network', () => {
     for (const layout of [layoutMachines(machines(1, 3)), ha, layoutMachines(machines(1, 20))]) {
       const ends = new Set(wiresOf(layout).map((line) => line.to));
@@ -144,11 +126,21 @@ describe('lines', () => {
         if (box.role === 'worker') expect(ends).toContain(box.name);
     }
   });
-  test('letters between masters travel below their tiles, and cross no machine', () => {
-    const way = letterWay(ha, port(ha, 'part:m1/etcd'), port(ha, 'part:m3/etcd'));
-    for (const { x, y } of way)
-      for (const box of ha.boxes.values())
-        expect(apart({ x, y, w: 0, h: 0 }, box), `${x} ${y} in ${box.name}`).toBe(true);
+  test.each([
+    ['part:m1/etcd', 'part:m3/etcd'],
+    ['part:m1/kube-scheduler', 'part:m3/kube-apiserver'],
+    ['part:m3/kube-apiserver', 'part:w1/kubelet'],
+    ['machine:laptop', 'part:m3/kube-apiserver'],
+  ])('an arrow from %s to %s crosses no other machine', (...things) => {
+    const [from, to] = things.map((thing) => endOf(ha, thing, () => undefined));
+    if (from === undefined || to === undefined) throw new Error('an end is not drawn');
+    const spots = routeOf(ha, from, to).flatMap((leg) =>
+      Array.from({ length: 101 }, (_, at) => ({ ...along(leg, at / 100), w: 0, h: 0 })),
+    );
+    const crossed = [...ha.boxes.values()].filter(
+      (box) => box !== from.box && box !== to.box && spots.some((spot) => !apart(spot, box)),
+    );
+    expect(crossed.map(({ name }) => name)).toEqual([]);
   });
   test('a packet goes from the edge of one machine to the edge of the next', () => {
     const [w1, m3] = [ha.boxes.get('w1'), ha.boxes.get('m3')] as [Rect, Rect];

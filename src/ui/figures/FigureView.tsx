@@ -1,0 +1,149 @@
+// Draws a figure: its close-up, one sentence, and the reader's controls.
+import { useId, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { defineTexts } from '#actions/text.ts';
+import type { CloseUp } from '#scene/closeups/close-up.ts';
+import { Button } from '../design/Button.tsx';
+import { Marked } from '../design/Marked.tsx';
+import { useSay } from '../i18n/say.ts';
+import CloseUpView from '../pictures/closeups/CloseUpView.tsx';
+import type { CloseUpHost } from '../pictures/closeups/context.ts';
+import type { Act, Setting } from './figure.ts';
+import type { FigurePlayer } from './figure-player.ts';
+import css from './figure.module.css';
+
+const texts = defineTexts('figure', {
+  start: { en: 'Start this figure', ko: '그림 시작하기' },
+  starting: { en: 'The cluster is starting…', ko: '클러스터를 시작하고 있어요…' },
+  reset: { en: 'Reset', ko: '처음으로' },
+  less: { en: '{{name}}: less', ko: '{{name}} 줄이기' },
+  more: { en: '{{name}}: more', ko: '{{name}} 늘리기' },
+});
+
+interface Props {
+  readonly player: FigurePlayer;
+}
+
+function SettingView({ player, setting }: Props & { readonly setting: Setting }) {
+  const say = useSay();
+  const id = useId();
+  const { name, look, choices, initial } = setting;
+  const value = useStore(player.store, ({ values }) => values[name] ?? initial);
+  const label = say(setting.label);
+  if (look === 'switch')
+    return (
+      <label className={css.setting} data-setting={name}>
+        <input
+          type="checkbox"
+          checked={value === 1}
+          onChange={({ target }) => player.set(setting, Number(target.checked))}
+        />
+        {label}
+      </label>
+    );
+  if (look === 'slider')
+    return (
+      <span className={css.setting} data-setting={name}>
+        <label htmlFor={id}>{label}</label>
+        <input
+          id={id}
+          type="range"
+          min={choices[0]}
+          max={choices.at(-1)}
+          value={value}
+          onChange={({ target }) => player.set(setting, target.valueAsNumber)}
+        />
+        <b>{value}</b>
+      </span>
+    );
+  const step = (by: -1 | 1) => {
+    const next = choices[choices.indexOf(value) + by];
+    return (
+      <button
+        type="button"
+        aria-label={say(texts[by < 0 ? 'less' : 'more']({ name: label }))}
+        aria-disabled={next === undefined}
+        onClick={() => next !== undefined && player.set(setting, next)}
+      >
+        {by < 0 ? '−' : '+'}
+      </button>
+    );
+  };
+  return (
+    <span className={css.setting} data-setting={name}>
+      {label}
+      <span className={css.stepper}>
+        {step(-1)}
+        <output aria-label={label}>{value}</output>
+        {step(1)}
+      </span>
+    </span>
+  );
+}
+
+/** Makes those things in the close-up pressable for which the figure has an act. */
+function hostOf(player: FigurePlayer): CloseUpHost {
+  const { figure } = player;
+  const withModel = (actOn: (model: CloseUp) => Act | undefined) => {
+    const act = player.state.model && actOn(player.state.model);
+    if (act !== undefined) player.act(act);
+  };
+  return {
+    ...('pressMachine' in figure && {
+      pressMachine: (machine) => withModel((model) => figure.pressMachine?.(machine, model)),
+    }),
+    ...('pressPod' in figure && {
+      pressPod: (pod) => withModel((model) => figure.pressPod?.(pod, model)),
+    }),
+    ...('pressLabel' in figure && {
+      pressLabel: (label) => withModel(() => figure.pressLabel?.(label, player.state)),
+    }),
+  };
+}
+
+export function FigureView({ player }: Props) {
+  const say = useSay();
+  const { figure } = player;
+  const { model, caption = figure.hint, phase } = useStore(player.store);
+  const host = useMemo(() => hostOf(player), [player]);
+  const sentence = typeof caption === 'string' ? caption : say(caption);
+  const wake = () => player.wake();
+  return (
+    // A pointer or the focus comes a moment before the press, which gives the cluster time to start.
+    <main className={css.figure} data-phase={phase} onPointerMove={wake} onFocus={wake}>
+      <div className={css.picture}>
+        {model === undefined ? (
+          <Button kind="primary" onClick={wake}>
+            {say(phase === 'stopped' ? texts.start() : texts.starting())}
+          </Button>
+        ) : (
+          <CloseUpView model={model} host={host} />
+        )}
+      </div>
+      <p className={css.caption} role="status" data-sentence data-hint={caption === figure.hint}>
+        <Marked text={sentence} />
+      </p>
+      <div className={css.controls}>
+        {figure.settings?.map((setting) => (
+          <SettingView key={setting.name} player={player} setting={setting} />
+        ))}
+        <span className={css.buttons}>
+          <Button kind="quiet" data-button="reset" onClick={() => player.restart()}>
+            {say(texts.reset())}
+          </Button>
+          {figure.buttons?.map((button) => (
+            <Button
+              key={button.id}
+              kind={button.isPrimary === true ? 'primary' : 'plain'}
+              data-button={button.id}
+              aria-disabled={player.actOf(button) === undefined}
+              onClick={() => player.press(button)}
+            >
+              {say(button.label)}
+            </Button>
+          ))}
+        </span>
+      </div>
+    </main>
+  );
+}

@@ -1,0 +1,287 @@
+// The figures of the control plane: a request, a write, an election, a lease, a loop and a choice.
+import type { Command } from '#actions/command.ts';
+import { defineTexts } from '#actions/text.ts';
+import type { LeaseModel } from '#scene/closeups/lease.ts';
+import type { Act, Figure, FigureState } from './figure.ts';
+import {
+  deployment,
+  namespaceOf,
+  nginx,
+  numbered,
+  pod,
+  podKey,
+  power,
+  range,
+  refTo,
+  send,
+  shell,
+  withSpec,
+} from './manifests.ts';
+
+const texts = defineTexts('figure', {
+  requestHint: {
+    en: 'Send it, and follow it through the checks.',
+    ko: '보내 보세요. 어떤 검사를 거치는지 보여요.',
+  },
+  send: { en: 'Send it', ko: '보내기' },
+  stranger: { en: 'As a stranger', ko: '낯선 사람으로' },
+  wrongField: { en: 'With a wrong field', ko: '필드를 틀려서' },
+  writeHint: {
+    en: 'Press a member to switch it off. Then write.',
+    ko: '멤버를 눌러 끈 다음 써 보세요.',
+  },
+  write: { en: 'Write', ko: '쓰기' },
+  slow: { en: 'Slow disk on e1', ko: 'e1의 디스크 느리게' },
+  electionHint: {
+    en: 'Press a member to switch it off or on.',
+    ko: '멤버를 누르면 꺼지거나 켜져요.',
+  },
+  members: { en: 'Members', ko: '멤버 수' },
+  cut: { en: 'Cut off the leader', ko: '리더의 연결 끊기' },
+  reconnect: { en: 'Reconnect', ko: '다시 연결' },
+  leaseHint: {
+    en: 'Freeze the holder, and watch its lease run out.',
+    ko: '리스를 가진 쪽을 멈추고, 리스가 끝나는 걸 보세요.',
+  },
+  freeze: { en: 'Freeze the holder', ko: '리더 멈추기' },
+  kill: { en: 'Kill it', ko: '강제 종료' },
+  wake: { en: 'Wake it', ko: '깨우기' },
+  loopHint: {
+    en: 'Press a pod to delete it, or change the number.',
+    ko: '파드를 눌러 지우거나 개수를 바꿔 보세요.',
+  },
+  replicas: { en: 'replicas', ko: 'replicas' },
+  choiceHint: {
+    en: 'Add pods until one finds no room.',
+    ko: '자리가 없어질 때까지 파드를 더해 보세요.',
+  },
+  cpu: { en: 'CPUs', ko: 'CPU' },
+  taint: { en: 'Taint w1', ko: 'w1에 테인트' },
+  addPod: { en: 'Add a pod', ko: '파드 추가' },
+});
+
+const told = (...commands: readonly Command[]): Act => ({ commands, isTold: true });
+
+export const request: Figure<'request'> = {
+  objects: [deployment(1)],
+  kinds: ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'Pod', 'Service', 'ConfigMap'],
+  setUp: ({ main, others }) => [[send([...others, main], 'create'), 2]],
+  subject: () => ({ name: 'request' }),
+  speed: 1,
+  restsAfter: 2,
+  hint: texts.requestHint(),
+  buttons: [
+    {
+      id: 'stranger',
+      label: texts.stranger(),
+      act: ({ main, round }) => told(send([numbered(main, round)], 'create --as=stranger')),
+    },
+    {
+      id: 'wrong-field',
+      label: texts.wrongField(),
+      act({ main, round }) {
+        const copy = numbered(main, round);
+        const hasReplicas = main.spec !== undefined && 'replicas' in main.spec;
+        const wrong = hasReplicas
+          ? withSpec(copy, { replicas: -3 })
+          : { ...copy, metadata: { ...copy.metadata, labels: { tier: 'not valid!' } } };
+        return told(send([wrong], 'create'));
+      },
+    },
+    {
+      id: 'send',
+      label: texts.send(),
+      isPrimary: true,
+      act: ({ main, round }) => told(send([numbered(main, round)], 'create')),
+    },
+  ],
+};
+
+/** etcd has machines of its own here, so that their power changes nothing but etcd. */
+const withMembers = (etcdMachines: number) => ({ shape: { masters: 1, etcdMachines, workers: 1 } });
+
+const note = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'note' } };
+const slowDisk = (isSlow: number): Command => ({
+  do: 'fsync',
+  machine: 'e1-k8s',
+  ms: isSlow === 1 ? 500 : 1,
+});
+
+interface Members {
+  readonly members: readonly { readonly machine: string; readonly state: string }[];
+}
+const togglePower = (machine: string, { members }: Members): Command =>
+  power(
+    machine,
+    members.some((each) => each.machine === machine && each.state === 'off'),
+  );
+
+export const write: Figure<'write'> = {
+  cluster: () => withMembers(3),
+  objects: [note],
+  setUp: ({ main, values }) => [
+    [slowDisk(values.slow ?? 0), 1],
+    [send([main], 'create'), 2],
+  ],
+  subject: () => ({ name: 'write' }),
+  speed: 1,
+  restsAfter: 12,
+  hint: texts.writeHint(),
+  settings: [
+    {
+      name: 'slow',
+      label: texts.slow(),
+      look: 'switch',
+      choices: [0, 1],
+      initial: 0,
+      change: (value) => ({ commands: [slowDisk(value)] }),
+    },
+  ],
+  buttons: [
+    {
+      id: 'write',
+      label: texts.write(),
+      isPrimary: true,
+      act: ({ main, round }) => told(send([numbered(main, round)], 'create')),
+    },
+  ],
+  pressMachine: (machine, model) => ({ commands: [togglePower(machine, model)] }),
+};
+
+export const election: Figure<'election'> = {
+  cluster: ({ values }) => withMembers(values.members ?? 3),
+  objects: [note],
+  setUp: () => [],
+  subject: () => ({ name: 'election' }),
+  speed: 1,
+  restsAfter: 20,
+  hint: texts.electionHint(),
+  settings: [
+    {
+      name: 'members',
+      label: texts.members(),
+      look: 'stepper',
+      choices: range(1, 7),
+      initial: 3,
+      change: 'restart',
+    },
+  ],
+  buttons: [
+    {
+      id: 'cut',
+      label: texts.cut(),
+      act(_, { leader, cuts, members }) {
+        if (leader === undefined || cuts.length > 0 || members.length < 2) return undefined;
+        return told({ do: 'fault', name: 'cut', rule: { kind: 'cut', from: [leader], to: ['*'] } });
+      },
+    },
+    {
+      id: 'reconnect',
+      label: texts.reconnect(),
+      act: (_, { cuts }) => (cuts.length > 0 ? told({ do: 'heal', name: 'cut' }) : undefined),
+    },
+  ],
+  pressMachine: (machine, model) => told(togglePower(machine, model)),
+};
+
+const process = 'kube-scheduler';
+
+export const lease: Figure<'lease'> = {
+  cluster: () => ({ preset: 'ha' }),
+  objects: [note],
+  setUp: () => [],
+  subject: () => ({ name: 'lease', program: process }),
+  speed: 3,
+  restsAfter: 40,
+  hint: texts.leaseHint(),
+  buttons: [
+    {
+      id: 'wake',
+      label: texts.wake(),
+      act(_, { candidates }) {
+        const frozen = candidates.find(({ state }) => state === 'frozen');
+        return frozen && { commands: [{ do: 'thaw', machine: frozen.machine, process }] };
+      },
+    },
+    ...(['kill', 'freeze'] as const).map((verb) => ({
+      id: verb,
+      label: texts[verb](),
+      isPrimary: verb === 'freeze',
+      act(_: FigureState, { candidates, holder }: LeaseModel): Act | undefined {
+        const runs = candidates.some((each) => each.machine === holder && each.state === 'running');
+        return runs ? { commands: [{ do: verb, machine: holder, process }] } : undefined;
+      },
+    })),
+  ],
+};
+
+export const loop: Figure<'loop'> = {
+  objects: [deployment(3)],
+  kinds: ['Deployment', 'ReplicaSet', 'StatefulSet'],
+  setUp: ({ main, others, values }) => [
+    [send([...others, withSpec(main, { replicas: values.replicas })]), 20],
+  ],
+  subject: ({ main }) => ({ name: 'loop', ref: refTo(main) }),
+  speed: 1,
+  restsAfter: 15,
+  hint: texts.loopHint(),
+  settings: [
+    {
+      name: 'replicas',
+      label: texts.replicas(),
+      look: 'stepper',
+      choices: range(0, 6),
+      initial: 3,
+      change(value, { main }) {
+        const target = `${main.kind}/${main.metadata.name} -n ${namespaceOf(main)}`;
+        return told(shell(`kubectl scale ${target} --replicas=${value}`));
+      },
+    },
+  ],
+  pressPod({ key }) {
+    const [namespace, name] = key.split('/');
+    return told(shell(`kubectl delete pod ${name} -n ${namespace} --wait=false`));
+  },
+};
+
+const requesting = (name: string, cpu: number, nodeName?: string) =>
+  pod(name, {
+    containers: [{ ...nginx, resources: { requests: { cpu: String(cpu) } } }],
+    ...(nodeName === undefined ? {} : { nodeName }),
+  });
+const newPod = ({ values, round }: FigureState) =>
+  numbered(requesting('web', values.cpu ?? 1), round);
+const taint = (isOn: number): Command =>
+  shell(`kubectl taint node w1-k8s reserved=yes:NoSchedule${isOn === 1 ? '' : '-'}`);
+
+export const choice: Figure<'choice'> = {
+  objects: [requesting('db', 2, 'w2-k8s'), requesting('cache', 1, 'w3-k8s')],
+  setUp: (state) => [
+    [send([state.main, ...state.others]), 5],
+    ...(state.values.taint === 1 ? [[taint(1), 1] as const] : []),
+    [send([newPod(state)]), 2],
+  ],
+  subject: (state) => ({ name: 'choice', pod: podKey(newPod(state)) }),
+  speed: 1,
+  restsAfter: 5,
+  hint: texts.choiceHint(),
+  settings: [
+    { name: 'cpu', label: texts.cpu(), look: 'stepper', choices: [0.5, 1, 2, 3, 4], initial: 1 },
+    {
+      name: 'taint',
+      label: texts.taint(),
+      look: 'switch',
+      choices: [0, 1],
+      initial: 0,
+      change: (value) => ({ commands: [taint(value)] }),
+    },
+  ],
+  buttons: [
+    {
+      id: 'add',
+      label: texts.addPod(),
+      isPrimary: true,
+      act: (state) => told(send([newPod(state)])),
+    },
+  ],
+};

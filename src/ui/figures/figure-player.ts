@@ -1,0 +1,253 @@
+// Plays one figure: it sends the reader's acts to a simulation, and keeps the close-up up to date.
+// The simulation may be stopped at any time. The next act replays the inputs so far.
+import { createStore } from 'zustand/vanilla';
+import type { Command } from '#actions/command.ts';
+import type { Run } from '#actions/run.ts';
+import type { Sentence } from '#actions/text.ts';
+import type { CloseUp } from '#scene/closeups/close-up.ts';
+import type { Control, Frame, FromSession, ShownStory } from '#session/protocol.ts';
+import type { SessionPort } from '../store/watched-port.ts';
+import {
+  startOf,
+  type Act,
+  type Figure,
+  type FigureButton,
+  type FigureState,
+  type Setting,
+} from './figure.ts';
+
+export interface Shown extends FigureState {
+  /** Undefined until the first picture of an author's own figure is there. */
+  readonly model: CloseUp | undefined;
+  /** The sentence of the step that is shown, or what a command has printed as its error. */
+  readonly caption: Sentence | string | undefined;
+  /** `stopped`: there is no simulation. `resting`: its clock waits for the reader. */
+  readonly phase: 'stopped' | 'starting' | 'running' | 'resting';
+}
+
+interface PlayerOptions {
+  readonly figure: Figure;
+  readonly state: FigureState;
+  readonly recorded: CloseUp | undefined;
+  readonly openPort: () => SessionPort;
+  /** Calls `next` when the reader has had time for a step. Returns a function that cancels it. */
+  readonly afterReading: (next: () => void) => () => void;
+}
+
+/** While time runs, the close-up is renewed after this many real milliseconds. */
+const renewMs = 100;
+/** Steps with other close-ups are skipped for this long, in simulated milliseconds. */
+const maxDetourMs = 500;
+
+export class FigurePlayer {
+  readonly figure: Figure;
+  readonly store;
+  private readonly options: PlayerOptions;
+  private port: SessionPort | undefined;
+  private run: Run;
+  private nowMs: number;
+  /** The moment of the close-up that was asked for last. */
+  private askedMs = 0;
+  /** Undefined while a command waits to be accepted. */
+  private restMs: number | undefined = 0;
+  private lastId = 0;
+  private queryId = 0;
+  private readonly sent = new Map<number, Command>();
+  private story: { steps: number; shownMs?: number; cancel?: () => void } | undefined;
+
+  constructor(options: PlayerOptions) {
+    const { figure, state, recorded } = options;
+    this.options = options;
+    this.figure = figure;
+    ({ run: this.run, nowMs: this.nowMs } = startOf(figure, state));
+    this.store = createStore<Shown>(() => ({
+      ...state,
+      model: recorded,
+      caption: undefined,
+      phase: 'stopped',
+    }));
+  }
+
+  get state(): Shown {
+    return this.store.getState();
+  }
+
+  /** Starts the simulation unless it is alive, and pauses it where the figure stands. */
+  wake(): void {
+    if (this.port !== undefined) return;
+    const port = this.options.openPort();
+    this.port = port;
+    port.listen((message) => this.port === port && this.hear(message));
+    this.startRun();
+  }
+
+  /** Ends the simulation. The last picture stays. */
+  stop(): void {
+    this.story?.cancel?.();
+    this.story = undefined;
+    this.port?.close();
+    this.port = undefined;
+    this.store.setState({ phase: 'stopped' });
+  }
+
+  /** Starts over. The settings stay as the reader has left them. */
+  restart(): void {
+    this.leaveStory();
+    this.store.setState({ round: 1, selector: '', caption: undefined });
+    ({ run: this.run, nowMs: this.nowMs } = startOf(this.figure, this.state));
+    if (this.port === undefined) this.wake();
+    else this.startRun();
+  }
+
+  set({ name, change }: Setting, value: number): void {
+    this.store.setState({ values: { ...this.state.values, [name]: value } });
+    if (change === 'restart') this.restart();
+    else if (change !== undefined) this.act(change(value, this.state));
+  }
+
+  /** Undefined while the button has nothing to act on. */
+  actOf(button: FigureButton<CloseUp>): Act | undefined {
+    const { model, round } = this.state;
+    return model && button.act({ ...this.state, round: round + 1 }, model);
+  }
+
+  press(button: FigureButton<CloseUp>): void {
+    const act = this.actOf(button);
+    if (act === undefined) return;
+    this.store.setState({ round: this.state.round + 1 });
+    this.act(act);
+  }
+
+  act({ commands, isTold = false, selector = this.state.selector }: Act): void {
+    this.wake();
+    this.leaveStory();
+    this.store.setState({ selector, caption: undefined });
+    if (commands.length === 0) return this.askForModel();
+    this.restMs = undefined;
+    if (isTold) this.story = { steps: 0 };
+    if (this.state.phase === 'resting') this.store.setState({ phase: 'running' });
+    this.control({ control: 'play' });
+    for (const command of commands) {
+      const id = ++this.lastId;
+      this.sent.set(id, command);
+      this.port?.post({
+        kind: 'command',
+        id,
+        command,
+        isTold: isTold && command === commands.at(-1),
+      });
+    }
+  }
+
+  private startRun(): void {
+    const { run, nowMs: untilMs, figure } = this;
+    this.sent.clear();
+    this.restMs = 0;
+    this.store.setState({ phase: 'starting' });
+    this.control({ control: 'start', run, untilMs, playing: false, speed: figure.speed });
+    this.control({ control: 'families', show: [] });
+  }
+
+  private control(control: Control): void {
+    this.port?.post({ kind: 'control', control });
+  }
+
+  private hear(message: FromSession): void {
+    switch (message.kind) {
+      case 'restart':
+        this.store.setState({ phase: this.sent.size > 0 ? 'running' : 'resting' });
+        return this.askForModel();
+      case 'accepted':
+        return this.record(message.id, message.atMs);
+      case 'refused':
+        this.sent.delete(message.id);
+        this.leaveStory();
+        return this.restLater(this.nowMs);
+      case 'frame':
+        return this.follow(message.frame);
+      case 'answer':
+        // A subject that does not exist yet leaves the last picture in place.
+        if (
+          message.id === this.queryId &&
+          message.answer !== undefined &&
+          this.story?.shownMs === undefined
+        )
+          this.store.setState({ model: message.answer as CloseUp });
+        return;
+      case 'terminal':
+        if (message.output.kind === 'stderr' && this.state.phase === 'running' && !this.story)
+          this.store.setState({ caption: message.output.text.trim() });
+        return;
+      case 'crashed':
+        this.stop();
+        return this.store.setState({ caption: message.message });
+      default:
+    }
+  }
+
+  private record(id: number, atMs: number): void {
+    const command = this.sent.get(id);
+    if (command === undefined) return;
+    this.sent.delete(id);
+    this.run = { ...this.run, inputs: [...this.run.inputs, { atMs, command }] };
+    this.nowMs = atMs;
+    this.restLater(atMs);
+  }
+
+  private restLater(fromMs: number): void {
+    this.restMs = fromMs + 1000 * this.figure.restsAfter;
+  }
+
+  private follow({ endMs, story }: Frame): void {
+    if (this.state.phase === 'starting') return;
+    this.nowMs = endMs;
+    if (this.story !== undefined) {
+      // Until the command is accepted, a frame can only speak of the story before it.
+      if (this.sent.size === 0 && story !== undefined) this.tell(story);
+      return;
+    }
+    if (this.state.phase !== 'running') return;
+    const isOver = endMs >= (this.restMs ?? Infinity);
+    if (isOver || endMs - this.askedMs >= renewMs * this.figure.speed) this.askForModel();
+    if (!isOver) return;
+    this.control({ control: 'pause' });
+    this.store.setState({ phase: 'resting' });
+  }
+
+  /** Shows the steps that have this figure's close-up, and leaves the story after them. */
+  private tell(told: ShownStory | null): void {
+    const { story } = this;
+    const step = told?.story.steps.at(-1);
+    if (story === undefined || told?.isSearching === true) return;
+    if (told === null || told.isAtEnd || step === undefined) {
+      this.leaveStory();
+      if (told?.story.hasFailed === true) this.store.setState({ caption: step?.sentence });
+      return;
+    }
+    if (told.story.steps.length === story.steps) return;
+    story.steps = told.story.steps.length;
+    const next = () => this.control({ control: 'next-step' });
+    if (told.closeUp?.name === this.figure.subject(this.state).name) {
+      story.shownMs = step.atMs;
+      this.store.setState({ model: told.closeUp, caption: step.sentence });
+      story.cancel = this.options.afterReading(next);
+    } else if (step.atMs > (story.shownMs ?? Infinity) + maxDetourMs) this.leaveStory();
+    else next();
+  }
+
+  private leaveStory(): void {
+    if (this.story === undefined) return;
+    this.story.cancel?.();
+    this.story = undefined;
+    this.store.setState({ caption: undefined });
+    this.control({ control: 'tell', root: undefined });
+    this.restLater(this.nowMs);
+  }
+
+  private askForModel(): void {
+    this.askedMs = this.nowMs;
+    this.queryId = ++this.lastId;
+    const subject = this.figure.subject(this.state);
+    this.port?.post({ kind: 'query', id: this.queryId, query: { query: 'close-up', subject } });
+  }
+}

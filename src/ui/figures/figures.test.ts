@@ -1,0 +1,296 @@
+// Uses every control of every figure against the real simulation, and reads the close-up.
+import { describe, expect, test } from 'vitest';
+import type { CloseUp } from '#scene/closeups/close-up.ts';
+import type { PodTile } from '#scene/closeups/pod-tile.ts';
+import type { CloseUpName } from '#scene/closeups/subject.ts';
+import { openCluster } from '#session/open-cluster.ts';
+import type { FromSession } from '#session/protocol.ts';
+import { Session } from '#session/session.ts';
+import { firstState, type Act, type FigureOptions } from './figure.ts';
+import { FigurePlayer } from './figure-player.ts';
+import { figureNamed } from './figures.ts';
+import { parseObjects } from './own-objects.ts';
+
+/** A reader who is infinitely patient: after each act, time passes until the figure rests. */
+class Reader<Name extends CloseUpName> {
+  readonly player: FigurePlayer;
+  /** The keys of the sentences, and the pictures, that the last act has shown. */
+  captions: string[] = [];
+  seen: Extract<CloseUp, { name: Name }>[] = [];
+  private session: Session | undefined;
+  private readonly inbox: (() => void)[] = [];
+  private realMs = 0;
+
+  constructor(name: Name, options: FigureOptions = {}) {
+    const figure = figureNamed(name);
+    this.player = new FigurePlayer({
+      figure,
+      state: firstState(figure, options),
+      recorded: undefined,
+      openPort: () => this.openPort(),
+      afterReading: (next) => {
+        this.inbox.push(next);
+        return () => undefined;
+      },
+    });
+    this.player.store.subscribe(({ caption, model }, before) => {
+      if (model !== before.model) this.seen.push(this.model);
+      if (caption !== before.caption && caption !== undefined)
+        this.captions.push(typeof caption === 'string' ? caption : caption.key);
+    });
+    this.does(() => this.player.wake());
+  }
+
+  get model() {
+    return this.player.state.model as Extract<CloseUp, { name: Name }>;
+  }
+
+  does(act: () => void) {
+    [this.captions, this.seen] = [[], []];
+    act();
+    for (let turns = 0; this.inbox.length > 0 || this.player.state.phase !== 'resting'; turns++) {
+      expect(turns, 'the figure comes to rest').toBeLessThan(5000);
+      this.realMs += 100;
+      this.session?.advance();
+      for (const deliver of this.inbox.splice(0)) deliver();
+    }
+    return this.model;
+  }
+
+  presses(id: string) {
+    const button = this.player.figure.buttons?.find((each) => each.id === id);
+    if (button === undefined || !this.player.actOf(button)) throw new Error(`cannot press ${id}`);
+    return this.does(() => this.player.press(button));
+  }
+
+  sets(name: string, value: number) {
+    const setting = this.player.figure.settings?.find((each) => each.name === name);
+    if (setting === undefined) throw new Error(`no setting ${name}`);
+    return this.does(() => this.player.set(setting, value));
+  }
+
+  pressesMachine(machine = '') {
+    return this.acts(this.player.figure.pressMachine?.(machine, this.model));
+  }
+
+  pressesPod(pod: PodTile | undefined) {
+    return this.acts(pod && this.player.figure.pressPod?.(pod, this.model));
+  }
+
+  acts(act: Act | undefined) {
+    if (act === undefined) throw new Error('the figure has no such act');
+    return this.does(() => this.player.act(act));
+  }
+
+  private openPort() {
+    let take: (message: FromSession) => void = () => undefined;
+    const session = new Session({
+      open: openCluster,
+      send: (message) => this.inbox.push(() => take(message)),
+      realMs: () => this.realMs,
+    });
+    this.session = session;
+    return {
+      post: session.receive.bind(session),
+      listen: (listener: typeof take) => (take = listener),
+      close: () => (this.session = undefined),
+    };
+  }
+}
+
+const gateOf = ({ gates }: { gates: readonly { gate: string; state: string }[] }) =>
+  gates.find(({ state }) => state === 'refused')?.gate;
+
+test('a request is shown gate by gate, and a refusal stops at its own gate', () => {
+  const reader = new Reader('request');
+  expect(gateOf(reader.presses('send'))).toBeUndefined();
+  expect(reader.captions).toEqual([
+    'ask.create',
+    'check.who-certificate',
+    'check.may-admin',
+    'check.defaults',
+    'check.fields',
+  ]);
+  expect(gateOf(reader.presses('stranger'))).toBe('authorize');
+  const { lines } = reader.presses('wrong-field');
+  expect(gateOf(reader.model)).toBe('validate');
+  expect(lines.filter(({ isRefused }) => isRefused).map(({ text }) => text)).toEqual([
+    'replicas: -3',
+  ]);
+});
+
+test('a write needs two of three members, and does not wait for a slow one', () => {
+  const reader = new Reader('write');
+  const holders = ({ members }: typeof reader.model) =>
+    members.filter((each) => each.hasEntry).length;
+  const followers = reader.model.members.filter(({ isLeader }) => !isLeader);
+  reader.sets('slow', 1);
+  reader.presses('write');
+  expect(reader.seen.find(({ isCommitted }) => isCommitted)).toSatisfy(
+    (model) => holders(model) === 2,
+  );
+  reader.pressesMachine(followers[0]?.machine);
+  expect(reader.presses('write')).toMatchObject({ isCommitted: true });
+  expect(holders(reader.model)).toBe(2);
+  reader.pressesMachine(followers[1]?.machine);
+  expect(reader.presses('write')).toMatchObject({ isCommitted: false, revision: undefined });
+});
+
+describe('an election', () => {
+  test('goes from the pre-vote to a new leader, who is lost with the majority', () => {
+    const reader = new Reader('election');
+    const first = reader.model.leader;
+    const { leader } = reader.pressesMachine(first);
+    expect([first, undefined]).not.toContain(leader);
+    const ballots = reader.seen.flatMap(({ ballot }) => ballot?.isPreVote ?? []);
+    expect(ballots.slice(0, 2)).toEqual([true, false]);
+    expect(reader.pressesMachine(leader).leader).toBeUndefined();
+    expect(reader.pressesMachine(first).leader).toBeDefined();
+  });
+
+  test('has as many members as the reader likes, and a cut can be healed', () => {
+    const reader = new Reader('election', { attributes: { members: '1' } });
+    expect(reader.model).toMatchObject({ needed: 1, members: [{ role: 'leader' }] });
+    expect(reader.sets('members', 4)).toMatchObject({ needed: 3 });
+    expect(reader.presses('cut').cuts).toHaveLength(3);
+    const { members } = reader.presses('reconnect');
+    expect(new Set(members.map(({ term }) => term)).size).toBe(1);
+  });
+});
+
+test('a lease goes to another scheduler only when it has run out', () => {
+  const reader = new Reader('lease');
+  const { holder } = reader.model;
+  expect(reader.presses('freeze').holder).not.toBe(holder);
+  const last = reader.seen.findLast((model) => model.holder === holder);
+  expect(last?.ageMs).toBeGreaterThan(14_000);
+  reader.presses('kill');
+  expect(Math.max(...reader.seen.map(({ ageMs }) => ageMs))).toBeGreaterThan(14_000);
+});
+
+test('the loop replaces a pod, also after its simulation was stopped', () => {
+  const reader = new Reader('loop');
+  const { pods } = reader.sets('replicas', 5);
+  expect(reader.seen).toContainEqual(
+    expect.objectContaining({ wanted: 5, there: 3, plannedPods: 2 }),
+  );
+  reader.player.stop();
+  const [gone, ...others] = pods.shown;
+  const keys = reader.pressesPod(gone).pods.shown.map(({ key }) => key);
+  expect(keys).toEqual([...others.map(({ key }) => key), expect.any(String)]);
+  expect(reader.does(() => reader.player.restart())).toMatchObject({ wanted: 5, there: 5 });
+});
+
+test('the scheduler avoids a taint, and finds no node for a pod that is too large', () => {
+  const reader = new Reader('choice');
+  reader.sets('taint', 1);
+  expect(reader.presses('add').feasible.map(({ name }) => name)).toEqual(['w2', 'w3']);
+  reader.sets('cpu', 4);
+  expect(reader.presses('add')).toMatchObject({ feasible: [], pod: { node: '' } });
+});
+
+test('a pod starts, or is stuck at its image', () => {
+  const reader = new Reader('start');
+  expect(reader.presses('start').isReady).toBe(true);
+  const { stages } = reader.presses('wrong-image');
+  expect(stages.map(({ state }) => state)).toEqual(['done', 'done', 'failed', 'ahead', 'ahead']);
+});
+
+test('a program that hangs is restarted only with a probe', () => {
+  const reader = new Reader('life');
+  expect(reader.model.containers[0]?.probes.length).toBeGreaterThan(5);
+  expect(reader.presses('hang').containers).toMatchObject([{ restarts: 1, hangs: false }]);
+  const { termination } = reader.presses('delete');
+  expect((termination?.sigtermMs ?? 0) - (termination?.sinceMs ?? 0)).toBeCloseTo(5000, -2);
+  reader.sets('probe', 0);
+  expect(reader.presses('hang').containers).toMatchObject([{ restarts: 0, hangs: true }]);
+});
+
+test('a Service loses a pod that is unready, or has another label', () => {
+  const reader = new Reader('service');
+  expect(reader.presses('unready').rules.backends).toBe(2);
+  expect(reader.presses('ready').rules.backends).toBe(3);
+  const pod = reader.model.selected.shown[0]?.pod;
+  expect(reader.pressesPod(pod)).toMatchObject({ rules: { backends: 2 }, others: [{ pod }] });
+  expect(reader.pressesPod(pod).rules.backends).toBe(3);
+});
+
+test('pressed labels make a selector', () => {
+  const reader = new Reader('labels');
+  const press = (label: string) =>
+    reader.acts(reader.player.figure.pressLabel?.(label, reader.player.state));
+  expect(press('app=web')).toMatchObject({ found: 2 });
+  expect(press('env=prod')).toMatchObject({ found: 1, selector: 'app=web,env=prod' });
+  expect(press('app=cart')).toMatchObject({ found: 1, selector: 'env=prod,app=cart' });
+  expect(press('env=prod')).toMatchObject({ found: 2 });
+});
+
+test('a shorter toleration replaces the pod of a dead worker sooner', () => {
+  const reader = new Reader('clocks');
+  reader.sets('toleration', 30);
+  const { lostMs = 0, replacement } = reader.presses('unplug');
+  const seconds = ((replacement?.fromMs ?? 0) - lostMs) / 1000;
+  expect(seconds).toBeGreaterThan(80);
+  expect(seconds).toBeLessThan(90);
+});
+
+test('a rollout keeps within its limits, and a bad image stops it', () => {
+  const reader = new Reader('rollout');
+  reader.sets('max-unavailable', 0);
+  const { columns, isDone, lostRequests } = reader.presses('roll-out');
+  expect({ isDone, lostRequests }).toEqual({ isDone: true, lostRequests: 0 });
+  expect(Math.min(...columns.map(({ oldReady, ready }) => oldReady + ready))).toBe(4);
+  expect(reader.presses('bad-image').columns.at(-1)).toMatchObject({ oldReady: 4, failing: 1 });
+  reader.sets('max-surge', 0);
+  reader.presses('roll-out');
+  expect(reader.captions.join()).toContain('may not be 0 when `maxSurge` is 0');
+});
+
+test('the autoscaler follows the load up at once, and down after its window', () => {
+  const reader = new Reader('scaling');
+  expect(reader.sets('load', 12).replicas.at(-1)?.value).toBeGreaterThan(2);
+  expect(reader.sets('load', 0).replicas.at(-1)?.value).toBe(1);
+  expect(reader.seen.some(({ waiting }) => waiting?.durationMs === 300_000)).toBe(true);
+});
+
+test('a volume outlives its pod, and not its claim', () => {
+  const reader = new Reader('volume');
+  const { volume } = reader.model;
+  expect(reader.presses('delete-pod')).toMatchObject({ volume, formerPods: 1 });
+  expect(reader.presses('delete-claim')).toMatchObject({ volume, claim: { phase: 'Terminating' } });
+  expect(reader.presses('delete-pod').volume?.phase).toBe('Deleted');
+});
+
+describe("an author's attributes", () => {
+  const yaml = `
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db, namespace: data }
+spec:
+  selector: { matchLabels: { app: db } }
+  template:
+    metadata: { labels: { app: db } }
+    spec: { containers: [{ name: db, image: 'redis:7' }] }
+---
+{ apiVersion: v1, kind: Namespace, metadata: { name: data } }
+`;
+
+  test('bring their own objects', () => {
+    const reader = new Reader('loop', {
+      objects: parseObjects(yaml),
+      attributes: { replicas: '2' },
+    });
+    expect(reader.model.pods.shown.map(({ key }) => key)).toEqual(['data/db-0', 'data/db-1']);
+  });
+
+  test('get a clear error if they are wrong', () => {
+    const open = (name: string, options: FigureOptions) => () =>
+      firstState(figureNamed(name), options);
+    expect(open('vote', {})).toThrow(/no figure "vote".*election/);
+    expect(open('election', { attributes: { members: '9' } })).toThrow('not one of 1, 2');
+    expect(open('election', { objects: parseObjects(yaml) })).toThrow('takes no yaml');
+    expect(open('rollout', { objects: parseObjects(yaml) })).toThrow('kinds: Deployment');
+    expect(() => parseObjects('kind: Pod')).toThrow('document 1: apiVersion');
+    expect(() => parseObjects('a: [')).toThrow(/^yaml: /);
+  });
+});

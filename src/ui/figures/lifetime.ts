@@ -1,0 +1,24 @@
+// Decides when a figure's simulation ends, so that an article with many figures stays light.
+import type { FigurePlayer } from './figure-player.ts';
+
+const maxAlive = 2;
+
+/** Stops the simulation when the figure leaves the screen, or when two others have started since. */
+export function limitLifetime(player: FigurePlayer): void {
+  new IntersectionObserver((entries) => {
+    if (entries.at(-1)?.isIntersecting === false) player.stop();
+  }).observe(document.documentElement);
+
+  // Figures are frames of one origin, so they hear each other without the article's help.
+  const channel = new BroadcastChannel('terrarium.figures');
+  const own = Math.random();
+  const later = new Set<unknown>();
+  channel.addEventListener('message', ({ data }) => {
+    if (later.add(data).size >= maxAlive) player.stop();
+  });
+  player.store.subscribe(({ phase }, before) => {
+    if (phase === before.phase || (phase !== 'starting' && phase !== 'running')) return;
+    later.clear();
+    channel.postMessage(own);
+  });
+}

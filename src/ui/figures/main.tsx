@@ -1,0 +1,78 @@
+// The first script of `figure.html`: one figure, without the map and the page's stores.
+import '../design/base.css';
+import { createRoot } from 'react-dom/client';
+import type { CloseUp } from '#scene/closeups/close-up.ts';
+import recorded from '../generated/figures.json';
+import { setUpTexts, type Language } from '../i18n/set-up.ts';
+import type { SceneEvent } from '../store/embed-messages.ts';
+import { workerPort } from '../store/worker-port.ts';
+import { firstState } from './figure.ts';
+import { FigurePlayer } from './figure-player.ts';
+import { figureNamed } from './figures.ts';
+import { FigureView } from './FigureView.tsx';
+import { limitLifetime } from './lifetime.ts';
+import css from './figure.module.css';
+
+const stepMs = 2200;
+
+const post = (event: SceneEvent): void => parent.postMessage({ terrarium: 1, ...event }, '*');
+
+function afterReading(next: () => void): () => void {
+  const timer = setTimeout(next, stepMs);
+  return () => clearTimeout(timer);
+}
+
+async function openPlayer(): Promise<FigurePlayer> {
+  const attributes = Object.fromEntries(new URLSearchParams(location.search));
+  const name = attributes['figure'] ?? '';
+  const figure = figureNamed(name);
+  const yaml = new URLSearchParams(location.hash.slice(1)).get('yaml');
+  const objects = yaml === null ? undefined : (await import('./own-objects.ts')).parseObjects(yaml);
+  const state = firstState(figure, { attributes, objects });
+  const isRecorded = JSON.stringify(state) === JSON.stringify(firstState(figure, {}));
+  return new FigurePlayer({
+    figure,
+    state,
+    recorded: isRecorded ? (recorded as unknown as Record<string, CloseUp>)[name] : undefined,
+    openPort: workerPort,
+    afterReading,
+  });
+}
+
+/** Tells the article how high the figure is. At one width it only grows. */
+function reportHeight(root: HTMLElement): void {
+  let last = { width: 0, height: 0 };
+  new ResizeObserver(() => {
+    if (root.offsetWidth !== last.width) root.style.removeProperty('--tallest');
+    last = { width: root.offsetWidth, height: root.offsetHeight };
+    root.style.setProperty('--tallest', `${last.height}px`);
+    post({ event: 'size', height: last.height });
+  }).observe(root);
+}
+
+async function show(root: HTMLElement): Promise<void> {
+  const language: Language = document.documentElement.lang === 'ko' ? 'ko' : 'en';
+  const view = createRoot(root);
+  reportHeight(root);
+  try {
+    const story = (await import(`../i18n/${language}/story.json`)) as { default: object };
+    await setUpTexts(language, { [language]: { story: story.default } });
+    const player = await openPlayer();
+    limitLifetime(player);
+    view.render(<FigureView player={player} />);
+    post({ event: 'ready' });
+    // The system's type faces serve until these are loaded, and also if they cannot be.
+    await import('../design/fonts.ts').catch(() => undefined);
+  } catch (error) {
+    const { message } = error as Error;
+    view.render(
+      <p className={css.problem} role="alert">
+        {message}
+      </p>,
+    );
+    post({ event: 'error', message });
+  }
+}
+
+const root = document.getElementById('figure');
+if (root !== null) show(root).catch(reportError);

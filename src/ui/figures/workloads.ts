@@ -1,0 +1,375 @@
+// The figures of pods and what stands around them: their start and life, Services, labels, a lost
+// node, a rollout, scaling and volumes.
+import type { Command } from '#actions/command.ts';
+import { defineTexts } from '#actions/text.ts';
+import { metrics } from '#api/add-ons/metrics.ts';
+import type { Container, PodSpec, PodTemplateSpec } from '#api/generated/core-v1.ts';
+import type { Figure, FigureState } from './figure.ts';
+import {
+  deployment,
+  namespaceOf,
+  nginx,
+  numbered,
+  pod,
+  podKey,
+  power,
+  range,
+  refTo,
+  send,
+  service as webService,
+  shell,
+  visitors,
+  withSpec,
+  withWrongImage,
+  type Manifest,
+} from './manifests.ts';
+
+const texts = defineTexts('figure', {
+  startHint: {
+    en: 'Start a pod, and watch the kubelet build it.',
+    ko: '파드를 시작하고, kubelet이 만드는 과정을 보세요.',
+  },
+  startPod: { en: 'Start a pod', ko: '파드 시작' },
+  wrongImage: { en: 'With a wrong image', ko: '잘못된 이미지로' },
+  lifeHint: {
+    en: 'Make the program hang, with the probe and without.',
+    ko: '프로브를 켜고, 또 끄고 프로그램을 멈춰 보세요.',
+  },
+  probe: { en: 'Liveness probe', ko: '활성 프로브' },
+  hang: { en: 'Make it hang', ko: '멈추게 하기' },
+  deletePod: { en: 'Delete the pod', ko: '파드 삭제' },
+  serviceHint: {
+    en: 'Press a pod to take its label away, or to give it back.',
+    ko: '파드를 누르면 레이블을 떼거나 다시 붙여요.',
+  },
+  unready: { en: 'Make one unready', ko: '하나를 준비 안 됨으로' },
+  ready: { en: 'Make it ready', ko: '다시 준비됨으로' },
+  labelsHint: {
+    en: 'Press labels to build a selector.',
+    ko: '레이블을 눌러 셀렉터를 만들어 보세요.',
+  },
+  clocksHint: {
+    en: 'Time runs twenty times as fast here.',
+    ko: '여기서는 시간이 스무 배 빨리 흘러요.',
+  },
+  toleration: { en: 'tolerationSeconds', ko: 'tolerationSeconds' },
+  unplug: { en: 'Pull the plug of w2', ko: 'w2의 플러그 뽑기' },
+  rolloutHint: {
+    en: 'Set the two limits, then roll out.',
+    ko: '두 한도를 정하고 롤아웃해 보세요.',
+  },
+  surge: { en: 'maxSurge', ko: 'maxSurge' },
+  unavailable: { en: 'maxUnavailable', ko: 'maxUnavailable' },
+  badImage: { en: 'A bad image', ko: '잘못된 이미지' },
+  rollOut: { en: 'Roll out', ko: '롤아웃' },
+  scalingHint: {
+    en: 'Drag the load up, and later down again.',
+    ko: '부하를 올렸다가 다시 내려 보세요.',
+  },
+  load: { en: 'Requests a second', ko: '초당 요청' },
+  volumeHint: {
+    en: 'What is left when the pod goes? And the claim?',
+    ko: '파드가 사라지면 뭐가 남을까요? 클레임이 사라지면요?',
+  },
+  deleteClaim: { en: 'Delete the claim', ko: '클레임 삭제' },
+});
+
+const applyAll = ({ main, others }: FigureState): Command => send([...others, main]);
+
+export const start: Figure<'start'> = {
+  objects: [pod('web')],
+  kinds: ['Pod'],
+  setUp: (state) => [[applyAll(state), 15]],
+  subject: ({ main, round }) => ({ name: 'start', pod: podKey(numbered(main, round)) }),
+  speed: 1,
+  restsAfter: 20,
+  hint: texts.startHint(),
+  buttons: [
+    {
+      id: 'wrong-image',
+      label: texts.wrongImage(),
+      act({ main, round }) {
+        const containers = withWrongImage((main.spec as PodSpec | undefined)?.containers);
+        return {
+          commands: [send([withSpec(numbered(main, round), { containers })])],
+          isTold: true,
+        };
+      },
+    },
+    {
+      id: 'start',
+      label: texts.startPod(),
+      isPrimary: true,
+      act: ({ main, round }) => ({ commands: [send([numbered(main, round)])], isTold: true }),
+    },
+  ],
+};
+
+export const life: Figure<'life'> = {
+  objects: [pod('web', { nodeName: 'w1-k8s' })],
+  setUp({ main, values }) {
+    const livenessProbe = { httpGet: { path: '/', port: 80 }, periodSeconds: 5 };
+    const container: Container = {
+      ...nginx,
+      resources: { limits: { memory: '64Mi' } },
+      lifecycle: { preStop: { sleep: { seconds: 5 } } },
+      ...(values.probe === 1 ? { livenessProbe } : {}),
+    };
+    return [[send([withSpec(main, { containers: [container] })]), 40]];
+  },
+  subject: ({ main }) => ({ name: 'life', pod: podKey(main) }),
+  speed: 5,
+  restsAfter: 80,
+  hint: texts.lifeHint(),
+  settings: [
+    {
+      name: 'probe',
+      label: texts.probe(),
+      look: 'switch',
+      choices: [0, 1],
+      initial: 1,
+      change: 'restart',
+    },
+  ],
+  buttons: [
+    {
+      id: 'delete',
+      label: texts.deletePod(),
+      act: (_, { termination }) =>
+        termination ? undefined : { commands: [shell('kubectl delete pod web --wait=false')] },
+    },
+    {
+      id: 'hang',
+      label: texts.hang(),
+      isPrimary: true,
+      act(_, { termination, containers: [container] }) {
+        if (termination || container?.hangs !== false || container.state !== 'ready')
+          return undefined;
+        return { commands: [{ do: 'freeze', machine: 'w1-k8s', process: 'nginx/web' }] };
+      },
+    },
+  ],
+};
+
+const busyFile = '/tmp/busy';
+const readinessProbe = {
+  exec: { command: ['sh', '-c', `test ! -f ${busyFile}`] },
+  periodSeconds: 1,
+};
+const served = (name: string) =>
+  pod(name, { containers: [{ ...nginx, readinessProbe }] }, { app: 'web' });
+const inPod = (key: string): string => key.replace(/(.*)\/(.*)/, '$2 -n $1');
+
+export const service: Figure<'service'> = {
+  objects: [webService, ...['web-a', 'web-b', 'web-c'].map(served)],
+  setUp: (state) => [[applyAll(state), 20]],
+  subject: ({ main }) => ({ name: 'service', ref: refTo(main) }),
+  speed: 2,
+  restsAfter: 10,
+  hint: texts.serviceHint(),
+  buttons: (['ready', 'unready'] as const).map((id) => ({
+    id,
+    label: texts[id](),
+    isPrimary: id === 'unready',
+    act(_, { selected }) {
+      const row = selected.shown.find(({ pod }) => (pod.state === 'ready') !== (id === 'ready'));
+      const line = `${id === 'ready' ? 'rm' : 'touch'} ${busyFile}`;
+      return row && { commands: [shell(`kubectl exec ${inPod(row.pod.key)} -- ${line}`)] };
+    },
+  })),
+  pressPod({ key }, { selected }) {
+    const isSelected = selected.shown.some(({ pod }) => pod.key === key);
+    const label = isSelected ? 'app=other' : 'app=web';
+    return { commands: [shell(`kubectl label pod ${inPod(key)} ${label} --overwrite`)] };
+  },
+};
+
+export const labels: Figure<'labels'> = {
+  objects: [
+    pod('web-a', {}, { app: 'web', env: 'prod' }),
+    pod('web-b', {}, { app: 'web', env: 'test' }),
+    pod('cart-a', {}, { app: 'cart', env: 'prod' }),
+    pod('cart-b', {}, { app: 'cart', env: 'test' }),
+  ],
+  kinds: ['Pod', 'Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet'],
+  setUp: (state) => [[applyAll(state), 20]],
+  subject: ({ main, selector }) => ({ name: 'labels', namespace: namespaceOf(main), selector }),
+  speed: 1,
+  restsAfter: 0,
+  hint: texts.labelsHint(),
+  pressLabel(label, { selector }) {
+    const pressed = selector === '' ? [] : selector.split(',');
+    const key = label.slice(0, label.indexOf('=') + 1);
+    // A pod has one value for a key, so another value takes the place of the first.
+    const others = pressed.filter((each) => !each.startsWith(key));
+    return {
+      commands: [],
+      selector: (pressed.includes(label) ? others : [...others, label]).join(),
+    };
+  },
+};
+
+const lostNode = 'w2-k8s';
+
+export const clocks: Figure<'clocks'> = {
+  objects: [webService],
+  setUp({ main, values: { toleration = 300 } }) {
+    const key = 'node.kubernetes.io/unreachable';
+    const tolerations = [
+      { key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: toleration },
+    ] as const;
+    return [
+      [send([deployment(3, { tolerations }), main]), 15],
+      [visitors(3), 30],
+    ];
+  },
+  subject: () => ({ name: 'clocks', node: lostNode }),
+  speed: 20,
+  restsAfter: 380,
+  hint: texts.clocksHint(),
+  settings: [
+    {
+      name: 'toleration',
+      label: texts.toleration(),
+      look: 'stepper',
+      choices: [10, 30, 60, 120, 300],
+      initial: 300,
+      change: 'restart',
+    },
+  ],
+  buttons: [
+    {
+      id: 'unplug',
+      label: texts.unplug(),
+      isPrimary: true,
+      act: (_, { isOff }) => (isOff ? undefined : { commands: [power(lostNode, false)] }),
+    },
+  ],
+};
+
+/** The Deployment with the reader's limits, and a template that differs from every earlier one. */
+function nextVersion({ main, values, round }: FigureState, isBad = false): Manifest {
+  const { template } = main.spec as { readonly template?: PodTemplateSpec };
+  const containers = template?.spec?.containers;
+  const rollingUpdate = {
+    maxSurge: values['max-surge'],
+    maxUnavailable: values['max-unavailable'],
+  };
+  return withSpec(main, {
+    strategy: { type: 'RollingUpdate', rollingUpdate },
+    template: {
+      metadata: { ...template?.metadata, annotations: { version: String(round) } },
+      spec: { ...template?.spec, containers: isBad ? withWrongImage(containers) : containers },
+    },
+  });
+}
+
+const slowToStart: Container = {
+  ...nginx,
+  readinessProbe: { httpGet: { path: '/', port: 80 }, initialDelaySeconds: 3, periodSeconds: 1 },
+  lifecycle: { preStop: { sleep: { seconds: 2 } } },
+};
+
+export const rollout: Figure<'rollout'> = {
+  objects: [deployment(4, { containers: [slowToStart] }), webService],
+  kinds: ['Deployment'],
+  setUp: (state) => [
+    [applyAll(state), 15],
+    ...(state.others.includes(webService) ? [[visitors(5), 2] as const] : []),
+    [send([nextVersion(state)]), 25],
+  ],
+  subject: ({ main }) => ({ name: 'rollout', ref: refTo(main) }),
+  speed: 2,
+  restsAfter: 40,
+  hint: texts.rolloutHint(),
+  settings: [
+    { name: 'max-surge', label: texts.surge(), look: 'stepper', choices: range(0, 4), initial: 1 },
+    {
+      name: 'max-unavailable',
+      label: texts.unavailable(),
+      look: 'stepper',
+      choices: range(0, 4),
+      initial: 1,
+    },
+  ],
+  buttons: [
+    {
+      id: 'bad-image',
+      label: texts.badImage(),
+      act: (state) => ({ commands: [send([nextVersion(state, true)])] }),
+    },
+    {
+      id: 'roll-out',
+      label: texts.rollOut(),
+      isPrimary: true,
+      act: (state) => ({ commands: [send([nextVersion(state)])] }),
+    },
+  ],
+};
+
+const busy: Container = {
+  name: 'web',
+  image: 'registry.k8s.io/hpa-example',
+  resources: { requests: { cpu: '100m' } },
+};
+
+export const scaling: Figure<'scaling'> = {
+  objects: [deployment(1, { containers: [busy] }), webService],
+  setUp: (state) => [
+    [{ do: 'run', machine: 'laptop', line: 'kubectl apply -f -', stdin: metrics }, 5],
+    [applyAll(state), 15],
+    [shell('kubectl autoscale deployment web --cpu=50% --min=1 --max=8'), 1],
+    [visitors(state.values.load ?? 0), 60],
+  ],
+  subject: () => ({ name: 'scaling', ref: 'HorizontalPodAutoscaler/default/web' }),
+  speed: 20,
+  restsAfter: 420,
+  hint: texts.scalingHint(),
+  settings: [
+    {
+      name: 'load',
+      label: texts.load(),
+      look: 'slider',
+      choices: range(0, 20),
+      initial: 2,
+      change: (value) => ({ commands: [visitors(value)] }),
+    },
+  ],
+};
+
+const claim: Manifest = {
+  apiVersion: 'v1',
+  kind: 'PersistentVolumeClaim',
+  metadata: { name: 'notes' },
+  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } },
+};
+const writer = deployment(1, {
+  containers: [{ ...nginx, volumeMounts: [{ name: 'notes', mountPath: '/srv' }] }],
+  volumes: [{ name: 'notes', persistentVolumeClaim: { claimName: 'notes' } }],
+});
+
+export const volume: Figure<'volume'> = {
+  cluster: () => ({ equipped: true }),
+  objects: [claim, writer],
+  setUp: (state) => [[applyAll(state), 25]],
+  subject: ({ main }) => ({ name: 'volume', ref: refTo(main) }),
+  speed: 2,
+  restsAfter: 30,
+  hint: texts.volumeHint(),
+  buttons: [
+    {
+      id: 'delete-claim',
+      label: texts.deleteClaim(),
+      act: (_, model) =>
+        model.claim.phase === 'Bound'
+          ? { commands: [shell('kubectl delete pvc notes --wait=false')] }
+          : undefined,
+    },
+    {
+      id: 'delete-pod',
+      label: texts.deletePod(),
+      isPrimary: true,
+      act: () => ({ commands: [shell('kubectl delete pod -l app=web --wait=false')] }),
+    },
+  ],
+};

@@ -1,0 +1,84 @@
+// The faults that are worth trying on the cluster that is shown, chosen from its machines and leaders.
+import type { Command } from '#actions/command.ts';
+import { defineTexts, type Sentence } from '#actions/text.ts';
+import type { MachineRecord, SceneRecord } from '#scene/records.ts';
+import { followersOf, leaderOf } from '#scene/story/leaders.ts';
+import { shortMachine } from '#scene/story/names.ts';
+
+const texts = defineTexts('fault', {
+  worker: { en: 'The worker {{name}} loses power', ko: '워커 {{name}}의 전원이 나가요' },
+  master: { en: 'The only master loses power', ko: '하나뿐인 마스터의 전원이 나가요' },
+  leader: {
+    en: '{{name}}, which leads etcd, loses power',
+    ko: 'etcd 리더 {{name}}의 전원이 나가요',
+  },
+  cut: { en: '{{name}} is cut off', ko: '{{name}}의 연결이 끊겨요' },
+  majority: { en: 'etcd loses its majority', ko: 'etcd가 과반수를 잃어요' },
+  freeze: { en: 'The scheduler on {{name}} freezes', ko: '{{name}}의 스케줄러가 멈춰요' },
+});
+
+export interface OwnFault {
+  readonly id: keyof typeof texts;
+  readonly title: Sentence;
+  /** The story is that of the last one. */
+  readonly commands: readonly Command[];
+  /** The machines that it hits, for its small picture. */
+  readonly machines: readonly string[];
+}
+
+const powerOff = (id: OwnFault['id'], machines: readonly string[]): OwnFault => ({
+  id,
+  title: texts[id]({ name: shortMachine(machines[0] ?? '') }),
+  commands: machines.map((machine) => ({ do: 'power', machine, on: false })),
+  machines,
+});
+
+const cutOff = (machine: string): OwnFault => ({
+  id: 'cut',
+  title: texts.cut({ name: shortMachine(machine) }),
+  commands: [
+    { do: 'fault', name: `cut-${machine}`, rule: { kind: 'cut', from: [machine], to: ['*'] } },
+  ],
+  machines: [machine],
+});
+
+/** The running worker with the most pods. */
+function busiestWorker(records: readonly SceneRecord[]): MachineRecord | undefined {
+  const pods = new Map<string, number>();
+  for (const record of records)
+    if (record.table === 'pod' && record.namespace !== 'kube-system')
+      pods.set(record.node, (pods.get(record.node) ?? 0) + 1);
+  return records
+    .filter((record) => record.table === 'machine')
+    .filter(({ role, on }) => role === 'worker' && on)
+    .sort((a, b) => (pods.get(b.name) ?? 0) - (pods.get(a.name) ?? 0) || a.slot - b.slot)[0];
+}
+
+function controlPlaneFaults(records: readonly SceneRecord[]): readonly OwnFault[] {
+  const [leader, scheduler] = [leaderOf(records, 'etcd'), leaderOf(records, 'kube-scheduler')];
+  const followers = followersOf(records, 'etcd');
+  const faults: OwnFault[] = [];
+  if (leader !== undefined && followers.length === 0) faults.push(powerOff('master', [leader]));
+  if (leader !== undefined && followers.length > 0) {
+    const half = followers.slice(0, Math.ceil((followers.length + 1) / 2));
+    faults.push(powerOff('leader', [leader]), cutOff(leader), powerOff('majority', half));
+  }
+  if (scheduler !== undefined)
+    faults.push({
+      id: 'freeze',
+      title: texts.freeze({ name: shortMachine(scheduler) }),
+      commands: [{ do: 'freeze', machine: scheduler, process: 'kube-scheduler' }],
+      machines: [scheduler],
+    });
+  return faults;
+}
+
+export function ownFaults(records: readonly SceneRecord[]): readonly OwnFault[] {
+  const worker = busiestWorker(records);
+  // A provider's masters are out of the reader's reach.
+  const isManaged = records.some((each) => each.table === 'machine' && each.provider !== undefined);
+  const others = isManaged ? [] : controlPlaneFaults(records);
+  if (worker === undefined) return others;
+  const hasCut = others.some(({ id }) => id === 'cut');
+  return [powerOff('worker', [worker.name]), ...(hasCut ? [] : [cutOff(worker.name)]), ...others];
+}
