@@ -8,9 +8,9 @@ import { createdMs, hasEnded, isAlive, isReady, type Workload } from '#scene/app
 import { autoscalersOf, wantedOf } from '#scene/apps/cards.ts';
 import type { Entry, Ref } from '#scene/apps/catalog.ts';
 import { sameData } from '#scene/diff.ts';
+import type { ClusterView } from './cluster-view.ts';
 import type { Cause, CauseName } from './outcome.ts';
 import { findService } from './set-up.ts';
-import type { Stage } from './stage.ts';
 import type { Clue, LostRequest, PodLife } from './witness.ts';
 
 /** A request fails at most this long after its cause. */
@@ -32,7 +32,7 @@ const unavoidable: readonly CauseName[] = ['dead-node', 'crashed', 'cluster-netw
 const podStartMs = 3000;
 
 export class Blame {
-  private readonly stage: Stage;
+  private readonly cluster: ClusterView;
   private readonly startMs: number;
   /** The workloads as they were before the drill. */
   private readonly before: ReadonlyMap<Ref, Workload>;
@@ -40,35 +40,35 @@ export class Blame {
   private readonly owners = new Map<string, Ref>();
   private readonly outages = new Map<Ref, { readonly cause: Cause; readonly atMs: number }>();
 
-  constructor(stage: Stage) {
-    this.stage = stage;
-    this.startMs = stage.nowMs;
-    this.before = new Map(stage.workloads.map((workload) => [workload.ref, workload]));
-    for (const workload of stage.workloads) this.outageOf(workload);
+  constructor(cluster: ClusterView) {
+    this.cluster = cluster;
+    this.startMs = cluster.nowMs;
+    this.before = new Map(cluster.workloads.map((workload) => [workload.ref, workload]));
+    for (const workload of cluster.workloads) this.outageOf(workload);
   }
 
   /** Why the workload has no pod that serves now. Undefined if it has one. */
   outageOf(workload: Workload): Cause | undefined {
     for (const { uid } of workload.pods) this.owners.set(uid, workload.ref);
-    if (this.stage.serving(workload).length > 0 || wantedOf(workload) === 0) return undefined;
+    if (this.cluster.serving(workload).length > 0 || wantedOf(workload) === 0) return undefined;
     const cause = this.explainOutage(workload);
-    this.outages.set(workload.ref, { cause, atMs: this.stage.nowMs });
+    this.outages.set(workload.ref, { cause, atMs: this.cluster.nowMs });
     return cause;
   }
 
   /** The same for every drilled workload, also for a bare pod that is gone. */
   findOutages(): readonly Cause[] {
     return [...this.before.values()].flatMap(
-      (was) => this.outageOf(this.stage.workload(was.ref) ?? { ...was, pods: [] }) ?? [],
+      (was) => this.outageOf(this.cluster.workload(was.ref) ?? { ...was, pods: [] }) ?? [],
     );
   }
 
   explain({ name, error, clue }: LostRequest): Cause {
-    const { stage } = this;
+    const { cluster } = this;
     this.findOutages();
     const owner = clue?.pod && this.before.get(this.owners.get(clue.pod.uid) ?? '');
     if (clue?.pod !== undefined && owner !== undefined) {
-      const isHeadless = stage.app.catalog
+      const isHeadless = cluster.app.catalog
         .list('Service')
         .every(({ object }) => !clue.address?.startsWith(`${object.spec?.clusterIP}:`));
       return (
@@ -86,8 +86,8 @@ export class Blame {
       first((workload) => this.explainTroubledPod(workload)) ??
       first((workload) => this.recentOutage(workload, dnsMs));
     if (cause !== undefined) return cause;
-    const dead = stage.struck.filter((node) => !stage.isOn(node));
-    if (dead.length > 0 && stage.nowMs - this.startMs < noticedMs)
+    const dead = cluster.struck.filter((node) => !cluster.isOn(node));
+    if (dead.length > 0 && cluster.nowMs - this.startMs < noticedMs)
       return this.cause('cluster-network', undefined, { node: dead.join(', ') });
     return this.cause('unexplained', undefined, { service: name, error: clue?.reason ?? error });
   }
@@ -100,25 +100,27 @@ export class Blame {
     return {
       name,
       workload: workload?.ref ?? '',
-      params: { workload: workload === undefined ? '' : this.stage.nameOf(workload), ...params },
+      params: { workload: workload === undefined ? '' : this.cluster.nameOf(workload), ...params },
       isAvoidable: !unavoidable.includes(name),
     };
   }
 
   private recentOutage({ ref }: Workload, withinMs: number): Cause | undefined {
     const outage = this.outages.get(ref);
-    return outage !== undefined && this.stage.nowMs - outage.atMs <= withinMs
+    return outage !== undefined && this.cluster.nowMs - outage.atMs <= withinMs
       ? outage.cause
       : undefined;
   }
 
   private livesOf({ ref }: Workload): readonly PodLife[] {
-    return [...this.stage.witness.lives.values()].filter(({ uid }) => this.owners.get(uid) === ref);
+    return [...this.cluster.witness.lives.values()].filter(
+      ({ uid }) => this.owners.get(uid) === ref,
+    );
   }
 
   /** The workloads behind the Service that failed, then those that they call. */
   private findSuspects(clue: Clue | undefined, visitors: string): readonly Workload[] {
-    const { app, calls } = this.stage;
+    const { app, calls } = this.cluster;
     const dialed = clue?.address === undefined ? undefined : app.serviceAt(clue.address);
     const called =
       clue?.host === undefined ? undefined : findService(app, clue.host, clue.namespace ?? '');
@@ -139,11 +141,11 @@ export class Blame {
    * counts as ready.
    */
   private explainTroubledPod(workload: Workload): Cause | undefined {
-    const { stage } = this;
-    const pods = stage.workload(workload.ref)?.pods ?? [];
+    const { cluster } = this;
+    const pods = cluster.workload(workload.ref)?.pods ?? [];
     const troubled = this.livesOf(workload).find(({ uid, node, exitedMs }) =>
-      stage.isOn(node)
-        ? stage.nowMs - exitedMs <= requestMs
+      cluster.isOn(node)
+        ? cluster.nowMs - exitedMs <= requestMs
         : pods.some((pod) => pod.uid === uid && isReady(pod)),
     );
     return troubled && this.explainPod(workload, troubled, false);
@@ -151,9 +153,9 @@ export class Blame {
 
   /** The request went to this pod, while others could have answered it. */
   private explainPod(workload: Workload, life: PodLife, isHeadless: boolean): Cause {
-    const { stage } = this;
-    if (!stage.isOn(life.node)) return this.cause('dead-node', workload, { node: life.node });
-    const pod = stage.workload(workload.ref)?.pods.find(({ uid }) => uid === life.uid);
+    const { cluster } = this;
+    if (!cluster.isOn(life.node)) return this.cause('dead-node', workload, { node: life.node });
+    const pod = cluster.workload(workload.ref)?.pods.find(({ uid }) => uid === life.uid);
     if (pod === undefined || !isAlive(pod)) {
       if (isHeadless) return this.cause('stale-address', workload);
       const hasHook = workload.spec.containers.some(
@@ -179,7 +181,7 @@ export class Blame {
   private explainKill(workload: Workload, lives: readonly PodLife[]): Cause | undefined {
     const { killed } =
       lives.find(
-        (life) => life.killed !== undefined && this.stage.nowMs - life.killed.atMs < backoffMs,
+        (life) => life.killed !== undefined && this.cluster.nowMs - life.killed.atMs < backoffMs,
       ) ?? {};
     if (killed === undefined) return undefined;
     if (killed.by === 'memory') return this.cause('out-of-memory', workload);
@@ -191,7 +193,7 @@ export class Blame {
 
   /** A probe that fails just when a callee is in trouble depends on that callee. */
   private findFailingCallee(workload: Workload): Cause['params'] {
-    const { app, calls } = this.stage;
+    const { app, calls } = this.cluster;
     const services = (calls.get(workload.ref) ?? []).map(
       (ref) => app.catalog.find(ref) as Entry<Service> | undefined,
     );
@@ -200,7 +202,7 @@ export class Blame {
         this.outages.has(each.ref) &&
         services.some((service) => service?.namespace === each.namespace && selects(service, each)),
     );
-    return callee === undefined ? {} : { context: 'callee', callee: this.stage.nameOf(callee) };
+    return callee === undefined ? {} : { context: 'callee', callee: this.cluster.nameOf(callee) };
   }
 
   private explainOverload(workload: Workload): Cause | undefined {
@@ -208,8 +210,8 @@ export class Blame {
       .map(({ resources }) => resources?.limits?.['cpu'])
       .find((each) => each !== undefined);
     if (limit === undefined) return undefined;
-    const now = this.stage.workload(workload.ref) ?? workload;
-    const [autoscaler] = autoscalersOf(this.stage.app, now);
+    const now = this.cluster.workload(workload.ref) ?? workload;
+    const [autoscaler] = autoscalersOf(this.cluster.app, now);
     const isBlind = workload.spec.containers.some(
       ({ resources }) => (resources?.requests?.['cpu'] ?? resources?.limits?.['cpu']) === undefined,
     );
@@ -221,7 +223,7 @@ export class Blame {
   }
 
   private explainOutage(now: Workload): Cause {
-    const { stage } = this;
+    const { cluster } = this;
     const was = this.before.get(now.ref) ?? now;
     const pods = now.pods.filter((pod) => !hasEnded(pod));
     const killed = this.explainKill(now, this.livesOf(now));
@@ -236,7 +238,7 @@ export class Blame {
     const nodes = [
       ...new Set(was.pods.filter(isAlive).map(({ object }) => object.spec.nodeName ?? '')),
     ];
-    if (nodes.every((node) => stage.struck.includes(node))) return this.explainPlace(was, nodes);
+    if (nodes.every((node) => cluster.struck.includes(node))) return this.explainPlace(was, nodes);
     const callee = this.findFailingCallee(now);
     if (callee['callee'] !== undefined)
       return this.cause('probe-hides', now, { callee: callee['callee'] });
@@ -264,17 +266,17 @@ export class Blame {
    * pulls of other pods.
    */
   private hangsInPull(pod: Entry<Pod>): boolean {
-    const { stage } = this;
-    const isRegistryDown = stage.machinesOf('registry').some((machine) => !stage.isOn(machine));
-    const ageMs = stage.recorded.run.epochMs + stage.nowMs - createdMs(pod);
+    const { cluster } = this;
+    const isRegistryDown = cluster.machinesOf('registry').some((machine) => !cluster.isOn(machine));
+    const ageMs = cluster.epochMs + cluster.nowMs - createdMs(pod);
     return (
-      isRegistryDown && stage.witness.lives.get(pod.uid)?.startedMs === 0 && ageMs > podStartMs
+      isRegistryDown && cluster.witness.lives.get(pod.uid)?.startedMs === 0 && ageMs > podStartMs
     );
   }
 
   /** All its pods were on nodes that the drill has struck. */
   private explainPlace(was: Workload, nodes: readonly string[]): Cause {
-    const { stage } = this;
+    const { cluster } = this;
     const node = nodes.join(', ');
     const [pod] = was.pods.filter(isAlive);
     const first = { pod: pod?.name ?? '', node: pod?.object.spec.nodeName ?? '' };
@@ -282,14 +284,14 @@ export class Blame {
     if (pod !== undefined && this.hasLocalVolume(pod)) return this.cause('local-disk', was, first);
     if ((was.spec.nodeName ?? was.spec.nodeSelector?.['kubernetes.io/hostname']) !== undefined)
       return this.cause('pinned', was, { node });
-    if (was.kind === 'StatefulSet' && !stage.isOn(nodes[0]))
+    if (was.kind === 'StatefulSet' && !cluster.isOn(nodes[0]))
       return this.cause('not-replaced', was, first);
     if (wantedOf(was) === 1) return this.cause('one-pod', was, { node, context: 'node' });
     return this.cause('one-place', was, { node, pods: wantedOf(was) });
   }
 
   private hasLocalVolume({ namespace, object }: Entry<Pod>): boolean {
-    const { catalog } = this.stage.app;
+    const { catalog } = this.cluster.app;
     return (object.spec.volumes ?? []).some(({ persistentVolumeClaim }) => {
       const claim = catalog.get(
         'PersistentVolumeClaim',

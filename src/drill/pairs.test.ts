@@ -1,7 +1,7 @@
-// Each careless application fails its drill for the right reason, and its twin passes. `npm test`
-// runs the first pair, `test:long` all.
-import { existsSync, readFileSync } from 'node:fs';
+// Each careless application fails its drill for the right reason, and its twin passes. `test:cluster`
+// runs the first pair, `test:long` all. blame.test.ts replays recordings of them.
 import { describe, expect, it } from 'vitest';
+import { ownManifest, publishedManifest, triesPublished } from '#test/testing/applications.ts';
 import { holds, type Report } from './campaign.ts';
 import { causesOf, judge } from './outcome.ts';
 import { writeEdits } from './report/diff.ts';
@@ -51,10 +51,14 @@ describe.runIf(isLong)('in full', { timeout: longMs }, () => {
     'metallb',
     'metrics-server',
   ];
-  it.runIf(existsSync('../shared/manifests')).each(published)(
-    '%s works, each failure has a cause, and each repair fits its file',
-    async (name) => {
-      const text = readFileSync(`../shared/manifests/${name}.yaml`, 'utf8');
+  const applications = [
+    ...['ticket-shop', 'voting-app', 'zookeeper'].map((name) => ({ name, read: ownManifest })),
+    ...(triesPublished ? published : []).map((name) => ({ name, read: publishedManifest })),
+  ];
+  it.each(applications)(
+    '$name works, each failure has a cause, and each repair fits its file',
+    async ({ name, read }) => {
+      const text = read(name);
       const report = await drillHere(text);
       const { objects } = report.plan.subject;
       expect(report.survey).toMatchObject({ refusal: undefined, troubles: [] });

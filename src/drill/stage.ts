@@ -2,14 +2,8 @@
 // is recorded, so the page can replay it.
 import type { Command, HomeFile } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
-import type { Node, Pod } from '#api/generated/core-v1.ts';
-import {
-  hasEnded,
-  isAlive,
-  isReady,
-  type Application,
-  type Workload,
-} from '#scene/apps/application.ts';
+import type { Node } from '#api/generated/core-v1.ts';
+import { hasEnded, isAlive, isReady, type Workload } from '#scene/apps/application.ts';
 import { healthOf } from '#scene/apps/cards.ts';
 import type { Entry, Ref } from '#scene/apps/catalog.ts';
 import { findProblems } from '#scene/apps/find-problems.ts';
@@ -17,7 +11,7 @@ import type { Problem } from '#scene/apps/problem.ts';
 import type { MachineRecord } from '#scene/records.ts';
 import type { OpenWorld } from '#session/open-world.ts';
 import { RecordedRun } from '#session/recorded-run.ts';
-import { Witness } from './witness.ts';
+import { ClusterView } from './cluster-view.ts';
 
 /** A steady stream of requests to one Service. */
 export interface Visitors {
@@ -35,40 +29,27 @@ export interface Line {
   errors(): string;
 }
 
-const tickMs = 500;
+export const tickMs = 500;
 /** Requests have recovered when none was lost for this long. */
 const calmMs = 5000;
 export const longestWaitMs = 20 * 60_000;
 
-export class Stage {
+export class Stage extends ClusterView {
   readonly recorded: RecordedRun;
-  readonly witness: Witness;
-  /** The workloads that are drilled. */
-  drilled: readonly Ref[] = [];
   visitors: readonly Visitors[] = [];
-  /** The Services that each workload calls for a visitor. */
-  calls: ReadonlyMap<Ref, readonly Ref[]> = new Map();
-  /** The nodes that the drill has drained or switched off. */
-  struck: readonly string[] = [];
   /** When no pod has changed for this long, none will. */
   patienceMs = 0;
   lastLostMs = -Infinity;
   onTick: () => void = () => undefined;
 
   constructor(open: OpenWorld, settings: Run) {
+    super(settings.epochMs);
     this.recorded = new RecordedRun(open, { ...settings, inputs: [] });
-    this.witness = new Witness(settings.epochMs);
     this.recorded.world.onTrace((event) => this.witness.see(event));
   }
 
   get nowMs(): number {
     return this.recorded.nowMs;
-  }
-  get app(): Application {
-    return this.witness.applicationAt(this.nowMs);
-  }
-  get workloads(): readonly Workload[] {
-    return this.app.workloads.filter(({ ref }) => this.drilled.includes(ref));
   }
   get isCalm(): boolean {
     return this.nowMs - this.lastLostMs >= calmMs;
@@ -87,35 +68,6 @@ export class Stage {
   }
   isOn(node: string | undefined): boolean {
     return this.recorded.world.machines.some(({ name, on }) => name === node && on);
-  }
-  workload(ref: Ref): Workload | undefined {
-    return this.app.workloads.find((workload) => workload.ref === ref);
-  }
-  /** The drilled pods on these nodes. */
-  podsOn(nodes: readonly string[]): readonly Entry<Pod>[] {
-    return this.workloads.flatMap(({ pods }) =>
-      pods.filter((pod) => isAlive(pod) && nodes.includes(pod.object.spec.nodeName ?? '')),
-    );
-  }
-  /** A workload's name, with its namespace if the application has several. */
-  nameOf({ namespace, name }: Pick<Entry, 'namespace' | 'name'>): string {
-    return this.drilled.every((ref) => ref.split('/')[1] === namespace)
-      ? name
-      : `${namespace}/${name}`;
-  }
-
-  /**
-   * The pods that Kubernetes calls ready, and that really run. Where a workload's pods listen at
-   * all, these do.
-   */
-  serving({ ref, spec, pods }: Workload): readonly Entry<Pod>[] {
-    const mustListen = this.calls.has(ref) && spec.hostNetwork !== true;
-    return pods.filter(
-      (pod) =>
-        isReady(pod) &&
-        this.isOn(pod.object.spec.nodeName) &&
-        (!mustListen || this.witness.lives.get(pod.uid)?.listeners.size !== 0),
-    );
   }
   /** Whether it has all its pods, in the present version, and no others. */
   isWhole(workload: Workload): boolean {

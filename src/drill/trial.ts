@@ -4,11 +4,11 @@ import type { ApiObject } from '#api/meta/object.ts';
 import { parseRef, type Ref } from '#scene/apps/catalog.ts';
 import { sameData } from '#scene/diff.ts';
 import type { OpenWorld } from '#session/open-world.ts';
-import { Blame } from './blame.ts';
 import { drillNames, type DrillName, type Ending, type Target } from './drill.ts';
 import { drills } from './drills.ts';
 import { applyEdit } from './forecast.ts';
-import type { Cause, Finding, Outcome } from './outcome.ts';
+import { Losses } from './losses.ts';
+import type { Outcome } from './outcome.ts';
 import { setUp, type Prepared, type Setup } from './set-up.ts';
 import type { Stage } from './stage.ts';
 
@@ -113,84 +113,27 @@ function describe({ stage, refusal, troubles }: Prepared): Survey {
   };
 }
 
-/** A cause that has lost a request this shortly before the end of a run has not gone. */
-const lastingMs = 2000;
-
-interface Tally {
-  readonly cause: Cause;
-  lost: number;
-  downMs: number;
-  lastLostMs: number;
-  lastDownMs: number;
-}
-
-/** Counts what is lost while `perform` runs, by its causes. */
-function observe(stage: Stage, perform: () => Ending): Outcome {
-  const { recorded, witness, nowMs: startMs } = stage;
-  const [first, sentBefore] = [recorded.run.inputs.length, witness.sent];
-  const blame = new Blame(stage);
-  const tallies = new Map<string, Tally>();
-  const tally = (cause: Cause) => {
-    const key = `${cause.name} ${cause.workload} ${cause.params['context']}`;
-    const found = tallies.get(key) ?? { cause, lost: 0, downMs: 0, lastLostMs: 0, lastDownMs: 0 };
-    tallies.set(key, found);
-    return found;
-  };
-  const lostAt: number[] = [];
+/** Runs a drill's script, and counts what is lost meanwhile. */
+export function observe(stage: Stage, perform: () => Ending): Outcome {
+  const { recorded, witness } = stage;
+  const inputsBefore = recorded.run.inputs.length;
+  const sentBefore = witness.sent;
+  const losses = new Losses(stage);
   witness.onLost = (request) => {
     stage.lastLostMs = stage.nowMs;
-    lostAt.push(Math.floor((stage.nowMs - startMs) / 1000));
-    const counted = tally(blame.explain(request));
-    counted.lost++;
-    counted.lastLostMs = stage.nowMs;
+    losses.countRequest(request);
   };
-  let tickedMs = startMs;
-  stage.onTick = () => {
-    for (const counted of blame.findOutages().map(tally)) {
-      counted.downMs += stage.nowMs - tickedMs;
-      counted.lastDownMs = stage.nowMs;
-    }
-    tickedMs = stage.nowMs;
-  };
+  stage.onTick = () => losses.countOutages();
   const ending = perform();
 
-  const seconds = Array.from({ length: Math.floor((stage.nowMs - startMs) / 1000) + 1 }, () => 0);
-  for (const second of lostAt) seconds[second] = (seconds[second] ?? 0) + 1;
-  const lasts = ({ lastLostMs, lastDownMs }: Tally): boolean =>
-    lastDownMs === stage.nowMs || stage.nowMs - lastLostMs < lastingMs;
-  // Where visitors would notice, a passing outage counts only beside their losses: a pod that is
-  // about to stop may still serve them.
-  const hasLosses = [...tallies.values()].some(({ cause, lost }) => cause.isAvoidable && lost > 0);
-  const noticed = [...tallies.values()].filter(
-    (each) => each.lost > 0 || lasts(each) || hasLosses || !stage.calls.has(each.cause.workload),
-  );
-  const findings = noticed
-    .map((each): Finding => ({
-      ...each.cause,
-      lost: each.lost,
-      downMs: each.downMs,
-      lasts: lasts(each),
-    }))
-    .sort((a, b) => weigh(b) - weigh(a));
-  const lastMs = Math.max(startMs, stage.lastLostMs, ...noticed.map((each) => each.lastDownMs));
+  const ownInputs = recorded.run.inputs.slice(inputsBefore);
+  const firstLine = ownInputs.findIndex(({ command }) => command.do === 'run');
   return {
     ...ending,
+    ...losses.summarize(),
     seed: recorded.run.seed,
     run: recorded.run,
-    fault:
-      first +
-      Math.max(
-        0,
-        recorded.run.inputs.slice(first).findIndex(({ command }) => command.do === 'run'),
-      ),
-    sent: Math.max(lostAt.length, witness.sent - sentBefore),
-    seconds,
-    findings,
-    recoveryMs: noticed.some(lasts) ? undefined : Math.round(lastMs - startMs),
+    fault: inputsBefore + Math.max(0, firstLine),
+    sent: Math.max(losses.count, witness.sent - sentBefore),
   };
-}
-
-/** What lasts comes first, then what could have been avoided, by its losses. */
-function weigh({ lasts, isAvoidable, lost, downMs }: Finding): number {
-  return Number(lasts) * 1e9 + Number(isAvoidable && lost > 0) * 1e8 + lost + downMs / 1e7;
 }

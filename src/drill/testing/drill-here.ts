@@ -8,18 +8,25 @@ import { usualAssumptions } from '../assumptions.ts';
 import { runDrills, type Plan, type Report } from '../campaign.ts';
 import { drillNames } from '../drill.ts';
 import { printFile } from '../set-up.ts';
+import type { Subject } from '../subject.ts';
 import { Trials } from '../trial.ts';
 
-export function drillHere(
-  manifest: string | readonly ApiObject[],
-  plan: Partial<Plan> = {},
-  preset: PresetName = 'default',
-): Promise<Report> {
+type Manifest = string | readonly ApiObject[];
+
+export function subjectOf(manifest: Manifest, preset: PresetName = 'default'): Subject {
   const source =
     typeof manifest === 'string'
       ? { name: 'app.yaml', text: manifest }
       : printFile('app.yaml', manifest);
-  const { subject } = readApplication([source], { ...newRun(preset), equipped: true }, 'default');
+  return readApplication([source], { ...newRun(preset), equipped: true }, 'default').subject;
+}
+
+export function drillHere(
+  manifest: Manifest,
+  plan: Partial<Plan> = {},
+  preset?: PresetName,
+): Promise<Report> {
+  const subject = subjectOf(manifest, preset);
   const trials = new Trials(openCluster);
   const usual = {
     subject,

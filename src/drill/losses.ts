@@ -1,0 +1,108 @@
+// Counts the lost requests and the outages of one drill by their causes.
+import { Blame } from './blame.ts';
+import type { ClusterView } from './cluster-view.ts';
+import type { Cause, Finding, Outcome } from './outcome.ts';
+import type { LostRequest } from './witness.ts';
+
+/** A cause that lost a request this shortly before the end of a run is taken to last. */
+const lastingMs = 2000;
+
+interface Tally {
+  readonly cause: Cause;
+  lost: number;
+  downMs: number;
+  lastLostMs: number;
+  lastDownMs: number;
+}
+
+/** Create it just before the fault. */
+export class Losses {
+  private readonly cluster: ClusterView;
+  private readonly blame: Blame;
+  private readonly startMs: number;
+  private readonly tallies = new Map<string, Tally>();
+  private readonly lostAtMs: number[] = [];
+  private outagesCountedMs: number;
+
+  constructor(cluster: ClusterView) {
+    this.cluster = cluster;
+    this.blame = new Blame(cluster);
+    this.startMs = cluster.nowMs;
+    this.outagesCountedMs = cluster.nowMs;
+  }
+
+  /** The number of lost requests. */
+  get count(): number {
+    return this.lostAtMs.length;
+  }
+
+  countRequest(request: LostRequest): void {
+    const { nowMs } = this.cluster;
+    this.lostAtMs.push(nowMs);
+    const tally = this.tallyOf(this.blame.explain(request));
+    tally.lost++;
+    tally.lastLostMs = nowMs;
+  }
+
+  /** Adds the time since the last call to each outage that holds now. */
+  countOutages(): void {
+    const { nowMs } = this.cluster;
+    for (const cause of this.blame.findOutages()) {
+      const tally = this.tallyOf(cause);
+      tally.downMs += nowMs - this.outagesCountedMs;
+      tally.lastDownMs = nowMs;
+    }
+    this.outagesCountedMs = nowMs;
+  }
+
+  summarize(): Pick<Outcome, 'seconds' | 'findings' | 'recoveryMs'> {
+    const { cluster, startMs } = this;
+    const { nowMs } = cluster;
+    const secondOf = (atMs: number): number => Math.floor((atMs - startMs) / 1000);
+    const seconds = Array.from({ length: secondOf(nowMs) + 1 }, () => 0);
+    for (const second of this.lostAtMs.map(secondOf)) seconds[second] = (seconds[second] ?? 0) + 1;
+
+    const lasts = ({ lastLostMs, lastDownMs }: Tally): boolean =>
+      lastDownMs === nowMs || nowMs - lastLostMs < lastingMs;
+    // A pod that is about to stop may still serve. So a passing outage of a workload with visitors
+    // counts only if the drill has lost requests that it could have saved.
+    const tallies = [...this.tallies.values()];
+    const hasLosses = tallies.some(({ cause, lost }) => cause.isAvoidable && lost > 0);
+    const noticed = tallies.filter(
+      (each) =>
+        each.lost > 0 || lasts(each) || hasLosses || !cluster.calls.has(each.cause.workload),
+    );
+    const findings = noticed
+      .map((each) => ({ ...each.cause, lost: each.lost, downMs: each.downMs, lasts: lasts(each) }))
+      .sort(compareFindings);
+    const lastDownMs = noticed.map((each) => each.lastDownMs);
+    const recoveredMs = Math.max(startMs, this.lostAtMs.at(-1) ?? startMs, ...lastDownMs);
+    const recoveryMs = noticed.some(lasts) ? undefined : Math.round(recoveredMs - startMs);
+    return { seconds, findings, recoveryMs };
+  }
+
+  private tallyOf(cause: Cause): Tally {
+    const key = `${cause.name} ${cause.workload} ${cause.params['context']}`;
+    const tally = this.tallies.get(key) ?? {
+      cause,
+      lost: 0,
+      downMs: 0,
+      lastLostMs: 0,
+      lastDownMs: 0,
+    };
+    this.tallies.set(key, tally);
+    return tally;
+  }
+}
+
+const hasAvoidableLosses = ({ isAvoidable, lost }: Finding): boolean => isAvoidable && lost > 0;
+
+/** Lasting findings first, then avoidable losses, then more losses, then longer outages. */
+function compareFindings(a: Finding, b: Finding): number {
+  return (
+    Number(b.lasts) - Number(a.lasts) ||
+    Number(hasAvoidableLosses(b)) - Number(hasAvoidableLosses(a)) ||
+    b.lost - a.lost ||
+    b.downMs - a.downMs
+  );
+}

@@ -1,0 +1,75 @@
+// A drill as plain data, so that blame is tested without a cluster. record-drill.ts makes it.
+import type { TraceEvent } from '#kernel/world.ts';
+import type { Ref } from '#scene/apps/catalog.ts';
+import type { MachineRecord } from '#scene/records.ts';
+import { ClusterView } from '../cluster-view.ts';
+import { Losses } from '../losses.ts';
+import type { Finding } from '../outcome.ts';
+import { tickMs } from '../stage.ts';
+import { pairs, type Pair } from './pairs.ts';
+
+export interface RecordedEvent extends TraceEvent {
+  /** The machines without power, and the nodes that the drill has struck, at this event. */
+  readonly off: readonly string[];
+  readonly struck: readonly string[];
+}
+
+export interface RecordedDrill {
+  readonly epochMs: number;
+  readonly machines: readonly Pick<MachineRecord, 'name' | 'role'>[];
+  readonly drilled: readonly Ref[];
+  readonly calls: readonly (readonly [Ref, readonly Ref[]])[];
+  /** The events before the fault, and those from `startMs` to `endMs`. */
+  readonly before: readonly RecordedEvent[];
+  readonly during: readonly RecordedEvent[];
+  readonly startMs: number;
+  readonly endMs: number;
+}
+
+/** The other pairs fail because their rollout or drain never ends, which the drill itself says. */
+export const blamedPairs = pairs.filter(({ cause }) => !['budget-blocks', 'stuck'].includes(cause));
+
+export const recordingPathOf = ({ name }: Pair): string =>
+  `src/drill/testdata/${name.toLowerCase().replaceAll(' ', '-')}.json.gz`;
+
+class ReplayedCluster extends ClusterView {
+  nowMs = 0;
+  private off: readonly string[] = [];
+  private readonly machines: RecordedDrill['machines'];
+
+  constructor({ epochMs, machines, drilled, calls }: RecordedDrill) {
+    super(epochMs);
+    this.machines = machines;
+    this.drilled = drilled;
+    this.calls = new Map(calls);
+  }
+
+  machinesOf(role: MachineRecord['role']): readonly string[] {
+    return this.machines.filter((machine) => machine.role === role).map(({ name }) => name);
+  }
+  isOn(node: string | undefined): boolean {
+    return this.machines.some(({ name }) => name === node && !this.off.includes(name));
+  }
+  see(event: RecordedEvent): void {
+    ({ atMs: this.nowMs, off: this.off, struck: this.struck } = event);
+    this.witness.see(event);
+  }
+}
+
+/** What today's blame finds in a recorded drill. */
+export function replayDrill(recording: RecordedDrill): readonly Finding[] {
+  const cluster = new ReplayedCluster(recording);
+  for (const event of recording.before) cluster.see(event);
+  cluster.nowMs = recording.startMs;
+  const losses = new Losses(cluster);
+  cluster.witness.onLost = (request) => losses.countRequest(request);
+  const waiting = [...recording.during];
+  for (let nowMs = recording.startMs + tickMs; nowMs <= recording.endMs; nowMs += tickMs) {
+    while (waiting[0] !== undefined && waiting[0].atMs <= nowMs)
+      cluster.see(waiting.shift() as RecordedEvent);
+    cluster.nowMs = nowMs;
+    cluster.witness.forgetClues(nowMs);
+    losses.countOutages();
+  }
+  return losses.summarize().findings;
+}
