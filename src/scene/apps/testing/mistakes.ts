@@ -203,6 +203,10 @@ export const mistakes: readonly Mistake[] = [
   },
 ];
 
+/** A namespace for this mistake alone. */
+export const namespaceOf = (mistake: Mistake): string =>
+  `${mistake.rule}-${mistakes.filter(({ rule }) => rule === mistake.rule).indexOf(mistake) + 1}`;
+
 /** The application's manifest under a name, right or with one mistake. */
 export const application = (name: string, mistake?: Mistake): string =>
   (mistake?.edit(healthy) ?? healthy).replaceAll('NAME', name);

@@ -1,6 +1,5 @@
 // A running cluster into which tests apply files, and of which they read the picture, the problems
 // and the stories.
-import { readFileSync } from 'node:fs';
 import { addOns, type AddOn } from '#api/add-ons/add-ons.ts';
 import type { Command } from '#actions/command.ts';
 import type { Run } from '#actions/run.ts';
@@ -9,15 +8,13 @@ import { openCluster } from '#session/open-cluster.ts';
 import { newRun, openingMs } from '#session/opening.ts';
 import { answer } from '#session/queries.ts';
 import type { Story } from '../../story/story.ts';
-import { say } from '../../story/testing/words.ts';
-import { sentenceOf } from '../../story/verdict.ts';
 import type { Apps, AppsQuestion } from '../apps.ts';
-import type { Problem } from '../problem.ts';
 
-export const example = (name: string): string =>
-  readFileSync(`src/ui/panels/editor/examples/${name}.yaml`, 'utf8');
-export const wordsOf = (problem: Problem, language: 'en' | 'ko' = 'en'): string =>
-  say(language, sentenceOf(problem));
+const commandLimitMs = 150_000;
+const storyLimitMs = 900_000;
+
+const applyLine = (namespace: string): string =>
+  namespace === 'default' ? 'kubectl apply -f -' : `kubectl apply -n ${namespace} -f -`;
 
 export class Workbench {
   readonly live: LiveRun;
@@ -31,17 +28,38 @@ export class Workbench {
     this.live.advance(this.live.nowMs + seconds * 1000);
   }
 
-  /** Runs a line on the laptop to its end. Returns the root of its story. */
-  run(line: string, stdin?: string): number {
-    const done = this.live.linesDone;
+  /**
+   * Runs a line on the laptop to its end, whatever its exit code. `root` is the root of its story.
+   * Throws if it does not end within 150 s.
+   */
+  attempt(line: string, stdin?: string): { root: number; exitCode: number; errors: string } {
+    const { live } = this;
     const command: Command = { do: 'run', machine: 'laptop', line };
-    const { event } = this.live.perform(stdin === undefined ? command : { ...command, stdin });
-    for (let tries = 0; this.live.linesDone === done && tries < 1500; tries++) this.wait(0.1);
-    return event;
+    const [linesBefore, endMs] = [live.linesDone, live.nowMs + commandLimitMs];
+    live.terminals.take();
+    const { event } = live.perform(stdin === undefined ? command : { ...command, stdin });
+    while (live.linesDone === linesBefore && live.nowMs < endMs) this.wait(0.1);
+    const outputs = live.terminals.take();
+    const exitCode = outputs.findLast((output) => output.exitCode !== undefined)?.exitCode;
+    if (exitCode === undefined) throw new Error(`no end within ${commandLimitMs} ms: ${line}`);
+    const errors = outputs.flatMap(({ kind, text }) => (kind === 'stderr' ? text : [])).join('');
+    return { root: event, exitCode, errors };
+  }
+
+  /** Runs a line that must succeed, and returns the root of its story. */
+  run(line: string, stdin?: string): number {
+    const { root, exitCode, errors } = this.attempt(line, stdin);
+    if (exitCode !== 0) throw new Error(`exit code ${exitCode}: ${line}\n${errors}`);
+    return root;
   }
 
   apply(text: string, namespace = 'default'): number {
-    return this.run(`kubectl apply -n ${namespace} -f -`.replace(' -n default', ''), text);
+    return this.run(applyLine(namespace), text);
+  }
+
+  /** As `apply`, for a manifest that the API server may refuse. */
+  attemptApply(text: string, namespace = 'default'): number {
+    return this.attempt(applyLine(namespace), text).root;
   }
 
   install(name: AddOn): void {
@@ -50,10 +68,13 @@ export class Workbench {
     this.apply(manifest);
   }
 
-  /** Lets time pass until the story is over. */
+  /** Lets time pass until the story is over. Throws if that takes more than 15 minutes. */
   story(root: number): Story | undefined {
-    for (let seconds = 0; this.live.scene.story(root)?.isOver === false && seconds < 900; seconds++)
+    const endMs = this.live.nowMs + storyLimitMs;
+    while (this.live.scene.story(root)?.isOver === false) {
+      if (this.live.nowMs >= endMs) throw new Error(`the story goes on after ${storyLimitMs} ms`);
       this.wait(1);
+    }
     return this.live.scene.story(root);
   }
 

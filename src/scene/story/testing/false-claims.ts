@@ -120,7 +120,7 @@ export function* findFalseClaims(seed: number): Iterable<string> {
     random.next() < 0.4 ? local[random.below(local.length)] : undefined,
   );
   const story = bench.story(
-    bench.apply(names.map((name, at) => application(name, planted[at])).join('---\n')),
+    bench.attemptApply(names.map((name, at) => application(name, planted[at])).join('---\n')),
   );
   if (story === undefined) return yield 'the apply has no story';
   yield* witness.findFalse(story);

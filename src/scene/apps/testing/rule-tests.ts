@@ -1,0 +1,85 @@
+// What the rules must find in each situation. rules.test.ts runs these tests on recordings, and
+// problems.test.ts on live clusters.
+import { beforeAll, describe, expect, it } from 'vitest';
+import { say } from '../../story/testing/words.ts';
+import { sentenceOf } from '../../story/verdict.ts';
+import type { Application } from '../application.ts';
+import { parseRef } from '../catalog.ts';
+import { deriveGraph } from '../derive-graph.ts';
+import { findProblems } from '../find-problems.ts';
+import type { Problem } from '../problem.ts';
+import { laterTroubles } from './later-troubles.ts';
+import { mistakes, namespaceOf } from './mistakes.ts';
+import type { SituationName } from './recorded.ts';
+
+export const wordsOf = (problem: Problem, language: 'en' | 'ko' = 'en'): string =>
+  say(language, sentenceOf(problem));
+
+export function describeRules(load: (name: SituationName) => Application): void {
+  let app: Application;
+  let problems: readonly Problem[];
+  const describeSituation = (name: SituationName, tests: () => void) =>
+    describe(name, () => {
+      beforeAll(() => {
+        app = load(name);
+        problems = findProblems(app);
+      });
+      tests();
+    });
+  const problemsIn = (namespace: string) =>
+    problems.filter(({ object }) => parseRef(object).namespace === namespace);
+
+  describeSituation('mistakes', () => {
+    it.each(mistakes)('$rule finds its mistake, and shows $shows', (mistake) => {
+      const namespace = namespaceOf(mistake);
+      const stored = app.catalog.get('Namespace', '', namespace);
+      expect(stored, 'a new mistake needs npm run record:data').toBeDefined();
+      const found = problemsIn(namespace);
+      expect(found.map(({ rule }) => rule)).toContain(mistake.rule);
+      const problem = found.find(({ rule }) => rule === mistake.rule) as Problem;
+      for (const value of mistake.shows)
+        expect(wordsOf(problem)).toContain(value.replaceAll('NAME', 'web'));
+      expect(wordsOf(problem, 'ko')).toMatch(/^[^!{]*[가-힣]/);
+    });
+
+    it('blames nothing outside the namespaces of the mistakes', () => {
+      const expected = mistakes.map(namespaceOf);
+      const others = problems.filter(
+        ({ object }) => !expected.includes(parseRef(object).namespace),
+      );
+      expect(others).toEqual([]);
+    });
+  });
+
+  describeSituation('later-troubles', () => {
+    it.each(laterTroubles)('$rule shows $shows', ({ rule, shows }) => {
+      const found = problems.filter((problem) => problem.rule === rule);
+      expect(found.map((problem) => wordsOf(problem)).join()).toContain(shows);
+    });
+
+    it('ends the dropped call at the fence of its callee', () => {
+      const fence = { direction: 'ingress', policies: ['closed'] };
+      expect(deriveGraph(app).dropped).toEqual({
+        'Pod/default/caller > Service/default/web': fence,
+        'Service/default/web > Deployment/default/web': fence,
+      });
+    });
+  });
+
+  describeSituation('cloud-policy', () => {
+    it('says that the network of a cloud ignores a policy', () => {
+      expect(problems.map(({ rule }) => rule)).toEqual(['policy-not-enforced']);
+    });
+  });
+
+  describeSituation('healthy', () => {
+    it.each(['shop', 'notes', 'blog', 'ticket-shop', 'voting-app'])('runs %s', (namespace) => {
+      expect(app.workloadsIn(namespace).length).toBeGreaterThan(1);
+    });
+
+    it('shows no problem once the offered add-ons are installed', () => {
+      const serious = problems.filter(({ level }) => level !== 'note');
+      expect(serious.map((problem) => wordsOf(problem))).toEqual([]);
+    });
+  });
+}
