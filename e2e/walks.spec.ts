@@ -1,10 +1,8 @@
 // The first three things that must be seen, walked in both languages, wide and narrow, each walk on
 // one page: a cluster comes up and manifests are applied; a worker dies under traffic; masters die.
 // At the end axe looks at what is shown.
-import { existsSync, readFileSync } from 'node:fs';
+import { ownManifest } from '#test/testing/applications.ts';
 import { expect, test, type Terrarium } from './page.ts';
-
-const boutique = '../shared/manifests/online-boutique.yaml';
 
 /** Light is looked at in English, dark in Korean. */
 async function axe(terrarium: Terrarium): Promise<void> {
@@ -69,15 +67,14 @@ test('one master: it is up, and a worker dies under traffic', async ({ terrarium
   await test.step('axe', () => axe(terrarium));
 });
 
-test('Online Boutique is accepted whole, becomes available, and the card counts what it does not list', async ({
+test('a shop of twelve workloads is accepted whole, becomes available, and the card counts what it does not list', async ({
   terrarium,
 }) => {
-  test.skip(!existsSync(boutique), '../shared/manifests is not here');
   await terrarium.open();
   await terrarium.type(
     'for name in one two three four; do kubectl create deployment $name --image=nginx; done',
   );
-  await terrarium.applyText(readFileSync(boutique, 'utf8'));
+  await terrarium.applyText(ownManifest('ticket-shop'));
   await terrarium.leaveStory();
   await terrarium.type(
     'clear; kubectl wait --for=condition=Available deployment --all --timeout=600s',

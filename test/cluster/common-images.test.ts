@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest';
 import { applyAction } from '#actions/actions.ts';
 import { sh } from '../testing/commands.ts';
-import { startCluster } from '../testing/published-manifests.ts';
+import { startCluster } from '../testing/manifests.ts';
 
 const running =
   `nginx:1.25.3 httpd:2.4-alpine redis:6.2 postgres:15-alpine mysql:5.7 mysql:8.0 mariadb:10.11 mongo:4.4

@@ -1,7 +1,7 @@
 // What people do to CoreDNS's ConfigMap, and what it then does.
 import { beforeAll, expect, it } from 'vitest';
 import { type Laptop, laptopOf } from '../testing/laptop.ts';
-import { startCluster } from '../testing/published-manifests.ts';
+import { startCluster } from '../testing/manifests.ts';
 
 let laptop: Laptop;
 let original: string;

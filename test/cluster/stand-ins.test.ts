@@ -3,7 +3,7 @@ import { beforeAll, expect, it } from 'vitest';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { WorkloadEvent } from '#programs/workloads/events.ts';
 import { type Laptop, laptopOf } from '../testing/laptop.ts';
-import { startCluster } from '../testing/published-manifests.ts';
+import { startCluster } from '../testing/manifests.ts';
 
 let laptop: Laptop;
 

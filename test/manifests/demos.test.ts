@@ -1,18 +1,14 @@
-// The demonstrations that people begin with, as published: they come up whole, and do what they are
+// The demonstrations that people begin with: they come up whole, and do what they are
 // for.
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { manifestSources } from '../testing/applications.ts';
 import { sh } from '../testing/commands.ts';
-import {
-  applyPublished,
-  describeManifests,
-  expectAllReady,
-  startCluster,
-} from '../testing/published-manifests.ts';
+import { applyManifest, expectAllReady, startCluster } from '../testing/manifests.ts';
 
-describeManifests('published demonstrations', () => {
+describe.each(manifestSources)('$source manifests', ({ read }) => {
   it('voting app: votes go through Redis and the worker to the database', () => {
     const world = startCluster();
-    applyPublished(world, 'voting-app');
+    applyManifest(world, read('voting-app'));
     expectAllReady(world, 'default', 5);
     sh(
       world,
@@ -32,7 +28,7 @@ describeManifests('published demonstrations', () => {
     sh(world, 'laptop', 'kubectl delete deployments,services --all');
 
     // The guestbook: the followers return the data written to the leader.
-    applyPublished(world, 'guestbook');
+    applyManifest(world, read('guestbook'));
     expectAllReady(world, 'default', 6);
     const ask = (query: string): string =>
       sh(
@@ -48,7 +44,7 @@ describeManifests('published demonstrations', () => {
   it('WordPress: connects to its database, and reports when it is down', () => {
     const world = startCluster();
     sh(world, 'laptop', 'kubectl create secret generic mysql-pass --from-literal=password=any');
-    applyPublished(world, 'wordpress');
+    applyManifest(world, read('wordpress'));
     expectAllReady(world, 'default', 2);
     const visit = (): string =>
       sh(

@@ -1,15 +1,26 @@
 // Manifests that need volumes on demand or kubelets with signed certificates, in a cluster as
 // `npm run serve` makes it.
 import { expect, it } from 'vitest';
+import { ownManifest } from '../testing/applications.ts';
 import { sh } from '../testing/commands.ts';
 import {
+  applyManifest,
   applyPublished,
-  describeManifests,
+  describePublished,
   expectAllReady,
   startCluster,
-} from '../testing/published-manifests.ts';
+} from '../testing/manifests.ts';
 
-describeManifests('published manifests for an equipped cluster', () => {
+it('each ZooKeeper server gets a volume, and reads what another was told', () => {
+  const world = startCluster({ equipped: true });
+  applyManifest(world, ownManifest('zookeeper'));
+  expectAllReady(world, 'default', 3, 240_000);
+  expect(sh(world, 'laptop', 'kubectl get pvc --no-headers').match(/ Bound /g)).toHaveLength(3);
+  sh(world, 'laptop', 'kubectl exec zk-0 -- zkCli.sh create /hello world');
+  expect(sh(world, 'laptop', 'kubectl exec zk-2 -- zkCli.sh get /hello')).toContain('\nworld\n');
+});
+
+describePublished('published manifests for an equipped cluster', () => {
   it('ZooKeeper, podinfo and metrics-server become ready', () => {
     const world = startCluster({ equipped: true });
     applyPublished(world, 'metrics-server');

@@ -1,14 +1,46 @@
-// Two microservice shops with unknown images, which stand-ins replace.
+// Microservice shops with unknown images, which stand-ins replace.
 import { expect, it } from 'vitest';
+import { Workbench } from '#scene/apps/testing/workbench.ts';
+import { expectTidyLayout } from '#ui/pictures/apps/testing/tidy-layout.ts';
+import { ownManifest, publishedManifest } from '../testing/applications.ts';
 import { sh, run, words } from '../testing/commands.ts';
 import {
+  applyManifest,
   applyPublished,
-  describeManifests,
+  describePublished,
   expectAllReady,
   startCluster,
-} from '../testing/published-manifests.ts';
+} from '../testing/manifests.ts';
 
-describeManifests('published shops', () => {
+it('the ticket shop answers, obeys its policies, and fails without its Redis', () => {
+  const world = startCluster();
+  applyManifest(world, ownManifest('ticket-shop'));
+  expectAllReady(world, 'default', 13);
+  expect(sh(world, 'laptop', 'kubectl logs deploy/mailer')).toMatch(
+    /^stand-in: nobody knows \S+mailer:3.1 here, .* it listens on 7009\n/,
+  );
+  const curl = (from: string, url: string): string => {
+    const line = `exec deploy/${from} -- curl -s -m 2 -o /dev/null -w %{http_code} ${url}`;
+    return run(world, 'laptop', 'kubectl', words(line)).stdout;
+  };
+  const askPayments = () => ['orders', 'mailer'].map((from) => curl(from, 'payments:7008'));
+  expect(askPayments()).toEqual(['200', '200']);
+  applyManifest(world, ownManifest('ticket-shop-policies'));
+  world.run(world.nowMs + 3000);
+  expect(askPayments()).toEqual(['200', '000']);
+  expect(curl('mailer', 'storefront')).toBe('200');
+  sh(world, 'laptop', 'kubectl scale deployment basket-store --replicas=0; sleep 5');
+  expect(curl('mailer', 'storefront')).toBe('500');
+});
+
+describePublished('published shops', () => {
+  it.each(['online-boutique', 'voting-app'])('lays out %s', (name) => {
+    const bench = new Workbench();
+    bench.apply(publishedManifest(name));
+    bench.wait(20);
+    expectTidyLayout(bench.apps().spaces);
+  });
+
   it('sock shop and online boutique become ready and answer visitors', () => {
     const world = startCluster();
     applyPublished(world, 'sock-shop');

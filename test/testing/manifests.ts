@@ -1,21 +1,13 @@
-// Clusters into which tests apply manifests as their projects publish them, from
-// ../shared/manifests; where that is not there, such tests are skipped.
-import { existsSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+// Clusters into which tests apply the manifests of whole applications.
 import { describe, expect } from 'vitest';
 import type { World } from '#kernel/world.ts';
 import { type ClusterOptions, createCluster } from '#cluster/create-cluster.ts';
+import { publishedManifest, triesPublished } from './applications.ts';
 import { run, sh } from './commands.ts';
 
-const folder = fileURLToPath(new URL('../../../shared/manifests/', import.meta.url));
-const hasManifests = existsSync(folder);
-
-/** As `describe`; skipped, and saying why, without the manifests. */
-export function describeManifests(name: string, tests: () => void): void {
-  describe.skipIf(!hasManifests)(
-    hasManifests ? name : `${name}: skipped, for ../shared/manifests is not there`,
-    tests,
-  );
+/** As `describe`, for tests of other people's manifests. */
+export function describePublished(name: string, tests: () => void): void {
+  describe.runIf(triesPublished)(`${name} (only in test:long, with ../shared)`, tests);
 }
 
 export function startCluster(options: Partial<ClusterOptions> = {}): World {
@@ -24,11 +16,12 @@ export function startCluster(options: Partial<ClusterOptions> = {}): World {
   return world;
 }
 
-/** `kubectl apply -f -` of a published file. */
-export function applyPublished(world: World, name: string): void {
-  const text = readFileSync(`${folder}${name}.yaml`, 'utf8');
+export function applyManifest(world: World, text: string): void {
   sh(world, 'laptop', `kubectl apply -f - <<'END-OF-MANIFEST'\n${text}\nEND-OF-MANIFEST\n`);
 }
+
+export const applyPublished = (world: World, name: string): void =>
+  applyManifest(world, publishedManifest(name));
 
 interface PodRow {
   readonly name: string;
