@@ -128,6 +128,24 @@ export function actualOf(step: Step, { stdout, stderr, exitCode }: Printed): str
   return compared(parts.filter((part) => part !== '').join('\n'), step);
 }
 
+/** The distinct lines of an output, with `N` for each word that has a digit, such as a port. */
+const roughLinesOf = (output: string): string[] =>
+  [...new Set(output.replace(/\b[A-Za-z]*\d\w*/g, 'N').split('\n'))].sort();
+
+/** For a step that `differs`: the lines that only the recording has (`-`), and only we (`+`). */
+export function printDifference(step: Step, actual: string): string {
+  const [recorded, ours] = [roughLinesOf(expectedOf(step)), roughLinesOf(actual)];
+  const exitOf = (output: string) => /^\? (\d+)$/m.exec(output)?.[1] ?? '0';
+  return [
+    `$ kubectl ${step.args.join(' ')}`,
+    `# ${step.directives.get('differs')}`,
+    `# exit status: ${exitOf(expectedOf(step))} recorded, ${exitOf(actual)} ours`,
+    ...recorded.filter((line) => !ours.includes(line)).map((line) => `- ${line}`),
+    ...ours.filter((line) => !recorded.includes(line)).map((line) => `+ ${line}`),
+    '',
+  ].join('\n');
+}
+
 /** Whether a replay repeats the command until its output matches. */
 export const converges = ({ directives }: Step): boolean =>
   directives.has('retry') || directives.has('record-only');
