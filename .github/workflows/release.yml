@@ -12,8 +12,11 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  long:
+    uses: ./.github/workflows/long.yml
+
   publish:
-    needs: test
+    needs: [test, long]
     runs-on: ubuntu-latest
     permissions:
       contents: write
