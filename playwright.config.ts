@@ -1,5 +1,6 @@
 // The tests of the built page. test/README.md says which command runs which, and what the tags
 // mean.
+import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/chromium.ts';
 
@@ -21,7 +22,8 @@ export default defineConfig({
   expect: { timeout: 40_000 },
   globalSetup: './scripts/chromium.ts',
   grepInvert: isLong ? [] : /@long/,
-  workers: 2,
+  // A page keeps two threads busy: its own and the simulation's.
+  workers: Math.max(2, Math.floor(availableParallelism() / 2)),
   retries: 0,
   reporter: 'list',
   use: {

@@ -1,16 +1,27 @@
-// The tests that run in Node, as two projects. test/README.md says which command runs which.
-import { defaultExclude, defineConfig } from 'vitest/config';
+// The tests that run in Node, as four projects. test/README.md says which command runs which.
+import { availableParallelism, totalmem } from 'node:os';
+import { defineConfig } from 'vitest/config';
+import { findTests, needsOf } from './scripts/sort-tests.ts';
 
 // The simulation makes many short-lived objects, so a larger young generation saves collections.
 // Child processes inherit this.
 process.env['NODE_OPTIONS'] = `--max-semi-space-size=64 ${process.env['NODE_OPTIONS'] ?? ''}`;
 
-/**
- * These files start other programs and take a minute or more each. Their project runs first, so
- * that no core waits for them at the end.
- */
-const commands = ['test/checks.test.ts', 'test/seeds.test.ts', 'test/transcripts/programs.test.ts'];
 const minutes = 60_000;
+const bytesPerWorker = 1.5 * 2 ** 30;
+
+const checks = 'test/checks.test.ts';
+/** `npm test` runs these too, although they build a cluster or start a program. */
+const samples = [
+  'src/programs/tools/helm/template.test.ts',
+  'src/scene/one-cluster.test.ts',
+  'src/server/cli/tether.test.ts',
+  'test/cluster/boot.test.ts',
+  'test/cluster/kubectl-on-laptop.test.ts',
+];
+const others = findTests().filter((file) => file !== checks && !samples.includes(file));
+const needing = (need: ReturnType<typeof needsOf>) =>
+  others.filter((file) => needsOf(file) === need);
 
 /**
  * Vitest turns each use of an import into a getter call, which slows the simulation. So Node loads
@@ -21,6 +32,10 @@ const native = {
   execArgv: ['--enable-source-maps', '--import', './scripts/load-typescript.mjs'],
   server: { deps: { external: [/\/src\/(?!ui\/).*(?<!\.test)\.ts$/] } },
 };
+const inProcess = {
+  setupFiles: ['scripts/before-test-file.ts', 'scripts/map-stack-traces.ts'],
+  ...(loadsNatively ? native : {}),
+};
 
 export default defineConfig({
   test: {
@@ -30,27 +45,30 @@ export default defineConfig({
     // Files share their process: the cluster's thousand modules are loaded and warmed up once, not
     // once a file.
     isolate: false,
-    maxWorkers: 2,
+    maxWorkers: Math.min(availableParallelism(), Math.ceil(totalmem() / bytesPerWorker)),
     coverage: {
       include: ['src/**/*.ts'],
       exclude: ['**/{generated,testing,vendor}/**'],
       reporter: ['text-summary', 'html'],
       reportsDirectory: '.cache/coverage',
     },
+    // Projects start in the order of their names. The first two have the longest files, so no core
+    // waits for those at the end.
     projects: [
-      {
-        extends: true,
-        test: { name: 'commands', include: commands, testTimeout: 10 * minutes, maxConcurrency: 2 },
-      },
+      { extends: true, test: { name: 'checks', include: [checks] } },
       {
         extends: true,
         test: {
-          name: 'unit',
-          include: ['{src,test,scripts}/**/*.test.ts'],
-          exclude: [...defaultExclude, ...commands],
-          setupFiles: ['scripts/before-test-file.ts', 'scripts/map-stack-traces.ts'],
-          ...(loadsNatively ? native : {}),
+          name: 'child-processes',
+          include: needing('child-process'),
+          testTimeout: 10 * minutes,
+          maxConcurrency: 2,
         },
+      },
+      { extends: true, test: { name: 'cluster', include: needing('cluster'), ...inProcess } },
+      {
+        extends: true,
+        test: { name: 'unit', include: [...needing('nothing'), ...samples], ...inProcess },
       },
     ],
   },

@@ -1,5 +1,5 @@
 // The page behind the API proxy: an external kubectl changes the cluster in the open tab, and the
-// tab shows it @walk.
+// tab shows it.
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { expect, test } from './page.ts';
@@ -51,7 +51,7 @@ function kubectl(
   });
 }
 
-test('a kubectl outside works on the cluster in the tab, and the tab shows it @walk', async ({
+test('a kubectl outside works on the cluster in the tab, and the tab shows it', async ({
   terrarium,
 }) => {
   test.skip(terrarium.phone, 'a person with a shell has a desktop');

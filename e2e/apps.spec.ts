@@ -7,7 +7,7 @@ test.use({ storageState: { cookies: [], origins: [] } });
 
 const shop = readFileSync('src/ui/panels/editor/examples/shop.yaml', 'utf8');
 
-test('a first visit shows a shop that serves visitors, in both pictures @everywhere @walk', async ({
+test('a first visit shows a shop that serves visitors, in both pictures @everywhere', async ({
   terrarium,
   page,
 }) => {

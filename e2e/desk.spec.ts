@@ -32,7 +32,7 @@ const folder = {
   'shop/.git/HEAD': 'ref\n',
 };
 
-test('a dropped folder is edited, applied, served and found again @walk', async ({ terrarium }) => {
+test('a dropped folder is edited, applied, served and found again', async ({ terrarium }) => {
   const { page } = terrarium;
   const editor = page.locator('.monaco-editor');
   await terrarium.open();

@@ -6,7 +6,7 @@ import { Terrarium } from './page.ts';
 import { hashInBrowser, hashInNode, historyOf, workerUrl } from './history-hash.ts';
 import type { Opening } from '#session/opening.ts';
 
-test('a ten-minute run has the same hash in Node and in Chromium @walk', async ({ page }, info) => {
+test('a ten-minute run has the same hash in Node and in Chromium', async ({ page }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'one browser is enough');
   const history = historyOf('default');
   const node = hashInNode(history);

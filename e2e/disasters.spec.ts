@@ -33,7 +33,7 @@ test('a reload keeps the step of a disaster, and the cluster that waits behind i
   await expect(terrarium.pods('ready', 'default/mine-')).toHaveCount(1);
 });
 
-test('a Service lights its pods, the menu forecasts a fault, and a killed etcd is explained @walk', async ({
+test('a Service lights its pods, the menu forecasts a fault, and a killed etcd is explained', async ({
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');

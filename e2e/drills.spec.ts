@@ -23,7 +23,7 @@ metadata: {name: web}
 spec: {selector: {app: web}, ports: [{port: 80}]}
 `;
 
-test('a drill names its cause, is watched, and its repair reaches the file @walk', async ({
+test('a drill names its cause, is watched, and its repair reaches the file', async ({
   terrarium,
   page,
 }) => {

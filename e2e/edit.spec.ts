@@ -19,7 +19,7 @@ async function edit(terrarium: Terrarium, line: string, ...keys: readonly string
   }
 }
 
-test('vi, kubectl edit, and nano on a node @walk', async ({ terrarium }) => {
+test('vi, kubectl edit, and nano on a node', async ({ terrarium }) => {
   const { page } = terrarium;
   const status = page.locator('[data-edit] [role="status"]');
   const said = terrarium.output('stdout').last();

@@ -10,7 +10,7 @@ import { expect, test } from './page.ts';
 // The test counts what is stored.
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test('three scenes in an article play, obey its script, and leave its focus, scroll and storage alone @walk', async ({
+test('three scenes in an article play, obey its script, and leave its focus, scroll and storage alone', async ({
   terrarium,
   baseURL,
 }) => {

@@ -110,7 +110,7 @@ test('back, reload in the middle, and out @everywhere', async ({ terrarium }) =>
   await expect(terrarium.pods('ready', 'default/nginx-')).toHaveCount(3, { timeout: 60_000 });
 });
 
-test('the past is seen on the line of time, acting there discards what came later; undo brings it back @walk', async ({
+test('the past is seen on the line of time, acting there discards what came later; undo brings it back', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

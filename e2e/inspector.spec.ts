@@ -1,7 +1,7 @@
 // The inspector and the menus, used on a running cluster.
 import { expect, test } from './page.ts';
 
-test('the inspector shows the work of a frozen controller and acts on workloads, containers and disks @walk', async ({
+test('the inspector shows the work of a frozen controller and acts on workloads, containers and disks', async ({
   terrarium,
 }, info) => {
   test.skip(info.project.name !== 'desktop-en', 'reads English sentences');

@@ -40,7 +40,7 @@ async function newTab({ page }: Terrarium): Promise<Terrarium> {
   return tab;
 }
 
-test('no address, link, story, lesson or second tab takes work away, and My clusters lists it @walk', async ({
+test('no address, link, story, lesson or second tab takes work away, and My clusters lists it', async ({
   terrarium,
 }) => {
   const { page } = terrarium;

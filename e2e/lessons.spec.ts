@@ -105,7 +105,7 @@ test.describe('played', { tag: '@lessons' }, () => {
 test.describe('by hand', () => {
   test.beforeEach(({ page }) => page.addInitScript(paintFlat, true));
 
-  test('a goal is met in a tool or by a command, and a reload keeps the step @walk', async ({
+  test('a goal is met in a tool or by a command, and a reload keeps the step', async ({
     terrarium,
   }) => {
     const { page } = terrarium;
@@ -130,7 +130,7 @@ test.describe('by hand', () => {
     await expect(page.locator('[data-step="predict"]')).toBeVisible();
   });
 
-  test('a step shows its picture, its subject and its manifest, and a line is completed in the card @walk', async ({
+  test('a step shows its picture, its subject and its manifest, and a line is completed in the card', async ({
     terrarium,
   }) => {
     const { page } = terrarium;

@@ -7,7 +7,7 @@ import { decodeLink, type LinkedRun } from '#session/link.ts';
 import { newRun } from '#session/opening.ts';
 import { release } from '#session/release.ts';
 
-test('a shared link opens the same run at the same moment @walk', async ({
+test('a shared link opens the same run at the same moment', async ({
   terrarium,
   browser,
   baseURL,

@@ -6,7 +6,7 @@ onlyOn('desktop-en');
 
 const types = { png: 'png', svg: 'svg+xml', animated: 'svg+xml', gif: 'gif' };
 
-test('a moment is saved as PNG, and reopens from it @walk', ({ terrarium }) =>
+test('a moment is saved as PNG, and reopens from it', ({ terrarium }) =>
   saveAndReopen(terrarium, ['png']));
 test('a story is saved in every format, and reopens from each @long', ({ terrarium }) =>
   saveAndReopen(terrarium, ['png', 'svg', 'animated', 'gif']));

@@ -33,10 +33,7 @@ test('a run is shown beside one without its fault @long', async ({ terrarium, pa
   await expect(worker('actual')).toHaveAttribute('data-state', 'ready');
 });
 
-test('a form or a typed question finds the moment a node was lost @walk', async ({
-  terrarium,
-  page,
-}) => {
+test('a form or a typed question finds the moment a node was lost', async ({ terrarium, page }) => {
   await page.getByRole('tab', { name: terrarium.t('panels:ask.when') }).click();
   await page
     .getByRole('combobox', { name: terrarium.t('panels:ask.count') })

@@ -2,7 +2,7 @@
 // broke them while every unit test was green.
 import { expect, test } from './page.ts';
 
-test('scale, label, annotate and patch change a Deployment @walk', async ({ terrarium }) => {
+test('scale, label, annotate and patch change a Deployment', async ({ terrarium }) => {
   await terrarium.open();
   await terrarium.up();
   const lines = [

@@ -1,7 +1,8 @@
 // `node --import ./scripts/load-typescript.mjs` lets Node import .ts files, which Node 20 cannot do
-// by itself.
-import { transform } from 'esbuild';
-import { readFile } from 'node:fs/promises';
+// by itself. The compiled files are cached in .cache/typescript/.
+import { transform, version } from 'esbuild';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { register } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
@@ -9,17 +10,30 @@ import { isMainThread } from 'node:worker_threads';
 // Node runs the hook in a thread of its own, which imports this file again.
 if (isMainThread) register(import.meta.url);
 
+const folder = fileURLToPath(new URL('../.cache/typescript/', import.meta.url));
+const options = { loader: 'ts', target: 'node20', sourcemap: 'inline' };
+const hashOf = (text) => createHash('sha1').update(text).digest('hex');
+
+/** A source has one cache file, whose first line says from what it was compiled. */
+async function compile(sourcefile) {
+  const source = readFileSync(sourcefile, 'utf8');
+  const stamp = `${hashOf(version + JSON.stringify(options) + source)}\n`;
+  const path = folder + hashOf(sourcefile);
+  const cached = existsSync(path) ? readFileSync(path, 'utf8') : '';
+  if (cached.startsWith(stamp)) return cached.slice(stamp.length);
+
+  const { code } = await transform(source, { ...options, sourcefile });
+  // Other workers read the cache meanwhile, and must never see half a file.
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(`${path}.${process.pid}`, stamp + code);
+  renameSync(`${path}.${process.pid}`, path);
+  return code;
+}
+
 export async function load(url, context, nextLoad) {
   // The bundlers import JSON without the attribute that Node asks for.
   if (url.endsWith('.json'))
     return nextLoad(url, { ...context, importAttributes: { type: 'json' } });
   if (!url.endsWith('.ts')) return nextLoad(url, context);
-  const sourcefile = fileURLToPath(url);
-  const { code } = await transform(await readFile(sourcefile), {
-    loader: 'ts',
-    target: 'node20',
-    sourcefile,
-    sourcemap: 'inline',
-  });
-  return { format: 'module', source: code, shortCircuit: true };
+  return { format: 'module', source: await compile(fileURLToPath(url)), shortCircuit: true };
 }

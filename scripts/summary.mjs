@@ -1,4 +1,4 @@
-// Ends a run of tests: `summary.mjs unit walks` reads those reports of .cache/reports/, repeats
+// Ends a run of tests: `summary.mjs unit walk` reads those reports of .cache/reports/, repeats
 // what failed (a CI service may keep only the end of a log), and counts everything in its last
 // line. A report that is missing or empty is a failure.
 import { existsSync, readFileSync } from 'node:fs';

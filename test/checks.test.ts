@@ -2,20 +2,12 @@
 import { expect, it } from 'vitest';
 import { runCommand } from './testing/run-command.ts';
 
-// TypeScript 7 checks six times faster. tidy.mjs and the import rules still need the JavaScript API
-// of version 6.
-const tsc = 'node node_modules/typescript-7/bin/tsc';
-
-it.each([
-  `${tsc} -p tsconfig.sim.json`,
-  `${tsc} -p tsconfig.node.json`,
-  `${tsc} -p tsconfig.ui.json`,
-  'npx oxlint',
-  'node scripts/tidy.mjs',
-  'npx oxfmt --check',
-])('%s', async (command) => {
-  await runCommand(command);
-});
+it.each(['npm run -s typecheck', 'npm run -s lint', 'npm run -s format -- --check'])(
+  '%s',
+  async (command) => {
+    await runCommand(command);
+  },
+);
 
 it('import rules', async () => {
   const output = await runCommand('npx depcruise src --config .dependency-cruiser.cjs');

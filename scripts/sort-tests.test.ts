@@ -1,0 +1,15 @@
+// A test's project follows from its imports.
+import { expect, it } from 'vitest';
+import { findTests, needsOf } from './sort-tests.ts';
+
+it.each([
+  ['src/raft/raft-script.test.ts', 'nothing'],
+  // It imports the types of the session's protocol, which lead to the cluster.
+  ['src/ui/store/scene-store.test.ts', 'nothing'],
+  ['test/cluster/boot.test.ts', 'cluster'],
+  ['src/scene/story/truth.test.ts', 'cluster'],
+  ['test/seeds.test.ts', 'child-process'],
+])('%s needs: %s', (file, needs) => {
+  expect(findTests()).toContain(file);
+  expect(needsOf(file)).toBe(needs);
+});

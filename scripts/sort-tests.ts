@@ -1,0 +1,50 @@
+// Sorts the test files into Vitest's projects by what they import, so that a new test needs no
+// entry anywhere (decision 720).
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+
+/** Every cluster is built by this file. */
+const clusterBuilder = 'src/cluster/assemble-cluster.ts';
+
+/** Matches `import` and `export ... from`, also a dynamic import, but no import of types. */
+const importPattern =
+  /^(?:import|export) (?!type )(?:[^;'=]* from )?'([^']+)';|(?<!typeof )\bimport\('([^']+)'\)/gm;
+
+function resolveImport(specifier: string, importer: string): string {
+  if (specifier.startsWith('#test/')) return specifier.slice(1);
+  if (specifier.startsWith('#')) return `src/${specifier.slice(1)}`;
+  return specifier.startsWith('.') ? posix.join(posix.dirname(importer), specifier) : specifier;
+}
+
+const importsByFile = new Map<string, readonly string[]>();
+
+function importsOf(file: string): readonly string[] {
+  let imports = importsByFile.get(file);
+  if (imports === undefined) {
+    const source = /\.tsx?$/.test(file) && existsSync(file) ? readFileSync(file, 'utf8') : '';
+    imports = [...source.matchAll(importPattern)].map(([, named, dynamic = '']) =>
+      resolveImport(named ?? dynamic, file),
+    );
+    importsByFile.set(file, imports);
+  }
+  return imports;
+}
+
+/** Whether a test, or anything that it imports, can build a cluster or start another program. */
+export function needsOf(test: string): 'cluster' | 'child-process' | 'nothing' {
+  const reached = new Set([test]);
+  for (const file of reached) {
+    if (file === clusterBuilder) return 'cluster';
+    for (const imported of importsOf(file)) reached.add(imported);
+  }
+  return reached.has('node:child_process') ? 'child-process' : 'nothing';
+}
+
+/** The paths of all Vitest files, relative to the repository. */
+export function findTests(): string[] {
+  return ['src', 'test', 'scripts'].flatMap((folder) =>
+    readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((name) => /\.test\.tsx?$/.test(name))
+      .map((name) => `${folder}/${name.replaceAll('\\', '/')}`),
+  );
+}
