@@ -1,6 +1,7 @@
 // Follows one change of a real cluster through managed fields, owner references, status and events.
 // Separate watches have no common order, so the story waits for states in the cache, not for a
 // sequence of watch events.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import { sameData } from '#scene/diff.ts';
 import type { PodRecord } from '#scene/records.ts';
 import { shortPod } from '#scene/story/names.ts';
@@ -190,8 +191,7 @@ export class ChangeStory {
       this.beat = 'run';
       this.quoteEvents(uid, isAboutStart, lit);
       if (pod.mark === 'ready') return this.say('ready', params, lit);
-      if (pod.phase === 'Succeeded' || pod.phase === 'Failed')
-        return this.say('ended', params, lit);
+      if (isTerminalPhase(pod.phase)) return this.say('ended', params, lit);
     }
   }
 

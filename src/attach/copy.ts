@@ -1,5 +1,6 @@
 // "Take it into the glass": describes a simulated cluster with the real one's workers and objects,
 // as an ordinary Run.
+import { isTerminal } from '#api/core/pod-state.ts';
 import { printYaml } from '#api/yaml/print-yaml.ts';
 import type { Node, Service } from '#api/generated/core-v1.ts';
 import { extendedResources } from '#api/core/extended-resources.ts';
@@ -59,8 +60,7 @@ function isNeeded(object: ApiObject & { readonly status?: { readonly phase?: str
   )
     return false;
   if (kind === 'Job') return rolloutOf(object as ApiObject).state === 'rolling';
-  if (kind === 'Pod')
-    return object.status?.phase !== 'Succeeded' && object.status?.phase !== 'Failed';
+  if (kind === 'Pod') return !isTerminal(object);
   if (kind === 'PriorityClass') return !name.startsWith('system-');
   if (kind === 'ServiceAccount') return name !== 'default';
   return !(kind === 'Service' && namespace === 'default' && name === 'kubernetes');

@@ -1,5 +1,6 @@
 // Turns the cache into scene records: the control plane and the workers. A program is drawn only if
 // the API gives evidence of it.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import { nodeRecord } from '#scene/folds/objects.ts';
 import type {} from '#scene/folds/stored-object.ts';
@@ -163,7 +164,7 @@ function drawMachine(
     if (program === undefined)
       records.push(record.isStatic ? { ...record, isStatic: false } : record);
     else addProcess(program, record);
-    if (record.phase === 'Succeeded' || record.phase === 'Failed') continue;
+    if (isTerminalPhase(record.phase)) continue;
     requested.cpuMilli += requests.cpuMilli;
     requested.memoryBytes += requests.memoryBytes;
     requested.pods++;

@@ -8,6 +8,7 @@ import type { CheckerClientEvent } from '#programs/outside/checker-client/events
 import { allCheckers } from './checkers/checkers.ts';
 import { CheckerSet, type Violation } from './checkers/checker.ts';
 import { describeDivergence } from './checkers/convergence.ts';
+import { Picture } from './checkers/picture.ts';
 import { createCluster, type Cluster } from '#cluster/create-cluster.ts';
 import { healActions, faultActions, kindOf, type PlannedFault } from './faults.ts';
 import { planFaults } from './plan-faults.ts';
@@ -74,6 +75,7 @@ class Simulation {
   private readonly checkerSet = new CheckerSet(allCheckers());
   private readonly operations: Record<string, number> = {};
   private readonly store = new StoreView();
+  private readonly picture = new Picture();
   private readonly cluster: Cluster;
   private readonly world: World;
   private readonly injected: Record<string, number> = {};
@@ -116,6 +118,7 @@ class Simulation {
     this.events++;
     this.options.watch?.(event);
     this.store.see(event);
+    this.picture.see(event);
     this.checkerSet.see(event);
     const data = event.data as KernelEvent;
     if (data.type === 'process.exited' && event.machine === 'laptop' && data.name === 'bash')
@@ -366,6 +369,12 @@ class Simulation {
       !this.isBroken
     )
       this.fail('all replicas and caches converge after healing', divergence ?? '');
+    if (!this.isBroken) this.checkPicture();
     if (this.scenario.hasPolicy === true && !this.isBroken) this.checkPolicy();
+  }
+
+  private checkPicture(): void {
+    const mismatch = this.picture.describeMismatch(this.world);
+    if (mismatch !== undefined) this.fail('the picture counts as the scheduler does', mismatch);
   }
 }

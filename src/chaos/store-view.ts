@@ -1,4 +1,5 @@
 // The latest committed state, built from the revisions that etcd members trace.
+import { isReady } from '#api/core/pod-state.ts';
 import type { DeploymentSpec, DeploymentStatus } from '#api/generated/apps-v1.ts';
 import type { PodSpec, PodStatus } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -10,10 +11,6 @@ interface StoredObject extends ApiObject {
   readonly spec?: Pick<DeploymentSpec, 'replicas'> & Pick<PodSpec, 'nodeName'>;
   readonly status?: DeploymentStatus & Pick<PodStatus, 'phase'>;
 }
-
-const isReady = (object: StoredObject): boolean =>
-  object.status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') ===
-  true;
 
 export class StoreView {
   private revision = 0;

@@ -1,5 +1,6 @@
 // Compares the number of pods that each workload wants with the number that it has. Its controller
 // works on the difference.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { ObjectRecord, PodRecord } from './records.ts';
 
 export interface Gap {
@@ -39,7 +40,7 @@ export function computeGaps(
   }
   const unready = new Map<string, number>();
   for (const { owner, mark, phase } of pods) {
-    if (mark === 'terminating' || phase === 'Succeeded' || phase === 'Failed') continue;
+    if (mark === 'terminating' || isTerminalPhase(phase)) continue;
     add(owned, owner, 1);
     if (mark !== 'ready') add(unready, owner, 1);
   }

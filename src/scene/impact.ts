@@ -1,5 +1,6 @@
 // Relations between records, and from them a forecast: what remains if a machine, a process or a
 // pod fails.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import { runtimes } from '#wire/runtimes.ts';
 import type {
   MachineRecord,
@@ -158,7 +159,7 @@ function forecastServices(
  */
 function forecastSuccessor({ owner, isStatic, mark, phase }: PodRecord): readonly Sentence[] {
   if (isStatic) return [forecast('static-pod')];
-  if (phase === 'Succeeded' || phase === 'Failed') return [];
+  if (isTerminalPhase(phase)) return [];
   if (owner === null) return [forecast('bare-pod')];
   const replaces = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'].includes(
     owner.kind,

@@ -1,4 +1,5 @@
 // Finds the moments for the timeline, each with the input or fault that caused it.
+import { isReady } from '#api/core/pod-state.ts';
 import { podStatusText } from '#api/core/pod-row.ts';
 import type { Deployment } from '#api/generated/apps-v1.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
@@ -415,10 +416,7 @@ export class Moments {
       this.add(event, 'pod', 'bad', sentence('moment.pod-failing', { pod: name, status }));
       state.toldMs = event.atMs;
     }
-    const ready =
-      pod.status?.conditions?.some(
-        (condition) => condition.type === 'Ready' && condition.status === 'True',
-      ) === true;
+    const ready = isReady(pod);
     if (failing) state.failing = true;
     else if (state.failing && ready) {
       state.failing = false;

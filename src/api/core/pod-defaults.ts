@@ -1,5 +1,6 @@
 // Defaults of pods and pod templates (pkg/apis/core/v1/defaults.go). Some defaults apply only to
 // pods, not to templates.
+import { containersTotal } from './pod-resources.ts';
 import type {
   Container,
   EphemeralContainer,
@@ -13,7 +14,6 @@ import type {
   Volume,
 } from '../generated/core-v1.ts';
 import { fill, mapField, mapSame } from '../kind.ts';
-import { addResources, maxResources, type ResourceList } from '../meta/quantity.ts';
 
 /** `latest` and no tag at all are pulled always; a digest never changes. */
 export function defaultPullPolicy(image: string | undefined): 'Always' | 'IfNotPresent' {
@@ -67,7 +67,7 @@ function requestsFromLimits(resources: ResourceRequirements): ResourceRequiremen
 function defaultPodResources(given: ResourceRequirements, spec: PodSpec): ResourceRequirements {
   const own = withHugePages(given, spec);
   if (own.limits === undefined) return own;
-  const missing = Object.entries(containerAmounts(spec, 'requests')).filter(
+  const missing = Object.entries(containersTotal(spec, 'requests')).filter(
     ([name]) => /^(cpu|memory)$/.test(name) && own.requests?.[name] === undefined,
   );
   return requestsFromLimits(
@@ -83,30 +83,12 @@ function defaultPodResources(given: ResourceRequirements, spec: PodSpec): Resour
  */
 function withHugePages(own: ResourceRequirements, spec: PodSpec): ResourceRequirements {
   const named = { ...own.requests, ...own.limits };
-  const missing = Object.entries(containerAmounts(spec, 'limits')).filter(
+  const missing = Object.entries(containersTotal(spec, 'limits')).filter(
     ([name]) => name.startsWith('hugepages-') && !(name in named),
   );
   return missing.length === 0 || Object.keys(named).length === 0
     ? own
     : { ...own, limits: { ...own.limits, ...Object.fromEntries(missing) } };
-}
-
-/**
- * The most that the containers request, or are limited to, at one time. Sidecars run beside
- * everything that starts after them.
- */
-function containerAmounts(
-  { containers = [], initContainers = [] }: PodSpec,
-  part: 'requests' | 'limits',
-): ResourceList {
-  let running: ResourceList = {};
-  let peak: ResourceList = {};
-  for (const container of [...initContainers, ...containers]) {
-    const together = addResources(running, container.resources?.[part] ?? {});
-    if (container.restartPolicy === 'Always' || containers.includes(container)) running = together;
-    peak = maxResources(peak, together);
-  }
-  return peak;
 }
 
 export interface DefaultingOptions {

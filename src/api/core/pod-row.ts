@@ -1,4 +1,6 @@
 // The line of a pod in `kubectl get pods`: printPod of pkg/printers/internalversion.
+import { isSidecar } from './pod-resources.ts';
+import { isTerminalPhase } from './pod-state.ts';
 import type { ContainerStatus, Pod } from '../generated/core-v1.ts';
 import { findCondition, isConditionTrue } from '../meta/conditions.ts';
 import type { Json } from '../meta/object.ts';
@@ -25,9 +27,7 @@ const isRunningAndReady = (status: ContainerStatus): boolean =>
   status.ready && status.state?.running !== undefined && stateReason(status) === undefined;
 
 const sidecarNames = ({ spec }: Pod): string[] =>
-  (spec?.initContainers ?? [])
-    .filter(({ restartPolicy }) => restartPolicy === 'Always')
-    .map(({ name }) => name);
+  (spec?.initContainers ?? []).filter(isSidecar).map(({ name }) => name);
 
 /** The index of the init container that the pod is waiting for, or -1. */
 function pendingInitIndex(pod: Pod): number {
@@ -52,7 +52,7 @@ export function podStatusText(pod: Pod): string {
   const { phase = '', reason, conditions, containerStatuses = [] } = pod.status ?? {};
   if (pod.metadata?.deletionTimestamp !== undefined) {
     if (reason === 'NodeLost') return 'Unknown';
-    if (phase !== 'Succeeded' && phase !== 'Failed') return 'Terminating';
+    if (!isTerminalPhase(phase)) return 'Terminating';
   }
   const init = initText(pod);
   if (init !== undefined && !isConditionTrue(conditions, 'Initialized')) return init;

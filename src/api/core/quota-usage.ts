@@ -1,5 +1,7 @@
 // An object's quota usage and scopes, shared by admission and the quota controller
 // (pkg/quota/v1/evaluator/core).
+import { isTerminalPhase } from './pod-state.ts';
+import { podTotal } from './pod-resources.ts';
 import { ascending } from '../meta/order.ts';
 import type {
   Container,
@@ -15,7 +17,6 @@ import {
   quantityFromWhole,
   quantityOf,
   type Quantity,
-  type ResourceList,
 } from '../meta/quantity.ts';
 import { parseTime } from '../meta/time.ts';
 import { podQosClass } from './pod-qos.ts';
@@ -60,63 +61,22 @@ export function usageOf(group: string, resource: string, object: Object, wallMs:
 
 function isCharged(pod: Object, wallMs: number): boolean {
   const phase = (pod.status as { readonly phase?: string } | undefined)?.phase;
-  if (phase === 'Succeeded' || phase === 'Failed') return false;
+  if (isTerminalPhase(phase)) return false;
   const deletedMs = parseTime(pod.metadata.deletionTimestamp);
   return deletedMs === undefined || wallMs <= deletedMs;
-}
-
-/**
- * Sums a pod's requests or limits: containers and sidecars together, or the largest init container
- * where that is more; and its overhead.
- */
-export function podResources(
-  spec: PodSpec,
-  kind: 'requests' | 'limits',
-): ReadonlyMap<string, Quantity> {
-  const total = new Map<string, Quantity>();
-  const add = (resources: ResourceList | undefined, to: Map<string, Quantity>): void => {
-    for (const name in resources) to.set(name, addTo(to.get(name), quantityOf(resources[name])));
-  };
-  for (const container of spec.containers ?? []) add(container.resources?.[kind], total);
-  const sidecars = new Map<string, Quantity>();
-  const atInit = new Map<string, Quantity>();
-  for (const container of spec.initContainers ?? []) {
-    const sidecar = container.restartPolicy === 'Always';
-    if (sidecar) {
-      add(container.resources?.[kind], sidecars);
-      add(container.resources?.[kind], total);
-    }
-    const needed = new Map(sidecars);
-    if (!sidecar) add(container.resources?.[kind], needed);
-    for (const [name, value] of needed) raise(atInit, name, value);
-  }
-  for (const [name, value] of atInit) raise(total, name, value);
-  const own = spec.resources?.[kind];
-  for (const name in own) total.set(name, quantityOf(own[name]));
-  for (const name in spec.overhead)
-    if (kind === 'requests' || total.has(name))
-      total.set(name, addTo(total.get(name), quantityOf(spec.overhead[name])));
-  return total;
-}
-
-const addTo = (sum: Quantity | undefined, value: Quantity): Quantity =>
-  sum === undefined ? value : addQuantity(sum, value);
-
-function raise(map: Map<string, Quantity>, name: string, value: Quantity): void {
-  const known = map.get(name);
-  if (known === undefined || compareQuantity(value, known) > 0) map.set(name, value);
 }
 
 const basic = new Set(['cpu', 'memory', 'ephemeral-storage']);
 
 function addPod(usage: Map<string, Quantity>, spec: PodSpec): void {
-  for (const [name, value] of podResources(spec, 'requests')) {
+  for (const [name, text] of Object.entries(podTotal(spec, 'requests'))) {
+    const value = quantityOf(text);
     const huge = name.startsWith('hugepages-');
     if (basic.has(name) || huge) usage.set(name, value);
     if (basic.has(name) || huge || name.includes('/')) usage.set(`requests.${name}`, value);
   }
-  for (const [name, value] of podResources(spec, 'limits'))
-    if (basic.has(name)) usage.set(`limits.${name}`, value);
+  for (const [name, text] of Object.entries(podTotal(spec, 'limits')))
+    if (basic.has(name)) usage.set(`limits.${name}`, quantityOf(text));
 }
 
 function addService(usage: Map<string, Quantity>, spec: ServiceSpec | undefined): void {
@@ -130,6 +90,14 @@ function addService(usage: Map<string, Quantity>, spec: ServiceSpec | undefined)
       ? ports.filter(({ nodePort }) => (nodePort ?? 0) !== 0).length
       : ports.length;
   usage.set('services.nodeports', quantityFromWhole(count));
+}
+
+const addTo = (sum: Quantity | undefined, value: Quantity): Quantity =>
+  sum === undefined ? value : addQuantity(sum, value);
+
+function raise(map: Map<string, Quantity>, name: string, value: Quantity): void {
+  const known = map.get(name);
+  if (known === undefined || compareQuantity(value, known) > 0) map.set(name, value);
 }
 
 const devicesSuffix = '.deviceclass.resource.k8s.io/devices';

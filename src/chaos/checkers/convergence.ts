@@ -11,7 +11,7 @@ interface Place {
   readonly program: string;
 }
 
-function* runningProcesses(world: World): Generator<Place> {
+export function* runningProcesses(world: World): Generator<Place> {
   for (const machine of world.machines)
     for (const process of machine.processes())
       if (process.state === 'running')

@@ -1,10 +1,10 @@
 // The workloads of a cluster at one moment, with their pods, the Services in front of them and the
 // Services that they call. The picture and the rules for problems both read this.
 import { findNamedHosts, type NamedHost, type Setting } from '#api/core/named-hosts.ts';
+import * as podState from '#api/core/pod-state.ts';
 import { parseStandInAnnotations } from '#api/core/stand-in-annotations.ts';
 import type { Container, Pod, PodSpec, PodTemplateSpec, Service } from '#api/generated/core-v1.ts';
 import type { Endpoint } from '#api/generated/discovery-v1.ts';
-import { isConditionTrue } from '#api/meta/conditions.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -39,13 +39,12 @@ export const isSystemNamespace = (name: string): boolean =>
     name,
   );
 
+/** Whether the pod is ready and not being deleted, and so gets new requests. */
 export const isReady = ({ object }: Entry<Pod>): boolean =>
-  object.metadata.deletionTimestamp === undefined &&
-  isConditionTrue(object.status?.conditions, 'Ready');
-export const hasEnded = ({ object }: Entry<Pod>): boolean =>
-  object.status?.phase === 'Succeeded' || object.status?.phase === 'Failed';
-export const isAlive = (pod: Entry<Pod>): boolean =>
-  !hasEnded(pod) && pod.object.metadata.deletionTimestamp === undefined;
+  podState.isReady(object) && !podState.isTerminating(object);
+export const hasEnded = ({ object }: Entry<Pod>): boolean => podState.isTerminal(object);
+/** Whether the pod has neither ended nor is being deleted. */
+export const isAlive = ({ object }: Entry<Pod>): boolean => podState.isActive(object);
 export const createdMs = ({ object }: Entry): number =>
   parseTime(object.metadata.creationTimestamp) ?? 0;
 

@@ -1,5 +1,6 @@
 // One pod from inside, as plain data: its containers in their order, with their probes, usage and
 // mounts.
+import { isSidecar } from '#api/core/pod-resources.ts';
 import type { Container, ContainerStatus, Pod, Volume } from '#api/generated/core-v1.ts';
 import { parseTime } from '#api/meta/time.ts';
 import { podRecord, resourcesOf, type Requests } from '../folds/pods.ts';
@@ -107,7 +108,7 @@ export function lookInside(
       const status: Partial<ContainerStatus> =
         statuses.find(({ name }) => name === container.name) ?? {};
       const { waiting, terminated } = status.state ?? {};
-      const early = container.restartPolicy === 'Always' ? 'sidecar' : 'init';
+      const early = isSidecar(container) ? 'sidecar' : 'init';
       return {
         ...historyOf(container.name),
         name: container.name,

@@ -1,5 +1,6 @@
 // Turns each stored change, at the first etcd member that applies it, into the scene's pods, nodes
 // and objects.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
 import type { TraceEvent } from '#kernel/world.ts';
 import type { EtcdChange, EtcdEvent } from '#programs/control-plane/etcd/events.ts';
@@ -165,7 +166,7 @@ export class StoreFold {
     if (staticUid !== undefined && context.podAlias.get(staticUid) !== record.id)
       this.alias(context, staticUid, record.id);
     context.put(record);
-    const over = record.phase === 'Succeeded' || record.phase === 'Failed';
+    const over = isTerminalPhase(record.phase);
     this.place(
       context,
       uid,

@@ -1,7 +1,8 @@
 // A stored Pod as it is drawn. STATUS is computed as `kubectl get pods` does it.
+import { isReady } from '#api/core/pod-state.ts';
+import { isSidecar, requestedAmounts } from '#api/core/pod-resources.ts';
 import { podStatusText } from '#api/core/pod-row.ts';
 import type { ContainerStatus, Pod } from '#api/generated/core-v1.ts';
-import { isConditionTrue } from '#api/meta/conditions.ts';
 import type { ObjectMeta } from '#api/meta/object.ts';
 import { parseTime } from '#api/meta/time.ts';
 import { milliValue, wholeValue } from '#api/meta/quantity.ts';
@@ -33,38 +34,9 @@ export function resourcesOf(list: Readonly<Record<string, string>> | undefined):
 
 /** A pod's requests, as the scheduler counts them. */
 export function requestsOf(pod: Pod): Requests {
-  let cpuMilli = 0;
-  let memoryBytes = 0;
-  for (const container of pod.spec?.containers ?? []) {
-    const requests = resourcesOf(container.resources?.requests);
-    cpuMilli += requests.cpuMilli;
-    memoryBytes += requests.memoryBytes;
-  }
-  let initCpu = 0;
-  let initMemory = 0;
-  for (const container of pod.spec?.initContainers ?? []) {
-    const requests = resourcesOf(container.resources?.requests);
-    if (container.restartPolicy === 'Always') {
-      cpuMilli += requests.cpuMilli;
-      memoryBytes += requests.memoryBytes;
-    } else {
-      initCpu = Math.max(initCpu, requests.cpuMilli);
-      initMemory = Math.max(initMemory, requests.memoryBytes);
-    }
-  }
-  const overhead = resourcesOf(pod.spec?.overhead);
-  return {
-    cpuMilli: Math.max(cpuMilli, initCpu) + overhead.cpuMilli,
-    memoryBytes: Math.max(memoryBytes, initMemory) + overhead.memoryBytes,
-  };
-}
-
-function isSidecar(pod: Pod, name: string): boolean {
-  return (
-    pod.spec?.initContainers?.some(
-      (container) => container.name === name && container.restartPolicy === 'Always',
-    ) === true
-  );
+  // etcdctl can store any value under a pod's key.
+  const { cpu = 0, memory = 0 } = requestedAmounts(pod.spec ?? {});
+  return { cpuMilli: cpu, memoryBytes: memory };
 }
 
 const healthyStatuses = new Set([
@@ -106,9 +78,7 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
   // etcdctl can store any value under a pod's key.
   const meta: Partial<ObjectMeta> = pod.metadata ?? {};
   const statuses = pod.status?.containerStatuses ?? [];
-  const sidecars = (pod.spec?.initContainers ?? []).filter(
-    (container) => container.restartPolicy === 'Always',
-  );
+  const sidecars = (pod.spec?.initContainers ?? []).filter(isSidecar);
   const initStatuses = pod.status?.initContainerStatuses ?? [];
   const spec = [...(pod.spec?.containers ?? []), ...sidecars];
   const statusOf = (name: string) =>
@@ -117,7 +87,7 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
   let restarts = 0;
   for (const status of statuses) restarts += status.restartCount ?? 0;
   for (const status of initStatuses)
-    restarts += isSidecar(pod, status.name) ? (status.restartCount ?? 0) : 0;
+    restarts += sidecars.some(({ name }) => name === status.name) ? (status.restartCount ?? 0) : 0;
   const containers = spec.map(({ name, image }) => {
     const status = statusOf(name);
     if (status?.ready === true) readyContainers++;
@@ -137,7 +107,7 @@ export function podRecord(pod: Pod, uid: string, epochMs: number): PodRecord {
     ip: pod.status?.podIP ?? '',
     phase: (pod.status?.phase ?? 'Pending') as PodRecord['phase'],
     status,
-    mark: markOf(pod, status, isConditionTrue(pod.status?.conditions, 'Ready')),
+    mark: markOf(pod, status, isReady(pod)),
     readyContainers,
     totalContainers: spec.length,
     restarts,

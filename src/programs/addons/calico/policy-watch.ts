@@ -1,4 +1,6 @@
 // Watches everything that network policies depend on: the policies, all namespaces and all pods.
+import { isSidecar } from '#api/core/pod-resources.ts';
+import { isTerminal } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { startInformer, waitForSync } from '#client/informer.ts';
@@ -14,8 +16,7 @@ export interface PolicySnapshot extends PolicyState {
 
 export type AddressOf = (pod: Pod) => string | undefined;
 
-const isOver = (pod: Pod): boolean =>
-  pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+const isOver = (pod: Pod): boolean => isTerminal(pod);
 
 /**
  * Waits for the first lists, and returns a function that takes a snapshot. Calls `noteChange` when
@@ -80,9 +81,7 @@ export function findEndpoints(pods: readonly Pod[], addressOf: AddressOf): reado
 }
 
 function portsOf({ spec }: Pod): PodEndpoint['ports'] {
-  const sidecars = (spec?.initContainers ?? []).filter(
-    (container) => container.restartPolicy === 'Always',
-  );
+  const sidecars = (spec?.initContainers ?? []).filter(isSidecar);
   return [...(spec?.containers ?? []), ...sidecars].flatMap(({ ports }) =>
     (ports ?? []).flatMap(({ name, protocol = 'TCP', containerPort }) =>
       name === undefined ? [] : [{ name, transport: protocol.toLowerCase(), port: containerPort }],

@@ -1,4 +1,5 @@
 // Scrapes every node's kubelet, with staggered starts.
+import { isReady } from '#api/core/pod-state.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { Node } from '#api/generated/core-v1.ts';
 import type { Informer } from '#client/contract.ts';
@@ -95,10 +96,7 @@ export class Scraper {
   }
 
   private fail(node: Node, err: string): undefined {
-    if (
-      node.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ===
-      true
-    )
+    if (isReady(node))
       klog(this.host, 'E', 'scraper.go:147', 'Failed to scrape node', {
         err,
         node: node.metadata.name,

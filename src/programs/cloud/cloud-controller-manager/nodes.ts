@@ -1,7 +1,7 @@
 // The node controllers of kubernetes/cloud-provider: one initializes new Nodes, the other asks the
 // cloud about Nodes that are not ready.
+import { isReady } from '#api/core/pod-state.ts';
 import type { Node } from '#api/generated/core-v1.ts';
-import { findCondition } from '#api/meta/conditions.ts';
 import {
   hasTaint,
   logRefusal,
@@ -63,7 +63,7 @@ export function startNodeLifecycleController(
   });
   function* monitor(): Task<void> {
     for (const node of nodes.list()) {
-      if (findCondition(node.status?.conditions, 'Ready')?.status === 'True') {
+      if (isReady(node)) {
         yield* setTaint(client, node, shutdown, false);
         continue;
       }

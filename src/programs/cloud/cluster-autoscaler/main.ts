@@ -1,5 +1,6 @@
 // cluster-autoscaler: grows the node group for pods that fit nowhere, and removes nodes that have
 // been unneeded for ten minutes. Events, taints and times are those of kubernetes/autoscaler 1.36.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Node, Pod, Taint } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -67,9 +68,7 @@ export const clusterAutoscaler = cloudController('cluster-autoscaler', function*
   const volumes = new VolumeBinder(host, client, informers);
   const autoscaler = new Autoscaler(context, () => ({
     nodes: informers.nodes.list(),
-    pods: informers.pods
-      .list()
-      .filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed'),
+    pods: informers.pods.list().filter(({ status }) => !isTerminalPhase(status?.phase)),
     budgets: informers.budgets.list(),
     volumes,
     namespaceLabels: (name) => informers.namespaces.get(name)?.metadata.labels ?? {},

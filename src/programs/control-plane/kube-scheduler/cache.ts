@@ -10,6 +10,13 @@ interface ImageState {
   readonly nodes: Set<string>;
 }
 
+export interface RequestedOnNode {
+  readonly node: string;
+  readonly cpuMilli: number;
+  readonly memoryBytes: number;
+  readonly pods: number;
+}
+
 export class SchedulerCache {
   private readonly byName = new Map<string, NodeInfo>();
   private readonly zones = new Map<string, string[]>();
@@ -48,6 +55,16 @@ export class SchedulerCache {
 
   node(name: string): NodeInfo | undefined {
     return this.byName.get(name);
+  }
+
+  /** The requests of the pods on each node, for the view `requested`. */
+  requested(): readonly RequestedOnNode[] {
+    return [...this.byName.values()].map(({ name, requested, pods }) => ({
+      node: name,
+      cpuMilli: requested.milliCpu,
+      memoryBytes: requested.memory,
+      pods: pods.size,
+    }));
   }
 
   get size(): number {

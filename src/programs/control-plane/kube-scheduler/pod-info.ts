@@ -1,4 +1,5 @@
 // The pod's data that plugins need repeatedly, computed once.
+import { isSidecar } from '#api/core/pod-resources.ts';
 import type { Pod, PodAffinityTerm, TopologySpreadConstraint } from '#api/generated/core-v1.ts';
 import { compileNodeTerm, requiredNodes, type NodeMatcher } from '#api/core/node-selector.ts';
 import { compileSelector, type Labels, type Matcher } from '#api/meta/compiled-selector.ts';
@@ -183,9 +184,7 @@ function preferenceMatcher(preference: Parameters<typeof compileNodeTerm>[0]): N
 
 function hostPorts(pod: Pod): PodInfo['hostPorts'] {
   const ports = [];
-  const sidecars = (pod.spec.initContainers ?? []).filter(
-    ({ restartPolicy }) => restartPolicy === 'Always',
-  );
+  const sidecars = (pod.spec.initContainers ?? []).filter(isSidecar);
   for (const container of [...pod.spec.containers, ...sidecars]) {
     for (const port of container.ports ?? []) {
       if (port.hostPort !== undefined && port.hostPort > 0)

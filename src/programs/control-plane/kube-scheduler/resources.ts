@@ -1,5 +1,6 @@
 // Pod requests and node capacity as integers: millicores, bytes and counts.
-import type { Container, Pod } from '#api/generated/core-v1.ts';
+import { podTotal } from '#api/core/pod-resources.ts';
+import type { Pod } from '#api/generated/core-v1.ts';
 import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 
 export interface Resources {
@@ -11,8 +12,7 @@ export interface Resources {
 }
 
 /** Scoring assumes this for a container without requests, so that many such pods still spread. */
-const assumedMilliCpu = 100;
-const assumedMemory = 200 * 1024 * 1024;
+const assumedRequests = { cpu: '100m', memory: '200Mi' };
 
 type Quantities = Readonly<Record<string, string | number>>;
 
@@ -43,54 +43,11 @@ export function add(total: Resources, more: Resources, sign: 1 | -1): void {
   }
 }
 
-function raiseTo(total: Resources, other: Resources): void {
-  total.milliCpu = Math.max(total.milliCpu, other.milliCpu);
-  total.memory = Math.max(total.memory, other.memory);
-  total.ephemeralStorage = Math.max(total.ephemeralStorage, other.ephemeralStorage);
-  for (const [name, amount] of other.scalar ?? [])
-    (total.scalar ??= new Map()).set(name, Math.max(total.scalar.get(name) ?? 0, amount));
-}
-
 export function copyResources(from: Resources): Resources {
   return { ...from, scalar: from.scalar === undefined ? undefined : new Map(from.scalar) };
 }
 
-/**
- * The pod's request: its containers together, or its largest init container, plus overhead. With
- * `assumed`, missing requests get the defaults for scoring.
- */
+/** The pod's total requests. With `assumed`, missing requests get the defaults for scoring. */
 export function podRequests(pod: Pod, assumed: boolean): Resources {
-  const total = noResources();
-  for (const container of pod.spec.containers) add(total, containerRequests(container, assumed), 1);
-  const sidecars = noResources();
-  const initial = noResources();
-  for (const container of pod.spec.initContainers ?? []) {
-    const own = containerRequests(container, assumed);
-    if (container.restartPolicy === 'Always') {
-      add(total, own, 1);
-      add(sidecars, own, 1);
-      raiseTo(initial, sidecars);
-    } else {
-      add(own, sidecars, 1);
-      raiseTo(initial, own);
-    }
-  }
-  raiseTo(total, initial);
-  if (pod.spec.resources?.requests !== undefined) {
-    const whole = resourcesOf(pod.spec.resources.requests);
-    if (whole.milliCpu > 0) total.milliCpu = whole.milliCpu;
-    if (whole.memory > 0) total.memory = whole.memory;
-  }
-  if (pod.spec.overhead !== undefined) add(total, resourcesOf(pod.spec.overhead), 1);
-  return total;
-}
-
-function containerRequests(container: Container, assumed: boolean): Resources {
-  const requests = container.resources?.requests;
-  const own = resourcesOf(requests);
-  if (assumed) {
-    if (requests?.['cpu'] === undefined) own.milliCpu = assumedMilliCpu;
-    if (requests?.['memory'] === undefined) own.memory = assumedMemory;
-  }
-  return own;
+  return resourcesOf(podTotal(pod.spec, 'requests', assumed ? assumedRequests : undefined));
 }

@@ -1,5 +1,6 @@
 // The scheduling loop around decide.ts: watches the cluster, takes one pod at a time from the
 // queue, and binds it, or says why not.
+import { isTerminal } from '#api/core/pod-state.ts';
 import { ascending } from '#api/meta/order.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import { explainFilters, explainRoom, explainScores } from './explain.ts';
@@ -71,6 +72,7 @@ export class Scheduler {
       devices: this.devices,
     };
     host.trace.expose('decisions', () => this.decisions);
+    host.trace.expose('requested', () => this.cache.requested());
     host.trace.expose('queue', () => this.queue.pods());
     this.listen();
   }
@@ -389,8 +391,7 @@ export class Scheduler {
 
   private podChanged(type: 'add' | 'update' | 'delete', pod: Pod, old: Pod | undefined): void {
     const uid = pod.metadata.uid ?? '';
-    const over =
-      type === 'delete' || pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
+    const over = type === 'delete' || isTerminal(pod);
     if (old !== undefined && old.metadata.uid !== uid) this.podChanged('delete', old, undefined);
     this.awaitingClaims.delete(uid);
     if (over) {

@@ -1,5 +1,6 @@
 // Computes the actions that bring a pod's sandbox and containers in line with its spec, like
 // kuberuntime's computePodActions.
+import { isSidecar } from '#api/core/pod-resources.ts';
 import { merged } from '#api/meta/merged.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { ContainerStatus } from '#wire/cri.ts';
@@ -9,7 +10,6 @@ import {
   type PodRuntime,
   readySandbox,
 } from './pod-runtime.ts';
-import { isSidecar } from './types.ts';
 import { effectivePolicy, restartsAfter, ruledAction } from '#api/core/restart-rules.ts';
 
 export interface ContainerToKill {

@@ -1,8 +1,10 @@
 // The kubelet's admission: a final check that a bound pod can run on this node.
-import type { Container, Node, Pod, Taint, Toleration } from '#api/generated/core-v1.ts';
-import { milliValue, wholeValue } from '#api/meta/quantity.ts';
+import { amountOf, isSidecar, requestedAmounts } from '#api/core/pod-resources.ts';
+import { tolerates } from '#api/core/tolerations.ts';
+import type { Node, Pod } from '#api/generated/core-v1.ts';
+import { wholeValue } from '#api/meta/quantity.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
-import { isSidecar, isStaticPod } from './types.ts';
+import { isStaticPod } from './types.ts';
 
 export const shutdownRefusal: Refusal = {
   reason: 'NodeShutdown',
@@ -13,54 +15,6 @@ export interface Refusal {
   readonly reason: string;
   readonly message: string;
 }
-
-const requestsCache = new WeakMap<Pod['spec'], Readonly<Record<string, number>>>();
-
-/** Plain numbers: cpu in thousandths, everything else whole. */
-export function podRequests(pod: Pod): Readonly<Record<string, number>> {
-  let requests = requestsCache.get(pod.spec);
-  if (requests === undefined) requestsCache.set(pod.spec, (requests = computeRequests(pod)));
-  return requests;
-}
-
-function computeRequests(pod: Pod): Readonly<Record<string, number>> {
-  const regular: Record<string, number> = {};
-  for (const container of pod.spec.containers) add(regular, container);
-  // Sidecars run beside everything that follows; other init containers one at a time.
-  const sidecars: Record<string, number> = {};
-  const peak: Record<string, number> = {};
-  for (const container of pod.spec.initContainers ?? []) {
-    if (isSidecar(container)) {
-      add(sidecars, container);
-      raise(peak, sidecars);
-      continue;
-    }
-    const alone = { ...sidecars };
-    add(alone, container);
-    raise(peak, alone);
-  }
-  for (const [resource, value] of Object.entries(sidecars))
-    regular[resource] = (regular[resource] ?? 0) + value;
-  raise(regular, peak);
-  for (const [resource, quantity] of Object.entries(pod.spec.resources?.requests ?? {}))
-    regular[resource] = amount(resource, quantity);
-  for (const [resource, quantity] of Object.entries(pod.spec.overhead ?? {}))
-    regular[resource] = (regular[resource] ?? 0) + amount(resource, quantity);
-  return regular;
-}
-
-function add(total: Record<string, number>, container: Container): void {
-  for (const [resource, quantity] of Object.entries(container.resources?.requests ?? {}))
-    total[resource] = (total[resource] ?? 0) + amount(resource, quantity);
-}
-
-function raise(total: Record<string, number>, other: Readonly<Record<string, number>>): void {
-  for (const [resource, value] of Object.entries(other))
-    total[resource] = Math.max(total[resource] ?? 0, value);
-}
-
-export const amount = (resource: string, quantity: string): number =>
-  resource === 'cpu' ? milliValue(quantity) : wholeValue(quantity);
 
 export interface AdmissionInputs {
   readonly pod: Pod;
@@ -123,17 +77,17 @@ export function decideAdmission({
   if (foreign !== undefined) return foreign;
   const maxPods = wholeValue(allocatable['pods'] ?? '110');
   if (others.length + 1 > maxPods) return outOf('pods', 1, others.length, maxPods);
-  const wanted = podRequests(pod);
+  const wanted = requestedAmounts(pod.spec);
   for (const resource of ['cpu', 'memory', 'ephemeral-storage', ...Object.keys(wanted)]) {
     const request = wanted[resource] ?? 0;
     if (request === 0) continue;
     const capacity =
-      allocatable[resource] === undefined ? 0 : amount(resource, allocatable[resource]);
+      allocatable[resource] === undefined ? 0 : amountOf(resource, allocatable[resource]);
     if (resource === 'ephemeral-storage' && capacity === 0) continue;
     // Ignore extended resources that this node does not advertise.
     if (resource.includes('/') && allocatable[resource] === undefined) continue;
     let used = 0;
-    for (const other of others) used += podRequests(other)[resource] ?? 0;
+    for (const other of others) used += requestedAmounts(other.spec)[resource] ?? 0;
     if (used + request > capacity) return outOf(resource, request, used, capacity);
   }
   if (node !== undefined) {
@@ -143,7 +97,7 @@ export function decideAdmission({
     )
       return predicate('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
     const taint = (node.spec.taints ?? []).find(
-      (each) => each.effect === 'NoExecute' && !isTolerated(pod.spec.tolerations ?? [], each),
+      (each) => each.effect === 'NoExecute' && !tolerates(pod.spec.tolerations, each),
     );
     if (taint !== undefined && !isStaticPod(pod))
       return predicate(
@@ -202,19 +156,4 @@ export function hostPorts(pod: Pod): readonly HostPort[] {
     }
   }
   return ports;
-}
-
-function isTolerated(tolerations: readonly Toleration[], taint: Taint): boolean {
-  return tolerations.some((toleration) => {
-    if (
-      toleration.effect !== undefined &&
-      toleration.effect !== '' &&
-      toleration.effect !== taint.effect
-    )
-      return false;
-    if (toleration.key !== undefined && toleration.key !== '' && toleration.key !== taint.key)
-      return false;
-    if (toleration.operator === 'Exists') return true;
-    return toleration.key === taint.key && (toleration.value ?? '') === (taint.value ?? '');
-  });
 }

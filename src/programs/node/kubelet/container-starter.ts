@@ -1,5 +1,6 @@
 // Starts containers of one pod, each unless it has to wait: for its back-off after a crash, its
 // image, the Services' variables. The cause becomes the container's waiting reason.
+import { isSidecar } from '#api/core/pod-resources.ts';
 import { merged } from '#api/meta/merged.ts';
 import type { Container, EphemeralContainer, Pod } from '#api/generated/core-v1.ts';
 import type { PrivilegedHost } from '#kernel/host.ts';
@@ -20,7 +21,7 @@ import type { ImageProblem, Images } from './images.ts';
 import type { KubeletContext } from './context.ts';
 import { latestContainer } from './pod-runtime.ts';
 import { RuntimeFailure } from './runtime-client.ts';
-import { isSidecar, isStaticPod, podKey } from './types.ts';
+import { isStaticPod, podKey } from './types.ts';
 import { imageOf } from './volumes.ts';
 import type { PodOwner } from './pod-owner.ts';
 import type { DeviceClaims } from './device-claims.ts';

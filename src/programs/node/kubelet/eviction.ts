@@ -1,11 +1,13 @@
 // Node-pressure eviction with hard thresholds, limits on ephemeral storage, and the removal of
 // unused images. Source: kubernetes pkg/kubelet/eviction.
+import { tolerates } from '#api/core/tolerations.ts';
+import { requestedAmounts } from '#api/core/pod-resources.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { canonicalQuantity, wholeValue } from '#api/meta/quantity.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ContainerStats } from '#wire/cri.ts';
 import { rootDisk } from '#images/root-disk.ts';
-import { podRequests, type Refusal } from './admission.ts';
+import type { Refusal } from './admission.ts';
 import type { KubeletContext, ManagedPod } from './context.ts';
 import { isCritical } from './preemption.ts';
 import { podFolder } from './volumes.ts';
@@ -66,11 +68,12 @@ export class EvictionManager {
   admit(pod: Pod): Refusal | undefined {
     const { pressures } = this;
     if (pressures.length === 0 || isCritical(pod)) return undefined;
-    const tolerates =
-      pod.spec.tolerations?.some(
-        ({ key = '' }) => key === '' || key === 'node.kubernetes.io/memory-pressure',
-      ) === true;
-    if (!pressures.includes('DiskPressure') && (pod.status?.qosClass !== 'BestEffort' || tolerates))
+    const taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' } as const;
+    const isTolerated = tolerates(pod.spec.tolerations, taint);
+    if (
+      !pressures.includes('DiskPressure') &&
+      (pod.status?.qosClass !== 'BestEffort' || isTolerated)
+    )
       return undefined;
     return { reason: 'Evicted', message: `The node had condition: [${pressures.join(' ')}]. ` };
   }
@@ -257,7 +260,7 @@ export class EvictionManager {
     stats: readonly ContainerStats[],
   ): ManagedPod | undefined {
     const excess = ({ worker, total }: PodUsage): number =>
-      total - (podRequests(worker.pod)[resource] ?? 0);
+      total - (requestedAmounts(worker.pod.spec)[resource] ?? 0);
     const priority = ({ worker }: PodUsage): number => worker.pod.spec.priority ?? 0;
     const [victim] = this.#measure(resource, stats).sort(
       (a, b) =>

@@ -1,12 +1,12 @@
 // Infers from a pod spec on which ports a container listens and whether it runs to completion. The
 // runtime needs this for unknown images.
+import { isSidecar } from '#api/core/pod-resources.ts';
 import { standInPrefix } from '#api/core/stand-in-annotations.ts';
 import type { Container, Pod, Probe, Service } from '#api/generated/core-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { ExpectedProgram } from '#wire/cri.ts';
 import { wantsNonRoot } from './container-config.ts';
 import { resolvePort } from './handlers.ts';
-import { isSidecar } from './types.ts';
 
 export function computeExpectedProgram(
   pod: Pod,

@@ -1,4 +1,5 @@
 // Recomputes one pod's status when its inputs change, and passes changes to the status manager.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Container, Pod, PodStatus } from '#api/generated/core-v1.ts';
 import type { KubeletEvent } from './events.ts';
 import type { Refusal } from './admission.ts';
@@ -52,7 +53,7 @@ export class PodReport {
   }
 
   get isOver(): boolean {
-    return this.#status?.phase === 'Succeeded' || this.#status?.phase === 'Failed';
+    return isTerminalPhase(this.#status?.phase);
   }
 
   /** Starts from the status in the API, which an earlier kubelet may have written. */

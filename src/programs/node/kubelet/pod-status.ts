@@ -1,4 +1,6 @@
 // The API status of a pod, worked out from its spec and from the runtime's state. Pure.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
+import { isSidecar } from '#api/core/pod-resources.ts';
 import type {
   Container,
   ContainerState,
@@ -17,7 +19,7 @@ import {
   previousContainer,
   readySandbox,
 } from './pod-runtime.ts';
-import { isSidecar, type PodPhase } from './types.ts';
+import type { PodPhase } from './types.ts';
 import { mayRestartAll, restartsAfter } from '#api/core/restart-rules.ts';
 
 export interface StatusInputs {
@@ -65,7 +67,7 @@ export function computePodStatus(inputs: StatusInputs): PodStatus {
   );
   if (!inputs.isTerminal && decideRestartAll(pod, runtime)) phase = 'Running';
   // A pod that has ended never lives again.
-  if (old?.phase === 'Failed' || old?.phase === 'Succeeded') phase = old.phase;
+  if (isTerminalPhase(old?.phase)) phase = old.phase;
   if (inputs.failure !== undefined) phase = 'Failed';
   const reason = inputs.failure?.reason ?? (phase === 'Failed' ? old?.reason : undefined);
   const message = inputs.failure?.message ?? (phase === 'Failed' ? old?.message : undefined);

@@ -1,5 +1,6 @@
 // Terminates a pod's containers: preStop hook, SIGTERM, the grace period, SIGKILL. Sidecars stop
 // last.
+import { isSidecar } from '#api/core/pod-resources.ts';
 import type { Container, Pod } from '#api/generated/core-v1.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
 import type { ContainerToKill } from './actions.ts';
@@ -8,7 +9,7 @@ import { runHook } from './handlers.ts';
 import type { KubeletContext } from './context.ts';
 import type { PodRuntime } from './pod-runtime.ts';
 import { RuntimeFailure } from './runtime-client.ts';
-import { containerNamed, isSidecar, podKey } from './types.ts';
+import { containerNamed, podKey } from './types.ts';
 
 /**
  * The minimum time between SIGTERM and SIGKILL, even if a preStop hook used up the grace period.

@@ -1,5 +1,6 @@
 // One task per pod, which syncs it with its spec and terminates it. The individual steps are in
 // separate files.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Pod, PodStatus } from '#api/generated/core-v1.ts';
 import type { Latch, Mailbox, PrivilegedHost } from '#kernel/host.ts';
 import type { Random } from '#kernel/host.ts';
@@ -253,7 +254,7 @@ export class PodWorker implements PodOwner, ReportedPod {
     }
     const runtime = kubelet.runtime.pod(this.uid);
     const oldPhase = this.pod.status?.phase;
-    if (oldPhase === 'Succeeded' || oldPhase === 'Failed') {
+    if (isTerminalPhase(oldPhase)) {
       this.#end();
       return;
     }

@@ -1,7 +1,8 @@
 // A critical pod that does not fit on its node takes the place of other pods. Source: kubernetes
 // pkg/kubelet/preemption.
+import { requestedAmounts } from '#api/core/pod-resources.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
-import { type AdmissionInputs, decideAdmission, podRequests } from './admission.ts';
+import { type AdmissionInputs, decideAdmission } from './admission.ts';
 import { computeQosClass } from './pod-status.ts';
 import { isStaticPod } from './types.ts';
 
@@ -34,7 +35,7 @@ export function decideVictims(inputs: AdmissionInputs): readonly Pod[] {
   const rank = (each: Pod): number =>
     ['Guaranteed', 'Burstable', 'BestEffort'].indexOf(computeQosClass(each));
   const larger = (a: Pod, b: Pod, resource: string): number =>
-    (podRequests(a)[resource] ?? 0) - (podRequests(b)[resource] ?? 0);
+    (requestedAmounts(a.spec)[resource] ?? 0) - (requestedAmounts(b.spec)[resource] ?? 0);
   const candidates = others.filter((other) => mayPreempt(pod, other));
   candidates.sort((a, b) => rank(a) - rank(b) || larger(a, b, 'memory') || larger(a, b, 'cpu'));
   for (const candidate of candidates) if (fits([...kept, candidate])) kept.push(candidate);

@@ -1,4 +1,5 @@
 // Liveness, readiness and startup probes: one task for each, with the real periods and thresholds.
+import { isSidecar } from '#api/core/pod-resources.ts';
 import type { Container, Pod, Probe } from '#api/generated/core-v1.ts';
 import type { Latch, Mailbox, PrivilegedHost } from '#kernel/host.ts';
 import type { Task, TaskHandle } from '#kernel/task.ts';
@@ -7,7 +8,7 @@ import type { KubeletEvent } from './events.ts';
 import { type Attempt, runProbeHandler } from './handlers.ts';
 import type { KubeletContext } from './context.ts';
 import { latestContainer } from './pod-runtime.ts';
-import { isSidecar, podKey } from './types.ts';
+import { podKey } from './types.ts';
 
 export type ProbeKind = 'startup' | 'liveness' | 'readiness';
 

@@ -1,9 +1,9 @@
 // In-place resize: compares the containers' actual resources with the spec and decides how to apply
 // the difference.
+import { amountOf, requestedAmounts } from '#api/core/pod-resources.ts';
 import type { Container, Pod, PodCondition } from '#api/generated/core-v1.ts';
 import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 import type { ContainerResources } from '#wire/cri.ts';
-import { amount, podRequests } from './admission.ts';
 import { computeQosClass } from './pod-status.ts';
 import { sameJson } from '#api/meta/equality.ts';
 
@@ -93,9 +93,9 @@ export function decideResize(
       ),
     });
   });
-  const wanted = podRequests(pod);
+  const wanted = requestedAmounts(pod.spec);
   for (const resource of ['cpu', 'memory']) {
-    const capacity = amount(resource, allocatable[resource] ?? '0');
+    const capacity = amountOf(resource, allocatable[resource] ?? '0');
     const asked = wanted[resource] ?? 0;
     if (asked > capacity)
       return {
@@ -103,8 +103,11 @@ export function decideResize(
         reason: 'Infeasible',
         message: `Node didn't have enough capacity: ${resource}, requested: ${asked}, capacity: ${capacity}`,
       };
-    if (asked <= (podRequests(actual)[resource] ?? 0)) continue;
-    const used = others().reduce((sum, other) => sum + (podRequests(other)[resource] ?? 0), 0);
+    if (asked <= (requestedAmounts(actual.spec)[resource] ?? 0)) continue;
+    const used = others().reduce(
+      (sum, other) => sum + (requestedAmounts(other.spec)[resource] ?? 0),
+      0,
+    );
     if (asked + used > capacity)
       return {
         kind: 'pending',

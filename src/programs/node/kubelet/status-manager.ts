@@ -1,5 +1,6 @@
 // Sends pod statuses to the API server, one pod at a time: a GET, then a patch of the differences.
 // When a pod that is being deleted has terminated, it removes the pod from the API.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Pod, PodStatus } from '#api/generated/core-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
@@ -53,7 +54,7 @@ function differs({ apiStatus, status }: Entry): boolean {
   );
 }
 
-const hasEnded = ({ phase }: PodStatus): boolean => phase === 'Succeeded' || phase === 'Failed';
+const hasEnded = ({ phase }: PodStatus): boolean => isTerminalPhase(phase);
 
 export class StatusManager {
   readonly #host: PrivilegedHost;

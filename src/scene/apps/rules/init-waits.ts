@@ -1,4 +1,5 @@
 // An init container has been running for minutes, so the application does not start.
+import { isSidecar } from '#api/core/pod-resources.ts';
 import { containersWhere, kubectl, type Rule } from '../problem.ts';
 
 export const initWaits: Rule = {
@@ -12,7 +13,7 @@ export const initWaits: Rule = {
       ({ state }, { object }) =>
         object.status?.phase === 'Pending' && app.since(state?.running?.startedAt) > 90_000,
     ))
-      if (container.restartPolicy !== 'Always')
+      if (!isSidecar(container))
         yield {
           about: workload,
           field,

@@ -1,4 +1,5 @@
 // A pod requests more CPU or memory than any node has free.
+import { tolerates } from '#api/core/tolerations.ts';
 import { requestsOf, resourcesOf } from '../../folds/pods.ts';
 import { containersOf, hasEnded } from '../application.ts';
 import { describe, unschedulable, type Rule } from '../problem.ts';
@@ -20,9 +21,9 @@ export const tooBigForNodes: Rule = {
         const free = new Map<string | undefined, number>();
         for (const { name, object } of app.catalog.list('Node')) {
           const isBarred = object.spec?.taints?.some(
-            ({ key, effect }) =>
-              effect !== 'PreferNoSchedule' &&
-              !pod.object.spec?.tolerations?.some((each) => each.key === key),
+            (taint) =>
+              taint.effect !== 'PreferNoSchedule' &&
+              !tolerates(pod.object.spec?.tolerations, taint),
           );
           if (isBarred !== true) free.set(name, resourcesOf(object.status?.allocatable)[amount]);
         }

@@ -1,12 +1,11 @@
 // LimitRanger: a namespace's LimitRanges give containers default requests and limits, and bound
 // them.
-import { podResources } from '#api/core/quota-usage.ts';
+import { podTotal, type ResourceKind } from '#api/core/pod-resources.ts';
 import type { Container, LimitRangeItem, PodSpec } from '#api/generated/core-v1.ts';
 import { omitEmpty } from '#api/meta/defined-fields.ts';
 import {
   canonicalQuantity,
   compareQuantity,
-  formatQuantity,
   quantityOf,
   type ResourceList,
 } from '#api/meta/quantity.ts';
@@ -122,13 +121,7 @@ function checkPod(pod: StoredObject, item: LimitRangeItem): string[] {
       ),
     );
   if (item.type !== 'Pod') return [];
-  const total = (kind: 'requests' | 'limits'): ResourceList =>
-    Object.fromEntries(
-      [...podResources(spec as unknown as PodSpec, kind)].map(([resource, value]) => [
-        resource,
-        formatQuantity(value),
-      ]),
-    );
+  const total = (kind: ResourceKind) => podTotal(spec as unknown as PodSpec, kind);
   return check('Pod', total('requests'), total('limits'), item);
 }
 

@@ -1,7 +1,7 @@
 // PodResizeValidator: a pod cannot be resized to more than its node could ever give.
-import { podResources } from '#api/core/quota-usage.ts';
+import { requestedAmounts } from '#api/core/pod-resources.ts';
 import type { Node, Pod } from '#api/generated/core-v1.ts';
-import { formatQuantity, milliValue, wholeValue, zeroQuantity } from '#api/meta/quantity.ts';
+import { milliValue, wholeValue } from '#api/meta/quantity.ts';
 import { ApiError } from '#client/api-error.ts';
 import { forbidden } from '../status.ts';
 import type { AdmissionPlugin } from './plugin.ts';
@@ -18,10 +18,10 @@ export const podResizeValidator: AdmissionPlugin = {
     const node = watchCaches.get('minions', '', spec.nodeName) as Node | undefined;
     if (node === undefined)
       throw forbidden(request, request.name, `node "${spec.nodeName}" not found`);
-    const requests = podResources(spec, 'requests');
+    const requests = requestedAmounts(spec);
     const lacking = Object.entries({ cpu: milliValue, memory: wholeValue }).flatMap(
       ([name, valueOf]) => {
-        const requested = valueOf(formatQuantity(requests.get(name) ?? zeroQuantity));
+        const requested = requests[name] ?? 0;
         const allocatable = valueOf(node.status?.allocatable?.[name]);
         return requested > allocatable
           ? [`${name}, requested: ${requested}, allocatable: ${allocatable}`]

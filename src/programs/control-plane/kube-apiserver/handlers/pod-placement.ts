@@ -1,4 +1,5 @@
 // The pod subresources `binding` and `eviction`, which put a pod on a node and take it off again.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import { merged } from '#api/meta/merged.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
 import { removeCondition, setCondition, type Condition } from '#api/meta/conditions.ts';
@@ -158,10 +159,7 @@ export function* evictPod(
   const phase = fieldsOf(pod['status'])['phase'];
   // Finished, pending and terminating pods do not count against a disruption budget.
   const free =
-    phase === 'Succeeded' ||
-    phase === 'Failed' ||
-    phase === 'Pending' ||
-    pod.metadata.deletionTimestamp !== undefined;
+    isTerminalPhase(phase) || phase === 'Pending' || pod.metadata.deletionTimestamp !== undefined;
   if (!free) yield* takeFromBudget(parts, request, target, pod);
   // Set the DisruptionTarget condition first. A Job's pod failure policy reads it.
   if (!request.dryRun)

@@ -1,4 +1,5 @@
 // Subresources that the API server proxies: logs, exec, attach, port-forward and proxy.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import { definedFields, nonEmpty } from '#api/meta/defined-fields.ts';
 import type { Status } from '#api/meta/object.ts';
 import { ApiError } from '#client/api-error.ts';
@@ -108,7 +109,7 @@ export class PodSubresources {
     );
     const container = this.chooseContainer(pod, request.info.query.get('container') ?? '');
     const phase = fieldsOf(pod['status'])['phase'];
-    if (phase === 'Succeeded' || phase === 'Failed')
+    if (isTerminalPhase(phase))
       throw badRequest(
         `cannot exec into a container in a completed pod; current phase is ${String(phase)}`,
       );

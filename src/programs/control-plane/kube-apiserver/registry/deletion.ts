@@ -1,5 +1,6 @@
 // Decides what a deletion does to an object: at once, after a grace period, or when its finalizers
 // are gone. Pure.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import { formatTime, parseTime } from '#api/meta/time.ts';
 import { definitionsPrefix } from '../apiextensions/terminating.ts';
 import { conflict, notFound } from '../status.ts';
@@ -109,12 +110,7 @@ function decideGrace(
     0;
   if (seconds < 0) seconds = 1;
   const phase = fieldsOf(object['status'])['phase'];
-  if (
-    spec['nodeName'] === undefined ||
-    spec['nodeName'] === '' ||
-    phase === 'Failed' ||
-    phase === 'Succeeded'
-  )
+  if (spec['nodeName'] === undefined || spec['nodeName'] === '' || isTerminalPhase(phase))
     seconds = 0;
   return { deletionTimestamp: formatTime(nowMs + seconds * 1000), seconds, first: true };
 }

@@ -1,8 +1,8 @@
 // Creates a VolumeAttachment for each CSI volume that a scheduled pod needs, and deletes it once
 // the node no longer uses the volume. Source: kubernetes
 // pkg/controller/volume/attachdetach/reconciler.
+import { isReady, isTerminal } from '#api/core/pod-state.ts';
 import type { Node, PersistentVolume, Pod } from '#api/generated/core-v1.ts';
-import { findCondition } from '#api/meta/conditions.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import { attachmentName, uniqueVolumeName, type CsiVolume } from '#api/storage/csi-names.ts';
 import type { VolumeAttachment } from '#api/generated/storage-v1.ts';
@@ -49,12 +49,7 @@ export function startAttachDetachController(context: ControllerContext): void {
     const wanted = new Map<string, Wanted>();
     for (const pod of pods.list()) {
       const node = pod.spec.nodeName ?? '';
-      if (
-        nodes.get(node) === undefined ||
-        pod.status?.phase === 'Succeeded' ||
-        pod.status?.phase === 'Failed'
-      )
-        continue;
+      if (nodes.get(node) === undefined || isTerminal(pod)) continue;
       for (const claim of claimsOf(pod)) {
         const volume = volumes.get(
           claims.get(`${pod.metadata.namespace}/${claim}`)?.spec.volumeName ?? '',
@@ -86,7 +81,7 @@ export function startAttachDetachController(context: ControllerContext): void {
       unwantedSinceMs.set(name, sinceMs);
       const leftMs = sinceMs + maxWaitForUnmountMs - context.nowMs();
       if (leftMs > 0) return queue.addAfter(all, Math.ceil(leftMs));
-      if (findCondition(node.status?.conditions, 'Ready')?.status === 'True') return;
+      if (isReady(node)) return;
     }
     yield* client.delete(refs.volumeAttachments, '', name);
     unwantedSinceMs.delete(name);

@@ -1,4 +1,5 @@
 // The DaemonSet controller: one pod on every node that fits.
+import { isTerminating } from '#api/core/pod-state.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import type { ControllerRevision, DaemonSet } from '#api/generated/apps-v1.ts';
 import type { Pod, PodTemplateSpec } from '#api/generated/core-v1.ts';
@@ -15,7 +16,7 @@ import type { ControllerContext } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
 import { ownerFinder, ownerRef } from '../shared/objects.ts';
 import { PodControl } from '../shared/pod-control.ts';
-import { availableInMs, isTerminating } from '../shared/pods.ts';
+import { availableInMs } from '../shared/pods.ts';
 import { currentRevision, truncateHistory } from '../shared/revisions.ts';
 import {
   addDaemonTolerations,

@@ -1,5 +1,7 @@
 // Which nodes should run a DaemonSet's pod, which pods to create or delete, and which old pods an
 // update may replace now. Pure.
+import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
+import { toleratesTaint } from '#api/core/tolerations.ts';
 import { ascending } from '#api/meta/order.ts';
 import { merged } from '#api/meta/merged.ts';
 import { memoizeByIdentity } from '#api/meta/memoize.ts';
@@ -8,8 +10,7 @@ import type { Node, Pod, PodSpec, Taint, Toleration } from '#api/generated/core-
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import { scaled } from '#api/apps/rollout-limits.ts';
 import { requiredNodes } from '#api/core/node-selector.ts';
-import { isAvailable, isReady, isTerminal, isTerminating } from '../shared/pods.ts';
-import { toleratesTaint } from '../shared/taints.ts';
+import { isAvailable } from '../shared/pods.ts';
 
 /** Daemon pods tolerate node problems, because they may be needed to repair them. */
 export function addDaemonTolerations(spec: PodSpec): PodSpec {

@@ -1,5 +1,6 @@
 // One reconcile of a Deployment: finds or creates its ReplicaSet, moves replicas and updates the
 // status.
+import { isTerminal } from '#api/core/pod-state.ts';
 import type { Deployment, DeploymentStatus, ReplicaSet } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
@@ -13,7 +14,6 @@ import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { controllerOf, ownerRef } from '../shared/objects.ts';
-import { isTerminal } from '../shared/pods.ts';
 import {
   compare,
   computeNewReplicas,

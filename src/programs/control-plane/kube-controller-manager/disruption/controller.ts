@@ -1,4 +1,5 @@
 // Keeps the status of PodDisruptionBudgets: how many pods may be evicted now.
+import { isActive, isReady } from '#api/core/pod-state.ts';
 import type { Deployment, ReplicaSet, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { Pod, ReplicationController } from '#api/generated/core-v1.ts';
 import type { PodDisruptionBudget } from '#api/generated/policy-v1.ts';
@@ -12,7 +13,6 @@ import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { controllerOf } from '../shared/objects.ts';
-import { isActive, isReady } from '../shared/pods.ts';
 import { scaled } from '#api/apps/rollout-limits.ts';
 
 const evictionTimeoutMs = 2 * 60_000;

@@ -1,4 +1,5 @@
 // The older list of a Service's endpoints: ports grouped by the addresses that serve them. Pure.
+import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type {
   Pod,
   Service,
@@ -10,7 +11,6 @@ import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
 import { canonicalText } from '#api/meta/hash.ts';
 import { ascending } from '#api/meta/order.ts';
 import { addressOf, findPort, canBeEndpoint } from '../shared/service-pods.ts';
-import { isReady, isTerminating } from '../shared/pods.ts';
 
 /** At most this many addresses; more are cut, and an annotation says so. */
 const capacity = 1000;

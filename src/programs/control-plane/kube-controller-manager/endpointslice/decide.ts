@@ -1,5 +1,6 @@
 // EndpointSlices of a Service: every endpoint with its conditions, a hundred to a slice. Existing
 // slices are kept as they are where possible. Pure.
+import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import type { Node, Pod, Service } from '#api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice, EndpointPort } from '#api/generated/discovery-v1.ts';
@@ -7,7 +8,6 @@ import { definedFields } from '#api/meta/defined-fields.ts';
 import { canonicalText } from '#api/meta/hash.ts';
 import { hostnameFor } from '../endpoints/decide.ts';
 import { addressOf, findPort, canBeEndpoint } from '../shared/service-pods.ts';
-import { isReady, isTerminating } from '../shared/pods.ts';
 
 const maxEndpointsPerSlice = 100;
 

@@ -1,5 +1,6 @@
 // Creates the claims of generic ephemeral volumes. Each is named after its pod and volume, and is
 // owned by the pod.
+import { isActive } from '#api/core/pod-state.ts';
 import type { PersistentVolumeClaimTemplate, Pod } from '#api/generated/core-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import { isAlreadyExists, isNamespaceTerminating } from '#client/api-error.ts';
@@ -8,7 +9,6 @@ import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { ownerRef } from '../shared/objects.ts';
-import { isActive } from '../shared/pods.ts';
 
 const name = 'ephemeral-volume';
 

@@ -1,5 +1,6 @@
 // The Job controller: runs pods until enough of them have succeeded. Every pod carries a finalizer
 // until it has been counted.
+import { isTerminating } from '#api/core/pod-state.ts';
 import type { Job, JobCondition } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
@@ -14,7 +15,6 @@ import type { ControllerContext } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
 import { controllerOf, ownerFinder, ownerRef } from '../shared/objects.ts';
 import { PodControl } from '../shared/pod-control.ts';
-import { isTerminating } from '../shared/pods.ts';
 import {
   countEnded,
   countPods,

@@ -1,9 +1,9 @@
 // A Job's next step: how many pods it needs now, which indexes, and whether it is over. Pure.
+import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { parseTime } from '#api/meta/time.ts';
-import { isReady, isTerminal, isTerminating } from '../shared/pods.ts';
 
 export const trackingFinalizer = 'batch.kubernetes.io/job-tracking';
 export const indexAnnotation = 'batch.kubernetes.io/job-completion-index';

@@ -1,5 +1,6 @@
 // Deletes everything in a namespace that is being deleted, kind by kind, and then removes its
 // finalizer.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Pod, Namespace } from '#api/generated/core-v1.ts';
 import { setCondition, type Condition } from '#api/meta/conditions.ts';
 import { canonicalText } from '#api/meta/hash.ts';
@@ -232,9 +233,7 @@ export function startNamespaceController(context: ControllerContext): void {
 }
 
 function longestGrace(pods: readonly Pod[]): number {
-  const running = pods.filter(
-    ({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed',
-  );
+  const running = pods.filter(({ status }) => !isTerminalPhase(status?.phase));
   return Math.max(0, ...running.map(({ spec }) => Number(spec.terminationGracePeriodSeconds ?? 0)));
 }
 

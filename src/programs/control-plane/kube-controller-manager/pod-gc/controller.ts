@@ -1,5 +1,6 @@
 // Deletes leftover pods: finished ones beyond a limit, pods of nodes that are gone, pods deleted
 // before they had a node.
+import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
@@ -8,7 +9,6 @@ import { refs, strategicPatch } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import { setCondition } from '#api/meta/conditions.ts';
 import type { ControllerContext } from '../shared/context.ts';
-import { isTerminal, isTerminating } from '../shared/pods.ts';
 
 const periodMs = 20_000;
 /** A node that has just vanished may only be late in the cache. */
@@ -40,8 +40,7 @@ export function startPodGcController(context: ControllerContext): void {
       const node = nodes.get(pod.spec.nodeName ?? '');
       const out =
         node?.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service') === true;
-      const ready =
-        node?.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
+      const ready = isReady(node);
       if (out && !ready) yield* collect(pod, undefined);
     }
   }

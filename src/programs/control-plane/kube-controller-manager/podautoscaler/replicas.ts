@@ -1,5 +1,6 @@
 // Computes the number of replicas from measured usage, like the replica calculator of
 // pkg/controller/podautoscaler.
+import { isSidecar } from '#api/core/pod-resources.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { milliValue } from '#api/meta/quantity.ts';
@@ -129,9 +130,7 @@ function requestsOf({ pods, resource, container }: Question): ReadonlyMap<string
       found.set(metadata.name, milliValue(whole));
       continue;
     }
-    const sidecars = (spec.initContainers ?? []).filter(
-      ({ restartPolicy }) => restartPolicy === 'Always',
-    );
+    const sidecars = (spec.initContainers ?? []).filter(isSidecar);
     let sum = 0;
     for (const { name, resources } of [...spec.containers, ...sidecars]) {
       if (container !== '' && container !== name) continue;

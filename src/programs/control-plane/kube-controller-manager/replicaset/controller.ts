@@ -1,5 +1,6 @@
 // The ReplicaSet controller; with other settings, the ReplicationController's. Keeps as many pods
 // as declared.
+import { isReady, isTerminating } from '#api/core/pod-state.ts';
 import type { ReplicaSet, ReplicaSetStatus } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import {
@@ -22,7 +23,7 @@ import type { ControllerContext } from '../shared/context.ts';
 import { Expectations } from '../shared/expectations.ts';
 import { controllerOf, ownerFinder, ownerRef } from '../shared/objects.ts';
 import { PodControl } from '../shared/pod-control.ts';
-import { availableInMs, isReady, isTerminating } from '../shared/pods.ts';
+import { availableInMs } from '../shared/pods.ts';
 import { computeStatus, decideReplicas, sameStatus, type StatusInput } from './decide.ts';
 
 interface ReplicatedKind {

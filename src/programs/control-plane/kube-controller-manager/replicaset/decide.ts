@@ -1,5 +1,6 @@
 // Pure decisions for ReplicaSets and ReplicationControllers: how many pods to create, which to
 // delete, and the resulting status.
+import { isActive, isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { ReplicaSetStatus } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import {
@@ -10,14 +11,7 @@ import {
 } from '#api/meta/conditions.ts';
 import { definedFields, nonEmpty, omitEmpty } from '#api/meta/defined-fields.ts';
 import { matchesMap, type Labels } from '#api/meta/labels.ts';
-import {
-  compareForDeletion,
-  isActive,
-  isAvailable,
-  isReady,
-  isTerminal,
-  isTerminating,
-} from '../shared/pods.ts';
+import { compareForDeletion, isAvailable } from '../shared/pods.ts';
 
 /** At most this many pods are created or deleted in one go. */
 const burstReplicas = 500;

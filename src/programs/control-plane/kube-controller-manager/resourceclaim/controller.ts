@@ -1,5 +1,6 @@
 // Creates a pod's ResourceClaims from their templates, and frees a claim's devices when its last
 // pod has ended.
+import { isActive, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { Pod, PodResourceClaim, PodResourceClaimStatus } from '#api/generated/core-v1.ts';
 import type { ResourceClaim, ResourceClaimConsumerReference } from '#api/generated/resource-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
@@ -18,7 +19,6 @@ import { refs, strategicPatch } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { controllerOf, ownerRef } from '../shared/objects.ts';
-import { isActive, isTerminal, isTerminating } from '../shared/pods.ts';
 
 const name = 'resourceclaim';
 const entryAnnotation = 'resource.kubernetes.io/pod-claim-name';

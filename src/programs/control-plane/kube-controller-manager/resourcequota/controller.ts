@@ -1,5 +1,6 @@
 // Recomputes a namespace's usage for its ResourceQuotas. Admission adds usage on writes; this
 // controller corrects it.
+import { isTerminal } from '#api/core/pod-state.ts';
 import type {
   ContainerStatus,
   ResourceQuota,
@@ -21,7 +22,6 @@ import type { Task } from '#kernel/task.ts';
 import type { ControllerContext } from '../shared/context.ts';
 import { discover } from '../shared/discovery.ts';
 import { splitKey } from '../shared/objects.ts';
-import { isTerminal } from '../shared/pods.ts';
 
 const resyncMs = 5 * 60_000;
 const discoveryPeriodMs = 30_000;

@@ -1,25 +1,8 @@
 // Predicates and orderings of pods that the workload controllers share.
+import { isReady } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { parseTime } from '#api/meta/time.ts';
-
-export function isTerminal(pod: Pod): boolean {
-  const phase = pod.status?.phase;
-  return phase === 'Succeeded' || phase === 'Failed';
-}
-
-export function isTerminating(pod: Pod): boolean {
-  return pod.metadata.deletionTimestamp !== undefined;
-}
-
-/** Neither finished nor being deleted. */
-export function isActive(pod: Pod): boolean {
-  return !isTerminal(pod) && !isTerminating(pod);
-}
-
-export function isReady(pod: Pod): boolean {
-  return findCondition(pod.status?.conditions, 'Ready')?.status === 'True';
-}
 
 /** Ready for at least `minReadySeconds`. */
 export function isAvailable(pod: Pod, minReadySeconds: number, wallMs: number): boolean {

@@ -1,12 +1,13 @@
 // Shared by Endpoints and EndpointSlices: which pods stand behind a Service, on which ports, and in
 // what state.
+import { isSidecar } from '#api/core/pod-resources.ts';
+import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import { sameJson } from '#api/meta/equality.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import { matchesMap } from '#api/meta/labels.ts';
 import type { Informer, WorkQueue } from '#client/contract.ts';
 import { findCondition } from '#api/meta/conditions.ts';
 import { keyOf } from '#client/informer.ts';
-import { isReady, isTerminal, isTerminating } from './pods.ts';
 
 export function selectsPods(service: Service): boolean {
   return Object.keys(service.spec.selector ?? {}).length > 0;
@@ -22,9 +23,7 @@ export function findPort(
   const target = port.targetPort ?? port.port;
   if (typeof target === 'number') return target;
   if (/^\d+$/.test(target)) return Number(target);
-  const sidecars = (pod.spec.initContainers ?? []).filter(
-    ({ restartPolicy }) => restartPolicy === 'Always',
-  );
+  const sidecars = (pod.spec.initContainers ?? []).filter(isSidecar);
   for (const container of [...pod.spec.containers, ...sidecars]) {
     for (const each of container.ports ?? [])
       if (each.name === target && (each.protocol ?? 'TCP') === (port.protocol ?? 'TCP'))

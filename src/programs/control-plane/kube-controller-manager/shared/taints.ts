@@ -1,21 +1,9 @@
-// Taints and tolerations, and the API calls that add or take a node's taints.
-import type { Node, Taint, Toleration } from '#api/generated/core-v1.ts';
+// The API calls that add or remove a node's taints.
+import type { Node, Taint } from '#api/generated/core-v1.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { isConflict } from '#client/api-error.ts';
 import { refs, strategicPatch } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
-
-export function toleratesTaint(
-  { key = '', operator = 'Equal', value = '', effect = '' }: Toleration,
-  taint: Taint,
-): boolean {
-  if (effect !== '' && effect !== taint.effect) return false;
-  if (key !== '' && key !== taint.key) return false;
-  return (
-    operator === 'Exists' ||
-    ((operator === 'Equal' || operator === '') && value === (taint.value ?? ''))
-  );
-}
 
 function sameTaint(one: Taint, other: Taint): boolean {
   return one.key === other.key && one.effect === other.effect;

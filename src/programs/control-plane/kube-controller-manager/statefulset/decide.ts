@@ -1,11 +1,12 @@
 // A StatefulSet's next single step: its pods have names and an order, and are changed one at a
 // time. Pure.
+import { isReady, isTerminal, isTerminating } from '#api/core/pod-state.ts';
 import type { StatefulSet, StatefulSetStatus } from '#api/generated/apps-v1.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { definedFields } from '#api/meta/defined-fields.ts';
 import type { OwnerReference } from '#api/meta/object.ts';
 import { ownerRef } from '../shared/objects.ts';
-import { isAvailable, isReady, isTerminal, isTerminating } from '../shared/pods.ts';
+import { isAvailable } from '../shared/pods.ts';
 
 export const revisionLabel = 'controller-revision-hash';
 

@@ -1,6 +1,6 @@
 // Computes how long a pod may stay on a node with NoExecute taints.
+import { toleratesTaint } from '#api/core/tolerations.ts';
 import type { Taint, Toleration } from '#api/generated/core-v1.ts';
-import { toleratesTaint } from '../shared/taints.ts';
 
 /** Milliseconds until the eviction: 0 for now, Infinity for never. */
 export function computeStayMs(

@@ -1,4 +1,5 @@
 // Waits until objects are ready, finished or gone. It judges them as the library kstatus does.
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { DaemonSet, Deployment, StatefulSet } from '#api/generated/apps-v1.ts';
 import type { Job } from '#api/generated/batch-v1.ts';
 import type { PersistentVolumeClaim, Pod } from '#api/generated/core-v1.ts';
@@ -85,7 +86,7 @@ function judgeDaemonSet({ status }: DaemonSet): Obstacle | undefined {
 
 function judgeRunningPod(pod: Pod): Obstacle | undefined {
   const phase = pod.status?.phase ?? 'Pending';
-  if (phase === 'Succeeded' || phase === 'Failed' || holds(pod, 'Ready')) return undefined;
+  if (isTerminalPhase(phase) || holds(pod, 'Ready')) return undefined;
   return inProgress(
     phase === 'Running' ? 'Pod is running but is not Ready' : `Pod is in the ${phase} phase`,
   );

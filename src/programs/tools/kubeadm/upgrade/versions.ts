@@ -1,9 +1,10 @@
 // Reads a cluster's versions and checks an upgrade against kubeadm's skew policy
 // (phases/upgrade/policy.go).
+import { isReady } from '#api/core/pod-state.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
-import { isConditionTrue, type Condition } from '#api/meta/conditions.ts';
+import { type Condition } from '#api/meta/conditions.ts';
 import type { ApiClient } from '#client/contract.ts';
 import { refs } from '#client/resources.ts';
 import type { Task } from '#kernel/task.ts';
@@ -43,7 +44,7 @@ export function* nodeFacts(api: ApiClient): Task<readonly NodeFacts[]> {
     name: node.metadata.name,
     kubelet: node.status?.nodeInfo?.kubeletVersion ?? '',
     onControlPlane: node.metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined,
-    isReady: isConditionTrue(node.status?.conditions, 'Ready'),
+    isReady: isReady(node),
   }));
 }
 

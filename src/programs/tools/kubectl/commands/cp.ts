@@ -1,6 +1,7 @@
 // kubectl cp: files and folders to and from a container, as an archive that the container's tar
 // unpacks or packs at the other end of an exec. Destinations and the checks against malicious
 // archives follow kubectl/pkg/cmd/cp.
+import { isTerminal } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Disk } from '#kernel/host.ts';
 import type { Task } from '#kernel/task.ts';
@@ -178,9 +179,9 @@ function* execute(
 ): Task<Done> {
   const namespace = place.namespace || k.namespace;
   const pod: Pod = yield* k.call('GET', k.path(podMapping, namespace, place.pod));
-  if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed')
+  if (isTerminal(pod))
     throw new CommandError(
-      `cannot exec into a container in a completed pod; current phase is ${pod.status.phase}`,
+      `cannot exec into a container in a completed pod; current phase is ${pod.status?.phase}`,
     );
   const container = chooseContainer(
     k,

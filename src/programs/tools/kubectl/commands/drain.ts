@@ -1,4 +1,5 @@
 // kubectl cordon | uncordon | drain.
+import { isTerminal } from '#api/core/pod-state.ts';
 import type { ListOf } from '#api/meta/object.ts';
 import { ascending } from '#api/meta/order.ts';
 import type { Pod, Node } from '#api/generated/core-v1.ts';
@@ -202,7 +203,7 @@ function* checkPod(
   pod: Pod,
 ): Task<{ evict?: true; warning?: string; problem?: string }> {
   const { flags } = k;
-  if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return { evict: true };
+  if (isTerminal(pod)) return { evict: true };
   const controller = pod.metadata.ownerReferences?.find((owner) => owner.controller === true);
   if (controller?.kind === 'DaemonSet') {
     try {

@@ -1,4 +1,5 @@
 // kubectl exec | attach | port-forward: streams into a pod.
+import { isTerminal } from '#api/core/pod-state.ts';
 import type { Pod, Service } from '#api/generated/core-v1.ts';
 import type { ApiStream } from '#client/contract.ts';
 import type { Task } from '#kernel/task.ts';
@@ -39,9 +40,9 @@ export const execCommand: Command = {
         "exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead\nSee 'kubectl exec -h' for help and examples",
       );
     const pod = yield* findPod(k, target as string);
-    if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed')
+    if (isTerminal(pod))
       throw new CommandError(
-        `cannot exec into a container in a completed pod; current phase is ${pod.status.phase}`,
+        `cannot exec into a container in a completed pod; current phase is ${pod.status?.phase}`,
       );
     const container = chooseContainer(k, pod, flags.string('container'), flags.bool('quiet'));
     const tty = terminalOf(k, flags.bool('stdin'), flags.bool('tty'));
@@ -100,9 +101,9 @@ export function* attachTo(
   wantsTty: boolean,
 ): Task<void> {
   const tty = terminalOf(k, stdin, wantsTty);
-  if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed')
+  if (isTerminal(pod))
     throw new CommandError(
-      `cannot attach a container in a completed pod; current phase is ${pod.status.phase}`,
+      `cannot attach a container in a completed pod; current phase is ${pod.status?.phase}`,
     );
   if (!(k.flags.has('quiet') && k.flags.bool('quiet')))
     k.err(

@@ -1,4 +1,5 @@
 // Finding the pod (and container) that logs, exec, attach and port-forward mean.
+import { isReady } from '#api/core/pod-state.ts';
 import type { LabelSelector } from '#api/generated/meta-v1.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Container, Pod, ReplicationController, Service } from '#api/generated/core-v1.ts';
@@ -69,9 +70,6 @@ export function selectorOf(object: ApiObject, refusal = 'cannot attach to'): str
     ?.selector;
   return selector === undefined ? undefined : selectorText(selector);
 }
-
-const isReady = (pod: Pod): boolean =>
-  (pod.status?.conditions ?? []).some((each) => each.type === 'Ready' && each.status === 'True');
 
 /** podutils' ActivePods order: assigned, running, ready, then the oldest. */
 function comparePods(a: Pod, b: Pod): number {

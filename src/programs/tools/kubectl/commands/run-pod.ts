@@ -1,4 +1,5 @@
 // kubectl run.
+import { isTerminal } from '#api/core/pod-state.ts';
 import type { ApiObject } from '#api/meta/object.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import { definedFields, omitEmpty } from '#api/meta/defined-fields.ts';
@@ -234,8 +235,7 @@ function* waitAndAttach(k: Kubectl, pod: Pod, stdin: boolean, tty: boolean): Tas
     name: pod.metadata.name,
   };
   const late = (): Error => new CommandError('timed out waiting for the condition');
-  const ended = (object: Pod): boolean =>
-    object.status?.phase === 'Succeeded' || object.status?.phase === 'Failed';
+  const ended = (object: Pod): boolean => isTerminal(object);
   const started: Pod = yield* watchUntil(
     k,
     subject,

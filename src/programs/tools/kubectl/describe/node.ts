@@ -1,4 +1,5 @@
 // kubectl describe node
+import { podTotal } from '#api/core/pod-resources.ts';
 import type { ListOf } from '#api/meta/object.ts';
 import type { Lease } from '#api/generated/coordination-v1.ts';
 import type { Node, NodeSystemInfo, Pod } from '#api/generated/core-v1.ts';
@@ -8,7 +9,6 @@ import {
   addResources,
   canonicalQuantity,
   formatQuantity,
-  maxResources,
   milliValue,
   quantityFromMilli,
   wholeValue,
@@ -120,35 +120,6 @@ function resourceList(
   for (const name of names) w.at(1, `${name}:\t${(values as Record<string, string>)[name]}`);
 }
 
-/** A pod's own requests and limits: the sum of its containers, or its largest init container. */
-function podRequestsAndLimits(pod: Pod): {
-  requests: Record<string, string>;
-  limits: Record<string, string>;
-} {
-  const sum = (what: 'requests' | 'limits'): Record<string, string> => {
-    let total: Readonly<Record<string, string>> = {};
-    let sidecars: Readonly<Record<string, string>> = {};
-    let initial: Readonly<Record<string, string>> = {};
-    for (const container of pod.spec.containers ?? [])
-      total = addResources(total, container.resources?.[what] ?? {});
-    for (const container of pod.spec.initContainers ?? []) {
-      if (container.restartPolicy === 'Always') {
-        total = addResources(total, container.resources?.[what] ?? {});
-        sidecars = addResources(sidecars, container.resources?.[what] ?? {});
-        initial = maxResources(initial, sidecars);
-      } else
-        initial = maxResources(initial, addResources(sidecars, container.resources?.[what] ?? {}));
-    }
-    total = maxResources(total, initial);
-    const own = pod.spec.resources?.[what];
-    if (own !== undefined) total = { ...total, ...own };
-    if (pod.spec.overhead !== undefined && (what === 'requests' || Object.keys(total).length > 0))
-      total = addResources(total, pod.spec.overhead);
-    return total as Record<string, string>;
-  };
-  return { requests: sum('requests'), limits: sum('limits') };
-}
-
 const percent = (used: number, total: number): number =>
   total === 0 ? 0 : Math.trunc((used / total) * 100);
 
@@ -168,7 +139,7 @@ function pods(
   const text = (value: string | undefined): string =>
     value === undefined ? '0' : canonicalQuantity(value);
   for (const pod of list) {
-    const own = podRequestsAndLimits(pod);
+    const own = { requests: podTotal(pod.spec, 'requests'), limits: podTotal(pod.spec, 'limits') };
     requests = addResources(requests, own.requests);
     limits = addResources(limits, own.limits);
     const cells = [

@@ -1,4 +1,5 @@
 // kubectl describe pod
+import { isTerminalPhase } from '#api/core/pod-state.ts';
 import type { Pod } from '#api/generated/core-v1.ts';
 import type { Task } from '#kernel/task.ts';
 import type { Subject } from './subject.ts';
@@ -37,11 +38,7 @@ export function* describePod({ k, object, events }: Subject<Pod>): Task<string> 
   if (status.startTime !== undefined) w.line(`Start Time:\t${rfc1123(status.startTime)}`);
   labelsMultiline(w, 'Labels', metadata.labels);
   annotationsMultiline(w, 'Annotations', metadata.annotations);
-  if (
-    metadata.deletionTimestamp !== undefined &&
-    status.phase !== 'Failed' &&
-    status.phase !== 'Succeeded'
-  ) {
+  if (metadata.deletionTimestamp !== undefined && !isTerminalPhase(status.phase)) {
     w.line(`Status:\tTerminating (lasts ${since(metadata.deletionTimestamp, k.nowMs())})`);
     w.line(`Termination Grace Period:\t${metadata.deletionGracePeriodSeconds ?? 0}s`);
   } else w.line(`Status:\t${status.phase ?? ''}`);

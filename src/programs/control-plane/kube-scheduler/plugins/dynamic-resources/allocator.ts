@@ -1,5 +1,6 @@
 // Chooses devices for a pod's claims on one node: a depth-first search that takes the first
 // combination that satisfies every request. Pure.
+import { tolerates } from '#api/core/tolerations.ts';
 import type { Compiled } from '#api/cel/environment.ts';
 import type { Place } from '#api/core/volume-match.ts';
 import type { NodeSelector, Taint, Toleration } from '#api/generated/core-v1.ts';
@@ -21,7 +22,6 @@ import {
 import { compileDeviceSelector, matchDevice, qualified } from '#api/resource/device-selector.ts';
 import { keyOf } from '#client/informer.ts';
 import { FilterError, type Allocations } from '../../framework.ts';
-import { tolerates } from '../taint-toleration/tolerates.ts';
 import { deviceId, type Inventory, type Offer } from './inventory.ts';
 
 interface Choice {

@@ -1,7 +1,7 @@
 // NodeUnschedulable: a cordoned node takes no new pods, unless they tolerate the taint that says
 // so.
+import { tolerates } from '#api/core/tolerations.ts';
 import { skip, type Plugin, type Refusal } from '../../framework.ts';
-import { tolerates } from '../taint-toleration/tolerates.ts';
 import type { NodeInfo } from '../../node-info.ts';
 import type { PodInfo } from '../../pod-info.ts';
 

@@ -1,4 +1,5 @@
 // PodTopologySpread: keeps the number of like pods even over zones, hosts or other domains.
+import { tolerates } from '#api/core/tolerations.ts';
 import {
   maxNodeScore,
   skip,
@@ -9,7 +10,6 @@ import {
 } from '../../framework.ts';
 import type { NodeInfo } from '../../node-info.ts';
 import type { PodInfo, SpreadConstraint } from '../../pod-info.ts';
-import { tolerates } from '../taint-toleration/tolerates.ts';
 import { defaultConstraints } from './default-constraints.ts';
 import { naturalLogarithm } from './natural-logarithm.ts';
 

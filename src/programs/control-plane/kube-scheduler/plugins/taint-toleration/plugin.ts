@@ -1,10 +1,10 @@
 // TaintToleration: a taint keeps pods away that do not tolerate it; PreferNoSchedule only lowers
 // the score.
+import { tolerates } from '#api/core/tolerations.ts';
 import type { Toleration } from '#api/generated/core-v1.ts';
 import { normalizeDefault, type Plugin, type Refusal } from '../../framework.ts';
 import type { NodeInfo } from '../../node-info.ts';
 import type { PodInfo } from '../../pod-info.ts';
-import { tolerates } from './tolerates.ts';
 
 const refusal: Refusal = { reasons: ['node(s) had untolerated taint(s)'], unresolvable: true };
 

@@ -1,0 +1,75 @@
+// What a pod requests, and is limited to, as a whole. The scheduler, the kubelet, quotas, kubectl
+// and the picture all count this way. Source: k8s.io/component-helpers/resource.
+import type { Container, PodSpec } from '../generated/core-v1.ts';
+import { memoizeByIdentity } from '../meta/memoize.ts';
+import {
+  addResources,
+  maxResources,
+  milliValue,
+  quantityOf,
+  wholeValue,
+  type ResourceList,
+} from '../meta/quantity.ts';
+
+export type ResourceKind = 'requests' | 'limits';
+
+type ResourceSpec = Partial<
+  Pick<PodSpec, 'containers' | 'initContainers' | 'resources' | 'overhead'>
+>;
+
+/** Whether an init container keeps running beside the pod's containers. */
+export const isSidecar = ({ restartPolicy }: Pick<Container, 'restartPolicy'>): boolean =>
+  restartPolicy === 'Always';
+
+/**
+ * The most that the containers need at one time: all containers and sidecars together, or one init
+ * container with the sidecars before it. A container that omits a resource counts with `defaults`.
+ */
+export function containersTotal(
+  { containers = [], initContainers = [] }: ResourceSpec,
+  kind: ResourceKind,
+  defaults?: ResourceList,
+): ResourceList {
+  const own = ({ resources }: Container): ResourceList => ({ ...defaults, ...resources?.[kind] });
+  let running: ResourceList = {};
+  for (const container of containers) running = addResources(running, own(container));
+  let sidecars: ResourceList = {};
+  let duringInit: ResourceList = {};
+  for (const container of initContainers) {
+    const withSidecars = addResources(sidecars, own(container));
+    duringInit = maxResources(duringInit, withSidecars);
+    if (!isSidecar(container)) continue;
+    sidecars = withSidecars;
+    running = addResources(running, own(container));
+  }
+  return maxResources(running, duringInit);
+}
+
+/**
+ * The pod's total, as quantities by resource name. What the pod states for itself replaces the
+ * total of its containers. Its overhead comes on top, but does not create a limit.
+ */
+export function podTotal(
+  spec: ResourceSpec,
+  kind: ResourceKind,
+  defaults?: ResourceList,
+): ResourceList {
+  const total = { ...containersTotal(spec, kind, defaults), ...spec.resources?.[kind] };
+  if (spec.overhead === undefined) return total;
+  const overhead = Object.entries(spec.overhead).filter(
+    ([name]) => kind === 'requests' || quantityOf(total[name]).nanos !== 0n,
+  );
+  return addResources(total, Object.fromEntries(overhead));
+}
+
+/** A quantity as a number: CPU in thousandths of a core, anything else in whole units. */
+export const amountOf = (resource: string, quantity: string): number =>
+  resource === 'cpu' ? milliValue(quantity) : wholeValue(quantity);
+
+/** The pod's total requests by resource name, in the units of `amountOf`. */
+export const requestedAmounts = memoizeByIdentity(
+  (spec: ResourceSpec): Readonly<Record<string, number>> => {
+    const requests = Object.entries(podTotal(spec, 'requests'));
+    return Object.fromEntries(requests.map(([name, value]) => [name, amountOf(name, value)]));
+  },
+);

@@ -1,0 +1,42 @@
+// Checks that the picture shows on each node the requests that the scheduler counts there. Both
+// keep running sums, each from its own events, so they are compared once the cluster is quiet.
+import type { TraceEvent, World } from '#kernel/world.ts';
+import type { RequestedOnNode } from '#programs/control-plane/kube-scheduler/cache.ts';
+import { FoldContext } from '#scene/fold.ts';
+import { StoreFold } from '#scene/folds/etcd.ts';
+import { KeyStore } from '#scene/key-store.ts';
+import { SceneStore } from '#scene/scene-store.ts';
+import { TraceStore } from '#scene/trace-store.ts';
+import { runningProcesses } from './convergence.ts';
+
+/** The part of the scene that draws stored objects. A whole scene would slow every seed down. */
+export class Picture {
+  private readonly store = new SceneStore();
+  private readonly fold = new StoreFold(new KeyStore());
+  private readonly context = new FoldContext(this.store, new TraceStore(), 0);
+
+  see(event: TraceEvent): void {
+    if (event.data.type !== 'etcd.revision') return;
+    this.context.nowMs = event.atMs;
+    this.fold.fold(this.context, event);
+  }
+
+  /** Describes a node on which the picture and a scheduler disagree, or returns undefined. */
+  describeMismatch(world: World): string | undefined {
+    for (const { machine, process, program } of runningProcesses(world)) {
+      if (program !== 'kube-scheduler') continue;
+      // A scheduler that does not lead may have no cache.
+      const counted = (world.view(machine, process, 'requested') ?? []) as RequestedOnNode[];
+      for (const { node, ...sums } of counted) {
+        const record = this.store.get(`node:${node}`);
+        const drawn = record?.table === 'node' ? print(record.requested) : 'no node';
+        if (drawn !== print(sums))
+          return `on ${node} the picture shows ${drawn}, and the scheduler counts ${print(sums)}`;
+      }
+    }
+    return undefined;
+  }
+}
+
+const print = ({ pods, cpuMilli, memoryBytes }: Omit<RequestedOnNode, 'node'>): string =>
+  `${pods} pods with ${cpuMilli}m of CPU and ${memoryBytes} bytes`;
